@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 import json
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
-from agendaparse.document import Box, Image, Line, Segment
+from agendaparse.document import Block, Box, Image, Line, Segment
 from agendaparse.extractors.meeting import extract_meeting
 from agendaparse.models import Meeting
-from agendaparse.roles.front.lines import Front, FrontLine, by_columns
+from agendaparse.roles.front.lines import AHEAD, Front, by_columns
 from agendaparse.roles.front.venue import venue_of
 from tests.corpus import parsed
 from tests.extractors.front_sheets import context, fixture_cases, meeting_lines, paper_of, read_sheet, sheet_names
@@ -147,9 +148,9 @@ def test_a_label_at_half_the_height_of_its_value() -> None:
     assert found[0] == "Council Chamber, Town Hall Elm Square Elmby"
 
 
-def _set(text: str, x: float, y: float) -> FrontLine:
+def _set(text: str, x: float, y: float) -> Block:
     box = Box(x, y, x + 5 * len(text), y + 10)
-    return FrontLine("paragraph", text, lines=[Line(1, [Segment(text, box, [])])])
+    return replace(Block("paragraph", text, lines=[Line(1, [Segment(text, box, [])])]).copy(), role=AHEAD)
 
 
 def test_a_council_over_two_lines() -> None:

@@ -7,7 +7,6 @@ import pytest
 from agendaparse.document import Block
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes import extract_minutes
-from agendaparse.roles.minutes import Passage
 from agendaparse.roles.minutes.titles import look_of
 from tests.extractors.minutes.build import minutes_of, paper_of, table
 
@@ -175,7 +174,7 @@ def test_headings_that_are_not_set_apart_where_the_others_are() -> None:
 
 def test_a_decision_that_is_bold_with_the_title_before_it():
     looks = [
-        look_of(Passage(text="Finance: RESOLVED that the bill be paid.", lead=lead))
+        look_of(Block(text="Finance: RESOLVED that the bill be paid.", lead=lead))
         for lead in ("Finance: RESOLVED", "Finance:", "Finance: RESOLVED that")
     ]
     assert [look.end for look in looks] == [7, 8, 7]

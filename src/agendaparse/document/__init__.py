@@ -20,6 +20,7 @@ from agendaparse.document.geometry import Box
 from agendaparse.document.laid import LaidDocument, LaidPage
 from agendaparse.document.note import Note
 from agendaparse.document.role import Role
+from agendaparse.document.seat import Seat
 from agendaparse.document.source import Document, OutlineEntry, Page
 from agendaparse.document.spans import Spans
 from agendaparse.document.tags import Tag
@@ -43,6 +44,7 @@ __all__ = [
     "Page",
     "Role",
     "Run",
+    "Seat",
     "Segment",
     "Shape",
     "Spans",

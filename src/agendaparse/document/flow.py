@@ -3,15 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field, fields, replace
 from functools import cached_property, lru_cache
-from typing import Literal
+from operator import attrgetter
+from typing import TYPE_CHECKING, Literal
 
 from agendaparse.document.content import Run, Shape, Style
 from agendaparse.document.geometry import Box
 from agendaparse.document.role import Role
+from agendaparse.document.seat import ALONE, Seat
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
+
+if TYPE_CHECKING:
+    from agendaparse.grammar.labels import LabelText
+    from agendaparse.grammar.numbering import Label
 
 _NO_LETTERS = regex.compile(r"[\W_]+")
 
@@ -65,7 +71,9 @@ class Line:
 
 @dataclass(slots=True)
 class Block:
-    """A heading, paragraph or list item.
+    """A heading, paragraph or list item: the one type of line that all rooms pass on.
+
+    Layout says how it is printed. `roles` works on copies, which it joins and cuts, and fills in `role` and the rest.
 
     Attributes:
         kind: What it is by tag or style.
@@ -85,11 +93,18 @@ class Block:
         pages: Physical pages it stands on; (None,) for sources without pages.
         tag: Role in the structure tree, or None where geometry alone was the witness.
         links: Where words of it lead to.
-        role: What it is in its paper, once `roles` has said so.
+        role: What it is in its paper.
+        sources: The blocks of the page that it was read from.
+        number: Its label, read; None for a bullet.
+        seat: Where it stands among others.
+        beside: What the columns beside it say of it, each with the role of its column.
+        tells: The label of a form or title block that it is or opens with, read.
+        answers: The label whose value it is.
+        table: The table that it stands for among lines of text, or None.
     """
 
-    kind: BlockKind
-    text: str
+    kind: BlockKind = "paragraph"
+    text: str = ""
     label: str | None = None
     lines: list[Line] = field(default_factory=list)
     level: int = 0
@@ -108,12 +123,19 @@ class Block:
     tag: str | None = None
     links: tuple[str, ...] = ()
     role: Role | None = None
+    sources: tuple[Block, ...] = field(default=(), compare=False, repr=False)
+    number: Label | None = field(default=None, compare=False)
+    seat: Seat = field(default=ALONE, compare=False, repr=False)
+    beside: tuple[Block, ...] = field(default=(), compare=False, repr=False)
+    tells: LabelText | None = field(default=None, compare=False)
+    answers: Block | None = field(default=None, compare=False, repr=False)
+    table: Table | None = field(default=None, compare=False, repr=False)
 
     @property
     def where(self) -> list[tuple[int | None, Box | None]]:
         """Page and box on each page it stands on."""
         if not self.lines:
-            return [(page, None) for page in self.pages]
+            return self.table.where if self.table is not None else [(page, None) for page in self.pages]
         if len(self.lines) == 1:
             return [(self.lines[0].page, self.lines[0].box)]
         return boxes_by_page((line.page, line.box) for line in self.lines)
@@ -134,6 +156,11 @@ class Block:
         return self.lines[0].box.x0 if self.lines else self.indent
 
     @property
+    def edge(self) -> float | None:
+        """Left edge, also of a number that stood in a block of its own; None without geometry."""
+        return self.seat.edge if self.seat.edge is not None else self.left if self.lines else None
+
+    @property
     def size(self) -> int:
         """Type size in whole points; 0 where it is unknown."""
         return round(self.style.size) if self.style else 0
@@ -144,6 +171,23 @@ class Block:
         return is_bullet(self.label) if self.label is not None else self.kind == "list_item"
 
     @property
+    def numeral(self) -> str | None:
+        """Its printed number or letter without stops and brackets; None for a bullet."""
+        if not self.label or not any(map(str.isalnum, self.label)):
+            return None
+        return self.label.strip().strip("().:[]").rstrip(".").strip()
+
+    @property
+    def words(self) -> int:
+        """How many words it has."""
+        return self.text.count(" ") + 1 if self.text else 0
+
+    @property
+    def look(self) -> tuple[int, bool, bool, bool]:
+        """What sets it apart, strongest first: size, capitals, weight, underline."""
+        return self.size, self.capitals, self.bold, self.underlined
+
+    @property
     def whole(self) -> str:
         """Its words with the number or letter printed before them; bullets are left out."""
         return f"{self.label} {self.text}".strip() if self.label and not self.bullet else self.text
@@ -152,6 +196,35 @@ class Block:
     def set_apart(self) -> bool:
         """Whether all of it is set as headings are."""
         return self.kind == "heading" or self.bold or self.underlined or (self.capitals and len(self.text) > 3)
+
+    def stands_before(self, other: Block) -> bool:
+        """Whether another block begins to the right of its first line."""
+        a, b = self.top, other.top
+        return a is not None and b is not None and self.lines[0].page == other.lines[0].page and a.stands_before(b)
+
+    def copy(self, seat: Seat = ALONE) -> Block:
+        """The block to work on; this one stays as it is printed, so that its paper can be read as another kind."""
+        copy = Block(*_printed(self))
+        copy.sources, copy.seat, copy.table = (self,), seat, self.table
+        return copy
+
+    def take(self, role: Role) -> None:
+        """Note what it was taken for, on the blocks it was read from too."""
+        self.role = role
+        for source in self.sources:
+            source.role = role
+
+    def is_a(self, *roles: str) -> bool:
+        """Whether it was taken for one of these."""
+        return self.role is not None and self.role.name in roles
+
+    def hang(self, role: str, *blocks: Block) -> None:
+        """Put blocks beside it that stand in a column of its row, such as that of pages or of actions."""
+        self.beside += tuple(replace(block, role=Role(role)) for block in blocks)
+
+    def hung(self, role: str) -> list[Block]:
+        """What stands beside it in one column."""
+        return [block for block in self.beside if block.is_a(role)]
 
     def part(self, text: str, lines: Sequence[Line] | None = None) -> Block:
         """Some of its words as a block of their own, without number.
@@ -165,6 +238,10 @@ class Block:
         return replace(
             self, kind="paragraph", text=text, label=None, lines=list(lines), lead="", strong=(), pages=pages
         )
+
+
+_FIELDS = [one.name for one in fields(Block)]
+_printed = attrgetter(*_FIELDS[: _FIELDS.index("role")])
 
 
 @dataclass(slots=True)
@@ -200,7 +277,7 @@ class Cell:
         return bool(self.blocks) and all(b.bold for b in self.blocks)
 
 
-@dataclass
+@dataclass(eq=False)
 class Table:
     """A grid of cells.
 

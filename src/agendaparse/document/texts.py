@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 
 from agendaparse.document.flow import Block, Item, Table
@@ -28,3 +28,8 @@ def opening_texts(page: LaidPage) -> list[str]:
         blocks = islice(blocks_in(page.items), OPENING)
         page.opening = [f"{block.label} {block.text}" if block.label else block.text for block in blocks]
     return page.opening
+
+
+def sources_of(blocks: Iterable[Block]) -> tuple[Block, ...]:
+    """The blocks of the page that some were read from, each once."""
+    return tuple({id(source): source for block in blocks for source in block.sources}.values())

@@ -17,7 +17,7 @@ from agendaparse.models.common import Contact, Signatory, Where
 from agendaparse.models.diagnostic import Diagnostic
 from agendaparse.models.meeting import Meeting, MeetingKind
 from agendaparse.roles.front.bodies import Body, committee_of, council_of
-from agendaparse.roles.front.lines import Front, FrontLine
+from agendaparse.roles.front.lines import Front, is_ahead, name_block
 from agendaparse.roles.front.notices import notices_of
 from agendaparse.roles.front.signatures import Signature, signatures_of
 from agendaparse.roles.front.venue import venue_of
@@ -72,7 +72,7 @@ class _Reader:
         signatures = signatures_of(self.front)
         for one in signatures:
             for line in one.lines:
-                line.says("signature")
+                name_block(line, "signature")
         notices = notices_of(self.front)
         for _, block in notices:
             block.role = Role("notice", "tells those who come what to know")
@@ -94,10 +94,10 @@ class _Reader:
             where=(*self.ctx.where(self.things), *self.pictures) if self.things else tuple(self.pictures),
         )
 
-    def _used(self, lines: Sequence[FrontLine], name: str) -> None:
+    def _used(self, lines: Sequence[Block], name: str) -> None:
         self.things.extend(lines)
         for line in lines:
-            line.says(name)
+            name_block(line, name)
 
     def _date(self, chosen: Moment | None) -> dt.date | None:
         if chosen is not None:
@@ -150,7 +150,7 @@ class _Reader:
         self.ctx.note("meeting-from-properties", f"The {what} ({value}) was read from the document's properties.")
 
     def _kind(self) -> MeetingKind | None:
-        for text in (lines[0].source.text[:300] for lines in self.front.blocks if lines[0].ahead):
+        for text in (lines[0].sources[0].text[:300] for lines in self.front.blocks if is_ahead(lines[0])):
             match = _KIND.search(text) if len(text.split()) <= 12 or MEETING_WORDS.search(text) else None
             if match is not None:
                 return look_up(KINDS, match["kind"])
@@ -166,12 +166,12 @@ class _Reader:
         silent = {id(block) for block in notices}
         lines: list[Said] = []
         for line in self.front.down or self.front.lines:
-            if id(line.source) in silent:
+            if id(line.sources[0]) in silent:
                 continue
-            if not _is_prose(line.source):
-                lines.append(Said(line.text, [line.source], "signed" if id(line) in signed else None))
-            elif not lines or lines[-1].blocks[0] is not line.source:
-                lines.append(Said(line.source.text, [line.source]))
+            if not _is_prose(line.sources[0]):
+                lines.append(Said(line.text, [line.sources[0]], "signed" if id(line) in signed else None))
+            elif not lines or lines[-1].blocks[0] is not line.sources[0]:
+                lines.append(Said(line.sources[0].text, [line.sources[0]]))
         names = {one.name.casefold() for one in signatures}  # who only signed is nobody to ask
         return [one.made(self.ctx) for one in gather(lines) if _is_asked(one, names)]
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from agendaparse.document import Item, Table
+from agendaparse.document import Block, Item, Table
 from agendaparse.extractors.agenda.front import read_front
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.membership_lines import lines_listed
@@ -25,7 +25,7 @@ from agendaparse.grammar.people import PersonText, opens_with_person, parse_peop
 from agendaparse.grammar.text import fold, normalise
 from agendaparse.models.common import Person
 from agendaparse.models.meeting import Member, MemberRole
-from agendaparse.roles.front.lines import ALIGNED, FrontLine, lines_of_items
+from agendaparse.roles.front.lines import ALIGNED, is_ahead, lines_of_items
 from agendaparse.split.paper import Paper
 
 COVERED = 0.6  # share of a line's letters that belongs to people where it is a list of them
@@ -74,10 +74,10 @@ class Stretch:
     party: str | None = None
     office: str | None = None
     listed: bool = False
-    told: list[FrontLine] = field(default_factory=list)
+    told: list[Block] = field(default_factory=list)
 
     @property
-    def people(self) -> list[tuple[PersonText, FrontLine]]:
+    def people(self) -> list[tuple[PersonText, Block]]:
         """Its members in printed order, each with the line that names them."""
         text = "\n".join(one.text for one in self.told)
         return [
@@ -118,7 +118,7 @@ def extract_membership(papers: Sequence[Paper], ctx: Context) -> tuple[Member, .
     return ()
 
 
-def _sources(papers: Sequence[Paper], ctx: Context) -> Iterator[list[FrontLine]]:
+def _sources(papers: Sequence[Paper], ctx: Context) -> Iterator[list[Block]]:
     _, front = read_front(papers, ctx)
     if front is not None:
         yield front.lines
@@ -128,7 +128,7 @@ def _sources(papers: Sequence[Paper], ctx: Context) -> Iterator[list[FrontLine]]
             yield lines_of_items(items)
 
 
-def _announced(lines: Sequence[FrontLine]) -> list[Stretch]:
+def _announced(lines: Sequence[Block]) -> list[Stretch]:
     """The list under a heading such as "Membership:" or behind "To: Councillors ..."."""
     for at, line in enumerate(lines):
         head = _HEADING.match(line.text) or _HEADING.match(second_language(line.text))
@@ -138,8 +138,8 @@ def _announced(lines: Sequence[FrontLine]) -> list[Stretch]:
         if rest and not (head["colon"] or head.group().rstrip().endswith((":", "comprises", "of"))):
             continue
         rest = "" if COUNCILLOR.fullmatch(rest.strip(" :")) else rest  # "Members of the Committee - Councillors"
-        below = [one for one in _under(line, lines[at + 1 :], lines) if one.ahead == line.ahead]
-        if any(line.stands_before(one) or (one.cell and line.cell and one.cell[:2] == line.cell[:2]) for one in below):
+        below = [one for one in _under(line, lines[at + 1 :], lines) if is_ahead(one) == is_ahead(line)]
+        if any(line.stands_before(one) or line.seat.beside(one.seat) for one in below):
             below.insert(0, replace(line, text="Members:"))  # the first of several columns
         if rest:
             below.insert(0, replace(line, text=rest))
@@ -151,7 +151,7 @@ def _announced(lines: Sequence[FrontLine]) -> list[Stretch]:
     return []
 
 
-def _unannounced(lines: Sequence[FrontLine]) -> list[Stretch]:
+def _unannounced(lines: Sequence[Block]) -> list[Stretch]:
     """A list that no heading announces: councillors one under the other, in a table, or in one paragraph."""
     told = lines_listed(lines)
     for at, one in enumerate(told):
@@ -164,7 +164,7 @@ def _unannounced(lines: Sequence[FrontLine]) -> list[Stretch]:
     return []
 
 
-def _stretches(told: Sequence[FrontLine], first: Stretch, *, strays: int = 1) -> list[Stretch]:
+def _stretches(told: Sequence[Block], first: Stretch, *, strays: int = 1) -> list[Stretch]:
     """A list from its beginning: lines of people, with the marks of sections and parties between them.
 
     Args:
@@ -206,9 +206,9 @@ def _opens_stretch(found: list[Stretch], text: str) -> str | None:
     return None
 
 
-def _under(heading: FrontLine, below: Sequence[FrontLine], lines: Sequence[FrontLine]) -> list[FrontLine]:
+def _under(heading: Block, below: Sequence[Block], lines: Sequence[Block]) -> list[Block]:
     """The lines below a heading; none of those to its left where it heads one of several columns ("Date   Members")."""
-    if heading.cell is not None or not any(one.stands_before(heading) for one in lines):
+    if heading.seat.table is not None or not any(one.stands_before(heading) for one in lines):
         return list(below)
     left = heading.left - ALIGNED
     return [one for one in below if one.first_page != heading.first_page or one.left >= left]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from agendaparse.document import Box
+from agendaparse.document import Block, Box
 from agendaparse.document.printed import Piece, rows_of
 from agendaparse.extractors.membership_marks import party_head, read_section
 from agendaparse.extractors.minutes.attendance_rows import STEP, is_entry, labels_in, lists_in, runs_on
@@ -13,7 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.people import opens_with_person
 from agendaparse.grammar.person import parse_role
 from agendaparse.grammar.text import join_lines
-from agendaparse.roles.front.lines import ALIGNED, FrontLine
+from agendaparse.roles.front.lines import ALIGNED
 
 ROW = 100.0  # points that rows of a table are thought apart
 LINE = 1.0  # points that a line of a cell is thought high
@@ -26,9 +26,9 @@ _COUNT = regex.compile(r"^(?:[ :]+|\d{1,2}[.)](?!\d)\s*)")
 _RUNS_ON = regex.compile(r"(?:,|\p{L}-|\s(?:and|&|[-–]|\p{Lu}\.?)|\([^()]{0,80})$")  # "Cllrs A Ash, B", "(Liberal"
 
 
-def lines_listed(lines: Sequence[FrontLine]) -> list[FrontLine]:
+def lines_listed(lines: Sequence[Block]) -> list[Block]:
     """Lines a person or a paragraph each; what stands beside a name in its row is parted from it by a tab."""
-    found: list[FrontLine] = []
+    found: list[Block] = []
     for rows in _bands(rows_of(_places(_made_whole(lines)))):
         told = (
             [(one.text, one.sources[0]) for one in lists_in(rows, down=True)]
@@ -36,7 +36,7 @@ def lines_listed(lines: Sequence[FrontLine]) -> list[FrontLine]:
             else []
         )
         told = told or [(piece.text, piece.block) for row in rows for piece in row]
-        found.extend(replace(line, text=text) for text, line in told if isinstance(line, FrontLine))
+        found.extend(replace(line, text=text) for text, line in told)
     return [line for line in found if any(map(str.isalpha, line.text))]
 
 
@@ -57,23 +57,23 @@ def _bands(rows: Iterable[list[Piece]]) -> Iterator[list[list[Piece]]]:
         yield band
 
 
-def _places(lines: Sequence[FrontLine]) -> Iterator[Piece]:
+def _places(lines: Sequence[Block]) -> Iterator[Piece]:
     """Lines as pieces; those of a table, or of a text without places, where its rows and columns would put them."""
     page, top = 0, 0.0
-    before: FrontLine | None = None
+    before: Block | None = None
     for line in lines:
-        table, row, column = line.cell or (None, 0, 0)
-        if before is None or table != (before.cell or (None,))[0] or before.first_page != line.first_page:
+        table, row, column = line.seat[:3]
+        if before is None or table is not before.seat.table or before.first_page != line.first_page:
             page += 1
-        top = top + 1 if before is not None and before.cell == line.cell else 0.0
+        top = top + 1 if before is not None and before.seat == line.seat else 0.0
         thought = Box(STEP * column, ROW * row + top, STEP * column + 1, ROW * row + top + LINE)
         yield Piece(line.text, page, line.top if line.top and table is None else thought, line)
         before = line
 
 
-def _made_whole(lines: Sequence[FrontLine]) -> list[FrontLine]:
+def _made_whole(lines: Sequence[Block]) -> list[Block]:
     """Lines with those put together that a column broke: "Ann Ash (Vice-" / "Chair)", "Chairman" | ": Cllr Elm"."""
-    found: list[FrontLine] = []
+    found: list[Block] = []
     for line in lines:
         at = next((at for at in range(len(found))[: -NEAR - 1 : -1] if _ends(found[at], line)), None)
         if at is None:
@@ -84,16 +84,16 @@ def _made_whole(lines: Sequence[FrontLine]) -> list[FrontLine]:
     return found
 
 
-def _ends(above: FrontLine, line: FrontLine) -> bool:
+def _ends(above: Block, line: Block) -> bool:
     """Whether a line ends another one, above it in its column or before it."""
     if line.text[:1] == ":":
         return above.stands_before(line)
-    if above.cell != line.cell or (above.top and line.top and abs(above.left - line.left) > ALIGNED):
+    if above.seat != line.seat or (above.top and line.top and abs(above.left - line.left) > ALIGNED):
         return False
-    if above.cell is not None and not is_entry(above.text) and is_entry(f"{above.text} {line.text}"):
+    if above.seat.table is not None and not is_entry(above.text) and is_entry(f"{above.text} {line.text}"):
         return True  # "Kenneth R" / "Ash"
     if line.text[:1] == "(":
         return len(line.text) < SHORT
-    one_block = above.source is line.source and not opens_with_person(line.text)
+    one_block = above.sources[0] is line.sources[0] and not opens_with_person(line.text)
     behind = line.text.startswith(("and ", "& "))
     return behind or _RUNS_ON.search(above.text) is not None or (one_block and runs_on(above.text, line.text))

@@ -135,5 +135,5 @@ APOLOGIES_TITLE: regex.Pattern[str] = regex.compile(
 
 def item_reference(text: str) -> str | None:
     """Give the number of the agenda item a text names in brackets, or None."""
-    match = ITEM_REFERENCE.search(text)
+    match = ITEM_REFERENCE.search(text) if "tem" in text or "TEM" in text or "genda" in text else None
     return "".join(match["number"].split()) if match else None

@@ -58,6 +58,7 @@ class Label:
         end: Where the text after the label begins.
         depth: 0 for numbers and references, the count of points for decimals, 1 letters, 2 roman, 3 bullets.
         style: What encloses it: "(", ")", "." or "".
+        count: The figure in it that counts up, where only its series has shown which.
     """
 
     kind: str
@@ -66,6 +67,7 @@ class Label:
     end: int
     depth: int
     style: str = ""
+    count: int | None = None
 
 
 _BULLET = regex.compile(rf"\s*(?P<mark>\p{{Co}}+(?=\s|\p{{L}}|$)|[{regex.escape(BULLETS)}](?=\s|$)|o(?=\s+\S))\s*")

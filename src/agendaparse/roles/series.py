@@ -71,24 +71,19 @@ class Numbered:
         return self.form, round(self.indent / INDENTED), round(self.size)
 
 
-def counted(label: Label, running: int | None = None) -> tuple[str, float]:
-    """How a number is written, and its running part; a letter behind it counts as a fraction.
-
-    Args:
-        label: The number.
-        running: The figure in it that counts up, where the whole document has shown it.
-    """
+def counted(label: Label) -> tuple[str, float]:
+    """How a number is written, and its running part; a letter behind it counts as a fraction."""
     if label.kind in ("letter", "roman"):  # "I." may be either: both ways of counting are tried
         return "letter", float(ord(label.value[0].lower()) - 96) if len(label.value) == 1 else 0.0
     value = label.value.removesuffix(".0") if label.kind == "decimal" else label.value
-    if running is None and (parted := _PARTED.fullmatch(value)) is not None:  # "5.1", "A1"
+    if label.count is None and (parted := _PARTED.fullmatch(value)) is not None:  # "5.1", "A1"
         whole_part, part = parted["whole"], whole(parted["part"]) or 0
         if whole_part.isdecimal():
             return "#", (whole(whole_part) or 0) + part / 100
         return "A#", ord(whole_part) - 64 + part / 100
     form = _FIGURES.sub("#", value)
-    if running is not None:  # of one series, misprinted stops and all
-        return "#".join(_STOPS.split(form)), float(running)
+    if label.count is not None:  # of one series, misprinted stops and all
+        return "#".join(_STOPS.split(form)), float(label.count)
     if "#" not in form:
         return form, 0.0
     count = float(whole(_FIGURES.findall(value)[-1]) or 0)

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+from agendaparse.document import Block
 from agendaparse.extractors.minutes.outline import find_outline
 from agendaparse.layout.blocks import blocks_of
-from agendaparse.roles.minutes.passages import Passage, passage_of
+from agendaparse.roles.minutes.passages import passage_of
 from tests.layout.build import lines
 
 TEXT = ("The pond had been cleaned by many people and", "no more had to be done.")
@@ -12,7 +13,7 @@ TITLES = ["Apologies for absence", "Village pond", "Trees in the lane", "Finance
 
 
 def test_a_title_on_the_first_line() -> None:
-    passages: list[Passage] = []
+    passages: list[Block] = []
     for at, title in enumerate(TITLES):
         runs = lines(f"{at + 1}. {title}", *TEXT, y=100 + 60 * at)
         passages += [passage_of(block) for block in blocks_of(runs, 1)]

@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
+from agendaparse.document import Block
 from agendaparse.roles.minutes.lines import tell_roles
 from agendaparse.roles.minutes.owners import take_owners
-from agendaparse.roles.minutes.passages import Passage
 
 
 def test_names_at_the_right_margin_belong_to_the_paragraph_beside_them() -> None:
     body = [
-        Passage(text="The hedges have not", indent=60.0),
-        Passage(text="RB/IL", indent=520.0),
-        Passage(text="been cut.", indent=60.0),
-        Passage(text="The bill is paid.", indent=60.0),
-        Passage(text="Tree works", indent=60.0),
-        Passage(text="Action Jim", indent=450.0),
+        Block(text="The hedges have not", indent=60.0),
+        Block(text="RB/IL", indent=520.0),
+        Block(text="been cut.", indent=60.0),
+        Block(text="The bill is paid.", indent=60.0),
+        Block(text="Tree works", indent=60.0),
+        Block(text="Action Jim", indent=450.0),
     ]
     tell_roles(body)
     found = take_owners(body)

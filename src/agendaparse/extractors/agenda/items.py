@@ -26,7 +26,8 @@ from agendaparse.grammar.pages import find_page_range, parse_pages_cell
 from agendaparse.grammar.references import find_reference
 from agendaparse.models.agenda import AgendaItem
 from agendaparse.models.common import Contact, PageRange
-from agendaparse.roles.agenda import DESCRIPTION, EXCLUSION, ITEM, PART, SUB_ITEM, Agenda, Entry
+from agendaparse.roles.agenda import DESCRIPTION, EXCLUSION, ITEM, PART, SUB_ITEM, Agenda
+from agendaparse.roles.agenda.entries import CONTACT, PAGES, level_of
 from agendaparse.roles.series import missing_between
 from agendaparse.split.paper import Paper
 
@@ -77,12 +78,12 @@ def extract_agenda(papers: Sequence[Paper], ctx: Context) -> tuple[AgendaItem, .
     part: _Closure | None = None  # the heading of a part under which nothing is public
     excluded: _Closure | None = None  # the resolution that excludes the public
     for lines in _lines_by_item(agenda):
-        head, blocks = lines[0], [block for entry in lines for block in entry.things]
-        if head.role == PART:
+        head, blocks = lines[0], [block for entry in lines for block in (entry, *entry.beside)]
+        if head.is_a(PART):
             group, part = _group(head, part)
             continue
-        if head.role == EXCLUSION:
-            excluded = excluded or _closure(head.text, [head.block])
+        if head.is_a(EXCLUSION):
+            excluded = excluded or _closure(head.text, [head])
             continue
         parts = ctx.guarded(_take_apart, lines, ctx, about=blocks)
         if parts is None:
@@ -91,7 +92,7 @@ def extract_agenda(papers: Sequence[Paper], ctx: Context) -> tuple[AgendaItem, .
         item = _item(head, parts, group, [one for one in closures if one is not None], blocks, ctx)
         found.append(item)
         onwards.append(parts.pages is not None and parts.pages.onwards)
-        if item.withdrawn and any(entry.block.struck for entry in lines):
+        if item.withdrawn and any(entry.struck for entry in lines):
             ctx.note("struck-text-removed", f"Item {item.number or item.title!r} is struck through.", blocks)
         if closes_meeting(parts.title, " ".join(parts.description)):
             excluded = _closure(" ".join(parts.description), blocks)
@@ -100,13 +101,13 @@ def extract_agenda(papers: Sequence[Paper], ctx: Context) -> tuple[AgendaItem, .
     return tuple(_up_to_the_next(found, onwards))
 
 
-def _lines_by_item(agenda: Agenda) -> Iterator[list[Entry]]:
+def _lines_by_item(agenda: Agenda) -> Iterator[list[Block]]:
     """The lines of an agenda: an item with what stands under it, or one that says something of the items behind it."""
-    lines: list[Entry] = []
+    lines: list[Block] = []
     for entry in agenda.entries:
-        if entry.role == DESCRIPTION:
+        if entry.is_a(DESCRIPTION):
             lines.append(entry)
-        elif entry.role in (ITEM, SUB_ITEM, PART, EXCLUSION):
+        elif entry.is_a(ITEM, SUB_ITEM, PART, EXCLUSION):
             if lines:
                 yield lines
             lines = [entry]
@@ -119,14 +120,14 @@ def _closure(text: str, blocks: Sequence[Block]) -> _Closure:
     return _Closure(ground.text if ground else None, blocks)
 
 
-def _group(entry: Entry, before: _Closure | None) -> tuple[str, _Closure | None]:
+def _group(entry: Block, before: _Closure | None) -> tuple[str, _Closure | None]:
     """The heading of a part, and whether it closes the part; a ground named just before it holds for it too."""
-    text = entry.block.whole
+    text = entry.whole
     title, closed = group_heading(text) or (text.strip(), False)
     if not closed:
         return title, None
     found = find_exemption(text)
-    return title, before if found is None and before else _Closure(found.text if found else None, [entry.block])
+    return title, before if found is None and before else _Closure(found.text if found else None, [entry])
 
 
 def _up_to_the_next(items: Sequence[AgendaItem], onwards: Sequence[bool]) -> Iterator[AgendaItem]:
@@ -154,12 +155,12 @@ def full_numbers(agenda: Sequence[AgendaItem]) -> list[str | None]:
 
 
 def _item(
-    head: Entry, parts: _Parts, group: str | None, closures: Sequence[_Closure], blocks: Sequence[Block], ctx: Context
+    head: Block, parts: _Parts, group: str | None, closures: Sequence[_Closure], blocks: Sequence[Block], ctx: Context
 ) -> AgendaItem:
     exempt = bool(parts.exempt or closures or is_closed_title(parts.title)) and not resolves_exclusion(parts.title)
     named = next((one for one in closures if one.ground), None) if exempt and not parts.ground else None
     return AgendaItem(
-        number=head.number,
+        number=head.number.value if head.number is not None else None,
         title=parts.title,
         reference=find_reference(parts.title),
         description=" ".join(parts.description) or None,
@@ -169,7 +170,7 @@ def _item(
         exempt=exempt,
         exemption=named.ground if named else parts.ground if exempt else None,
         withdrawn=parts.withdrawn,
-        level=head.level,
+        level=level_of(head),
         where=(*ctx.where(blocks), *(ctx.where(named.blocks) if named else ())),
     )
 
@@ -180,12 +181,12 @@ def _page_range(found: PageText | None) -> PageRange | None:
     return PageRange(first=found.first, last=found.last)
 
 
-def _take_apart(lines: Sequence[Entry], ctx: Context) -> _Parts:
+def _take_apart(lines: Sequence[Block], ctx: Context) -> _Parts:
     first, *under = lines
-    title = first.text.lstrip("-–— ") or " ".join(first.block.struck)
-    parts = _Parts(title, withdrawn=bool(_WITHDRAWN.search(title) or (first.block.struck and not first.text)))
+    title = first.text.lstrip("-–— ") or " ".join(first.struck)
+    parts = _Parts(title, withdrawn=bool(_WITHDRAWN.search(title) or (first.struck and not first.text)))
     parts.title = _without_pages(title, parts)
-    texts = [block.whole for entry in lines for block in entry.pages]  # a table under the title may have its own
+    texts = [block.whole for entry in lines for block in entry.hung(PAGES)]  # a table under the title may have its own
     parts.pages = parts.pages or next(filter(None, map(parse_pages_cell, [" ".join(texts), *texts])), None)
     parts.title = _without_ground(parts.title, parts) or parts.title
     parts.title = _DANGLING.sub("", parts.title) or parts.title
@@ -195,8 +196,8 @@ def _take_apart(lines: Sequence[Entry], ctx: Context) -> _Parts:
             _describe(under[0], parts, ctx)
         under = under[used or 1 :]
     for entry in lines:
-        if entry.beside:
-            parts.contacts.extend(read_contacts(entry.beside, ctx))
+        if contacts := entry.hung(CONTACT):
+            parts.contacts.extend(read_contacts(contacts, ctx))
     return parts
 
 
@@ -219,23 +220,23 @@ def _without_ground(text: str, parts: _Parts) -> str:
     return " ".join(text.replace(ground.printed, " ").split()).strip(" -–—:")
 
 
-def _loose_contact(under: Sequence[Entry], parts: _Parts, ctx: Context) -> int:
+def _loose_contact(under: Sequence[Block], parts: _Parts, ctx: Context) -> int:
     """Take a contact that a converter left in paragraphs of its own: a name, and how to reach it behind or under it.
 
     Returns:
         How many paragraphs it takes up; 0 where none stands here.
     """
     entry = under[0]
-    if entry.block.lines or entry.label is not None:
+    if entry.lines or entry.label is not None:
         return 0
     found = find_page_range(entry.text)
     text = entry.text if found is None else f"{entry.text[: found.start]} {entry.text[found.end :]}".strip()
     name = _NAME.match(text)
     if name is None:
         return 0
-    blocks = [replace(entry.block, text=text)]
-    if name.end() == len(text) and len(under) > 1 and not under[1].block.lines and is_contact_line(under[1].text):
-        blocks.append(under[1].block)
+    blocks = [replace(entry, text=text)]
+    if name.end() == len(text) and len(under) > 1 and not under[1].lines and is_contact_line(under[1].text):
+        blocks.append(under[1])
     elif not is_contact_line(text[name.end() :].strip(" ,-–")):
         return 0
     contacts = read_contacts(blocks, ctx)
@@ -246,12 +247,12 @@ def _loose_contact(under: Sequence[Entry], parts: _Parts, ctx: Context) -> int:
     return len(blocks)
 
 
-def _describe(entry: Entry, parts: _Parts, ctx: Context) -> None:
+def _describe(entry: Block, parts: _Parts, ctx: Context) -> None:
     """Put a paragraph under the title where it belongs."""
     text = entry.text
     if entry.label is not None and any(c.isalnum() for c in entry.label):
         text = f"{entry.label} {text}".strip()
-    if names_contact(text) and (contacts := read_contacts([entry.block], ctx)):
+    if names_contact(text) and (contacts := read_contacts([entry], ctx)):
         parts.contacts.extend(contacts)
         return
     parts.withdrawn = parts.withdrawn or (len(text) < 90 and _WITHDRAWN.search(text) is not None)
@@ -262,6 +263,6 @@ def _describe(entry: Entry, parts: _Parts, ctx: Context) -> None:
 def _note_gaps(agenda: Agenda, ctx: Context) -> None:
     for before, after in pairwise(agenda.series):
         if missing := missing_between(before, after):
-            blocks = [agenda.entries[one.at].block for one in (before, after)]
+            blocks = [agenda.entries[one.at] for one in (before, after)]
             told = f"Between item {before.value} and item {after.value} there is no {', '.join(missing)}."
             ctx.note("agenda-number-gap", told, blocks)

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from agendaparse.document import Box
-from agendaparse.extractors.context import Citable, Context
+from agendaparse.document.texts import sources_of
+from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.attendance import AttendanceReader
 from agendaparse.extractors.minutes.decisions import resolution_records
 from agendaparse.extractors.minutes.declarations import read_declarations
@@ -17,7 +18,7 @@ from agendaparse.extractors.minutes.tables import read_actions, read_tables
 from agendaparse.grammar.minutes_words import EXCLUSION, EXEMPT, READMITTED
 from agendaparse.grammar.people import PersonText
 from agendaparse.models import MinuteItem, MinuteParagraph, Minutes, Where
-from agendaparse.roles.minutes import Passage, read_passages
+from agendaparse.roles.minutes import read_passages
 from agendaparse.roles.minutes.decisions import find_decisions
 from agendaparse.roles.minutes.paragraphs import group_paragraphs
 from agendaparse.split.paper import Paper
@@ -73,18 +74,14 @@ def _note_struck(outline: Outline, ctx: Context) -> None:
         if struck:
             words = "; ".join(f"“{text}”" for text in dict.fromkeys(t for passage in struck for t in passage.struck))
             place = f"In the minute “{title}”" if title else "In the minutes"
-            ctx.note("struck-text-removed", f"{place} struck-through words were left out: {words}", _sources(struck))
-
-
-def _sources(passages: list[Passage]) -> list[Citable]:
-    return [source for passage in passages for source in passage.sources]
+            ctx.note("struck-text-removed", f"{place} struck-through words were left out: {words}", sources_of(struck))
 
 
 def _items(outline: Outline, names: list[PersonText], ctx: Context) -> tuple[MinuteItem, ...]:
     items: list[MinuteItem] = []
     excluded = False
     for heading in outline.items:
-        sources = _sources([*heading.sources, *heading.body])
+        sources = sources_of([*heading.sources, *heading.body])
         item = ctx.guarded(minute_item, heading, names, excluded, ctx, about=sources)
         if item is None:
             continue

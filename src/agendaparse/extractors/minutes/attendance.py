@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import replace
 
+from agendaparse.document import Block
+from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.attendance_lists import ListReader
 from agendaparse.extractors.minutes.attendance_rolls import roll_of
@@ -29,7 +31,6 @@ from agendaparse.grammar.known import find_known
 from agendaparse.grammar.minutes_words import APOLOGIES_TITLE
 from agendaparse.grammar.people import PersonText, find_people
 from agendaparse.models import Attendance
-from agendaparse.roles.minutes import Passage
 
 _AWAY = regex.compile(r"apolog|ymddiheur|absence", regex.IGNORECASE)
 _ATTENDED = regex.compile(r"\bpresent\b|\battend(?:ance|ing|ees)\b|sederunt|[pb]resennol|roll\s+call", regex.IGNORECASE)
@@ -115,7 +116,7 @@ class AttendanceReader:
             body[0] = replace(body[0], text=f"Apologies {body[0].text[told.end() :]}")
         self._lists.read(body, kind)
 
-    def _take_guests(self, body: list[Passage], *, opening: bool) -> None:
+    def _take_guests(self, body: list[Block], *, opening: bool) -> None:
         """Who joined the meeting or was welcomed to it, and stands in no list: "PC Ash joined the meeting"."""
         told = (one for one in body if "joined" in one.text or (opening and "welcomed" in one.text))
         for passage in told:
@@ -162,20 +163,20 @@ class AttendanceReader:
             entries[0].role = "chair"
 
 
-def _below_letterhead(preamble: list[Passage]) -> list[Passage]:
+def _below_letterhead(preamble: list[Block]) -> list[Block]:
     """What stands under the title of minutes; who is named above it, as clerk or chairman, attends nothing by that."""
     title = next((at for at, passage in enumerate(preamble) if _TITLE.search(passage.text)), 0)
     above = any(_AWAY.search(passage.text) or _ATTENDED.search(passage.text) for passage in preamble[:title])
     return preamble if above else preamble[title:]
 
 
-def _opens_list(passage: Passage) -> bool:
+def _opens_list(passage: Block) -> bool:
     """Whether a passage begins with the label of a list: "Present:", "Apologies received from Ann Ash"."""
     label = attendance_label(passage.text) or label_before_names(passage.text)
     return label is not None and label[0] in ("present", "apologies", "attending")
 
 
-def _before_lists(passage: Passage) -> Iterator[Passage]:
+def _before_lists(passage: Block) -> Iterator[Block]:
     """A passage cut before the sentence that lists people: "... welcomed all. Those in attendance were Cllrs ..."."""
     end = sentence_end(passage.text)
     while end < len(passage.text):
@@ -187,8 +188,8 @@ def _before_lists(passage: Passage) -> Iterator[Passage]:
     yield passage
 
 
-def _with_run_in(heading: Heading) -> list[Passage]:
+def _with_run_in(heading: Heading) -> list[Block]:
     """The body of an item with a list that runs into its title: "Welcome Members present were: Ann Ash"."""
     told = split_at_labels(heading.title or "")[1:]
-    sources = [source for passage in heading.sources for source in passage.sources]
-    return [*(Passage(text=text, sources=sources) for text in told), *heading.body]
+    sources = sources_of(heading.sources)
+    return [*(Block(text=text, sources=sources) for text in told), *heading.body]

@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
+from agendaparse.document import Block
+from agendaparse.document.seat import ASIDE
 from agendaparse.extractors.minutes.attendance_names import INITIALLED, people_listed
 from agendaparse.extractors.minutes.attendance_rolls import OFFICE_LABEL, roll_of
 from agendaparse.extractors.minutes.attendance_sentences import NONE, TELLS, take_sentences, take_stand_in
@@ -20,7 +22,6 @@ from agendaparse.grammar.decisions import sentence_end
 from agendaparse.grammar.people import is_job_title, parse_people, parse_role
 from agendaparse.grammar.people_titles import names_organisation, post_apart
 from agendaparse.grammar.people_words import PARTIES
-from agendaparse.roles.minutes import Passage
 
 OFFICED = 3  # one of so many at least bears an office where that tells the members
 LEAST = 3  # councillors of a list that no label announces
@@ -71,9 +72,9 @@ class _List:
     parted: bool = False  # by headings of its own
     paused: bool = False  # by a sentence
     parts: list[str] = field(default_factory=list)
-    passages: list[Passage] = field(default_factory=list)
+    passages: list[Block] = field(default_factory=list)
 
-    def add(self, text: str, passage: Passage) -> None:
+    def add(self, text: str, passage: Block) -> None:
         """Take in a passage with names."""
         self.parts.append(text)
         self.passages.append(passage)
@@ -99,10 +100,10 @@ class ListReader:
         """Begin without a list."""
         self._roster = roster
         self._list: _List | None = None
-        self._above: Passage | None = None
+        self._above: Block | None = None
         self._present_follows = False
 
-    def read(self, passages: Sequence[Passage], kind: AttendanceKind | None = None) -> None:
+    def read(self, passages: Sequence[Block], kind: AttendanceKind | None = None) -> None:
         """Read a stretch.
 
         Args:
@@ -131,14 +132,14 @@ class ListReader:
             self._above = passage
         self._close()
 
-    def _stands_aside(self, passage: Passage, begin: int) -> bool:
+    def _stands_aside(self, passage: Block, begin: int) -> bool:
         """Whether a label with its names stands beside a list or in it, which goes on below: "Clerk: Ann Ash"."""
         if self._list is None or not passage.text[begin:].strip():
             return False
-        beside = passage.aside and (self._list.parts or not OFFICE_LABEL.match(passage.text))
+        beside = passage.seat.aside and (self._list.parts or not OFFICE_LABEL.match(passage.text))
         return bool(beside) or (self._list.kind == "present" and _OF_ONE.search(passage.text[:begin]) is not None)
 
-    def _begin(self, passage: Passage, kind: AttendanceKind, begin: int) -> None:
+    def _begin(self, passage: Block, kind: AttendanceKind, begin: int) -> None:
         """Begin the list of a label."""
         above, printed = self._list, passage.text[:begin]
         self._close()
@@ -157,7 +158,7 @@ class ListReader:
             if role is not None:
                 self._close()
 
-    def _ends_at(self, passage: Passage) -> bool:
+    def _ends_at(self, passage: Block) -> bool:
         """Whether a label of another kind ends the list: whoever stands below it has another status, or none."""
         if self._list is None or not _is_unknown_label(passage.text):
             return False
@@ -167,7 +168,7 @@ class ListReader:
         self._list.parted = True  # "Present:" / "Hazelmoor: Mr Ash": the list itself is headed by places
         return False
 
-    def _go_on(self, passage: Passage) -> None:
+    def _go_on(self, passage: Block) -> None:
         """More of the list, a sentence, or neither."""
         if NONE.match(passage.text):  # "None." under "Apologies"
             self._close()
@@ -200,7 +201,7 @@ class ListReader:
         if (
             listed
             or self._list.open
-            or (passage.aside and (not parts or self._list.passages[-1] is self._above))
+            or (passage.seat.aside and (not parts or self._list.passages[-1] is self._above))
             or (parts and self._list.office and len(passage.text) < 80 and not passage.set_apart)
             or (
                 not parts
@@ -213,7 +214,7 @@ class ListReader:
         elif parts and passage.set_apart and not parse_people(passage.text):
             self._close()
 
-    def _is_unlabelled(self, passage: Passage) -> bool:
+    def _is_unlabelled(self, passage: Block) -> bool:
         """Whether the Members stand under the title of the minutes, and no label tells that they were there."""
         if (self._roster.entries and not self._presided()) or _COUNCILLORS.match(passage.text) is None:
             return False
@@ -241,7 +242,7 @@ class ListReader:
         self,
         text: str,
         kind: AttendanceKind,
-        passages: Sequence[Passage],
+        passages: Sequence[Block],
         *,
         role: str | None = None,
         members: bool = False,
@@ -292,7 +293,7 @@ class ListReader:
             self._roster.add(entry, list_begins=above)
 
 
-def _statements(passages: Iterable[Passage]) -> Iterator[Passage]:
+def _statements(passages: Iterable[Block]) -> Iterator[Block]:
     """Passages with the sentences that follow a list in one paragraph put apart."""
     for passage in passages:
         public = list(_AND_PUBLIC.finditer(passage.text)) if "public" in passage.text.lower() else []
@@ -304,7 +305,7 @@ def _statements(passages: Iterable[Passage]) -> Iterator[Passage]:
             if not passage.text:
                 continue
         while (cut := sentence_end(passage.text)) < len(passage.text) - 1 and (
-            is_list(Passage(text=passage.text[:cut]))
+            is_list(Block(text=passage.text[:cut]))
             or (_COUNCILLORS.match(rest := passage.text[cut:].strip()) and len(people_listed(rest)) >= LEAST)
         ):
             yield replace(passage, text=passage.text[:cut])
@@ -314,7 +315,7 @@ def _statements(passages: Iterable[Passage]) -> Iterator[Passage]:
             yield replace(passage, text=passage.text[cut:].strip())
         else:
             yield passage
-        yield from (replace(whole, text=f"Public: {one['who']}", aside=True) for one in public if one["who"])
+        yield from (replace(whole, text=f"Public: {one['who']}", seat=ASIDE) for one in public if one["who"])
 
 
 def _is_bare(text: str) -> bool:
@@ -323,13 +324,13 @@ def _is_bare(text: str) -> bool:
     return len(people) == 1 and not (people[0].office or people[0].honorific or people[0].position or people[0].role)
 
 
-def _label_without_colon(passage: Passage) -> tuple[AttendanceKind, int] | None:
+def _label_without_colon(passage: Block) -> tuple[AttendanceKind, int] | None:
     """Read the label of a list that only its names tell: "Apologies Ann Ash, Cllr Elm"."""
     body = _LABEL.match(passage.text)
     if body is not None and names_organisation(body["words"]):  # "Police Scotland: PC Ash"
         return "also_present", body.end()
     label = label_before_names(passage.text)
-    named = label is not None and is_list(replace(passage, text=passage.text[label[1] :].strip(), beside=None))
+    named = label is not None and is_list(replace(passage, text=passage.text[label[1] :].strip()))
     return label if named else None
 
 
@@ -341,14 +342,13 @@ def _is_unknown_label(text: str) -> bool:
     return parse_role(label["words"]) is None and not is_job_title(label["words"])
 
 
-def is_list(passage: Passage) -> bool:
+def is_list(passage: Block) -> bool:
     """Tell whether a passage is nothing but names: most of its words belong to people.
 
     Args:
         passage: A paragraph or a line.
     """
-    told = passage.beside is not None and passage.text.endswith(f" – {passage.beside}")
-    if told or "\t" in post_apart(passage.text) or INITIALLED.fullmatch(passage.text):
+    if "\t" in post_apart(passage.text) or INITIALLED.fullmatch(passage.text):
         return True
     if _SAYS.search(_BRACKETS.sub("", passage.text)):
         return False

@@ -11,6 +11,7 @@ from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.document.printed import Piece, pieces_of, rows_of
+from agendaparse.document.seat import ASIDE
 from agendaparse.extractors.membership_marks import COUNCILLOR, party_head, read_section
 from agendaparse.extractors.minutes.people import surname
 from agendaparse.grammar import lazy_regex as regex
@@ -19,7 +20,6 @@ from agendaparse.grammar.people import is_job_title, names_somebody, opens_with_
 from agendaparse.grammar.people_titles import name_after_title, post_apart
 from agendaparse.grammar.person import STRONG
 from agendaparse.grammar.text import fold
-from agendaparse.roles.minutes import Passage
 
 COLUMN = 14.0  # points that the left edges of one column may differ
 IN_ORDER = 0.7  # share of names behind their neighbours by surname where a list is sorted
@@ -52,13 +52,13 @@ class _Entry:
     post: str = ""
 
 
-def by_rows(passages: Sequence[Passage]) -> list[Passage]:
+def by_rows(passages: Sequence[Block]) -> list[Block]:
     """Passages with those that stand beside each other put a person to a line."""
     pieces = [_pieces(passage) for passage in passages]
     rows = rows_of(piece for own in pieces for piece in own)
     apart = {id(piece.block) for row in rows if len(row) > 1 for piece in row}
     apart |= {id(own[0].block) for own in pieces if len(own) > 1 and _stands_in_list(own)}
-    found: list[Passage] = []
+    found: list[Block] = []
     start = 0
     while start < len(passages):
         end, edges = start, list[float]()
@@ -86,7 +86,7 @@ def _without_dittos(rows: Sequence[list[Piece]]) -> list[list[Piece]]:
     return list(rows)
 
 
-def listed_in(passages: Sequence[Passage]) -> set[int]:
+def listed_in(passages: Sequence[Block]) -> set[int]:
     """Find the passages that stand in the lists of attendance, so that no name is taken for a heading.
 
     Args:
@@ -96,7 +96,7 @@ def listed_in(passages: Sequence[Passage]) -> set[int]:
         Their indexes. A list goes on under its label while names follow that are set like the first.
     """
     found: set[int] = set()
-    first: Passage | None = None
+    first: Block | None = None
     under = False
     for at, passage in enumerate(passages):
         if is_label(passage.text):
@@ -104,16 +104,16 @@ def listed_in(passages: Sequence[Passage]) -> set[int]:
         elif passage.label is None and _label_beside(passage.text):
             under, first = True, passage
             found.add(at)
-        elif under and (passage.aside or all(_KEY.fullmatch(text) or is_entry(text) for text in _texts(passage))):
+        elif under and (passage.seat.aside or all(_KEY.fullmatch(text) or is_entry(text) for text in _texts(passage))):
             first = first or passage
-            under = passage.aside or (passage.set_apart, not passage.label) == (first.set_apart, not first.label)
+            under = passage.seat.aside or (passage.set_apart, not passage.label) == (first.set_apart, not first.label)
             found |= {at} if under else set()
         else:
             under = False
     return found
 
 
-def _texts(passage: Passage) -> list[str]:
+def _texts(passage: Block) -> list[str]:
     return [piece.text for piece in _pieces(passage)] or [passage.text]
 
 
@@ -133,10 +133,10 @@ def _stands_in_list(pieces: Sequence[Piece]) -> bool:
     return all(is_label(piece.text) or _is_told(piece.text) or is_entry(piece.text) for piece in pieces)
 
 
-def _pieces(passage: Passage) -> list[Piece]:
+def _pieces(passage: Block) -> list[Piece]:
     """The pieces of a passage that may stand in a row; none of running text and of what is numbered, but names."""
     block = passage.sources[0] if len(passage.sources) == 1 else None
-    if not isinstance(block, Block) or passage.text != block.text:
+    if block is None or passage.text != block.text:
         return []
     label = block.label if block.label and any(map(str.isalnum, block.label)) else ""
     if label and not _names(block.text):  # names may be counted: "1. Ann Ash"
@@ -171,7 +171,7 @@ def runs_on(above: str, below: str) -> bool:
     return _IN_PROSE.search(above) is not None or below[:1].islower() or above.endswith(("-", "–", "&", " and", " of"))
 
 
-def lists_in(rows: Sequence[Sequence[Piece]], *, down: bool = False) -> list[Passage]:
+def lists_in(rows: Sequence[Sequence[Piece]], *, down: bool = False) -> list[Block]:
     """The labels of a region and the people under each, a passage for each; nothing where no column names people.
 
     Args:
@@ -187,7 +187,7 @@ def lists_in(rows: Sequence[Sequence[Piece]], *, down: bool = False) -> list[Pas
     ]
     if told and sum(map(len, rows)) > len(told):  # "Clerk: Ann Ash", beside those present
         others = rows_of(piece for row in rows for piece in row if piece not in told)
-        return [*(replace(_passage(piece.text, piece), aside=True) for piece in told), *lists_in(others, down=down)]
+        return [*(replace(_passage(piece.text, piece), seat=ASIDE) for piece in told), *lists_in(others, down=down)]
     head = next((at for at, row in enumerate(rows) if len(labels_in(row)) > 1), None)
     if head is not None:
         columns = _underlabels_in([piece for row in rows[head:] for piece in row], labels_in(rows[head]))
@@ -209,7 +209,7 @@ def lists_in(rows: Sequence[Sequence[Piece]], *, down: bool = False) -> list[Pas
     names = _columns_of_names([rest for _, rest in marked], edges)
     if not names:
         return [_passage(piece.text, piece) for piece in (*marked[0][0], *marked[0][1])] if len(marked) == 1 else []
-    found: list[Passage] = []
+    found: list[Block] = []
     entries: list[_Entry] = []
     for labels, rest in marked:
         if labels or not rest:
@@ -366,7 +366,7 @@ def _take_row(row: Sequence[Piece], edges: _Edges, names: set[int], entries: lis
             entries.append(_Entry(replace(row[0], text=" ".join(before)), 0))
 
 
-def _people(entries: Sequence[_Entry], names: set[int], *, down: bool) -> Iterator[Passage]:
+def _people(entries: Sequence[_Entry], names: set[int], *, down: bool) -> Iterator[Block]:
     """A passage for each person: down the columns where that gives the order of surnames, else row by row."""
     if len(names) > 1:
         columns = sorted(entries, key=lambda entry: entry.column)
@@ -382,5 +382,5 @@ def _in_order(entries: Sequence[_Entry]) -> int:
     return sum(a <= b for a, b in pairwise(surnames))
 
 
-def _passage(text: str, piece: Piece) -> Passage:
-    return Passage(text=text, sources=[piece.block], bold=piece.block.bold, underlined=piece.block.underlined)
+def _passage(text: str, piece: Piece) -> Block:
+    return Block(text=text, sources=(piece.block,), bold=piece.block.bold, underlined=piece.block.underlined)

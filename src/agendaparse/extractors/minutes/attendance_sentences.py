@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from agendaparse.extractors.context import Citable
+from agendaparse.document import Block
 from agendaparse.extractors.minutes.attendance_names import people_listed
 from agendaparse.extractors.minutes.roster import Entry, Roster, status_of
 from agendaparse.grammar import lazy_regex as regex
@@ -10,7 +10,6 @@ from agendaparse.grammar.attendance_words import AttendanceKind, attendance_labe
 from agendaparse.grammar.decisions import sentence_end
 from agendaparse.grammar.known import find_known
 from agendaparse.grammar.people import PersonText, find_people, is_job_title, parse_people
-from agendaparse.roles.minutes import Passage
 
 TELLS = regex.compile(
     r"apolog|ymddiheur|unable\s+to|virtual|remote|online|\bvia\b|video|telephone|\balso\b|attend|absent|substitut|place\s+of|deputi|behalf|"
@@ -69,7 +68,7 @@ _FOR_A_PART = regex.compile(r"\s+(?:for|until)\b(?!\s+(?:the|this)\s+meeting)")
 _WHO_CHAIRED = regex.compile(r"\s*(?:,[^,.;]{3,40},)?\s*(?:then\s+)?")  # ", Vice Chair, chaired the meeting"
 
 
-def take_sentences(passage: Passage, roster: Roster) -> bool:
+def take_sentences(passage: Block, roster: Roster) -> bool:
     """Sentences that tell attendance; says whether the passage was one."""
     text, start, told = passage.text, 0, False
     absent: list[PersonText] = []
@@ -80,7 +79,7 @@ def take_sentences(passage: Passage, roster: Roster) -> bool:
     return told
 
 
-def take_stand_in(absent: PersonText, roster: Roster, sources: list[Citable]) -> None:
+def take_stand_in(absent: PersonText, roster: Roster, sources: list[Block]) -> None:
     """Take who stands in brackets behind an absent Member: "Councillor Ash (substitute: Councillor Elm)"."""
     for note in absent.notes:
         match = _STAND_IN.fullmatch(note)
@@ -89,7 +88,7 @@ def take_stand_in(absent: PersonText, roster: Roster, sources: list[Citable]) ->
             roster.substitute(people[0], absent, sources)
 
 
-def _take_sentence(sentence: str, sources: list[Citable], absent: list[PersonText], roster: Roster) -> bool:
+def _take_sentence(sentence: str, sources: list[Block], absent: list[PersonText], roster: Roster) -> bool:
     if _SUBSTITUTES.search(sentence) and _take_substitution(sentence, sources, absent, roster):
         return True
     told = _told(sentence, roster)
@@ -138,7 +137,7 @@ def _absent(sentence: str) -> list[PersonText]:
     ]
 
 
-def _take_chair(sentence: str, sources: list[Citable], roster: Roster) -> bool:
+def _take_chair(sentence: str, sources: list[Block], roster: Roster) -> bool:
     """Take "The meeting was chaired by Ann Ash", "Ann Ash in the Chair"."""
     chaired = _CHAIRED.search(sentence)
     if chaired is None or attendance_label(sentence) is not None:
@@ -156,7 +155,7 @@ def _take_chair(sentence: str, sources: list[Citable], roster: Roster) -> bool:
     return bool(people)
 
 
-def _take_substitution(sentence: str, sources: list[Citable], absent: list[PersonText], roster: Roster) -> bool:
+def _take_substitution(sentence: str, sources: list[Block], absent: list[PersonText], roster: Roster) -> bool:
     """Take "Cllr Ash would be substituting for Cllr Elm", or "Cllr Ash attended as substitute" after an apology."""
     people = find_people(sentence)
     if len(people) == 2 and _FOR.search(sentence[: people[1].start]):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from agendaparse.document import Block
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.passages import cite
 from agendaparse.grammar import lazy_regex as regex
@@ -12,7 +13,7 @@ from agendaparse.grammar.decisions import decision_kind, recommended_to
 from agendaparse.grammar.naming import name_case
 from agendaparse.models import Clause, Resolution, ResolutionClause
 from agendaparse.roles.minutes.decisions import Decision, opens_series
-from agendaparse.roles.minutes.passages import Passage, texts
+from agendaparse.roles.minutes.passages import texts
 
 _LABEL_LAST = regex.compile(r"(?<!\S)[(\[]?[\p{L}\d]{1,4}[.)\]]?\s*$")
 
@@ -65,7 +66,7 @@ def _clause_texts(decision: Decision, ctx: Context) -> tuple[Clause, ...]:
         sources = [source for p in (decision.first, *decision.members) for source in p.sources]
         return tuple(Clause(label=c.label, text=c.text, where=ctx.where(sources, text=c.text)) for c in inline)
     kind = labelled[0].number.kind if labelled[0].number else ""
-    groups: list[list[Passage]] = []
+    groups: list[list[Block]] = []
     for passage in decision.members:
         own = passage.number is not None and passage.label is not None and _same_rank(passage, labelled[0], kind)
         if own:
@@ -84,7 +85,7 @@ def _clause_texts(decision: Decision, ctx: Context) -> tuple[Clause, ...]:
     )
 
 
-def _same_rank(passage: Passage, first: Passage, kind: str) -> bool:
+def _same_rank(passage: Block, first: Block, kind: str) -> bool:
     """Whether a label counts in the same series as the first clause's: "(b)" after "(a)", not "i." below it."""
     a, b = first.number, passage.number
     if a is None or b is None or a.style != b.style:

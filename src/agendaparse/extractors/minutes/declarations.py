@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from agendaparse.document import Table
+from agendaparse.document import Block, Table
 from agendaparse.extractors.context import Citable, Context
 from agendaparse.extractors.minutes.people import make_person
 from agendaparse.grammar import lazy_regex as regex
@@ -19,7 +19,6 @@ from agendaparse.grammar.declarations import (
 from agendaparse.grammar.minutes_words import APOLOGIES_TITLE, DECLARATIONS_TITLE
 from agendaparse.grammar.people import PersonText, is_person_name, parse_people, same_person
 from agendaparse.models import Declaration
-from agendaparse.roles.minutes import Passage
 from agendaparse.roles.minutes.reading import passages_in
 
 _MEMBER_HEAD = regex.compile(
@@ -38,7 +37,7 @@ class _Draft:
 
 
 def read_declarations(
-    title: str | None, body: Sequence[Passage], names: Sequence[PersonText], ctx: Context
+    title: str | None, body: Sequence[Block], names: Sequence[PersonText], ctx: Context
 ) -> tuple[Declaration, ...]:
     """Read the declarations of a minute.
 
@@ -71,16 +70,16 @@ def read_declarations(
     )
 
 
-def _by_member(body: Sequence[Passage]) -> Iterator[Passage]:
+def _by_member(body: Sequence[Block]) -> Iterator[Block]:
     """The passages of an item on declarations; a Member in one line or column and the interest in the next are one."""
-    before: Passage | None = None
+    before: Block | None = None
     for passage in body:
         if passage.number is not None and passage.number.raw[:1].isalpha():  # "Item 6 - Councillor Ash"
             passage = replace(passage, text=f"{passage.label} - {passage.text}")
         said = passage.bullet or _DASH.match(passage.text) or NAMED_INTEREST.search(passage.text)
         if before is not None and is_person_name(before.text) and said:
             text = f"{before.text} - {_DASH.sub('', passage.text, count=1)}"
-            sources = [*before.sources, *passage.sources]
+            sources = before.sources + passage.sources
             yield replace(passage, text=text, sources=sources)
         else:
             yield passage
@@ -109,7 +108,7 @@ def _read_table(table: Table, names: Sequence[PersonText], drafts: list[_Draft])
             _take(drafts, DeclarationText(person, person.raw, " – ".join(told) or None), list(row))
 
 
-def _take(drafts: list[_Draft], found: DeclarationText, sources: list[Citable]) -> None:
+def _take(drafts: list[_Draft], found: DeclarationText, sources: Sequence[Citable]) -> None:
     for draft in drafts:
         same = found.person and draft.first.person and same_person(found.person, draft.first.person)
         if same or (found.person is None and draft.first.person is None and found.who == draft.first.who):

@@ -6,10 +6,11 @@ It is read as the heading of an agenda is; only what is peculiar to minutes stan
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
-from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.document import Block, Item
+from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.meeting import note_year
 from agendaparse.extractors.minutes.closing import read_closing
@@ -22,10 +23,9 @@ from agendaparse.grammar.labels import label_field
 from agendaparse.grammar.meeting_times import find_meeting_times
 from agendaparse.grammar.minutes_words import DRAFT
 from agendaparse.roles.front.bodies import committee_of, council_of
-from agendaparse.roles.front.lines import Front, FrontLine, lines_of_items
+from agendaparse.roles.front.lines import Front, lines_of_items
 from agendaparse.roles.front.venue import venue_of
 from agendaparse.roles.front.when import Moment, moments_of, time_of
-from agendaparse.roles.minutes import Passage
 from agendaparse.split.paper import Paper
 
 DRAFTED = ("watermark", "running_head", "running_foot")  # where a page says that it is a draft
@@ -99,9 +99,9 @@ def read_heading(paper: Paper, outline: Outline, ctx: Context) -> HeadingBlock:
     return heading
 
 
-def _heading_of(preamble: Sequence[Passage]) -> list[Item]:
+def _heading_of(preamble: Sequence[Block]) -> list[Item]:
     """What stands before the first item and tells no attendance; a title ends a list of names that stands above it."""
-    found: list[Item] = []
+    found: list[Block] = []
     attended = False
     for passage in preamble:
         if _TITLE.search(passage.text) and not _APPROVAL.search(passage.text):
@@ -110,12 +110,12 @@ def _heading_of(preamble: Sequence[Passage]) -> list[Item]:
             attended = True
         if attended and not _TELLS.match(passage.text) and not _FROM_TO.search(passage.text):
             continue
-        for source in passage.sources:
-            parts: Sequence[Item] = (
-                source.blocks if isinstance(source, Cell) else [source] if isinstance(source, (Block, Table)) else []
-            )
-            found.extend(part for part in parts if not any(part is one for one in found))
-    return found
+        found.append(passage)
+    return _as_printed(found)
+
+
+def _as_printed(passages: Iterable[Block]) -> list[Item]:
+    return [source.table or source for source in sources_of(passages)]
 
 
 def _opening_of(outline: Outline) -> list[Item]:
@@ -123,8 +123,7 @@ def _opening_of(outline: Outline) -> list[Item]:
     bare = next((at for at, item in enumerate(outline.items) if item.body), 0)  # titles with nothing under them
     passages = [*outline.preamble, *(p for item in outline.items[: bare + 1] for p in item.sources)]
     passages += [p for item in outline.items[bare : bare + 1] for p in item.body[:BEGINNING]]
-    told = (source for passage in passages if not _ANOTHER.search(passage.text) for source in passage.sources)
-    return [source for source in told if isinstance(source, (Block, Table))]
+    return _as_printed(passage for passage in passages if not _ANOTHER.search(passage.text))
 
 
 def _names(front: Front, ctx: Context) -> tuple[str | None, str | None]:
@@ -139,7 +138,7 @@ def _names(front: Front, ctx: Context) -> tuple[str | None, str | None]:
     return council.name if council else None, next(filter(is_committee, told), name)  # "Decision taken by: Cabinet"
 
 
-def _first_line(lines: Sequence[FrontLine]) -> str | None:
+def _first_line(lines: Sequence[Block]) -> str | None:
     """What the heading begins with: minutes of a body without a word for one ("Leisure and Community Services")."""
     text = lines[0].text.strip(" ,:;.–—-|") if lines else ""
     named = not find_dates(text) and not _TITLE.search(text) and not _PAPER.search(text)

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from agendaparse.extractors.context import Citable, Context
+from agendaparse.document import Block
+from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.people import make_person
 from agendaparse.extractors.minutes.votes import VoteDraft
 from agendaparse.grammar.motions import MotionKind, strip_quotes
@@ -13,7 +14,7 @@ from agendaparse.grammar.people import PersonText
 from agendaparse.grammar.results import Result
 from agendaparse.grammar.votes import Outcome
 from agendaparse.models import Motion
-from agendaparse.roles.minutes.passages import Passage, texts
+from agendaparse.roles.minutes.passages import texts
 
 
 @dataclass(slots=True)
@@ -29,9 +30,9 @@ class MotionDraft:
     vote: VoteDraft | None = None
     label: str | None = None
     formal: bool = True
-    sources: list[Citable] = field(default_factory=list)
+    sources: list[Block] = field(default_factory=list)
 
-    def say(self, words: Sequence[Passage], *, above: bool = False) -> None:
+    def say(self, words: Sequence[Block], *, above: bool = False) -> None:
         """Take in words that stand in passages of their own, below its movers or above them."""
         if words:
             self.text = strip_quotes(f"{self.text or ''} {texts(words)}") or None

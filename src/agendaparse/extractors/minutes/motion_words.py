@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence, Set
 
+from agendaparse.document import Block
 from agendaparse.extractors.minutes.voters import is_known
 from agendaparse.extractors.minutes.voting import read_recorded_vote
 from agendaparse.grammar import lazy_regex as regex
@@ -11,7 +12,7 @@ from agendaparse.grammar.motions import Move, find_moves
 from agendaparse.grammar.people import PersonText
 from agendaparse.grammar.results import Result, find_results
 from agendaparse.grammar.votes import outcome_of
-from agendaparse.roles.minutes import Passage
+from agendaparse.roles.minutes.passages import opening_of
 from agendaparse.roles.minutes.quotations import quotation_end
 
 LONGEST_MOTION = 60  # passages
@@ -30,7 +31,7 @@ ENDS_IN_OUTCOME = regex.compile(  # "... be adopted as published. Carried."
 """The word behind a motion's own words that says what came of it."""
 
 
-def opens_quote(passage: Passage) -> bool:
+def opens_quote(passage: Block) -> bool:
     """Say whether a passage opens with a quotation mark."""
     return passage.text.startswith(_OPENING_QUOTES)
 
@@ -45,13 +46,13 @@ def movers_alone(text: str, names: Sequence[PersonText]) -> tuple[PersonText, Pe
 
 
 def words_below(
-    body: Sequence[Passage],
+    body: Sequence[Block],
     index: int,
     starts: Set[int],
     names: Sequence[PersonText],
     *,
     follows: bool,
-) -> list[Passage]:
+) -> list[Block]:
     """The words of a motion in the passages below: a quotation, or what "as follows" announces.
 
     Args:
@@ -74,11 +75,11 @@ def words_below(
         return []
     if (end := quotation_end(body, at)) > at:
         return list(body[at : end + 1])
-    taken: list[Passage] = []
+    taken: list[Block] = []
     for passage in body[at : at + LONGEST_MOTION]:
         if passage.table is not None or (id(passage) in starts and not (quoted and not taken)):
             break
-        if passage.opening is not None:
+        if opening_of(passage) is not None:
             break
         if taken and not (quoted or _goes_on(passage, taken, names)):
             break
@@ -90,7 +91,7 @@ def words_below(
     return taken
 
 
-def _goes_on(passage: Passage, taken: Sequence[Passage], names: Sequence[PersonText]) -> bool:
+def _goes_on(passage: Block, taken: Sequence[Block], names: Sequence[PersonText]) -> bool:
     """Whether the words of a motion run on: the same italics, or the list that it opens."""
     if find_moves(passage.text, names) or (find_results(passage.text) and not passage.label):
         return False

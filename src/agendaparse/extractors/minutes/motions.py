@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from agendaparse.document import Block
 from agendaparse.extractors.minutes.motion_drafts import MotionDraft, amended_since, motion_of
 from agendaparse.extractors.minutes.motion_words import (
     ENDS_IN_OUTCOME,
@@ -23,7 +24,7 @@ from agendaparse.grammar.results import Result, approved_before, find_results, o
 from agendaparse.grammar.votes import Outcome, find_supporters, outcome_of, parse_division
 from agendaparse.roles.minutes.decisions import Decision
 from agendaparse.roles.minutes.paragraphs import Paragraph
-from agendaparse.roles.minutes.passages import Passage, texts
+from agendaparse.roles.minutes.passages import texts
 from agendaparse.roles.minutes.quotations import quotation_end
 
 _MOVER_FIRST = regex.compile(r"[(\[]?\s*(?:proposed|moved|proposer|mover|prop)\b", regex.IGNORECASE)
@@ -41,11 +42,11 @@ class MotionReader:
 
     def __init__(
         self,
-        body: Sequence[Passage],
+        body: Sequence[Block],
         paragraphs: Sequence[Paragraph],
         decisions: Sequence[Decision],
         names: Sequence[PersonText],
-        heading: Passage | None = None,
+        heading: Block | None = None,
     ) -> None:
         """Take the passages of a minute and what was found in them."""
         self._heading = heading
@@ -96,7 +97,7 @@ class MotionReader:
         quoted = next((at for at, passage in enumerate(self._body[:MOST_ABOVE]) if opens_quote(passage)), 0)
         return quoted + self._words_below(self._headed, moves[0], quoted - 1)
 
-    def _moved_as_a_whole(self, heading: Passage, proposer: PersonText, seconder: PersonText) -> int:
+    def _moved_as_a_whole(self, heading: Block, proposer: PersonText, seconder: PersonText) -> int:
         """A minute that is one motion, headed by its movers ("S. Ash, J. Elm:"): its words run to the outcome."""
         plain = ((at, p) for at, p in enumerate(self._body, 1) if p.table is None)
         ends = ((at, match) for at, p in plain if (match := ENDS_IN_OUTCOME.search(p.whole)) is not None)
@@ -110,7 +111,7 @@ class MotionReader:
         self._put = draft
         return end
 
-    def _read_passage(self, passage: Passage, index: int) -> int:
+    def _read_passage(self, passage: Block, index: int) -> int:
         """Read one passage, and the words of a motion below it; gives the index of the last passage used."""
         moves = find_moves(passage.text, self._names)
         results = () if passage.bullet else find_results(passage.text)
@@ -157,11 +158,11 @@ class MotionReader:
         told = decision is None or self._is_told(decision.first) or not _MOVER_FIRST.match(self._body[index].text)
         return None if told else decision
 
-    def _is_told(self, passage: Passage) -> bool:
+    def _is_told(self, passage: Block) -> bool:
         """Whether a passage tells of a motion before the last."""
         return any(passage.sources[0] in motion.sources for motion in self._motions[:-1])
 
-    def _moved(self, move: Move, passage: Passage) -> MotionDraft | None:
+    def _moved(self, move: Move, passage: Block) -> MotionDraft | None:
         """The motion that is moved; None where its movers are named again, or it is seconded only now."""
         if move.proposer is not None:
             return None if self._is_told_again(move) else self._draft(move, passage)
@@ -171,7 +172,7 @@ class MotionReader:
             draft.sources.extend(passage.sources)
         return None
 
-    def _draft(self, move: Move, passage: Passage) -> MotionDraft:
+    def _draft(self, move: Move, passage: Block) -> MotionDraft:
         draft = MotionDraft(move.kind, move.proposer, move.seconder, move.text, formal=move.formal)
         draft.label = self._labels.get(id(passage))
         draft.struck.extend(passage.struck if move.text is not None else ())
@@ -213,7 +214,7 @@ class MotionReader:
         draft.say(taken)
         return len(taken)
 
-    def _resulted(self, result: Result, passage: Passage, *, moved: bool) -> None:
+    def _resulted(self, result: Result, passage: Block, *, moved: bool) -> None:
         draft = motion_of(result, self._motions, self._put, moved=moved)
         if draft is None:
             self._put = self._put if result.outcome is not None else None

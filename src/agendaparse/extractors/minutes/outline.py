@@ -5,14 +5,15 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
+from agendaparse.document import Block
 from agendaparse.extractors.minutes.attendance_rows import listed_in
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.labels import label_field
-from agendaparse.grammar.minutes_words import ITEM_REFERENCE, NEXT_MEETING
-from agendaparse.roles.minutes import Passage
+from agendaparse.grammar.minutes_words import ITEM_REFERENCE, NEXT_MEETING, item_reference
 from agendaparse.roles.minutes.broken_lines import margins_of, note_rows, split_lines
 from agendaparse.roles.minutes.lines import business_role, tell_roles
 from agendaparse.roles.minutes.owners import take_owners
+from agendaparse.roles.minutes.passages import ACTION
 from agendaparse.roles.minutes.titles import look_of
 
 ATTENDANCE = 100  # passages among which the lists of those present stand
@@ -29,21 +30,21 @@ class Heading:
     number: str | None = None
     reference: str | None = None
     group: str | None = None
-    sources: list[Passage] = field(default_factory=list)
-    body: list[Passage] = field(default_factory=list)
+    sources: list[Block] = field(default_factory=list)
+    body: list[Block] = field(default_factory=list)
 
 
 @dataclass(slots=True)
 class Outline:
     """Minutes cut into the block before the first item, the items, and the closing words."""
 
-    preamble: list[Passage]
+    preamble: list[Block]
     items: list[Heading]
-    closing: list[Passage]
-    groups: list[Passage] = field(default_factory=list)
+    closing: list[Block]
+    groups: list[Block] = field(default_factory=list)
 
 
-def find_outline(lines: Sequence[Passage]) -> Outline:
+def find_outline(lines: Sequence[Block]) -> Outline:
     """Cut minutes into preamble, items and closing words."""
     note_rows(lines[:ATTENDANCE])
     tell_roles(lines, listed_in(lines[:ATTENDANCE]))
@@ -59,7 +60,7 @@ def find_outline(lines: Sequence[Passage]) -> Outline:
     return outline
 
 
-def _grouped(lines: Sequence[Passage]) -> Outline:
+def _grouped(lines: Sequence[Block]) -> Outline:
     """Put each line where its role says."""
     outline = Outline([], [], [])
     group: str | None = None
@@ -73,14 +74,14 @@ def _grouped(lines: Sequence[Passage]) -> Outline:
             group = line.text.strip(" :")
             outline.groups.append(line)
         elif line.is_a("item reference") and last is not None and last.reference is None and len(last.body) <= MARGIN:
-            last.reference = line.reference
+            last.reference = item_reference(line.text)
             last.sources.append(line)
         else:
             (last.body if last is not None else outline.preamble).append(line)
     return outline
 
 
-def _headed(line: Passage, group: str | None) -> Heading:
+def _headed(line: Block, group: str | None) -> Heading:
     """The item that a line heads; what runs in behind its title is the first of its body."""
     end = look_of(line).end
     title = ITEM_REFERENCE.sub("", line.text[:end]).strip(" :–—-" if line.set_apart else " :.…–—-")
@@ -88,10 +89,12 @@ def _headed(line: Passage, group: str | None) -> Heading:
     label, _, subject = title.partition(":")
     if label_field(label) == "title" and (subject.strip() or rest):  # "Subject: Library Opening Hours"
         title, rest = (subject.strip(), rest) if subject.strip() else (rest, "")
-    heading = Heading(title or None, line.number.value if line.number else None, line.reference, group, [line])
+    heading = Heading(
+        title or None, line.number.value if line.number else None, item_reference(line.text), group, [line]
+    )
     if rest:
-        said = Passage(text=rest, sources=line.sources, struck=line.struck, indent=line.indent)
-        said.action, said.action_cell = line.action, line.action_cell
+        said = Block(text=rest, sources=line.sources, struck=line.struck, indent=line.indent)
+        said.hang(ACTION, *line.hung(ACTION))
         said.role = business_role(said)
         heading.body.append(said)
     return heading

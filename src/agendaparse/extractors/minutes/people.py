@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import lru_cache
 
 from agendaparse.extractors.context import Citable, Context
@@ -11,7 +12,7 @@ from agendaparse.models import Person, Where
 
 
 def make_person(
-    text: PersonText, sources: list[Citable], ctx: Context, *, where: tuple[Where, ...] | None = None
+    text: PersonText, sources: Sequence[Citable], ctx: Context, *, where: tuple[Where, ...] | None = None
 ) -> Person:
     """The record of a person as printed.
 

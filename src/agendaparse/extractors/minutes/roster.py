@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from agendaparse.extractors.context import Citable, Context
+from agendaparse.document import Block
+from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.people import find_same, make_person
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import AttendanceKind
@@ -48,8 +49,8 @@ class Entry:
     role: str | None = None
     position: str | None = None
     substituting_for: PersonText | None = None
-    sources: list[Citable] = field(default_factory=list)
-    absent_sources: list[Citable] = field(default_factory=list)
+    sources: list[Block] = field(default_factory=list)
+    absent_sources: list[Block] = field(default_factory=list)
     starred: bool = False  # what the star says is told below: "Ann Ash*" / "* Apologies were received"
 
 
@@ -102,7 +103,7 @@ class Roster:
             return True
         return any(one.status == "officer" and other.person.office for one, other in ((known, entry), (entry, known)))
 
-    def substitute(self, person: PersonText, absent: PersonText, sources: list[Citable]) -> None:
+    def substitute(self, person: PersonText, absent: PersonText, sources: list[Block]) -> None:
         """Say that a person stood in for another."""
         at = find_same(person, self.people)
         if at is None:

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from agendaparse.document import Block
 from agendaparse.document import Table as Grid
-from agendaparse.extractors.context import Citable, Context
+from agendaparse.document.texts import sources_of
+from agendaparse.extractors.context import Context
 from agendaparse.extractors.printed_tables import read_printed
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.minutes_words import ACTION_BY
 from agendaparse.models import Action, Table
-from agendaparse.roles.minutes import Passage
+from agendaparse.roles.minutes.passages import ACTION
 
 _ACTION = regex.compile(
     r"(?:actions?|gweithredu)(?:\s+(?:point|by|for|required|no\.?\s*\d+))?(?:\s*\((?P<owner>[^)]{2,40})\))?\s*(?:[:;]|\s[-–—])\s*(?P<text>.+)",
@@ -41,10 +43,10 @@ _BRACKETED = regex.compile(  # "... to be invited (PB & CW)"
 )
 
 
-def read_tables(body: Sequence[Passage], ctx: Context) -> tuple[Table, ...]:
+def read_tables(body: Sequence[Block], ctx: Context) -> tuple[Table, ...]:
     """The data tables of a minute."""
     records: list[Table] = []
-    before: Passage | None = None
+    before: Block | None = None
     for passage in body:
         if passage.table is not None:
             caption = before if before is not None and _captions(before) else None
@@ -57,7 +59,7 @@ def read_tables(body: Sequence[Passage], ctx: Context) -> tuple[Table, ...]:
     return tuple(records)
 
 
-def table_record(grid: Grid, caption: Passage | None, ctx: Context) -> Table | None:
+def table_record(grid: Grid, caption: Block | None, ctx: Context) -> Table | None:
     """A table as printed; the passage above it is its caption where it has no title of its own."""
     printed = read_printed(grid)
     if printed is None:
@@ -71,10 +73,10 @@ def table_record(grid: Grid, caption: Passage | None, ctx: Context) -> Table | N
     )
 
 
-def read_actions(body: Sequence[Passage], ctx: Context) -> tuple[Action, ...]:
+def read_actions(body: Sequence[Block], ctx: Context) -> tuple[Action, ...]:
     """The actions of a minute."""
     found: list[Action] = []
-    above: Passage | None = None
+    above: Block | None = None
     for passage in body:
         if passage.table is not None:
             continue
@@ -82,7 +84,7 @@ def read_actions(body: Sequence[Passage], ctx: Context) -> tuple[Action, ...]:
         if said is not None and said["owner"] and above is not None and not _DOES.search(said["owner"]):
             found.append(Action(text=above.text, owner=said["owner"], where=ctx.where(above.sources, passage.sources)))
             continue
-        if passage.action:
+        if passage.hung(ACTION):
             found.extend(_column_actions(passage, ctx))
         if passage.text[:2].lower() in ("ac", "gw") and _ACTION.fullmatch(passage.text) is not None:
             for match in filter(None, map(_ACTION.fullmatch, _NEXT_ACTION.split(passage.text))):
@@ -98,11 +100,10 @@ def read_actions(body: Sequence[Passage], ctx: Context) -> tuple[Action, ...]:
     return tuple(action for action in found if not _NO_ACTION.fullmatch(action.owner or action.text.strip(" .")))
 
 
-def _column_actions(passage: Passage, ctx: Context) -> list[Action]:
+def _column_actions(passage: Block, ctx: Context) -> list[Action]:
     """What an action column says beside a paragraph: whole actions ("Write to the club: Clerk"), or who acts."""
-    said = passage.action or ""
-    cell = passage.action_cell
-    beside = [cell] if cell is not None else []
+    said = "\n".join(one.text for one in passage.hung(ACTION))
+    beside = sources_of(passage.hung(ACTION))
     entries = list(_ENTRY.finditer(said))
     if entries:
         return [
@@ -123,7 +124,7 @@ def _column_actions(passage: Passage, ctx: Context) -> list[Action]:
     return [_action(entry, None, beside, ctx) for entry in said.split("\n")]
 
 
-def _action(text: str, owner: str | None, sources: Sequence[Citable], ctx: Context, told: str = "") -> Action:
+def _action(text: str, owner: str | None, sources: Sequence[Block], ctx: Context, told: str = "") -> Action:
     """An action; where nothing but names stands behind "Action:", what is to be done was told before it."""
     if owner is None and (behind := _BRACKETED.search(text)):
         text, owner = text[: behind.start()], behind["owner"]
@@ -135,6 +136,6 @@ def _action(text: str, owner: str | None, sources: Sequence[Citable], ctx: Conte
     return Action(text=text, owner=owner, due=due["due"] if due else None, where=ctx.where(sources, text=text))
 
 
-def _captions(passage: Passage) -> bool:
+def _captions(passage: Block) -> bool:
     """Whether the passage above a table is its caption: a heading or a line that ends in a colon."""
     return len(passage.text) < 160 and not passage.bullet and (passage.set_apart or passage.text.rstrip().endswith(":"))

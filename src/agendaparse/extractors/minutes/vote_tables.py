@@ -7,12 +7,12 @@ from itertools import takewhile
 
 from agendaparse.document import Block, Box, Cell, Table
 from agendaparse.document.printed import Piece, rows_of
+from agendaparse.document.texts import sources_of
 from agendaparse.extractors.minutes.voters import find_voters
 from agendaparse.extractors.minutes.votes import VoteDraft
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.people import PersonText, parse_people
 from agendaparse.grammar.votes import Side, parse_number, parse_side
-from agendaparse.roles.minutes import Passage
 
 _TICK = regex.compile(r"[xX✓✔√●•*1Yy]|yes|for|against|abstain\w*|ü|P", regex.IGNORECASE)
 MARGIN = 10.0  # points between the names and the first column of marks
@@ -75,7 +75,7 @@ def _from_rows(table: Table, names: Sequence[PersonText]) -> VoteDraft | None:
     return draft if len(draft.sides) >= 2 else None
 
 
-def placed_table(body: Sequence[Passage], start: int) -> tuple[Table, int] | None:
+def placed_table(body: Sequence[Block], start: int) -> tuple[Table, int] | None:
     """Make a table of a roll call without lines: marks that stand under "For" and "Against", beside the names.
 
     Args:
@@ -86,7 +86,7 @@ def placed_table(body: Sequence[Passage], start: int) -> tuple[Table, int] | Non
         The table and the index after its last passage; None where none begins here.
     """
     short = takewhile(lambda one: len(one.lines) == 1 and len(one.text) <= LONGEST_CELL, body[start:])
-    blocks = [source for passage in short for source in passage.sources if isinstance(source, Block)]
+    blocks = sources_of(short)
     rows = rows_of(Piece(block.text, block.lines[0].page, block.lines[0].box, block) for block in blocks)
     while rows and len(rows[-1]) < 2:  # a Member without a mark was out of the room
         rows.pop()

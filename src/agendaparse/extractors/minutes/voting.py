@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from agendaparse.document import Block
 from agendaparse.extractors.minutes.vote_tables import placed_table, read_vote_table
 from agendaparse.extractors.minutes.voters import find_voters, is_known, split_count
 from agendaparse.extractors.minutes.votes import SideDraft, VoteDraft
@@ -11,14 +12,13 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decisions import sentence_end
 from agendaparse.grammar.people import PersonText
 from agendaparse.grammar.votes import parse_side
-from agendaparse.roles.minutes import Passage
 
 _SIDES = regex.compile(r"(?<=[\p{L}\d).;])\s+(?=(?:Against|For|Abstain(?:ed|ing)?|Abstentions?)\b[^:()]{0,16}[:(])")
 LONGEST = 2000  # letters of a paragraph that names those on one side, or all
 
 
 def read_recorded_vote(
-    body: Sequence[Passage], start: int, names: Sequence[PersonText] = ()
+    body: Sequence[Block], start: int, names: Sequence[PersonText] = ()
 ) -> tuple[VoteDraft, int] | None:
     """Read a recorded vote that begins at a passage.
 
@@ -52,7 +52,7 @@ def read_recorded_vote(
     return draft, end
 
 
-def _read_lines(draft: VoteDraft, body: Sequence[Passage], start: int, names: Sequence[PersonText]) -> int:
+def _read_lines(draft: VoteDraft, body: Sequence[Block], start: int, names: Sequence[PersonText]) -> int:
     """Read sides that have a line each, with the names behind or below; gives the index after the last."""
     current: SideDraft | None = None
     for index, passage in enumerate(body[start:], start):
@@ -75,6 +75,6 @@ def _read_lines(draft: VoteDraft, body: Sequence[Passage], start: int, names: Se
     return len(body)
 
 
-def _lacks(side: SideDraft, passage: Passage, names: Sequence[PersonText]) -> bool:
+def _lacks(side: SideDraft, passage: Block, names: Sequence[PersonText]) -> bool:
     """Whether more names belong to a side: none is told yet, fewer than were counted, or one goes on who attends."""
     return not side.voters or (is_known(passage.text, names) if side.count is None else len(side.voters) < side.count)

@@ -6,6 +6,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby
 
+from agendaparse.document import Block
+from agendaparse.document.texts import sources_of
 from agendaparse.extractors.contacts import tells_whom_to_ask
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
@@ -14,7 +16,7 @@ from agendaparse.grammar.text import fold, join_lines
 from agendaparse.models.report import BackgroundPaper
 from agendaparse.roles.report.anatomy import Entry, Section
 from agendaparse.roles.report.lists import names_columns
-from agendaparse.roles.report.pieces import Piece, blocks_of, piece_of, rows_of
+from agendaparse.roles.report.pieces import is_entire, piece_of, rows_of
 
 _NONE = regex.compile(
     r"(?:there\s+(?:are|were|is)\s+)?(?:no(?:ne|t\s+applicable|t\s+attached|thing)?|n/a|nil|dim)(?:\s+(?:background|papers?|documents?|appendix|"
@@ -51,10 +53,10 @@ _ENDS = regex.compile(  # what may stand behind the list: who signs, what became
 _STARTS = regex.compile(r"(?=\b(?:Appendix|Annex)\s+(?:\d{1,2}|[A-Z])\b\s*[-–:.])")
 
 
-def appendices_of(labels: Sequence[Entry], sections: Sequence[Section]) -> tuple[tuple[str, ...], list[Piece]]:
+def appendices_of(labels: Sequence[Entry], sections: Sequence[Section]) -> tuple[tuple[str, ...], list[Block]]:
     """The appendices attached, and what stands in their list without being one."""
     found: list[str] = []
-    left: list[Piece] = []
+    left: list[Block] = []
     for entry in labels:
         if entry.kind == "appendices":
             found.extend(filter(None, map(_attached, _parted(entry.texts))))
@@ -73,11 +75,11 @@ def _parted(texts: Sequence[str]) -> list[str]:
     return [part.strip(" ;,") for text in texts for part in _STARTS.split(text) if any(map(str.isalpha, part))]
 
 
-def _from_list(section: Section, found: list[str], left: list[Piece]) -> None:
+def _from_list(section: Section, found: list[str], left: list[Block]) -> None:
     """The appendices under a heading, in lines or in a table; what is no name of one goes to `left`."""
     named = any(_begins(piece) for piece in section.pieces)
     for group in _entries(section, left):
-        first, tabled = group[0], group[0].grid == "list"
+        first, tabled = group[0], group[0].seat.grid == "list"
         text = " ".join(piece.text if is_appendix(piece) else piece.whole for piece in group).strip()
         listed, words = tabled or first.label is not None or _begins(first), len(text.split())
         sentence = words > 12 and text[-1:] == "." and (first.label is None and (not listed or _VERB.search(text)))
@@ -90,12 +92,12 @@ def _from_list(section: Section, found: list[str], left: list[Piece]) -> None:
         found.extend(filter(None, names))
 
 
-def is_appendix(piece: Piece) -> bool:
+def is_appendix(piece: Block) -> bool:
     """Whether an entry of a list of papers is an appendix ("Appendix A - Map") and not a paper elsewhere."""
     return read_appendix(piece.text) is not None and piece.label is not None
 
 
-def _begins(piece: Piece) -> bool:
+def _begins(piece: Block) -> bool:
     return _ATTACHED.fullmatch(piece.text) is not None and piece.words > 1
 
 
@@ -111,10 +113,10 @@ def _attached(text: str) -> str | None:
 
 def background_of(
     labels: Sequence[Entry], sections: Sequence[Section], ctx: Context
-) -> tuple[tuple[BackgroundPaper, ...], list[Piece]]:
+) -> tuple[tuple[BackgroundPaper, ...], list[Block]]:
     """The background papers with their links, and what stands in their list without being one."""
-    found: list[tuple[str, str | None, list[Piece]]] = []
-    left: list[Piece] = []
+    found: list[tuple[str, str | None, list[Block]]] = []
+    left: list[Block] = []
     for entry in labels:
         if entry.kind == "background_papers":
             for piece, text in zip(entry.pieces, entry.texts, strict=True):
@@ -133,18 +135,18 @@ def background_of(
                 for part, text in _parts(first):
                     _paper(part, text, found, left)
     papers = tuple(
-        BackgroundPaper(title=title, url=url, where=ctx.where(blocks_of(pieces)) if pieces else ())
+        BackgroundPaper(title=title, url=url, where=ctx.where(sources_of(pieces)) if pieces else ())
         for title, url, pieces in found
     )
     return papers, left
 
 
-def _columns(piece: Piece) -> list[str]:
+def _columns(piece: Block) -> list[str]:
     """The texts of a line that wide gaps part."""
     return [segment.text for segment in piece.lines[0].segments] if len(piece.lines) == 1 else [piece.text]
 
 
-def _entries(section: Section, left: list[Piece]) -> Iterator[list[Piece]]:
+def _entries(section: Section, left: list[Block]) -> Iterator[list[Block]]:
     """The entries of a list, those in columns by rows; behind the word that there are none stands only who signs."""
     rows = list(rows_of(section.pieces))
     end = next((index for index, row in enumerate(rows) if _ENDS.match(row[0].text)), len(rows))
@@ -153,11 +155,11 @@ def _entries(section: Section, left: list[Piece]) -> Iterator[list[Piece]]:
         left.extend(said if said[0].words > 3 and section.kind == "background_papers" else ())
     left.extend(piece for row in rows[end:] for piece in row)
     for row in rows[:end]:
-        entries = [row] if len({piece.place for piece in row}) > 1 else [[piece] for piece in row]
+        entries = [row] if len({piece.seat.place for piece in row}) > 1 else [[piece] for piece in row]
         yield from (entry for entry in entries if not _NONE.fullmatch(" ".join(piece.whole for piece in entry)))
 
 
-def _paper(piece: Piece, text: str, found: list[tuple[str, str | None, list[Piece]]], left: list[Piece]) -> None:
+def _paper(piece: Block, text: str, found: list[tuple[str, str | None, list[Block]]], left: list[Block]) -> None:
     """Take in a paper with its address, or an address below its paper; a sentence on the list goes to `left`."""
     text = text.strip()
     words = len(text.split())
@@ -183,13 +185,13 @@ def _paper(piece: Piece, text: str, found: list[tuple[str, str | None, list[Piec
     found.append((text, url, [piece]))
 
 
-def _parts(piece: Piece) -> list[tuple[Piece, str]]:
+def _parts(piece: Block) -> list[tuple[Block, str]]:
     """The papers of one paragraph: each line with its own link, else what semicolons part."""
     lines = piece.lines
-    if len(lines) > 1 and len(piece.links) > 1 and piece.entire:
+    if len(lines) > 1 and len(piece.links) > 1 and is_entire(piece):
         links = [{run.link for run in line.runs if run.text.strip()} for line in lines]
         if all(len(each) == 1 and None not in each for each in links):
-            found: list[tuple[Piece, str]] = []
+            found: list[tuple[Block, str]] = []
             for (link,), grouped in groupby(zip(links, lines, strict=True), key=lambda pair: pair[0]):
                 own = [line for _, line in grouped]
                 part = piece_of(replace(piece.sources[0], lines=own, links=(link,) if link else ()))

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from agendaparse.document import Block
+from agendaparse.document.texts import sources_of
 from agendaparse.extractors.contacts import Said, gather, united
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
@@ -15,7 +17,7 @@ from agendaparse.grammar.people import find_people, parse_people
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import Contact, Person
 from agendaparse.roles.report.anatomy import Anatomy, Entry, Section
-from agendaparse.roles.report.pieces import Piece, blocks_of, rows_of
+from agendaparse.roles.report.pieces import is_entire, rows_of
 
 _NONE = frozenset(("", "none", "n/a", "not applicable", "tbc", "all", "-", "na", "nil"))
 _HOLDER = regex.compile(
@@ -56,7 +58,7 @@ def portfolio_holders_of(anatomy: Anatomy, ctx: Context) -> tuple[Person, ...]:
         for found in parse_people(text, listed=named(text)[0] is not None) or find_people(text):
             person = Person(
                 name=found.name, office=found.office, post_nominals=found.post_nominals, raw=found.raw,
-                where=ctx.where(blocks_of(pieces), text=found.raw),
+                where=ctx.where(sources_of(pieces), text=found.raw),
             )  # fmt: skip
             if not any(fold(person.name) == fold(other.name) for other in people):
                 people.append(person)
@@ -78,7 +80,7 @@ def _labelled(labels: Sequence[Entry]) -> Iterator[Said]:
                 for line in [line.text for line in piece.lines] if text == piece.whole and piece.lines else [text]:
                     both = line.split(" and ")
                     for part in both if all(map(is_name, both)) else _PARTS.split(line):
-                        yield Said(part, blocks_of([piece]), kind)
+                        yield Said(part, sources_of([piece]), kind)
                         kind = None
 
 
@@ -86,17 +88,19 @@ def _columns_of(section: Section) -> Iterator[Iterator[Said]]:
     """The lines under a heading: one below the other in each column, or in rows that tell of one each."""
     rows = [own for row in rows_of(section.pieces) if (own := _without_label(row))]
     pieces = [piece for row in rows for piece in row]
-    columns = [[piece for piece in pieces if piece.place == place] for place in sorted({p.place for p in pieces})]
+    columns = [
+        [piece for piece in pieces if piece.seat.place == place] for place in sorted({p.seat.place for p in pieces})
+    ]
     for column in [pieces] if all(map(_of_one, rows)) else columns:
         yield (Said(line, piece.sources) for piece in column for line in _lines_of(piece))
 
 
-def _lines_of(piece: Piece) -> list[str]:
-    lines = [line.text for line in piece.lines] if piece.entire and piece.lines else piece.whole.split("\n")
+def _lines_of(piece: Block) -> list[str]:
+    lines = [line.text for line in piece.lines] if is_entire(piece) and piece.lines else piece.whole.split("\n")
     return [lines[0].removeprefix(piece.label or "").strip(), *lines[1:]]
 
 
-def _without_label(row: Sequence[Piece]) -> Sequence[Piece]:
+def _without_label(row: Sequence[Block]) -> Sequence[Block]:
     """The values of a row of contact details; nothing where its label tells of others, such as those consulted."""
     told = (*BACK_FIELDS, "author", "title")
     if len(row) < 2:
@@ -107,7 +111,7 @@ def _without_label(row: Sequence[Piece]) -> Sequence[Piece]:
     return row[1:] if label_field(row[0].text) in told else ()
 
 
-def _of_one(row: Sequence[Piece]) -> bool:
+def _of_one(row: Sequence[Block]) -> bool:
     """Whether a row tells of one person: name, post, number and address in their columns."""
     emails, numbers = (
         [found for piece in row for found in find(piece.text)] for find in (find_emails, find_telephones)

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import takewhile
 
-from agendaparse.document import Table
+from agendaparse.document import Block, Table
+from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.rag import holds_status
 from agendaparse.extractors.reports.back import appendices_of, background_of
@@ -29,7 +30,7 @@ from agendaparse.roles.report.anatomy import Anatomy, Section
 from agendaparse.roles.report.flow import flow_of
 from agendaparse.roles.report.grids import lists_implications
 from agendaparse.roles.report.parts import read_anatomy
-from agendaparse.roles.report.pieces import Flow, Piece, blocks_of
+from agendaparse.roles.report.pieces import Flow
 from agendaparse.roles.report.signatures import take_signatures
 from agendaparse.roles.report.titles import names_council
 from agendaparse.split.paper import Paper
@@ -76,7 +77,7 @@ def extract_report(paper: Paper, appendices: Sequence[Paper], ctx: Context) -> R
         "appendices": appended,
         "background_papers": background,
         "signatories": tuple(
-            Signatory(name=name, role=role, where=ctx.where(blocks_of(pieces))) for name, role, pieces in signatures
+            Signatory(name=name, role=role, where=ctx.where(sources_of(pieces))) for name, role, pieces in signatures
         ),
         "tables": tuple(record for _, record in tables),
         "where": ctx.where(paper.items),
@@ -152,7 +153,7 @@ def _heads(sections: Sequence[Section], index: int) -> bool:
     return any(sections[i].numbered or not is_implication(sections[i], sections, i) for i in under)
 
 
-def _said(piece: Piece, block: Report) -> bool:
+def _said(piece: Block, block: Report) -> bool:
     """Whether a loose line of the title block is held by a field: title, committee with date, classification."""
     role = piece.sources[0].role
     if (role and role.name == "title") or (block.author is not None and block.author in piece.text):

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import takewhile
 
-from agendaparse.document import Cell, Table
+from agendaparse.document import Block, Cell, Table
+from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.reports.body import text_of
 from agendaparse.grammar import lazy_regex as regex
@@ -18,7 +19,7 @@ from agendaparse.grammar.report_headings import (
 from agendaparse.models.report import EqualityAnswer, Implication
 from agendaparse.roles.report.anatomy import Section
 from agendaparse.roles.report.grids import LONG_LINE, lists_implications
-from agendaparse.roles.report.pieces import Piece, blocks_of, rows_of
+from agendaparse.roles.report.pieces import is_numbered, rows_of
 
 _QUESTION = regex.compile(r"(?:question|equality\s+question|consideration|issue)s?\b.{0,40}", regex.IGNORECASE)
 _ANSWER = regex.compile(r"(?:answer|yes\s*/\s*no|response|y\s*/\s*n)\b.{0,20}", regex.IGNORECASE)
@@ -48,7 +49,7 @@ def implications_of(sections: Sequence[Section], ctx: Context) -> tuple[Implicat
         said = [piece for one in (section, *deeper(sections, index)) for piece in (one.heading, *one.pieces) if piece]
         text = text_of(said[1:] if section.heading else said)
         text = text or " ".join(item.text for item in section.items if isinstance(item, Table))
-        made.append(Implication(kind=tidy_heading(section.words or ""), text=text, where=ctx.where(blocks_of(said))))
+        made.append(Implication(kind=tidy_heading(section.words or ""), text=text, where=ctx.where(sources_of(said))))
     return tuple(made)
 
 
@@ -74,22 +75,22 @@ def deeper(sections: Sequence[Section], index: int) -> list[Section]:
     """The sections that stand under this one by their level, up to one that is an implication itself."""
     own, following = sections[index], sections[index + 1 :]
     under = list(takewhile(lambda one: one.level > own.level and one.kind == "body" and not one.run_in, following))
-    counted = any(piece.numbered for piece in own.pieces)
-    while under and counted and not any(piece.numbered for piece in under[-1].pieces):
+    counted = any(is_numbered(piece) for piece in own.pieces)
+    while under and counted and not any(is_numbered(piece) for piece in under[-1].pieces):
         under.pop()  # what ends the report counts no paragraphs
     return under
 
 
 def _from_paragraphs(section: Section, ctx: Context) -> list[Implication]:
     """Paragraphs that open with the kind of implication, or have it left of them: "8.1 Financial: none"."""
-    found: list[tuple[str, list[str], list[Piece]]] = []
+    found: list[tuple[str, list[str], list[Block]]] = []
     known = 0
     for row in rows_of(section.pieces):
         first, rest = row[0], " ".join(piece.whole for piece in row[1:])
-        framed = first.grid is not None and first.words <= LONG_LINE
+        framed = first.seat.grid is not None and first.words <= LONG_LINE
         split = (first.text, rest) if rest or framed else _run_in(first)
-        other = _TOPIC_BEFORE.match(first.text) if section.kind == "implications" and first.numbered else None
-        if split is not None and is_implication_kind(split[0]) and (rest or framed or first.numbered):
+        other = _TOPIC_BEFORE.match(first.text) if section.kind == "implications" and is_numbered(first) else None
+        if split is not None and is_implication_kind(split[0]) and (rest or framed or is_numbered(first)):
             known += 1
         elif other is not None:  # among others that are known: "3.4 Gaelic - none"
             split = (other["topic"], other["text"])
@@ -98,19 +99,19 @@ def _from_paragraphs(section: Section, ctx: Context) -> list[Implication]:
             found[-1][2].extend(row)
             continue
         elif split is None or not (
-            first.text[-1:] == ":" if rest else section.kind == "implications" and first.numbered
+            first.text[-1:] == ":" if rest else section.kind == "implications" and is_numbered(first)
         ):
             continue
         found.append((tidy_heading(split[0]), [split[1]] if split[1] else [], row))
     made = [
-        Implication(kind=kind, text=" ".join(texts), where=ctx.where(blocks_of(pieces)))
+        Implication(kind=kind, text=" ".join(texts), where=ctx.where(sources_of(pieces)))
         for kind, texts, pieces in found
         if texts
     ]
     return made if known > 1 or (known and section.kind == "implications") else []
 
 
-def _run_in(piece: Piece) -> tuple[str, str] | None:
+def _run_in(piece: Block) -> tuple[str, str] | None:
     """The kind that a paragraph opens with, before a colon or dash, or in bold, and what is said of it."""
     rest = piece.text.removeprefix(piece.lead).strip(" :-–")
     bold = (piece.lead.strip(" :-–"), rest) if piece.lead and rest and piece.lead != piece.text else None
@@ -139,7 +140,7 @@ def is_equality_form(table: Table) -> bool:
     return _columns(table) is not None
 
 
-def equality_of(items: Sequence[Piece | Table], ctx: Context) -> tuple[EqualityAnswer, ...]:
+def equality_of(items: Sequence[Block | Table], ctx: Context) -> tuple[EqualityAnswer, ...]:
     """The answers of the equality form; a form that goes on over a page end is one."""
     made: list[EqualityAnswer] = []
     columns: _Columns | None = None

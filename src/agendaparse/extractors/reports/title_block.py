@@ -5,7 +5,8 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Sequence
 
-from agendaparse.document import Role
+from agendaparse.document import Block, Role
+from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.addressed import EDGE, NONE, addressed, as_name, before_date, body_and_date, is_date_line
@@ -23,7 +24,7 @@ from agendaparse.models.common import Where
 from agendaparse.models.report import Consideration, Report
 from agendaparse.roles.report.anatomy import Anatomy, Entry, Section
 from agendaparse.roles.report.labels import is_status
-from agendaparse.roles.report.pieces import Piece, blocks_of
+from agendaparse.roles.report.pieces import is_heading
 from agendaparse.roles.report.titles import item_in, may_title, names_council
 from agendaparse.split.paper import Paper
 
@@ -72,9 +73,9 @@ def read_title_block(anatomy: Anatomy, paper: Paper, ctx: Context) -> Report:
     committee, date = _committee_and_date(labels, anatomy.loose)
     date = date or _signed_on(anatomy.sections)
     if committee is None and date is None:
-        committee, date = _in_title([piece.text for piece in anatomy.loose if piece.heading])
+        committee, date = _in_title([piece.text for piece in anatomy.loose if is_heading(piece)])
     if committee is None and date is None and paper.pages:
-        committee, date = _committee_and_date((), [Piece("paragraph", f.text) for f in paper.pages[0].furniture])
+        committee, date = _committee_and_date((), [Block("paragraph", f.text) for f in paper.pages[0].furniture])
         date = date if committee is not None else None  # a day alone may be that of the print
     title, title_at = _title(anatomy, committee)
     author = _first(labels, "author") or _first(labels, "report_author")
@@ -95,7 +96,7 @@ def read_title_block(anatomy: Anatomy, paper: Paper, ctx: Context) -> Report:
     if decision is None:
         decision = _said_to_be_key(anatomy.sections)
     if title_at is not None:
-        title_at.became(Role("title", "stands behind its label" if title_at.answers else "is set as the title"))
+        title_at.take(Role("title", "stands behind its label" if title_at.answers else "is set as the title"))
     stated = [entry for entry in labels if committee is None or body_and_date(entry.value)[0] != committee]
     opened = next((e.value for e in stated if e.kind == "status" and is_release_status(e.value)), None)
     stated = [entry for entry in stated if entry.value != opened]
@@ -113,7 +114,7 @@ def read_title_block(anatomy: Anatomy, paper: Paper, ctx: Context) -> Report:
         agenda_item=paper.agenda_item
         or (numbered["item"] if numbered else None)
         or item
-        or (title_at.number if title_at is not None and not title_at.answers else None)
+        or (title_at.numeral if title_at is not None and not title_at.answers else None)
         or next((found for text in lines if (found := item_stamp(text))), None),
         author=author,
         status=_first(stated, "status") or (meant if meant and is_status(meant) else None),
@@ -136,7 +137,7 @@ def _also_considered(labels: Sequence[Entry], ctx: Context) -> tuple[Considerati
     for entry in labels:
         for text in (entry.texts or [entry.value]) if entry.kind == "also_considered_by" else ():
             if fold(text).strip(EDGE) not in NONE:
-                where = ctx.where(blocks_of(entry.pieces or [entry.at]), text=text)
+                where = ctx.where(sources_of(entry.pieces or [entry.at]), text=text)
                 made.extend(_considerations(text, where))
     return tuple(made)
 
@@ -161,7 +162,7 @@ def _answer(text: str) -> bool | None:
     return parse_yes_no(text.rpartition("?")[2])
 
 
-def _told_as_key(labels: Sequence[Entry], loose: Sequence[Piece]) -> bool | None:
+def _told_as_key(labels: Sequence[Entry], loose: Sequence[Block]) -> bool | None:
     """Whether it is a key decision, by its type ("Non-key") or by having a number as one ("Key Decision No. 7/24")."""
     for entry in labels:
         if entry.kind == "status" and "key" in entry.value.casefold():
@@ -209,7 +210,7 @@ def _first(labels: Sequence[Entry], kind: Field) -> str | None:
     return next((value for value in told if fold(value).strip(EDGE) not in NONE), None)
 
 
-def _committee_and_date(labels: Sequence[Entry], loose: Sequence[Piece]) -> tuple[str | None, dt.date | None]:
+def _committee_and_date(labels: Sequence[Entry], loose: Sequence[Block]) -> tuple[str | None, dt.date | None]:
     committee: str | None = None
     date: dt.date | None = None
     for entry in labels:
@@ -246,14 +247,14 @@ def _committee_and_date(labels: Sequence[Entry], loose: Sequence[Piece]) -> tupl
     return committee, date
 
 
-def _title(anatomy: Anatomy, committee: str | None) -> tuple[str | None, Piece | None]:
+def _title(anatomy: Anatomy, committee: str | None) -> tuple[str | None, Block | None]:
     entry = next((e for e in anatomy.labels if e.kind == "title" and e.value and not item_in(e.value)), None)
     if entry is not None:
         return entry.value, entry.pieces[0] if entry.pieces else entry.at
     candidates = [piece for piece in anatomy.loose if may_title(piece, committee)]
     if not candidates:
         return None, None
-    headings = [piece for piece in candidates if piece.heading] or candidates
+    headings = [piece for piece in candidates if is_heading(piece)] or candidates
     headings = [piece for piece in headings if not is_committee(as_name(piece.text))] or headings  # who it is for
     headings = [piece for piece in headings if not is_name(piece.text)] or headings  # who wrote it
     headings = [piece for piece in headings if not names_council(piece.text)] or headings  # whose it is
@@ -261,13 +262,13 @@ def _title(anatomy: Anatomy, committee: str | None) -> tuple[str | None, Piece |
     return join_lines([best.text, *_lines_below(best, anatomy.loose)]), best
 
 
-def _lines_below(title: Piece, loose: Sequence[Piece]) -> list[str]:
+def _lines_below(title: Block, loose: Sequence[Block]) -> list[str]:
     """Further lines of a title that is set flush right or centred, so that each line stands alone."""
     lines: list[str] = []
     above = title
     for piece in loose[next(i for i, other in enumerate(loose) if other is title) + 1 :]:
         a, b = above.top, piece.top
-        if a is None or b is None or piece.look != title.look or piece.row != above.row + 1:
+        if a is None or b is None or piece.look != title.look or piece.seat.row != above.seat.row + 1:
             break
         aligned = abs(a.x1 - b.x1) < 4 or abs((a.x0 + a.x1) - (b.x0 + b.x1)) < 8
         if not aligned or a.bottom + a.height < b.top or abs(a.x0 - b.x0) < 4 or not may_title(piece):

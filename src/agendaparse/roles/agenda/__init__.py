@@ -1,6 +1,6 @@
 """The lines of an agenda and what each of them is."""
 
-from agendaparse.roles.agenda.entries import DESCRIPTION, EXCLUSION, ITEM, PART, SUB_ITEM, Entry
+from agendaparse.roles.agenda.entries import DESCRIPTION, EXCLUSION, ITEM, PART, SUB_ITEM
 from agendaparse.roles.agenda.lines import Agenda, read_agenda
 
-__all__ = ["DESCRIPTION", "EXCLUSION", "ITEM", "PART", "SUB_ITEM", "Agenda", "Entry", "read_agenda"]
+__all__ = ["DESCRIPTION", "EXCLUSION", "ITEM", "PART", "SUB_ITEM", "Agenda", "read_agenda"]

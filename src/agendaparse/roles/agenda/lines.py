@@ -26,7 +26,19 @@ from agendaparse.grammar.exempt import closes_meeting, group_heading, is_always_
 from agendaparse.grammar.person import is_job_title
 from agendaparse.grammar.placed import name_in_place
 from agendaparse.grammar.text import fold, welsh_words
-from agendaparse.roles.agenda.entries import DESCRIPTION, EXCLUSION, HEAD, ITEM, PART, Entry, entries_of
+from agendaparse.roles.agenda.entries import (
+    CONTACT,
+    DESCRIPTION,
+    EXCLUSION,
+    HEAD,
+    ITEM,
+    PAGES,
+    PART,
+    SUB_ITEM,
+    entries_of,
+    is_paged,
+    item_number,
+)
 from agendaparse.roles.agenda.looks import Looks
 from agendaparse.roles.agenda.numbers import number_items, read_number, with_running_numbers
 from agendaparse.roles.agenda.subitems import mark_sub_items
@@ -51,20 +63,20 @@ class Agenda:
         supplement: Whether it is a supplement, which holds some of the items only.
     """
 
-    entries: Sequence[Entry] = ()
+    entries: Sequence[Block] = ()
     series: Sequence[Numbered] = ()
     supplement: bool = False
 
     @property
     def used(self) -> set[int]:
         """Identities of the blocks it is made of."""
-        return {id(block) for entry in self.entries if entry.role for block in entry.origins}
+        return {id(block) for entry in self.entries if entry.role for block in entry.sources}
 
     @property
     def listed(self) -> list[Block]:
         """The blocks of its items, in printed order."""
-        items = (entry for entry in self.entries if entry.role not in (None, PART, HEAD, EXCLUSION))
-        return [block for entry in items for block in entry.origins]
+        items = (entry for entry in self.entries if entry.is_a(ITEM, SUB_ITEM, DESCRIPTION))
+        return [block for entry in items for block in entry.sources]
 
 
 def read_agenda(items: Iterable[Item], *, supplement: bool = False) -> Agenda:
@@ -76,7 +88,7 @@ def read_agenda(items: Iterable[Item], *, supplement: bool = False) -> Agenda:
     """
     entries = _in_one_language(_listed_once(with_running_numbers(entries_of(items))))
     heading = _heading_in(entries)
-    for block in entries[heading].origins if heading is not None else ():
+    for block in entries[heading].sources if heading is not None else ():
         block.role = Role("heading of the agenda", "says so")
     masthead = takewhile(lambda entry: entry.label is None, entries[:MASTHEAD])  # "2. Late items" is an item
     supplement = supplement or any(is_supplement_heading(entry.text) for entry in masthead)
@@ -92,9 +104,9 @@ def read_agenda(items: Iterable[Item], *, supplement: bool = False) -> Agenda:
     return Agenda(entries, series, supplement)
 
 
-def _listed_once(entries: Sequence[Entry]) -> Sequence[Entry]:
+def _listed_once(entries: Sequence[Block]) -> Sequence[Block]:
     """The entries up to where a list of contents is gone through again: nearly all behind has stood there before."""
-    printed = [(at, fold(one.block.whole)) for at, one in enumerate(entries) if (one.label or "")[:1].isdecimal()]
+    printed = [(at, fold(one.whole)) for at, one in enumerate(entries) if (one.label or "")[:1].isdecimal()]
     before: set[str] = set()
     for place, (at, text) in enumerate(printed):
         if text in before:
@@ -104,7 +116,7 @@ def _listed_once(entries: Sequence[Entry]) -> Sequence[Entry]:
     return entries
 
 
-def _in_one_language(entries: Sequence[Entry]) -> Sequence[Entry]:
+def _in_one_language(entries: Sequence[Block]) -> Sequence[Block]:
     """The English half of the entries where an agenda is printed in Welsh and in English, one behind the other."""
     printed = [at for at, one in enumerate(entries) if (one.label or "")[:1].isdecimal()]
     halves = printed[: len(printed) // 2], printed[len(printed) // 2 :]
@@ -114,12 +126,12 @@ def _in_one_language(entries: Sequence[Entry]) -> Sequence[Entry]:
     if (first > 0) == (second > 0):
         return entries
     between = range(halves[0][-1] + 1, halves[1][0])
-    over = (at for at in between if entries[at].block.pages[0] != entries[at - 1].block.pages[-1])
+    over = (at for at in between if entries[at].pages[0] != entries[at - 1].pages[-1])
     begins = next(over, halves[1][0])  # the heading of the second one stands over it
     return entries[begins:] if first > 0 else entries[:begins]
 
 
-def _heading_in(entries: Sequence[Entry]) -> int | None:
+def _heading_in(entries: Sequence[Block]) -> int | None:
     """Where the agenda is headed: nearest over its items, and not behind them, where a second one is headed."""
     heading: int | None = None
     listed = 0
@@ -133,58 +145,55 @@ def _heading_in(entries: Sequence[Entry]) -> int | None:
     return heading
 
 
-def _enough(entries: Sequence[Entry], series: Sequence[Numbered], heading: int | None) -> bool:
+def _enough(entries: Sequence[Block], series: Sequence[Numbered], heading: int | None) -> bool:
     """One number alone is an item only under the heading of an agenda or with pages beside it."""
     if len(series) != 1:
         return bool(series)
     listed = heading is not None and heading < series[0].at and not series[0].form.startswith("(")
-    return listed or entries[series[0].at].paged
+    return listed or is_paged(entries[series[0].at])
 
 
-def names_part(entry: Entry) -> bool:
+def names_part(entry: Block) -> bool:
     """Whether an entry is the heading of a part by its words, or by a cell across the whole table."""
-    lettered = entry.label is not None and entry.block.capitals and not any(map(str.isdecimal, entry.label))
-    text = entry.block.whole
+    lettered = entry.label is not None and entry.capitals and not any(map(str.isdecimal, entry.label))
+    text = entry.whole
     if (entry.label is not None and not lettered) or not _short(text, 24) or is_agenda_heading(text):
         return False
     if group_heading(text) is not None:
-        return entry.table is None or entry.wide or entry.table.width == 1 or not (entry.pages or entry.beside)
-    return entry.wide and entry.leads and _short(text, TITLE_WORDS) and not text.endswith(".")
+        return entry.seat.table is None or entry.seat.wide or entry.seat.table.width == 1 or not entry.beside
+    return entry.seat.wide and not entry.seat.aside and _short(text, TITLE_WORDS) and not text.endswith(".")
 
 
-def _set_as_heading(entry: Entry) -> bool:
+def _set_as_heading(entry: Block) -> bool:
     return (
-        entry.block.kind == "heading"
-        and entry.label is None
-        and entry.table is None
-        and _short(entry.text, TITLE_WORDS)
+        entry.kind == "heading" and entry.label is None and entry.seat.table is None and _short(entry.text, TITLE_WORDS)
     )
 
 
-def _letters_part(entries: Sequence[Entry], at: int) -> bool:
+def _letters_part(entries: Sequence[Block], at: int) -> bool:
     """Whether a heading with a letter stands over items with numbers: "A. Formal Matters" / "1. Apologies"."""
-    entry, letter = entries[at], _PART_LETTER.match(entries[at].block.whole)
+    entry, letter = entries[at], _PART_LETTER.match(entries[at].whole)
     below = (entries[at + 1].label or "") if at + 1 < len(entries) else ""
-    if letter is None or entry.pages or not below[:1].isdecimal():
+    if letter is None or entry.hung(PAGES) or not below[:1].isdecimal():
         return False
     opens = letter.group()[1] in ".)" and below.rstrip(".)") == "1"
-    return opens or entry.block.bold or entry.block.kind == "heading"
+    return opens or entry.bold or entry.kind == "heading"
 
 
 class _Judge:
     """One pass over the entries of an agenda whose titles are known, by their numbers or by what every agenda has."""
 
-    def __init__(self, entries: Sequence[Entry], series: Sequence[Numbered], heading: int | None) -> None:
+    def __init__(self, entries: Sequence[Block], series: Sequence[Numbered], heading: int | None) -> None:
         self.entries = entries
         self.series = series
         self.numbers = {one.at: one for one in series}
         self.first, self.last = series[0].at, series[-1].at
         self.start = heading + 1 if heading is not None and heading < self.first else 0
-        self.tabled = any(entries[one.at].table is not None for one in series)
+        self.tabled = any(entries[one.at].seat.table is not None for one in series)
         self.looks = Looks(entries, [one.at for one in series])
         self.mastheads = set(self._mastheads())
         self.contacts = any(names_contact(entry.text) for entry in entries[self.first : self.last])  # stand under items
-        self.item: Entry | None = None  # the one that what follows belongs to
+        self.item: Block | None = None  # the one that what follows belongs to
         self.pointed = False  # whether it has points with letters, which what follows belongs to
         self.headed = False  # whether a heading of a part or a column was met: front matter is over then
 
@@ -197,22 +206,23 @@ class _Judge:
             if ended or at in self.mastheads:
                 self.item = None
             elif number := self.numbers.get(at):
-                entry.take(ITEM, "its number carries on the series" if number.value else "stands in a list of titles")
-                entry.number, entry.level = number.value or None, self._level(number.value)
+                why = "its number carries on the series" if number.value else "stands in a list of titles"
+                entry.take(Role(ITEM, why))
+                entry.number = item_number(number.value, self._level(number.value)) if number.value else None
             elif why := self._part(at):
-                entry.take(PART, why, ITEM if entry.label else DESCRIPTION)
+                entry.take(Role(PART, why, ITEM if entry.label else DESCRIPTION))
             elif self._heads_column(entry):
-                entry.take(HEAD, "says what a column holds")
+                entry.take(Role(HEAD, "says what a column holds"))
             elif self._is_unnumbered(at):
-                entry.take(ITEM, "set as the items with numbers", DESCRIPTION)
+                entry.take(Role(ITEM, "set as the items with numbers", DESCRIPTION))
             elif at < self.last and self._closes(entry):
-                entry.take(EXCLUSION, "excludes the public from what follows", DESCRIPTION)
-            elif self.item is not None and (any(map(str.isalnum, entry.text)) or entry.block.struck):
-                entry.take(DESCRIPTION, "stands under an item")
-            self.headed = self.headed or entry.role in (PART, HEAD)
-            lettered = entry.role == DESCRIPTION and (entry.label or "").strip("().").isalpha()
-            self.pointed = entry.role == DESCRIPTION and (lettered or self.pointed)
-            self.item = entry if entry.role == ITEM else None if entry.role in (PART, EXCLUSION) else self.item
+                entry.take(Role(EXCLUSION, "excludes the public from what follows", DESCRIPTION))
+            elif self.item is not None and (any(map(str.isalnum, entry.text)) or entry.struck):
+                entry.take(Role(DESCRIPTION, "stands under an item"))
+            self.headed = self.headed or entry.is_a(PART, HEAD)
+            lettered = entry.is_a(DESCRIPTION) and (entry.label or "").strip("().").isalpha()
+            self.pointed = entry.is_a(DESCRIPTION) and (lettered or self.pointed)
+            self.item = entry if entry.is_a(ITEM) else None if entry.is_a(PART, EXCLUSION) else self.item
 
     def _mastheads(self) -> Iterator[int]:
         """What stands over the agenda of another meeting, which begins behind the items of the first."""
@@ -223,7 +233,7 @@ class _Judge:
 
     def _opens_masthead(self, at: int) -> bool:
         entry, above = self.entries[at], self.entries[at - 1]
-        return entry.block.pages[0] != above.block.pages[-1] or ends_agenda(entry.text) or is_council_name(entry.text)
+        return entry.pages[0] != above.pages[-1] or ends_agenda(entry.text) or is_council_name(entry.text)
 
     def _level(self, number: str) -> int:
         """A number with a part ("5a", "5.1", "5(i)") is a sub-item, unless every number of the agenda has one."""
@@ -232,17 +242,17 @@ class _Judge:
         whole = any(one.value.isdecimal() for one in self.series)
         return int(whole or not all("." in one.value for one in self.series))
 
-    def _closes(self, entry: Entry) -> bool:
+    def _closes(self, entry: Block) -> bool:
         """Whether a paragraph is the motion to exclude the public from the items behind it, and itself none."""
         if entry.label is not None or not closes_meeting("", entry.text):
             return False
         return self.item is None or not resolves_exclusion(self.item.text)
 
-    def _heads_column(self, entry: Entry) -> bool:
-        if entry.label or entry.beside or entry.text.endswith(":"):
+    def _heads_column(self, entry: Block) -> bool:
+        if entry.label or entry.hung(CONTACT) or entry.text.endswith(":"):
             return False
         column = is_column_heading(entry.text)
-        return column is not None and (column != "other" or entry.table is not None)
+        return column is not None and (column != "other" or entry.seat.table is not None)
 
     def _part(self, at: int) -> str:
         """Why an entry is the heading of a part; empty where it is none."""
@@ -264,13 +274,13 @@ class _Judge:
         if not worded or is_agenda_heading(entry.text) or entry.text.endswith(".") or self.looks.stand_left_of(entry):
             return False
         following = next((i for i in range(at + 1, self.last + 1) if not is_bracketed(self.entries[i].text)), None)
-        stands_out = entry.block.bold or entry.block.underlined or entry.block.capitals or entry.wide
+        stands_out = entry.bold or entry.underlined or entry.capitals or entry.seat.wide
         return following in self.numbers and stands_out and not self.looks.like(entry)
 
     def _is_unnumbered(self, at: int) -> bool:
         """Whether an entry without number heads an item of its own."""
         entry, text = self.entries[at], self.entries[at].text
-        if entry.label is not None or entry.wide or not _short(text, TITLE_WORDS) or is_bracketed(text):
+        if entry.label is not None or entry.seat.wide or not _short(text, TITLE_WORDS) or is_bracketed(text):
             return False
         if (
             self.pointed
@@ -282,42 +292,42 @@ class _Judge:
             return False
         if at < self.first:
             return not (find_emails(text) or find_telephones(text)) and self._opens_list(entry)
-        runs_on = any(one.origins is entry.origins for one in self.entries[at + 1 : at + 2])  # "MOTION: that ..."
+        runs_on = any(one.sources is entry.sources for one in self.entries[at + 1 : at + 2])  # "MOTION: that ..."
         dated = find_dates(text, default_year=LEAP_YEAR)  # "Works Committee, 24 November", whose minutes an item takes
         if (runs_on or dated) and not (is_standing_title(text) or is_last_title(text)):
             return False
         alike = self.looks.strong and self.looks.like(entry)
-        if at > self.last and entry.table is None:  # "Date of next meeting", set as the numbered titles are
+        if at > self.last and entry.seat.table is None:  # "Date of next meeting", set as the numbered titles are
             return alike and (is_last_title(text) or is_standing_title(text))
-        if entry.table is not None and entry.leads and self.tabled:
-            return bool(entry.pages) or alike
-        return entry.table is None and alike and self.looks.aligned(entry) is True
+        if entry.seat.table is not None and not entry.seat.aside and self.tabled:
+            return bool(entry.hung(PAGES)) or alike
+        return entry.seat.table is None and alike and self.looks.aligned(entry) is True
 
-    def _opens_list(self, entry: Entry) -> bool:
+    def _opens_list(self, entry: Block) -> bool:
         """Whether an unnumbered paragraph before the first numbered item is an item."""
         first = self.entries[self.first]
-        if entry.table is not None:
-            standing = is_standing_title(entry.text) and first.table is not None
-            return entry.leads and (entry.table is first.table or standing)
+        if entry.seat.table is not None:
+            standing = is_standing_title(entry.text) and first.seat.table is not None
+            return not entry.seat.aside and (entry.seat.table is first.seat.table or standing)
         aligned = self.looks.aligned(entry)
         return aligned is not False and (is_standing_title(entry.text) or (self.headed and aligned is True))
 
     def _ends(self, at: int) -> bool:
         """Whether an entry behind the last number belongs to the agenda no more."""
         entry, last = self.entries[at], self.entries[self.last]
-        if self._is_unnumbered(at) or (entry.table is not None and entry.table is last.table):
+        if self._is_unnumbered(at) or (entry.seat.table is not None and entry.seat.table is last.seat.table):
             return False
-        if entry.table is not None:
-            described = last.table is not None and self.looks.aligned(entry) is not False
+        if entry.seat.table is not None:
+            described = last.seat.table is not None and self.looks.aligned(entry) is not False
             return not (described and not ends_agenda(entry.text) and self.looks.belongs(at))
         if self._dates_item(at):
             return False
         noted = ends_agenda(entry.text) and not (self.contacts and names_contact(entry.text))
-        if last.table is not None or noted or names_part(entry) or self._is_signature(at):
+        if last.seat.table is not None or noted or names_part(entry) or self._is_signature(at):
             return True
-        if not entry.leads or (entry.label is not None and read_number(entry.label) is None):
+        if entry.seat.aside or (entry.label is not None and read_number(entry.label) is None):
             return False
-        if at == self.last + 1 and entry.paged and not last.paged:
+        if at == self.last + 1 and is_paged(entry) and not is_paged(last):
             return False
         return self.looks.left_of(entry, self.item or last) or not self.looks.belongs(at)
 
@@ -330,7 +340,7 @@ class _Judge:
     def _is_signature(self, at: int) -> bool:
         """Whether a name with a job title under it stands here."""
         entry = self.entries[at]
-        name, *below = [line.text for line in entry.block.lines] or [entry.text]
+        name, *below = [line.text for line in entry.lines] or [entry.text]
         below += [one.text for one in self.entries[at + 1 : at + 2]]
         if entry.label is not None or len(name) > 60 or name_in_place(name.partition(",")[0]) is None:
             return False

@@ -7,6 +7,7 @@ from dataclasses import replace
 from itertools import takewhile
 from operator import itemgetter
 
+from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.agenda_words import is_standing_title
 from agendaparse.grammar.dates import starts_with_date
@@ -15,7 +16,7 @@ from agendaparse.grammar.numbering import Label, parse_label, roman_value
 from agendaparse.grammar.values import whole
 from agendaparse.layout.make import make_block
 from agendaparse.roles.agenda.columns import is_item_number
-from agendaparse.roles.agenda.entries import Entry, side_by_side, with_number
+from agendaparse.roles.agenda.entries import in_place_of, is_paged, side_by_side, with_number
 from agendaparse.roles.agenda.parts import text_left
 from agendaparse.roles.series import (
     FEWEST_ALONE,
@@ -71,7 +72,7 @@ def read_number(raw: str) -> tuple[Label, str] | None:
 
 
 def number_items(
-    entries: Sequence[Entry], start: int, breaks: Collection[int], *, supplement: bool = False
+    entries: Sequence[Block], start: int, breaks: Collection[int], *, supplement: bool = False
 ) -> list[Numbered]:
     """Find the series of numbers that the agenda's items carry; of letters or roman figures where there are none.
 
@@ -113,32 +114,32 @@ def _without_lists(series: Sequence[Numbered]) -> Iterator[Numbered]:
             yield one
 
 
-def _labelled(entries: Sequence[Entry], series: list[Numbered]) -> list[Numbered]:
+def _labelled(entries: Sequence[Block], series: list[Numbered]) -> list[Numbered]:
     """Make labels of the figures that only their series shows to be numbers."""
     for one in series:
         entry = entries[one.at]
         if entry.label is None:
-            label, _, text = entry.text.partition(" ")
-            entry.block = replace(entry.block, label=label, text=text.strip())
+            entry.label, _, text = entry.text.partition(" ")
+            entry.text = text.strip()
     return series
 
 
-def _numbered(entries: Sequence[Entry], read: Sequence[tuple[int, Label, str]]) -> list[Numbered]:
+def _numbered(entries: Sequence[Block], read: Sequence[tuple[int, Label, str]]) -> list[Numbered]:
     """Entries with the numbers read from them, as they may belong to a series."""
     running = running_figures({at: number for at, _, number in read if "/" in number})
     found: list[Numbered] = []
     for at, label, number in read:
-        block, box = entries[at].block, entries[at].block.top
+        block, box = entries[at], entries[at].top
         marks = frozenset(name for name in ("bold", "underlined", "capitals") if getattr(block, name))
         size = block.style.size if block.style else 0.0
         weight = ITEM if entries[at].label is not None else WEAK
         left, text = box.x0 if box else 0.0, text_left(block) or 0.0
-        form = counted(label, running.get(at))
+        form = counted(replace(label, count=running.get(at)))
         found.append(Numbered(at, number, *form, marks, left, size, weight, text > left + BESIDE))
     return found
 
 
-def _weighed(entries: Sequence[Entry], numbered: Sequence[Numbered], breaks: Collection[int]) -> list[Numbered]:
+def _weighed(entries: Sequence[Block], numbered: Sequence[Numbered], breaks: Collection[int]) -> list[Numbered]:
     """Numbers with what the words behind them say for them.
 
     A further list that a colon leads in, or one of nothing but sentences, is notes beside titles.
@@ -157,7 +158,7 @@ def _weighed(entries: Sequence[Entry], numbered: Sequence[Numbered], breaks: Col
     found: list[Numbered] = []
     for one, noted in ((one, noted) for listed, noted in zip(lists, notes, strict=True) for one in listed):
         entry = entries[one.at]
-        weight = one.weight + STANDING * (is_standing_title(entry.text) + entry.paged)
+        weight = one.weight + STANDING * (is_standing_title(entry.text) + is_paged(entry))
         weight += SENTENCE * (noted and not all(notes))
         found.append(replace(one, weight=weight, part=sum(at <= one.at for at in breaks)))
     return found
@@ -167,7 +168,7 @@ def _is_sentence(text: str) -> bool:
     return text.endswith(".") and len(text.split()) > 2
 
 
-def _figures(entries: Sequence[Entry], start: int) -> Iterator[tuple[int, Label, str]]:
+def _figures(entries: Sequence[Block], start: int) -> Iterator[tuple[int, Label, str]]:
     for at, entry in enumerate(entries[start:], start):
         read = read_number(entry.label) if entry.label is not None else None
         if entry.label is None and not starts_with_date(entry.text):
@@ -177,7 +178,7 @@ def _figures(entries: Sequence[Entry], start: int) -> Iterator[tuple[int, Label,
             yield at, *read
 
 
-def _letters(entries: Sequence[Entry], start: int) -> Iterator[tuple[int, Label, str]]:
+def _letters(entries: Sequence[Block], start: int) -> Iterator[tuple[int, Label, str]]:
     last: Label | None = None
     for at, entry in enumerate(entries[start:], start):
         roman = _INITIAL.match(entry.text) if entry.label is None else None  # "I. Apologies" looks like a name
@@ -188,22 +189,22 @@ def _letters(entries: Sequence[Entry], start: int) -> Iterator[tuple[int, Label,
             yield at, label, label.value
 
 
-def _letters_like_initials(entries: Sequence[Entry]) -> None:
+def _letters_like_initials(entries: Sequence[Block]) -> None:
     """Make labels of "A. Treasurer", "B. Secretary", "C. ..." in a row: alone each may be a name."""
-    run: list[tuple[Entry, regex.Match[str]]] = []
+    run: list[tuple[Block, regex.Match[str]]] = []
     for entry in entries:
-        match = _INITIAL_LETTER.match(entry.block.whole) if entry.block.kind != "heading" else None
+        match = _INITIAL_LETTER.match(entry.whole) if entry.kind != "heading" else None
         if match is None:
             continue
         run = [*run, (entry, match)] if match["value"] == chr(ord("A") + len(run)) else []
         for one, found in run if len(run) >= FEWEST_ALONE else ():
-            text = one.block.whole[found.end() :] if one.label is None else one.text
-            one.block = replace(one.block, label=found["label"], text=text, kind="list_item")
+            text = one.whole[found.end() :] if one.label is None else one.text
+            one.kind, one.label, one.text = "list_item", found["label"], text
 
 
-def _counted_lines(entry: Entry) -> list[Entry]:
+def _counted_lines(entry: Block) -> list[Block]:
     """An entry cut where its lines count up: a list typed with line ends ("1 Apologies" / "2 Minutes", "a." / "b.")."""
-    lines = entry.block.lines if entry.table is None else []
+    lines = entry.lines if entry.seat.table is None else []
     starts: list[tuple[int, str]] = []
     for at, line in enumerate(lines):
         mark = _MARK.match(line.text)
@@ -212,24 +213,23 @@ def _counted_lines(entry: Entry) -> list[Entry]:
     bare = bool(starts) and starts[0][1].isdecimal()
     if len(starts) < (FEWEST_ALONE if bare else 2) or (entry.label is not None and starts[0][0]):
         return [entry]
-    found = [replace(entry, block=make_block(lines[: starts[0][0]]))] if starts[0][0] else []
+    found = [in_place_of(entry, make_block(lines[: starts[0][0]]))] if starts[0][0] else []
     for (first, label), end in zip(starts, [*(at for at, _ in starts[1:]), len(lines)], strict=True):
         block = make_block(lines[first:end])
         text = " ".join(line.text for line in lines[first:end]).removeprefix(label).strip()
-        found.append(replace(entry, block=replace(block, label=label, text=text, kind="list_item")))
+        found.append(in_place_of(entry, replace(block, label=label, text=text, kind="list_item")))
     return found
 
 
-def _without_first_points(entries: Sequence[Entry]) -> Iterator[Entry]:
+def _without_first_points(entries: Sequence[Block]) -> Iterator[Block]:
     """Entries with the first of several points apart from the number it stands beside: "8. a) Grants" over "b) ..."."""
     for at, entry in enumerate(entries):
         point = _FIRST_POINT.match(entry.text) if entry.label is not None and entry.label[0].isdecimal() else None
         labels = (one.label for one in entries[at + 1 :] if one.label is not None)
         below = takewhile(lambda label: not label[0].isdecimal(), labels)
         if point is not None and _next(point[1].strip("(")) in (label.strip("(") for label in below):
-            yield replace(entry, block=replace(entry.block, text=""))
-            entry.block = replace(entry.block, label=point[1], text=entry.text[point.end() :])
-            entry.leads = False
+            yield replace(entry, text="")
+            entry.label, entry.text, entry.seat = point[1], entry.text[point.end() :], entry.seat._replace(place=1)
         yield entry
 
 
@@ -238,18 +238,15 @@ def _next(mark: str) -> str:
     return str((whole(mark) or 0) + 1) if mark.isdecimal() else chr(ord(mark[0]) + 1) + mark[1:]
 
 
-def with_running_numbers(entries: Sequence[Entry]) -> list[Entry]:
+def with_running_numbers(entries: Sequence[Block]) -> list[Block]:
     """Entries with the numbers that count up in them as labels; one that stands alone joins the words beside it."""
     _letters_like_initials(entries)
-    joined: list[Entry] = []
+    joined: list[Block] = []
     for entry in _without_first_points([part for one in entries for part in _counted_lines(one)]):
         above = joined[-1] if joined else None
-        alone = (
-            above is not None and above.table is None and not above.block.struck and is_item_number(above.block.whole)
-        )
-        if above is not None and alone and entry.label is None and side_by_side(above.block, entry.block):
-            above.block, above.origins = with_number(above.block, entry.block), [*above.origins, *entry.origins]
-            above.pages, above.beside = [*above.pages, *entry.pages], [*above.beside, *entry.beside]
+        alone = above is not None and above.seat.table is None and not above.struck and is_item_number(above.whole)
+        if above is not None and alone and entry.label is None and side_by_side(above, entry):
+            joined[-1] = replace(with_number(above, entry), seat=above.seat)
         else:
             joined.append(entry)
     return joined

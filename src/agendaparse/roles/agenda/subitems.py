@@ -3,19 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from itertools import pairwise
 
+from agendaparse.document import Block, Role
 from agendaparse.grammar.numbering import Label, follows, parse_label
 from agendaparse.grammar.pages import find_page_range
 from agendaparse.grammar.references import find_reference
-from agendaparse.roles.agenda.entries import DESCRIPTION, ITEM, SUB_ITEM, Entry
+from agendaparse.roles.agenda.entries import DESCRIPTION, ITEM, PAGES, SUB_ITEM, level_of
 
 TITLE = 14  # most words of a title
 CLAUSE_ENDS = (";", ",", "; and", "; or", ", and", ", or", " and", " or")
 LEAD_ENDS = (":", "–", "-", ";", ",", " that", " to", " the", " of", " and", " if")
 
 
-def mark_sub_items(entries: Sequence[Entry], *, some: bool = False) -> None:
+def mark_sub_items(entries: Sequence[Block], *, some: bool = False) -> None:
     """Say which lines under an item head sub-items.
 
     Lettered points are sub-items when each could stand on the agenda alone: they have pages or references of
@@ -25,26 +27,26 @@ def mark_sub_items(entries: Sequence[Entry], *, some: bool = False) -> None:
         entries: The entries of the agenda, once each says what it is.
         some: Whether only some of the points may be printed, as a supplement does.
     """
-    items: list[list[Entry]] = []
+    items: list[list[Block]] = []
     for entry in entries:
-        if entry.role == ITEM:
+        if entry.is_a(ITEM):
             items.append([entry])
-        elif entry.role == DESCRIPTION:
+        elif entry.is_a(DESCRIPTION):
             items[-1].append(entry)
     for item in items:
         series = _lettered(item, some=some)
         for at in series if series and _are_items(item, series) else ():
             label = _label(item[at])
-            item[at].take(SUB_ITEM, "lettered, and could stand on the agenda alone", DESCRIPTION)
-            item[at].number, item[at].level = label.value if label else None, item[0].level + 1
+            item[at].take(Role(SUB_ITEM, "lettered, and could stand on the agenda alone", DESCRIPTION))
+            item[at].number = replace(label, depth=level_of(item[0]) + 1) if label else None
 
 
-def _label(entry: Entry) -> Label | None:
+def _label(entry: Block) -> Label | None:
     label = parse_label(entry.label) or parse_label(f"{entry.label}.") if entry.label else None
     return label if label is not None and label.kind in ("letter", "roman", "number") else None
 
 
-def _lettered(entries: list[Entry], *, some: bool) -> list[int]:
+def _lettered(entries: list[Block], *, some: bool) -> list[int]:
     """Places of the first series of letters or roman figures under the title."""
     found: list[int] = []
     last: Label | None = None
@@ -63,9 +65,9 @@ def _lettered(entries: list[Entry], *, some: bool) -> list[int]:
     return found if len(found) > 1 or alone or some else []
 
 
-def _are_items(entries: list[Entry], series: list[int]) -> bool:
+def _are_items(entries: list[Block], series: list[int]) -> bool:
     points = [entries[at] for at in series]
-    if any(entry.pages or find_page_range(entry.text) or find_reference(entry.text) for entry in points):
+    if any(entry.hung(PAGES) or find_page_range(entry.text) or find_reference(entry.text) for entry in points):
         return True
     texts = [entry.text.rstrip() for entry in points]
     clauses = sum(not text or text[0].islower() or text.endswith(CLAUSE_ENDS) for text in texts)
@@ -82,7 +84,7 @@ def _are_items(entries: list[Entry], series: list[int]) -> bool:
     return not lead.endswith((" that", " to", " the", " of", " and", " if", ";", ","))
 
 
-def _is_note(entry: Entry) -> bool:
+def _is_note(entry: Block) -> bool:
     """Whether a point is a long sentence; one with a number need not be long."""
     ends, long = entry.text.rstrip().endswith("."), len(entry.text.split()) > TITLE
     return (ends or long) if (entry.label or "")[:1].isdecimal() else (ends and long)

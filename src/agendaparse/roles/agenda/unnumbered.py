@@ -4,16 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
+from agendaparse.document import Block
 from agendaparse.grammar.agenda_words import is_bracketed, is_last_title, is_note, is_standing_title
 from agendaparse.grammar.placed import name_in_place
-from agendaparse.roles.agenda.entries import Entry
+from agendaparse.roles.agenda.entries import is_paged
 
 ENOUGH = 3  # titles that show an agenda
 LONGEST = 24  # words of a title
 SHORT = 12  # words of one that is told by nothing but its place in a list
 
 
-def unnumbered_titles(entries: Sequence[Entry], start: int, names_part: Callable[[Entry], bool]) -> Sequence[int]:
+def unnumbered_titles(entries: Sequence[Block], start: int, names_part: Callable[[Block], bool]) -> Sequence[int]:
     """Where the titles of an agenda without numbers stand; nowhere where too few are sure, or none is a standing one.
 
     Args:
@@ -27,7 +28,7 @@ def unnumbered_titles(entries: Sequence[Entry], start: int, names_part: Callable
     return sorted({*sure, *_listed(entries, sure, names_part)})
 
 
-def _listed(entries: Sequence[Entry], sure: Sequence[int], names_part: Callable[[Entry], bool]) -> list[int]:
+def _listed(entries: Sequence[Block], sure: Sequence[int], names_part: Callable[[Block], bool]) -> list[int]:
     """All titles that are set as the sure ones are; what stands between those set apart from the text is notes.
 
     Titles set as plain text are a list only where nothing stands between them.
@@ -37,7 +38,7 @@ def _listed(entries: Sequence[Entry], sure: Sequence[int], names_part: Callable[
     alike = [at for at in alike if at <= sure[-1] or not is_note(entries[at].text)]
     if alike and alike[-1] > sure[-1] and _is_name(entries[alike[-1]].text):
         alike.pop()  # who signed; between titles "PLAYGROUND REPAIRS" is one, and no name
-    if not first.block.set_apart:
+    if not first.set_apart:
         alike = [at for place, at in enumerate(alike, sure[0]) if at == place]
         return alike if alike and alike[-1] >= sure[-1] else []
     return [at for at in alike if not names_part(entries[at])] if 2 * len(set(alike) & set(sure)) > len(sure) else []
@@ -48,22 +49,22 @@ def _is_name(text: str) -> bool:
     return named and not (is_standing_title(text) or is_last_title(text))
 
 
-def _stands_as(entry: Entry, first: Entry) -> bool:
+def _stands_as(entry: Block, first: Block) -> bool:
     """Whether an entry is short, no sentence, and set as the first title is."""
-    text, block, other = entry.text, entry.block, first.block
+    text, block, other = entry.text, entry, first
     if not _titled(entry) or len(text.split()) > SHORT or text.endswith((".", ":", ";")) or text.startswith("To "):
         return False
-    if entry.table is not None or abs(block.left - other.left) > 2 or bool(entry.label) != bool(first.label):
+    if entry.seat.table is not None or abs(block.left - other.left) > 2 or bool(entry.label) != bool(first.label):
         return False
     return (block.bold, block.capitals) == (other.bold, other.capitals)
 
 
-def _is_sure(entry: Entry) -> bool:
-    return _titled(entry) and (is_standing_title(entry.text) or entry.paged)
+def _is_sure(entry: Block) -> bool:
+    return _titled(entry) and (is_standing_title(entry.text) or is_paged(entry))
 
 
-def _titled(entry: Entry) -> bool:
+def _titled(entry: Block) -> bool:
     text = entry.text
-    if not text or not text[0].isalnum() or len(text.split()) > LONGEST or is_bracketed(text) or not entry.leads:
+    if not text or not text[0].isalnum() or len(text.split()) > LONGEST or is_bracketed(text) or entry.seat.aside:
         return False
     return entry.label is None or not any(map(str.isalnum, entry.label))

@@ -22,7 +22,7 @@ from agendaparse.grammar.contacts import find_emails
 from agendaparse.grammar.dates import MONTHS, find_dates
 from agendaparse.grammar.minutes_words import BODY_NOUNS
 from agendaparse.grammar.text import fold
-from agendaparse.roles.front.lines import Front, FrontLine
+from agendaparse.roles.front.lines import Front
 from agendaparse.roles.front.statements import statements_of
 
 LOCAL_KINDS = regex.compile(
@@ -108,7 +108,7 @@ class Body:
 
     name: str
     source: str
-    lines: list[FrontLine] = field(default_factory=list)
+    lines: list[Block] = field(default_factory=list)
     block: Block | None = None
     place: tuple[int, Box] | None = None
 
@@ -161,7 +161,7 @@ def _named_councils(front: Front) -> Iterator[Body]:
             yield Body(find_council_name(alone) or alone, "printed", [line])
 
 
-def _in_two_languages(front: Front) -> list[FrontLine]:
+def _in_two_languages(front: Front) -> list[Block]:
     """The lines of a council's name where it is printed in Welsh and in English; none where it is not."""
     named = list(_named_councils(front))
     welsh = {fold(body.name).startswith("cyngor") for body in named}
@@ -323,7 +323,7 @@ def _named(front: Front, council: Body | None) -> Iterator[tuple[float, Body, bo
             yield 4.2 - 0.01 * place + 0.01 * len(name.split()), Body(name, "printed", said.lines), True
 
 
-def _labelled(front: Front, line: FrontLine, *, english: bool) -> Body | None:
+def _labelled(front: Front, line: Block, *, english: bool) -> Body | None:
     """The body behind a label ("Meeting: Planning Committee")."""
     label = _LABEL.match(line.text)
     values = front.values_of(line, label.end()) if label is not None else ()
@@ -331,7 +331,7 @@ def _labelled(front: Front, line: FrontLine, *, english: bool) -> Body | None:
     return next((Body(name, "printed", [value]) for name, value in named if name is not None), None)
 
 
-def _one_heading(run: Sequence[FrontLine]) -> bool:
+def _one_heading(run: Sequence[Block]) -> bool:
     """Whether lines are set as one heading: alike, under each other, and not whole names before the last."""
     if len(run) == 1:
         return True
@@ -377,10 +377,10 @@ def _body_in_heading(text: str, *, english: bool = False) -> str | None:
     return None
 
 
-def _size(line: FrontLine) -> float:
+def _size(line: Block) -> float:
     return line.style.size if line.style is not None else 0.0
 
 
-def _look(line: FrontLine) -> tuple[float, bool, str]:
+def _look(line: Block) -> tuple[float, bool, str]:
     style = line.style
     return round(_size(line)), bool(style and style.bold), style.font if style else ""

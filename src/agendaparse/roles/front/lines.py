@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field, fields
+from dataclasses import dataclass, field
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from agendaparse.document import Block, Box, Furniture, Image, Item, LaidPage, Line, Role, Run, Segment, Table
+from agendaparse.document import Block, Box, Furniture, Image, Item, LaidPage, Line, Role, Run, Seat, Segment, Table
+from agendaparse.document.seat import ALONE
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.contact_labels import LABEL, is_contact_line
 from agendaparse.grammar.letters import GRID_FONT
@@ -18,7 +19,6 @@ from agendaparse.roles.agenda import Agenda
 if TYPE_CHECKING:
     from agendaparse.roles.front.statements import Statement
 
-_FIELDS = [one.name for one in fields(Block)]
 BELOW = 3.2  # line heights between a line and the one that carries it on
 LABEL_GAP = 0.5  # type sizes between words and the label of the next column
 ALIGNED = 8.0  # points two left edges of one column may differ
@@ -26,28 +26,18 @@ AROUND = 8  # lines before and behind one that may stand beside it
 ON_GRID = 24.0  # points the middles of two centred lines may differ where widths are estimates
 
 
-@dataclass(eq=False)
-class FrontLine(Block):
-    """One printed line of a block, or one column's share of it, as a block of its own.
+AHEAD, BEHIND = Role("front matter", "stands before the items"), Role("back matter", "stands behind the items")
 
-    Attributes:
-        source: The block it stands in, which says what it is.
-        ahead: Whether it stands before the items.
-        cell: Table, row and column it stands in, or None.
-    """
 
-    source: Block = field(default_factory=lambda: Block("paragraph", ""))
-    ahead: bool = True
-    cell: tuple[int, int, int] | None = None
+def is_ahead(line: Block) -> bool:
+    """Whether a line stands before the items."""
+    return line.role is AHEAD
 
-    def says(self, name: str) -> None:
-        """Let its block be what this line of it is; one that holds several things is the first of them."""
-        self.source.role = self.source.role or Role(name, "read on the front sheet")
 
-    def stands_before(self, other: FrontLine) -> bool:
-        """Whether another line stands to the right of it."""
-        a, b = self.top, other.top
-        return a is not None and b is not None and self.first_page == other.first_page and a.stands_before(b)
+def name_block(line: Block, name: str) -> None:
+    """Let a block be what a line of it is; one that holds several things is the first of them."""
+    for block in line.sources:
+        block.role = block.role or Role(name, "read on the front sheet")
 
 
 @dataclass(slots=True)
@@ -63,22 +53,22 @@ class Front:
         down: Its lines in the order a reader takes them, one column after the other.
     """
 
-    lines: list[FrontLine] = field(default_factory=list)
+    lines: list[Block] = field(default_factory=list)
     pages: Sequence[LaidPage] = ()
     letter: bool = False
     listed: bool = False
     said: list[Statement] | None = None
-    down: Sequence[FrontLine] = ()
+    down: Sequence[Block] = ()
 
     @property
-    def ahead(self) -> list[FrontLine]:
+    def ahead(self) -> list[Block]:
         """Lines before the items."""
-        return [line for line in self.lines if line.ahead]
+        return [line for line in self.lines if is_ahead(line)]
 
     @property
-    def behind(self) -> list[FrontLine]:
+    def behind(self) -> list[Block]:
         """Lines behind the items; all of them in a letter, which has none."""
-        return [line for line in self.lines if not line.ahead or (self.letter and not self.listed)]
+        return [line for line in self.lines if not is_ahead(line) or (self.letter and not self.listed)]
 
     @property
     def images(self) -> list[tuple[int, Image]]:
@@ -96,18 +86,15 @@ class Front:
         return [one for one in self.pages[0].furniture if one.kind == "running_head" and one.rotation == 0]
 
     @property
-    def blocks(self) -> Iterator[list[FrontLine]]:
+    def blocks(self) -> Iterator[list[Block]]:
         """The lines of each block, in reading order."""
-        return (list(lines) for _, lines in groupby(self.down or self.lines, key=lambda line: id(line.source)))
+        return (list(lines) for _, lines in groupby(self.down or self.lines, key=lambda line: id(line.sources[0])))
 
-    def right_of(self, line: FrontLine) -> FrontLine | None:
+    def right_of(self, line: Block) -> Block | None:
         """What stands to the right of a line: the value beside a label."""
-        if line.cell is not None:
-            table, row, column = line.cell
-            behind = (o for o in self.lines if o.cell and o.cell[:2] == (table, row) and o.cell[2] > column)
-            found = min(behind, key=lambda o: o.cell[2] if o.cell else 0, default=None)
-            if found is not None:
-                return found
+        behind = [one for one in self.lines if line.seat.beside(one.seat) and one.seat.column > line.seat.column]
+        if behind:
+            return min(behind, key=lambda one: one.seat.column)
         if line.top is None:
             return self.after(line)
         found = min(filter(line.stands_before, self.lines), key=lambda o: o.left, default=None)
@@ -116,11 +103,11 @@ class Front:
             found, above = above, next((one for one in self.lines if carries_on(one, found)), None)
         return found
 
-    def left_of(self, line: FrontLine) -> FrontLine | None:
+    def left_of(self, line: Block) -> Block | None:
         """What stands to the left of a line: the label of the value it is."""
         return next((one for one in self.lines if one.stands_before(line)), None)
 
-    def values_of(self, line: FrontLine, end: int) -> Iterator[tuple[str, FrontLine]]:
+    def values_of(self, line: Block, end: int) -> Iterator[tuple[str, Block]]:
         """What a label that ends at a place of a line may name: the words behind it, else what is beside or below."""
         if rest := line.text[end:].strip():
             labels = (label.start() for label in LABEL.finditer(rest) if ":" in label.group())
@@ -128,21 +115,20 @@ class Front:
         else:
             yield from ((one.text, one) for one in (self.right_of(line), self.below(line)) if one is not None)
 
-    def below(self, line: FrontLine) -> FrontLine | None:
+    def below(self, line: Block) -> Block | None:
         """The line that stands under a line in the same column."""
-        box = line.top
-        if box is None and line.cell is not None:
-            table, row, column = line.cell
-            own = [one for one in self.lines if one.cell is not None and one.cell[0] == table]
+        box, seat = line.top, line.seat
+        if box is None and seat.table is not None:
+            own = [one for one in self.lines if one.seat.table is seat.table]
             following = self.after(line)
-            if following is not None and following.cell == line.cell:
+            if following is not None and following.seat == line.seat:
                 return following
-            return next((one for one in own if one.cell and one.cell[1] > row and one.cell[2] == column), None)
+            return next((one for one in own if one.seat.row > seat.row and one.seat.column == seat.column), None)
         if box is None:
             return self.after(line)
         style = line.style
         centred = ON_GRID if style is not None and style.font == GRID_FONT else ALIGNED
-        best: FrontLine | None = None
+        best: Block | None = None
         for other in self.lines:
             if other.first_page != line.first_page or other.top is None or other is line:
                 continue
@@ -153,7 +139,7 @@ class Front:
                 best = other
         return best
 
-    def after(self, line: FrontLine) -> FrontLine | None:
+    def after(self, line: Block) -> Block | None:
         """The next line in reading order."""
         at = next((i for i, one in enumerate(self.lines) if one is line), None)
         if at is None or at + 1 >= len(self.lines):
@@ -161,7 +147,7 @@ class Front:
         return self.lines[at + 1]
 
 
-def carries_on(above: FrontLine, line: FrontLine) -> bool:
+def carries_on(above: Block, line: Block) -> bool:
     """Whether a line stands right under another."""
     a, b = above.top, line.top
     if a is None or b is None or above.first_page != line.first_page or abs(a.x0 - b.x0) > ALIGNED:
@@ -182,7 +168,7 @@ def front_matter(pages: Sequence[LaidPage], items: Iterable[Item], agenda: Agend
         agenda: The list.
         letter: Whether the first paper is the letter of a supplement.
     """
-    blocks = [(block, cell) for number, item in enumerate(items) for block, cell in _cells(item, number)]
+    blocks = list(_seated(items))
     order = {id(block): at for at, (block, _) in enumerate(blocks)}
     listed, used = agenda.listed, agenda.used
 
@@ -192,15 +178,15 @@ def front_matter(pages: Sequence[LaidPage], items: Iterable[Item], agenda: Agend
             return 0, order.get(id(block), 0)
         return block.lines[line].page, block.lines[line].box.mid_y
 
-    found: list[FrontLine] = []
-    for block, cell in blocks:
+    found: list[Block] = []
+    for block, seat in blocks:
         ahead = not listed or place(block, 0) < place(listed[0], 0)
         if id(block) not in used and (ahead or place(block, 0) > place(listed[-1], -1)):
-            found.extend(_lines(block, ahead, cell))
+            found.extend(_lines(block, AHEAD if ahead else BEHIND, seat))
     return Front(found, pages, letter, bool(listed), down=list(by_columns(found)))
 
 
-def by_columns(lines: Sequence[FrontLine]) -> Iterator[FrontLine]:
+def by_columns(lines: Sequence[Block]) -> Iterator[Block]:
     """Lines in the order a reader takes them: where whole columns stand side by side, down one and then the next."""
     near = (lines[max(0, at - AROUND) : at + AROUND] for at in range(len(lines)))
     parted = [any(_in_next_column(line, other) for other in others) for line, others in zip(lines, near, strict=True)]
@@ -209,16 +195,16 @@ def by_columns(lines: Sequence[FrontLine]) -> Iterator[FrontLine]:
         yield from _down_columns(stretch) if beside else stretch
 
 
-def _in_next_column(line: FrontLine, other: FrontLine) -> bool:
+def _in_next_column(line: Block, other: Block) -> bool:
     a, b = line.top, other.top
     if a is None or b is None or line.first_page != other.first_page or abs(a.mid_y - b.mid_y) > BELOW / 2 * a.height:
         return False
     return a.x1 < b.x0 or b.x1 < a.x0
 
 
-def _down_columns(lines: list[FrontLine]) -> list[FrontLine]:
+def _down_columns(lines: list[Block]) -> list[Block]:
     """Lines one column after the other; as they are where a column holds the labels of the next."""
-    columns: list[list[FrontLine]] = []
+    columns: list[list[Block]] = []
     right = 0.0
     for line in sorted(lines, key=lambda line: line.left):
         if not columns or line.left > right:
@@ -231,37 +217,33 @@ def _down_columns(lines: list[FrontLine]) -> list[FrontLine]:
     return [line for column in columns for line in sorted(column, key=lambda line: line.top.top if line.top else 0.0)]
 
 
-def lines_of_items(items: Iterable[Item]) -> list[FrontLine]:
+def lines_of_items(items: Iterable[Item]) -> list[Block]:
     """The printed lines of items that are no front sheet."""
-    found: list[FrontLine] = []
-    for number, item in enumerate(items):
-        for block, cell in _cells(item, number):
-            found.extend(_lines(block, True, cell))
-    return found
+    return [line for block, seat in _seated(items) for line in _lines(block, AHEAD, seat)]
 
 
-def _cells(item: Item, table: int) -> Iterable[tuple[Block, tuple[int, int, int] | None]]:
-    if not isinstance(item, Table):
-        return [(item, None)]
-    return [(block, (table, cell.row, cell.column)) for row in item.rows for cell in row for block in cell.blocks]
+def _seated(items: Iterable[Item]) -> Iterator[tuple[Block, Seat]]:
+    for item in items:
+        if isinstance(item, Table):
+            cells = (cell for row in item.rows for cell in row)
+            yield from ((block, Seat(item, cell.row, cell.column)) for cell in cells for block in cell.blocks)
+        else:
+            yield item, ALONE
 
 
-def _lines(block: Block, ahead: bool, cell: tuple[int, int, int] | None) -> Iterator[FrontLine]:
-    if not block.lines:
-        text = f"{block.label} {block.text}" if block.label else block.text
-        yield from (_line(block, part.strip(), [], ahead, cell) for part in text.split("\n") if part.strip())
+def _lines(block: Block, role: Role, seat: Seat) -> Iterator[Block]:
+    """Each printed line of a block, or one column's share of it, as a block of its own."""
+    text = f"{block.label} {block.text}" if block.label else block.text
+    parts: list[tuple[str, list[Line]]] = [] if block.lines else [(part.strip(), []) for part in text.split("\n")]
     for line in block.lines:
         segments = [piece for segment in line.segments for piece in _cut_at_labels(segment)]
-        for segment in segments:
-            if segment.text:
-                own = line if len(segments) == 1 else Line(line.page, [segment])
-                yield _line(block, segment.text, [own], ahead, cell)
-
-
-def _line(block: Block, text: str, lines: list[Line], ahead: bool, cell: tuple[int, int, int] | None) -> FrontLine:
-    made = {name: getattr(block, name) for name in _FIELDS}
-    made |= {"text": text, "label": None, "lines": lines, "pages": (lines[0].page,) if lines else block.pages}
-    return FrontLine(**made, source=block, ahead=ahead, cell=cell)
+        parts += [(one.text, [line if len(segments) == 1 else Line(line.page, [one])]) for one in segments]
+    for text, lines in parts:
+        if text:
+            made = block.copy(seat)
+            made.text, made.label, made.lines, made.role = text, None, lines, role
+            made.pages = (lines[0].page,) if lines else block.pages
+            yield made
 
 
 def _cut_at_labels(segment: Segment) -> list[Segment]:
@@ -280,6 +262,6 @@ def _cut_at_labels(segment: Segment) -> list[Segment]:
     return [Segment(text_of(runs), Box.around(run.box for run in runs), runs) for runs in groups]
 
 
-def joined(lines: Sequence[FrontLine]) -> str:
+def joined(lines: Sequence[Block]) -> str:
     """The words of lines that carry each other on."""
     return join_lines([line.text for line in lines])

@@ -32,7 +32,7 @@ def notices_of(front: Front) -> list[tuple[str, Block]]:
     """The notices around the items, each with the block it stands in."""
     found: list[tuple[str, Block]] = []
     for lines in front.blocks:
-        block = lines[0].source
+        block = lines[0].sources[0]
         text = block.text
         if len(text.split()) < SHORTEST or not text.rstrip(" )”\"'*").endswith((".", "!", ":")):
             continue

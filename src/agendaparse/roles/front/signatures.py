@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.contact_labels import is_contact_line
 from agendaparse.grammar.contacts import find_telephones
@@ -12,7 +13,7 @@ from agendaparse.grammar.people import parse_people
 from agendaparse.grammar.person import is_job_title, parse_role
 from agendaparse.grammar.placed import name_in_place
 from agendaparse.grammar.places import is_place
-from agendaparse.roles.front.lines import Front, FrontLine
+from agendaparse.roles.front.lines import Front
 
 _SIGNED = regex.compile(
     r"^(?:signed(?:\s+by)?|by\s+order(?:\s+of\s+the\s+council)?|llofnodwyd)\s*[:.…_\-]*\s*", regex.IGNORECASE
@@ -34,7 +35,7 @@ class Signature(NamedTuple):
 
     name: str
     role: str | None
-    lines: list[FrontLine]
+    lines: list[Block]
 
 
 def signatures_of(front: Front) -> list[Signature]:
@@ -45,7 +46,7 @@ def signatures_of(front: Front) -> list[Signature]:
     return [one for line in front.ahead if (one := _signature(front, line, summons=True)) is not None]
 
 
-def _signature(front: Front, line: FrontLine, *, summons: bool = False) -> Signature | None:
+def _signature(front: Front, line: Block, *, summons: bool = False) -> Signature | None:
     above = _above(front, line)
     told = _SIGNED.match(line.text)
     signed = told is not None or _CLOSES.match(above) is not None  # "Yours sincerely"
@@ -69,7 +70,7 @@ def _signature(front: Front, line: FrontLine, *, summons: bool = False) -> Signa
     return Signature(person.name, role, lines)
 
 
-def _above(front: Front, line: FrontLine) -> str:
+def _above(front: Front, line: Block) -> str:
     """The line before a line, in reading order."""
     at = next((at for at, one in enumerate(front.lines) if one is line), 0)
     return front.lines[at - 1].text if at else ""

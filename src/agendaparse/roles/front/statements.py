@@ -10,7 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.agenda_words import is_agenda_heading
 from agendaparse.grammar.dates import find_dates, is_date_cut
 from agendaparse.grammar.minutes_words import BODY_NOUNS
-from agendaparse.roles.front.lines import Front, FrontLine
+from agendaparse.roles.front.lines import Front, is_ahead
 
 _OPEN_END = regex.compile(
     r"(?:,|\b(?:a|an|and|at|between|by|for|from|held|in|of|on|the|to|until|via|with|within|ar|yn))$", regex.IGNORECASE
@@ -41,7 +41,7 @@ class Statement:
     """
 
     text: str
-    lines: list[FrontLine]
+    lines: list[Block]
     ahead: bool
 
 
@@ -56,7 +56,7 @@ def _statements(front: Front) -> list[Statement]:
     found: list[Statement] = []
     last: Block | None = None
     for lines in front.blocks:
-        block, ahead = lines[0].source, lines[0].ahead
+        block, ahead = lines[0].sources[0], is_ahead(lines[0])
         text = f"{block.label} {block.text}" if block.label else block.text
         if len(lines) > 1 and is_agenda_heading(lines[-1].text):  # set as the last line of the title
             text, lines = text.removesuffix(lines[-1].text).rstrip(), lines[:-1]
@@ -70,9 +70,9 @@ def _statements(front: Front) -> list[Statement]:
     return found
 
 
-def _carried(before: Statement, last: Block, text: str, lines: Sequence[FrontLine]) -> bool:
+def _carried(before: Statement, last: Block, text: str, lines: Sequence[Block]) -> bool:
     """Whether a paragraph carries on what was said before it."""
-    if before.lines[-1].cell != lines[0].cell or len(before.text) > LONGEST or _ENDED.search(last.text.rstrip()):
+    if before.lines[-1].seat != lines[0].seat or len(before.text) > LONGEST or _ENDED.search(last.text.rstrip()):
         return False
     if _OPEN_END.search(last.text.rstrip()) is not None or _GOES_ON.match(text) is not None:
         return True

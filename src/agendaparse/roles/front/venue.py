@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.bodies import is_committee, is_council_name
 from agendaparse.grammar.contact_labels import is_contact_line
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates
 from agendaparse.grammar.meeting_times import find_meeting_times
 from agendaparse.grammar.places import POSTCODE, is_place
-from agendaparse.roles.front.lines import Front, FrontLine, carries_on, joined
+from agendaparse.roles.front.lines import Front, carries_on, is_ahead, joined
 from agendaparse.roles.front.statements import statements_of
 from agendaparse.roles.front.when import MEETING_WORDS, PUBLISHED, Moment
 
@@ -55,7 +56,7 @@ MOST_LINES = 4
 LEFT_OVER = 3  # words that an address runs over into the next line ("... Milton" / "Keynes")
 
 
-def venue_of(front: Front, moments: Sequence[Moment]) -> tuple[str, list[FrontLine]] | None:
+def venue_of(front: Front, moments: Sequence[Moment]) -> tuple[str, list[Block]] | None:
     """The place of the meeting and the lines it was read from.
 
     Args:
@@ -82,7 +83,7 @@ def venue_of(front: Front, moments: Sequence[Moment]) -> tuple[str, list[FrontLi
     return None
 
 
-def _labelled(front: Front) -> tuple[str, list[FrontLine]] | None:
+def _labelled(front: Front) -> tuple[str, list[Block]] | None:
     for line in front.ahead:
         label = _LABEL.match(line.text) or _LABEL_INSIDE.search(line.text)  # "Time: 7 pm Venue: Village Hall"
         if label is None or len(line.text) > 200:
@@ -96,7 +97,7 @@ def _labelled(front: Front) -> tuple[str, list[FrontLine]] | None:
             below = front.below(lines[-1])
             if below is None or _stops(below.text):
                 break
-            same = below.source is lines[-1].source
+            same = below.sources[0] is lines[-1].sources[0]
             wrapped = same and len(below.text.split()) <= LEFT_OVER and ":" not in below.text
             address = POSTCODE.search(below.text) is not None or (same and is_place(below.text))
             alone = same or (carries_on(lines[-1], below) and front.left_of(below) in (None, line))
@@ -163,19 +164,19 @@ def _stops(text: str) -> bool:
     )
 
 
-def _under(front: Front, moment: Moment) -> list[FrontLine]:
+def _under(front: Front, moment: Moment) -> list[Block]:
     """The lines under the date that name the place; else those above it."""
     line = moment.line
     place = _between(line.text) if len(moment.text) < 200 else None
     if place is not None:
         return [replace(line, text=place)]
-    found: list[FrontLine] = []
-    current: FrontLine | None = front.below(line)
+    found: list[Block] = []
+    current: Block | None = front.below(line)
     while current is not None and find_meeting_times(current.text) and len(current.text) < 30:
         if _between(current.text) is not None:
             break
         current = front.below(current)
-    while current is not None and len(found) < MOST_LINES and current.ahead:
+    while current is not None and len(found) < MOST_LINES and is_ahead(current):
         carried = bool(found) and (found[-1].text.endswith(",") or _cuts_postcode(found[-1].text, current.text))
         place = current.text if carried and not _stops(current.text) else _place_on(current)
         if place is None:
@@ -193,7 +194,7 @@ def _cuts_postcode(above: str, below: str) -> bool:
     return POSTCODE.fullmatch(f"{above.rpartition(' ')[2]} {below}") is not None
 
 
-def _place_on(line: FrontLine) -> str | None:
+def _place_on(line: Block) -> str | None:
     """The place a line beside the date names: alone, with the hour, or behind "Meeting held at"."""
     said = _in_sentence(line.text, strict=True) if MEETING_WORDS.search(line.text) else None
     if said is not None or _MINUTES.search(line.text):

@@ -6,13 +6,14 @@ import datetime as dt
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 
+from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.bodies import is_committee
 from agendaparse.grammar.dates import LEAP_YEAR, DateText, TimeText, find_dates
 from agendaparse.grammar.meeting_times import find_meeting_times
 from agendaparse.grammar.person import is_job_title
 from agendaparse.grammar.placed import name_in_place
-from agendaparse.roles.front.lines import Front, FrontLine
+from agendaparse.roles.front.lines import AHEAD, Front, is_ahead
 from agendaparse.roles.front.statements import statements_of
 from agendaparse.roles.front.years import days_around, in_its_year
 
@@ -75,9 +76,9 @@ class Moment:
     """
 
     date: DateText
-    line: FrontLine
+    line: Block
     text: str
-    lines: list[FrontLine]
+    lines: list[Block]
     weight: float
 
 
@@ -111,7 +112,7 @@ def announced(moments: list[Moment]) -> Moment | None:
 def _of_running_heads(front: Front) -> Iterator[Moment]:
     """The day in a title that stands over every page."""
     for head in front.heads:
-        line = FrontLine("paragraph", head.text, pages=(head.page,))
+        line = replace(Block(text=head.text, pages=(head.page,)).copy(), role=AHEAD)
         for date in find_dates(head.text):
             yield Moment(date, line, head.text, [line], 1.0)
 
@@ -129,7 +130,7 @@ def _moments(front: Front, default_year: int | None = None) -> list[Moment]:
     return sorted(found, key=lambda moment: -moment.weight)
 
 
-def _line_with(lines: list[FrontLine], date: DateText) -> FrontLine:
+def _line_with(lines: list[Block], date: DateText) -> Block:
     for line in lines:
         if date.raw in line.text:
             return line
@@ -140,7 +141,7 @@ def _line_with(lines: list[FrontLine], date: DateText) -> FrontLine:
     )
 
 
-def _weight(date: DateText, text: str, line: FrontLine) -> float:
+def _weight(date: DateText, text: str, line: Block) -> float:
     before = text[: date.start]
     sentence = _SENTENCE_END.split(before)[-1]
     if PUBLISHED.search(before) or _NEXT.search(sentence):
@@ -165,7 +166,7 @@ def _weight(date: DateText, text: str, line: FrontLine) -> float:
     return weight
 
 
-def time_of(front: Front, moments: list[Moment], chosen: Moment | None) -> tuple[TimeText, FrontLine] | None:
+def time_of(front: Front, moments: list[Moment], chosen: Moment | None) -> tuple[TimeText, Block] | None:
     """The time the meeting begins at, and the line it stands on."""
     same = [moment for moment in moments if chosen is not None and moment.date.date == chosen.date.date]
     for moment in same:
@@ -203,7 +204,7 @@ def _times_before(moment: Moment) -> Iterator[TimeText]:
             yield time
 
 
-def published_on(front: Front, meeting: dt.date | None) -> tuple[DateText, FrontLine] | None:
+def published_on(front: Front, meeting: dt.date | None) -> tuple[DateText, Block] | None:
     """The date the agenda was sent out or is dated, and the line it stands on."""
     for line in front.lines:
         for date in find_dates(line.text):
@@ -218,14 +219,14 @@ def published_on(front: Front, meeting: dt.date | None) -> tuple[DateText, Front
     return _standing_alone(front, meeting)
 
 
-def _standing_alone(front: Front, meeting: dt.date | None) -> tuple[DateText, FrontLine] | None:
+def _standing_alone(front: Front, meeting: dt.date | None) -> tuple[DateText, Block] | None:
     """A date on a line of its own that is not the meeting's: by the signature, else above the address."""
     for line in (*front.behind, *front.ahead):
         dates = find_dates(line.text)
-        if len(dates) != 1 or dates[0].date == meeting or line.source.label is not None:
+        if len(dates) != 1 or dates[0].date == meeting or line.sources[0].label is not None:
             continue
         rest = line.text.replace(dates[0].raw, " ").strip(" .,:-–")
-        if len(rest) > BESIDE if line.ahead else not _is_signature(rest):
+        if len(rest) > BESIDE if is_ahead(line) else not _is_signature(rest):
             continue
         if MEETING_WORDS.search(rest) or _OTHER_DATE.search(rest):
             continue

@@ -7,7 +7,6 @@ item `paragraphs` says which belong together, and `decisions` which are a decisi
 """
 
 from agendaparse.roles.minutes.lines import tell_roles
-from agendaparse.roles.minutes.passages import Passage
 from agendaparse.roles.minutes.reading import read_passages
 
-__all__ = ["Passage", "read_passages", "tell_roles"]
+__all__ = ["read_passages", "tell_roles"]

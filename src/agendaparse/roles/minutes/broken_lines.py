@@ -9,14 +9,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
-from agendaparse.document import Line
+from agendaparse.document import Block, Line, Seat
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import attendance_label
 from agendaparse.grammar.people import is_job_title, opens_with_person
 from agendaparse.grammar.person import name_shaped
 from agendaparse.layout.grid import grid_had_room, is_on_grid
 from agendaparse.layout.make import make_block
-from agendaparse.roles.minutes.passages import Passage, passage_of
+from agendaparse.roles.minutes.passages import VALUE, pair, passage_of
 
 _OPEN_END = regex.compile(
     r"(?:[,;&(/]|[-–—]|\b(?:and|of|the|for|at|in|on|to|by|from|a|an|with|mr|mrs|ms|miss|dr|cllrs?|councillors?|alderman|held|"
@@ -42,7 +42,7 @@ class Margins:
         return self.right if line.box.x0 - self.left < ALIGNED else reached
 
 
-def margins_of(passages: Sequence[Passage]) -> Margins:
+def margins_of(passages: Sequence[Block]) -> Margins:
     """Measure the lines of minutes."""
     boxes = [line.box for passage in passages for line in passage.lines]
     by_edge: dict[int, float] = {}
@@ -52,34 +52,34 @@ def margins_of(passages: Sequence[Passage]) -> Margins:
     return Margins(min((b.x0 for b in boxes), default=0.0), max((b.x1 for b in boxes), default=0.0), by_edge)
 
 
-def split_lines(passages: Sequence[Passage], margins: Margins) -> list[Passage]:
+def split_lines(passages: Sequence[Block], margins: Margins) -> list[Block]:
     """Cut passages where their author broke the line."""
     return [piece for passage in passages for piece in _pieces(passage, margins)]
 
 
-def note_rows(passages: Sequence[Passage]) -> None:
+def note_rows(passages: Sequence[Block]) -> None:
     """Tell which passages stand beside each other, two to a line, as in a list of names and offices without table."""
     passages = [passage for passage in passages if any(map(str.isalnum, passage.text))]  # brackets join two names
     for before, first, second, after in zip(
         [None, *passages], passages, passages[1:], [*passages[2:], None], strict=False
     ):
         three = (before and _on_one_line(before, first)) or (after and _on_one_line(second, after))
-        if first.beside is None and not three and _on_one_line(first, second):
-            first.beside, second.aside = second.text, True
+        if not first.hung(VALUE) and not three and _on_one_line(first, second):
+            pair(first, second)
 
 
-def _on_one_line(left: Passage, right: Passage) -> bool:
+def _on_one_line(left: Block, right: Block) -> bool:
     if not _is_plain(left) or not _is_plain(right) or left.lines[0].page != right.lines[0].page:
         return False
     one, other = left.lines[0].box, right.lines[0].box
     return abs(one.bottom - other.bottom) < 2.5 and other.x0 > one.x1
 
 
-def _is_plain(passage: Passage) -> bool:
+def _is_plain(passage: Block) -> bool:
     return bool(passage.lines) and passage.label is None and passage.table is None and len(passage.sources) == 1
 
 
-def _pieces(passage: Passage, margins: Margins) -> list[Passage]:
+def _pieces(passage: Block, margins: Margins) -> list[Block]:
     lines = passage.lines
     if len(lines) < 2 or passage.struck or not _is_plain(passage):
         return [passage]
@@ -92,7 +92,7 @@ def _pieces(passage: Passage, margins: Margins) -> list[Passage]:
     pieces = []
     for first, end in pairwise([0, *breaks, len(lines)]):
         piece = passage_of(make_block(lines[first:end], kind=passage.kind, level=passage.level, tag=passage.tag))
-        pieces.append(replace(piece, centred=passage.centred, grid=passage.grid and not first))
+        pieces.append(replace(piece, centred=passage.centred, seat=Seat(hanging=passage.seat.hanging and not first)))
     return pieces
 
 

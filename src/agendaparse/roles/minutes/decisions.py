@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
+from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decisions import DECIDES, Formula, decision_end, opening_formula
 from agendaparse.grammar.minutes_words import ACTION_BY, BODY, BODY_FOR
@@ -13,7 +14,7 @@ from agendaparse.grammar.numbering import follows, parse_label
 from agendaparse.grammar.results import find_results
 from agendaparse.roles.minutes.lines import DECIDED
 from agendaparse.roles.minutes.paragraphs import Paragraph
-from agendaparse.roles.minutes.passages import Passage, texts
+from agendaparse.roles.minutes.passages import formulas_in, opening_of, texts
 from agendaparse.roles.minutes.quotations import inside_quotations
 
 _OPEN = regex.compile(r"(?:[:;,]|[-–—]|\b(?:that|to|and|the|as\s+follows|following))\s*$", regex.IGNORECASE)
@@ -41,11 +42,11 @@ class Decision:
     """
 
     formula: Formula
-    first: Passage
+    first: Block
     head: str
     start: int
     end: int
-    members: list[Passage] = field(default_factory=list)
+    members: list[Block] = field(default_factory=list)
 
     @property
     def text(self) -> str:
@@ -54,7 +55,7 @@ class Decision:
         return " ".join(part for part in (head, texts(self.members)) if part).strip()
 
 
-def find_decisions(body: Sequence[Passage], paragraphs: Sequence[Paragraph]) -> list[Decision]:
+def find_decisions(body: Sequence[Block], paragraphs: Sequence[Paragraph]) -> list[Decision]:
     """Find the decisions of a minute in printed order."""
     starts = {id(paragraph.passages[0]) for paragraph in paragraphs if paragraph.label is not None}
     cited = inside_quotations(body)
@@ -79,7 +80,7 @@ def find_decisions(body: Sequence[Passage], paragraphs: Sequence[Paragraph]) -> 
             found.append(listed)
             index = listed.end
             continue
-        formulas = passage.formulas
+        formulas = formulas_in(passage)
         for at, formula in enumerate(formulas):
             following = formulas[at + 1] if at + 1 < len(formulas) else None
             stop = decision_end(passage.text, formula, following)
@@ -100,11 +101,11 @@ def find_decisions(body: Sequence[Passage], paragraphs: Sequence[Paragraph]) -> 
     return [one for one in found if one.start >= last or not one.formula.whole]
 
 
-def _is_quoted(passage: Passage) -> bool:
+def _is_quoted(passage: Block) -> bool:
     return passage.text[:1] in '“"' and opening_formula(passage.text.lstrip('“"')) is not None
 
 
-def _carry_on(decision: Decision, body: Sequence[Passage], starts: set[int]) -> None:
+def _carry_on(decision: Decision, body: Sequence[Block], starts: set[int]) -> None:
     """Follow a decision through the passages below: clauses, lists, and what an open sentence announces."""
     weight: bool | None = None
     for index in range(decision.start + 1, len(body)):
@@ -147,12 +148,12 @@ def _carry_on(decision: Decision, body: Sequence[Passage], starts: set[int]) -> 
         decision.end = index + 1
 
 
-def _listed_by_body(body: Sequence[Passage], index: int) -> Decision | None:
+def _listed_by_body(body: Sequence[Block], index: int) -> Decision | None:
     """The list under "The Council:-" whose entries open with a word of decision: "i. NOTED ...", "ii. AGREED ..."."""
     passage = body[index]
     if passage.text[-1:] not in _LIST_MARKS or _BODY_LISTS.fullmatch(passage.text) is None:
         return None
-    members: list[Passage] = []
+    members: list[Block] = []
     for entry in body[index + 1 :]:
         last = members[-1] if members else None
         counted = opens_series(entry) if last is None else _counts_on(last.whole, entry)
@@ -164,29 +165,29 @@ def _listed_by_body(body: Sequence[Passage], index: int) -> Decision | None:
     return Decision(Formula("resolved", 0, len(passage.text)), passage, "", index, index + 1 + len(members), members)
 
 
-def _counts_on(head: str, passage: Passage) -> bool:
+def _counts_on(head: str, passage: Block) -> bool:
     """Whether a passage is the second clause of a decision whose first one opens it: "RESOLVED: (1) ..."."""
     first = parse_label(head) if head else None
     return first is not None and passage.number is not None and follows(first, passage.number)
 
 
-def _goes_on_counting(passage: Passage, last: Passage | None) -> bool:
+def _goes_on_counting(passage: Block, last: Block | None) -> bool:
     """Whether a passage is the next clause of a decision, whatever its first word: "b) recommended that ..."."""
     if last is None or last.number is None or passage.number is None or _STOPPED.search(last.text):
         return False
     return follows(last.number, passage.number)
 
 
-def _begins_anew(passage: Passage) -> bool:
+def _begins_anew(passage: Block) -> bool:
     """Whether a passage is another decision, or tells what was moved or voted."""
-    if passage.opening is not None:
+    if opening_of(passage) is not None:
         return True
     if passage.label is not None or passage.bullet:
         return False
     return bool(find_moves(passage.text)) or bool(find_results(passage.text))
 
 
-def _caption(passage: Passage, last: Passage, body: Sequence[Passage], index: int) -> bool:
+def _caption(passage: Block, last: Block, body: Sequence[Block], index: int) -> bool:
     """Whether a passage is a caption inside the decision's list: no full stop before or in it, list below it."""
     if (
         _STOPPED.search(last.text)
@@ -198,6 +199,6 @@ def _caption(passage: Passage, last: Passage, body: Sequence[Passage], index: in
     return below is not None and (below.bullet or below.label is not None)
 
 
-def opens_series(passage: Passage) -> bool:
+def opens_series(passage: Block) -> bool:
     """Whether a passage is the first of a list."""
     return passage.number is not None and passage.number.value.lower() in ("a", "i", "1")

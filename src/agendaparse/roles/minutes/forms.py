@@ -6,9 +6,8 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.minutes_words import item_reference
 from agendaparse.roles.minutes.lines import DECIDED, SUBJECT
-from agendaparse.roles.minutes.passages import Passage, passage_of
+from agendaparse.roles.minutes.passages import passage_of
 
 _SUBJECT = regex.compile(r"(?:subject|(?:report\s+|item\s+|decision\s+)?title|item|matter)\s*:?", regex.IGNORECASE)
 _ITEM = regex.compile(r"(?:agenda\s+|report\s+)?(?:items?|title|subject|matter|no\b)", regex.IGNORECASE)
@@ -18,7 +17,7 @@ _DECISION = regex.compile(
 _ROW_LETTER = regex.compile(r"\(?\p{L}\)|\(?\d{1,2}[.)]|\d{1,2}\.?")
 
 
-def read_form(table: Table) -> list[Passage] | None:
+def read_form(table: Table) -> list[Block] | None:
     """Read a form: the subject as a heading, what was decided, and the other rows as text.
 
     Args:
@@ -34,7 +33,7 @@ def read_form(table: Table) -> list[Passage] | None:
     if subject is None or not any(_DECISION.fullmatch(blocks[0].text.strip()) and blocks[1:] for blocks in rows):
         return None
     title = " ".join(block.text for block in subject)
-    found = [Passage("heading", title, sources=list(subject), bold=True, reference=item_reference(title))]
+    found = [Block("heading", title, sources=tuple(subject), bold=True)]
     if subject in titled:
         found[0].label, found[0].number = subject[0].label, passage_of(subject[0]).number
     found[0].take(SUBJECT)

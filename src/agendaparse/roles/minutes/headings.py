@@ -12,13 +12,12 @@ from dataclasses import replace
 from itertools import pairwise
 from operator import itemgetter
 
-from agendaparse.document import Role
+from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decisions import opening_formula
 from agendaparse.grammar.labels import label_field
 from agendaparse.grammar.minutes_words import NEXT_MEETING, STANDING_ITEMS
 from agendaparse.grammar.references import find_reference
-from agendaparse.roles.minutes.passages import Passage
 from agendaparse.roles.minutes.titles import SENTENCE_WORD, SHORT, Look, look_of
 from agendaparse.roles.series import (
     INDENTED,
@@ -58,7 +57,7 @@ _CLAUSE = regex.compile(r"\p{Ll}{2}")  # "1) the report be noted", but not "2. a
 _SUM_LAST = regex.compile(r"£\s?\d[\d,.]*\s*$")
 
 
-def mark_headings(lines: Sequence[Passage], first: int, known: Set[int]) -> None:
+def mark_headings(lines: Sequence[Block], first: int, known: Set[int]) -> None:
     """Find the lines that head the items, and say so of them.
 
     A figure before a title without number is a word of it from then on ("3 Mills Way").
@@ -91,7 +90,7 @@ def mark_headings(lines: Sequence[Passage], first: int, known: Set[int]) -> None
                 line.text, line.label, line.number = line.whole, None, None
 
 
-def _with_parts(chain: Sequence[Numbered], printed: Sequence[Numbered], lines: Sequence[Passage]) -> list[Numbered]:
+def _with_parts(chain: Sequence[Numbered], printed: Sequence[Numbered], lines: Sequence[Block]) -> list[Numbered]:
     """Take "6.1" below "6" for an item of its own where it is set apart just as items are."""
     items = {title.value: title for title in chain}
     parts = (
@@ -112,7 +111,7 @@ def _why(title: Numbered, before: Numbered | None) -> str:
     return "; ".join(told) or "a short line over running text"
 
 
-def _numbered(lines: Sequence[Passage], at: int, look: Look, known: Set[int]) -> Numbered | None:
+def _numbered(lines: Sequence[Block], at: int, look: Look, known: Set[int]) -> Numbered | None:
     """A line with a number, as a heading."""
     line, marks = lines[at], look.marks
     title = line.text[: look.end].strip() or line.text
@@ -130,21 +129,21 @@ def _numbered(lines: Sequence[Passage], at: int, look: Look, known: Set[int]) ->
     below = lines[at + 1] if at + 1 < len(lines) else None
     weight = APART if marks and not sentence else NOT_APART
     weight += STANDING if STANDING_ITEMS.search(title[:80]) and not _CLAUSE.match(title) else 0.0
-    weight += BESIDE if line.grid else 0.0
+    weight += BESIDE if line.seat.hanging else 0.0
     weight += BRACKETED if label.style == "(" else 0.0
-    if not (run_in or sentence or line.grid) and below is not None:
+    if not (run_in or sentence or line.seat.hanging) and below is not None:
         if below.number is None:
             weight += DECISION_UNDER if opening_formula(below.text) else 0.0
         elif not below.number.value.startswith(f"{label.value}.") and (marks or below.number.kind == label.kind):
             weight += NOTHING_UNDER  # "2.1" under "2" is something, and so is "a)", but under a clause in bold
     weight += DECIDED if decided else 0.0
     weight += KNOWN if at in known else 0.0
-    form, count = counted(label, line.count)
-    beside = line.grid or len(line.lead) > 2
+    form, count = counted(label)
+    beside = line.seat.hanging or len(line.lead) > 2
     return Numbered(at, label.value, form, count, marks, line.indent, line.size, weight, beside)
 
 
-def _bare(lines: Sequence[Passage], at: int, looks: Mapping[int, Look], known: Set[int]) -> Numbered | None:
+def _bare(lines: Sequence[Block], at: int, looks: Mapping[int, Look], known: Set[int]) -> Numbered | None:
     """A line as a heading whose number, if it has one, does not count."""
     line, marks = lines[at], looks[at].marks
     title = line.text[: looks[at].end].strip()
@@ -180,7 +179,7 @@ def _labels_decision(title: str) -> bool:
 
 
 def _with_bare(
-    chain: list[Numbered], numbered: Sequence[Numbered], bare: Sequence[Numbered], lines: Sequence[Passage]
+    chain: list[Numbered], numbered: Sequence[Numbered], bare: Sequence[Numbered], lines: Sequence[Block]
 ) -> list[Numbered]:
     """Take headings without number before the first number and behind the last, and last ones that are misprinted.
 
@@ -207,12 +206,12 @@ def _with_bare(
     return [*ahead, *chain, *(t for t in behind if t.indent <= last.indent + INDENTED)]
 
 
-def _with_figures(chain: list[Numbered], numbered: Sequence[Numbered], lines: Sequence[Passage]) -> list[Numbered]:
+def _with_figures(chain: list[Numbered], numbered: Sequence[Numbered], lines: Sequence[Block]) -> list[Numbered]:
     """Take lines that open with a figure and are set like the headings: "3 Mills Way" is a title and no third item."""
     looks = {(title.marks, round(title.indent / INDENTED)) for title in chain}
     alike = [
         t for t in numbered if (t.marks, round(t.indent / INDENTED)) in looks and t.weight > 0 and t.at > chain[0].at
     ]
-    worded = [t.at for t in alike if (label := lines[t.at].number) and not label.style and not lines[t.at].grid]
+    worded = [t.at for t in alike if (label := lines[t.at].number) and not label.style and not lines[t.at].seat.hanging]
     found = [replace(title, value="") if title.at in worded else title for title in alike]
     return sorted({title.at: title for title in [*found, *chain]}.values(), key=lambda title: title.at)

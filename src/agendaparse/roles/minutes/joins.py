@@ -9,10 +9,11 @@ from collections import Counter
 from collections.abc import Sequence
 from itertools import zip_longest
 
+from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.minutes_words import BODY_ALONE
-from agendaparse.roles.minutes.passages import Passage
+from agendaparse.roles.minutes.passages import only_decides
 
 OPENING = 5  # passages that may be the head of a page
 SHORT = 90  # letters of a running head
@@ -28,7 +29,7 @@ _YEAR = regex.compile(r"(?:19|20)\d\d(?:[.,;)]|\s\p{Ll}|$)")
 _FIGURE_DATE = regex.compile(r"\b\d{1,2}([./-])\d{1,2}\1(?:\d{2}){1,2}\b")
 
 
-def join_numbers(passages: Sequence[Passage]) -> list[Passage]:
+def join_numbers(passages: Sequence[Block]) -> list[Block]:
     """Put numbers together that are broken over two lines of a narrow column: "P" over "41/12"."""
     found = list(passages)
     letters = [one for one in passages if one.label is None and _LETTERS.fullmatch(one.text)]
@@ -44,18 +45,18 @@ def join_numbers(passages: Sequence[Passage]) -> list[Passage]:
         if number is None:
             continue
         if _COUNTED.fullmatch(number.text):  # the title stands beside the letter
-            letter.text, letter.sources = f"{letter.text} {number.text}", [*letter.sources, *number.sources]
+            letter.text, letter.sources = f"{letter.text} {number.text}", letter.sources + number.sources
             found = [one for one in found if one is not number]
         else:
-            number.text, number.sources = f"{letter.text} {number.text}", [*letter.sources, *number.sources]
+            number.text, number.sources = f"{letter.text} {number.text}", letter.sources + number.sources
             del found[at]
     return found
 
 
-def join_passages(passages: Sequence[Passage]) -> list[Passage]:
+def join_passages(passages: Sequence[Block]) -> list[Block]:
     """Put a number that stands alone before its text, and the end of a sentence that was cut behind its beginning."""
-    found: list[Passage] = []
-    pending: Passage | None = None
+    found: list[Block] = []
+    pending: Block | None = None
     for passage in _pair_by_height(passages):
         if pending is not None:
             right = passage.indent > 0 and pending.indent > passage.indent + FAR
@@ -70,7 +71,7 @@ def join_passages(passages: Sequence[Passage]) -> list[Passage]:
             found += [passage] if passage.struck and not passage.label else []
         elif before is not None and (_was_cut(before, passage) or _goes_on_moving(before, passage)):
             before.text, before.lead = f"{before.text} {passage.whole}", ""
-            before.sources.extend(passage.sources)
+            before.sources += passage.sources
         else:
             found.append(passage)
     if pending is not None and not (found and pending.number is not None and pending.number.value.isdecimal()):
@@ -78,17 +79,17 @@ def join_passages(passages: Sequence[Passage]) -> list[Passage]:
     return found
 
 
-def _take_number(passage: Passage, number: Passage) -> None:
+def _take_number(passage: Block, number: Block) -> None:
     """Put the number that stands alone in one passage before the text of another."""
-    passage.label, passage.number, passage.count, passage.grid = number.label, number.number, number.count, True
-    passage.sources = [*number.sources, *passage.sources]
+    passage.label, passage.number, passage.seat = number.label, number.number, passage.seat._replace(hanging=True)
+    passage.sources = number.sources + passage.sources
     passage.struck = (*number.struck, *passage.struck)
 
 
-def _pair_by_height(passages: Sequence[Passage]) -> list[Passage]:
+def _pair_by_height(passages: Sequence[Block]) -> list[Block]:
     """Put numbers of the margin before the text at their height, wherever the reading order has left them."""
     texts = {spot: p for p in passages if p.label is None and p.text and p.table is None and (spot := _spot(p))}
-    found: list[Passage] = []
+    found: list[Block] = []
     for passage, below in zip_longest(passages, passages[1:]):
         number = passage.number is not None and not passage.text and passage.table is None
         over = below is not None and abs(below.indent - passage.indent) <= LEVEL  # its title stands under it
@@ -104,37 +105,38 @@ def _pair_by_height(passages: Sequence[Passage]) -> list[Passage]:
     return found
 
 
-def _spot(passage: Passage) -> tuple[int, int] | None:
+def _spot(passage: Block) -> tuple[int, int] | None:
     """The page and the height, in steps of some points, at which a passage begins."""
     return (passage.lines[0].page, round(passage.lines[0].box.bottom / LEVEL)) if passage.lines else None
 
 
-def _was_cut(before: Passage, passage: Passage) -> bool:
+def _was_cut(before: Block, passage: Block) -> bool:
     """Whether a text was cut before a year, or behind a person's title: "Mrs J Stallard, Mr / Thirlby, Mr Vasey"."""
     if passage.table is not None or before.table is not None or before.set_apart:
         return False
     if passage.label is None and _YEAR.match(passage.text):  # "held on 3rd July / 2023 in the Mill Hall"
         return before.text[-1:].isalpha()
-    if before.count is not None and passage.label is None and passage.text[:1].islower():  # hangs beside its number
-        return before.text[-1:] not in ".:;!?" and not before.only_decides
+    counted = before.number is not None and before.number.count is not None
+    if counted and passage.label is None and passage.text[:1].islower():  # hangs beside its number
+        return before.text[-1:] not in ".:;!?" and not only_decides(before)
     initial = passage.label is None or (passage.number is not None and passage.number.kind == "letter")
     return initial and _NAME_OPENED.search(before.text) is not None and passage.whole[:1].isupper()
 
 
-def _goes_on_moving(before: Passage, passage: Passage) -> bool:
+def _goes_on_moving(before: Block, passage: Block) -> bool:
     """Whether "Proposed by Cllr Ash" is followed by the seconder."""
     if passage.label is not None or passage.table is not None or before.table is not None:
         return False
     return _SECONDED.match(passage.text) is not None and _MOVED.fullmatch(before.text) is not None
 
 
-def without_heads(passages: Sequence[Passage]) -> list[Passage]:
+def without_heads(passages: Sequence[Block]) -> list[Block]:
     """Leave out running heads that layout cannot tell from text.
 
     Such are what opens a page as it opened one before, and on a single page what is nothing but a body and a date
     ("CABINET - 22.4.32").
     """
-    found: list[Passage] = []
+    found: list[Block] = []
     openings: set[str] = set()
     page: int | None = None
     place = 0  # how many passages the page has already

@@ -8,17 +8,24 @@ from __future__ import annotations
 
 from collections.abc import Sequence, Set
 
-from agendaparse.document import Role
+from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import attendance_label
 from agendaparse.grammar.declarations import tells_interest
-from agendaparse.grammar.minutes_words import CONCLUDED, GROUP_HEADING, ITEM_REFERENCE, SIGNATURE, STANDING_ITEMS
+from agendaparse.grammar.minutes_words import (
+    CONCLUDED,
+    GROUP_HEADING,
+    ITEM_REFERENCE,
+    SIGNATURE,
+    STANDING_ITEMS,
+    item_reference,
+)
 from agendaparse.grammar.motions import tells_move
 from agendaparse.grammar.people import opens_with_person
 from agendaparse.grammar.results import find_results
 from agendaparse.grammar.votes import parse_side
 from agendaparse.roles.minutes.headings import mark_headings
-from agendaparse.roles.minutes.passages import Passage
+from agendaparse.roles.minutes.passages import formulas_in, only_decides
 from agendaparse.roles.minutes.titles import SENTENCE_WORD
 
 SUBJECT = Role("item heading", "the subject of a form")
@@ -44,7 +51,7 @@ _FIGURES = regex.compile(r"\d+")
 _NOBODY = regex.compile(r"(?:none|no|nil)\b", regex.IGNORECASE)
 
 
-def tell_roles(lines: Sequence[Passage], listed: Set[int] = frozenset()) -> None:
+def tell_roles(lines: Sequence[Block], listed: Set[int] = frozenset()) -> None:
     """Say of the lines of minutes what they are, running text aside.
 
     Args:
@@ -86,29 +93,29 @@ def tell_roles(lines: Sequence[Passage], listed: Set[int] = frozenset()) -> None
             line.take(business_role(line))
 
 
-def _names_item(line: Passage) -> bool:
+def _names_item(line: Block) -> bool:
     """Whether a line is the title of "Item 5", which an extract of minutes may hold alone."""
     worded = line.number is not None and line.number.kind == "number" and line.number.raw[:1].isalpha()
     return worded and bool(line.text) and line.table is None and not SENTENCE_WORD.search(line.text)
 
 
-def _own_role(lines: Sequence[Passage], at: int, *, labelled: bool) -> Role | None:
+def _own_role(lines: Sequence[Block], at: int, *, labelled: bool) -> Role | None:
     """What a line is by its own words, whatever the headings are; None for what may head an item, and running text."""
     line = lines[at]
     if line.table is not None:
         return Role("table")
     if line.number is not None:  # below a formula alone ("It was APPROVED:") it is the decision's
         above = lines[at - 1] if at and lines[at - 1].table is None else None
-        if above is not None and above.only_decides:
+        if above is not None and only_decides(above):
             return Role("clause", "a number under a decision")
         declares = line.number.raw[:1].isalpha() and opens_with_person(line.text)  # "Item 6 - Councillor Ash"
         return Role("paragraph", "names an item and a person") if declares else None
-    if line.reference is not None and not ITEM_REFERENCE.sub("", line.text).strip(" ."):
+    if item_reference(line.text) is not None and not ITEM_REFERENCE.sub("", line.text).strip(" ."):
         return Role("item reference")
     at_margin = line.label is None and not line.centred and line.indent > MARGIN and len(line.text) <= LONGEST_OWNER
     if at_margin and OWNER.fullmatch(line.text):
         return Role("action", "a name at the right margin")
-    if line.aside:
+    if line.seat.aside:
         return Role("value", "stands beside its label")
     if is_closing(line.text):
         return Role("closing")
@@ -127,11 +134,11 @@ def _own_role(lines: Sequence[Passage], at: int, *, labelled: bool) -> Role | No
     return None
 
 
-def business_role(line: Passage) -> Role:
+def business_role(line: Block) -> Role:
     """What running text tells: a decision, who moved something, how they voted, an interest, or nothing of these."""
     moves = tells_move(line.text)
     votes = "vote" in line.text.lower() or bool(find_results(line.text)) or parse_side(line.text) is not None
-    if line.formulas:
+    if formulas_in(line):
         return Role("decision", "has words that open a decision", "motion" if moves else None)
     if moves:
         return Role("motion", "tells who moved or seconded", "vote" if votes else None)
@@ -150,30 +157,30 @@ def is_closing(text: str) -> bool:
     )
 
 
-def _is_told(lines: Sequence[Passage], at: int, end: int) -> bool:
+def _is_told(lines: Sequence[Block], at: int, end: int) -> bool:
     """Whether "Apologies for Absence", below those present, stands over a sentence: then it heads an item."""
     line = lines[at]
     if end < len(line.text):
         return SENTENCE_WORD.search(line.text, end) is not None
-    if line.kind == "heading" and line.grid:  # as all items of the table are headed
+    if line.kind == "heading" and line.seat.hanging:  # as all items of the table are headed
         return True
     below = lines[at + 1] if at + 1 < len(lines) else None
     if below is None or below.set_apart or below.text[:1].islower():  # "Apologies: | were sent by"
         return False
     told = SENTENCE_WORD.search(below.text) or _NOBODY.match(below.text)
-    return below.reference is not None or told is not None
+    return item_reference(below.text) is not None or told is not None
 
 
-def _may_head(line: Passage) -> bool:
+def _may_head(line: Block) -> bool:
     return line.table is None and 0 < len(line.text) < LONGEST and line.text[-1] not in ".;" and not line.bullet
 
 
-def _gathers(lines: Sequence[Passage], at: int, *, started: bool) -> bool:
+def _gathers(lines: Sequence[Block], at: int, *, started: bool) -> bool:
     """Whether a line heads the items below it."""
     line = lines[at]
     if line.label is not None or len(line.text) > LONGEST or not (line.set_apart or line.lead[:5].isupper()):
         return False
     over = any(below.is_a("item heading") for below in lines[at + 1 : at + 2])
     if GROUP_HEADING.match(line.text.strip(" :")):
-        return over or (not line.only_decides and (not started or line.capitals or line.kind == "heading"))
+        return over or (not only_decides(line) and (not started or line.capitals or line.kind == "heading"))
     return over and started and line.capitals and line.centred

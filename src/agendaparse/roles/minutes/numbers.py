@@ -6,13 +6,14 @@ Each council writes them its own way; what they share is that one figure counts 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from itertools import pairwise
 
+from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decisions import opening_formula
 from agendaparse.grammar.minute_numbers import MINUTE_NUMBER
 from agendaparse.grammar.numbering import Label, follows, parse_label
-from agendaparse.roles.minutes.passages import Passage
 from agendaparse.roles.series import FEWEST_ALONE, Running, figures_of, running_series
 
 _NUMBER = regex.compile(  # "Item 4 – Trees", "19.09.01 Trees", "2/19 Trees", "1999. Trees"
@@ -28,7 +29,7 @@ _ALONE = regex.compile(  # "*231" is marked for a note: "*denotes a matter with 
 )
 
 
-def number_by_series(passages: Sequence[Passage]) -> None:
+def number_by_series(passages: Sequence[Block]) -> None:
     """Give passages the numbers that only their series shows."""
     _letter_like_initials(passages)
     printed = [_printed_number(passage) for passage in passages]
@@ -47,7 +48,7 @@ def number_by_series(passages: Sequence[Passage]) -> None:
                     _give(passage, *counted)
 
 
-def number_titles(passages: Sequence[Passage]) -> None:
+def number_titles(passages: Sequence[Block]) -> None:
     """Give titles the numbers that stand before the first words under them and count one by one."""
     under = {
         at: below.number.value
@@ -62,11 +63,10 @@ def number_titles(passages: Sequence[Passage]) -> None:
             continue
         for at in series.counts:
             title, below = passages[at], passages[at + 1]
-            title.label, title.number, title.count = below.label, below.number, below.count
-            below.label, below.number, below.count = None, None, None
+            title.label, title.number, below.label, below.number = below.label, below.number, None, None
 
 
-def _letter_like_initials(passages: Sequence[Passage]) -> None:
+def _letter_like_initials(passages: Sequence[Block]) -> None:
     """Read "E. Finance" after "D. Pond" as a lettered heading: alone it is a name."""
     last: Label | None = None
     for passage in passages:
@@ -79,7 +79,7 @@ def _letter_like_initials(passages: Sequence[Passage]) -> None:
                 last = label
 
 
-def _count_like(passage: Passage, value: str | None, series: Running) -> tuple[str, int] | None:
+def _count_like(passage: Block, value: str | None, series: Running) -> tuple[str, int] | None:
     """The number of a passage and its running figure; the others are as usual, or misprinted in a line set apart."""
     figures = figures_of(value or "")
     other = passage.set_apart and len(figures) - 1 != len(series.others) > 1
@@ -92,7 +92,7 @@ def _count_like(passage: Passage, value: str | None, series: Running) -> tuple[s
     return (value, count) if tuple(figures) == series.others or passage.set_apart else None
 
 
-def _printed_number(passage: Passage) -> tuple[str | None, bool]:
+def _printed_number(passage: Block) -> tuple[str | None, bool]:
     """What may be the number of a minute at the head of a passage, and whether its look speaks for it."""
     if passage.table is not None:
         return None, False
@@ -102,7 +102,7 @@ def _printed_number(passage: Passage) -> tuple[str | None, bool]:
     alone = _ALONE.fullmatch(label or passage.text)
     if alone is not None or label is not None:  # a cell of its own: "C 10/034"
         return (alone["value"] if alone else None), True
-    apart = passage.set_apart or bool(passage.lead) or passage.grid
+    apart = passage.set_apart or bool(passage.lead) or passage.seat.hanging
     match = _NUMBER.match(passage.text)
     if match is None:
         return None, apart
@@ -111,19 +111,20 @@ def _printed_number(passage: Passage) -> tuple[str | None, bool]:
     return (match["value"] if stopped or not short else None), apart
 
 
-def _give(passage: Passage, value: str, count: int) -> None:
+def _give(passage: Block, value: str, count: int) -> None:
     if passage.bullet:
         passage.label = None
     if passage.number is not None and passage.number.value != value:  # "03.18" of "03.18 03"
         passage.text, passage.label, passage.number = passage.whole, None, None
-    passage.count = count
-    if passage.number is None:
+    if passage.number is not None:
+        passage.number = replace(passage.number, count=count)
+    else:
         matches = (form.match(passage.text) for form in (_NUMBER, _MISPRINTED, _ALONE) if passage.label is None)
         end = next((match.end() for match in matches if match is not None and match["value"] == value), 0)
-        _take_off(passage, value, end, "reference")
+        _take_off(passage, value, end, "reference", count)
 
 
-def _take_off(passage: Passage, value: str, end: int, kind: str) -> None:
+def _take_off(passage: Block, value: str, end: int, kind: str, count: int | None = None) -> None:
     """Take a number off the head of a text."""
-    passage.label, passage.number = value, Label(kind, value, value, end, 0)
+    passage.label, passage.number = value, Label(kind, value, value, end, 0, count=count)
     passage.text, passage.lead = passage.text[end:], passage.lead[end:]

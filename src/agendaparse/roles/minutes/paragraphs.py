@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
+from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decisions import announces_decision
 from agendaparse.grammar.numbering import Label, follows
-from agendaparse.roles.minutes.passages import Passage, texts
+from agendaparse.roles.minutes.passages import only_decides, opening_of, texts
 
 _OPEN = regex.compile(r"(?:[:;,]|\b(?:that|to|as\s+follows))[\s\"“]*[-–—]?$", regex.IGNORECASE)
 
@@ -18,7 +19,7 @@ class Paragraph:
     """A top-level paragraph: its number and its passages."""
 
     label: str | None
-    passages: list[Passage] = field(default_factory=list)
+    passages: list[Block] = field(default_factory=list)
 
     @property
     def text(self) -> str:
@@ -28,7 +29,7 @@ class Paragraph:
         return " ".join(part for part in (head, texts(rest)) if part)
 
 
-def group_paragraphs(body: Sequence[Passage], number: str | None) -> list[Paragraph]:
+def group_paragraphs(body: Sequence[Block], number: str | None) -> list[Paragraph]:
     """Gather the passages under a heading into top-level paragraphs.
 
     Args:
@@ -38,7 +39,7 @@ def group_paragraphs(body: Sequence[Passage], number: str | None) -> list[Paragr
     paragraphs: list[Paragraph] = []
     numbered = _is_numbered(body, number)
     last: Label | None = None
-    before: Passage | None = None
+    before: Block | None = None
     for passage in body:
         if passage.table is not None:
             before = None
@@ -55,7 +56,7 @@ def group_paragraphs(body: Sequence[Passage], number: str | None) -> list[Paragr
     return paragraphs
 
 
-def _is_numbered(body: Sequence[Passage], number: str | None) -> bool:
+def _is_numbered(body: Sequence[Block], number: str | None) -> bool:
     """Whether the paragraphs of a minute are numbered: the first number stands near its beginning."""
     texts = [p for p in body if p.table is None]
     if any(p.number is not None and _numbers_paragraph(p.number, None, None, number) for p in texts[:1]):
@@ -66,13 +67,13 @@ def _is_numbered(body: Sequence[Passage], number: str | None) -> bool:
     )
 
 
-def _numbers_paragraph(label: Label, last: Label | None, before: Passage | None, number: str | None) -> bool:
+def _numbers_paragraph(label: Label, last: Label | None, before: Block | None, number: str | None) -> bool:
     if label.kind not in ("number", "decimal"):
         return False
     if label.kind == "decimal" and number is not None and label.value.startswith(f"{number}."):
         return True
     if last is not None:
-        if before is not None and before.only_decides:
+        if before is not None and only_decides(before):
             return False
         return label.kind == last.kind and label.style == last.style and follows(last, label)
     if label.style == "(" or (before is not None and _waits(before)):
@@ -80,15 +81,15 @@ def _numbers_paragraph(label: Label, last: Label | None, before: Passage | None,
     return label.value == "1" or label.kind == "decimal"
 
 
-def _waits(passage: Passage) -> bool:
+def _waits(passage: Block) -> bool:
     """Whether a passage announces a list: numbers below it are its clauses."""
-    return _OPEN.search(passage.text) is not None or announces_decision(passage.text) or passage.only_decides
+    return _OPEN.search(passage.text) is not None or announces_decision(passage.text) or only_decides(passage)
 
 
-def _starts_afresh(passage: Passage, last: Label | None, before: Passage | None) -> bool:
+def _starts_afresh(passage: Block, last: Label | None, before: Block | None) -> bool:
     """Whether an unnumbered passage is a paragraph of its own."""
     if passage.bullet or passage.label is not None:
         return False
     if last is None and not passage.broken:
         return True
-    return passage.opening is not None and not (before and _OPEN.search(before.text))
+    return opening_of(passage) is not None and not (before and _OPEN.search(before.text))

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from agendaparse.document import Block
 from agendaparse.grammar.motions import find_moves
 from agendaparse.grammar.results import find_results
-from agendaparse.roles.minutes.passages import Passage
 
 LONGEST = 60  # passages
 
 
-def quotation_end(body: Sequence[Passage], at: int) -> int:
+def quotation_end(body: Sequence[Block], at: int) -> int:
     """Give the passage in which a quotation closes that another leaves open.
 
     Args:
@@ -37,7 +37,7 @@ def quotation_end(body: Sequence[Passage], at: int) -> int:
     return told - 1 if told is not None and moved else at
 
 
-def inside_quotations(body: Sequence[Passage]) -> set[int]:
+def inside_quotations(body: Sequence[Block]) -> set[int]:
     """The passages that stand in a quotation opened above them."""
     found: set[int] = set()
     index = 0

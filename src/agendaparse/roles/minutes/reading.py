@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.document.seat import HANGING
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.minute_numbers import cell_number, is_minute_number
 from agendaparse.grammar.numbering import parse_label
@@ -25,14 +26,14 @@ from agendaparse.roles.minutes.grids import (
 from agendaparse.roles.minutes.joins import join_numbers, join_passages, without_heads
 from agendaparse.roles.minutes.lines import DECIDED
 from agendaparse.roles.minutes.numbers import number_by_series, number_titles
-from agendaparse.roles.minutes.passages import Passage, passage_of
+from agendaparse.roles.minutes.passages import ACTION, pair, passage_of, table_passage
 
 
-def read_passages(items: Sequence[Item]) -> list[Passage]:
+def read_passages(items: Sequence[Item]) -> list[Block]:
     """Give the passages of a paper; layout tables are read cell by cell, data tables stay one passage each."""
     total = sum(len(block.text) for block in blocks_in(items)) or 1
     grids = minutes_grids([item for item in items if isinstance(item, Table) and item.ruled], total)
-    found: list[Passage] = []
+    found: list[Block] = []
     for item in items:
         if isinstance(item, Block):
             found.append(passage_of(item))
@@ -41,7 +42,7 @@ def read_passages(items: Sequence[Item]) -> list[Passage]:
         elif (not item.ruled and item.method != "aligned") or item.width == 1 or id(item) in grids:
             found.extend(passages_in(item, grids.get(id(item))))
         else:
-            found.append(Passage(text=item.text, sources=[item], pages=item.pages, table=item, grid=True))
+            found.append(table_passage(item))
     forget_plain_marks(found)
     found = join_numbers(without_heads(found))
     number_by_series(found)
@@ -50,7 +51,7 @@ def read_passages(items: Sequence[Item]) -> list[Passage]:
     return found
 
 
-def passages_in(table: Table, grid: Grid | None = None) -> list[Passage]:
+def passages_in(table: Table, grid: Grid | None = None) -> list[Block]:
     """The passages of a table row by row; a cell that is a label is put before the text beside it.
 
     Args:
@@ -61,13 +62,12 @@ def passages_in(table: Table, grid: Grid | None = None) -> list[Passage]:
     grid = grid or Grid(action_column(table), names_items(rows))
     actions = grid.actions
     decisions = decisions_column(rows[0]) if rows else None
-    found: list[Passage] = []
+    found: list[Block] = []
     for row in rows:
         if (actions is not None and heads_columns(row)) or (decisions is not None and row is rows[0]):
             continue
-        label: str | None = None
-        label_cell: Cell | None = None
-        first: Passage | None = None
+        label: Cell | None = None
+        first: Block | None = None
         first_at = len(found)
         for cell in row:
             if not cell.text:
@@ -77,48 +77,42 @@ def passages_in(table: Table, grid: Grid | None = None) -> list[Passage]:
                     _put_action(found[first_at:], cell)
                 continue
             if label is None and first is None and len(cell.text) <= 12 and _is_number(cell.text):
-                label, label_cell = cell.text, cell
+                label = cell
                 continue
             for block in cell.blocks:
                 passage = passage_of(block)
                 if label is not None:
-                    passage.grid = True
-                    passage.label, passage.number = label, cell_number(label)
-                    if label_cell is not None:
-                        passage.sources.append(label_cell)
+                    passage.label, passage.number, passage.seat = label.text, cell_number(label.text), HANGING
+                    passage.sources += tuple(label.blocks)
                     label = None
                 if first is None:
                     first = passage
-                    passage.grid = passage.grid or (passage.number is not None and table.width > 1)
+                    if passage.number is not None and table.width > 1:
+                        passage.seat = HANGING
                 if cell.column == decisions:
                     passage.take(DECIDED)
                 found.append(passage)
         if grid.titled and first is not None and first.number is None and len(found) > first_at + 1:
-            first.kind, first.grid, first.label = "heading", True, None
+            first.kind, first.seat, first.label = "heading", HANGING, None
             for passage in found[first_at + 1 :]:
                 passage.number = None  # counts letters received, or what was said
         elif first is not None and len(found) == first_at + 2 and actions is None:
-            first.beside, found[-1].aside = found[-1].text, True
-        if label is not None and label_cell is not None:
-            found.append(Passage(sources=[label_cell], label=label, number=parse_label(f"{label} X"), grid=True))
+            pair(first, found[-1])
+        if label is not None:
+            number = parse_label(f"{label.text} X")
+            found.append(Block(label=label.text, sources=tuple(label.blocks), number=number, seat=HANGING))
     return found
 
 
-def _put_action(passages: Sequence[Passage], cell: Cell) -> None:
+def _put_action(passages: Sequence[Block], cell: Cell) -> None:
     """Give what a cell of the action column says to the passage beside it: each name to the one at its height."""
     owners = owners_at(cell) if len(passages) > 1 else []
     if not owners:
-        passages[-1].action, passages[-1].action_cell = separate_lines(cell), cell
+        passages[-1].hang(ACTION, Block(text=separate_lines(cell), sources=tuple(cell.blocks)))
+    tops = [(passage.top.top, passage) for passage in passages if passage.top is not None]
     for top, owner in owners:
-        tops = [
-            (block.lines[0].box.top, p)
-            for p in passages
-            for block in p.sources
-            if isinstance(block, Block) and block.lines
-        ]
         beside = next((p for at, p in reversed(tops) if at <= top + LEVEL), passages[0])
-        beside.action = f"{beside.action}\n{owner}" if beside.action else owner
-        beside.action_cell = cell
+        beside.hang(ACTION, Block(text=owner, sources=tuple(cell.blocks)))
 
 
 def _is_number(text: str) -> bool:

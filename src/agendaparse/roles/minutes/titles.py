@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
+from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decisions import find_formulas
-from agendaparse.grammar.minutes_words import STANDING_ITEMS
+from agendaparse.grammar.minutes_words import STANDING_ITEMS, item_reference
 from agendaparse.layout.breaks import had_room
-from agendaparse.roles.minutes.passages import Passage
 
 SHORT = 60  # letters of a title that only its place or the sentence behind it tells
 LONGEST = 120  # letters of a title that nothing ends
@@ -41,7 +41,7 @@ class Look(NamedTuple):
     end: int
 
 
-def look_of(line: Passage) -> Look:
+def look_of(line: Block) -> Look:
     """See how a line is set, and where its title ends."""
     text = line.text
     lead = _lead_end(line)
@@ -50,7 +50,7 @@ def look_of(line: Passage) -> Look:
     marks |= {"underlined"} if line.underlined else set()
     marks |= {"capitals"} if line.capitals and len(text) > 3 else set()
     marks = marks or ({"heading"} if line.kind == "heading" else set())
-    if line.reference is not None:  # "Apologies (Item 1)"
+    if item_reference(line.text) is not None:  # "Apologies (Item 1)"
         end = len(text)
     elif lead:
         end = lead
@@ -63,7 +63,7 @@ def look_of(line: Passage) -> Look:
     return Look(frozenset(marks), end)
 
 
-def _lead_end(line: Passage) -> int:
+def _lead_end(line: Block) -> int:
     """Where the title ends that is set apart at the head of a paragraph; 0 where its sentence runs on from there."""
     if len(line.lead) < 3:
         return 0
@@ -75,7 +75,7 @@ def _lead_end(line: Passage) -> int:
     return 0 if runs_on and line.lead.rstrip()[-1:].isalpha() else len(line.lead)
 
 
-def _broken_end(line: Passage) -> int:
+def _broken_end(line: Block) -> int:
     """Where the first line of a numbered paragraph ends, if more would have fitted in it; 0 where it is full."""
     if line.number is None or len(line.lines) < 2 or line.lines[1].text.lstrip()[:1].islower():
         return 0

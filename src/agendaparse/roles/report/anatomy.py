@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
-from agendaparse.document import Table
+from agendaparse.document import Block, Table
 from agendaparse.grammar.label_words import Field
 from agendaparse.grammar.report_headings import PartKind
-from agendaparse.roles.report.pieces import Piece, stem
+from agendaparse.roles.report.pieces import is_numbered, stem
 
 SectionKind = PartKind | Literal["body", "supports"]
 
@@ -26,17 +26,17 @@ class Entry:
 
     label: str
     kind: Field
-    at: Piece
+    at: Block
     back: bool = False
     texts: list[str] = field(default_factory=list)
-    pieces: list[Piece] = field(default_factory=list)
+    pieces: list[Block] = field(default_factory=list)
 
     @property
     def value(self) -> str:
         """Its whole text."""
         return " ".join(text for text in self.texts if text)
 
-    def add(self, piece: Piece, text: str) -> None:
+    def add(self, piece: Block, text: str) -> None:
         """Take in a piece of the value."""
         if text:
             self.texts.append(text)
@@ -48,25 +48,25 @@ class Section:
     """A heading and what stands under it."""
 
     kind: SectionKind
-    heading: Piece | None = None
+    heading: Block | None = None
     number: str | None = None
     words: str | None = None
     to: str | None = None
     run_in: bool = False
     level: int = 1
-    items: list[Piece | Table] = field(default_factory=list)
+    items: list[Block | Table] = field(default_factory=list)
     grouped: bool = False
     labelled: bool = False
 
     @property
-    def pieces(self) -> list[Piece]:
+    def pieces(self) -> list[Block]:
         """Its text without the tables."""
-        return [item for item in self.items if isinstance(item, Piece)]
+        return [item for item in self.items if isinstance(item, Block)]
 
     @property
     def numbered(self) -> bool:
         """Whether it or a paragraph of it bears a number of the report's own count."""
-        return self.number is not None or any(p.numbered and not p.bullet for p in self.pieces)
+        return self.number is not None or any(is_numbered(p) and not p.bullet for p in self.pieces)
 
 
 @dataclass
@@ -74,10 +74,10 @@ class Anatomy:
     """What a report is made of, in printed order."""
 
     labels: list[Entry] = field(default_factory=list)
-    loose: list[Piece] = field(default_factory=list)
+    loose: list[Block] = field(default_factory=list)
     sections: list[Section] = field(default_factory=list)
-    release: Piece | None = None
-    footnotes: list[Piece] = field(default_factory=list)
+    release: Block | None = None
+    footnotes: list[Block] = field(default_factory=list)
 
 
 def set_levels(sections: Sequence[Section]) -> None:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.appendices import heads_appendix
 from agendaparse.grammar.label_words import BACK_FIELDS
@@ -12,13 +13,13 @@ from agendaparse.grammar.named_posts import GROUP, WHOM_TO_ASK, is_name
 from agendaparse.grammar.people import is_job_title
 from agendaparse.grammar.recommending import read_lead_in
 from agendaparse.roles.report.anatomy import Section
-from agendaparse.roles.report.pieces import Piece, carries_on, stem
+from agendaparse.roles.report.pieces import carries_on, known_heading, stem
 
 _SIGNED = regex.compile(r"sign(?:ed|ature)\s*(?:by\s*)?:", regex.IGNORECASE)
 _FEW_WORDS = 25  # of a line that names somebody
 
 
-def stays_in(section: Section, piece: Piece, sections: Sequence[Section]) -> bool:
+def stays_in(section: Section, piece: Block, sections: Sequence[Section]) -> bool:
     """Whether a piece that looks like a heading belongs to the section it stands in.
 
     Args:
@@ -26,17 +27,17 @@ def stays_in(section: Section, piece: Piece, sections: Sequence[Section]) -> boo
         piece: The piece.
         sections: All sections so far.
     """
-    kind, says = section.kind, piece.says
+    kind, says = section.kind, known_heading(piece)
     if kind == "recommendations":
         return not closes_recommendations(section, piece) and _recommends(section, piece, sections)
     if kind in ("appendices", "background_papers", "contacts") and (
-        piece.place or (section.number and (piece.number or "").startswith(f"{stem(section.number)}."))
+        piece.seat.place or (section.number and (piece.numeral or "").startswith(f"{stem(section.number)}."))
     ):
         return True
     if kind == "appendices" and says is None and heads_appendix(piece.text) and piece.words > 1:
         return True
     if kind == "contacts" and (
-        piece.grid in ("contacts", "labels")
+        piece.seat.grid in ("contacts", "labels")
         or GROUP.fullmatch(piece.text)
         or label_field(piece.text) in BACK_FIELDS
         or (is_name(piece.text))
@@ -49,9 +50,9 @@ def stays_in(section: Section, piece: Piece, sections: Sequence[Section]) -> boo
     return not section.run_in and kind in ("background_papers", "contacts") and piece.look < section.heading.look
 
 
-def _recommends(section: Section, piece: Piece, sections: Sequence[Section]) -> bool:
+def _recommends(section: Section, piece: Block, sections: Sequence[Section]) -> bool:
     """Whether what looks like a heading under that of the recommendations is one of them, or leads into some."""
-    own, says = section.heading, piece.says
+    own, says = section.heading, known_heading(piece)
     if says is not None and says.kind == "recommendations" and not section.run_in:
         return says.to is None and (own is None or piece.look < own.look)
     if says is not None or own is None:
@@ -63,7 +64,7 @@ def _recommends(section: Section, piece: Piece, sections: Sequence[Section]) -> 
         if carries_on(numbered, piece) and piece.look == numbered.look:  # the next part of the report
             return False
         clause = last_clause(section)
-        if (piece.number or "").startswith(f"{section.number}.") or piece.label.startswith("("):
+        if (piece.numeral or "").startswith(f"{section.number}.") or piece.label.startswith("("):
             return True
         return _is_led_into(section) or (clause is not None and carries_on(clause, piece))
     if not section.items and piece.text[-1] == ":":
@@ -74,7 +75,7 @@ def _recommends(section: Section, piece: Piece, sections: Sequence[Section]) -> 
     return not any(heading is not None and heading.look == piece.look for heading in body)
 
 
-def closes_recommendations(section: Section, piece: Piece) -> bool:
+def closes_recommendations(section: Section, piece: Block) -> bool:
     """Whether a line below the clauses is no part of them: who signs, who answers for the report, whom to ask."""
     if section.kind != "recommendations" or not section.pieces or piece.label is not None or piece.words > _FEW_WORDS:
         return False
@@ -89,6 +90,6 @@ def _is_led_into(section: Section) -> bool:
     return last is not None and last.text.rstrip(" -–").casefold().endswith((":", "that"))
 
 
-def last_clause(section: Section) -> Piece | None:
+def last_clause(section: Section) -> Block | None:
     """The last piece of a section that bears a number or letter."""
-    return next((piece for piece in reversed(section.pieces) if piece.number is not None), None)
+    return next((piece for piece in reversed(section.pieces) if piece.numeral is not None), None)

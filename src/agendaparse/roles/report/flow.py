@@ -6,20 +6,20 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby
 
-from agendaparse.document import Block, Cell, Item, Line, Table
+from agendaparse.document import Block, Cell, Item, Line, Seat, Table
+from agendaparse.document.seat import GridKind
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.addressed import as_name, body_and_date
 from agendaparse.grammar.bodies import is_committee, is_council_name
 from agendaparse.grammar.labels import is_protective_marking, label_field
 from agendaparse.grammar.text import join_lines
 from agendaparse.roles.labels import REPORT_OF
-from agendaparse.roles.report.grids import GridKind, grid_kind, opens_report, parts_of
+from agendaparse.roles.report.grids import grid_kind, opens_report, parts_of
 from agendaparse.roles.report.headings import tell_headings
 from agendaparse.roles.report.labels import tell_labels
 from agendaparse.roles.report.lines import tell_rows
-from agendaparse.roles.report.pieces import Flow, Piece, piece_of
+from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, known_heading, piece_of
 
-_LEADER = regex.compile(r"\s*(?:\.\s?){4,}\s*|\s*(?:…\s?){2,}")
 _BARE_NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,4}[a-z]?|[a-z]|[ivx]{1,5}|[A-Z](?:\.\d{1,2})?)[.)]?|[•●▪]")
 _TITLE_BLOCK = 40  # pieces of a title block at most
 _OPENING = 6  # blocks at the head among which who meets, the title and the author may stand in one
@@ -50,15 +50,14 @@ def flow_of(items: Sequence[Item]) -> Flow:
                 continue
             if (head := _framed_heading(item)) is not None:
                 row += 1
-                flow.append(piece_of(head, row=row, grid=kind, kind="heading"))
+                flow.append(replace(piece_of(head, Seat(row=row, grid=kind)), kind="heading"))
                 continue
             for cells in item.rows:
                 row += 1
                 if (paired := _paired(cells)) is not None:
                     for number, block in paired:
-                        flow.append(
-                            piece_of(block, row=row, grid=kind, text=_tidy(block.text), label=number, edge=_left(cells))
-                        )
+                        piece = piece_of(block, Seat(row=row, grid=kind, edge=_left(cells)))
+                        flow.append(replace(piece, label=number))
                         row += 1
                     continue
                 place = 0
@@ -68,15 +67,15 @@ def flow_of(items: Sequence[Item]) -> Flow:
             row += 1
         elif (item.text or item.label) and not is_protective_marking(item.text):
             last = flow[-1] if flow else None
-            piece = piece_of(item, text=_tidy(item.text))
-            if isinstance(last, Piece) and last.grid is None and _beside(last, piece):
+            piece = piece_of(item)
+            if isinstance(last, Block) and last.seat.grid is None and last.stands_before(piece):
                 if _labels(last, piece):
                     flow[-1] = _labelled(last, piece)
                     continue
-                piece.row, piece.place = last.row, last.place + 1
+                piece.seat = Seat(row=last.seat.row, place=last.seat.place + 1)
             else:
                 row += 1
-                piece.row = row
+                piece.seat = Seat(row=row)
             flow.append(piece)
     tell_headings(flow)
     tell_rows(flow)
@@ -132,21 +131,25 @@ def _framed_heading(table: Table) -> Block | None:
 def _at_head(flow: Flow) -> bool:
     """Whether nothing of a report has been read but what may stand in a title block."""
     return len(flow) <= _TITLE_BLOCK and all(
-        isinstance(item, Piece)
-        and (item.tells or item.answers or not (item.numbered or item.words > 40 or (item.says and item.heading)))
+        isinstance(item, Block)
+        and (
+            item.tells
+            or item.answers
+            or not (is_numbered(item) or item.words > 40 or (known_heading(item) and is_heading(item)))
+        )
         for item in flow
     )
 
 
 def _open_labels(table: Table, row: int, flow: Flow) -> int:
     """Put the pieces of a title block into the flow, its labels and their values told."""
-    opened: list[list[list[Piece]]] = []
+    opened: list[list[list[Block]]] = []
     for cells in (part for row in table.rows for part in _by_label(row)):
         row += 1
         full = [[b for b in cell.blocks if b.text or b.label] for cell in cells]
         opened.append(
             [
-                [piece_of(b, row=row, place=place, grid="labels", text=_tidy(b.text), column=column) for b in blocks]
+                [piece_of(b, Seat(row=row, column=column, place=place, grid="labels")) for b in blocks]
                 for place, (column, blocks) in enumerate((c.column, b) for c, b in zip(cells, full, strict=True) if b)
             ]
         )
@@ -187,11 +190,11 @@ def _open_cell(cell: Cell, kind: GridKind, row: int, place: int, cells: Sequence
     for i, block in enumerate(block for block in cell.blocks if block.text or block.label):
         if (alone or labelled) and i:
             row += 1
-        piece = piece_of(block, row=row, place=place, grid=kind, text=_tidy(block.text), column=cell.column)
+        piece = piece_of(block, Seat(row=row, column=cell.column, place=place, grid=kind))
         last = flow[-1] if flow else None
-        if isinstance(last, Piece) and last.row == row and kind in ("text", "layout") and _labels(last, piece):
+        if isinstance(last, Block) and last.seat.row == row and kind in ("text", "layout") and _labels(last, piece):
             flow[-1] = _labelled(last, piece)
-            labelled, place = cell is cells[-1], last.place
+            labelled, place = cell is cells[-1], last.seat.place
         else:
             flow.append(piece)
     return row
@@ -227,35 +230,20 @@ def _left(cells: Sequence[Cell]) -> float | None:
     return lines[0].box.x0 if lines else None
 
 
-def _tidy(text: str) -> str:
-    """The text without the dots that lead to a page number."""
-    return _LEADER.sub(" ", text).strip() if "...." in text or ". . ." in text or "……" in text else text
-
-
-def _labels(last: Piece, piece: Piece) -> bool:
+def _labels(last: Block, piece: Block) -> bool:
     """Whether a piece is nothing but the number or bullet of the one right of it."""
     if piece.label is not None or not piece.text:
         return False
     if not last.text:
         return last.label is not None
     return (
-        last.label is None and last.grid in (None, "text", "layout") and _BARE_NUMBER.fullmatch(last.text) is not None
+        last.label is None
+        and last.seat.grid in (None, "text", "layout")
+        and _BARE_NUMBER.fullmatch(last.text) is not None
     )
 
 
-def _labelled(last: Piece, piece: Piece) -> Piece:
+def _labelled(last: Block, piece: Block) -> Block:
     """The text with the number that stands left of it."""
-    return replace(
-        piece,
-        label=last.label or last.text,
-        row=last.row,
-        place=last.place,
-        column=last.column,
-        sources=(*piece.sources, *last.sources),
-        edge=last.x0,
-    )
-
-
-def _beside(last: Piece, piece: Piece) -> bool:
-    a, b = last.top, piece.top
-    return a is not None and b is not None and last.lines[0].page == piece.lines[0].page and a.stands_before(b)
+    seat = last.seat._replace(edge=last.edge, grid=piece.seat.grid)
+    return replace(piece, label=last.label or last.text, seat=seat, sources=piece.sources + last.sources)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from itertools import takewhile
 
-from agendaparse.document import Table
+from agendaparse.document import Block, Table
 from agendaparse.grammar.label_words import BACK_FIELDS, Field
 from agendaparse.grammar.labels import (
     LabelText,
@@ -18,7 +18,7 @@ from agendaparse.grammar.labels import (
 )
 from agendaparse.grammar.people import opens_with_person
 from agendaparse.roles.report.anatomy import FRONT, Anatomy, Entry, Section
-from agendaparse.roles.report.pieces import Flow, Piece, same_text
+from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, known_heading, same_text
 
 _SHORT = 5  # letters of a label that says too little behind the title block: "Name:", "Tel:"
 _AT_END: dict[Field, int] = {"wards": 30, "portfolio_holder": 30, "classification": 30, "key_decision": 6}
@@ -38,7 +38,7 @@ class LabelReader:
         self.told: dict[int, Entry] = {}
         self.block_end = _block_end(flow)
 
-    def _told(self, index: int, piece: Piece) -> bool:
+    def _told(self, index: int, piece: Block) -> bool:
         """Take what was told before: a label of the title block, or what answers one."""
         if piece.answers is not None:
             entry = self.told.get(id(piece.answers))
@@ -49,21 +49,25 @@ class LabelReader:
             return False
         return self._enter(piece, piece.tells)
 
-    def _labels(self, index: int, piece: Piece) -> bool:
+    def _labels(self, index: int, piece: Block) -> bool:
         """Take a label behind the title block: with its value behind it, beside it, or below in a few words."""
-        if piece.bullet or piece.grid == "labels" or piece.words > _MOST:
+        if piece.bullet or piece.seat.grid == "labels" or piece.words > _MOST:
             return False
         following = self.flow[index + 1 :]
-        beside = [*takewhile(lambda one: isinstance(one, Piece) and (one.place > piece.place or one.broken), following)]
+        beside = [
+            *takewhile(
+                lambda one: isinstance(one, Block) and (one.seat.place > piece.seat.place or one.broken), following
+            )
+        ]
         read = read_answered(piece.text) or read_label(piece.text)
-        if read is None and self.head and beside and piece.says is None:
+        if read is None and self.head and beside and known_heading(piece) is None:
             read = read_unknown_label(piece.text)
         if read is None or read.field == "purpose":
             return False
-        if piece.heading and not self.head and not read.value and not beside:
+        if is_heading(piece) and not self.head and not read.value and not beside:
             return self._over_value(piece, read, following)
         set_apart = read.marked or (piece.lead and label_field(piece.lead)) or not read.value
-        if piece.numbered or not set_apart or not (read.value or beside):
+        if is_numbered(piece) or not set_apart or not (read.value or beside):
             return False
         asked = self.section is not None and self.section.kind == "contacts"
         if read.field in ("appendices", "background_papers"):
@@ -77,27 +81,27 @@ class LabelReader:
             return True
         if self.head and not asked:
             return self._enter(piece, read, beside)
-        told = [one for item in self.flow if isinstance(item, Piece) and (one := read_label(item.text)) is not None]
+        told = [one for item in self.flow if isinstance(item, Block) and (one := read_label(item.text)) is not None]
         once = sum(one.field == read.field and one.marked for one in told) == 1  # several tell of sites, or of members
-        said = read.value.count(" ") + 1 + sum(one.words for one in beside if isinstance(one, Piece))
+        said = read.value.count(" ") + 1 + sum(one.words for one in beside if isinstance(one, Block))
         local = read.field != "wards" or not opens_with_person(read.value)
         return local and once and said <= _AT_END.get(read.field, 0) and self._enter(piece, read, beside)
 
-    def _over_value(self, piece: Piece, read: LabelText, following: Sequence[Piece | Table]) -> bool:
+    def _over_value(self, piece: Block, read: LabelText, following: Sequence[Block | Table]) -> bool:
         """Take a label that heads a few words of its own at the end: "Wards Affected", "Quay"."""
-        below = takewhile(lambda one: isinstance(one, Piece) and not one.heading, following)
-        values = [one for one in below if isinstance(one, Piece)]
-        again = sum(isinstance(one, Piece) and one.text == piece.text for one in self.flow) > 1
+        below = takewhile(lambda one: isinstance(one, Block) and not is_heading(one), following)
+        values = [one for one in below if isinstance(one, Block)]
+        again = sum(isinstance(one, Block) and one.text == piece.text for one in self.flow) > 1
         if again or not 0 < sum(value.words for value in values) <= _AT_END.get(read.field, 0):
             return False
-        if not values[0].numbered:
+        if not is_numbered(values[0]):
             return self._enter(piece, read, values)
         self._enter(piece, read)  # "2. Key Decision" over "2.1 No." is a part of the report too
         for value in values:
             self.told[id(piece)].add(value, value.text)
         return False
 
-    def _enter(self, piece: Piece, read: LabelText, values: Iterable[Piece | Table] = ()) -> bool:
+    def _enter(self, piece: Block, read: LabelText, values: Iterable[Block | Table] = ()) -> bool:
         """Enter a label with what answers it, and those that stand in its value with their own."""
         if self.head:
             self.section = None
@@ -112,19 +116,19 @@ class LabelReader:
             one.answers = piece  # type: ignore[union-attr]
         return True
 
-    def _release(self, index: int, piece: Piece) -> bool:
+    def _release(self, index: int, piece: Block) -> bool:
         if not self.head or piece.label is not None or self.found.release is not None:
             return False
         self.found.release = piece if is_release_status(piece.text) else None
         return self.found.release is not None
 
-    def _take(self, item: Piece | Table) -> bool:
+    def _take(self, item: Block | Table) -> bool:
         """Put what was read into the open part."""
         assert self.section is not None
         self.section.items.append(item)
         return True
 
-    def _open(self, section: Section, *items: Piece | Table) -> None:
+    def _open(self, section: Section, *items: Block | Table) -> None:
         section.items.extend(items)
         self.section = section
         self.found.sections.append(section)
@@ -136,7 +140,9 @@ def _block_end(flow: Flow) -> int:
     """Where the last grid of the title block ends: a long line before that is of the block too."""
     end = 0
     for index, item in enumerate(flow):
-        if not isinstance(item, Piece) or (item.grid != "labels" and (item.numbered or item.says is not None)):
+        if not isinstance(item, Block) or (
+            item.seat.grid != "labels" and (is_numbered(item) or known_heading(item) is not None)
+        ):
             break
         end = index if item.tells is not None or label_field(item.text) == "title" else end
     return end

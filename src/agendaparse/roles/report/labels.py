@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from agendaparse.document import Block
 from agendaparse.grammar.bodies import is_committee, is_council_name
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.label_words import SPOKEN, Field
@@ -21,7 +22,7 @@ from agendaparse.grammar.pages import item_stamp
 from agendaparse.grammar.report_headings import read_heading
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.grids import BOX, LONG_LINE
-from agendaparse.roles.report.pieces import Piece
+from agendaparse.roles.report.pieces import run_in_heading
 
 _BACK: dict[str, Field] = {
     "contacts": "contact", "appendices": "appendices", "background_papers": "background_papers",
@@ -31,7 +32,7 @@ _FEW = 6  # words that say what a report is for
 _LONGEST_QUESTION = 25
 _LONGEST = 9  # words of a label that the vocabulary does not have
 
-Cells = list[list[Piece]]
+Cells = list[list[Block]]
 
 
 def tell_labels(rows: Sequence[Cells]) -> None:
@@ -41,11 +42,13 @@ def tell_labels(rows: Sequence[Cells]) -> None:
     What is neither stays unmarked: a title laid across, a part of the report with its heading.
     """
     reader = _Grid(rows)
-    over: dict[int, Piece] = {}  # the labels of a row that holds nothing else, by column
+    over: dict[int, Block] = {}  # the labels of a row that holds nothing else, by column
     for index, cells in enumerate(rows):
         if over:
             for cell in cells:
-                _answer(cell, over[max((column for column in over if column <= cell[0].column), default=min(over))])
+                _answer(
+                    cell, over[max((column for column in over if column <= cell[0].seat.column), default=min(over))]
+                )
             over = {}
             continue
         over = reader.heads(index)
@@ -71,7 +74,7 @@ class _Grid:
         short = all(piece.words <= _LONGEST and piece.text[-1:] != "." for piece in firsts)
         self.column = 2 * told >= len(firsts) or (short and told >= 2)
 
-    def heads(self, index: int) -> dict[int, Piece]:
+    def heads(self, index: int) -> dict[int, Block]:
         """The labels of a row by column, where it holds nothing else and the row below has their values."""
         cells = self.rows[index]
         if len(cells) == 1 and (self.text or read_answered(cells[0][0].text)):
@@ -86,7 +89,7 @@ class _Grid:
             return {}
         for cell, label in zip(cells, told, strict=True):
             _mark(cell, label)
-        return {cell[0].column: cell[0] for cell in cells}
+        return {cell[0].seat.column: cell[0] for cell in cells}
 
     def read_row(self, cells: Cells) -> None:
         """Read labels and values from left to right."""
@@ -98,9 +101,9 @@ class _Grid:
         )
         if len(cells) == 1 and self.text:
             for piece in cells[0]:
-                piece.grid = "text"  # a part of the report in the frame of its title block
+                piece.seat = piece.seat._replace(grid="text")  # a part of the report in the frame of its title block
             return
-        open_label: Piece | None = None
+        open_label: Block | None = None
         filled = False
         for place, cell in enumerate(cells):
             if open_label is not None and not self._opens(cell, open_label, filled):
@@ -123,7 +126,7 @@ class _Grid:
                 for piece in cell:
                     piece.tells = piece.answers = None
 
-    def _opens(self, cell: Sequence[Piece], before: Piece, answered: bool) -> bool:
+    def _opens(self, cell: Sequence[Block], before: Block, answered: bool) -> bool:
         """Whether a cell right of a label has a label itself and is not its value."""
         label = self._whole(cell) or self._label(cell[0])
         if label is None:
@@ -133,9 +136,9 @@ class _Grid:
             return False  # a title may have a colon of its own: "Corporate Plan: Year 2"
         return answered or (label.known and (label.marked or (self.bold and _strong(cell[0]))))
 
-    def _read_cell(self, cell: Sequence[Piece]) -> Piece | None:
+    def _read_cell(self, cell: Sequence[Block]) -> Block | None:
         """Labels with their values below or behind them in one cell; the question whose answer stands in the next."""
-        open_label: Piece | None = None
+        open_label: Block | None = None
         for index, piece in enumerate(cell):
             label = self._label(piece)
             bare = label is not None and not label.known and not label.value and index + 1 == len(cell)
@@ -152,14 +155,14 @@ class _Grid:
         asked = (piece for piece in cell if piece.tells is not None)
         return next((piece for piece in asked if f"{piece.tells.label}{piece.tells.value}"[-1:] == "?"), None)  # type: ignore[union-attr]
 
-    def _whole(self, cell: Sequence[Piece]) -> LabelText | None:
+    def _whole(self, cell: Sequence[Block]) -> LabelText | None:
         """The label that all words of a cell are."""
         label = read_label(" ".join(piece.whole for piece in cell))
         if len(cell) == 1 and (label is None or label.value):
             label = self._label(cell[0])
         return label if label is not None and not label.value else None
 
-    def _label(self, piece: Piece) -> LabelText | None:
+    def _label(self, piece: Block) -> LabelText | None:
         """The label a piece is or opens with: by its words, its colon, or because it is set as the labels are."""
         text, lead = piece.text, piece.lead.rstrip(" :")
         if not text[:1].isalpha() or is_release_status(text):
@@ -168,7 +171,7 @@ class _Grid:
         if read is not None and not read.value:
             return read
         apart = read is not None and read.label == lead
-        head, rest = (lead, read.value) if read is not None and apart else piece.run_in or (text, "")
+        head, rest = (lead, read.value) if read is not None and apart else run_in_heading(piece) or (text, "")
         says = None if apart else read_heading(head)
         if says is not None:  # why the report was written is told in a part of its own, what it is for in a word
             meant = says.kind == "purpose" and rest and is_status(rest)
@@ -188,7 +191,7 @@ class _Grid:
             return LabelText(text, "other", "", known=False)
         return self._by_look(piece, unknown) if self.known else None
 
-    def _by_look(self, piece: Piece, unknown: LabelText | None) -> LabelText | None:
+    def _by_look(self, piece: Block, unknown: LabelText | None) -> LabelText | None:
         """A label that no vocabulary has, set apart from its value or from those of others."""
         text, lead = piece.text, piece.lead.rstrip(" :")
         if lead and text.startswith(lead) and len(lead.split()) <= _LONGEST and (self.bold or piece.lead[-1] in ":?"):
@@ -204,7 +207,7 @@ def is_status(text: str) -> bool:
     return len(text.split()) <= _FEW and not text.casefold().startswith("to ")
 
 
-def _by_place(cell: Sequence[Piece]) -> LabelText | None:
+def _by_place(cell: Sequence[Block]) -> LabelText | None:
     """A label by its place alone: a few words left of others, in a column of labels."""
     text = " ".join(piece.text for piece in cell)
     if not text[:1].isupper() or len(text.split()) > _LONGEST or text.endswith(".") or _is_value(text):
@@ -225,13 +228,13 @@ def _is_answered_by_boxes(cells: Cells) -> bool:
     return len(cells) > 1 and all(BOX.search(piece.text) for cell in cells[1:] for piece in cell)
 
 
-def _answer(cell: Sequence[Piece], label: Piece) -> None:
+def _answer(cell: Sequence[Block], label: Block) -> None:
     """Give a cell to its label."""
     for piece in cell:
         piece.answers = label
 
 
-def _mark(cell: Sequence[Piece], label: LabelText | None) -> None:
+def _mark(cell: Sequence[Block], label: LabelText | None) -> None:
     """Mark a cell that is one label; further paragraphs of it hang on the first."""
     first, *rest = cell
     first.tells = label
@@ -240,7 +243,7 @@ def _mark(cell: Sequence[Piece], label: LabelText | None) -> None:
         piece.text, piece.label, piece.answers = "", None, first
 
 
-def _is_no_label(cell: Sequence[Piece], *, titled: bool) -> bool:
+def _is_no_label(cell: Sequence[Block], *, titled: bool) -> bool:
     """Whether what was taken for a label stands alone, or is a title laid across, as bold as the labels.
 
     `titled` says that the title has a label, and is no line without.
@@ -253,10 +256,10 @@ def _is_no_label(cell: Sequence[Piece], *, titled: bool) -> bool:
     return not told.known and (len(cell) > 1 or not titled) and all(piece.bold for piece in cell)
 
 
-def _strong(piece: Piece) -> bool:
+def _strong(piece: Block) -> bool:
     return piece.bold or bool(piece.lead)
 
 
-def _share(pieces: Sequence[Piece]) -> float:
+def _share(pieces: Sequence[Block]) -> float:
     """How many of some pieces are bold."""
     return sum(piece.bold for piece in pieces) / len(pieces)

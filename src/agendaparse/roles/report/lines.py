@@ -6,23 +6,23 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
-from agendaparse.document import Table
+from agendaparse.document import Block, Table
 from agendaparse.grammar.labels import is_release_status, label_field, read_label
 from agendaparse.grammar.named_posts import has_job, named
 from agendaparse.roles.report.labels import tell_labels
-from agendaparse.roles.report.pieces import Flow, Piece, rows_of
+from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, known_heading, rows_of
 
 _NEAR = 5.0  # points between edges that are one
 _INDENT = 50.0  # points from the edge of the labels to that of their values, at least
 _MOST = 60  # pieces of a title block
 _LONG = 30  # words of a paragraph that begins the body
 
-Cells = list[list[Piece]]
+Cells = list[list[Block]]
 
 
 def tell_rows(flow: Flow) -> None:
     """Mark labels and values in the lines at the head of a report, as a table of theirs would."""
-    for above, item in pairwise(one for one in flow[:_MOST] if isinstance(one, Piece)):
+    for above, item in pairwise(one for one in flow[:_MOST] if isinstance(one, Block)):
         if not item.text and item.label and label_field(above.text) == "agenda_item":
             item.text, item.label, item.kind = item.label, None, "paragraph"  # it counts no paragraph
     for lines in _runs(flow):
@@ -31,24 +31,24 @@ def tell_rows(flow: Flow) -> None:
         for cells in rows:
             for column, cell in enumerate(cells):
                 for piece in cell:
-                    piece.column = column
+                    piece.seat = piece.seat._replace(column=column)
         tell_labels(rows)
         for piece in lines:
             if piece.tells is not None or piece.answers is not None:
-                piece.grid = "labels"
+                piece.seat = piece.seat._replace(grid="labels")
 
 
-def _runs(flow: Flow) -> Iterator[list[Piece]]:
+def _runs(flow: Flow) -> Iterator[list[Block]]:
     """The lines before the body, those between two tables together."""
-    run: list[Piece] = []
+    run: list[Block] = []
     for item in flow[:_MOST]:
-        if isinstance(item, Table) or item.grid not in (None, "layout"):
+        if isinstance(item, Table) or item.seat.grid not in (None, "layout"):
             if run:
                 yield run
             run = []
         elif (
-            not item.place
-            and not (run and item.row == run[-1].row)
+            not item.seat.place
+            and not (run and item.seat.row == run[-1].seat.row)
             and not _is_inside(item, run)
             and _opens_body(item, beside=_beside(item, flow))
         ):
@@ -59,25 +59,27 @@ def _runs(flow: Flow) -> Iterator[list[Piece]]:
         yield run
 
 
-def _is_inside(piece: Piece, run: Sequence[Piece]) -> bool:
+def _is_inside(piece: Block, run: Sequence[Block]) -> bool:
     """Whether a piece stands in the column of values, as a list of appendices does."""
-    return any(one.place for one in run) and (piece.x0 or 0.0) > (run[0].x0 or 0.0) + _INDENT
+    return any(one.seat.place for one in run) and (piece.edge or 0.0) > (run[0].edge or 0.0) + _INDENT
 
 
-def _opens_body(piece: Piece, *, beside: bool) -> bool:
+def _opens_body(piece: Block, *, beside: bool) -> bool:
     """Whether the body begins with a piece: a number, the heading of a part, a paragraph."""
-    if piece.numbered or piece.bullet or piece.words > _LONG:
+    if is_numbered(piece) or piece.bullet or piece.words > _LONG:
         return True
-    return piece.says is not None and not beside
+    return known_heading(piece) is not None and not beside
 
 
-def _beside(piece: Piece, flow: Flow) -> bool:
-    return any(isinstance(other, Piece) and other.row == piece.row and other.place for other in flow[:_MOST])
+def _beside(piece: Block, flow: Flow) -> bool:
+    return any(
+        isinstance(other, Block) and other.seat.row == piece.seat.row and other.seat.place for other in flow[:_MOST]
+    )
 
 
-def _value_edge(rows: Sequence[Sequence[Piece]]) -> float | None:
+def _value_edge(rows: Sequence[Sequence[Block]]) -> float | None:
     """The left edge that the values of most rows share, in pieces of their own or behind a gap in one line."""
-    found = [row[1].x0 if len(row) > 1 else _behind_gap(row[0]) for row in rows]
+    found = [row[1].edge if len(row) > 1 else _behind_gap(row[0]) for row in rows]
     edges = Counter(round(x0 / _NEAR) for x0 in found if x0 is not None)
     if not edges:
         return None
@@ -86,17 +88,17 @@ def _value_edge(rows: Sequence[Sequence[Piece]]) -> float | None:
     return place * _NEAR if 2 * count >= edges.total() else None
 
 
-def _behind_gap(piece: Piece) -> float | None:
+def _behind_gap(piece: Block) -> float | None:
     """Where the value begins that stands in one line with its label."""
     segments = piece.lines[0].segments if piece.lines else []
     return segments[1].box.x0 if len(segments) > 1 and read_label(piece.text) is not None else None
 
 
-def _joined(rows: Sequence[list[Piece]], edge: float | None) -> list[Cells]:
+def _joined(rows: Sequence[list[Block]], edge: float | None) -> list[Cells]:
     """Rows as cells; a line that stands in the column of values alone, or ends the label above it, is no new row."""
     joined: list[Cells] = []
     for row in rows:
-        in_values = edge is not None and (row[0].x0 or 0.0) > edge - 2 * _NEAR
+        in_values = edge is not None and (row[0].edge or 0.0) > edge - 2 * _NEAR
         larger = bool(joined) and row[0].look[0] > joined[-1][0][0].look[0]
         in_values = in_values and not row[0].text.endswith(":")
         if joined and (row[0].broken or (not row[0].lines and _names_another(joined[-1][0][0], row[0]))):
@@ -110,7 +112,7 @@ def _joined(rows: Sequence[list[Piece]], edge: float | None) -> list[Cells]:
     return joined
 
 
-def _ends_label(above: Piece, piece: Piece) -> bool:
+def _ends_label(above: Block, piece: Block) -> bool:
     """Whether a line right below a label without a colon has the rest of it: "Corporate Plan" / "Priority Area:"."""
     if above.text[-1:] in (":", "?") or piece.text[-1:] not in (":", "?") or not above.lines or piece.top is None:
         return False
@@ -118,9 +120,9 @@ def _ends_label(above: Piece, piece: Piece) -> bool:
     return abs(piece.top.x0 - last.x0) < _NEAR and 0 <= piece.top.top - last.bottom < last.height / 2
 
 
-def _names_another(above: Piece, piece: Piece) -> bool:
+def _names_another(above: Block, piece: Block) -> bool:
     """Whether a line names one more person with a post, as the label above it does."""
     label = read_label(above.text)
     of_people = label is not None and label.field in ("author", "report_author", "contact")
-    name, post = named(piece.text) if of_people and not piece.heading else (None, None)
+    name, post = named(piece.text) if of_people and not is_heading(piece) else (None, None)
     return name is not None and post is not None and has_job(post)

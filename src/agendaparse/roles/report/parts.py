@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 
-from agendaparse.document import Role, Table
+from agendaparse.document import Block, Role, Seat, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.contacts import find_emails, find_telephones
 from agendaparse.grammar.labels import is_generic_title, read_label
@@ -15,7 +16,18 @@ from agendaparse.roles.report.anatomy import Anatomy, Section, SectionKind, set_
 from agendaparse.roles.report.clauses import closes_recommendations, last_clause, stays_in
 from agendaparse.roles.report.label_reader import LabelReader
 from agendaparse.roles.report.lists import entries_in, listed_in
-from agendaparse.roles.report.pieces import Flow, Piece, carries_on, heading_words, piece_of, same_text
+from agendaparse.roles.report.pieces import (
+    Flow,
+    carries_on,
+    heading_words,
+    is_footnote,
+    is_heading,
+    is_numbered,
+    known_heading,
+    piece_of,
+    run_in_heading,
+    same_text,
+)
 from agendaparse.roles.report.titles import item_in, may_title, titles
 
 _SUPPORTS = regex.compile(
@@ -36,7 +48,7 @@ def read_anatomy(flow: Flow) -> Anatomy:
     walker = _Walker(flow)
     page: int | None = None
     letterhead = _letterhead(flow)
-    walker.found.loose.extend(item for item in flow[:letterhead] if isinstance(item, Piece))
+    walker.found.loose.extend(item for item in flow[:letterhead] if isinstance(item, Block))
     for index, item in enumerate(flow[letterhead:], letterhead):
         if isinstance(item, Table):
             walker.table(item)
@@ -46,7 +58,7 @@ def read_anatomy(flow: Flow) -> Anatomy:
         if (first or walker.breaks_in(index)) and walker.repeats_block(item):
             continue
         page = item.pages[-1]
-        if item.footnote:
+        if is_footnote(item):
             walker.found.footnotes.append(item)
         else:
             walker.piece(index, item)
@@ -57,13 +69,13 @@ def read_anatomy(flow: Flow) -> Anatomy:
 def _letterhead(flow: Flow) -> int:
     """How many pieces stand over the words that name the form, "REPORT TO COUNCIL", with labels right below them."""
     for index, item in enumerate(flow[:_TALLEST]):
-        if not isinstance(item, Piece):
+        if not isinstance(item, Block):
             return 0
         if index and item.text.isupper() and is_generic_title(item.text):
-            below = [piece for piece in flow[index + 1 : index + 4] if isinstance(piece, Piece)]
+            below = [piece for piece in flow[index + 1 : index + 4] if isinstance(piece, Block)]
             told = [read for piece in below if (read := read_label(piece.text)) is not None and read.marked]
             return index if len(told) > 1 else 0
-        if (item.tells is not None and item.tells.known) or item.says is not None:
+        if (item.tells is not None and item.tells.known) or known_heading(item) is not None:
             return 0
     return 0
 
@@ -80,18 +92,18 @@ class _Walker(LabelReader):
             self._open(section)
         self._take(table)
         for place, (block, url) in enumerate(entries_in(table, section.kind) if section.kind in _LISTS else (), 1):
-            self._take(piece_of(block, row=-place, grid="list", links=(url,) if url else ()))
+            self._take(replace(piece_of(block, Seat(row=-place, grid="list")), links=(url,) if url else ()))
 
-    def piece(self, index: int, piece: Piece) -> None:
+    def piece(self, index: int, piece: Block) -> None:
         """Give a piece to the first that takes it, and note on its blocks what it became."""
         for takes, why in STEPS:
             if takes(self, index, piece):
                 role = self._role_of(piece)
-                second = "heading" if piece.heading and "heading" not in role else None
-                piece.became(Role(role, "has no label" if role == "title block" else why, second))
+                second = "heading" if is_heading(piece) and "heading" not in role else None
+                piece.take(Role(role, "has no label" if role == "title block" else why, second))
                 return
 
-    def _role_of(self, piece: Piece) -> str:
+    def _role_of(self, piece: Block) -> str:
         """What a piece became that was just taken."""
         last = self.found.labels[-1] if self.found.labels else None
         if last is not None and last.at is piece:
@@ -105,22 +117,22 @@ class _Walker(LabelReader):
         kind = self.section.kind.replace("_", " ")
         return f"heading of {kind}" if self.section.heading is piece else kind
 
-    def _under(self, index: int, piece: Piece) -> bool:
+    def _under(self, index: int, piece: Block) -> bool:
         """What stands under the open heading, or opens a part that no heading names."""
         section = self.section
-        if piece.grid == "contacts" and (section is None or section.kind != "contacts"):
+        if piece.seat.grid == "contacts" and (section is None or section.kind != "contacts"):
             self._open(Section("contacts"))
         elif self.head and section is not None and _ended_beside(section, piece):
             self.section = None
         elif section is not None and (
-            (piece.grid == "form" and section.kind not in _WITH_FORMS)
+            (piece.seat.grid == "form" and section.kind not in _WITH_FORMS)
             or _after_run_in(section, piece)
             or closes_recommendations(section, piece)
         ):
             self._open(Section("body"))
         return self._loose(piece, in_block=index < self.block_end) if self.section is None else self._take(piece)
 
-    def repeats_block(self, piece: Piece) -> bool:
+    def repeats_block(self, piece: Block) -> bool:
         """Whether a page opens with a line of the title block: that of a summary is printed again over the report."""
         labels = (one for entry in self.found.labels for one in (entry.at, *entry.pieces))
         title = (entry.value for entry in self.found.labels if entry.kind == "title")  # it may run on behind its label
@@ -136,7 +148,7 @@ class _Walker(LabelReader):
         opened = section is not None and section.kind in _LISTS and not section.items
         return opened and any(isinstance(item, Table) for item in below)
 
-    def _supports(self, index: int, piece: Piece) -> bool:
+    def _supports(self, index: int, piece: Block) -> bool:
         match = _SUPPORTS.match(piece.text) if piece.text[:4].casefold() in ("this", "the ") else None
         if match is None:
             return False
@@ -146,12 +158,14 @@ class _Walker(LabelReader):
         self.head = head
         return True
 
-    def _reaches(self, index: int, piece: Piece) -> bool:
+    def _reaches(self, index: int, piece: Block) -> bool:
         """Open the contacts at a report's foot, which no heading names: a name, and below it how to reach them."""
         below = self.flow[index + 1] if index + 1 < len(self.flow) else None
-        if self.head or not isinstance(below, Piece) or piece.label is not None or piece.place:
+        if self.head or not isinstance(below, Block) or piece.label is not None or piece.seat.place:
             return False
-        if not piece.heading and (index < len(self.flow) - _FOOT or (self.section and self.section.kind == "contacts")):
+        if not is_heading(piece) and (
+            index < len(self.flow) - _FOOT or (self.section and self.section.kind == "contacts")
+        ):
             return False
         if below.words > 12 or not (find_emails(below.text) or find_telephones(below.text)):
             return False
@@ -160,7 +174,7 @@ class _Walker(LabelReader):
         self._open(Section("contacts"))
         return self._take(piece)
 
-    def _returns(self, index: int, piece: Piece) -> bool:
+    def _returns(self, index: int, piece: Block) -> bool:
         """Go back to the recommendations behind the reason for one, where the next clause follows."""
         asked = next((s for s in self.found.sections[:-4:-1] if s.kind == "recommendations"), None)
         if asked is None or self.section is None or self.section.kind != "reason" or not self.section.run_in:
@@ -172,15 +186,15 @@ class _Walker(LabelReader):
         asked.items.append(piece)
         return True
 
-    def _stays(self, index: int, piece: Piece) -> bool:
+    def _stays(self, index: int, piece: Block) -> bool:
         """Keep a piece that looks like a heading in the section it belongs to."""
-        if self.section is None or not piece.heading or not stays_in(self.section, piece, self.found.sections):
+        if self.section is None or not is_heading(piece) or not stays_in(self.section, piece, self.found.sections):
             return False
         return self._take(piece)
 
-    def _heading(self, index: int, piece: Piece) -> bool:
-        says = piece.says
-        if not piece.heading or (says is None and self._split(piece) is not None):
+    def _heading(self, index: int, piece: Block) -> bool:
+        says = known_heading(piece)
+        if not is_heading(piece) or (says is None and self._split(piece) is not None):
             return False
         number, words = heading_words(piece)
         free = number is None or self._numbers_item(index, piece)
@@ -191,13 +205,13 @@ class _Walker(LabelReader):
         self._open(Section(kind, piece, number, words, says.to if says else None))
         return True
 
-    def _numbers_item(self, index: int, piece: Piece) -> bool:
+    def _numbers_item(self, index: int, piece: Block) -> bool:
         """Whether the number before a heading is that of the agenda's item: the report's begin with 1 below it."""
-        below = next((one for one in self.flow[index + 1 :] if isinstance(one, Piece) and one.numbered), None)
-        counts = piece.number != "1" if below is None else below.number == "1"
+        below = next((one for one in self.flow[index + 1 :] if isinstance(one, Block) and is_numbered(one)), None)
+        counts = piece.numeral != "1" if below is None else below.numeral == "1"
         return not self.found.sections and counts
 
-    def _maybe_title(self, piece: Piece) -> bool:
+    def _maybe_title(self, piece: Block) -> bool:
         if not self.found.sections and not self.found.labels:
             return True
         if heads_case_part(piece.text):
@@ -208,11 +222,11 @@ class _Walker(LabelReader):
             return False
         return not self.found.sections and not any(map(titles, self.found.loose))
 
-    def _split(self, piece: Piece) -> tuple[str, str] | None:
+    def _split(self, piece: Block) -> tuple[str, str] | None:
         """Heading and rest of a piece whose heading runs on, where something shows that it is one."""
         if piece.bullet or (":" not in piece.text[:140] and not piece.lead):
             return None
-        split = piece.run_in
+        split = run_in_heading(piece)
         if split is None or not split[1]:
             return None
         says, above = read_heading(split[0]), self.section
@@ -225,44 +239,44 @@ class _Walker(LabelReader):
         marked = (self.head or says.kind in _LISTS) and ":" in piece.text[: len(split[0]) + 3]
         return split if strong or marked else None
 
-    def _run_in(self, index: int, piece: Piece) -> bool:
+    def _run_in(self, index: int, piece: Block) -> bool:
         split = self._split(piece)
         if split is None:
             return False
         says = read_heading(split[0])
         assert says is not None
-        counted = piece.number is not None and _DECIMAL.fullmatch(piece.number) is not None
+        counted = piece.numeral is not None and _DECIMAL.fullmatch(piece.numeral) is not None
         if counted and self.section is not None and says.kind in ("implication", "topic", "implications"):
             return False
-        self._open(Section(says.kind, piece, piece.number, split[0], says.to, run_in=True), same_text(piece, split[1]))
+        self._open(Section(says.kind, piece, piece.numeral, split[0], says.to, run_in=True), same_text(piece, split[1]))
         return True
 
-    def _bold_run_in(self, index: int, piece: Piece) -> bool:
+    def _bold_run_in(self, index: int, piece: Block) -> bool:
         """A heading of the body that runs on into its paragraph: bold, with a colon, where the last heading stood."""
         section, rest = self.section, piece.text.removeprefix(piece.lead).strip()
         if self.head or section is None or section.heading is None or section.number or section.kind not in _PARTED:
             return False
-        near = piece.x0 is not None and abs(piece.x0 - (section.heading.x0 or 0.0)) <= 3
+        near = piece.edge is not None and abs(piece.edge - (section.heading.edge or 0.0)) <= 3
         if not near or piece.label or not piece.lead.endswith(":") or piece.lead.count(" ") > 6 or rest == piece.text:
             return False
         opened = Section("body", piece, None, piece.lead.rstrip(": "), run_in=True, level=section.level)
         self._open(opened, same_text(piece, rest))
         return True
 
-    def _loose(self, piece: Piece, *, in_block: bool) -> bool:
+    def _loose(self, piece: Block, *, in_block: bool) -> bool:
         """A line of the title block that nothing labels, or the first paragraph of the body."""
         long = not in_block and (piece.words > 30 or (piece.words > 12 and piece.text.endswith(".")))
-        if in_block or (not long and not piece.numbered and not piece.bullet):
+        if in_block or (not long and not is_numbered(piece) and not piece.bullet):
             self.found.loose.append(piece)
             return True
         loose = self.found.loose
-        over = len(loose) > 1 and loose[-1].heading and loose[-1].row + 1 >= piece.row
+        over = len(loose) > 1 and is_heading(loose[-1]) and loose[-1].seat.row + 1 >= piece.seat.row
         head = loose.pop() if over else None
         self._open(Section("body", head, *heading_words(head)) if head else Section("body"), piece)
         return True
 
 
-def _after_run_in(section: Section, piece: Piece) -> bool:
+def _after_run_in(section: Section, piece: Block) -> bool:
     """Whether a plain paragraph begins the body behind a recommendation that was whole in its first paragraph."""
     if not section.run_in or section.kind != "recommendations" or piece.label is not None:
         return False
@@ -270,14 +284,14 @@ def _after_run_in(section: Section, piece: Piece) -> bool:
     return whole and not piece.text.casefold().startswith(("that ", "to "))
 
 
-def _ended_beside(section: Section, piece: Piece) -> bool:
+def _ended_beside(section: Section, piece: Block) -> bool:
     """Whether a part is told in one row of a title block, beside its heading, and a piece begins the next row."""
     heading = section.heading
-    framed = heading is not None and heading.grid == piece.grid == "labels" and not piece.place
-    return framed and any(one.place and one.row == heading.row for one in section.pieces)  # type: ignore[union-attr]
+    framed = heading is not None and heading.seat.grid == piece.seat.grid == "labels" and not piece.seat.place
+    return framed and any(one.seat.place and one.seat.row == heading.row for one in section.pieces)  # type: ignore[union-attr]
 
 
-STEPS: tuple[tuple[Callable[[_Walker, int, Piece], bool], str], ...] = (
+STEPS: tuple[tuple[Callable[[_Walker, int, Block], bool], str], ...] = (
     (_Walker._told, "stands so in the title block"),
     (_Walker._release, "says who may read it"),
     (_Walker._labels, "opens with a label"),

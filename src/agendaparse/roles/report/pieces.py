@@ -1,21 +1,26 @@
-"""The pieces of a report as its extractor reads it: paragraphs, headings and list items, with row and place."""
+"""The pieces of a report: its paragraphs, headings and list items as blocks with row and place, and what each shows."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, fields, replace
-from functools import cached_property
-from typing import Any
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import lru_cache
 
-from agendaparse.document import Block, Role, Table
+from agendaparse.document import Block, Seat, Table
+from agendaparse.document.seat import ALONE
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.labels import LabelText
 from agendaparse.grammar.numbering import follows, parse_label
-from agendaparse.grammar.report_headings import HeadingText, read_heading, split_number, split_run_in, tidy_heading
+from agendaparse.grammar.report_headings import (
+    HeadingText,
+    PartKind,
+    read_heading,
+    split_number,
+    split_run_in,
+    tidy_heading,
+)
 from agendaparse.grammar.values import has_figures
-from agendaparse.roles.report.grids import GridKind
 
-_FIELDS = [field.name for field in fields(Block)]
+_LEADER = regex.compile(r"\s*(?:\.\s?){4,}\s*|\s*(?:…\s?){2,}")
 _LETTER = regex.compile(r"\p{L}{2}")
 _BRACKETED = regex.compile(r"\s*\([^()]{2,40}\)")
 _ADDRESS = regex.compile(r"(?:mailto:|https?:|www\.)|\S@\S")
@@ -24,114 +29,70 @@ _RAISED = regex.compile(r"[¹²³⁴-⁹⁰]+\s?\p{Lu}")
 _PARAGRAPH_NUMBER = regex.compile(r"\(?\d{1,3}(?:\.\d{1,3}){0,4}[a-z]?[.):]?")
 
 
-@dataclass(eq=False)
-class Piece(Block):
-    """A paragraph, heading or list item of the report, with where it stands to the others.
-
-    Attributes:
-        sources: The blocks it was read from, for citing.
-        row: Pieces side by side have the same row.
-        place: How many pieces stand left of it in its row.
-        grid: The kind of the grid it stood in, or None.
-        column: The column of the grid it stood in.
-        edge: Left edge of its number, where that stood in a block of its own.
-        tells: In the grid of a title block, the label it is or opens with.
-        answers: There, the label it is a value of.
-    """
-
-    sources: tuple[Block, ...] = ()
-    row: int = 0
-    place: int = 0
-    grid: GridKind | None = None
-    column: int = 0
-    edge: float | None = None
-    tells: LabelText | None = None
-    answers: Piece | None = None
-
-    def became(self, role: Role) -> None:
-        """Note on its blocks what it was taken for."""
-        for block in self.sources:
-            block.role = role
-
-    @property
-    def x0(self) -> float | None:
-        """Left edge, number included; None without geometry."""
-        return self.edge if self.edge is not None else self.left if self.lines else None
-
-    @property
-    def entire(self) -> bool:
-        """Whether it has all the words of its block, so that its lines are theirs."""
-        return self.text == self.sources[0].text
-
-    @property
-    def number(self) -> str | None:
-        """Its number without stops and brackets, or None where the label is a bullet."""
-        return bare_label(self.label) if self.label and any(c.isalnum() for c in self.label) else None
-
-    @property
-    def numbered(self) -> bool:
-        """Whether its label is a number a paragraph or heading of a report may have."""
-        return self.label is not None and _PARAGRAPH_NUMBER.fullmatch(self.label) is not None
-
-    @cached_property
-    def footnote(self) -> bool:
-        """Whether it opens with a raised figure, as footnotes do."""
-        if not self.lines and _RAISED.match(self.text):
-            return True
-        start = self.label or self.sources[0].text[:2]
-        if not has_figures(start[:1]) or not self.lines:
-            return False
-        runs = [run for run in self.lines[0].runs if run.text.strip()][:2]
-        if len(runs) < 2 or not has_figures(runs[0].text.strip()[:1]):
-            return False
-        return runs[0].raised or runs[0].style.size <= 0.75 * runs[1].style.size
-
-    @cached_property
-    def heading(self) -> bool:
-        """Whether it is a heading, by tag, style or words."""
-        return _is_heading(self)
-
-    @cached_property
-    def says(self) -> HeadingText | None:
-        """What stands under it, where its words are those of a known heading."""
-        return read_heading(split_number(self.text)[1])
-
-    @cached_property
-    def run_in(self) -> tuple[str, str] | None:
-        """The heading of a known part that it opens with, and what is said behind it."""
-        told = self.lead != "" and read_heading(self.lead) is not None
-        bold = (self.lead, self.text.removeprefix(self.lead).strip(" :-–")) if told else None
-        return split_run_in(self.text) or bold
-
-    @property
-    def look(self) -> tuple[float, bool, bool, bool]:
-        """What sets it apart, strongest first: size, capitals, weight, underline."""
-        return (self.size, self.capitals, self.bold, self.underlined)
-
-    @property
-    def words(self) -> int:
-        """How many words it has."""
-        return self.text.count(" ") + 1 if self.text else 0
+Flow = list[Block | Table]
 
 
-def piece_of(block: Block, **told: Any) -> Piece:
-    """The piece of a block, as `told` has it."""
-    made: dict[str, Any] = {name: getattr(block, name) for name in _FIELDS}
-    made |= {"sources": (block,), **told}
-    if _OF_AGENDA.match(made["label"] or ""):  # "Agenda item 7: Skate park" counts no paragraph
-        made |= {"text": f"{made['label']} {made['text']}".strip(), "label": None}
-        made["kind"] = "heading" if block.kind == "heading" else "paragraph"
-    return Piece(**made)
+def piece_of(block: Block, seat: Seat = ALONE) -> Block:
+    """A block of the page as a piece: a copy without the dots that lead to a page number."""
+    piece = block.copy(seat)
+    if "...." in piece.text or ". . ." in piece.text or "……" in piece.text:
+        piece.text = _LEADER.sub(" ", piece.text).strip()
+    if piece.label and _OF_AGENDA.match(piece.label):  # "Agenda item 7: Skate park" counts no paragraph
+        piece.text, piece.label = f"{piece.label} {piece.text}".strip(), None
+        piece.kind = "heading" if block.kind == "heading" else "paragraph"
+    return piece
 
 
-Flow = list[Piece | Table]
+def is_entire(piece: Block) -> bool:
+    """Whether a piece has all the words of its block, so that its lines are theirs."""
+    return piece.text == piece.sources[0].text
 
 
-def rows_of(pieces: Sequence[Piece]) -> Iterator[list[Piece]]:
+def is_numbered(piece: Block) -> bool:
+    """Whether the label of a piece is a number that a paragraph or heading of a report may have."""
+    return piece.label is not None and _PARAGRAPH_NUMBER.fullmatch(piece.label) is not None
+
+
+def is_footnote(piece: Block) -> bool:
+    """Whether a piece opens with a raised figure, as footnotes do."""
+    if not piece.lines and _RAISED.match(piece.text):
+        return True
+    start = piece.label or piece.sources[0].text[:2]
+    if not has_figures(start[:1]) or not piece.lines:
+        return False
+    runs = [run for run in piece.lines[0].runs if run.text.strip()][:2]
+    if len(runs) < 2 or not has_figures(runs[0].text.strip()[:1]):
+        return False
+    return runs[0].raised or runs[0].style.size <= 0.75 * runs[1].style.size
+
+
+def known_heading(piece: Block) -> HeadingText | None:
+    """What stands under a piece, where its words are those of a known heading."""
+    return _known_heading(piece.text)
+
+
+@lru_cache(maxsize=512)  # each step of the walk through a report asks
+def _known_heading(text: str) -> HeadingText | None:
+    return read_heading(split_number(text)[1])
+
+
+def kind_headed(piece: Block) -> PartKind | None:
+    """The kind of part that the words of a piece head."""
+    return says.kind if (says := known_heading(piece)) is not None else None
+
+
+def run_in_heading(piece: Block) -> tuple[str, str] | None:
+    """The heading of a known part that a piece opens with, and what is said behind it."""
+    told = piece.lead != "" and read_heading(piece.lead) is not None
+    bold = (piece.lead, piece.text.removeprefix(piece.lead).strip(" :-–")) if told else None
+    return split_run_in(piece.text) or bold
+
+
+def rows_of(pieces: Sequence[Block]) -> Iterator[list[Block]]:
     """The pieces by visual row."""
-    group: list[Piece] = []
+    group: list[Block] = []
     for piece in pieces:
-        if group and piece.row != group[0].row:
+        if group and piece.seat.row != group[0].seat.row:
             yield group
             group = []
         group.append(piece)
@@ -139,29 +100,20 @@ def rows_of(pieces: Sequence[Piece]) -> Iterator[list[Piece]]:
         yield group
 
 
-def blocks_of(pieces: Iterable[Piece]) -> list[Block]:
-    """The blocks pieces stand for, each once."""
-    return list({id(block): block for piece in pieces for block in piece.sources}.values())
-
-
-def bare_label(label: str) -> str:
-    """A label without the stop or brackets around it."""
-    return label.strip().strip("().:[]").rstrip(".").strip()
-
-
 def stem(number: str | None) -> str:
     """What the numbers under that of a heading begin with: 4 for both 4 and 4.00."""
     return regex.sub(r"\.0+$", "", number or "")
 
 
-def same_text(piece: Piece, text: str, label: str | None = None) -> Piece:
+def same_text(piece: Block, text: str, label: str | None = None) -> Block:
     """The piece with other words: what is left when its heading was taken off."""
     return replace(piece, text=text, label=label)
 
 
-def _is_heading(piece: Piece) -> bool:
+def is_heading(piece: Block) -> bool:
+    """Whether a piece is a heading, by tag, style or words."""
     text = piece.text
-    if not text or piece.grid == "form" or piece.bullet or not _LETTER.search(text):
+    if not text or piece.seat.grid == "form" or piece.bullet or not _LETTER.search(text):
         return False
     if piece.kind == "heading":
         return not _ADDRESS.search(text) and piece.words <= 32
@@ -170,22 +122,24 @@ def _is_heading(piece: Piece) -> bool:
     if piece.lead and _BRACKETED.fullmatch(text.removeprefix(piece.lead)):
         return True  # a reference behind it is not bold
     strong = piece.bold or piece.underlined
-    if strong and ((piece.grid == "text" and text[-1] not in ".:;,?") or (piece.grid == "layout" and piece.numbered)):
+    if strong and (
+        (piece.seat.grid == "text" and text[-1] not in ".:;,?") or (piece.seat.grid == "layout" and is_numbered(piece))
+    ):
         return True
     if strong and text[-1] in ".:" and not piece.links:
-        return piece.says is not None or (piece.bold and text[-1] == ":")
-    if piece.says is not None and piece.says.kind != "topic":
+        return known_heading(piece) is not None or (piece.bold and text[-1] == ":")
+    if kind_headed(piece) not in (None, "topic"):
         return strong or piece.italic or (len(piece.lines) < 2 and (not piece.lines or text[-1] not in ".,;-–"))
     return False
 
 
-def heading_words(piece: Piece) -> tuple[str | None, str]:
+def heading_words(piece: Block) -> tuple[str | None, str]:
     """Number and words of a heading."""
     number, text = split_number(piece.text)
-    return piece.number or number, tidy_heading(text)
+    return piece.numeral or number, tidy_heading(text)
 
 
-def carries_on(clause: Piece, piece: Piece) -> bool:
+def carries_on(clause: Block, piece: Block) -> bool:
     """Whether the number or letter of a piece is the next one behind that of a clause, at its level."""
     before = parse_label(f"{clause.label} x")
     after = parse_label(f"{piece.label} x", before)

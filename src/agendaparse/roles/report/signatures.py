@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from agendaparse.document import Role
+from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.addressed import is_date_line
 from agendaparse.grammar.contacts import find_emails, find_telephones
@@ -13,7 +13,7 @@ from agendaparse.grammar.labels import label_field, read_label
 from agendaparse.grammar.named_posts import has_job, is_name, named
 from agendaparse.grammar.people import is_job_title, opens_with_person
 from agendaparse.grammar.report_headings import heading_kind
-from agendaparse.roles.report.pieces import Flow, Piece, rows_of
+from agendaparse.roles.report.pieces import Flow, is_heading, kind_headed, rows_of
 
 _TO_SIGN_ON = regex.compile(r"(?:signed|signature)?[\s:]*(?:(?:[._]\s*){6,}|(?:…\s*){2,}\.*\s*)", regex.IGNORECASE)
 _SIGNED = regex.compile(r"(?:signed(?:\s+by)?|signature)\s*:?\s*(?:\.{3,}|_{3,}|…+)?\s*(?P<who>.*)", regex.IGNORECASE)
@@ -27,43 +27,43 @@ class Signed(NamedTuple):
 
     name: str | None
     role: str | None
-    pieces: Sequence[Piece]
+    pieces: Sequence[Block]
 
 
 def take_signatures(flow: Flow) -> list[Signed]:
     """Take the names and offices that close a report out of its flow; only its back matter may follow them."""
-    lines = [item for item in flow if isinstance(item, Piece) and _TO_SIGN_ON.fullmatch(item.sources[0].text)]
+    lines = [item for item in flow if isinstance(item, Block) and _TO_SIGN_ON.fullmatch(item.sources[0].text)]
     found, used = list(_on_lines(flow, lines)), lines
     if not found:
         found, below = _at_end([item for item in flow if item not in lines])
         used = [*lines, *below]
     used = [*used, *(piece for one in found for piece in one.pieces)]
     for piece in used:
-        piece.became(Role("signature", "names who signs, and their office"))
+        piece.take(Role("signature", "names who signs, and their office"))
     flow[:] = [item for item in flow if not any(item is piece for piece in used)]
     return found
 
 
-def _on_lines(flow: Flow, lines: Sequence[Piece]) -> Iterator[Signed]:
+def _on_lines(flow: Flow, lines: Sequence[Block]) -> Iterator[Signed]:
     """Those named below a dotted line to sign on, by name, by office or by both."""
     for line in lines:
         index = next(i for i, item in enumerate(flow) if item is line)
-        below = [item for item in flow[index + 1 : index + 3] if isinstance(item, Piece)]
+        below = [item for item in flow[index + 1 : index + 3] if isinstance(item, Block)]
         if below and (both := _name_and_role(below[0])) is not None:
             yield Signed(*both, below[:1])
             continue
         name = below.pop(0) if below and _is_name(below[0]) else None
-        role = below[0] if below and _is_role(below[0]) and not below[0].heading else None
+        role = below[0] if below and _is_role(below[0]) and not is_heading(below[0]) else None
         pieces = [piece for piece in (name, role) if piece is not None]
         if pieces:
             yield Signed(name.text if name else None, role.text if role else None, pieces)
 
 
-def _at_end(flow: Flow) -> tuple[list[Signed], list[Piece]]:
+def _at_end(flow: Flow) -> tuple[list[Signed], list[Block]]:
     """Those named where the text of a report ends, and the lines around their names."""
-    rows = list(rows_of([item for item in flow[-_LAST:] if isinstance(item, Piece)]))
+    rows = list(rows_of([item for item in flow[-_LAST:] if isinstance(item, Block)]))
     ends = [index for index, row in enumerate(rows) if index and _opens_back_matter(row[0])]
-    if flow and isinstance(flow[-1], Piece):
+    if flow and isinstance(flow[-1], Block):
         ends.append(len(rows))
     for end in reversed(ends):
         for start in range(end, max(0, end - _BELOW - 1), -1):
@@ -82,7 +82,7 @@ def _at_end(flow: Flow) -> tuple[list[Signed], list[Piece]]:
     return [], []
 
 
-def _signed(rows: Sequence[Sequence[Piece]]) -> tuple[list[Signed], int]:
+def _signed(rows: Sequence[Sequence[Block]]) -> tuple[list[Signed], int]:
     """The signatures that rows end in, and where they begin: offices below their names, or both in one paragraph."""
     found: list[Signed] = []
     index = len(rows)
@@ -102,39 +102,39 @@ def _signed(rows: Sequence[Sequence[Piece]]) -> tuple[list[Signed], int]:
     return found, index
 
 
-def _may_stand_below(row: Sequence[Piece]) -> bool:
+def _may_stand_below(row: Sequence[Block]) -> bool:
     """Whether a row may be a day, or a line of the address, under a signature: a few capitalised words."""
     words = row[0].text.split() if len(row) == 1 and row[0].label is None else []
     return is_date_line(row[0].text) or (0 < len(words) <= 4 and all(word[0].isupper() for word in words))
 
 
-def _says_author_again(piece: Piece, flow: Flow) -> bool:
+def _says_author_again(piece: Block, flow: Flow) -> bool:
     """Whether an office that stands alone is the one that the title block names."""
-    head = (item for item in flow[:_TITLE_BLOCK] if isinstance(item, Piece) and item is not piece)
-    return any(item.place and item.text == piece.text for item in head)
+    head = (item for item in flow[:_TITLE_BLOCK] if isinstance(item, Block) and item is not piece)
+    return any(item.seat.place and item.text == piece.text for item in head)
 
 
-def _opens_back_matter(first: Piece) -> bool:
+def _opens_back_matter(first: Block) -> bool:
     """Whether a piece opens the list of appendices, the background papers or the contacts, or names the wards."""
     read = read_label(first.text)
     if read is not None and read.field == "wards" and read.marked:
         return True
-    kind = first.says.kind if first.says else heading_kind(first.lead or first.text.partition(":")[0])
+    kind = kind_headed(first) or heading_kind(first.lead or first.text.partition(":")[0])
     return kind in ("appendices", "background_papers", "contacts")
 
 
-def _is_name(piece: Piece) -> bool:
-    return piece.label is None and piece.grid != "labels" and piece.words <= 6 and is_name(piece.text)
+def _is_name(piece: Block) -> bool:
+    return piece.label is None and piece.seat.grid != "labels" and piece.words <= 6 and is_name(piece.text)
 
 
-def _is_role(piece: Piece) -> bool:
+def _is_role(piece: Block) -> bool:
     text = piece.text
     if piece.label is not None or piece.words > 14 or find_emails(text) or find_telephones(text):
         return False
     return is_job_title(text) or has_job(text)
 
 
-def _name_and_role(piece: Piece) -> tuple[str, str] | None:
+def _name_and_role(piece: Block) -> tuple[str, str] | None:
     """The name and the office in one paragraph, beside or below each other."""
     signed = _SIGNED.fullmatch(piece.text)
     text = signed["who"] if signed is not None else piece.text

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.addressed import as_name, body_and_date
 from agendaparse.grammar.bodies import find_council_name, is_committee, is_council_name
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.labels import is_generic_title, is_release_status
 from agendaparse.grammar.text import fold
-from agendaparse.roles.report.pieces import Piece
+from agendaparse.roles.report.pieces import is_heading
 
 _ITEM = regex.compile(r"(?P<item>[A-Z]?\d{1,3}[a-z]?)\b\W*(?P<open>.*)")
 _STYLED = regex.compile(  # "London Borough of Ambry"
@@ -29,12 +30,12 @@ def item_in(value: str) -> regex.Match[str] | None:
     return match if match is not None and (not match["open"] or is_release_status(match["open"])) else None
 
 
-def titles(piece: Piece) -> bool:
+def titles(piece: Block) -> bool:
     """Whether a line of the title block is set as a title and says none of the things that stand over one."""
-    return piece.heading and may_title(piece) and not is_committee(as_name(piece.text))
+    return is_heading(piece) and may_title(piece) and not is_committee(as_name(piece.text))
 
 
-def may_title(piece: Piece, committee: str | None = None) -> bool:
+def may_title(piece: Block, committee: str | None = None) -> bool:
     """Whether a line may be the report's title: it is not the form's, the council's or the committee's name, or a day.
 
     Args:
@@ -50,6 +51,6 @@ def may_title(piece: Piece, committee: str | None = None) -> bool:
         if not body or whole or (committee is not None and fold(body) == fold(committee)):
             return False
     plain = as_name(text)
-    if is_committee(plain) and (not piece.heading or fold(text) in _WHOLE_COUNCIL):
+    if is_committee(plain) and (not is_heading(piece) or fold(text) in _WHOLE_COUNCIL):
         return False
     return not (is_committee(plain) and find_council_name(plain)) and any(c.isalpha() for c in text)
