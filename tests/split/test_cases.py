@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.roles.cases import case_of
+from agendaparse.roles.papers.cases import case_of
 from agendaparse.split import split
 from agendaparse.split.cases import cases_in
 from agendaparse.split.paper import Paper

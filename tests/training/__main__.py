@@ -1,6 +1,6 @@
 """Fit the weights that tell what a paper is, or compare them with the rules they are held against.
 
-`fit` writes src/agendaparse/roles/kinds.json; `compare` leaves each body out once and prints what is then told wrong.
+`fit` writes the weights; `compare` leaves each body out once and prints what is then told wrong.
 """
 
 from __future__ import annotations
@@ -10,13 +10,13 @@ import json
 from collections import Counter, defaultdict
 from pathlib import Path
 
-from agendaparse.roles.features import features
-from agendaparse.roles.kinds import ranked
+from agendaparse.roles.papers.features import features
+from agendaparse.roles.papers.kinds import ranked
 from tests.conftest import ROOT
 from tests.training.labelled import labelled
 from tests.training.regression import even_shares, fit
 
-WEIGHTS = ROOT / "src/agendaparse/roles/kinds.json"
+WEIGHTS = ROOT / "src/agendaparse/roles/papers/kinds.json"
 
 
 def main() -> None:

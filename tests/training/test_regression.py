@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from agendaparse.grammar.paper_words import SIGNS
-from agendaparse.roles.features import features
-from agendaparse.roles.kinds import ranked, weights
+from agendaparse.roles.papers.features import features
+from agendaparse.roles.papers.kinds import ranked, weights
 from tests.training.labelled import sketches
 from tests.training.regression import even_shares, fit
 

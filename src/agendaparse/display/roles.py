@@ -20,7 +20,7 @@ from agendaparse.grammar.decisions import opening_formula
 from agendaparse.grammar.paper_words import signs_in
 from agendaparse.grammar.report_headings import read_heading
 from agendaparse.models import Section
-from agendaparse.roles.kinds import kinds_of, told_by
+from agendaparse.roles.papers.kinds import kinds_of, told_by
 
 WIDTH = 110  # letters of a line
 SIGNS = 5  # signs for a paper's kind that are told, and as many against it

@@ -218,6 +218,10 @@ class Block:
         """Whether it was taken for one of these."""
         return self.role is not None and self.role.name in roles
 
+    def may_be(self, role: str) -> bool:
+        """Whether it was taken for that, or would have been else."""
+        return self.role is not None and role in (self.role.name, self.role.second)
+
     def hang(self, role: str, *blocks: Block) -> None:
         """Put blocks beside it that stand in a column of its row, such as that of pages or of actions."""
         self.beside += tuple(replace(block, role=Role(role)) for block in blocks)

@@ -10,7 +10,6 @@ from agendaparse.extractors.agenda.front import read_front
 from agendaparse.extractors.contacts import Found, Said, gather
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.agenda_words import is_supplement_heading
 from agendaparse.grammar.bodies import PackTitle, parse_pack_title
 from agendaparse.grammar.values import look_up
 from agendaparse.models.common import Contact, Signatory, Where
@@ -157,9 +156,7 @@ class _Reader:
         return None
 
     def _is_supplement(self) -> bool:
-        if self.front.letter or (self.title is not None and self.title.supplement):
-            return True
-        return any(is_supplement_heading(line.text) for line in self.front.ahead if line.kind == "heading")
+        return self.front.supplement or (self.title is not None and self.title.supplement)
 
     def _contacts(self, signatures: Sequence[Signature], notices: Sequence[Block]) -> list[Contact]:
         signed = {id(one.lines[0]) for one in signatures}

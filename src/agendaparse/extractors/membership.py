@@ -8,8 +8,10 @@ from dataclasses import dataclass, field, replace
 from agendaparse.document import Block, Item, Table
 from agendaparse.extractors.agenda.front import read_front
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.membership_lines import lines_listed
-from agendaparse.extractors.membership_marks import (
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.contact_labels import names_contact
+from agendaparse.grammar.contacts import find_emails, find_telephones
+from agendaparse.grammar.membership_words import (
     COUNCILLOR,
     OF_ONE,
     Role,
@@ -18,14 +20,12 @@ from agendaparse.extractors.membership_marks import (
     read_section,
     second_language,
 )
-from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.contact_labels import names_contact
-from agendaparse.grammar.contacts import find_emails, find_telephones
 from agendaparse.grammar.people import PersonText, opens_with_person, parse_people
 from agendaparse.grammar.text import fold, normalise
 from agendaparse.models.common import Person
 from agendaparse.models.meeting import Member, MemberRole
-from agendaparse.roles.front.lines import ALIGNED, is_ahead, lines_of_items
+from agendaparse.roles.front.lines import is_ahead, lines_of_items
+from agendaparse.roles.front.members import lines_listed, lines_under
 from agendaparse.split.paper import Paper
 
 COVERED = 0.6  # share of a line's letters that belongs to people where it is a list of them
@@ -138,7 +138,7 @@ def _announced(lines: Sequence[Block]) -> list[Stretch]:
         if rest and not (head["colon"] or head.group().rstrip().endswith((":", "comprises", "of"))):
             continue
         rest = "" if COUNCILLOR.fullmatch(rest.strip(" :")) else rest  # "Members of the Committee - Councillors"
-        below = [one for one in _under(line, lines[at + 1 :], lines) if is_ahead(one) == is_ahead(line)]
+        below = [one for one in lines_under(line, lines[at + 1 :], lines) if is_ahead(one) == is_ahead(line)]
         if any(line.stands_before(one) or line.seat.beside(one.seat) for one in below):
             below.insert(0, replace(line, text="Members:"))  # the first of several columns
         if rest:
@@ -204,14 +204,6 @@ def _opens_stretch(found: list[Stretch], text: str) -> str | None:
         found.append(Stretch(found[-1].role, party[0], found[-1].office))
         return party[1]
     return None
-
-
-def _under(heading: Block, below: Sequence[Block], lines: Sequence[Block]) -> list[Block]:
-    """The lines below a heading; none of those to its left where it heads one of several columns ("Date   Members")."""
-    if heading.seat.table is not None or not any(one.stands_before(heading) for one in lines):
-        return list(below)
-    left = heading.left - ALIGNED
-    return [one for one in below if one.first_page != heading.first_page or one.left >= left]
 
 
 def _members(stretches: Sequence[Stretch], ctx: Context) -> Iterator[Member]:

@@ -9,7 +9,7 @@ from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.item_numbers import named_item
 from agendaparse.grammar.references import find_reference
-from agendaparse.roles.cases import FACTS_OF_A_CASE, HEAD, NUMBER, case_number
+from agendaparse.roles.papers.cases import FACTS_OF_A_CASE, HEAD, NUMBER, case_number
 from agendaparse.split.paper import Paper
 
 _ABOVE = 4  # of the facts: those that may stand above the number and never close a report

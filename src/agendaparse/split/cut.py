@@ -10,9 +10,10 @@ from agendaparse.document import Item, LaidDocument, LaidPage, Note
 from agendaparse.document.texts import OPENING, blocks_in
 from agendaparse.layout.tables import stitch
 from agendaparse.models.section import SectionKind
+from agendaparse.roles.papers.first_pages import asks_as_report, is_appendix
+from agendaparse.roles.papers.kinds import likely_kinds
+from agendaparse.roles.papers.titles import main_heading
 from agendaparse.split.filing import file_papers
-from agendaparse.split.headings import main_heading
-from agendaparse.split.kinds import asks_as_report, is_appendix, likely_kinds
 from agendaparse.split.paging import Paging, read_paging
 from agendaparse.split.paper import Paper
 from agendaparse.split.reconcile import reconcile

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar.references import find_reference
 from agendaparse.grammar.text import fold
-from agendaparse.split.closings import stands_for_a_paper
+from agendaparse.roles.papers.last_pages import stands_for_a_paper
 from agendaparse.split.paging import Paging
 from agendaparse.split.paper import Paper
 

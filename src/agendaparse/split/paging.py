@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from agendaparse.document import LaidPage
 from agendaparse.grammar.values import whole
+from agendaparse.roles.papers.first_pages import own_number
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,11 +38,6 @@ def label_pages(pages: Sequence[LaidPage]) -> None:
     if len(own) > 1 and len(shifts) == 1 and min(shifts) > 0 and not any(page.printed for page in pages):
         for page in pages:
             page.printed = str(own[page.number]) if page.number in own else None
-
-
-def own_number(page: LaidPage) -> int | None:
-    """The number that a paper itself gives a page."""
-    return next((whole(f.value) for f in page.furniture if f.kind == "page_number" and f.value != page.printed), None)
 
 
 def read_paging(pages: Sequence[LaidPage]) -> Paging:

@@ -11,9 +11,10 @@ from agendaparse.document.texts import opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import number_key
-from agendaparse.roles.cases import HEAD as CASE_HEAD
-from agendaparse.roles.cases import case_of
-from agendaparse.split.closings import (
+from agendaparse.roles.papers.cases import HEAD as CASE_HEAD
+from agendaparse.roles.papers.cases import case_of
+from agendaparse.roles.papers.first_pages import carries_on, heads_item, is_appendix, opens_document
+from agendaparse.roles.papers.last_pages import (
     closes_minutes,
     is_left_over,
     is_sheet,
@@ -21,7 +22,6 @@ from agendaparse.split.closings import (
     stands_for_a_paper,
 )
 from agendaparse.split.filing import SHORT_TITLE
-from agendaparse.split.kinds import carries_on, heads_item, is_appendix, opens_document
 from agendaparse.split.paging import Paging
 
 Witness = Literal["agenda", "stamp", "outline", "title"]

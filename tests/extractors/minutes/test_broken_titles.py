@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 from agendaparse.document import Block
-from agendaparse.extractors.minutes.outline import find_outline
 from agendaparse.layout.blocks import blocks_of
-from agendaparse.roles.minutes.passages import passage_of
+from agendaparse.roles.minutes import read_minutes
 from tests.layout.build import lines
 
 TEXT = ("The pond had been cleaned by many people and", "no more had to be done.")
@@ -13,9 +12,9 @@ TITLES = ["Apologies for absence", "Village pond", "Trees in the lane", "Finance
 
 
 def test_a_title_on_the_first_line() -> None:
-    passages: list[Block] = []
+    blocks: list[Block] = []
     for at, title in enumerate(TITLES):
         runs = lines(f"{at + 1}. {title}", *TEXT, y=100 + 60 * at)
-        passages += [passage_of(block) for block in blocks_of(runs, 1)]
-    found = find_outline(passages).items
+        blocks += blocks_of(runs, 1)
+    found = read_minutes(blocks).items
     assert [(item.number, item.title) for item in found] == [(str(n), title) for n, title in enumerate(TITLES, 1)]

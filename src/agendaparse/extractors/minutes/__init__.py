@@ -12,14 +12,13 @@ from agendaparse.extractors.minutes.heading import HeadingBlock, read_heading
 from agendaparse.extractors.minutes.motion_drafts import motion_records
 from agendaparse.extractors.minutes.motion_words import movers_alone
 from agendaparse.extractors.minutes.motions import MotionReader
-from agendaparse.extractors.minutes.outline import Heading, Outline, find_outline
 from agendaparse.extractors.minutes.passages import cite
 from agendaparse.extractors.minutes.tables import read_actions, read_tables
 from agendaparse.grammar.minutes_words import EXCLUSION, EXEMPT, READMITTED
 from agendaparse.grammar.people import PersonText
 from agendaparse.models import MinuteItem, MinuteParagraph, Minutes, Where
-from agendaparse.roles.minutes import read_passages
 from agendaparse.roles.minutes.decisions import find_decisions
+from agendaparse.roles.minutes.outline import Heading, Outline, read_minutes
 from agendaparse.roles.minutes.paragraphs import group_paragraphs
 from agendaparse.split.paper import Paper
 
@@ -36,7 +35,7 @@ def extract_minutes(paper: Paper, ctx: Context) -> Minutes:
     Returns:
         The minutes; what was not found is empty or None.
     """
-    outline = find_outline(read_passages(paper.items))
+    outline = read_minutes(paper.items)
     attendance = AttendanceReader()
     ctx.guarded(attendance.read, outline)
     block = ctx.guarded(read_heading, paper, outline, ctx) or HeadingBlock()

@@ -13,11 +13,9 @@ from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.attendance_lists import ListReader
-from agendaparse.extractors.minutes.attendance_rolls import roll_of
 from agendaparse.extractors.minutes.attendance_sentences import take_sentences
 from agendaparse.extractors.minutes.elections import Election, elections_in
-from agendaparse.extractors.minutes.outline import Heading, Outline
-from agendaparse.extractors.minutes.people import find_same, surname
+from agendaparse.extractors.minutes.people import find_same
 from agendaparse.extractors.minutes.roster import Entry, Roster, status_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import (
@@ -30,7 +28,10 @@ from agendaparse.grammar.decisions import sentence_end
 from agendaparse.grammar.known import find_known
 from agendaparse.grammar.minutes_words import APOLOGIES_TITLE
 from agendaparse.grammar.people import PersonText, find_people
+from agendaparse.grammar.people_listed import surname
 from agendaparse.models import Attendance
+from agendaparse.roles.minutes.outline import Heading, Outline
+from agendaparse.roles.minutes.rolls import roll_of
 
 _AWAY = regex.compile(r"apolog|ymddiheur|absence", regex.IGNORECASE)
 _ATTENDED = regex.compile(r"\bpresent\b|\battend(?:ance|ing|ees)\b|sederunt|[pb]resennol|roll\s+call", regex.IGNORECASE)

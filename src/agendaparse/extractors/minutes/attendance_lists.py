@@ -6,25 +6,29 @@ page does not give. Sentences between the lists are read as such.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block
-from agendaparse.document.seat import ASIDE
-from agendaparse.extractors.minutes.attendance_names import INITIALLED, people_listed
-from agendaparse.extractors.minutes.attendance_rolls import OFFICE_LABEL, roll_of
 from agendaparse.extractors.minutes.attendance_sentences import NONE, TELLS, take_sentences, take_stand_in
-from agendaparse.extractors.minutes.passages import names_beside
 from agendaparse.extractors.minutes.roster import Entry, Roster, is_paid, status_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import AttendanceKind, attendance_label, label_before_names
-from agendaparse.grammar.decisions import sentence_end
-from agendaparse.grammar.people import is_job_title, parse_people, parse_role
-from agendaparse.grammar.people_titles import names_organisation, post_apart
-from agendaparse.grammar.people_words import PARTIES
+from agendaparse.grammar.attendance_words import AttendanceKind
+from agendaparse.grammar.people import parse_people
+from agendaparse.grammar.people_listed import people_listed
+from agendaparse.roles.minutes.attendance import (
+    HEADING,
+    LEAST,
+    NAMES,
+    is_surname_alone,
+    is_unknown_label,
+    names_beside,
+    names_councillors,
+    tell_attendance,
+)
+from agendaparse.roles.minutes.rolls import OFFICE_LABEL
 
 OFFICED = 3  # one of so many at least bears an office where that tells the members
-LEAST = 3  # councillors of a list that no label announces
 HERE: regex.Pattern[str] = regex.compile(r"present|attend|sederunt|presennol|chair", regex.IGNORECASE)
 """Words of a label that says who was there."""
 _CHAIR_LABEL = regex.compile(
@@ -34,29 +38,6 @@ _CHAIR_LABEL = regex.compile(
 _OF_ONE = regex.compile(r"\bclerk\b|\btake[rn]\b", regex.IGNORECASE)
 _OTHER_MEMBERS = regex.compile(r"other\s+(?:members|councillors)", regex.IGNORECASE)
 _MEMBERS = regex.compile(r"\bmembers\b", regex.IGNORECASE)
-_BRACKETS = regex.compile(r"\([^()]*\)")
-_AND_PUBLIC = regex.compile(  # "Alan Ash, Lynn Elm plus three members of the public"
-    r"(?<=[^\s,]),?\s+(?:(?:plus|and|with|&)\s+(?:\d{1,3}|\p{Ll}+(?:-\p{Ll}+)?)|(?:\d{1,3}|one|two|three|four|five|six|seven|eight|nine|ten))\s+(?:other\s+)?members?\s+of\s+(?:the\s+)?public\b(?:\s*\((?P<who>[^()]*)\))?",
-    regex.IGNORECASE,
-)
-_LABEL = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\s|$)")
-_OF_MEMBERS = regex.compile(
-    r"member|councillor|cllr|representative|governor|\bward\b|group|party|mayor|clerk", regex.IGNORECASE
-)
-_REACHED = regex.compile(
-    r"\s*(?:\b(?:e\W?mail|tel(?:ephone)?|phone|mobile)\b\s*[:.]|[(<]?(?<![\w.+\-])[\w.+\-]++@).*$", regex.IGNORECASE
-)
-_TOLD_BEHIND = regex.compile(  # "PRESENT: Cllrs Ash and Elm. There were apologies from Cllr Fir."
-    r"\bapologies\b.{0,40}\bfrom\b|\b(?:was|were)\s+(?:also\s+)?(?:absent|present|in\s+attendance)\b|"
-    r"\bsent\s+(?:\w+\s+)?apologies\b|\balso\s+(?:present|in\s+attendance)\b|\bjoined\s+the\s+meeting\b",
-    regex.IGNORECASE,
-)
-_SAYS = regex.compile(  # words of a sentence, and of no list
-    r"\b(?:apologi[sz]ed|asked|advised|agreed|confirmed|declared|explained|gave|had|has|is|are|may|noted|opened|proposed|reported|said|started|"
-    r"thanked|was|were|welcomed|will|would)\b|\b(?:Proposed|Seconded|Moved|Resolved|RESOLVED|Agreed|AGREED)\b"
-)
-_COUNCILLORS = regex.compile(r"(?:cllrs?|councill?ors?|cynghorwyr)\b", regex.IGNORECASE)
-_FIRST_WORD = regex.compile(r"\p{L}+\.?")
 _OPEN_END = regex.compile(r"(?:[,;&]|\band)\s*$")
 _OPEN_TEXT = regex.compile(r"(?:[,;&:]|\band)\s*$")
 
@@ -111,13 +92,9 @@ class ListReader:
             kind: What the names before the first label are, where a heading tells it.
         """
         self._list = _List(kind) if kind is not None else None
-        statements = [(one, attendance_label(one.text)) for one in _statements(roll_of(passages))]
+        statements = tell_attendance(passages)
         self._present_follows = any(label is not None and label[0] == "present" for _, label in statements)
-        below = [not one.set_apart for one, _ in statements[1:]] + [False]
-        for (passage, label), plain in zip(statements, below, strict=False):
-            label = label or _label_without_colon(passage)
-            if label is None and passage.set_apart and plain:
-                label = attendance_label(f"{passage.text}:")  # "Clerk", over "Ann Ash"
+        for passage, label in statements:
             if label is not None and self._stands_aside(passage, label[1]):
                 above = self._list
                 self._pause()  # in printed order
@@ -160,7 +137,7 @@ class ListReader:
 
     def _ends_at(self, passage: Block) -> bool:
         """Whether a label of another kind ends the list: whoever stands below it has another status, or none."""
-        if self._list is None or not _is_unknown_label(passage.text):
+        if self._list is None or not is_unknown_label(passage.text):
             return False
         if self._list.parts and not self._list.parted:
             self._close()
@@ -173,7 +150,7 @@ class ListReader:
         if NONE.match(passage.text):  # "None." under "Apologies"
             self._close()
             return
-        listed = is_list(passage)
+        listed = passage.is_a(NAMES)
         if self._list is None:
             if listed and self._is_unlabelled(passage):
                 self._list = _List("present")
@@ -193,7 +170,7 @@ class ListReader:
                 return
         if self._list is None or (self._list.kind == "public" and not listed):
             return
-        if self._list.paused and not self._list.parts and (passage.set_apart or _is_bare(passage.text)):
+        if self._list.paused and not self._list.parts and (passage.may_be(HEADING) or _is_bare(passage.text)):
             # a heading that names somebody
             self._close()
             return
@@ -202,23 +179,16 @@ class ListReader:
             listed
             or self._list.open
             or (passage.seat.aside and (not parts or self._list.passages[-1] is self._above))
-            or (parts and self._list.office and len(passage.text) < 80 and not passage.set_apart)
-            or (
-                not parts
-                and len(passage.text) < 60
-                and not _SAYS.search(passage.text)
-                and parse_people(f"Councillors: {passage.text}")
-            )
+            or (parts and self._list.office and len(passage.text) < 80 and not passage.may_be(HEADING))
+            or (not parts and is_surname_alone(passage.text))
         ):
             self._list.add(passage.text, passage)
-        elif parts and passage.set_apart and not parse_people(passage.text):
+        elif parts and passage.may_be(HEADING) and not parse_people(passage.text):
             self._close()
 
     def _is_unlabelled(self, passage: Block) -> bool:
         """Whether the Members stand under the title of the minutes, and no label tells that they were there."""
-        if (self._roster.entries and not self._presided()) or _COUNCILLORS.match(passage.text) is None:
-            return False
-        return sum(person.office is not None for person in people_listed(passage.text)) >= LEAST
+        return (not self._roster.entries or self._presided()) and names_councillors(passage.text)
 
     def _presided(self) -> bool:
         """Whether nothing was told so far but who was in the chair."""
@@ -293,68 +263,7 @@ class ListReader:
             self._roster.add(entry, list_begins=above)
 
 
-def _statements(passages: Iterable[Block]) -> Iterator[Block]:
-    """Passages with the sentences that follow a list in one paragraph put apart."""
-    for passage in passages:
-        public = list(_AND_PUBLIC.finditer(passage.text)) if "public" in passage.text.lower() else []
-        whole = passage
-        if public:
-            passage = replace(passage, text=_AND_PUBLIC.sub("", passage.text))
-        if "@" in passage.text:
-            passage = replace(passage, text=_REACHED.sub("", passage.text))
-            if not passage.text:
-                continue
-        while (cut := sentence_end(passage.text)) < len(passage.text) - 1 and (
-            is_list(Block(text=passage.text[:cut]))
-            or (_COUNCILLORS.match(rest := passage.text[cut:].strip()) and len(people_listed(rest)) >= LEAST)
-        ):
-            yield replace(passage, text=passage.text[:cut])
-            passage = replace(passage, text=passage.text[cut:].strip())
-        if _TOLD_BEHIND.search(passage.text, cut):
-            yield replace(passage, text=passage.text[:cut])
-            yield replace(passage, text=passage.text[cut:].strip())
-        else:
-            yield passage
-        yield from (replace(whole, text=f"Public: {one['who']}", seat=ASIDE) for one in public if one["who"])
-
-
 def _is_bare(text: str) -> bool:
     """Whether a text is one name that nothing shows to be more of a list: no office, title or post."""
     people = people_listed(text)
     return len(people) == 1 and not (people[0].office or people[0].honorific or people[0].position or people[0].role)
-
-
-def _label_without_colon(passage: Block) -> tuple[AttendanceKind, int] | None:
-    """Read the label of a list that only its names tell: "Apologies Ann Ash, Cllr Elm"."""
-    body = _LABEL.match(passage.text)
-    if body is not None and names_organisation(body["words"]):  # "Police Scotland: PC Ash"
-        return "also_present", body.end()
-    label = label_before_names(passage.text)
-    named = label is not None and is_list(replace(passage, text=passage.text[label[1] :].strip()))
-    return label if named else None
-
-
-def _is_unknown_label(text: str) -> bool:
-    """Whether a text begins with a label that is neither of people ("Clerk:", "Labour:") nor of attendance."""
-    label = _LABEL.match(text)
-    if label is None or _OF_MEMBERS.search(label["words"]) or label["words"].lower() in PARTIES:
-        return False
-    return parse_role(label["words"]) is None and not is_job_title(label["words"])
-
-
-def is_list(passage: Block) -> bool:
-    """Tell whether a passage is nothing but names: most of its words belong to people.
-
-    Args:
-        passage: A paragraph or a line.
-    """
-    if "\t" in post_apart(passage.text) or INITIALLED.fullmatch(passage.text):
-        return True
-    if _SAYS.search(_BRACKETS.sub("", passage.text)):
-        return False
-    people = people_listed(passage.text)
-    covered = sum(len(person.raw) + 2 for person in people)
-    office = _FIRST_WORD.match(passage.text)
-    covered += len(office.group()) if office else 0
-    headed = _COUNCILLORS.match(passage.text) is not None and ": " in passage.text[:16]
-    return bool(people) and (headed or covered >= 0.6 * len(passage.text))

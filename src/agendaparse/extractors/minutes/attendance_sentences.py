@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from agendaparse.document import Block
-from agendaparse.extractors.minutes.attendance_names import people_listed
 from agendaparse.extractors.minutes.roster import Entry, Roster, status_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import AttendanceKind, attendance_label
 from agendaparse.grammar.decisions import sentence_end
 from agendaparse.grammar.known import find_known
 from agendaparse.grammar.people import PersonText, find_people, is_job_title, parse_people
+from agendaparse.grammar.people_listed import people_listed
 
 TELLS = regex.compile(
     r"apolog|ymddiheur|unable\s+to|virtual|remote|online|\bvia\b|video|telephone|\balso\b|attend|absent|substitut|place\s+of|deputi|behalf|"

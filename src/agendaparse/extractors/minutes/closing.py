@@ -7,12 +7,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import zip_longest
 
-from agendaparse.extractors.minutes.outline import Outline
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import TimeText, find_dates, find_times
 from agendaparse.grammar.meeting_times import find_meeting_times
 from agendaparse.grammar.minutes_words import CONCLUDED, NEXT_MEETING, SIGNATURE
 from agendaparse.grammar.values import day
+from agendaparse.roles.minutes.outline import Outline
 
 NEAR_THE_END = 8  # passages of the last item in which closing words may stand
 OPENING = 2  # passages of the first item in which it may be told when the meeting began

@@ -14,7 +14,6 @@ from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.meeting import note_year
 from agendaparse.extractors.minutes.closing import read_closing
-from agendaparse.extractors.minutes.outline import Outline
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import attendance_label
 from agendaparse.grammar.bodies import is_committee
@@ -26,6 +25,7 @@ from agendaparse.roles.front.bodies import committee_of, council_of
 from agendaparse.roles.front.lines import Front, lines_of_items
 from agendaparse.roles.front.venue import venue_of
 from agendaparse.roles.front.when import Moment, moments_of, time_of
+from agendaparse.roles.minutes.outline import Outline
 from agendaparse.split.paper import Paper
 
 DRAFTED = ("watermark", "running_head", "running_foot")  # where a page says that it is a draft

@@ -13,7 +13,7 @@ from agendaparse.grammar.people import PersonText
 from agendaparse.grammar.results import Result, find_results
 from agendaparse.grammar.votes import outcome_of
 from agendaparse.roles.minutes.passages import opening_of
-from agendaparse.roles.minutes.quotations import quotation_end
+from agendaparse.roles.minutes.quotations import motion_goes_on, quotation_end
 
 LONGEST_MOTION = 60  # passages
 _OPENING_QUOTES = ("“", '"', "‘")
@@ -81,7 +81,7 @@ def words_below(
             break
         if opening_of(passage) is not None:
             break
-        if taken and not (quoted or _goes_on(passage, taken, names)):
+        if taken and not (quoted or motion_goes_on(passage, taken, names)):
             break
         if taken and quoted and (find_moves(passage.text, names) or find_results(passage.text)):
             break
@@ -89,16 +89,6 @@ def words_below(
         if quoted and _CLOSED.search(passage.text) and (taken[1:] or passage.text.count('"') != 1):
             break
     return taken
-
-
-def _goes_on(passage: Block, taken: Sequence[Block], names: Sequence[PersonText]) -> bool:
-    """Whether the words of a motion run on: the same italics, or the list that it opens."""
-    if find_moves(passage.text, names) or (find_results(passage.text) and not passage.label):
-        return False
-    first = taken[0]
-    if first.italic or first.bold:
-        return (passage.italic, passage.bold) == (first.italic, first.bold)
-    return passage.label is not None or passage.bullet or taken[-1].text.endswith((":", ";", ","))
 
 
 def is_moved(result: Result, moves: Sequence[Move], text: str) -> bool:

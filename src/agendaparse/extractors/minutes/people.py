@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import lru_cache
 
 from agendaparse.extractors.context import Citable, Context
 from agendaparse.grammar.people import PersonText, same_person
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.people_listed import surname
 from agendaparse.models import Person, Where
 
 
@@ -46,10 +45,3 @@ def find_same(person: PersonText, others: list[PersonText]) -> int | None:
             exact = [index for index in found if others[index].name == person.name]
             return exact[0] if exact else None
     return None
-
-
-@lru_cache(maxsize=2048)
-def surname(name: str) -> str:
-    """The folded last word of a name: two people without the same one are not the same."""
-    words = fold(name.partition(", ")[0]).split()  # "Brown, G"
-    return words[-1].strip(".,") if words else ""

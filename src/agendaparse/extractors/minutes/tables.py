@@ -12,7 +12,7 @@ from agendaparse.extractors.printed_tables import read_printed
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.minutes_words import ACTION_BY
 from agendaparse.models import Action, Table
-from agendaparse.roles.minutes.passages import ACTION
+from agendaparse.roles.minutes.passages import ACTION, CAPTION
 
 _ACTION = regex.compile(
     r"(?:actions?|gweithredu)(?:\s+(?:point|by|for|required|no\.?\s*\d+))?(?:\s*\((?P<owner>[^)]{2,40})\))?\s*(?:[:;]|\s[-–—])\s*(?P<text>.+)",
@@ -45,18 +45,8 @@ _BRACKETED = regex.compile(  # "... to be invited (PB & CW)"
 
 def read_tables(body: Sequence[Block], ctx: Context) -> tuple[Table, ...]:
     """The data tables of a minute."""
-    records: list[Table] = []
-    before: Block | None = None
-    for passage in body:
-        if passage.table is not None:
-            caption = before if before is not None and _captions(before) else None
-            record = table_record(passage.table, caption, ctx)
-            if record is not None:
-                records.append(record)
-            before = None
-        else:
-            before = passage
-    return tuple(records)
+    found = (table_record(one.table, next(iter(one.hung(CAPTION)), None), ctx) for one in body if one.table is not None)
+    return tuple(record for record in found if record is not None)
 
 
 def table_record(grid: Grid, caption: Block | None, ctx: Context) -> Table | None:
@@ -134,8 +124,3 @@ def _action(text: str, owner: str | None, sources: Sequence[Block], ctx: Context
     elif owner is None and _NAMED.fullmatch(text) and len(text.split()) <= 4:
         owner, text = text.strip(" ."), told or text
     return Action(text=text, owner=owner, due=due["due"] if due else None, where=ctx.where(sources, text=text))
-
-
-def _captions(passage: Block) -> bool:
-    """Whether the passage above a table is its caption: a heading or a line that ends in a colon."""
-    return len(passage.text) < 160 and not passage.bullet and (passage.set_apart or passage.text.rstrip().endswith(":"))

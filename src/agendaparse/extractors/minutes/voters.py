@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.extractors.minutes.people import surname
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.people import PersonText, parse_people
+from agendaparse.grammar.people_listed import surname
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import whole
 

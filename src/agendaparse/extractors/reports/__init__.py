@@ -7,4 +7,4 @@ from agendaparse.extractors.reports.extract import extract_report
 from agendaparse.extractors.reports.tables import is_plain, table_of
 from agendaparse.roles.report.grids import grid_kind
 
-__all__ = ["GridKind", "extract_report", "grid_kind", "holds_status", "is_plain", "table_of"]
+__all__ = ["extract_report", "grid_kind", "holds_status", "is_plain", "table_of"]

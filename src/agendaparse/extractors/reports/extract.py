@@ -10,7 +10,7 @@ from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.rag import holds_status
 from agendaparse.extractors.reports.back import appendices_of, background_of
-from agendaparse.extractors.reports.body import part_of, text_of
+from agendaparse.extractors.reports.body import part_of
 from agendaparse.extractors.reports.contacts import contacts_of, portfolio_holders_of
 from agendaparse.extractors.reports.implications import (
     equality_of,
@@ -19,7 +19,7 @@ from agendaparse.extractors.reports.implications import (
     is_implication,
 )
 from agendaparse.extractors.reports.recommendations import recommendations_of
-from agendaparse.extractors.reports.tables import Setting, is_plain, settings_of, table_of
+from agendaparse.extractors.reports.tables import is_plain, table_of
 from agendaparse.extractors.reports.title_block import read_title_block
 from agendaparse.grammar.addressed import is_date_line
 from agendaparse.grammar.labels import is_generic_title, is_release_status
@@ -27,11 +27,12 @@ from agendaparse.models.common import Signatory
 from agendaparse.models.report import Part, Report
 from agendaparse.models.table import Table as TableRecord
 from agendaparse.roles.report.anatomy import Anatomy, Section
+from agendaparse.roles.report.captions import Setting, settings_of
 from agendaparse.roles.report.flow import flow_of
 from agendaparse.roles.report.grids import lists_implications
-from agendaparse.roles.report.parts import read_anatomy
+from agendaparse.roles.report.paragraphs import text_of
+from agendaparse.roles.report.parts import read_report
 from agendaparse.roles.report.pieces import Flow
-from agendaparse.roles.report.signatures import take_signatures
 from agendaparse.roles.report.titles import names_council
 from agendaparse.split.paper import Paper
 
@@ -47,12 +48,8 @@ def extract_report(paper: Paper, appendices: Sequence[Paper], ctx: Context) -> R
     Returns:
         The report; what it does not print is empty.
     """
-    flow = flow_of(paper.items)
-    settings = settings_of(flow)
-    signatures = take_signatures(flow)
-    captions = {id(setting.titled) for setting in settings.values() if setting.own}
-    anatomy = read_anatomy([item for item in flow if id(item) not in captions])
-    sections = anatomy.sections
+    anatomy = read_report(paper.items)
+    flow, sections, settings = anatomy.flow, anatomy.sections, anatomy.settings
     block = read_title_block(anatomy, paper, ctx)
     appended, left_of_appendices = appendices_of(anatomy.labels, sections)
     background, left_of_background = background_of(anatomy.labels, sections, ctx)
@@ -77,7 +74,8 @@ def extract_report(paper: Paper, appendices: Sequence[Paper], ctx: Context) -> R
         "appendices": appended,
         "background_papers": background,
         "signatories": tuple(
-            Signatory(name=name, role=role, where=ctx.where(sources_of(pieces))) for name, role, pieces in signatures
+            Signatory(name=name, role=role, where=ctx.where(sources_of(pieces)))
+            for name, role, pieces in anatomy.signatures
         ),
         "tables": tuple(record for _, record in tables),
         "where": ctx.where(paper.items),
@@ -155,8 +153,7 @@ def _heads(sections: Sequence[Section], index: int) -> bool:
 
 def _said(piece: Block, block: Report) -> bool:
     """Whether a loose line of the title block is held by a field: title, committee with date, classification."""
-    role = piece.sources[0].role
-    if (role and role.name == "title") or (block.author is not None and block.author in piece.text):
+    if piece.sources[0].is_a("title") or (block.author is not None and block.author in piece.text):
         return True
     if any(says(piece.text) for says in (is_date_line, is_generic_title, names_council, is_release_status)):
         return True

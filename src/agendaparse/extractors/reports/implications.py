@@ -8,18 +8,17 @@ from itertools import takewhile
 from agendaparse.document import Block, Cell, Table
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.reports.body import text_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.report_headings import (
     is_implication_kind,
     names_topic,
-    split_run_in,
     tidy_heading,
 )
 from agendaparse.models.report import EqualityAnswer, Implication
 from agendaparse.roles.report.anatomy import Section
 from agendaparse.roles.report.grids import LONG_LINE, lists_implications
-from agendaparse.roles.report.pieces import is_numbered, rows_of
+from agendaparse.roles.report.paragraphs import text_of
+from agendaparse.roles.report.pieces import is_numbered, rows_of, run_in_topic
 
 _QUESTION = regex.compile(r"(?:question|equality\s+question|consideration|issue)s?\b.{0,40}", regex.IGNORECASE)
 _ANSWER = regex.compile(r"(?:answer|yes\s*/\s*no|response|y\s*/\s*n)\b.{0,20}", regex.IGNORECASE)
@@ -88,7 +87,7 @@ def _from_paragraphs(section: Section, ctx: Context) -> list[Implication]:
     for row in rows_of(section.pieces):
         first, rest = row[0], " ".join(piece.whole for piece in row[1:])
         framed = first.seat.grid is not None and first.words <= LONG_LINE
-        split = (first.text, rest) if rest or framed else _run_in(first)
+        split = (first.text, rest) if rest or framed else run_in_topic(first)
         other = _TOPIC_BEFORE.match(first.text) if section.kind == "implications" and is_numbered(first) else None
         if split is not None and is_implication_kind(split[0]) and (rest or framed or is_numbered(first)):
             known += 1
@@ -109,13 +108,6 @@ def _from_paragraphs(section: Section, ctx: Context) -> list[Implication]:
         if texts
     ]
     return made if known > 1 or (known and section.kind == "implications") else []
-
-
-def _run_in(piece: Block) -> tuple[str, str] | None:
-    """The kind that a paragraph opens with, before a colon or dash, or in bold, and what is said of it."""
-    rest = piece.text.removeprefix(piece.lead).strip(" :-–")
-    bold = (piece.lead.strip(" :-–"), rest) if piece.lead and rest and piece.lead != piece.text else None
-    return split_run_in(piece.text) or bold
 
 
 def _from_tables(section: Section, ctx: Context) -> list[Implication]:

@@ -3,24 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from difflib import SequenceMatcher
 
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.numbering import Label, parse_label
 from agendaparse.grammar.recommending import body_name, read_lead_in, split_lead_in
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import Clause
 from agendaparse.models.report import Recommendation
 from agendaparse.roles.report.anatomy import Section
 from agendaparse.roles.report.pieces import carries_on, is_numbered, same_text
+from agendaparse.roles.report.recommendations import clauses_in, without_own_number
 
 _ELSEWHERE = regex.compile(r"\W*(?:none|n/a|not\s+applicable|(?:as|see)\b.{0,40}\babove)\W*", regex.IGNORECASE)
 _ALIKE = 0.9
-_DEEPER = 8.0  # points a clause stands right of the one it is under
 
 
 @dataclass
@@ -92,7 +91,7 @@ def _drafts(section: Section) -> list[_Draft]:
 
 
 def _recommendation(draft: _Draft, ctx: Context) -> Recommendation | None:
-    parts = _unnumbered([part for part in draft.parts if part.text])
+    parts = without_own_number([part for part in draft.parts if part.text])
     text = " ".join(part.whole for part in parts)
     if not text or _ELSEWHERE.fullmatch(text):
         return None
@@ -100,64 +99,15 @@ def _recommendation(draft: _Draft, ctx: Context) -> Recommendation | None:
     return Recommendation(to=draft.to, text=text, clauses=_clauses(parts, ctx), where=ctx.where(blocks))
 
 
-def _unnumbered(parts: list[Block]) -> list[Block]:
-    """The parts without the number of the paragraph that they stand in: "5.1 Approve …: 1. …", "1 a) That …"."""
-    first = parts[0] if parts else None
-    if first is None or not is_numbered(first) or (first.label or "")[-1] == ")" or len(_outermost(parts)) > 1:
-        return parts
-    inner = parse_label(first.text)
-    if inner is None or not any(carries_on(same_text(first, "", inner.raw), part) for part in parts[1:]):
-        return [same_text(first, first.text), *parts[1:]]
-    edge = next(part.edge for part in parts[1:] if part.label)
-    return [
-        replace(first, text=first.text[inner.end :], label=inner.raw.strip(), seat=first.seat._replace(edge=edge)),
-        *parts[1:],
-    ]
-
-
 def _clauses(parts: Sequence[Block], ctx: Context) -> tuple[Clause, ...]:
-    """The clauses of the outermost series; deeper ones belong to the clause they stand under."""
-    outer = _outermost(parts)
-    if len(outer) == 1 and outer[0] is not parts[0]:
-        return ()
-    clauses: list[list[Block]] = []
-    for part, following in zip(parts, [*parts[1:], None], strict=True):
-        if any(part is one for one in outer):
-            clauses.append([part])
-        elif clauses and not _is_break(part, following):
-            clauses[-1].append(part)
     return tuple(
         Clause(
             label=first.numeral or "",
             text=" ".join([first.text, *(part.whole for part in others)]),
             where=ctx.where(sources_of([first, *others])),
         )
-        for first, *others in clauses
+        for first, *others in clauses_in(parts)
     )
-
-
-def _outermost(parts: Sequence[Block]) -> list[Block]:
-    """The parts with a label of the first's kind, and no further right."""
-    found: list[Block] = []
-    last: Label | None = None
-    for part in (part for part in parts if part.numeral is not None):
-        label = parse_label(f"{part.label} x", last) or parse_label(f"{part.label}. x", last)
-        deeper = bool(found) and (part.edge or 0.0) > (found[0].edge or 0.0) + _DEEPER
-        if label is not None and not deeper and (last is None or _kind(label) == _kind(last)):
-            found.append(part)
-            last = label
-    return found
-
-
-def _kind(label: Label) -> str:
-    """What a label counts in: figures, decimals, capitals, letters or roman figures."""
-    return "capital" if label.kind == "letter" and label.value.isupper() else label.kind
-
-
-def _is_break(part: Block, following: Block | None) -> bool:
-    """Whether a short line with a colon heads the clauses below it, and is no part of the one before."""
-    heads = part.numeral is None and part.words <= 8 and part.text.endswith(":")
-    return heads and following is not None and following.numeral is not None
 
 
 def _same(a: Recommendation, b: Recommendation) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Sequence
 
-from agendaparse.document import Block, Role
+from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
@@ -14,18 +14,16 @@ from agendaparse.grammar.bodies import is_committee, is_council_name
 from agendaparse.grammar.dates import find_dates, parse_date
 from agendaparse.grammar.label_words import Field
 from agendaparse.grammar.labels import is_generic_title, is_release_status, parse_yes_no, ticked
-from agendaparse.grammar.named_posts import is_name
 from agendaparse.grammar.pages import item_stamp
 from agendaparse.grammar.people import opens_with_person
 from agendaparse.grammar.references import find_reference
 from agendaparse.grammar.report_headings import heading_kind
-from agendaparse.grammar.text import fold, join_lines
+from agendaparse.grammar.text import fold
 from agendaparse.models.common import Where
 from agendaparse.models.report import Consideration, Report
 from agendaparse.roles.report.anatomy import Anatomy, Entry, Section
 from agendaparse.roles.report.labels import is_status
-from agendaparse.roles.report.pieces import is_heading
-from agendaparse.roles.report.titles import item_in, may_title, names_council
+from agendaparse.roles.report.titles import item_in, title_of
 from agendaparse.split.paper import Paper
 
 _POINTED = regex.compile(r"\b(\d{1,2})\.(\d{1,2})\.(\d\d)\b")  # "4.5.31", a day only behind the label of one
@@ -73,11 +71,11 @@ def read_title_block(anatomy: Anatomy, paper: Paper, ctx: Context) -> Report:
     committee, date = _committee_and_date(labels, anatomy.loose)
     date = date or _signed_on(anatomy.sections)
     if committee is None and date is None:
-        committee, date = _in_title([piece.text for piece in anatomy.loose if is_heading(piece)])
+        committee, date = _in_title([piece.text for piece in anatomy.loose if piece.may_be("heading")])
     if committee is None and date is None and paper.pages:
         committee, date = _committee_and_date((), [Block("paragraph", f.text) for f in paper.pages[0].furniture])
         date = date if committee is not None else None  # a day alone may be that of the print
-    title, title_at = _title(anatomy, committee)
+    title, title_at = title_of(anatomy, committee)
     author = _first(labels, "author") or _first(labels, "report_author")
     author = addressed(author).author if author else None
     if author is None and not labels:
@@ -95,8 +93,6 @@ def read_title_block(anatomy: Anatomy, paper: Paper, ctx: Context) -> Report:
     decision = _answer(key.value) if key is not None else _told_as_key(labels, anatomy.loose)
     if decision is None:
         decision = _said_to_be_key(anatomy.sections)
-    if title_at is not None:
-        title_at.take(Role("title", "stands behind its label" if title_at.answers else "is set as the title"))
     stated = [entry for entry in labels if committee is None or body_and_date(entry.value)[0] != committee]
     opened = next((e.value for e in stated if e.kind == "status" and is_release_status(e.value)), None)
     stated = [entry for entry in stated if entry.value != opened]
@@ -245,37 +241,6 @@ def _committee_and_date(labels: Sequence[Entry], loose: Sequence[Block]) -> tupl
             told = addressed(entry.value)
             committee, date = committee or told.committee, date or told.date
     return committee, date
-
-
-def _title(anatomy: Anatomy, committee: str | None) -> tuple[str | None, Block | None]:
-    entry = next((e for e in anatomy.labels if e.kind == "title" and e.value and not item_in(e.value)), None)
-    if entry is not None:
-        return entry.value, entry.pieces[0] if entry.pieces else entry.at
-    candidates = [piece for piece in anatomy.loose if may_title(piece, committee)]
-    if not candidates:
-        return None, None
-    headings = [piece for piece in candidates if is_heading(piece)] or candidates
-    headings = [piece for piece in headings if not is_committee(as_name(piece.text))] or headings  # who it is for
-    headings = [piece for piece in headings if not is_name(piece.text)] or headings  # who wrote it
-    headings = [piece for piece in headings if not names_council(piece.text)] or headings  # whose it is
-    best = max(headings, key=lambda piece: (piece.look[0], -headings.index(piece)))
-    return join_lines([best.text, *_lines_below(best, anatomy.loose)]), best
-
-
-def _lines_below(title: Block, loose: Sequence[Block]) -> list[str]:
-    """Further lines of a title that is set flush right or centred, so that each line stands alone."""
-    lines: list[str] = []
-    above = title
-    for piece in loose[next(i for i, other in enumerate(loose) if other is title) + 1 :]:
-        a, b = above.top, piece.top
-        if a is None or b is None or piece.look != title.look or piece.seat.row != above.seat.row + 1:
-            break
-        aligned = abs(a.x1 - b.x1) < 4 or abs((a.x0 + a.x1) - (b.x0 + b.x1)) < 8
-        if not aligned or a.bottom + a.height < b.top or abs(a.x0 - b.x0) < 4 or not may_title(piece):
-            break
-        lines.append(piece.text)
-        above = piece
-    return lines
 
 
 def _site(labels: Sequence[Entry]) -> str | None:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from agendaparse.document import Block, Box, Furniture, Image, Item, LaidPage, Line, Role, Run, Seat, Segment, Table
 from agendaparse.document.seat import ALONE
 from agendaparse.document.texts import blocks_in
+from agendaparse.grammar.agenda_words import is_supplement_heading
 from agendaparse.grammar.contact_labels import LABEL, is_contact_line
 from agendaparse.grammar.letters import GRID_FONT
 from agendaparse.grammar.text import join_lines
@@ -69,6 +70,11 @@ class Front:
     def behind(self) -> list[Block]:
         """Lines behind the items; all of them in a letter, which has none."""
         return [line for line in self.lines if not is_ahead(line) or (self.letter and not self.listed)]
+
+    @property
+    def supplement(self) -> bool:
+        """Whether it adds to an agenda: it is the letter of a supplement, or headed as one."""
+        return self.letter or any(is_supplement_heading(line.text) for line in self.ahead if line.kind == "heading")
 
     @property
     def images(self) -> list[tuple[int, Image]]:

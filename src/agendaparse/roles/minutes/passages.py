@@ -10,7 +10,7 @@ from agendaparse.document.seat import HANGING
 from agendaparse.grammar.decisions import Formula, find_formulas, opening_formula
 from agendaparse.grammar.numbering import Label, parse_label
 
-ACTION, VALUE = "action", "value"  # what may stand beside a passage
+ACTION, VALUE, CAPTION = "action", "value", "table caption"  # what may stand beside a passage
 
 
 def passage_of(block: Block) -> Block:

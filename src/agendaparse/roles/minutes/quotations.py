@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar.motions import find_moves
+from agendaparse.grammar.person import PersonText
 from agendaparse.grammar.results import find_results
 
 LONGEST = 60  # passages
@@ -50,3 +51,13 @@ def inside_quotations(body: Sequence[Block]) -> set[int]:
 
 def _left_open(text: str) -> bool:
     return text.count("“") > text.count("”")
+
+
+def motion_goes_on(passage: Block, taken: Sequence[Block], names: Sequence[PersonText]) -> bool:
+    """Whether the words of a motion run on: the same italics, or the list that it opens."""
+    if find_moves(passage.text, names) or (find_results(passage.text) and not passage.label):
+        return False
+    first = taken[0]
+    if first.italic or first.bold:
+        return (passage.italic, passage.bold) == (first.italic, first.bold)
+    return passage.label is not None or passage.bullet or taken[-1].text.endswith((":", ";", ","))

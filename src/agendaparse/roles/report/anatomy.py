@@ -9,7 +9,9 @@ from typing import Literal
 from agendaparse.document import Block, Table
 from agendaparse.grammar.label_words import Field
 from agendaparse.grammar.report_headings import PartKind
-from agendaparse.roles.report.pieces import is_numbered, stem
+from agendaparse.roles.report.captions import Setting
+from agendaparse.roles.report.pieces import Flow, is_numbered, stem
+from agendaparse.roles.report.signatures import Signed
 
 SectionKind = PartKind | Literal["body", "supports"]
 
@@ -71,13 +73,27 @@ class Section:
 
 @dataclass
 class Anatomy:
-    """What a report is made of, in printed order."""
+    """What a report is made of, in printed order.
+
+    Attributes:
+        labels: Those of its title block, and the ones at its end, with their values.
+        loose: The lines of its title block that have no label.
+        sections: Its headings with what stands under each.
+        release: The line that says who may read it, or None.
+        footnotes: Its footnotes.
+        signatures: Who signed it.
+        flow: All its pieces and tables but the signatures.
+        settings: The title and notes of each table, by the table's identity.
+    """
 
     labels: list[Entry] = field(default_factory=list)
     loose: list[Block] = field(default_factory=list)
     sections: list[Section] = field(default_factory=list)
     release: Block | None = None
     footnotes: list[Block] = field(default_factory=list)
+    signatures: list[Signed] = field(default_factory=list)
+    flow: Flow = field(default_factory=list)
+    settings: dict[int, Setting] = field(default_factory=dict)
 
 
 def set_levels(sections: Sequence[Section]) -> None:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from agendaparse.document import Block, Role, Seat, Table
+from agendaparse.document import Block, Item, Role, Seat, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.contacts import find_emails, find_telephones
 from agendaparse.grammar.labels import is_generic_title, read_label
@@ -13,7 +13,9 @@ from agendaparse.grammar.named_posts import opens_contact
 from agendaparse.grammar.report_headings import heads_case_part, read_heading
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.anatomy import Anatomy, Section, SectionKind, set_levels
+from agendaparse.roles.report.captions import settings_of
 from agendaparse.roles.report.clauses import closes_recommendations, last_clause, stays_in
+from agendaparse.roles.report.flow import flow_of
 from agendaparse.roles.report.label_reader import LabelReader
 from agendaparse.roles.report.lists import entries_in, listed_in
 from agendaparse.roles.report.pieces import (
@@ -28,6 +30,7 @@ from agendaparse.roles.report.pieces import (
     run_in_heading,
     same_text,
 )
+from agendaparse.roles.report.signatures import take_signatures
 from agendaparse.roles.report.titles import item_in, may_title, titles
 
 _SUPPORTS = regex.compile(
@@ -43,12 +46,24 @@ _TALLEST = 14  # pieces of a letterhead
 _FOOT = 16  # pieces at the end among which those to ask may stand
 
 
-def read_anatomy(flow: Flow) -> Anatomy:
+def read_report(items: Sequence[Item]) -> Anatomy:
+    """Say what each block of a report is, and cut it into its parts."""
+    flow = flow_of(items)
+    settings = settings_of(flow)
+    signatures = take_signatures(flow)
+    captions = {id(setting.titled) for setting in settings.values() if setting.own}
+    anatomy = _walk([item for item in flow if id(item) not in captions])
+    return replace(anatomy, signatures=signatures, flow=flow, settings=settings)
+
+
+def _walk(flow: Flow) -> Anatomy:
     """Cut the flow of a report into labels, loose lines of the title block, and sections."""
     walker = _Walker(flow)
     page: int | None = None
     letterhead = _letterhead(flow)
-    walker.found.loose.extend(item for item in flow[:letterhead] if isinstance(item, Block))
+    for piece in (item for item in flow[:letterhead] if isinstance(item, Block)):
+        piece.take(Role("title block", "stands in the letterhead", "heading" if is_heading(piece) else None))
+        walker.found.loose.append(piece)
     for index, item in enumerate(flow[letterhead:], letterhead):
         if isinstance(item, Table):
             walker.table(item)
@@ -59,6 +74,7 @@ def read_anatomy(flow: Flow) -> Anatomy:
             continue
         page = item.pages[-1]
         if is_footnote(item):
+            item.take(Role("footnote", "opens with a raised figure"))
             walker.found.footnotes.append(item)
         else:
             walker.piece(index, item)

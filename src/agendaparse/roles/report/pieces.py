@@ -144,3 +144,10 @@ def carries_on(clause: Block, piece: Block) -> bool:
     before = parse_label(f"{clause.label} x")
     after = parse_label(f"{piece.label} x", before)
     return before is not None and after is not None and before.style == after.style and follows(before, after)
+
+
+def run_in_topic(piece: Block) -> tuple[str, str] | None:
+    """The kind that a paragraph opens with, before a colon or dash, or in bold, and what is said of it."""
+    rest = piece.text.removeprefix(piece.lead).strip(" :-–")
+    bold = (piece.lead.strip(" :-–"), rest) if piece.lead and rest and piece.lead != piece.text else None
+    return split_run_in(piece.text) or bold

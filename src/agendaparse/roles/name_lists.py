@@ -12,11 +12,11 @@ from itertools import pairwise
 from agendaparse.document import Block
 from agendaparse.document.printed import Piece, pieces_of, rows_of
 from agendaparse.document.seat import ASIDE
-from agendaparse.extractors.membership_marks import COUNCILLOR, party_head, read_section
-from agendaparse.extractors.minutes.people import surname
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import attendance_label, label_before_names
+from agendaparse.grammar.membership_words import COUNCILLOR, party_head, read_section
 from agendaparse.grammar.people import is_job_title, names_somebody, opens_with_person, parse_role
+from agendaparse.grammar.people_listed import surname
 from agendaparse.grammar.people_titles import name_after_title, post_apart
 from agendaparse.grammar.person import STRONG
 from agendaparse.grammar.text import fold

@@ -4,20 +4,23 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
+from itertools import pairwise
 
-from agendaparse.document import Block
-from agendaparse.extractors.minutes.attendance_rows import listed_in
+from agendaparse.document import Block, Item, Role
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.labels import label_field
 from agendaparse.grammar.minutes_words import ITEM_REFERENCE, NEXT_MEETING, item_reference
 from agendaparse.roles.minutes.broken_lines import margins_of, note_rows, split_lines
 from agendaparse.roles.minutes.lines import business_role, tell_roles
 from agendaparse.roles.minutes.owners import take_owners
-from agendaparse.roles.minutes.passages import ACTION
+from agendaparse.roles.minutes.passages import ACTION, CAPTION
+from agendaparse.roles.minutes.reading import read_passages
 from agendaparse.roles.minutes.titles import look_of
+from agendaparse.roles.name_lists import listed_in
 
 ATTENDANCE = 100  # passages among which the lists of those present stand
 LONGEST_STORY = 300  # letters of a paragraph that is business, whatever stands around it
+LONGEST_CAPTION = 160  # letters
 MARGIN = 1  # passages of an item that the reference beside its heading may stand behind
 ENDING = 14  # passages of the last item that may be the closing words
 
@@ -44,8 +47,9 @@ class Outline:
     groups: list[Block] = field(default_factory=list)
 
 
-def find_outline(lines: Sequence[Block]) -> Outline:
-    """Cut minutes into preamble, items and closing words."""
+def read_minutes(items: Sequence[Item]) -> Outline:
+    """Say what each line of minutes is, and cut them into preamble, items and closing words."""
+    lines = read_passages(items)
     note_rows(lines[:ATTENDANCE])
     tell_roles(lines, listed_in(lines[:ATTENDANCE]))
     outline = _grouped(lines)
@@ -57,6 +61,7 @@ def find_outline(lines: Sequence[Block]) -> Outline:
     note_rows(outline.preamble)
     for heading in outline.items:
         heading.body = take_owners(heading.body)
+        _caption_tables(heading.body)
     return outline
 
 
@@ -128,3 +133,13 @@ def _take_closing(outline: Outline) -> None:
             break
     outline.closing = body[start:]
     del body[start:]
+
+
+def _caption_tables(body: Sequence[Block]) -> None:
+    """Give each table the heading, or the line with a colon, that stands above it."""
+    for above, line in pairwise(body):
+        short = above.table is None and len(above.text) < LONGEST_CAPTION and not above.bullet
+        if line.table is not None and short and (above.set_apart or above.text.rstrip().endswith(":")):
+            line.hang(CAPTION, above)
+            if above.is_a("paragraph"):
+                above.take(Role(CAPTION, "stands over a table", "paragraph"))

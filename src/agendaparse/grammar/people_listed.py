@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import replace
+from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.people import PersonText, parse_people
@@ -11,6 +12,7 @@ from agendaparse.grammar.people_pieces import is_key
 from agendaparse.grammar.people_titles import post_apart
 from agendaparse.grammar.people_words import SECOND_SURNAMES
 from agendaparse.grammar.person import HONORIFIC, name_shaped
+from agendaparse.grammar.text import fold
 
 # Three capitals in a row are an organisation's ("BBC Wales") and not initials.
 _INITIALS = (  # "L. Rees Jones (Chair)"
@@ -106,3 +108,10 @@ def _two_names(person: PersonText) -> list[PersonText]:
     at = person.raw.find(names["second"])
     first = PersonText(names["first"], person.office, raw=person.raw[:at].rstrip(), start=person.start)
     return [first, replace(person, name=names["second"], raw=person.raw[at:], start=person.start + at)]
+
+
+@lru_cache(maxsize=2048)
+def surname(name: str) -> str:
+    """The folded last word of a name: two people without the same one are not the same."""
+    words = fold(name.partition(", ")[0]).split()  # "Brown, G"
+    return words[-1].strip(".,") if words else ""

@@ -8,8 +8,13 @@ from dataclasses import replace
 from agendaparse.document import Block, Box, Table
 from agendaparse.document.printed import Piece, pieces_of, rows_of
 from agendaparse.document.texts import sources_of
-from agendaparse.extractors.minutes.attendance_names import people_listed
-from agendaparse.extractors.minutes.attendance_rows import (
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance_words import attendance_label, split_at_labels
+from agendaparse.grammar.people import names_somebody, opens_with_person
+from agendaparse.grammar.people_listed import people_listed
+from agendaparse.roles.minutes.broken_lines import margins_of, split_lines
+from agendaparse.roles.minutes.reading import passages_in
+from agendaparse.roles.name_lists import (
     RUNNING,
     STEP,
     by_rows,
@@ -18,11 +23,6 @@ from agendaparse.extractors.minutes.attendance_rows import (
     lists_in,
     runs_on,
 )
-from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import attendance_label, split_at_labels
-from agendaparse.grammar.people import names_somebody, opens_with_person
-from agendaparse.roles.minutes.broken_lines import margins_of, split_lines
-from agendaparse.roles.minutes.reading import passages_in
 
 LEAST_CUT = 3  # passages that end with a comma where the lines of a list were cut
 _TICKS = ("✓", "✔", "√")

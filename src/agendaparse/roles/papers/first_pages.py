@@ -1,7 +1,4 @@
-"""What a run of pages is, from what stands on its first pages.
-
-Each kind has signs that a clerk would name; the kind with the most evidence wins, and without enough it is `other`.
-"""
+"""Whether a page is the first of a paper, by what stands at its head: the witness of title blocks."""
 
 from __future__ import annotations
 
@@ -12,7 +9,6 @@ from itertools import islice, zip_longest
 from agendaparse.document import Block, LaidPage, Table
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.agenda_words import is_agenda_heading
 from agendaparse.grammar.appendices import heads_appendix, lists_appendices, names_appendix, read_appendix
 from agendaparse.grammar.bodies import is_committee
 from agendaparse.grammar.dates import find_dates
@@ -24,12 +20,9 @@ from agendaparse.grammar.report_headings import read_heading
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import whole
 from agendaparse.models.section import SectionKind
-from agendaparse.roles.kinds import kinds_of
-from agendaparse.roles.labels import ANY_REPORT_LABEL, END_LABELS, REPORT_OF, any_of, label_count, tells_present
-from agendaparse.split.paging import own_number
+from agendaparse.roles.papers.kinds import kind_of
+from agendaparse.roles.papers.labels import ANY_REPORT_LABEL, END_LABELS, REPORT_OF, any_of, label_count, tells_present
 
-CLOSE = 0.3  # share of the evidence for a kind that leaves open which of two a paper is
-UNCLEAR = 0.4  # share of the evidence that does not make a paper of a kind which may as well be none
 FEW_LABELS = 2  # labels that show a report where it is known to be a paper of an item
 REGISTER = 3  # rows and columns from which a table is a list under headings
 OPENING_WORDS = 5  # of a sentence, in which minutes say that they are some
@@ -73,29 +66,6 @@ def _is_register(table: Table) -> bool:
     if min(len(table.rows), len(heads)) < REGISTER or not all(heads):
         return False
     return not any(row and ANY_REPORT_LABEL.match(row[0].text) for row in table.rows[1:])
-
-
-def kind_of(pages: Sequence[LaidPage], *, first: bool, title: str | None = None) -> SectionKind:
-    """The likeliest kind of a run of pages; see `likely_kinds`."""
-    return kinds_of(pages, first=first, title=title)[0][0]
-
-
-def likely_kinds(pages: Sequence[LaidPage], *, first: bool, title: str | None = None) -> dict[SectionKind, float]:
-    """The kind of a run of pages with its share of the evidence, and the next one where they are close.
-
-    Args:
-        pages: Its pages in order.
-        first: Whether it opens the document.
-        title: Its title in the outline, or None.
-    """
-    found = kinds_of(pages, first=first, title=title)[:2]
-    if first and found[0][0] == "other":  # a cover and what the public may know stand before the agenda
-        headed = next((at for at, page in enumerate(pages) if any(map(is_agenda_heading, opening_texts(page)))), 0)
-        agenda = kinds_of(pages[headed:], first=first, title=title)[:2] if headed else found
-        found = agenda if agenda[0][0] == "front_sheet" else found
-    if found[0][1] < UNCLEAR and found[-1][0] == "other":
-        found = found[1:]  # what is hardly likelier than no paper of a meeting is none
-    return dict(found if found[-1][1] >= CLOSE else found[:1])
 
 
 def is_appendix(pages: Sequence[LaidPage], title: str | None) -> bool:
@@ -256,3 +226,8 @@ def carries_on(before: LaidPage, page: LaidPage) -> bool:
     """Whether a page's own number is the next after that of the page before it."""
     a, b = own_number(before), own_number(page)
     return a is not None and b is not None and b == a + 1
+
+
+def own_number(page: LaidPage) -> int | None:
+    """The number that a paper itself gives a page."""
+    return next((whole(f.value) for f in page.furniture if f.kind == "page_number" and f.value != page.printed), None)

@@ -8,7 +8,7 @@ from itertools import pairwise
 from agendaparse.document import LaidPage
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar.references import find_reference
-from agendaparse.roles.labels import any_of
+from agendaparse.roles.papers.labels import any_of
 
 HEAD = 20  # blocks at the head of a page among which the facts of a case stand
 FACTS = 3  # facts besides the number that make the head of a case

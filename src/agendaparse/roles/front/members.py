@@ -7,13 +7,13 @@ from dataclasses import replace
 
 from agendaparse.document import Block, Box
 from agendaparse.document.printed import Piece, rows_of
-from agendaparse.extractors.membership_marks import party_head, read_section
-from agendaparse.extractors.minutes.attendance_rows import STEP, is_entry, labels_in, lists_in, runs_on
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.membership_words import party_head, read_section
 from agendaparse.grammar.people import opens_with_person
 from agendaparse.grammar.person import parse_role
 from agendaparse.grammar.text import join_lines
 from agendaparse.roles.front.lines import ALIGNED
+from agendaparse.roles.name_lists import STEP, is_entry, labels_in, lists_in, runs_on
 
 ROW = 100.0  # points that rows of a table are thought apart
 LINE = 1.0  # points that a line of a cell is thought high
@@ -97,3 +97,11 @@ def _ends(above: Block, line: Block) -> bool:
     one_block = above.sources[0] is line.sources[0] and not opens_with_person(line.text)
     behind = line.text.startswith(("and ", "& "))
     return behind or _RUNS_ON.search(above.text) is not None or (one_block and runs_on(above.text, line.text))
+
+
+def lines_under(heading: Block, below: Sequence[Block], lines: Sequence[Block]) -> list[Block]:
+    """The lines below a heading; none of those to its left where it heads one of several columns ("Date   Members")."""
+    if heading.seat.table is not None or not any(one.stands_before(heading) for one in lines):
+        return list(below)
+    left = heading.left - ALIGNED
+    return [one for one in below if one.first_page != heading.first_page or one.left >= left]

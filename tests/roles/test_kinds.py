@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.split.kinds import is_appendix, is_work_plan_title, kind_of, likely_kinds, opens_document
+from agendaparse.roles.papers.first_pages import is_appendix, is_work_plan_title, opens_document
+from agendaparse.roles.papers.kinds import kind_of, likely_kinds
 from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, table
 
 

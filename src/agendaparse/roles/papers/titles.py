@@ -15,7 +15,7 @@ from agendaparse.grammar.label_words import Field
 from agendaparse.grammar.labels import read_label
 from agendaparse.grammar.text import fold
 from agendaparse.models.section import SectionKind
-from agendaparse.roles.labels import REPORT_OF, tells_present
+from agendaparse.roles.papers.labels import REPORT_OF, tells_present
 
 DISPLAY = 14.0  # points: type that no body is set in
 TITLE_WORDS = 16  # words of a form's title, at most

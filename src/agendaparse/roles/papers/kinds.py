@@ -10,9 +10,13 @@ from math import exp
 from typing import cast
 
 from agendaparse.document import LaidPage
+from agendaparse.document.texts import opening_texts
+from agendaparse.grammar.agenda_words import is_agenda_heading
 from agendaparse.models.section import SectionKind
-from agendaparse.roles.features import features
+from agendaparse.roles.papers.features import features
 
+CLOSE = 0.3  # share of the evidence for a kind that leaves open which of two a paper is
+UNCLEAR = 0.4  # share of the evidence that does not make a paper of a kind which may as well be none
 COVER = "supplement_letter"  # a letter inside a pack covers nothing
 
 
@@ -53,5 +57,28 @@ def ranked(found: Mapping[str, float], weighed: Mapping[str, Mapping[str, float]
 @cache
 def weights() -> dict[str, dict[str, float]]:
     """The fitted weights: kind → feature → weight. `python -m tests.training fit` writes them."""
-    found: dict[str, dict[str, float]] = json.loads(files("agendaparse.roles").joinpath("kinds.json").read_text("utf8"))
+    found: dict[str, dict[str, float]] = json.loads(files(__package__).joinpath("kinds.json").read_text("utf8"))
     return found
+
+
+def kind_of(pages: Sequence[LaidPage], *, first: bool, title: str | None = None) -> SectionKind:
+    """The likeliest kind of a run of pages; see `likely_kinds`."""
+    return kinds_of(pages, first=first, title=title)[0][0]
+
+
+def likely_kinds(pages: Sequence[LaidPage], *, first: bool, title: str | None = None) -> dict[SectionKind, float]:
+    """The kind of a run of pages with its share of the evidence, and the next one where they are close.
+
+    Args:
+        pages: Its pages in order.
+        first: Whether it opens the document.
+        title: Its title in the outline, or None.
+    """
+    found = kinds_of(pages, first=first, title=title)[:2]
+    if first and found[0][0] == "other":  # a cover and what the public may know stand before the agenda
+        headed = next((at for at, page in enumerate(pages) if any(map(is_agenda_heading, opening_texts(page)))), 0)
+        agenda = kinds_of(pages[headed:], first=first, title=title)[:2] if headed else found
+        found = agenda if agenda[0][0] == "front_sheet" else found
+    if found[0][1] < UNCLEAR and found[-1][0] == "other":
+        found = found[1:]  # what is hardly likelier than no paper of a meeting is none
+    return dict(found if found[-1][1] >= CLOSE else found[:1])
