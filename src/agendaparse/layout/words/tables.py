@@ -270,9 +270,8 @@ def make_table(
     cells: list[Cell] = []
     if heading:
         over: list[list[Line]] = [[] for _ in range(columns.count)]
-        headed = columns.below(heading)
         for row in heading:
-            for column, piece in _over(row, headed, heading):
+            for column, piece in _over(row, columns, heading):
                 over[column].append(Line(page, [piece.segment]))
         cells += [Cell(0, i, [make_block(held)] if held else [], header=True, page=page) for i, held in enumerate(over)]
     height = int(bool(heading))
@@ -322,13 +321,14 @@ def _over(row: Row, columns: Columns, heading: Sequence[Row]) -> Iterator[tuple[
     if row.pieces[0].typed and len(row.pieces) == columns.count:
         yield from enumerate(row.pieces)
         return
+    headed = columns.below(heading)
     for piece in row.pieces:
-        parts = parted(piece, columns)
-        under = [] if name_each(parts, columns) else spanned(piece, heading)
+        parts = parted(piece, headed)
+        under = [] if name_each(parts, columns) or name_each(parts, headed) else spanned(piece, heading)
         if under:
-            yield from ((columns.under(other), piece) for other in under)
+            yield from ((headed.under(other), piece) for other in under)
         else:
-            yield from ((columns.under(part), part) for part in parts)
+            yield from ((headed.under(part), part) for part in parts)
 
 
 def _blocks(held: Sequence[tuple[float, Sequence[Piece]]], column: Sequence[Line], page: int) -> list[Block]:
