@@ -131,7 +131,7 @@ _WAYS: dict[str, Arrow] = {
 }
 _POINTS = regex.compile(rf"\b(?:{'|'.join(_WAYS)})\b")
 _ANSWER = regex.compile(r"\s*(?:(?P<yes>yes|y|ydy)|no|n|nac ydy)\s*\.?", regex.IGNORECASE)
-_BRACKETS = regex.compile(r"\(.*?\)|\?")
+_BRACKETS = regex.compile(r"\([^()]*\)|\?")
 _WORDY = regex.compile(r"\p{L}{2}")
 
 
