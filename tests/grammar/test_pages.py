@@ -91,7 +91,7 @@ def test_pages_cell(text: str, want: tuple[int | None, int | None] | None) -> No
 @pytest.mark.parametrize(
     ("text", "want"),
     [("Page 16", "16"), ("Tudalen 16", "16"), (" PAGE 3 ", "3"), ("Page 3 of 12", None), ("Page", None), ("see Page 3", None),
-     ("Agenda Page 16", "16"), ("Pack page 7", "7"), ("Page No. 4", "4")],
+     ("Agenda Page 16", "16"), ("Pack page 7", "7"), ("Page No. 4", "4"), ("P age 1", "1")],
 )  # fmt: skip
 def test_page_stamp(text: str, want: str | None) -> None:
     assert page_stamp(text) == want

@@ -61,6 +61,7 @@ class PageRange:
 
 
 _LONGEST_FIRST = sorted(BLANK_NOTICES, key=len, reverse=True)
+_PAGE = r"p\s*a\s*g\s*e"  # spaced by a word processor, or by a font that stands in for that of a stamp
 _OF_WHAT = r"(?:(?:agenda|pack|reports?|public|document)\s+){0,2}"  # "Agenda page 12", "Pack pages 3 - 8"
 _WORDS = "|".join(PAGE_WORDS)
 _WORD = rf"{_OF_WHAT}(?:(?:{_WORDS})\.?(?:\s*/\s*(?:{_WORDS})\.?)?|p\.?(?=\s?\d))"  # "Tudalennau / Pages"
@@ -76,7 +77,7 @@ _TO_FOLLOW = regex.compile(rf"[(\[]\s*(?:pages?\s+)?(?:{_FOLLOW})\s*[)\]]", rege
 _TO_FOLLOW_BARE = regex.compile(rf"\s*(?:pages?\s+)?(?:{_FOLLOW})\.?\s*", regex.IGNORECASE)
 _ONE_SPAN = regex.compile(rf"(?P<first>{_NUMBER})(?:\s*(?:-|–|—|to|i)\s*(?P<last>{_NUMBER}))?", regex.IGNORECASE)
 _PAGE_STAMP = regex.compile(
-    rf"{_OF_WHAT}(?:page|tudalen)\s+(?:no\.?\s*|number\s+)?(?P<number>\d{{1,4}}|[ivxl]{{1,7}}|[A-Z]\d{{1,3}})",
+    rf"{_OF_WHAT}(?:{_PAGE}|tudalen)\s+(?:no\.?\s*|number\s+)?(?P<number>\d{{1,4}}|[ivxl]{{1,7}}|[A-Z]\d{{1,3}})",
     regex.IGNORECASE,
 )
 _ITEM_STAMP = regex.compile(
@@ -90,8 +91,8 @@ _BARE_NUMBER = regex.compile(
     r"[-–—]\s*(?P<number>\d{1,4})\s*[-–—]"
     r"|(?P<number>\d{1,4})(?:\s*(?:of|/)\s*(?P<of>\d{1,4}))?"
     r"|(?:page|tudalen)\s*(?:\|\s*)?(?P<number>\d{1,4})(?:\s*(?:of|o)\s*(?P<of>\d{1,4}))?"
-    r"|(?P<number>\d{1,4})\s*\|\s*(?:page|p\s*a\s*g\s*e|tudalen)"
-    r"|p\s*a\s*g\s*e\s*\|\s*(?P<number>\d{1,4})(?:\s*of\s*(?P<of>\d{1,4}))?",
+    rf"|(?P<number>\d{{1,4}})\s*\|\s*(?:{_PAGE}|tudalen)"
+    rf"|{_PAGE}\s*\|\s*(?P<number>\d{{1,4}})(?:\s*of\s*(?P<of>\d{{1,4}}))?",
     regex.IGNORECASE,
 )
 _COUNTED = regex.compile(
