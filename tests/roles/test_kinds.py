@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.roles.papers.first_pages import is_appendix, is_work_plan_title, opens_document
+from agendaparse.grammar.plan_columns import names_plan
+from agendaparse.roles.papers.first_pages import is_appendix, opens_document
 from agendaparse.roles.papers.kinds import kind_of, likely_kinds
 from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, table
 
@@ -189,7 +190,7 @@ def test_a_running_head_after_the_title_page_of_its_appendix_opens_nothing() -> 
     ],
 )
 def test_work_plan_titles(title: str, expected: bool) -> None:
-    assert is_work_plan_title(title) is expected
+    assert names_plan(title) is expected
 
 
 class TestOpening:

@@ -14,13 +14,14 @@ from agendaparse.grammar.contacts import find_emails, find_telephones
 from agendaparse.grammar.membership_words import (
     COUNCILLOR,
     OF_ONE,
-    Role,
+    Listed,
     office_in,
     party_head,
     read_section,
     second_language,
 )
 from agendaparse.grammar.people import PersonText, opens_with_person, parse_people
+from agendaparse.grammar.people_words import CHAIR
 from agendaparse.grammar.text import fold, normalise
 from agendaparse.models.common import Person
 from agendaparse.models.meeting import Member, MemberRole
@@ -50,9 +51,7 @@ _CO_OPTED = regex.compile(
 )
 _ADVISES = regex.compile(r"\b(?:advis[eo]r|observer|officer|clerk|secretary)\b", regex.IGNORECASE)
 _BRACKETS = regex.compile(r"\([^()]{0,80}(?:\)|$)")
-_MARKS = regex.compile(
-    r"\b(?:vice|deputy|chair(?:man|woman|person)?|members?|and|cllrs?|councillors?|the)\b", regex.IGNORECASE
-)
+_MARKS = regex.compile(rf"\b(?:vice|deputy|{CHAIR}|members?|and|cllrs?|councillors?|the)\b", regex.IGNORECASE)
 _NO_MEMBERS = regex.compile(
     r"\b(?:quorum|despatch|agenda|contact|apolog|telephone|e-?mail|meeting|vacanc)", regex.IGNORECASE
 )
@@ -70,7 +69,7 @@ class Stretch:
         told: Its lines.
     """
 
-    role: Role
+    role: Listed
     party: str | None = None
     office: str | None = None
     listed: bool = False

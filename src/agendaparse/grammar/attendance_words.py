@@ -198,3 +198,15 @@ def _kind(words: Sequence[str]) -> AttendanceKind | None:
     if kind in ("present", "attending") and _OF_OTHERS.search(" ".join(words)) is not None:
         return "also_present"
     return kind
+
+
+_PRESENT = regex.compile(
+    r"(?:members |councillors |also )?present\b(?! at)"
+    r"|(?:in attendance|attend(?:ees|ance)|sederunt|(?:yn b|p)resennol)\b",
+    regex.IGNORECASE,
+)
+
+
+def tells_present(text: str) -> bool:
+    """Whether a text opens the list of those present."""
+    return _PRESENT.match(text) is not None

@@ -6,6 +6,7 @@ import datetime
 from dataclasses import dataclass
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.appendices import APPENDIX
 from agendaparse.grammar.dates import MONTHS, parse_date, parse_time
 from agendaparse.grammar.places import is_place
 from agendaparse.grammar.text import holds_any
@@ -75,7 +76,7 @@ _TITLE = regex.compile(
     regex.IGNORECASE,
 )
 _NO_NAME = regex.compile(
-    r"[:;!?@£]|\.\s|\d{3,}|\b(?:is|are|was|were|will|has|have|that|agreed|resolved|noted|considered|held|appendix|annex)\b",
+    rf"[:;!?@£]|\.\s|\d{{3,}}|\b(?:is|are|was|were|will|has|have|that|agreed|resolved|noted|considered|held|{APPENDIX})\b",
     regex.IGNORECASE,
 )
 _NO_START = regex.compile(

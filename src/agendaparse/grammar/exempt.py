@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.appendices import APPENDICES, APPENDIX
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.text import holds_any
 
@@ -55,7 +56,7 @@ _GROUND = regex.compile(
 )
 _MARK = regex.compile(
     r"\b(?:not\s+for\s+publication|ddim\s+i'?w\s+gyhoeddi|(?:wholly|partly|part|fully)[\s\-]exempt"
-    r"|exempt\s+(?:report|appendix|appendices|information|item|annex)|part\s+(?:2|ii)\s+(?:report|item|exempt))\b"
+    rf"|exempt\s+(?:report|{APPENDIX}|{APPENDICES}|information|item)|part\s+(?:2|ii)\s+(?:report|item|exempt))\b"
     r"|^\s*\(?(?:exempt|confidential|restricted|part\s+(?:2|ii|b)|eithriedig|cyfrinachol)\)?\s*[.:]?\s*$"
     r"|\((?:exempt|confidential|restricted|part\s+(?:2|ii))\)|[-–—:]\s*(?:exempt|confidential)\s*$",
     regex.IGNORECASE,

@@ -1,45 +1,43 @@
-"""The labels of reports and of attendance lists, as signs of what a page is."""
+"""The commonest labels of reports, as signs of what a page is.
+
+They are asked of every page of a pack: `labels` knows many more and reads their values, at seven times the cost.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
-
-
-def any_of(*forms: str) -> regex.Pattern[str]:
-    """One pattern of several, case aside."""
-    return regex.compile("|".join(forms), regex.IGNORECASE)
-
+from agendaparse.grammar.appendices import APPENDICES
 
 # Labels of a report's title block, and those that stand at its end too; each counts once.
 TITLE_LABELS = tuple(
-    any_of(form)
+    regex.either(form)
     for form in (
         r"^(?:joint )?report (?:of|by|author|title|subject)\b",
         r"^report to\b",
         r"^from\s*:|^by\s*(?::|$)",
         r"^to\s*(?::|$)|^to (?:the )?(?:cabinet|council|committee|executive)\b",
-        r"^subject\b",
+        r"^subject\b|^pwnc\b",
         r"^status\b",
         r"^(?:is this a )?key (?:or non-key )?decision\b",
         r"^classification\b",
         r"^(?:wards?|electoral divisions?)\b",
         r"^(?:date of )?(?:meeting|committee)\b",
         r"^decision maker\b",
-        r"^title\b(?! of (?:the )?(?:documents?|papers?)\b)",
-        r"^date\b",
+        r"^title\b(?! of (?:the )?(?:documents?|papers?)\b)|^teitl\b",
+        r"^date\b|^dyddiad\b",
         r"^agenda item\b|^item no\b",
         r"^adroddiad\b",
         r"^(?:past|future) pathway\b",
     )
 )
 END_LABELS = tuple(
-    any_of(form)
+    regex.either(form)
     for form in (
         r"^(?:contact|lead|responsible|reporting) officer\b|^officer (?:contact|presenting)\b|^contact\b",
-        r"^background papers\b",
-        r"^appendices\b",
+        r"^background papers\b|^papurau cefndir\b",
+        rf"^{APPENDICES}\b",
     )
 )
 """Labels that stand at the end of a report at least as often as in its title block."""
@@ -47,7 +45,7 @@ REPORT_LABELS = (
     TITLE_LABELS
     + END_LABELS
     + tuple(
-        any_of(form)
+        regex.either(form)
         for form in (
             r"^portfolio\b|^(?:lead )?cabinet member\b",
             r"^purpose\b",
@@ -63,13 +61,9 @@ REPORT_LABELS = (
         )
     )
 )
-ANY_REPORT_LABEL = any_of(*(pattern.pattern for pattern in REPORT_LABELS))
-REPORT_OF = any_of(r"^(?:joint )?report (?:of|by|from)\b")
+ANY_REPORT_LABEL = regex.either(*(pattern.pattern for pattern in REPORT_LABELS))
+REPORT_OF = regex.either(r"^(?:joint )?report (?:of|by|from)\b")
 """How the line under a title begins that says whose report it is."""
-_PRESENT = any_of(
-    r"^(?:members |councillors |also )?present\b(?! at)", r"^in attendance\b", r"^sederunt\b", r"^presennol\b",
-    r"^attend(?:ees|ance)\b", r"^members present\b",
-)  # fmt: skip
 
 
 def title_label(text: str) -> int | None:
@@ -82,8 +76,3 @@ def label_count(texts: Sequence[str], *, besides: Sequence[regex.Pattern[str]] =
     labelled = [text for text in texts if ANY_REPORT_LABEL.match(text)]  # few, so that few are asked for each label
     asked = [pattern for pattern in REPORT_LABELS if pattern not in besides] if labelled else []
     return sum(any(pattern.match(text) for text in labelled) for pattern in asked)
-
-
-def tells_present(text: str) -> bool:
-    """Whether a text opens the list of those present."""
-    return _PRESENT.search(text) is not None

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.appendices import APPENDIX
 from agendaparse.grammar.label_words import COMPOSED, LABELS, SPOKEN, Field
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.text import fold
@@ -36,7 +37,7 @@ GENERIC_TITLES: tuple[str, ...] = (
     r"(?:\s+(?:sheet|form|template))?",
     r"(?:public|open|exempt|private)?\s*report\s+to\s+.{3,100}", r"agenda\s+(?:item|no)\b.{0,12}",
     r"report\s+(?:of|by|from)\s+.{3,200}",
-    r"(?:item|enclosure|appendix|paper)\s+(?:no\.?\s*)?\w{1,4}", r"adroddiad.{0,20}", r"page\s+\d+.{0,10}",
+    rf"(?:item|{APPENDIX}|paper)\s+(?:no\.?\s*)?\w{{1,4}}", r"adroddiad.{0,20}", r"page\s+\d+.{0,10}",
     r"reports?\s+for\s+(?:decision|information|noting|discussion|resolution|approval).{0,20}",
     r"for\s+(?:decision|information|noting|discussion)",
     r"(?:record|notice)\s+of\s+(?:an?\s+|the\s+)?(?:[\p{L}’'-]+\s+){0,4}?"

@@ -38,7 +38,7 @@ from regex import (
 
 __all__ = [
     "DOTALL", "IGNORECASE", "MULTILINE", "VERSION0", "I", "Match", "Pattern", "S",
-    "any_of", "compile", "escape", "findall", "finditer", "fullmatch", "match", "search", "split", "sub",
+    "any_of", "compile", "either", "escape", "findall", "finditer", "fullmatch", "match", "search", "split", "sub",
 ]  # fmt: skip
 
 
@@ -68,6 +68,11 @@ class LazyPattern:
         found = getattr(self._compiled, name)
         setattr(self, name, found)
         return found
+
+
+def either(*forms: str) -> Pattern[str]:
+    """One pattern of several, case aside."""
+    return compile("|".join(forms), IGNORECASE)
 
 
 def any_of(words: Iterable[str]) -> str:

@@ -2,15 +2,17 @@
 
 from __future__ import annotations
 
-from typing import Literal
+from typing import TYPE_CHECKING, Literal, TypeAlias
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.people_words import PARTIES
 from agendaparse.grammar.person import parse_role, singular_office
 from agendaparse.grammar.text import fold
-from agendaparse.models.meeting import MemberRole
 
-Role = MemberRole | Literal["advising"]
+if TYPE_CHECKING:
+    from agendaparse.models.meeting import MemberRole
+
+Listed: TypeAlias = "MemberRole | Literal['advising']"
 """What those of a section are; who advises is listed with the members and is none."""
 
 SECTION = regex.compile(
@@ -24,8 +26,8 @@ SECTION = regex.compile(
     r"|(?P<member>(?:(?:non-?\s?)?voting\s+|elected\s+|committee\s+)?members?|councillors|cllrs\.?)",
     regex.IGNORECASE,
 )
-OF_ONE: tuple[Role, ...] = ("chair", "vice_chair")
-_ROLES: tuple[Role, ...] = ("substitute", "co_opted", "advising", "ex_officio", "member")
+OF_ONE: tuple[Listed, ...] = ("chair", "vice_chair")
+_ROLES: tuple[Listed, ...] = ("substitute", "co_opted", "advising", "ex_officio", "member")
 _SECTION_END = regex.compile(r"\s*(?:\([^)]{1,40}\))?\s*(?:[:\-–]+\s*|$)")
 _PARTY_HEAD = regex.compile(
     r"(?P<party>\p{Lu}[\p{L}&'’ \-/]{1,40}?)(?:\s+(?i:group|party|members))?"
@@ -35,7 +37,7 @@ _WHOM = regex.compile(r"\s*(?:the\s+)?membership", regex.IGNORECASE)
 COUNCILLOR = regex.compile(r"\b(?:councillors?|cllrs?|cynghor\p{L}+|alderman)\b", regex.IGNORECASE)
 
 
-def read_section(text: str) -> tuple[Role, str, str] | None:
+def read_section(text: str) -> tuple[Listed, str, str] | None:
     """Read the mark of a section that a line opens with: its role, its words, and what stands behind them."""
     label, colon, rest = text.partition(":")
     if colon and (chair := parse_role(label)) in OF_ONE:

@@ -112,13 +112,6 @@ ITEM_REFERENCE: regex.Pattern[str] = regex.compile(
 """The item of the agenda that a minute names: "(Item 3)", "(Agenda Item No 1)"."""
 
 
-ACTION_BY: regex.Pattern[str] = regex.compile(
-    r"(?:no\s+action(?:\s+required)?\.?$|actions?\s+(?:by|for|owner)\s*[:–-]\s*(?P<owner>[^.;:]{2,120}?)\.?$)",
-    regex.IGNORECASE,
-)
-"""A line that says who acts on what is decided above, or that nobody does: "ACTION BY: A Dickey, Chief Executive"."""
-
-
 DECLARATIONS_TITLE: regex.Pattern[str] = regex.compile(
     r"declar\w*\s+(?:of|by)\b.*interest|disclos\w*\s+of\b.*interest|\binterests?\b.*declar|members['’]?\s+interests|"
     r"disclosable\s+pecuniary|datgan\w*\s+(?:o\s+)?(?:[bf]uddian\w+|d?diddordeb\w*)|^declarations$|conflicts?\s+of\s+interest",

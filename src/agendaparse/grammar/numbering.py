@@ -159,6 +159,13 @@ def follows(before: Label, after: Label) -> bool:
     return False
 
 
+def counts_on(before: str | None, after: str | None) -> bool:
+    """Say whether one printed label is the next behind another, and is written as that is: "b)" behind "a)"."""
+    first = parse_label(before or "")
+    second = parse_label(after or "", first)
+    return first is not None and second is not None and first.style == second.style and follows(first, second)
+
+
 def place_of(label: Label) -> tuple[int, int]:
     """Which place a letter or a roman figure has in its series, and the letter of an item put in: "IIA" is (2, 1)."""
     if label.kind == "letter":  # a 1, z 26, aa 27, bb 28

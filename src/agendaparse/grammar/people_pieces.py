@@ -15,6 +15,7 @@ from agendaparse.grammar.people_titles import (
     without_note,
 )
 from agendaparse.grammar.people_words import (
+    CHAIR,
     JOB_WORDS,
     PARTIES,
 )
@@ -62,7 +63,7 @@ class Piece:
 
 _NEXT_SENTENCE = regex.compile(r"\s+\p{Lu}\p{Ll}+\s+\p{Ll}")
 _CHAIR_OF = regex.compile(
-    r"(?:the\s+)?(?:vice[\s-]*|deputy\s+)?(?:chair(?:man|woman|person)?|conven[eo]r|trustee)\s+of\s+(?:the\s+)?\p{Lu}",
+    rf"(?:the\s+)?(?:vice[\s-]*|deputy\s+)?(?:{CHAIR}|trustee)\s+of\s+(?:the\s+)?\p{{Lu}}",
     regex.IGNORECASE,
 )
 _MOST_MARKS = 150  # spaces and colons of a piece that is read for labels, one within the other

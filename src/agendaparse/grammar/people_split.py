@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.people_titles import names_organisation
-from agendaparse.grammar.people_words import NEVER_NAMES, PLURAL_OFFICES
+from agendaparse.grammar.people_words import CHAIR, NEVER_NAMES, PLURAL_OFFICES
 from agendaparse.grammar.person import (
     HONORIFIC,
     OFFICE,
@@ -29,7 +29,7 @@ _SEPARATOR = regex.compile(
     r"|(?<!\s)\s+(?:ac?|a['’]r)\s+(?=\p{Lu})"
     rf"|(?<!\s)[^\S\n]*\n\s*|(?<!\s)\s+/\s+(?=(?:{OFFICE}|{HONORIFIC})\s)"
     r"|(?<=\))\s+(?=\p{Lu}[\p{L}.'’\-]*(?:[ ]\p{Lu}[\p{L}.'’\-]*){1,2}(?:\s\(|[,\n]|$))"  # "Ann Ash (AA) Bo Elm (Head)"
-    rf"|(?<=[)\]])\s+(?=(?:{OFFICE}|{HONORIFIC})\s)|(?<=\((?:(?i:vice|deputy)[\s-]*)?(?i:chair(?:man|woman|person)?)\))\s+(?=\p{{Lu}})"
+    rf"|(?<=[)\]])\s+(?=(?:{OFFICE}|{HONORIFIC})\s)|(?<=\((?:(?i:vice|deputy)[\s-]*)?(?i:{CHAIR})\))\s+(?=\p{{Lu}})"
     r"|(?<=\p{Ll}{2})(?<!\b(?:County|District|Borough|City|Town|Parish|Ward|Community|Unitary|The|Mayor|Local|Portfolio|Cabinet|Lead))"
     r"\s+(?=(?:Councillors|Cllrs)\.?\s\p{Lu})"  # "Mayor Ann Ash Councillors Bo Elm, Cy Fir"
     r"|(?=\s+(?:Councillor|Cllr|M(?:iss|rs?|s)|Dr)s?\b)"

@@ -21,6 +21,9 @@ PLURAL_OFFICES: dict[str, str] = {
 }  # fmt: skip
 """Offices printed once for many names, and their singular."""
 
+CHAIR = r"(?:chair(?:man|woman|person)?|conven[eo]r|cadeirydd)"
+"""Who presides, as a pattern."""
+
 OFFICE_KINDS: tuple[str, ...] = (
     "county borough", "county", "district", "borough", "city", "town", "parish", "ward", "community",
 )  # fmt: skip

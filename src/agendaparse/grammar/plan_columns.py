@@ -68,15 +68,19 @@ _KEYWORDS = tuple((role, regex.compile(form)) for role, form in _FORMS)
 _SPACES = regex.compile(r"[\s.:*?]+")
 _BRACKETS = regex.compile(r"\([^()]*\)")
 
-_PLAN_TITLE = regex.compile(
-    r"\b(?:work(?:ing)?[ -]?(?:plan|programme|program)|forward (?:work )?(?:plan|programme)|forward agenda(?: plan)?"
-    r"|forward look|plan of key decisions|schedule of (?:key )?decisions"
+_PLAN = (
+    r"work(?:ing)?[ -]?(?:plan|programme|program)|forward (?:work )?(?:plan|programme)|(?:business|work) planner"
+    r"|plan of key decisions|^(?:forthcoming|schedule of|notice of) .{0,40}\bkey decisions|blaenraglen|rhaglen waith"
+)
+_PLAN_NAMED = regex.compile(rf"\b(?:{_PLAN})\b", regex.IGNORECASE)
+_PLAN_TITLE = regex.compile(  # these may head a minute or a part of a report as well
+    rf"\b(?:{_PLAN}|forward agenda|forward look|schedule of (?:key )?decisions"
     r"|notice of (?:key|forthcoming|intended|intention|executive)\b.{0,30}decisions?"
     r"|forthcoming (?:key |executive )?decisions|key decisions? (?:notice|plan|schedule|document)|agenda plan(?:ner)?"
     r"|meeting planner"
     r"|programme of (?:work|business|meetings and business)"
     r"|future (?:agenda items|meetings and items|work programme|business|items)"
-    r"|executive decision notice|blaenraglen(?: waith)?|rhaglen waith|cynllun gwaith)\b",
+    r"|executive decision notice|cynllun gwaith)\b",
     regex.IGNORECASE,
 )
 _MONTH = r"(?:Jan|Feb|Mar|Apr|May|June?|July?|Aug|Sept?|Oct|Nov|Dec)[a-z]*\.?"
@@ -120,6 +124,11 @@ def plan_role(header: str) -> PlanRole | None:
     bare = _SPACES.sub(" ", _BRACKETS.sub(" ", words)).strip(" -–/|") or words
     found = next((role for role, form in _KEYWORDS if form.search(bare)), None) if len(bare.split()) <= 12 else None
     return found or ("other" if column_role(bare) in ("ref", "group", "status") else None)
+
+
+def names_plan(text: str) -> bool:
+    """Whether a text has one of the names that nothing but a work programme or forward plan has."""
+    return _PLAN_NAMED.search(text) is not None
 
 
 def is_plan_title(text: str) -> bool:

@@ -11,6 +11,7 @@ from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.appendices import APPENDIX
 from agendaparse.grammar.phrases import Phrases, words_of
 
 PartKind = Literal[
@@ -121,7 +122,7 @@ IMPLICATIONS = (
 """Headings of one implication that say so."""
 GROUPS = (
     r"implications\s+and\s+(?:risks?|considerations|comments).{0,30}"
-    r"|appendix\s+\w{1,2}\s*[:–-](?:\s*\w+)?\s*implications"
+    rf"|{APPENDIX}\s+\w{{1,2}}\s*[:–-](?:\s*\w+)?\s*implications"
 )
 """Headings that gather implications, besides those composed of the usual words."""
 

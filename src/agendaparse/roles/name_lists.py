@@ -15,6 +15,7 @@ from agendaparse.document.seat import ASIDE
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import attendance_label, label_before_names
 from agendaparse.grammar.membership_words import COUNCILLOR, party_head, read_section
+from agendaparse.grammar.nothing import says_nobody
 from agendaparse.grammar.people import is_job_title, names_somebody, opens_with_person, parse_role
 from agendaparse.grammar.people_listed import surname
 from agendaparse.grammar.people_titles import name_after_title, post_apart
@@ -27,7 +28,6 @@ STEP = 100.0  # points that columns of a table are thought apart
 RUNNING = 70  # letters of a line that is no entry of a list
 _DITTOS = frozenset(('"', "“", "”", "''", "’’", ",,", "„", "-do-", "do.", "ditto"))
 _KEY = regex.compile(r"\p{Lu}\p{L}{1,3}")  # "AA", beside Ann Ash
-_NOBODY = regex.compile(r"(?:there\s+(?:was|were)\s+)?(?:no|none|nil|nobody)\b(?!\.\s?\d)", regex.IGNORECASE)
 _IN_PROSE = regex.compile(r"[,;]\s(?!(?:\p{Lu}\.?\s?){1,3}$)|\s(?:and|&)\s\p{Lu}\p{Ll}")  # "Ash, J" is one person
 
 
@@ -119,7 +119,7 @@ def _texts(passage: Block) -> list[str]:
 
 def is_entry(text: str) -> bool:
     """Whether a line is one person, with a post behind the name or without, or tells that there is nobody."""
-    return _has_post(text) or _NOBODY.match(text) is not None or "\t" in post_apart(text) or _names(text)
+    return _has_post(text) or says_nobody(text) or "\t" in post_apart(text) or _names(text)
 
 
 def _has_post(text: str) -> bool:

@@ -7,9 +7,10 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in
+from agendaparse.grammar.case_words import CASE_NUMBER, FACTS_OF_A_CASE
 from agendaparse.grammar.item_numbers import named_item
 from agendaparse.grammar.references import find_reference
-from agendaparse.roles.papers.cases import FACTS_OF_A_CASE, HEAD, NUMBER, case_number
+from agendaparse.roles.papers.cases import HEAD, case_number
 from agendaparse.split.paper import Paper
 
 _ABOVE = 4  # of the facts: those that may stand above the number and never close a report
@@ -20,7 +21,7 @@ def cases_in(paper: Paper) -> list[Paper]:
     starts: list[int] = []
     last: str | None = None
     for place, item in enumerate(paper.items):
-        if not isinstance(item, Table) and not NUMBER.match(item.text):
+        if not isinstance(item, Table) and not CASE_NUMBER.match(item.text):
             continue
         texts = [text for other in paper.items[place : place + HEAD] for text in _texts(other)][:HEAD]
         if not isinstance(item, Table) and not any(map(find_reference, texts[:2])):

@@ -29,6 +29,7 @@ from agendaparse.grammar.known import find_known
 from agendaparse.grammar.minutes_words import APOLOGIES_TITLE
 from agendaparse.grammar.people import PersonText, find_people
 from agendaparse.grammar.people_listed import surname
+from agendaparse.grammar.people_words import CHAIR
 from agendaparse.models import Attendance
 from agendaparse.roles.minutes.outline import Heading, Outline
 from agendaparse.roles.minutes.rolls import roll_of
@@ -41,11 +42,10 @@ _TOLD = regex.compile(r"\bapologies\b.{0,60}\bfrom\b|\b(?:substitut(?:e|ing)|dep
 _THEY_WERE = regex.compile(r"(?=(?-i:\p{Ll}))|(?:this|these|they)\s+(?=(?:was|were|had)\b)", regex.IGNORECASE)
 FIRST = 3  # items without a title that may tell who was there
 TITLE = 4  # passages in which the body that met is named
-_CHAIR = r"(?:chair(?:man|woman|person)?|conven[eo]r)"
 _SPOKE = r"(?:then\s+)?(?:\p{Ll}{3,}ed|spoke|began|said|gave|took)\b"
 _OPENED = regex.compile(  # "Cllr Ash, as Chairman of the Council, welcomed everybody"
-    rf"(?:(?<!vice[\s-])\b{_CHAIR}[\s,(:]+(?P<who>[^,.;:()]{{3,40}}?)|"
-    rf"(?P<who>[^,.;:()]{{3,40}}?)\s*[,(]\s*(?:as\s+)?(?:the\s+)?{_CHAIR}(?:\s+of\s+the\s+(?:council|committee|meeting))?)[,)]?\s+{_SPOKE}",
+    rf"(?:(?<!vice[\s-])\b{CHAIR}[\s,(:]+(?P<who>[^,.;:()]{{3,40}}?)|"
+    rf"(?P<who>[^,.;:()]{{3,40}}?)\s*[,(]\s*(?:as\s+)?(?:the\s+)?{CHAIR}(?:\s+of\s+the\s+(?:council|committee|meeting))?)[,)]?\s+{_SPOKE}",
     regex.IGNORECASE,
 )
 _CAME = regex.compile(

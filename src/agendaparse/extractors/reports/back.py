@@ -11,46 +11,26 @@ from agendaparse.document.texts import sources_of
 from agendaparse.extractors.contacts import tells_whom_to_ask
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.appendices import APPENDICES, APPENDIX, read_appendix
+from agendaparse.grammar.appendices import read_appendix
+from agendaparse.grammar.paper_lists import (
+    BEHIND_LIST,
+    LEAD_IN,
+    NONE_LISTED,
+    attached_name,
+    entries_parted,
+    lists_nothing,
+    names_the_law,
+    opens_as_appendix,
+    speaks_of_list,
+)
 from agendaparse.grammar.text import fold, join_lines
 from agendaparse.models.report import BackgroundPaper
 from agendaparse.roles.report.anatomy import Entry, Section
 from agendaparse.roles.report.lists import names_columns
 from agendaparse.roles.report.pieces import is_entire, piece_of, rows_of
 
-_NONE = regex.compile(
-    r"(?:there\s+(?:are|were|is)\s+)?(?:no(?:ne|t\s+applicable|t\s+attached|thing)?|n/a|nil|dim)(?:\s+(?:background|papers?|documents?|appendix|"
-    r"appendices|attached|used|applicable|for|this|report|specific|other|published|relevant|to|the|were|relied|upon|in|preparing|of|as|defined|by)"
-    r"|[^.:]{0,80}act\s*1972)*\W*",
-    regex.IGNORECASE,
-)
-_NO_PAPERS = regex.compile(
-    r"(?:.{0,80}\s)?(?:there\s+are\s+)?no\s+(?:additional\s+)?(?:background\s+)?(?:papers|documents)\b.{0,160}", regex.I
-)
-_ATTACHED = regex.compile(
-    rf"(?P<name>(?:{APPENDIX}|{APPENDICES}|schedule|exhibit)\b.*?)(?:\s*[-–:|]?\s*\b(?P<there>yes|no|none|n/a))?\s*",
-    regex.IGNORECASE,
-)
-_ANSWER = regex.compile(r"(?P<name>.+?)\s*[-–:|]?\s*\b(?P<there>YES|NO|Yes|No|N/A)\s*")
 _URL = regex.compile(r"(?:https?://|www\.)\S+")
-_LEAD_IN = regex.compile(r".{0,400}[:]\s*")
-_STATEMENT = regex.compile(
-    r"(?:the\s+following\b.*|.*\b(?:section\s+100|local\s+government\s+act|access\s+to\s+information)\b.*|.*\bhave\s+been\s+(?:used|relied).*"
-    r"|.*\bwere\s+(?:used|relied|consulted).*)",
-    regex.IGNORECASE,
-)
 _VERB = regex.compile(r"\b(?:is|are|have been)\b", regex.IGNORECASE)
-_LAW = regex.compile(r"\(?section\s+100\w?\s+(?:of\s+)?(?:the\s+)?local\s+government\s+act\s+1972\)?", regex.IGNORECASE)
-_ENDS = regex.compile(  # what may stand behind the list: who signs, what became of the report, who helps to read it
-    r"(?:signed|signature)\s*[(._…]|call[\s-]*in\s+(?:ends|expires|period|deadline)\b"
-    r"|(?:signed|signature|date\s+of\s+publication|date\s+published|published)\s*(?:by\s*)?:|\W*(?:report\s+)?ends?\W*$"
-    r"|the\s+decision\s+will\s+come\s+into\s+force|i\s+(?:approve|agree|confirm)\b"
-    r"|reasons?\s+for\s+(?:inclusion|exemption|being)\s+in\s+part\b"
-    r"|the\s+recommendations?(?:\(s\))?\s+set\s+out\s+above"
-    r"|(?:please\s+contact|if\s+you\s+(?:need|require|would\s+like|have)|this\s+(?:report|document)\s+(?:is|can\s+be))\b",
-    regex.IGNORECASE,
-)
-_STARTS = regex.compile(r"(?=\b(?:Appendix|Annex)\s+(?:\d{1,2}|[A-Z])\b\s*[-–:.])")
 
 
 def appendices_of(labels: Sequence[Entry], sections: Sequence[Section]) -> tuple[tuple[str, ...], list[Block]]:
@@ -59,20 +39,16 @@ def appendices_of(labels: Sequence[Entry], sections: Sequence[Section]) -> tuple
     left: list[Block] = []
     for entry in labels:
         if entry.kind == "appendices":
-            found.extend(filter(None, map(_attached, _parted(entry.texts))))
+            found.extend(filter(None, map(attached_name, entries_parted(entry.texts))))
     for section in sections:
         if section.kind == "appendices":
             _from_list(section, found, left)
         elif section.kind == "background_papers":
-            found.extend(name for piece in section.pieces if is_appendix(piece) and (name := _attached(piece.text)))
+            found.extend(name for piece in section.pieces if is_appendix(piece) and (name := attached_name(piece.text)))
     kept: dict[str, str] = {}
     for name in found:
         kept.setdefault(fold(name), name)
     return tuple(kept.values()), left
-
-
-def _parted(texts: Sequence[str]) -> list[str]:
-    return [part.strip(" ;,") for text in texts for part in _STARTS.split(text) if any(map(str.isalpha, part))]
 
 
 def _from_list(section: Section, found: list[str], left: list[Block]) -> None:
@@ -83,10 +59,12 @@ def _from_list(section: Section, found: list[str], left: list[Block]) -> None:
         text = " ".join(piece.text if is_appendix(piece) else piece.whole for piece in group).strip()
         listed, words = tabled or first.label is not None or _begins(first), len(text.split())
         sentence = words > 12 and text[-1:] == "." and (first.label is None and (not listed or _VERB.search(text)))
-        if _LEAD_IN.fullmatch(text) or sentence or (not listed and (named or words > 40)):
+        if LEAD_IN.fullmatch(text) or sentence or (not listed and (named or words > 40)):
             left.extend(group)
             continue
-        names = [name for part in (_parted([text]) if listed else [text]) if (name := _attached(part)) is not None]
+        names = [
+            name for part in (entries_parted([text]) if listed else [text]) if (name := attached_name(part)) is not None
+        ]
         if not names and len(group) == 1 and not tabled:  # an answer in a column of its own says that there is none
             left.extend(group)
         found.extend(filter(None, names))
@@ -98,17 +76,7 @@ def is_appendix(piece: Block) -> bool:
 
 
 def _begins(piece: Block) -> bool:
-    return _ATTACHED.fullmatch(piece.text) is not None and piece.words > 1
-
-
-def _attached(text: str) -> str | None:
-    """The name of an appendix; None where the entry says that there is none."""
-    match = _ATTACHED.fullmatch(text) or _ANSWER.fullmatch(text)
-    if match is None or match["there"] is None:
-        return text.strip()
-    if match["there"].casefold() != "yes":
-        return None
-    return match["name"].strip(" -–:|") or None
+    return opens_as_appendix(piece.text) and piece.words > 1
 
 
 def background_of(
@@ -149,27 +117,25 @@ def _columns(piece: Block) -> list[str]:
 def _entries(section: Section, left: list[Block]) -> Iterator[list[Block]]:
     """The entries of a list, those in columns by rows; behind the word that there are none stands only who signs."""
     rows = list(rows_of(section.pieces))
-    end = next((index for index, row in enumerate(rows) if _ENDS.match(row[0].text)), len(rows))
-    if rows and len(rows[0]) == 1 and _NONE.fullmatch(rows[0][0].whole):
+    end = next((index for index, row in enumerate(rows) if BEHIND_LIST.match(row[0].text)), len(rows))
+    if rows and len(rows[0]) == 1 and NONE_LISTED.fullmatch(rows[0][0].whole):
         end, said = 0, rows.pop(0)
         left.extend(said if said[0].words > 3 and section.kind == "background_papers" else ())
     left.extend(piece for row in rows[end:] for piece in row)
     for row in rows[:end]:
         entries = [row] if len({piece.seat.place for piece in row}) > 1 else [[piece] for piece in row]
-        yield from (entry for entry in entries if not _NONE.fullmatch(" ".join(piece.whole for piece in entry)))
+        yield from (entry for entry in entries if not NONE_LISTED.fullmatch(" ".join(piece.whole for piece in entry)))
 
 
 def _paper(piece: Block, text: str, found: list[tuple[str, str | None, list[Block]]], left: list[Block]) -> None:
     """Take in a paper with its address, or an address below its paper; a sentence on the list goes to `left`."""
     text = text.strip()
-    words = len(text.split())
-    if not text or _LAW.fullmatch(text):
-        return  # part of the heading: the law that asks for the list
-    if _NONE.fullmatch(text) or (_NO_PAPERS.fullmatch(text) and words < 45):
-        left.extend([piece] if words > 3 else [])
+    if not text or names_the_law(text):
+        return  # part of the heading
+    if lists_nothing(text):
+        left.extend([piece] if len(text.split()) > 3 else [])
         return
-    lead_in = not piece.label and _LEAD_IN.fullmatch(text)
-    if lead_in or tells_whom_to_ask(text) or (words > 9 and _STATEMENT.fullmatch(text)):
+    if (not piece.label and LEAD_IN.fullmatch(text)) or tells_whom_to_ask(text) or speaks_of_list(text):
         left.append(piece)
         return
     links = [link for link in piece.links if not link.startswith("mailto:")]

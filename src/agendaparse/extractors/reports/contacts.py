@@ -9,6 +9,7 @@ from agendaparse.document.texts import sources_of
 from agendaparse.extractors.contacts import Said, gather, united
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.addressed import NONE
 from agendaparse.grammar.contacts import find_emails, find_telephones
 from agendaparse.grammar.label_words import BACK_FIELDS
 from agendaparse.grammar.labels import label_field, read_label
@@ -19,7 +20,6 @@ from agendaparse.models.common import Contact, Person
 from agendaparse.roles.report.anatomy import Anatomy, Entry, Section
 from agendaparse.roles.report.pieces import is_entire, rows_of
 
-_NONE = frozenset(("", "none", "n/a", "not applicable", "tbc", "all", "-", "na", "nil"))
 _HOLDER = regex.compile(
     r"(?:Councillor|Cllr)\b[^,;:]{3,50}[,(–-]\s*(?:the\s+)?(?:Cabinet|Executive|Lead|Portfolio)\s+(?:Portfolio\s+)?(?:Member|Holder)\b"
 )
@@ -74,7 +74,7 @@ def _labelled(labels: Sequence[Entry]) -> Iterator[Said]:
         if kind == "name":
             reached = bool(find_emails(value) or find_telephones(value))
             writes = entry.kind == "report_author" and named(_PARTS.split(value)[0])[0] is not None
-            asked = (entry.kind == "contact" or reached or writes) and fold(value).strip(" .") not in _NONE
+            asked = (entry.kind == "contact" or reached or writes) and fold(value).strip(" .") not in NONE | {"all"}
         if kind is not None and asked:
             for piece, text in zip(entry.pieces, entry.texts, strict=True):
                 for line in [line.text for line in piece.lines] if text == piece.whole and piece.lines else [text]:

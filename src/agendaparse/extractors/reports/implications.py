@@ -17,6 +17,7 @@ from agendaparse.grammar.report_headings import (
 from agendaparse.models.report import EqualityAnswer, Implication
 from agendaparse.roles.report.anatomy import Section
 from agendaparse.roles.report.grids import LONG_LINE, lists_implications
+from agendaparse.roles.report.lists import is_set_as_head
 from agendaparse.roles.report.paragraphs import text_of
 from agendaparse.roles.report.pieces import is_numbered, rows_of, run_in_topic
 
@@ -120,7 +121,7 @@ def _from_tables(section: Section, ctx: Context) -> list[Implication]:
             full = [cell for cell in cells if cell.text and cell.column not in signed]
             if len(full) < 2 or full[0].column != 0 or any(_HEADER.fullmatch(cell.text) for cell in full[1:]):
                 continue
-            if not all(cell.header or cell.bold for cell in full):
+            if not is_set_as_head(full):
                 said = [cell.text for cell in full[1:] if not _RELEVANT.fullmatch(cell.text)]
                 text = " ".join(said) or full[1].text
                 made.append(Implication(kind=tidy_heading(full[0].text), text=text, where=ctx.where(full)))

@@ -10,12 +10,13 @@ from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbering import counts_on
 from agendaparse.grammar.recommending import body_name, read_lead_in, split_lead_in
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import Clause
 from agendaparse.models.report import Recommendation
 from agendaparse.roles.report.anatomy import Section
-from agendaparse.roles.report.pieces import carries_on, is_numbered, same_text
+from agendaparse.roles.report.pieces import is_numbered, same_text
 from agendaparse.roles.report.recommendations import clauses_in, without_own_number
 
 _ELSEWHERE = regex.compile(r"\W*(?:none|n/a|not\s+applicable|(?:as|see)\b.{0,40}\babove)\W*", regex.IGNORECASE)
@@ -81,7 +82,7 @@ def _drafts(section: Section) -> list[_Draft]:
         elif not drafts[-1].parts:
             to, rest = split_lead_in(piece.text)
             drafts[-1].to = drafts[-1].to or to or None
-            if any(carries_on(piece, other) for other in said):  # each clause says again whom it asks
+            if any(counts_on(piece.label, other.label) for other in said):  # each clause says again whom it asks
                 drafts[-1].parts.append(piece)
             elif rest:
                 drafts[-1].parts.append(piece if rest == piece.text else same_text(piece, rest, None))

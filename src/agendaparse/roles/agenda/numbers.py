@@ -12,8 +12,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.agenda_words import is_standing_title
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.minute_numbers import MINUTE_NUMBER, is_minute_number
-from agendaparse.grammar.numbering import Label, parse_label, roman_value
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.numbering import Label, counts_on, parse_label, roman_value
 from agendaparse.layout.make import make_block
 from agendaparse.roles.agenda.columns import is_item_number
 from agendaparse.roles.agenda.entries import in_place_of, is_paged, side_by_side, with_number
@@ -208,7 +207,7 @@ def _counted_lines(entry: Block) -> list[Block]:
     starts: list[tuple[int, str]] = []
     for at, line in enumerate(lines):
         mark = _MARK.match(line.text)
-        if mark is not None and (not starts or _next(starts[-1][1]) == mark[1]):
+        if mark is not None and (not starts or counts_on(starts[-1][1], mark[1])):
             starts.append((at, mark[1]))
     bare = bool(starts) and starts[0][1].isdecimal()
     if len(starts) < (FEWEST_ALONE if bare else 2) or (entry.label is not None and starts[0][0]):
@@ -227,15 +226,10 @@ def _without_first_points(entries: Sequence[Block]) -> Iterator[Block]:
         point = _FIRST_POINT.match(entry.text) if entry.label is not None and entry.label[0].isdecimal() else None
         labels = (one.label for one in entries[at + 1 :] if one.label is not None)
         below = takewhile(lambda label: not label[0].isdecimal(), labels)
-        if point is not None and _next(point[1].strip("(")) in (label.strip("(") for label in below):
+        if point is not None and any(counts_on(point[1].strip("("), label.strip("(")) for label in below):
             yield replace(entry, text="")
             entry.label, entry.text, entry.seat = point[1], entry.text[point.end() :], entry.seat._replace(place=1)
         yield entry
-
-
-def _next(mark: str) -> str:
-    """The mark that follows "3", "b." or "b)"."""
-    return str((whole(mark) or 0) + 1) if mark.isdecimal() else chr(ord(mark[0]) + 1) + mark[1:]
 
 
 def with_running_numbers(entries: Sequence[Block]) -> list[Block]:

@@ -21,6 +21,7 @@ from agendaparse.grammar.bodies import (
 from agendaparse.grammar.contacts import find_emails
 from agendaparse.grammar.dates import MONTHS, find_dates
 from agendaparse.grammar.minutes_words import BODY_NOUNS
+from agendaparse.grammar.people_words import CHAIR
 from agendaparse.grammar.text import fold
 from agendaparse.roles.front.lines import Front
 from agendaparse.roles.front.statements import statements_of
@@ -76,7 +77,7 @@ _KIND = regex.compile(  # "Ordinary Council", "Monthly Meeting of Council"
     regex.IGNORECASE,
 )
 _OFFICE = regex.compile(
-    r"\b(?:clerk|secretary|solicitor|director|officer|chair(?:man|woman|person)?|leader|mayor|manager|head|member)s?\s+(?:to|of|for)\b"
+    rf"\b(?:clerk|secretary|solicitor|director|officer|{CHAIR}|leader|mayor|manager|head|member)s?\s+(?:to|of|for)\b"
     r"|\b(?:chief|deputy)\s+executive(?:$|\s*,)|\bexecutive\s+(?:director|officer|member)\b",
     regex.IGNORECASE,
 )

@@ -7,8 +7,9 @@ from dataclasses import dataclass, field
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.actions import ACTION_BY
 from agendaparse.grammar.decisions import DECIDES, Formula, decision_end, opening_formula
-from agendaparse.grammar.minutes_words import ACTION_BY, BODY, BODY_FOR
+from agendaparse.grammar.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.motions import find_moves
 from agendaparse.grammar.numbering import follows, parse_label
 from agendaparse.grammar.results import find_results

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.nothing import says_nothing
 from agendaparse.roles.minutes.lines import DECIDED, SUBJECT
 from agendaparse.roles.minutes.passages import passage_of
 
@@ -45,7 +46,7 @@ def read_form(table: Table) -> list[Block] | None:
         decided = _DECISION.fullmatch(label) is not None
         for passage in passages:
             passage.kind, passage.bold = "paragraph", False
-            if decided and passage.text.lower().strip(" .") not in ("none", "nil", "n/a"):
+            if decided and not says_nothing(passage.text):
                 passage.take(DECIDED)
         if blocks[1:] and not decided:
             passages[0].text = f"{label} {passages[0].whole}"

@@ -21,6 +21,7 @@ from agendaparse.grammar.minutes_words import (
     item_reference,
 )
 from agendaparse.grammar.motions import tells_move
+from agendaparse.grammar.nothing import says_nobody
 from agendaparse.grammar.people import opens_with_person
 from agendaparse.grammar.results import find_results
 from agendaparse.grammar.votes import parse_side
@@ -48,7 +49,6 @@ _TITLE = regex.compile(
 )
 _ACTION = regex.compile(r"actions?\s*:\s*\S", regex.IGNORECASE)
 _FIGURES = regex.compile(r"\d+")
-_NOBODY = regex.compile(r"(?:none|no|nil)\b", regex.IGNORECASE)
 
 
 def tell_roles(lines: Sequence[Block], listed: Set[int] = frozenset()) -> None:
@@ -167,8 +167,8 @@ def _is_told(lines: Sequence[Block], at: int, end: int) -> bool:
     below = lines[at + 1] if at + 1 < len(lines) else None
     if below is None or below.set_apart or below.text[:1].islower():  # "Apologies: | were sent by"
         return False
-    told = SENTENCE_WORD.search(below.text) or _NOBODY.match(below.text)
-    return item_reference(below.text) is not None or told is not None
+    told = SENTENCE_WORD.search(below.text) is not None or says_nobody(below.text)
+    return item_reference(below.text) is not None or told
 
 
 def _may_head(line: Block) -> bool:

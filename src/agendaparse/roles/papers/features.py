@@ -10,9 +10,9 @@ from agendaparse.document import LaidPage, Table
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates, find_times
+from agendaparse.grammar.label_signs import label_count
 from agendaparse.grammar.paper_words import signs_in
 from agendaparse.roles.papers.cases import case_of
-from agendaparse.roles.papers.labels import label_count
 
 HEAD = 12  # blocks at the head of a paper, where it says what it is
 MOST = 400  # letters of a block at the head that are read: a title is short

@@ -10,18 +10,19 @@ from agendaparse.document import Block, LaidPage, Table
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.appendices import heads_appendix, lists_appendices, names_appendix, read_appendix
+from agendaparse.grammar.attendance_words import tells_present
 from agendaparse.grammar.bodies import is_committee
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.item_numbers import named_item
+from agendaparse.grammar.label_signs import ANY_REPORT_LABEL, END_LABELS, REPORT_OF, label_count
 from agendaparse.grammar.labels import is_generic_title
 from agendaparse.grammar.paper_words import says
-from agendaparse.grammar.plan_columns import is_meeting_date
+from agendaparse.grammar.plan_columns import is_meeting_date, names_plan
 from agendaparse.grammar.report_headings import read_heading
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import whole
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.papers.kinds import kind_of
-from agendaparse.roles.papers.labels import ANY_REPORT_LABEL, END_LABELS, REPORT_OF, any_of, label_count, tells_present
 
 FEW_LABELS = 2  # labels that show a report where it is known to be a paper of an item
 REGISTER = 3  # rows and columns from which a table is a list under headings
@@ -32,14 +33,8 @@ TITLE_BLOCK = 16  # blocks among which the labels of a report stand, a letterhea
 SAME_HEAD = 5  # blocks at the head of two pages that are the same where a title block is printed again
 
 
-_WORK_PLAN = any_of(
-    r"\b(?:forward |committee |annual )?work(?:ing)? ?(?:plan|programme)\b", r"\b(?:business|work) planner\b",
-    r"\bforward (?:work )?(?:plan|programme)\b",
-    r"\bplan of key decisions\b", r"\bblaenraglen\b",
-    r"^(?:forthcoming|schedule of|notice of) .{0,40}\bkey decisions\b",
-)  # fmt: skip
 _FURTHER_PAGE = regex.compile(r"\bpage (?!1\b)\d+", regex.IGNORECASE)
-_ASKS = any_of(r"^(?:\d+\W*)?(?:officer )?recommend(?:ation|ed)s?\b", REPORT_OF.pattern)
+_ASKS = regex.either(r"^(?:\d+\W*)?(?:officer )?recommend(?:ation|ed)s?\b", REPORT_OF.pattern)
 _PART = regex.compile(r"\(?\d{1,2}(?:\.\d{1,2})+[.):]?")
 _NUMBER = regex.compile(r"^\d{1,2}(?:\.\d{0,2})?[.)]?\s+")
 
@@ -83,11 +78,6 @@ def is_appendix(pages: Sequence[LaidPage], title: str | None) -> bool:
 def running_heads(pages: Sequence[LaidPage]) -> list[str]:
     """What stands over the pages, page numbers aside."""
     return [f.text for page in pages for f in page.furniture if f.kind == "running_head"]
-
-
-def is_work_plan_title(text: str) -> bool:
-    """Whether a title names a work plan or forward plan."""
-    return bool(_WORK_PLAN.search(text))
 
 
 def asks_as_report(pages: Sequence[LaidPage]) -> bool:
@@ -137,7 +127,7 @@ def opens_document(page: LaidPage, before: LaidPage | None) -> bool:
         # The signs must stand at the head: the last page of a report has labels too.
         "report": label_count(_texts_for_labels(page)[:TITLE_BLOCK], besides=END_LABELS) >= 3
         or _is_headed_as_report(texts),
-        "work_plan": any(map(is_work_plan_title, texts[:2])) and _plans(page),
+        "work_plan": any(map(names_plan, texts[:2])) and _plans(page),
     }
     appended = is_appendix([page], None)
     if not (appended or any(signs.values())):

@@ -5,8 +5,9 @@ from __future__ import annotations
 from agendaparse.document import Block, LaidPage, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.appendices import read_appendix
+from agendaparse.grammar.appendices import APPENDIX, read_appendix
 from agendaparse.grammar.paper_words import says
+from agendaparse.grammar.people_words import CHAIR
 from agendaparse.grammar.text import fold
 
 LAST = 6  # blocks at the end of minutes among which they close
@@ -15,10 +16,11 @@ BESIDES = 2  # paragraphs that may stand on a sheet beside its table
 LEAST, MOST = 6, 112  # letters of the title of an appendix in a list
 NOTICE_WORDS = 60  # most words of a sheet in place of a paper that is held back
 
-_SIGNED_BY = regex.compile(r"(?:chair(?:man|person|woman)?|signed)\b.{0,30}[.…_]{4,}", regex.IGNORECASE)
-_SIGNED = regex.compile(r"^(?:chair(?:man|person|woman)?|mayor|signed|dated?)\b|[.…_]{4,}", regex.IGNORECASE)
+_SIGNED_BY = regex.compile(rf"(?:{CHAIR}|signed)\b.{{0,30}}[.…_]{{4,}}", regex.IGNORECASE)
+_SIGNED = regex.compile(rf"^(?:{CHAIR}|mayor|signed|dated?)\b|[.…_]{{4,}}", regex.IGNORECASE)
 _HELD_BACK = regex.compile(
-    r"\bdocument is restricted\b|^by virtue of paragraph|\bnot for publication\b|\bexempt (?:report|appendix|paper)\b",
+    r"\bdocument is restricted\b|^by virtue of paragraph|\bnot for publication\b"
+    rf"|\bexempt (?:report|{APPENDIX}|paper)\b",
     regex.IGNORECASE,
 )
 

@@ -8,13 +8,17 @@ from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.appendices import heads_appendix
+from agendaparse.grammar.attendance_words import tells_present
 from agendaparse.grammar.bodies import is_committee
 from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.label_signs import REPORT_OF, title_label
+from agendaparse.grammar.nothing import NOTHING
 from agendaparse.grammar.people import is_person_name
+from agendaparse.grammar.people_words import CHAIR
 from agendaparse.grammar.person import is_job_title
+from agendaparse.grammar.plan_columns import names_plan
 from agendaparse.grammar.report_headings import read_heading
-from agendaparse.roles.papers.first_pages import heads_minutes, is_work_plan_title
-from agendaparse.roles.papers.labels import REPORT_OF, tells_present, title_label
+from agendaparse.roles.papers.first_pages import heads_minutes
 
 REACH = 9  # blocks of a title block in which its labels stand
 MIN_LABELS = 3
@@ -25,7 +29,7 @@ HEAD_LINES = 8  # lines of a head over its title block
 MAX_HEADING = 32  # words
 MAX_CARRIER = 16  # words of the line that names committee and date
 
-_SIGNED = regex.compile(r"^(?:chair(?:man|person|woman)?|signed|dated?|the meeting|none|n/?a)\b", regex.IGNORECASE)
+_SIGNED = regex.compile(rf"^(?:{CHAIR}|signed|dated?|the meeting|{NOTHING})\b", regex.IGNORECASE)
 
 
 def openings_in(items: Sequence[Item]) -> Iterator[int]:
@@ -81,7 +85,7 @@ def _opens(items: Sequence[Item], at: int) -> bool:
     if heads_appendix(text):
         around = (*items[max(0, at - LISTED) : at], *items[at + 1 : at + 1 + LISTED])
         return at + 1 < len(items) and not any(heads_appendix(_text(other).lstrip("• ")) for other in around)
-    return is_work_plan_title(text) and any(isinstance(item, Table) for item in items[at + 1 : at + 3])
+    return names_plan(text) and any(isinstance(item, Table) for item in items[at + 1 : at + 3])
 
 
 def _title_over(items: Sequence[Item], at: int, floor: int) -> int:

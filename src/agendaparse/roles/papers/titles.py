@@ -8,14 +8,15 @@ from itertools import islice, takewhile
 from agendaparse.document import Block, LaidPage, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.appendices import read_appendix
+from agendaparse.grammar.attendance_words import tells_present
 from agendaparse.grammar.bodies import is_committee, is_council_name
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.item_numbers import named_item
+from agendaparse.grammar.label_signs import REPORT_OF
 from agendaparse.grammar.label_words import Field
 from agendaparse.grammar.labels import read_label
 from agendaparse.grammar.text import fold
 from agendaparse.models.section import SectionKind
-from agendaparse.roles.papers.labels import REPORT_OF, tells_present
 
 DISPLAY = 14.0  # points: type that no body is set in
 TITLE_WORDS = 16  # words of a form's title, at most

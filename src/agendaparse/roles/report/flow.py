@@ -11,9 +11,9 @@ from agendaparse.document.seat import GridKind
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.addressed import as_name, body_and_date
 from agendaparse.grammar.bodies import is_committee, is_council_name
+from agendaparse.grammar.label_signs import REPORT_OF
 from agendaparse.grammar.labels import is_protective_marking, label_field
 from agendaparse.grammar.text import join_lines
-from agendaparse.roles.papers.labels import REPORT_OF
 from agendaparse.roles.report.grids import grid_kind, opens_report, parts_of
 from agendaparse.roles.report.headings import tell_headings
 from agendaparse.roles.report.labels import tell_labels

@@ -7,16 +7,8 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Table
 from agendaparse.grammar.named_posts import named
-from agendaparse.roles.report.pieces import (
-    Flow,
-    carries_on,
-    is_heading,
-    is_numbered,
-    kind_headed,
-    known_heading,
-    rows_of,
-    stem,
-)
+from agendaparse.grammar.numbering import counts_on
+from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, kind_headed, known_heading, rows_of, stem
 from agendaparse.roles.series import figures_of
 
 _MOST = 14  # words of a heading
@@ -54,7 +46,8 @@ def _counted(short: Sequence[tuple[Block, Block]], flow: Flow) -> list[Block]:
     told = [piece for piece, _ in short if id(piece) in first or (plain and is_heading(piece))]
     found: list[Block] = []
     for piece, below in short:
-        text_under = id(piece) in first | over_table or not carries_on(piece, below)
+        listed = counts_on(piece.label, below.label) and below.words < _PARAGRAPH
+        text_under = id(piece) in first or id(piece) in over_table or not listed
         turn, *last = (figures_of(stem(one.numeral)) for one in (piece, *found[-1:]))
         again = id(piece) not in first and bool(last) and turn <= last[0]  # in a list of its own
         if text_under and not again and any(_counts_with(piece, one) for one in told):

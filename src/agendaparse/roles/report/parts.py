@@ -10,6 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.contacts import find_emails, find_telephones
 from agendaparse.grammar.labels import is_generic_title, read_label
 from agendaparse.grammar.named_posts import opens_contact
+from agendaparse.grammar.numbering import counts_on
 from agendaparse.grammar.report_headings import heads_case_part, read_heading
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.anatomy import Anatomy, Section, SectionKind, set_levels
@@ -20,7 +21,6 @@ from agendaparse.roles.report.label_reader import LabelReader
 from agendaparse.roles.report.lists import entries_in, listed_in
 from agendaparse.roles.report.pieces import (
     Flow,
-    carries_on,
     heading_words,
     is_footnote,
     is_heading,
@@ -196,7 +196,7 @@ class _Walker(LabelReader):
         if asked is None or self.section is None or self.section.kind != "reason" or not self.section.run_in:
             return False
         clause = last_clause(asked)
-        if clause is None or piece.label is None or not carries_on(clause, piece):
+        if clause is None or piece.label is None or not counts_on(clause.label, piece.label):
             return False
         self.section = asked
         asked.items.append(piece)

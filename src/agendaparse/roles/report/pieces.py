@@ -9,7 +9,6 @@ from functools import lru_cache
 from agendaparse.document import Block, Seat, Table
 from agendaparse.document.seat import ALONE
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.numbering import follows, parse_label
 from agendaparse.grammar.report_headings import (
     HeadingText,
     PartKind,
@@ -137,13 +136,6 @@ def heading_words(piece: Block) -> tuple[str | None, str]:
     """Number and words of a heading."""
     number, text = split_number(piece.text)
     return piece.numeral or number, tidy_heading(text)
-
-
-def carries_on(clause: Block, piece: Block) -> bool:
-    """Whether the number or letter of a piece is the next one behind that of a clause, at its level."""
-    before = parse_label(f"{clause.label} x")
-    after = parse_label(f"{piece.label} x", before)
-    return before is not None and after is not None and before.style == after.style and follows(before, after)
 
 
 def run_in_topic(piece: Block) -> tuple[str, str] | None:

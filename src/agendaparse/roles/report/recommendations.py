@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block
-from agendaparse.grammar.numbering import Label, parse_label
-from agendaparse.roles.report.pieces import carries_on, is_numbered, same_text
+from agendaparse.grammar.numbering import Label, counts_on, parse_label
+from agendaparse.roles.report.pieces import is_numbered, same_text
 
 _DEEPER = 8.0  # points a clause stands right of the one it is under
 
@@ -18,7 +18,7 @@ def without_own_number(parts: list[Block]) -> list[Block]:
     if first is None or not is_numbered(first) or (first.label or "")[-1] == ")" or len(_outermost(parts)) > 1:
         return parts
     inner = parse_label(first.text)
-    if inner is None or not any(carries_on(same_text(first, "", inner.raw), part) for part in parts[1:]):
+    if inner is None or not any(counts_on(inner.raw, part.label) for part in parts[1:]):
         return [same_text(first, first.text), *parts[1:]]
     edge = next(part.edge for part in parts[1:] if part.label)
     return [

@@ -1,0 +1,30 @@
+"""What stands at the head of a report on an application: its number, and the facts of the case."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+
+CASE_NUMBER = regex.either(
+    r"^(?:(?:planning|licensing|listed building) )?(?:application|app\.?|case|reference|ref\.?)"
+    r"(?: (?:no|number|ref|reference))?\b"
+)
+# Those that may stand above the number come first.
+FACTS_OF_A_CASE = tuple(
+    regex.either(form)
+    for form in (
+        r"^(?:application )?(?:site|location|address)\b(?! (?:description|visit|and))",
+        r"^(?:proposal|proposed|development|description(?: of (?:development|proposal))?(?: ?:|$))",
+        r"^(?:applicant|agent)\b",
+        r"^(?:ward|parish|electoral division)\b",
+        r"^(?:case |planning |contact )?officer\b",
+        r"^(?:officer )?recommendation\b",
+        r"^(?:date (?:valid|received|registered)|valid date|expiry date|target date|date of (?:receipt|validation))\b",
+    )
+)
+CASE_OVER = regex.either(
+    r"^appeals?\b|^appellant\b|^inspector\b",
+    r"^(?:date of decision|decision (?:date|issued|made))\b",
+    r"^decision ?(?:[:–-] ?)?(?:$|(?:conditional(?:ly)? )?"
+    r"(?:approv|grant|refus|permit|permission|withdrawn|no objection|dismiss))",
+)
+"""An appeal, or an entry of the list of what officers decided, tells of a case that is over."""

@@ -1,0 +1,21 @@
+"""The words by which a paper says that there is nothing to tell under a label, English and Welsh."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+
+NOTHING = r"(?:none|nil|n/?a|not\s+applicable|dim)"
+"""As a pattern."""
+
+_ALONE = regex.compile(rf"[\s.]*(?:{NOTHING}|[-–—]+)[\s.]*", regex.IGNORECASE)
+_NOBODY = regex.compile(r"(?:there\s+(?:was|were)\s+)?(?:no|nobody|none|nil|dim)\b(?!\.\s?\d)", regex.IGNORECASE)
+
+
+def says_nothing(text: str) -> bool:
+    """Whether a text is such a word, or a dash, and no more."""
+    return _ALONE.fullmatch(text) is not None
+
+
+def says_nobody(text: str) -> bool:
+    """Whether a text opens by saying that there is nobody to name: "None received"; "No. 4" is a number."""
+    return _NOBODY.match(text) is not None
