@@ -132,7 +132,7 @@ def _row_entries(cells: Sequence[Cell], roles: dict[int, str], seat: Seat) -> li
         for below in made[1:2]:  # a lettered sub-item begins in the row of its number
             below.sources, below.seat = (*below.sources, number), seat._replace(place=1)
     for role in (PAGES, CONTACT) if made else ():
-        made[0].hang(role, *held[role])
+        made[0].hang(role, *(block.copy() for block in held[role]))
         made[0].sources += tuple(held[role])
     return made
 
@@ -158,11 +158,12 @@ def _add_loose(entries: list[Block], blocks: Sequence[Block], columns: LooseColu
         columns = loose_columns(here, columns)
         column: list[tuple[str, Block, Block]] = []
         for block in here:
-            for role, part in columns.parted(block):
+            parts = list(columns.parted(block))
+            for role, part in parts:
                 if role == "title":
                     _add_title(found, part, block)
                 else:
-                    column.append((role, part, block))
+                    column.append((role, replace(part, sources=(block,)) if len(parts) == 1 else part, block))
         for role, part, origin in column:
             owner = _owner(found, part)
             if owner is not None and role != "other":

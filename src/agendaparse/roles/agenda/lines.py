@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from itertools import dropwhile, takewhile
 
 from agendaparse.document import Block, Item, Role
+from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.agenda_words import (
     ends_agenda,
@@ -101,7 +102,18 @@ def read_agenda(items: Iterable[Item], *, supplement: bool = False) -> Agenda:
     if series:
         _Judge(entries, series, heading).mark()
         mark_sub_items(entries, some=supplement)
+    _note_roles(entries)
     return Agenda(entries, series, supplement)
+
+
+def _note_roles(entries: Sequence[Block]) -> None:
+    """Let a block that holds a title and its description be the title, and one beside it what its column holds."""
+    for entry in entries:
+        if entry.role is not None and entry.is_a(ITEM, SUB_ITEM):
+            entry.take(entry.role)
+    for column in (PAGES, CONTACT):
+        for block in sources_of(one for entry in entries if entry.role for one in entry.hung(column)):
+            block.role = Role(column, "stands in that column beside an item")
 
 
 def _listed_once(entries: Sequence[Block]) -> Sequence[Block]:

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from agendaparse.document import Block
+from agendaparse.document import Block, Role
+from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.actions import ACTION_BY
 from agendaparse.grammar.decisions import DECIDES, Formula, decision_end, opening_formula
@@ -99,7 +100,19 @@ def find_decisions(body: Sequence[Block], paragraphs: Sequence[Paragraph]) -> li
         found = [one for one in found if one.formula.shouted or one.formula.verb != "agreed" or one.first.label is None]
     # "Cabinet noted the report" opens the story of an item that decides more.
     last = max((one.start for one in found if not one.formula.whole), default=0)
-    return [one for one in found if one.start >= last or not one.formula.whole]
+    found = [one for one in found if one.start >= last or not one.formula.whole]
+    _note_roles(body, found)
+    return found
+
+
+def _note_roles(body: Sequence[Block], decisions: Sequence[Decision]) -> None:
+    """Note on the page which blocks carry a decision on, and which have its words and are none."""
+    held = {id(block) for one in decisions for block in sources_of([one.first, *one.members])}
+    for block in sources_of(body):
+        if id(block) in held and not block.is_a("decision", "item heading"):
+            block.role = Role("decision", "leads into a decision, or carries one on", "paragraph")
+        elif id(block) not in held and block.is_a("decision"):
+            block.role = Role("paragraph", "its words of decision are told or quoted", "decision")
 
 
 def _is_quoted(passage: Block) -> bool:
