@@ -1,6 +1,7 @@
-"""Fit the weights that tell what a paper is, or compare them with the rules they are held against.
+"""Fit the weights of `roles`, or hold them against the rules; each council is left out once.
 
-`fit` writes the weights; `compare` leaves each body out once and prints what is then told wrong.
+`fit` writes the weights that tell what a paper is. `compare` prints which papers are then told wrong, and for each
+role of a block how rules and weights do, council by council.
 """
 
 from __future__ import annotations
@@ -13,8 +14,9 @@ from pathlib import Path
 from agendaparse.roles.papers.features import features
 from agendaparse.roles.papers.kinds import ranked
 from tests.conftest import ROOT
-from tests.training.labelled import labelled
-from tests.training.regression import even_shares, fit
+from tests.training.blocks import compare, labelled_blocks, mean_of, weights_win
+from tests.training.labelled import Labelled, labelled
+from tests.training.regression import Weights, even_shares, fit
 
 WEIGHTS = ROOT / "src/agendaparse/roles/papers/kinds.json"
 
@@ -23,29 +25,56 @@ def main() -> None:
     """Read the papers and fit."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("task", choices=("fit", "compare"))
+    parser.add_argument("--only", choices=("kinds", "blocks"), help="compare one of the two")
     parser.add_argument("--keep", type=Path, help="folder for laid-out files: the next run is then quick")
     args = parser.parse_args()
-    found = list(labelled(args.keep))
-    samples = [(features(paper.pages, first=paper.first, title=paper.title), paper.kind) for paper in found]
-    groups = [(paper.body, paper.kind) for paper in found]
-    shares = even_shares(groups)
     if args.task == "fit":
-        WEIGHTS.write_text(json.dumps(fit(samples, shares), indent=1, sort_keys=True) + "\n", "utf8")
-        print(f"{len(samples)} papers of {len({body for body, _ in groups})} bodies")
+        kinds = Kinds(list(labelled(args.keep)))
+        WEIGHTS.write_text(json.dumps(kinds.fitted(), indent=1, sort_keys=True) + "\n", "utf8")
+        print(f"{len(kinds.papers)} papers of {len({paper.body for paper in kinds.papers})} bodies")
         return
-    right: dict[str, Counter[bool]] = defaultdict(Counter)
-    for left_out in sorted({body for body, _ in groups}):
-        seen = [at for at, (body, _) in enumerate(groups) if body != left_out]
-        weights = fit([samples[at] for at in seen], [shares[at] for at in seen])
-        for at, (body, kind) in enumerate(groups):
-            if body == left_out:
-                told = ranked(samples[at][0], weights)
-                right[kind][told[0][0] == kind] += 1
-                if told[0][0] != kind:
-                    best = ", ".join(f"{name} {share:.2f}" for name, share in told[:3])
-                    print(f"{found[at].name} page {found[at].pages[0].number}: {kind}, told {best}")
-    for kind, counts in sorted(right.items()):
-        print(f"{kind:18} {counts[True]:4} of {counts.total():4} right")
+    if args.only != "blocks":
+        Kinds(list(labelled(args.keep))).compare()
+    if args.only != "kinds":
+        compare_blocks(args.keep)
+
+
+class Kinds:
+    """Papers whose kind is known, with their features."""
+
+    def __init__(self, papers: list[Labelled]) -> None:
+        self.papers = papers
+        self.samples = [(features(one.pages, first=one.first, title=one.title), one.kind) for one in papers]
+        self.shares = even_shares([(one.body, one.kind) for one in papers])
+
+    def fitted(self, left_out: str | None = None) -> Weights:
+        seen = [at for at, paper in enumerate(self.papers) if paper.body != left_out]
+        return fit([self.samples[at] for at in seen], [self.shares[at] for at in seen])
+
+    def compare(self) -> None:
+        right: dict[str, Counter[bool]] = defaultdict(Counter)
+        for left_out in sorted({paper.body for paper in self.papers}):
+            weights = self.fitted(left_out)
+            for paper, (found, kind) in zip(self.papers, self.samples, strict=True):
+                if paper.body == left_out:
+                    told = ranked(found, weights)
+                    right[kind][told[0][0] == kind] += 1
+                    if told[0][0] != kind:
+                        best = ", ".join(f"{name} {share:.2f}" for name, share in told[:3])
+                        print(f"{paper.name} page {paper.pages[0].number}: {kind}, told {best}")
+        for kind, counts in sorted(right.items()):
+            print(f"{kind:18} {counts[True]:4} of {counts.total():4} right")
+
+
+def compare_blocks(keep: Path | None) -> None:
+    """Print F1 by council for each role, and who is to decide it."""
+    for role, samples in labelled_blocks(keep).items():
+        scores = compare(samples)
+        print(f"\n{role}: {sum(sample.gold for sample in samples)} of {len(samples)} blocks")
+        print(f"{'':24} {'rules':>9} {'left out':>9} {'seen':>9}")
+        for council, row in (*scores.items(), (f"mean of {len(scores)}", mean_of(scores.values()))):
+            print(f"{council:24}", *(f"{value:9.2f}" for value in row))
+        print("the weights win" if weights_win(scores.values()) else "the rules stay")
 
 
 if __name__ == "__main__":

@@ -55,9 +55,10 @@ def labelled(keep: Path | None = None) -> Iterator[Labelled]:
     for name, body, path, facts in _files():
         if not (cuts := _cuts(facts)):
             continue
-        laid = _laid(path, keep)
+        laid = laid_out(path, keep)
         if laid is None:
             continue
+        cut_openings(laid)
         for at, (kind, first, last) in enumerate(cuts):
             pages = [page for page in laid.pages if first <= page.number <= (last or page.number)]
             if kind != "blank" and any(page.items for page in pages):
@@ -101,7 +102,8 @@ def _cuts(facts: Mapping[str, Any]) -> list[tuple[str, int, int | None]]:
     return [(filled.pop() if filled else "other", 1, None)]
 
 
-def _laid(path: Path, keep: Path | None) -> LaidDocument | None:
+def laid_out(path: Path, keep: Path | None) -> LaidDocument | None:
+    """A file after layout, from the folder `keep` where it lies there; None where it cannot be read."""
     kept = keep / hashlib.sha256(path.read_bytes()).hexdigest()[:16] if keep else None
     if kept is not None and kept.exists():
         found: LaidDocument = pickle.loads(kept.read_bytes())
@@ -111,7 +113,6 @@ def _laid(path: Path, keep: Path | None) -> LaidDocument | None:
     except Exception as error:  # a file that cannot be read costs one paper, not the run
         print(f"not read: {path}: {error}", file=sys.stderr)
         return None
-    cut_openings(laid)
     if kept is not None:
         kept.parent.mkdir(parents=True, exist_ok=True)
         kept.write_bytes(pickle.dumps(laid))

@@ -14,13 +14,19 @@ DECIMALS = 2
 STEPS = 3000
 
 
-def fit(samples: Sequence[tuple[Mapping[str, float], str]], shares: Sequence[float], penalty: float = 0.002) -> Weights:
+def fit(
+    samples: Sequence[tuple[Mapping[str, float], str]],
+    shares: Sequence[float],
+    penalty: float = 0.002,
+    steps: int = STEPS,
+) -> Weights:
     """Fit weights by which the right kind of each sample has the highest sum.
 
     Args:
-        samples: Features and kind of each paper.
+        samples: Features and kind of each paper or block.
         shares: How much each sample counts.
         penalty: What large weights cost; without it papers that were never seen are judged too surely.
+        steps: How often the weights are moved at most.
     """
     names = sorted({name for found, _ in samples for name in found})
     kinds = sorted({kind for _, kind in samples})
@@ -30,7 +36,7 @@ def fit(samples: Sequence[tuple[Mapping[str, float], str]], shares: Sequence[flo
     weights = np.zeros((len(names), len(kinds)))
     ahead = weights
     rate = 1.0 / (0.5 * float(np.linalg.norm(x * np.sqrt(share), 2)) ** 2 + penalty)
-    for step in range(STEPS):  # Nesterov's accelerated descent
+    for step in range(steps):  # Nesterov's accelerated descent
         scores = x @ ahead
         likely = np.exp(scores - scores.max(axis=1, keepdims=True))
         likely /= likely.sum(axis=1, keepdims=True)

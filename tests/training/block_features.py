@@ -1,0 +1,95 @@
+"""What speaks for a role of a block, as numbers: its look and place, the series of its number, the vocabularies.
+
+They stand here, and not in the library, as long as no weights win with them.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from statistics import fmean, median
+
+from agendaparse.document import Block
+from agendaparse.grammar.attendance_words import attendance_label
+from agendaparse.grammar.decisions import find_formulas, opening_formula
+from agendaparse.grammar.minutes_words import STANDING_ITEMS
+from agendaparse.grammar.numbering import parse_label
+from agendaparse.grammar.pages import find_page_range
+from agendaparse.grammar.paper_words import signs_in
+from agendaparse.grammar.people import opens_with_person
+from agendaparse.grammar.report_headings import heading_kind, split_number
+from agendaparse.roles.minutes.titles import SENTENCE_WORD
+from agendaparse.roles.series import INDENTED, Numbered, counted, find_series
+
+Features = dict[str, float]
+
+LOOKS = ("bold", "italic", "underlined", "capitals", "centred", "bullet", "lead")
+LENGTHS = (3, 8, 16, 40)  # words
+SHARED = ("standing", "in the series", "sentence", "numbered")
+"""What counts for a block when others that are set like it have it."""
+
+
+def block_features(blocks: Sequence[Block]) -> list[Features]:
+    """The features of each block of a paper: its own, its neighbours', and those of all that are set like it."""
+    series = _series(blocks)
+    size, left = median(block.size for block in blocks), median(block.left for block in blocks)
+    own = [_own(block, size, left) | {"in the series": float(at in series)} for at, block in enumerate(blocks)]
+    alike: dict[object, list[Features]] = defaultdict(list)
+    for block, found in zip(blocks, own, strict=True):
+        alike[_setting(block)].append(found)
+    shared = {
+        setting: {f"alike: {name}": fmean(one.get(name, 0.0) for one in group) for name in SHARED}
+        | {"alike: few": float(len(group) < 3), "alike: most": len(group) / len(blocks)}
+        for setting, group in alike.items()
+    }
+    made: list[Features] = []
+    under = None
+    for at, block in enumerate(blocks):
+        found = {"always": 1.0, "place": at / len(blocks), f"under {under}": 1.0} | own[at] | shared[_setting(block)]
+        for side, other in (("above", at - 1), ("below", at + 1)):
+            if 0 <= other < len(blocks):
+                found |= {f"{side}: {name}": value for name, value in own[other].items()}
+        made.append(found)
+        kind = heading_kind(split_number(block.text)[1].partition(":")[0])
+        under = kind or (None if block.kind == "heading" else under)
+    return made
+
+
+def _own(block: Block, size: float, left: float) -> Features:
+    text = block.text
+    label = parse_label(block.label or "")
+    holds = {name: bool(getattr(block, name)) for name in LOOKS} | {
+        block.kind: True,
+        f"label {label.kind}{label.style}" if label else "no label": True,
+        "numbered": block.numeral is not None or text[:1].isdecimal(),
+        "larger": block.size > size,
+        "smaller": block.size < size,
+        "set in": block.left > left + INDENTED,
+        "set out": block.left < left - INDENTED,
+        f"ends in {text[-1] if text[-1] in '.:;,' else 'a word'}": True,
+        "opens small": text[0].islower(),
+        "standing": STANDING_ITEMS.search(text[:60]) is not None,
+        "sentence": SENTENCE_WORD.search(text[:80]) is not None,
+        "person": opens_with_person(text),
+        "attendance": attendance_label(text) is not None,
+        "pages": find_page_range(text) is not None,
+        "opens a decision": opening_formula(text, set_apart=block.set_apart) is not None,
+        "holds a decision": bool(find_formulas(text, set_apart=block.set_apart)),
+    }
+    holds |= {f"up to {most} words": block.words <= most for most in LENGTHS} | dict.fromkeys(signs_in(text), True)
+    return {name: 1.0 for name, so in holds.items() if so}
+
+
+def _setting(block: Block) -> object:
+    return block.look, bool(block.lead), block.numeral is not None, round(block.left / INDENTED)
+
+
+def _series(blocks: Sequence[Block]) -> set[int]:
+    """The blocks whose numbers are the longest series of the paper."""
+    lines: list[Numbered] = []
+    for at, block in enumerate(blocks):
+        label = parse_label(block.whole)
+        if label is not None and label.kind != "bullet":
+            marks = frozenset(["apart"] if block.set_apart or block.lead else [])
+            lines.append(Numbered(at, label.value, *counted(label), marks, block.left, block.size, 0.1 + len(marks)))
+    return {line.at for line in find_series(lines)[0]}

@@ -1,0 +1,103 @@
+"""The rules that give blocks their roles, held against weights that were fitted without the council in question."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from pathlib import Path
+from statistics import fmean
+from typing import NamedTuple
+
+from agendaparse.api import gather
+from agendaparse.document import LaidDocument
+from agendaparse.document.texts import blocks_in
+from agendaparse.roles.papers.kinds import ranked
+from tests.gate.papers import papers
+from tests.training.block_features import Features, block_features
+from tests.training.gold_roles import TASKS, Gold
+from tests.training.labelled import laid_out
+from tests.training.regression import Weights, fit
+
+PENALTY, STEPS = 0.0002, 500
+
+
+class Sample(NamedTuple):
+    """A block: whose paper it stands in, what speaks for a role, and whether it has it by the gold and by the rules."""
+
+    council: str
+    features: Features
+    gold: bool
+    ruled: bool
+
+
+class Scores(NamedTuple):
+    """F1 for the blocks of a council: by the rules, by weights fitted on the others, and by weights fitted on all."""
+
+    rules: float
+    left_out: float
+    seen: float
+
+
+def labelled_blocks(keep: Path | None = None) -> dict[str, list[Sample]]:
+    """For each role the blocks of all real papers whose gold tells of it; made anew, for no text is stored."""
+    found: dict[str, list[Sample]] = {role: [] for role in TASKS}
+    for paper in papers():
+        if paper.wide or paper.body == paper.suite or (laid := laid_out(paper.path, keep)) is None:
+            continue
+        for role, samples in samples_of(paper.body, laid, paper.gold):
+            found[role] += samples
+    return found
+
+
+def samples_of(council: str, laid: LaidDocument, gold: Gold) -> Iterator[tuple[str, list[Sample]]]:
+    """The blocks of one file for each role that its gold tells of."""
+    sections = gather(laid).sections  # by which the rules give each block its role
+    for role, task in TASKS.items():
+        spans = [(one.first_page, one.last_page) for one in sections if one.kind == task.kind]
+        pages = [
+            page
+            for page in laid.pages
+            if any(first <= page.number <= last if first and last else len(sections) == 1 for first, last in spans)
+        ]
+        blocks = [block for page in pages for block in blocks_in(page.items) if sum(map(str.isalpha, block.text)) > 2]
+        if blocks and (labels := task.label(gold, blocks)):
+            found = block_features(blocks)
+            yield role, [Sample(council, found[at], so, blocks[at].is_a(*task.roles)) for at, so in labels.items()]
+
+
+def compare(samples: Sequence[Sample]) -> dict[str, Scores]:
+    """Rules against weights, council by council, each left out once."""
+    seen = fitted(samples)
+    found: dict[str, Scores] = {}
+    for council in sorted({sample.council for sample in samples if sample.gold}):
+        own = [sample for sample in samples if sample.council == council]
+        others = fitted([sample for sample in samples if sample.council != council])
+        answers = ([one.ruled for one in own], *([says(by, one.features) for one in own] for by in (others, seen)))
+        found[council] = Scores(*(_f1(own, told) for told in answers))
+    return found
+
+
+def weights_win(scores: Iterable[Scores]) -> bool:
+    """Whether weights are to decide: they win on councils left out, and lose nothing on those seen."""
+    mean = mean_of(scores)
+    return mean.left_out > mean.rules and mean.seen >= mean.rules
+
+
+def mean_of(scores: Iterable[Scores]) -> Scores:
+    return Scores(*map(fmean, zip(*scores, strict=True)))
+
+
+def fitted(samples: Sequence[Sample]) -> Weights:
+    """Weights for one role; the blocks of a council that has many count less each."""
+    counts = Counter(sample.council for sample in samples)
+    shares = [counts[sample.council] ** -0.5 for sample in samples]
+    return fit([(sample.features, "yes" if sample.gold else "no") for sample in samples], shares, PENALTY, STEPS)
+
+
+def says(weights: Weights, features: Features) -> bool:
+    return str(ranked(features, weights)[0][0]) == "yes"
+
+
+def _f1(samples: Sequence[Sample], told: Sequence[bool]) -> float:
+    right = sum(sample.gold and answer for sample, answer in zip(samples, told, strict=True))
+    return 2 * right / (sum(told) + sum(sample.gold for sample in samples))

@@ -1,0 +1,61 @@
+"""Blocks are labelled from the words of the gold, and weights are held against rules fairly."""
+
+from __future__ import annotations
+
+import json
+
+from agendaparse.document import Block
+from fixtures.render.manifest import load
+from fixtures.render.stored import stored
+from tests.training.blocks import Sample, Scores, compare, fitted, samples_of, weights_win
+from tests.training.gold_roles import TASKS, headed
+from tests.training.labelled import laid_out
+
+LINES = [
+    "Present: Councillors Ash and Elm",
+    "Apologies",
+    "Finance was spoken of by the clerk before the meeting began.",
+    "24/7 Finance",
+    "It was resolved that the bill for the pond be paid.",
+    "Councillor Ash thanked all who had cleaned the pond.",
+    "Trees: the oak in the lane is dying.",
+    "It was resolved that the oak in the lane be felled.",
+]
+BLOCKS = [Block(text=line) for line in LINES]
+
+
+def test_titles_are_found_in_their_order_behind_numbers_and_before_text() -> None:
+    assert headed(["Apologies", "Planning", "Finance", "Trees"], BLOCKS) == {0: 1, 2: 3, 3: 6}
+
+
+def test_blocks_of_an_item_whose_decisions_the_gold_leaves_open_have_no_label() -> None:
+    items = [{"title": "Finance", "resolutions": [{"text": "that the bill for the pond be paid."}]}, {"title": "Trees"}]
+    assert TASKS["decision"].label({"minutes": [{"items": items}]}, BLOCKS) == {4: True, 5: False}
+
+
+def test_the_rules_agree_with_the_labels_of_a_pack_that_is_read_right() -> None:
+    pack = load("brackenshire-scrutiny")
+    laid = laid_out(stored(pack, "pack.pdf"), None)
+    assert laid is not None
+    found = dict(samples_of("brackenshire", laid, json.loads(pack.expected("pack.pdf").read_text("utf8"))))
+    assert set(found) == set(TASKS)
+    for role, samples in found.items():
+        assert any(one.gold for one in samples), role
+        assert sum(one.gold != one.ruled for one in samples) <= 1, role
+
+
+def council(name: str, mark: str) -> list[Sample]:
+    """Headings that one mark tells, which the rules all miss, and running text."""
+    return [Sample(name, {"always": 1.0, mark: 1.0}, True, False), *[Sample(name, {"always": 1.0}, False, False)] * 3]
+
+
+def test_a_council_is_told_by_the_weights_of_the_others_alone() -> None:
+    samples = [*council("Ash", "bold"), *council("Elm", "bold"), *council("Fir", "underlined")]
+    assert compare(samples) == {"Ash": (0.0, 1.0, 1.0), "Elm": (0.0, 1.0, 1.0), "Fir": (0.0, 0.0, 1.0)}
+    assert fitted(samples) == fitted(samples)
+
+
+def test_weights_must_win_on_councils_left_out_and_lose_nothing_on_those_seen() -> None:
+    assert weights_win([Scores(0.8, 0.9, 0.8)])
+    assert not weights_win([Scores(0.8, 0.8, 1.0)])
+    assert not weights_win([Scores(0.8, 0.9, 0.7)])
