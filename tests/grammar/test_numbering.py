@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agendaparse.grammar.numbering import Label, follows, parse_label, resolve, roman_value
+from agendaparse.grammar.numbering import Label, counts_on, follows, parse_label, resolve, roman_value
 
 
 @pytest.mark.parametrize(
@@ -167,3 +167,12 @@ def test_any_line_is_read_without_error(line: str) -> None:
     if label is not None:
         assert label.raw in line
         assert label.end <= len(line)
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "want"),
+    [("a)", "b)", True), ("(h)", "(i)", True), ("9", "10", True), ("2.1", "2.2", True), ("a)", "b.", False),
+     ("1.", "3.", False), ("1.", None, False)],
+)  # fmt: skip
+def test_a_printed_label_counts_on_in_its_own_style(before: str, after: str | None, want: bool) -> None:
+    assert counts_on(before, after) is want

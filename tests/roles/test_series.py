@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
 from agendaparse.grammar.numbering import parse_label
@@ -17,7 +19,11 @@ def series(text: str) -> tuple[list[Numbered], list[Numbered]]:
         label = parse_label(f"{number.strip('*')}. X") or parse_label(f"{number.strip('*')} X")
         assert label is not None
         marks = frozenset(("bold",) if "*" in number else ())
-        lines.append(Numbered(at, label.value, *counted(label, running.get(at)), marks, 72.0, 11.0, 0.1 + len(marks)))
+        lines.append(
+            Numbered(
+                at, label.value, *counted(replace(label, count=running.get(at))), marks, 72.0, 11.0, 0.1 + len(marks)
+            )
+        )
     return lines, find_series(lines)[0]
 
 

@@ -303,8 +303,9 @@ def _after_run_in(section: Section, piece: Block) -> bool:
 def _ended_beside(section: Section, piece: Block) -> bool:
     """Whether a part is told in one row of a title block, beside its heading, and a piece begins the next row."""
     heading = section.heading
-    framed = heading is not None and heading.seat.grid == piece.seat.grid == "labels" and not piece.seat.place
-    return framed and any(one.seat.place and one.seat.row == heading.row for one in section.pieces)  # type: ignore[union-attr]
+    if heading is None or not heading.seat.grid == piece.seat.grid == "labels" or piece.seat.aside:
+        return False
+    return any(one.seat.aside and one.seat.row == heading.seat.row for one in section.pieces)
 
 
 STEPS: tuple[tuple[Callable[[_Walker, int, Block], bool], str], ...] = (

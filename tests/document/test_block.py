@@ -1,0 +1,44 @@
+"""A block is worked on as a copy, which tells its role to the blocks of the page and changes nothing else of them."""
+
+from __future__ import annotations
+
+from agendaparse.document import Block, Box, Cell, Role, Seat, Table
+from agendaparse.document.texts import sources_of
+
+
+def test_a_copy_begins_without_role_and_gives_its_own_to_its_sources() -> None:
+    number, title = Block(text="4."), Block(text="Trees", bold=True, role=Role("recommendations"))
+    copy = title.copy()
+    assert (copy.text, copy.bold, copy.role) == ("Trees", True, None)
+    copy.text, copy.sources = "4. Trees", (number, *copy.sources)
+    copy.take(Role("item heading", second="paragraph"))
+    assert number.is_a("item heading")
+    assert title.may_be("paragraph")
+    assert not title.is_a("paragraph")
+    assert title.text == "Trees"
+
+
+def test_blocks_that_are_alike_are_two_sources_and_one_block_is_one() -> None:
+    first, second = Block(text="Noted."), Block(text="Noted.")
+    assert list(map(id, sources_of([first.copy(), second.copy(), first.copy()]))) == [id(first), id(second)]
+
+
+def test_what_stands_beside_a_block_is_kept_by_its_column() -> None:
+    title, pages = Block(text="Trees").copy(), Block(text="3 - 8")
+    part = title.part("Trees")
+    title.hang("pages", pages)
+    assert [one.text for one in title.hung("pages")] == ["3 - 8"]
+    assert title.hung("contact") == part.hung("pages") == []
+    assert pages.role is None
+
+
+def test_a_block_that_stands_for_a_table_is_cited_where_the_table_is() -> None:
+    table = Table([Cell(0, 0, page=2, box=Box(10, 20, 30, 40))], "ruled")
+    assert Block(table=table).copy().where == [(2, Box(10, 20, 30, 40))]
+
+
+def test_rows_of_two_tables_that_are_alike_are_not_beside_each_other() -> None:
+    one, other = Table([], "ruled"), Table([], "ruled")
+    assert Seat(one, 1, 0).beside(Seat(one, 1, 2))
+    assert not Seat(one, 1, 0).beside(Seat(other, 1, 2))
+    assert not Seat().beside(Seat())
