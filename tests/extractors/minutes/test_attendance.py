@@ -473,3 +473,18 @@ def test_the_chair_of_another_body_is_not_in_the_chair() -> None:
         ("Ash", "present", None),
         ("Elm", "present", "chair"),
     ]
+
+
+@pytest.mark.parametrize(
+    "told",
+    [
+        "Croesawodd y Cyng. Gwen Ash y Cynghorwyr i’r cyfarfod.",
+        "Cllr Ash said that she would be unable to attend the next meeting.",
+    ],
+)
+def test_who_is_named_under_apologies_need_not_be_away(told: str) -> None:
+    minutes = minutes_of(
+        "Minutes of Alder Parish Council held on 5 March 2018\nPRESENT: Councillors Gwen Ash, Bo Beech and Al Elm\n"
+        f"**1. Welcome and apologies**\n{told}\n**2. Finance**\nThe accounts were noted."
+    )
+    assert [one.status for one in minutes.attendance] == ["present"] * 3

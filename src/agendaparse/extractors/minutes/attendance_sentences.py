@@ -30,9 +30,10 @@ _ABSENT = regex.compile(
     regex.IGNORECASE,
 )
 _APOLOGY = regex.compile(r"\bapolog(?:y|ies)\b|\bymddiheuriadau\b|\bunable\s+to\s+attend\b", regex.IGNORECASE)
-_NOT_ABSENCE = regex.compile(  # of who was there, or of nobody
+_NOT_ABSENCE = regex.compile(  # of who was there, of nobody, or of another meeting
     r"apolog\w+\s+for\s+(?:late|arriv|leav|the\s+(?:error|delay|mistake))|apologi[sz]ed|\b(?:leav\w+|left)\s+(?:the\s+meeting\s+)?early\b|"
-    r"\b(?:latter|first|second|last)\s+(?:half|part)\b|\blate\s+arriv\w+|\barriv\w+\s+late\b|\b(?:be|running|for)\s+late(?:ness)?\b",
+    r"\b(?:latter|first|second|last)\s+(?:half|part)\b|\blate\s+arriv\w+|\barriv\w+\s+late\b|\b(?:be|running|for)\s+late(?:ness)?\b|"
+    r"\b(?:attend|for)\s+the\s+next\b",
     regex.IGNORECASE,
 )
 _FROM = regex.compile(

@@ -42,6 +42,7 @@ _OF_MEMBERS = regex.compile(
 _SAYS = regex.compile(  # words of a sentence, and of no list
     r"\b(?:apologi[sz]ed|asked|advised|agreed|confirmed|declared|explained|gave|had|has|is|are|may|noted|opened|proposed|reported|said|started|"
     r"thanked|was|were|welcomed|will|would)\b|\b(?:Proposed|Seconded|Moved|Resolved|RESOLVED|Agreed|AGREED)\b"
+    r"|^\p{L}{4,}(?:odd|wyd)\s+(?:yr?|gan|i|[bf]od)\b"  # a Welsh sentence opens with its verb: "Croesawodd y Cyng. Ash"
 )
 _COUNCILLORS = regex.compile(r"(?:cllrs?|councill?ors?|cynghorwyr)\b", regex.IGNORECASE)
 
