@@ -204,3 +204,10 @@ def test_reports_of_councillors_are_no_person() -> None:
 def test_where_a_title_ends(line: str, title: str) -> None:
     items = minutes_of(f"{HEAD}1. Apologies. None.\n2. {line}\n3. Finance. The bill was paid.").items
     assert items[1].title == title
+
+
+@pytest.mark.parametrize(("number", "found"), [("2", ["1", "2", "3", "2", "4", "5"]), ("1", ["1", "2", "3", "4", "5"])])
+def test_a_heading_with_a_wrong_number_is_an_item_unless_it_begins_a_list(number: str, found: list[str]) -> None:
+    numbers = ["1", "2", "3", number, "4", "5"]
+    lines = [f"**{n}. {title}**\n{text}" for n, (title, text) in zip(numbers, ITEMS.items(), strict=True)]
+    assert [item.number for item in minutes_of(HEAD + "\n".join(lines)).items] == found

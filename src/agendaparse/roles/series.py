@@ -169,6 +169,17 @@ def _with_displaced(series: list[Numbered], lines: Sequence[Numbered]) -> list[N
     return sorted([*series, *displaced.values()], key=lambda line: line.at)
 
 
+def with_misprinted(series: Sequence[Numbered], lines: Sequence[Numbered]) -> list[Numbered]:
+    """A series with each line that alone stands between two of it, set apart as both are: "11, 10, 12"."""
+    found = list(series[:1])
+    for a, b in pairwise(series):
+        both = a.marks & b.marks
+        alike = [one for one in lines if a.at < one.at < b.at and one.look in (a.look, b.look) and one.marks >= both]
+        alone = both and len(alike) == 1 and alike[0].count > FIRST and alike[0].weight > SURELY  # 1 begins a list
+        found += [*alike, b] if alone else [b]
+    return found
+
+
 def _lacking(a: Numbered | None, b: Numbered | None, between: Sequence[Numbered]) -> list[Numbered]:
     found: list[Numbered] = []
     if a is None:

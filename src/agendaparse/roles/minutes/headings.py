@@ -27,6 +27,7 @@ from agendaparse.roles.series import (
     filled,
     find_series,
     ways_to_count,
+    with_misprinted,
     without_parts,
 )
 
@@ -80,7 +81,7 @@ def mark_headings(lines: Sequence[Block], first: int, known: Set[int]) -> None:
     if chain and not chain[0].form:
         chain = _with_figures(chain, numbered, lines)
     else:
-        chain = _with_bare(filled(chain, numbered), numbered, bare if first else [], lines)
+        chain = _with_bare(with_misprinted(filled(chain, numbered), numbered), numbered, bare if first else [], lines)
         chain = _with_parts(chain, printed, lines)
     for before, title in pairwise([None, *chain]):
         if title is not None:
