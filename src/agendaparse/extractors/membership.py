@@ -25,7 +25,7 @@ from agendaparse.grammar.people_words import CHAIR
 from agendaparse.grammar.text import fold, normalise
 from agendaparse.models.common import Person
 from agendaparse.models.meeting import Member, MemberRole
-from agendaparse.roles.front.lines import is_ahead, lines_of_items
+from agendaparse.roles.front.lines import is_ahead, lines_of_items, name_block
 from agendaparse.roles.front.members import lines_listed, lines_under
 from agendaparse.split.paper import Paper
 
@@ -213,6 +213,7 @@ def _members(stretches: Sequence[Stretch], ctx: Context) -> Iterator[Member]:
         if key in seen:
             continue
         seen.add(key)
+        name_block(line, "member")
         where = ctx.where([line])
         party = person.party or stretch.party
         yield Member(
