@@ -1,6 +1,6 @@
 """The commonest labels of reports, as signs of what a page is.
 
-They are asked of every page of a pack: `labels` knows many more and reads their values, at seven times the cost.
+They are asked of every page of a pack: `labels` knows many more and reads their values, at several times the cost.
 """
 
 from __future__ import annotations
