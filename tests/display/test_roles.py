@@ -68,3 +68,17 @@ def test_sources_without_pages_are_one_list(tmp_path: Path) -> None:
     )
     assert "minutes[0].items[0].title" in inspect(path, "--roles", "--text").stdout
     assert "item heading" in inspect(path, "--block", "apologies").stdout
+
+
+@pytest.mark.parametrize(
+    ("page", "words", "role"),
+    [
+        (1, "(Pages 3 - 4)", "pages"),
+        (1, "Chairman, Cllr. Quillfeather", "member"),
+        (3, "Cllr. Ostrander", "attendance"),
+        (3, "Cllrs. Dunmore and Hartswood", "declaration"),
+        (3, "Resolved: That the Minutes", "decision"),
+    ],
+)
+def test_a_block_has_the_role_that_it_is_read_as(roles: Roles, page: int, words: str, role: str) -> None:
+    assert next(taken.name for taken in roles.on(page) if taken.block.text.startswith(words)) == role

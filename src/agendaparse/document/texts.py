@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 
+from agendaparse.document import Role
 from agendaparse.document.flow import Block, Item, Table
 from agendaparse.document.laid import LaidPage
 
@@ -33,3 +34,10 @@ def opening_texts(page: LaidPage) -> list[str]:
 def sources_of(blocks: Iterable[Block]) -> tuple[Block, ...]:
     """The blocks of the page that some were read from, each once."""
     return tuple({id(source): source for block in blocks for source in block.sources}.values())
+
+
+def note_role(blocks: Iterable[Block], role: Role) -> None:
+    """Give a role to the blocks of the page that some were read from, as far as they have none that says more."""
+    for source in sources_of(blocks):
+        if source.role is None or source.is_a("paragraph", "value"):
+            source.role = role

@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from agendaparse.document import Block, Table
+from agendaparse.document import Block, Role, Table
+from agendaparse.document.texts import note_role
 from agendaparse.extractors.context import Citable, Context
 from agendaparse.extractors.minutes.people import make_person
 from agendaparse.grammar import lazy_regex as regex
@@ -57,6 +58,7 @@ def read_declarations(
         if passage.table is None:
             for found in find_declarations(passage.text, strict=strict, names=names):
                 _take(drafts, found, passage.sources)
+                note_role([passage], Role("declaration", "somebody declares an interest"))
         elif not strict:
             _read_table(passage.table, names, drafts)
     return tuple(

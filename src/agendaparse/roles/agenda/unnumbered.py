@@ -51,12 +51,12 @@ def _is_name(text: str) -> bool:
 
 def _stands_as(entry: Block, first: Block) -> bool:
     """Whether an entry is short, no sentence, and set as the first title is."""
-    text, block, other = entry.text, entry, first
+    text = entry.text
     if not _titled(entry) or len(text.split()) > SHORT or text.endswith((".", ":", ";")) or text.startswith("To "):
         return False
-    if entry.seat.table is not None or abs(block.left - other.left) > 2 or bool(entry.label) != bool(first.label):
+    if entry.seat.table is not None or abs(entry.left - first.left) > 2 or bool(entry.label) != bool(first.label):
         return False
-    return (block.bold, block.capitals) == (other.bold, other.capitals)
+    return (entry.bold, entry.capitals) == (first.bold, first.capitals)
 
 
 def _is_sure(entry: Block) -> bool:

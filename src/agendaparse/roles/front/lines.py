@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, Box, Furniture, Image, Item, LaidPage, Line, Role, Run, Seat, Segment, Table
 from agendaparse.document.seat import ALONE
-from agendaparse.document.texts import blocks_in
+from agendaparse.document.texts import blocks_in, note_role
 from agendaparse.grammar.agenda_words import is_supplement_heading
 from agendaparse.grammar.contact_labels import LABEL, is_contact_line
 from agendaparse.grammar.letters import GRID_FONT
@@ -37,8 +37,7 @@ def is_ahead(line: Block) -> bool:
 
 def name_block(line: Block, name: str) -> None:
     """Let a block be what a line of it is; one that holds several things is the first of them."""
-    for block in line.sources:
-        block.role = block.role or Role(name, "read on the front sheet")
+    note_role([line], Role(name, "read on the front sheet"))
 
 
 @dataclass(slots=True)

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from itertools import zip_longest
+from itertools import dropwhile, zip_longest
 
 from agendaparse.document import Block, Role
 from agendaparse.document.seat import ASIDE
+from agendaparse.document.texts import note_role
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import AttendanceKind, attendance_label, label_before_names
 from agendaparse.grammar.decisions import sentence_end
@@ -61,6 +62,8 @@ def tell_attendance(passages: Sequence[Block]) -> list[tuple[Block, Labelled | N
         second = HEADING if one.set_apart else None
         name = LABEL if label is not None else NAMES if is_list(one.text) else second or "paragraph"
         told.append((replace(one, role=Role(name, second=second)), label))
+    under = dropwhile(lambda one: not one.is_a(LABEL), (one for one, _ in told))
+    note_role((one for one in under if one.is_a(NAMES)), Role(NAMES, "names under a label of attendance"))
     return told
 
 

@@ -54,11 +54,8 @@ class LabelReader:
         if piece.bullet or piece.seat.grid == "labels" or piece.words > _MOST:
             return False
         following = self.flow[index + 1 :]
-        beside = [
-            *takewhile(
-                lambda one: isinstance(one, Block) and (one.seat.place > piece.seat.place or one.broken), following
-            )
-        ]
+        place = piece.seat.place
+        beside = [*takewhile(lambda one: isinstance(one, Block) and (one.seat.place > place or one.broken), following)]
         read = read_answered(piece.text) or read_label(piece.text)
         if read is None and self.head and beside and known_heading(piece) is None:
             read = read_unknown_label(piece.text)

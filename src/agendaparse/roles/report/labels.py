@@ -46,9 +46,8 @@ def tell_labels(rows: Sequence[Cells]) -> None:
     for index, cells in enumerate(rows):
         if over:
             for cell in cells:
-                _answer(
-                    cell, over[max((column for column in over if column <= cell[0].seat.column), default=min(over))]
-                )
+                left = [column for column in over if column <= cell[0].seat.column]
+                _answer(cell, over[max(left, default=min(over))])
             over = {}
             continue
         over = reader.heads(index)
