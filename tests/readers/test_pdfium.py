@@ -41,7 +41,7 @@ def page_of(content: str, *, rotate: int = 0, form: str = "", form_matrix: tuple
     page.Rotate = rotate
     out = io.BytesIO()
     pdf.save(out)
-    return read(out.getvalue()).pages[0]
+    return read(out.getvalue(), ocr=False).pages[0]
 
 
 def text(words: str, x: float = 100, y: float = 700, more: str = "") -> str:
