@@ -64,6 +64,15 @@ def test_kill_9_loses_nothing_and_doubles_nothing(heap, undisturbed, tmp_path):
     assert_same(out, undisturbed)
 
 
+@pytest.mark.skipif(sys.platform != "linux", reason="elsewhere it ends when it first waits for a call")
+def test_a_child_whose_parent_ended_while_it_started_imports_nothing(tmp_path):
+    (tmp_path / "heavy.py").write_text("open('imported', 'w').close()")
+    command = [sys.executable, "-m", "agendaparse.batch.child", "heavy"]
+    done = subprocess.run(command, input=b"", cwd=tmp_path, capture_output=True, timeout=60)
+    assert done.returncode == 3
+    assert not (tmp_path / "imported").exists()
+
+
 @pytest.mark.slow
 def test_ctrl_c_keeps_what_was_finished(tmp_path):
     heap, out = tmp_path / "heap", tmp_path / "archive"

@@ -12,6 +12,7 @@ import faulthandler
 import gc
 import os
 import pickle
+import select
 import signal
 import struct
 import sys
@@ -59,6 +60,10 @@ def _end_with_parent() -> None:
         # Asked of the kernel, because a library that hangs may hold the lock without which no thread here can run.
         with contextlib.suppress(OSError, AttributeError):
             ctypes.CDLL(None).prctl(_DEATH_SIGNAL, signal.SIGKILL)
+        hung_up = select.poll()
+        hung_up.register(sys.stdin, select.POLLHUP)
+        if hung_up.poll(0):  # the parent ended while this process started, before it could be watched
+            os._exit(3)
     threading.Thread(target=_watch_parent, args=(parent,), daemon=True).start()
 
 
