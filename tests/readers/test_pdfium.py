@@ -172,13 +172,17 @@ def test_shapes() -> None:
 @pytest.mark.parametrize("words", [True, False])
 def test_a_page_of_thirty_thousand_objects_is_quick(words: bool) -> None:
     if words:
-        content = "".join(text(f"w{i % 10}", (i % 100) * 5.9, 790 - i // 100 * 2.6) for i in range(30_000))
-        content = content.replace("/F1 10 Tf", "/F1 2.5 Tf")
+        objects = [text(f"w{i % 10}", (i % 100) * 5.9, 790 - i // 100 * 2.6) for i in range(30_000)]
+        objects = [one.replace("/F1 10 Tf", "/F1 2.5 Tf") for one in objects]
     else:
-        content = "".join(f"{i % 600} {i // 600} m {i % 600 + 3} {i // 600 + 5} l S\n" for i in range(30_000))
+        objects = [f"{i % 600} {i // 600} m {i % 600 + 3} {i // 600 + 5} l S\n" for i in range(30_000)]
     start = time.process_time()
-    page = page_of(content)
-    assert time.process_time() - start < 4  # 0.6 s on a quiet machine; PDFium's own way takes ten times that
+    for first in range(0, 30_000, 1_000):
+        page_of("".join(objects[first : first + 1_000]))
+    apart = time.process_time() - start
+    page = page_of("".join(objects))
+    # Held against the same objects on thirty pages, on this machine; PDFium's own way takes ten times as long on one.
+    assert time.process_time() - start - apart < 4 * apart
     assert sum(len(run.text.split()) for run in page.runs) >= 300 if words else len(page.shapes) == 30_000
 
 
