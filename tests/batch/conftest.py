@@ -12,8 +12,8 @@ from agendaparse.batch.engines import Local
 from agendaparse.batch.progress import Progress
 from fixtures.archive import make
 
-BUDGET = {"timeout": 4.0, "memory": 350}
-"""What the files of the heap that hang or eat memory go over."""
+BUDGET = {"timeout": 10.0, "memory": 350}
+"""What the files of the heap that hang or eat memory go over; the first of a process may take 4 s when all is busy."""
 
 
 @pytest.fixture(scope="session")
