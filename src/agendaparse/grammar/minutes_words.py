@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.text import holds_any
 
 BODY_NOUNS: tuple[str, ...] = (
     "Committee", "Sub-Committee", "Subcommittee", "Sub Committee", "Council", "Cabinet", "Executive", "Panel", "Board",
@@ -128,5 +129,5 @@ APOLOGIES_TITLE: regex.Pattern[str] = regex.compile(
 
 def item_reference(text: str) -> str | None:
     """Give the number of the agenda item a text names in brackets, or None."""
-    match = ITEM_REFERENCE.search(text) if "tem" in text or "TEM" in text or "genda" in text else None
+    match = ITEM_REFERENCE.search(text) if holds_any(text.lower(), ("item", "agenda")) else None
     return "".join(match["number"].split()) if match else None
