@@ -19,13 +19,13 @@ from agendaparse.grammar.people_listed import people_listed
 from agendaparse.roles.minutes.attendance import (
     HEADING,
     LEAST,
-    NAMES,
     is_surname_alone,
     is_unknown_label,
     names_beside,
     names_councillors,
     tell_attendance,
 )
+from agendaparse.roles.minutes.passages import NAMES
 from agendaparse.roles.minutes.rolls import OFFICE_LABEL
 
 OFFICED = 3  # one of so many at least bears an office where that tells the members

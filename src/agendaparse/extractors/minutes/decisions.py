@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Block
+from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.passages import cite
 from agendaparse.grammar import lazy_regex as regex
@@ -63,7 +64,7 @@ def _clause_texts(decision: Decision, ctx: Context) -> tuple[Clause, ...]:
     labelled = [p for p in decision.members if p.number is not None and p.label is not None]
     inline = split_clauses(decision.text) if not labelled or not opens_series(labelled[0]) else []
     if inline or not labelled:  # in one paragraph, or "(a) ...; and / (b) ..."
-        sources = [source for p in (decision.first, *decision.members) for source in p.sources]
+        sources = sources_of([decision.first, *decision.members])
         return tuple(Clause(label=c.label, text=c.text, where=ctx.where(sources, text=c.text)) for c in inline)
     kind = labelled[0].number.kind if labelled[0].number else ""
     groups: list[list[Block]] = []

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from agendaparse.document import Block
+from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.people import make_person
 from agendaparse.extractors.minutes.votes import VoteDraft
@@ -37,7 +38,7 @@ class MotionDraft:
         if words:
             self.text = strip_quotes(f"{self.text or ''} {texts(words)}") or None
             self.struck += [text for passage in words for text in passage.struck]
-            told = [source for passage in words for source in passage.sources]
+            told = sources_of(words)
             self.sources = [*told, *self.sources] if above else [*self.sources, *told]
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Block
+from agendaparse.document.texts import sources_of
 from agendaparse.extractors.minutes.motion_drafts import MotionDraft, amended_since, motion_of
 from agendaparse.extractors.minutes.motion_words import (
     ENDS_IN_OUTCOME,
@@ -251,7 +252,7 @@ class MotionReader:
                 break
         if votes is None or votes[0] == votes[1]:
             return 0
-        sources = [source for passage in told for source in passage.sources]
+        sources = sources_of(told)
         for draft, ayes, noes in ((mains[-1], 0, 1), (amendments[-1], 1, 0)):
             draft.outcome = "carried" if votes[ayes] > votes[noes] else "lost"
             draft.sources.extend(sources)

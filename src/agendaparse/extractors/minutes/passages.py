@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from agendaparse.document import Block
+from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.models import Where
 
 
 def cite(passages: Iterable[Block], ctx: Context) -> tuple[Where, ...]:
     """Where some passages stand: one entry a page."""
-    return ctx.where(source for passage in passages for source in passage.sources)
+    return ctx.where(sources_of(passages))

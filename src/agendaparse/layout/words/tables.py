@@ -270,8 +270,9 @@ def make_table(
     cells: list[Cell] = []
     if heading:
         over: list[list[Line]] = [[] for _ in range(columns.count)]
+        headed = columns.below(heading)
         for row in heading:
-            for column, piece in _over(row, columns, heading):
+            for column, piece in _over(row, columns, headed, heading):
                 over[column].append(Line(page, [piece.segment]))
         cells += [Cell(0, i, [make_block(held)] if held else [], header=True, page=page) for i, held in enumerate(over)]
     height = int(bool(heading))
@@ -316,12 +317,11 @@ def make_table(
     return FoundTable(Table(cells, "source", True, (page,), around), runs)
 
 
-def _over(row: Row, columns: Columns, heading: Sequence[Row]) -> Iterator[tuple[int, Piece]]:
-    """The pieces of a line of the heading, each with a column it stands over."""
+def _over(row: Row, columns: Columns, headed: Columns, heading: Sequence[Row]) -> Iterator[tuple[int, Piece]]:
+    """The pieces of a line of the heading, each with a column it stands over; `headed` has the white of the heads."""
     if row.pieces[0].typed and len(row.pieces) == columns.count:
         yield from enumerate(row.pieces)
         return
-    headed = columns.below(heading)
     for piece in row.pieces:
         parts = parted(piece, headed)
         under = [] if name_each(parts, columns) or name_each(parts, headed) else spanned(piece, heading)

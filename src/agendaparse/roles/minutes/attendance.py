@@ -17,10 +17,10 @@ from agendaparse.grammar.people_listed import INITIALLED, people_listed
 from agendaparse.grammar.people_titles import names_organisation, post_apart
 from agendaparse.grammar.people_words import PARTIES
 from agendaparse.grammar.person import is_job_title, parse_role
-from agendaparse.roles.minutes.passages import VALUE
+from agendaparse.roles.minutes.passages import LABEL, NAMES, VALUE
 from agendaparse.roles.minutes.rolls import roll_of
 
-LABEL, NAMES, HEADING = "attendance label", "attendance", "heading"
+HEADING = "heading"
 LEAST = 3  # councillors of a list that no label announces
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _AND_PUBLIC = regex.compile(  # "Alan Ash, Lynn Elm plus three members of the public"

@@ -18,6 +18,7 @@ from agendaparse.grammar.decisions import opening_formula
 from agendaparse.grammar.labels import label_field
 from agendaparse.grammar.minutes_words import NEXT_MEETING, STANDING_ITEMS
 from agendaparse.grammar.references import find_reference
+from agendaparse.roles.minutes.passages import LABEL
 from agendaparse.roles.minutes.titles import SENTENCE_WORD, SHORT, Look, look_of
 from agendaparse.roles.series import (
     INDENTED,
@@ -190,7 +191,7 @@ def _with_bare(
         return chain
     first, last = chain[0], chain[-1]
     known = [t for t in bare if t.marks and t.weight > STANDING]
-    labelled = max((at for at in range(first.at) if lines[at].is_a("attendance label")), default=-1)
+    labelled = max((at for at in range(first.at) if lines[at].is_a(LABEL)), default=-1)
     # "MINUTES" right over item 1 heads them all.
     over = first.at if first.at and lines[first.at - 1].lead else first.at - 1
     ahead = [t for t in known if labelled < t.at < over and t.marks >= first.marks]

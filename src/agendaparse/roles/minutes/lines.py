@@ -26,7 +26,7 @@ from agendaparse.grammar.people import opens_with_person
 from agendaparse.grammar.results import find_results
 from agendaparse.grammar.votes import parse_side
 from agendaparse.roles.minutes.headings import mark_headings
-from agendaparse.roles.minutes.passages import formulas_in, only_decides
+from agendaparse.roles.minutes.passages import ACTION, LABEL, NAMES, VALUE, formulas_in, only_decides
 from agendaparse.roles.minutes.titles import SENTENCE_WORD
 
 SUBJECT = Role("item heading", "the subject of a form")
@@ -66,10 +66,10 @@ def tell_roles(lines: Sequence[Block], listed: Set[int] = frozenset()) -> None:
             continue
         role = _own_role(lines, at, labelled=first > 0)
         if role is None and at in listed:
-            role = Role("attendance", "stands in a list of names")
+            role = Role(NAMES, "stands in a list of names")
         if role is not None:
             line.take(role)
-        if not first and line.is_a("attendance label"):
+        if not first and line.is_a(LABEL):
             first = at + 1
         if at and line.is_a("item reference") and _may_head(lines[at - 1]):
             known.add(at - 1)
@@ -114,18 +114,18 @@ def _own_role(lines: Sequence[Block], at: int, *, labelled: bool) -> Role | None
         return Role("item reference")
     at_margin = line.label is None and not line.centred and line.indent > MARGIN and len(line.text) <= LONGEST_OWNER
     if at_margin and OWNER.fullmatch(line.text):
-        return Role("action", "a name at the right margin")
+        return Role(ACTION, "a name at the right margin")
     if line.seat.aside:
-        return Role("value", "stands beside its label")
+        return Role(VALUE, "stands beside its label")
     if is_closing(line.text):
         return Role("closing")
     label = attendance_label(line.text)
     if label is not None and not (
         labelled and label[0] in ("apologies", "substitutes") and _is_told(lines, at, label[1])
     ):
-        return Role("attendance label", "tells who attended")
+        return Role(LABEL, "tells who attended")
     if _ACTION.match(line.text):
-        return Role("action")
+        return Role(ACTION)
     if not labelled and _TITLE.match(line.text):
         return Role("title")
     title = line.text if line.set_apart else line.lead  # "COUNCILLORS' REPORTS: none"

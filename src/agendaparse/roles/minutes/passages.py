@@ -10,6 +10,7 @@ from agendaparse.document.seat import HANGING
 from agendaparse.grammar.decisions import Formula, find_formulas, opening_formula
 from agendaparse.grammar.numbering import Label, parse_label
 
+LABEL, NAMES = "attendance label", "attendance"
 ACTION, VALUE, CAPTION = "action", "value", "table caption"  # what may stand beside a passage
 
 
