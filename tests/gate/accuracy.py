@@ -1,98 +1,127 @@
-"""`make accuracy`: how well every paper at hand is read, by part and by council, and what a change gained and lost.
+"""`make accuracy`: precision and recall for each kind of fact, and the facts that a change gained and lost.
 
-    python -m tests.gate.accuracy [WORD ...] [--show] [--against FILE] [--save FILE]
+    python -m tests.gate.accuracy [WORD ...] [--kind KIND ...] [--show] [--against FILE] [--save FILE]
 
-WORDs choose papers by name or suite ("round 2", "packs"). The figures of a run are kept in build/accuracy.json; the
-next run is held against them, or against FILE.
+WORDs choose papers by name or suite ("round 2", "councils"). A run is saved in build/accuracy.json, and the next run is
+compared with it, or with the file given by --against.
 """
 
 from __future__ import annotations
 
 import argparse
-import io
 import json
 import os
-from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections import Counter, defaultdict
 from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 
 from tests.conftest import ROOT
-from tests.gate.papers import Paper, papers
-from tests.gate.scoring import reached
+from tests.corpus import has_text
+from tests.gate import facts, fields
+from tests.gate.figures import Fact, Figures, figures_of, mean_over_kinds, paper_f1, verdicts_by_kind
+from tests.gate.papers import Paper, fixture_papers, missing_suites, papers
+from tests.gate.scoring import Evaluation, evaluate
 
-LAST = ROOT / "build" / "accuracy.json"
-Scores = dict[str, dict[str, float]]
+LAST_RUN = ROOT / "build" / "accuracy.json"
+SCORE_TOLERANCE = 0.0005
 
 
 def main() -> None:
-    """Read the papers chosen and print the figures."""
+    """Parse the chosen papers and print the figures."""
+    args = _arguments()
+    if missing := missing_suites():
+        print(f"Suites not found in ../shared: {', '.join(missing)}")
+    chosen = [paper for paper in papers() or fixture_papers() if _is_chosen(paper, args)]
+    with ProcessPoolExecutor(args.jobs) as pool:
+        results = dict(zip(chosen, pool.map(evaluate, chosen), strict=True))
+    counted = {
+        paper: [fact for fact in result.facts if not args.kind or fact[0] in args.kind]
+        for paper, result in results.items()
+    }
+    for paper, result in results.items():
+        if args.show:
+            print(
+                *(f"{paper.name}: {v} {kind}: {text}\n" for kind, v, text in counted[paper] if v != "right"),
+                sep="",
+                end="",
+            )
+        if args.fields and not paper.wide and min(result.scores.values()) < 1:
+            print(paper.name)
+            fields.score(paper.gold, result.found, show=True)
+    _print_figures(counted)
+    run = {paper.name: _record(result) for paper, result in results.items()}
+    _print_changes(_load(args.against), run)
+    args.save.parent.mkdir(parents=True, exist_ok=True)
+    args.save.write_text(json.dumps(_load(args.save) | run, indent=1, sort_keys=True), "utf8")
+
+
+def _arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("words", nargs="*", metavar="WORD")
-    parser.add_argument("--show", action="store_true", help="list every missed, extra and wrong fact")
-    parser.add_argument("--against", type=Path, default=LAST, metavar="FILE", help="figures to compare with")
-    parser.add_argument("--save", type=Path, default=LAST, metavar="FILE", help="where to keep the figures")
-    parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="papers read at once")
-    args = parser.parse_args()
-    chosen = [
-        paper for paper in papers() if not args.words or any(w in f"{paper.suite} {paper.name}" for w in args.words)
-    ]
-    before: Scores = json.loads(args.against.read_text("utf8")) if args.against.exists() else {}
-    with ProcessPoolExecutor(args.jobs) as pool:
-        read = list(pool.map(_read, chosen, [args.show] * len(chosen)))
-    now = {paper.name: scores for paper, (scores, _) in zip(chosen, read, strict=True)}
-    for paper, (scores, faults) in zip(chosen, read, strict=True):
-        if faults:
-            print(f"{paper.name}: {_mean(scores.values()):.3f}\n{faults}", end="")
-    _print_figures(chosen, now)
-    _print_changes(before, now)
-    args.save.parent.mkdir(exist_ok=True)
-    kept = json.loads(args.save.read_text("utf8")) if args.save.exists() else {}
-    args.save.write_text(json.dumps(kept | now, indent=1, sort_keys=True), "utf8")
+    parser.add_argument("--kind", nargs="+", default=[], help="only these kinds of fact, on the papers that have them")
+    parser.add_argument("--show", action="store_true", help="list every false and missed fact")
+    parser.add_argument("--fields", action="store_true", help="list every field that differs from the gold")
+    parser.add_argument("--quick", action="store_true", help="skip scans and papers with only a known kind and date")
+    parser.add_argument("--against", type=Path, default=LAST_RUN, metavar="FILE", help="the run to compare with")
+    parser.add_argument("--save", type=Path, default=LAST_RUN, metavar="FILE", help="where to save this run")
+    parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="papers parsed at once")
+    return parser.parse_args()
 
 
-def _read(paper: Paper, show: bool) -> tuple[dict[str, float], str]:
-    faults = io.StringIO() if show else None
-    scores = reached(paper, faults=faults)
-    return scores, faults.getvalue() if faults else ""
+def _is_chosen(paper: Paper, args: argparse.Namespace) -> bool:
+    if args.words and not any(word in f"{paper.suite} {paper.name}" for word in args.words):
+        return False
+    if args.kind:
+        kinds = {"kind only", "date only"} if paper.wide else {kind for kind, _, _ in facts.count(paper.gold, {})}
+        if kinds.isdisjoint(args.kind):
+            return False
+    return not args.quick or not (paper.wide or (paper.path.suffix == ".pdf" and not has_text(paper.path)))
 
 
-def _print_figures(chosen: Iterable[Paper], now: Scores) -> None:
-    """Mean, papers at zero and the mean of the worst fifth: by suite, by part and by council."""
-    groups: dict[str, dict[str, list[float]]] = {name: defaultdict(list) for name in ("suite", "part", "body")}
-    for paper in chosen:
-        scores = now[paper.name]
-        if paper.wide:
-            for part, value in scores.items():
-                groups["suite"][f"{paper.suite}, {part} alone"].append(value)
-            continue
-        groups["suite"][paper.suite].append(_mean(scores.values()))
-        groups["body"][paper.body].append(_mean(scores.values()))
-        for part, value in scores.items():
-            groups["part"][part].append(value)
-    for name, rows in groups.items():
-        print(f"\n{'by ' + name:32} papers   mean  at zero  worst fifth")
-        for row, values in sorted(rows.items(), key=lambda item: _mean(item[1])):
-            worst = sorted(values)[: max(1, len(values) // 5)]
-            print(f"{row[:32]:32} {len(values):6} {_mean(values):6.3f} {values.count(0.0):8} {_mean(worst):12.3f}")
+def _print_figures(counted: dict[Paper, list[Fact]]) -> None:
+    everything = [fact for found in counted.values() for fact in found]
+    print(f"\n{'fact':24}{'gold':>7}{'precision':>11}{'recall':>8}{'F1':>7}")
+    for kind, verdicts in verdicts_by_kind(everything).items():
+        print(_row(kind, figures_of(verdicts)))
+    suites: dict[str, list[list[Fact]]] = defaultdict(list)
+    for paper, found in counted.items():
+        if not paper.wide:
+            suites[paper.suite].append(found)
+    suites["all"] = [found for suite in suites.values() for found in suite]
+    print(
+        f"\n{'suite (mean over kinds)':24}{'gold':>7}{'precision':>11}{'recall':>8}{'F1':>7}  papers without an error"
+    )
+    for suite, members in suites.items():
+        exact = sum(paper_f1(found) == 1 for found in members)
+        print(_row(suite, mean_over_kinds(fact for found in members for fact in found)), f" {exact} of {len(members)}")
 
 
-def _print_changes(before: Scores, now: Scores) -> None:
-    """What was gained and lost since the figures before, paper by paper."""
-    changes = [
-        (value - before[name][part], name, part, before[name][part], value)
-        for name, scores in now.items()
-        for part, value in scores.items()
-        if part in before.get(name, {}) and abs(value - before[name][part]) > 0.0005
-    ]
-    print(f"\n{len(changes)} parts changed" if before else "\nnothing to compare with")
-    for change, name, part, old, new in sorted(changes):
-        print(f"{'lost  ' if change < 0 else 'gained'} {old:.3f} -> {new:.3f}  {part}  {name}")
+def _row(name: str, figures: Figures) -> str:
+    return f"{name:24}{figures.gold:>7}{figures.precision:>11.3f}{figures.recall:>8.3f}{figures.f1:>7.3f}"
 
 
-def _mean(values: Iterable[float] | Mapping[str, float]) -> float:
-    values = list(values)
-    return sum(values) / len(values) if values else 0.0
+def _record(result: Evaluation) -> dict:
+    errors = [f"{verdict} {kind}: {text}" for kind, verdict, text in result.facts if verdict != "right"]
+    return {"scores": result.scores, "errors": errors}
+
+
+def _load(path: Path) -> dict[str, dict]:
+    return json.loads(path.read_text("utf8")) if path.exists() else {}
+
+
+def _print_changes(before: dict[str, dict], now: dict[str, dict]) -> None:
+    """Print each new error and each field score that fell, and count the errors that are gone."""
+    fixed = new = 0
+    print()
+    for name in sorted(before.keys() & now.keys()):
+        old_errors, errors = Counter(before[name]["errors"]), Counter(now[name]["errors"])
+        fixed, new = fixed + (old_errors - errors).total(), new + (errors - old_errors).total()
+        for error in errors - old_errors:
+            print(f"new error  {name}: {error}")
+        for part, score in now[name]["scores"].items():
+            if score < (old := before[name]["scores"].get(part, 0.0)) - SCORE_TOLERANCE:
+                print(f"lower      {name}: {part} {old:.3f} -> {score:.3f}")
+    print(f"{fixed} errors fixed, {new} new" if before else "No earlier run to compare with")
 
 
 if __name__ == "__main__":

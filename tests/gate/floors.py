@@ -10,6 +10,7 @@ import argparse
 import json
 import math
 from collections.abc import Iterable, Mapping, Sequence
+from concurrent.futures import ProcessPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -43,9 +44,8 @@ def held(found: Iterable[Paper]) -> list[str]:
     return list(dict.fromkeys(paper.suite if paper.wide else paper.name for paper in found))
 
 
-def shares(wide: Sequence[Paper]) -> dict[str, float]:
+def shares(scores: Sequence[Mapping[str, float]]) -> dict[str, float]:
     """Share of papers whose kind, and whose date, comes out right."""
-    scores = [reached(paper) for paper in wide]
     return {part: sum(score[part] for score in scores) / len(scores) for part in ("kind", "date")}
 
 
@@ -56,6 +56,8 @@ def main() -> None:
     lowered = parser.parse_args().lower
     old, found = read_floors(), papers()
     new: dict[str, dict[str, object]] = {}
+    with ProcessPoolExecutor() as pool:
+        scores = dict(zip(found, pool.map(reached, found), strict=True))
     for name in held(found):
         members = [paper for paper in found if name == (paper.suite if paper.wide else paper.name)]
         wide = members[0].wide
@@ -63,7 +65,9 @@ def main() -> None:
         before = old.get(name, Floors({}))
         keep = before.parts if before.gold == gold and name not in lowered else {}
         new[name] = {} if gold is None else {"gold": gold}
-        for part, score in sorted((shares(members) if wide else reached(members[0])).items()):
+        for part, score in sorted(
+            (shares([scores[paper] for paper in members]) if wide else scores[members[0]]).items()
+        ):
             floor = max(math.floor(score * 1000) / 1000, keep.get(part, 0.0))
             new[name][part] = floor
             if floor != before.parts.get(part):

@@ -12,10 +12,12 @@ from dataclasses import dataclass, field
 from functools import cache
 from pathlib import Path
 
+from fixtures.render.manifest import load, names
+from fixtures.render.stored import stored
 from tests.conftest import ROOT, SHARED
 
 READINGS = Path(__file__).with_name("first-readings.json")
-SUITES = ("packs", "difficulties", "not-papers", "tables")
+SUITES = ("packs", "councils", "house-styles", "reported", "difficulties", "not-papers", "tables")
 SECTION = {"minutes": "minutes", "agenda": "front_sheet"}
 
 
@@ -40,7 +42,7 @@ class Paper:
     @property
     def body(self) -> str:
         """Whose paper it is: the first word of its name."""
-        return self.name.partition("-")[0] if self.suite.startswith(("packs", "round")) else self.suite
+        return self.name.partition("-")[0] if self.suite.startswith(("packs", "councils", "round")) else self.suite
 
 
 def papers() -> list[Paper]:
@@ -51,6 +53,20 @@ def papers() -> list[Paper]:
         found.extend(_cases(folder / "cases", f"round {number}"))
         found.extend(_wide(folder / "wide", f"round {number}"))
     return found
+
+
+def fixture_papers() -> list[Paper]:
+    """The invented packs of this repository with their expected facts."""
+    return [
+        Paper(f"{pack.name}/{file}", "fixtures", stored(pack, file), json.loads(pack.expected(file).read_text("utf8")))
+        for pack in map(load, names())
+        for file in pack.files
+    ]
+
+
+def missing_suites() -> list[str]:
+    """The suites that are not beside the repository."""
+    return [suite for suite in (*SUITES, "unseen") if not (SHARED.parent / suite).is_dir()]
 
 
 def opened_rounds() -> list[int]:

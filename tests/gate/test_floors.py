@@ -34,7 +34,7 @@ def test_scores_hold_their_floors(paper: Paper) -> None:
 
 @pytest.mark.parametrize("suite", sorted({one.suite for one in PAPERS if one.wide}))
 def test_kinds_and_dates_hold_their_floors(suite: str) -> None:
-    found = shares([one for one in PAPERS if one.wide and one.suite == suite])
+    found = shares([reached(one) for one in PAPERS if one.wide and one.suite == suite])
     assert not (fallen := _fallen(found, read_floors()[suite].parts)), f"below the floor (reached, floor): {fallen}"
 
 

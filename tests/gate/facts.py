@@ -1,0 +1,161 @@
+"""Compare a parsed pack with gold facts. Every fact is right, false or missed.
+
+A value that differs from the gold counts twice: as a false fact and as a missed one. A record under the wrong item is
+wrong. Text is right at a similarity of 0.9, ignoring case and punctuation, if its sums of money and its decision words
+are the same. Only the parts and fields that the gold holds are counted.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from tests.gate import fields as field_scores
+
+SAME_TEXT = 0.9
+# For each record: the facts that it states, each with the fields that must all be right.
+FACTS = {
+    "meeting": {"date": ["date"], "committee": ["committee"], "council": ["council"]},
+    "membership": {"member": ["person", "role"]},
+    "agenda": {"agenda item": ["number", "title"], "agenda pages": ["pages"]},
+    "minutes": {"date": ["date"], "committee": ["committee"], "council": ["council"]},
+    "attendance": {"attendance": ["person", "status"], "chair": ["role"]},
+    "items": {"minute item": ["number", "title"]},
+    "resolutions": {"resolution": ["text"]},
+    "motions": {"mover": ["proposer", "seconder"], "motion outcome": ["outcome"]},
+    "ayes": {"vote count": ["count"]},
+    "noes": {"vote count": ["count"]},
+    "abstentions": {"vote count": ["count"]},
+    "people": {"named vote": ["name"]},
+    "declarations": {"declaration": ["person"]},
+    "reports": {
+        "report title": ["title"],
+        "date": ["date"],
+        "committee": ["committee"],
+        "key decision": ["key_decision"],
+    },
+    "recommendations": {"recommendation": ["text"]},
+    "contact_officers": {"contact officer": ["name"]},
+    "rows": {
+        "RAG status": ["title", "status"],
+        "RAG figures": ["target", "actual"],
+        "RAG trend": ["previous_status", "direction"],
+    },
+    "entries": {"work plan entry": ["date", "items"]},
+    "register": {"work plan entry": ["title", "date"]},
+    "applications": {"planning application": ["reference", "site", "outcome"]},
+    "sections": {"section": ["kind", "first_page"]},
+}
+CHILDREN = {
+    "pack": ["meeting", "membership", "agenda", "minutes", "reports", "rag_tables", "work_plans", "sections"],
+    "minutes": ["attendance", "items"],
+    "items": ["resolutions", "motions", "declarations", "applications"],
+    "motions": ["vote"],
+    "vote": ["ayes", "noes", "abstentions"],
+    "ayes": ["people"],
+    "noes": ["people"],
+    "abstentions": ["people"],
+    "reports": ["recommendations", "contact_officers"],
+    "rag_tables": ["rows"],
+    "work_plans": ["entries", "register"],
+}
+LEAD_IN = re.compile(r"^(?:that\b[\s:;,]*)+", re.I)
+DECISIVE = re.compile(r"£\s?\d[\d,.]*\d|\b(?:not\b|grant|refus|approv|reject|defer)", re.I)
+
+
+def stated(record: dict | None, fields: list[str]) -> bool:
+    return record is not None and any(record.get(field) not in (None, "", []) for field in fields)
+
+
+def same(field: str, gold, found) -> bool:
+    if field == "status" and {gold, found} == {"officer", "also_present"}:  # papers seldom tell these apart
+        return True
+    if field == "text" and isinstance(gold, str) and isinstance(found, str):
+        gold, found = LEAD_IN.sub("", gold), LEAD_IN.sub("", found)
+        if DECISIVE.findall(gold.lower()) != DECISIVE.findall(found.lower()):
+            return False
+    if field == "reference":
+        return field_scores.fold(gold or "") == field_scores.fold(str(found or ""))
+    return field_scores.value_score(field, gold, found) >= (
+        0.6 if field == "site" else SAME_TEXT
+    )  # an address may be cut in several places
+
+
+def records(value) -> list[dict]:
+    return (
+        [value]
+        if isinstance(value, dict)
+        else [v for v in value if isinstance(v, dict)]
+        if isinstance(value, list)
+        else []
+    )
+
+
+def movers(motions: list[dict]) -> list[str]:
+    return [field_scores.person(motion.get("proposer"))[0] for motion in motions]
+
+
+def paired(name: str, gold, found) -> Iterator[tuple[dict | None, dict | None]]:
+    """Gold and found records side by side; None where one has no partner."""
+    golds, founds = records(gold), records(found)
+    if not isinstance(gold, list):
+        pairs = [(0, 0)] if golds and founds else []
+    elif name in ("attendance", "membership", "people"):  # the order of people does not matter
+        pairs, free = [], list(range(len(founds)))
+        for i, g in enumerate(golds):
+            alike = [
+                j for j in free if field_scores.same_person(g.get("person", g), founds[j].get("person", founds[j]))
+            ]
+            if alike:
+                j = max(alike, key=lambda j: founds[j].get("status") == g.get("status"))
+                free.remove(j)
+                pairs.append((i, j))
+    elif name == "motions" and movers(golds) == movers(founds):  # the same people moved in the same order
+        pairs = [(i, i) for i in range(len(golds))]
+    else:
+        pairs = field_scores.list_score(name, golds, founds)["pairs"]
+    yield from ((golds[i], founds[j]) for i, j in pairs)
+    yield from ((g, None) for i, g in enumerate(golds) if i not in {i for i, _ in pairs})
+    yield from ((None, f) for j, f in enumerate(founds) if j not in {j for _, j in pairs})
+
+
+def compare(name: str, gold: dict | None, found: dict | None, scope: set[str] | None) -> Iterator[tuple[str, str, str]]:
+    """Yield the kind, verdict and description of each fact. `scope` is the fields of the gold; None is all."""
+    for kind, fields in FACTS.get(name, {}).items():
+        fields = [field for field in fields if scope is None or field in scope]
+        wanted, given = stated(gold, fields), stated(found, fields)
+        if wanted and given and all(same(field, gold[field], found.get(field)) for field in fields if field in gold):
+            yield kind, "right", ""
+            continue
+        if wanted:
+            yield kind, "missed", describe(gold, fields)
+        if given:
+            yield kind, "false", describe(found, fields)
+    for child in CHILDREN.get(name, []):
+        if scope is not None and child not in scope:
+            continue
+        wanted = (gold or {}).get(child)
+        siblings = {key for record in records(wanted) for key in record} or None
+        for g, f in paired(child, wanted, (found or {}).get(child)):
+            yield from compare(child, g, f, set(g) if g is not None else siblings)
+
+
+def describe(record: dict, fields: list[str]) -> str:
+    shown = " | ".join(field_scores.brief(record.get(field), 70) for field in fields)
+    owner = field_scores.brief(record, 40)
+    return shown if owner[:30] in shown or owner.startswith("{") else f"{owner}: {shown}"
+
+
+def count(gold: dict, found: dict) -> list[tuple[str, str, str]]:
+    """The facts of one document. A RAG row or a work plan entry is right whichever table holds it."""
+    return list(compare("pack", tables_joined(gold), tables_joined(found), set(gold)))
+
+
+def tables_joined(pack: dict) -> dict:
+    joined = dict(pack)
+    for part in ("rag_tables", "work_plans"):
+        if part in pack:
+            tables = records(pack[part])
+            keys = [key for key in CHILDREN[part] if not tables or any(key in table for table in tables)]
+            joined[part] = {key: [row for table in tables for row in records(table.get(key))] for key in keys}
+    return joined
