@@ -21,7 +21,7 @@ from agendaparse.ways_out import way_out
 if TYPE_CHECKING:
     import pandas as pd
 
-SCHEMA_VERSION: Final = "1.1"
+SCHEMA_VERSION: Final = "1.2"
 """Version of the data model. JSON of every version `1.x` is read; what a later one added is passed over."""
 
 
