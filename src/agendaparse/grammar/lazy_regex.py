@@ -21,6 +21,7 @@ from regex import (
     DOTALL,
     IGNORECASE,
     MULTILINE,
+    VERBOSE,
     VERSION0,
     I,
     Match,
@@ -37,7 +38,7 @@ from regex import (
 )
 
 __all__ = [
-    "DOTALL", "IGNORECASE", "MULTILINE", "VERSION0", "I", "Match", "Pattern", "S",
+    "DOTALL", "IGNORECASE", "MULTILINE", "VERBOSE", "VERSION0", "I", "Match", "Pattern", "S",
     "any_of", "compile", "either", "escape", "findall", "finditer", "fullmatch", "match", "search", "split", "sub",
 ]  # fmt: skip
 
