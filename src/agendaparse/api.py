@@ -31,6 +31,7 @@ from agendaparse.layout import TableReader, lay_out, reread
 from agendaparse.merge import merge_packs
 from agendaparse.models.common import number_key
 from agendaparse.readers import Engine, Form, Ocr, SourceLike, Tables, camelot_reader, open_source, read
+from agendaparse.roles.minutes import label_minutes
 from agendaparse.split import Paper, cases_in, cut_openings, first_announced, front_paper, label_pages, split
 
 T = TypeVar("T")
@@ -149,7 +150,7 @@ def gather(laid: LaidDocument) -> models.AgendaPack:
     settle_kinds(papers, ctx, listed=bool(agenda))
     file_minutes(papers, filed)
     meeting = settle_meeting(ctx.guarded(extract_meeting, papers, ctx))
-    minutes = _each(ctx, extract_minutes, [paper for paper in papers if paper.kind == "minutes"])
+    minutes = _each(ctx, _minutes, [paper for paper in papers if paper.kind == "minutes"])
     reports = _reports(ctx, papers, filed)
     pack = models.AgendaPack(
         source=_source(document),
@@ -207,6 +208,10 @@ def _several(
 def _each(ctx: Context, extract: Callable[[Paper, Context], T | None], papers: Sequence[Paper]) -> tuple[T, ...]:
     found = (ctx.guarded(extract, paper, ctx) for paper in papers)
     return tuple(one for one in found if one is not None)
+
+
+def _minutes(paper: Paper, ctx: Context) -> models.Minutes:
+    return extract_minutes(label_minutes(paper.items), paper, ctx)
 
 
 def _reports(

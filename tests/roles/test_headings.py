@@ -6,9 +6,8 @@ import pytest
 
 from agendaparse.document import Block
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.minutes import extract_minutes
 from agendaparse.roles.minutes.titles import look_of
-from tests.extractors.minutes.build import minutes_of, paper_of, table
+from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table
 
 HEAD = "Minutes of the meeting of Alder Parish Council held on 5 March 2018\nPRESENT: Councillors Ash, Beech and Elm\n"
 ITEMS = {
@@ -161,7 +160,7 @@ def test_headings_with_bullets_for_numbers() -> None:
     texts = [[row, Block("list_item", text, "•")] for row, text in zip(rows, ITEMS.values(), strict=True)]
     page = paper_of(HEAD)
     page.items.extend(block for pair in texts for block in pair)
-    assert [item.title for item in extract_minutes(page, Context()).items] == list(ITEMS)
+    assert [item.title for item in read_minutes(page, Context()).items] == list(ITEMS)
 
 
 def test_headings_that_are_not_set_apart_where_the_others_are() -> None:

@@ -16,6 +16,7 @@ from agendaparse.extractors.workplans import extract_work_plans
 from agendaparse.grammar.plan_columns import is_plan_title
 from agendaparse.models import Minutes, Report
 from agendaparse.models.section import SectionKind
+from agendaparse.roles.minutes import label_minutes
 from agendaparse.split import Paper
 
 UNREAD = 0.4  # support of a kind that nothing is read from
@@ -101,7 +102,8 @@ def _support(paper: Paper, kind: SectionKind, ctx: Context) -> float:
     with _trial(paper, ctx) as trial:
         paper.kind = kind
         if kind == "minutes":
-            minutes = trial.guarded(extract_minutes, paper, trial)
+            outline = trial.guarded(label_minutes, paper.items)
+            minutes = trial.guarded(extract_minutes, outline, paper, trial) if outline else None
             return _of_minutes(minutes) if minutes else 0.0
         if kind == "report":
             report = trial.guarded(extract_report, paper, [], trial)

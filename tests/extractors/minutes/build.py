@@ -8,6 +8,7 @@ from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes import extract_minutes
 from agendaparse.grammar.numbering import parse_label
 from agendaparse.models import Minutes
+from agendaparse.roles.minutes import label_minutes
 from agendaparse.split.paper import Paper
 
 
@@ -17,7 +18,12 @@ def minutes_of(*texts: str | Table, agenda_item: str | None = None, draft: bool 
     In a text each line is a block: "# heading", "**bold**", "__underlined__", "- bullet"; a number or letter at its
     head becomes its label, inside the marks too. Empty lines are passed over.
     """
-    return extract_minutes(paper_of(*texts, agenda_item=agenda_item, draft=draft), Context())
+    return read_minutes(paper_of(*texts, agenda_item=agenda_item, draft=draft), Context())
+
+
+def read_minutes(paper: Paper, ctx: Context) -> Minutes:
+    """Label a paper as minutes and extract them."""
+    return extract_minutes(label_minutes(paper.items), paper, ctx)
 
 
 def paper_of(*texts: str | Table, agenda_item: str | None = None, draft: bool = False) -> Paper:

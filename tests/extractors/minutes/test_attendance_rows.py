@@ -6,9 +6,9 @@ import pytest
 
 from agendaparse.document import Run
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.minutes import extract_minutes
 from agendaparse.models import Attendance
 from agendaparse.split.paper import Paper
+from tests.extractors.minutes.build import read_minutes
 from tests.layout.build import laid, lines, page, run
 
 TITLE = "Minutes of the meeting of Hazelmoor Community Council held on 4 May 2031"
@@ -25,7 +25,7 @@ def attended(*rows: str) -> list[Attendance]:
     runs += lines("1. Finance", "The accounts were approved as they had been sent out.", y=160 + 14 * len(rows))
     pages = laid(page(runs))
     paper = Paper("minutes", None, None, pages, [item for one in pages for item in one.items])
-    return list(extract_minutes(paper, Context()).attendance)
+    return list(read_minutes(paper, Context()).attendance)
 
 
 def test_posts_beside_names_of_every_origin() -> None:

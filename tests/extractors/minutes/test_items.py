@@ -7,11 +7,10 @@ import pytest
 
 from agendaparse.document import Block, Box, Line, Segment
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.minutes import extract_minutes
 from agendaparse.layout.make import make_block
 from agendaparse.roles.minutes.passages import passage_of
 from agendaparse.roles.minutes.titles import look_of
-from tests.extractors.minutes.build import minutes_of, paper_of, table
+from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table
 from tests.layout.build import run
 
 HEAD = """# Hazelmoor District Council
@@ -166,7 +165,7 @@ def test_struck_words_stand_apart():
     quoted = next(b for b in paper.items if isinstance(b, Block) and b.text.startswith("“"))
     quoted.struck = ("red",)
     ctx = Context()
-    motion = extract_minutes(paper, ctx).items[0].motions[0]
+    motion = read_minutes(paper, ctx).items[0].motions[0]
     assert (motion.text, motion.struck) == ("Council is asked to buy a boat", ("red",))
     assert [(d.code, "“red”" in d.message) for d in ctx.diagnostics] == [("struck-text-removed", True)]
 
@@ -183,7 +182,7 @@ def test_a_running_head_that_only_one_page_has():
     turned = next(at for at, b in enumerate(paper.items) if isinstance(b, Block) and b.text.startswith("CABINET - 22"))
     for at, item in enumerate(paper.items):
         item.pages = (1 if at < turned else 2,)
-    minutes = extract_minutes(paper, Context())
+    minutes = read_minutes(paper, Context())
     assert "CABINET" not in " ".join(p.text for item in minutes.items for p in item.paragraphs)
 
 

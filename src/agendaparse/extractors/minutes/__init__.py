@@ -17,25 +17,23 @@ from agendaparse.extractors.minutes.tables import read_actions, read_tables
 from agendaparse.grammar.minutes_words import EXCLUSION, EXEMPT, READMITTED
 from agendaparse.grammar.people import PersonText
 from agendaparse.models import MinuteItem, MinuteParagraph, Minutes, Where
-from agendaparse.roles.minutes.decisions import find_decisions
-from agendaparse.roles.minutes.outline import Heading, Outline, read_minutes
-from agendaparse.roles.minutes.paragraphs import group_paragraphs
+from agendaparse.roles.minutes.outline import Heading, Outline
 from agendaparse.split.paper import Paper
 
 __all__ = ["extract_minutes"]
 
 
-def extract_minutes(paper: Paper, ctx: Context) -> Minutes:
-    """Read the minutes of one meeting.
+def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
+    """Build the minutes of one meeting from their structure.
 
     Args:
+        outline: The result of `label_minutes`.
         paper: The minutes as cut out of a pack, or a whole document.
         ctx: Cites places and collects doubts.
 
     Returns:
         The minutes; what was not found is empty or None.
     """
-    outline = read_minutes(paper.items)
     attendance = AttendanceReader()
     ctx.guarded(attendance.read, outline)
     block = ctx.guarded(read_heading, paper, outline, ctx) or HeadingBlock()
@@ -94,9 +92,7 @@ def _items(outline: Outline, names: list[PersonText], ctx: Context) -> tuple[Min
 
 def minute_item(heading: Heading, names: list[PersonText], excluded: bool, ctx: Context) -> MinuteItem:
     """Read one item: its paragraphs, motions and decisions."""
-    body = heading.body
-    paragraphs = group_paragraphs(body, heading.number)
-    decisions = find_decisions(body, paragraphs)
+    body, paragraphs, decisions = heading.body, heading.paragraphs, heading.decisions
     motions = MotionReader(body, paragraphs, decisions, names, heading.sources[0] if heading.sources else None).read()
     group = heading.group or ""
     return MinuteItem(

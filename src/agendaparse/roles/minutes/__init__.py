@@ -7,6 +7,7 @@ it under its item. Of the lines of one item `paragraphs` says which belong toget
 decision; of those before the first, `rolls` and `attendance` say which list people.
 """
 
-from agendaparse.roles.minutes.outline import Heading, Outline, read_minutes
+from agendaparse.roles.minutes.label import label_minutes
+from agendaparse.roles.minutes.outline import Heading, Outline
 
-__all__ = ["Heading", "Outline", "read_minutes"]
+__all__ = ["Heading", "Outline", "label_minutes"]

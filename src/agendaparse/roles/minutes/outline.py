@@ -11,8 +11,10 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.labels import label_field
 from agendaparse.grammar.minutes_words import ITEM_REFERENCE, NEXT_MEETING, item_reference
 from agendaparse.roles.minutes.broken_lines import margins_of, note_rows, split_lines
+from agendaparse.roles.minutes.decisions import Decision
 from agendaparse.roles.minutes.lines import business_role, tell_roles
 from agendaparse.roles.minutes.owners import take_owners
+from agendaparse.roles.minutes.paragraphs import Paragraph
 from agendaparse.roles.minutes.passages import ACTION, CAPTION
 from agendaparse.roles.minutes.reading import read_passages
 from agendaparse.roles.minutes.titles import look_of
@@ -35,6 +37,8 @@ class Heading:
     group: str | None = None
     sources: list[Block] = field(default_factory=list)
     body: list[Block] = field(default_factory=list)
+    paragraphs: list[Paragraph] = field(default_factory=list)
+    decisions: list[Decision] = field(default_factory=list)
 
 
 @dataclass(slots=True)
@@ -47,7 +51,7 @@ class Outline:
     groups: list[Block] = field(default_factory=list)
 
 
-def read_minutes(items: Sequence[Item]) -> Outline:
+def find_outline(items: Sequence[Item]) -> Outline:
     """Say what each line of minutes is, and cut them into preamble, items and closing words."""
     lines = read_passages(items)
     note_rows(lines[:ATTENDANCE])

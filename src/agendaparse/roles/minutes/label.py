@@ -1,0 +1,26 @@
+"""The entry point of the labelling stage for minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.document import Item
+from agendaparse.roles.minutes.decisions import find_decisions
+from agendaparse.roles.minutes.outline import Outline, find_outline
+from agendaparse.roles.minutes.paragraphs import group_paragraphs
+
+
+def label_minutes(items: Sequence[Item]) -> Outline:
+    """Find the structure of one set of minutes.
+
+    Args:
+        items: The blocks and tables of the paper, in reading order.
+
+    Returns:
+        Everything that `extract_minutes` needs to build the models.
+    """
+    outline = find_outline(items)
+    for heading in outline.items:
+        heading.paragraphs = group_paragraphs(heading.body, heading.number)
+        heading.decisions = find_decisions(heading.body, heading.paragraphs)
+    return outline
