@@ -26,7 +26,6 @@ from agendaparse.extractors.agenda import full_numbers
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.settle import file_minutes, settle_meeting, settle_minutes, settle_tables
 from agendaparse.extractors.support import settle_kinds
-from agendaparse.grammar import lazy_regex
 from agendaparse.layout import TableReader, lay_out, reread
 from agendaparse.merge import merge_packs
 from agendaparse.models.common import number_key
@@ -106,7 +105,6 @@ def parse(
         pack = assemble(
             read(one, password=password, engine=engine, ocr=ocr, pages=pages, progress=progress, form=form), second
         )
-    lazy_regex.keep()
     return pack if corrections is None else with_corrections(pack, corrections)
 
 

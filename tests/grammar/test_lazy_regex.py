@@ -1,10 +1,7 @@
-from collections.abc import Iterator
-from pathlib import Path
-
 import pytest
 import regex
 
-from agendaparse.grammar import lazy_regex
+from agendaparse.grammar import lazy_regex, precompiled
 
 
 def test_a_pattern_is_compiled_when_it_is_first_asked() -> None:
@@ -21,54 +18,49 @@ def test_it_behaves_as_the_compiled_pattern_does() -> None:
     assert pattern.pattern == r"item (\d+)"
 
 
+KEY = r"(?P<word>\p{Lu}\w+|(?:colour){e<=1})\s(?<=\s)\d", int(regex.IGNORECASE)
+
+
 @pytest.fixture
-def kept(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
-    """Where compiled patterns are kept by a process that has kept none yet."""
-    place = tmp_path / "cache" / "patterns"
-    monkeypatch.setattr(lazy_regex, "_place", lambda: place)
-    monkeypatch.setattr(lazy_regex, "_made", {})
-    monkeypatch.setattr("sys.dont_write_bytecode", False)
-    lazy_regex._kept.cache_clear()
-    yield place
-    lazy_regex._kept.cache_clear()
+def stored(tmp_path, monkeypatch):
+    """A file of precompiled patterns that holds KEY and has not been loaded yet."""
+    path = tmp_path / "patterns.bin"
+    monkeypatch.setattr(precompiled, "PATH", path)
+    precompiled.write([KEY], path)
+    precompiled._stored_programs.cache_clear()
+    yield path
+    precompiled._stored_programs.cache_clear()
 
 
-def asked_anew() -> int:
-    """Patterns that a new process would compile to ask one with a little of everything."""
-    lazy_regex._kept.cache_clear()
-    pattern = lazy_regex.compile(r"(?P<word>\p{Lu}\w+|(?:colour){e<=1})\s(?<=\s)\d", lazy_regex.IGNORECASE)
-    match = pattern.search("the color 7")
-    assert match is not None
-    assert match["word"] == "color"
-    return len(lazy_regex._made)
+def is_loaded():
+    """Use the pattern, and say whether its program came from the file."""
+    assert lazy_regex.compile(*KEY).search("the color 7")["word"] == "color"
+    return KEY in precompiled._stored_programs()
 
 
-def test_a_pattern_is_compiled_once_on_a_machine(kept: Path) -> None:
-    assert asked_anew() == 1
-    lazy_regex.keep()
-    assert asked_anew() == 0
+def test_a_precompiled_pattern_is_not_compiled_again(stored, monkeypatch):
+    compiled, compile_ = [], regex.compile
+    monkeypatch.setattr(regex, "compile", lambda *key: compiled.append(key) or compile_(*key))
+    assert is_loaded()
+    assert KEY not in compiled
 
 
-@pytest.mark.parametrize("damaged", [b"", b"no pickle", None])
-def test_what_is_damaged_or_of_another_regex_is_made_anew(kept: Path, damaged: bytes | None) -> None:
-    asked_anew()
-    with pytest.MonkeyPatch.context() as other:
-        other.setattr(regex, "__version__", "0")
-        lazy_regex.keep()
-    if damaged is not None:
-        kept.write_bytes(damaged)
-    assert asked_anew() == 1
-    lazy_regex.keep()
-    assert asked_anew() == 0
+@pytest.mark.parametrize(
+    "damage", [lambda data: b"", lambda data: data[:-9], lambda data: data[:-30] + bytes([data[-30] ^ 1]) + data[-29:]]
+)
+def test_a_damaged_file_is_ignored_and_not_rewritten(stored, damage):
+    damaged = damage(stored.read_bytes())
+    stored.write_bytes(damaged)
+    assert not is_loaded()
+    assert stored.read_bytes() == damaged
 
 
-def test_nothing_is_written_where_python_may_write_no_compiled_modules(
-    kept: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    monkeypatch.setattr("sys.dont_write_bytecode", True)
-    asked_anew()
-    lazy_regex.keep()
-    assert not kept.parent.exists()
-    monkeypatch.setattr("sys.dont_write_bytecode", False)
-    kept.parent.write_text("no folder")
-    lazy_regex.keep()
+def test_programs_of_another_regex_version_are_ignored(stored, monkeypatch):
+    monkeypatch.setattr(regex, "__version__", "0")
+    assert not is_loaded()
+
+
+def test_the_file_may_be_missing(stored):
+    stored.unlink()
+    assert not is_loaded()
+    assert not stored.exists()

@@ -1,0 +1,64 @@
+"""Patterns compiled when the package is built, as `.pyc` files are for modules.
+
+Compiling the patterns that a short paper needs takes longer than parsing it. The build (`hatch_build.py`)
+therefore stores the program that `regex` makes of each one in `patterns.bin`. The file holds only strings, numbers and
+bytes, and parsing never writes it. If it is missing, damaged or from another version of `regex`, patterns are compiled
+on first use, with the same results.
+"""
+
+from __future__ import annotations
+
+import copyreg
+import marshal
+import sys
+import zlib
+from collections.abc import Callable, Iterable
+from functools import cache
+from pathlib import Path
+from typing import Any, cast
+
+import regex
+
+PATH = Path(__file__).with_name("patterns.bin")
+PatternKey = tuple[str, int]
+"""The text of a pattern and its flags."""
+
+_CHECKSUM_BYTES = 4
+
+
+def compile_pattern(key: PatternKey) -> regex.Pattern[str]:
+    """Load a pattern's stored program, or compile the pattern if there is none."""
+    program = _stored_programs().get(key)
+    if program is None:
+        return regex.compile(*key)
+    constructor, _ = _reduce(regex.compile(""))
+    return constructor(*program)
+
+
+def write(keys: Iterable[PatternKey], path: Path) -> None:
+    """Compile patterns and store their programs."""
+    programs = {key: _reduce(regex.compile(*key))[1] for key in sorted(keys)}
+    data = marshal.dumps(programs)
+    path.write_bytes(_checksum(data) + data)
+
+
+@cache
+def _stored_programs() -> dict[PatternKey, tuple[Any, ...]]:
+    try:
+        stored = PATH.read_bytes()
+    except OSError:
+        return {}
+    checksum, data = stored[:_CHECKSUM_BYTES], stored[_CHECKSUM_BYTES:]
+    programs: dict[PatternKey, tuple[Any, ...]] = marshal.loads(data) if checksum == _checksum(data) else {}
+    return programs
+
+
+def _checksum(data: bytes) -> bytes:
+    """Cover the data and the versions it depends on: a program is only valid for the engine that made it."""
+    versions = f"{regex.__version__} {marshal.version} {sys.byteorder}".encode()
+    return zlib.crc32(data, zlib.crc32(versions)).to_bytes(_CHECKSUM_BYTES)
+
+
+def _reduce(pattern: regex.Pattern[str]) -> tuple[Callable[..., regex.Pattern[str]], tuple[Any, ...]]:
+    """The constructor and arguments that `regex` registers for copying a pattern."""
+    return cast("Any", copyreg.dispatch_table[type(pattern)](pattern))  # type: ignore[no-any-return]
