@@ -139,9 +139,9 @@ _ENTRIES: tuple[CatalogueEntry, ...] = (
     ),
     CatalogueEntry(
         "unclaimed-text",
-        "warning",
-        "Text on the page belongs to no part of the result.",
-        "Read the page named in `where`; report it if the text should have been a record.",
+        "info",
+        "Some text is in no typed record, such as an agenda item, a minute or a report.",
+        "Read it in `Section.blocks` or on the page named in `where`; report it if it should have been a record.",
     ),
     CatalogueEntry(
         "extractor-failed",

@@ -8,6 +8,15 @@ from agendaparse import models as m
 
 HERE = (m.Where(page=3, label="1", bbox=(72, 90.5, 523.27, 104.125)),)
 OVER = (*HERE, m.Where(page=4, label="2", bbox=(72, 72, 523.27, 120), file="front.pdf"))
+BLOCKS = (
+    m.SectionBlock(kind="heading", level=1, label="1.", text="Reserves", where=HERE),
+    m.SectionBlock(
+        kind="table",
+        table=m.Table(title="Funds", columns=("Fund", "Held"), rows=(("Roof", "£900"),), notes="In May", where=OVER),
+        row_pages=(3,),
+        where=OVER,
+    ),
+)
 
 
 def person(name: str) -> m.Person:
@@ -274,7 +283,11 @@ def pack() -> m.AgendaPack:
                 where=HERE,
             ),
         ),
-        sections=(m.Section(kind="report", title="Budget", agenda_item="7", first_page=9, last_page=38, where=HERE),),
+        sections=(
+            m.Section(
+                kind="report", title="Budget", agenda_item="7", first_page=9, last_page=38, blocks=BLOCKS, where=HERE
+            ),
+        ),
         diagnostics=(
             m.Diagnostic(code="ref-repaired", message="P 1. was read as P 1.", where=HERE),
             m.Diagnostic(code="unclaimed-text", severity="error", message="A line is lost.", where=HERE),

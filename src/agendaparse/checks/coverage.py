@@ -44,6 +44,8 @@ def check_coverage(pack: AgendaPack, papers: Iterable[Paper], ctx: Context) -> N
     """
     result = Result(pack)
     for paper in papers:
+        if paper.kind == "appendix":  # only its tables become records; its text is in `Section.blocks`
+            continue
         blocks = [block for block in paper.blocks if block.text and not _is_formula(block)]
         gone = {text: len(_WORD.findall(text)) for text in result.lacks({block.text for block in blocks})}
         if gone:
@@ -52,7 +54,7 @@ def check_coverage(pack: AgendaPack, papers: Iterable[Paper], ctx: Context) -> N
             longest = max(lost, key=lambda block: gone[block.text])
             start = " ".join(longest.text.split()[:8])
             name = f"{paper.kind.replace('_', ' ')}{f' {paper.title!r}' if paper.title else ''}"
-            message = f"{count} words of the {name} are in no part of the result: “{start} …”"
+            message = f"{count} words of the {name} are in no typed record: “{start} …”"
             ctx.note("unclaimed-text", message, lost)
 
 

@@ -32,10 +32,11 @@ def sections_text(pack: AgendaPack, form: str, *, terminal: bool) -> str:
 
         part = sections_part(pack.sections)._replace(title=f"Sections of {pack.source.name or 'the document'}")
         return printed(lambda console: print_part(part, console), terminal=terminal)
+    listed = [section.model_dump(mode="json", exclude={"blocks"}) for section in pack.sections]
     if form == "json":
-        text = to_json(pack.sections, indent=2).decode() + "\n"
+        text = to_json(listed, indent=2).decode() + "\n"
     elif form == "jsonl":
-        lines = ({"file": pack.source.name, **section.model_dump(mode="json")} for section in pack.sections)
+        lines = ({"file": pack.source.name, **section} for section in listed)
         text = "".join(to_json(line).decode() + "\n" for line in lines)
     else:
         text = _csv([pack.source.name, *(getattr(section, name) for name in _COLUMNS[1:])] for section in pack.sections)

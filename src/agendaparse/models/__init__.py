@@ -56,7 +56,7 @@ from agendaparse.models.report import (
     Report,
     ReportParagraph,
 )
-from agendaparse.models.section import Section, SectionKind
+from agendaparse.models.section import Section, SectionBlock, SectionBlockKind, SectionKind
 from agendaparse.models.table import Table
 from agendaparse.models.workplan import RegisterEntry, WorkPlan, WorkPlanEntry
 
@@ -110,6 +110,8 @@ __all__ = [
     "ResolutionClause",
     "ResolutionKind",
     "Section",
+    "SectionBlock",
+    "SectionBlockKind",
     "SectionKind",
     "Severity",
     "Signatory",

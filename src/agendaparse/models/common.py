@@ -25,7 +25,7 @@ from pydantic import (
 from agendaparse.ways_out import way_out
 
 TOLD, QUOTED = 4, 40  # things that a short form says, and letters of each
-_UNTOLD = frozenset({"where", "schema_version", "level"})
+_UNTOLD = frozenset({"where", "schema_version", "level", "blocks"})
 
 K = TypeVar("K")
 V = TypeVar("V")

@@ -1,4 +1,4 @@
-"""How the document was split."""
+"""The sections that a document is split into, and their text."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ from typing import Literal
 from pydantic import Field, model_validator
 
 from agendaparse.models.common import Evidence, PhysicalPage, Record
+from agendaparse.models.table import Table
 
 SectionKind = Literal[
     "front_sheet",
@@ -18,13 +19,40 @@ SectionKind = Literal[
     "blank",
     "other",
 ]
-"""What a run of pages is; `blank` is a page put in by the publishing system."""
+"""The kind of a section. `blank` is a page inserted by the publishing system."""
+
+SectionBlockKind = Literal["heading", "paragraph", "list_item", "table"]
+"""The kind of a block of text."""
+
+
+class SectionBlock(Record):
+    """A heading, paragraph, list item or table, as it is printed."""
+
+    kind: SectionBlockKind = Field(description="The kind of block. A numbered paragraph is a list item.")
+    level: int | None = Field(
+        default=None, ge=1, description="Depth of a heading or list item, from 1; null for other kinds."
+    )
+    label: str | None = Field(default=None, description="Number or bullet as printed ('2.1', '(a)', '•'), or null.")
+    text: str = Field(default="", description="The text without its label; empty for a table.")
+    table: Table | None = Field(default=None, description="The table; null for other kinds.")
+    row_pages: tuple[PhysicalPage, ...] = Field(
+        default=(), description="For a table on several pages, the physical page where each row starts; else empty."
+    )
+    where: Evidence = ()
+
+    @property
+    def full_text(self) -> str:
+        """The label and the text. A table gives its title, notes and one line per row, with " | " between cells."""
+        if self.table is None:
+            return f"{self.label} {self.text}".rstrip() if self.label else self.text
+        rows = (" | ".join(filter(None, row)) for row in (self.table.columns, *self.table.rows))
+        return "\n".join(filter(None, (self.table.title, self.table.notes, *rows)))
 
 
 class Section(Record):
     """A run of pages that is one document of the pack. Every page is in exactly one section."""
 
-    kind: SectionKind = Field(description="What the pages are.")
+    kind: SectionKind = Field(description="The kind of document.")
     title: str | None = Field(
         default=None,
         description="The outline's title without item number, else the printed heading, or null.",
@@ -36,7 +64,19 @@ class Section(Record):
     last_page: PhysicalPage | None = Field(
         default=None, description="Last physical page, included; null where the source has no pages."
     )
+    blocks: tuple[SectionBlock, ...] = Field(
+        default=(),
+        description=(
+            "All text of the section in reading order, without headers, footers and stamps. "
+            "Empty in results stored before version 1.2."
+        ),
+    )
     where: Evidence = ()
+
+    @property
+    def text(self) -> str:
+        """All text of the section as plain text, with an empty line between blocks."""
+        return "\n\n".join(block.full_text for block in self.blocks)
 
     @model_validator(mode="after")
     def _in_order(self) -> Section:

@@ -110,7 +110,7 @@ def _joined(
     script = '"use strict";\n' + "\n".join(here.joinpath(name).read_text("utf-8") for name in SCRIPTS)
     data = {
         "version": __version__,
-        "pack": pack.model_dump(mode="json"),
+        "pack": pack.model_dump(mode="json", exclude={"sections": {"__all__": {"blocks"}}}),  # the pages show the text
         "pages": pages,
         "first": first,
         "schema": json_schema(),

@@ -1,0 +1,138 @@
+"""The full text of a section, as headings, paragraphs, list items and tables in reading order.
+
+This runs on every page, so it uses only what the layout stage found and matches no wording.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from agendaparse import models
+from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.document.texts import blocks_in
+from agendaparse.extractors.context import Context
+from agendaparse.extractors.printed_tables import read_heading, written
+from agendaparse.layout.labels import is_label
+from agendaparse.layout.tables import join_cut_rows
+from agendaparse.split import Paper
+
+MAX_FRAME_COLUMNS = 4  # filled cells in a row of a table that only positions text: number, title, text, action
+MIN_PROSE_CHARS = 300  # a cell of several paragraphs is running text from this length on
+MIN_PROSE_SHARE = 0.7  # of the characters of a table, in the column that holds the running text
+_RECORDS_IN_TABLES = ("minutes", "front_sheet", "supplement_letter")  # kinds often set in a table with a header row
+
+
+def extract_blocks(paper: Paper, ctx: Context) -> tuple[models.SectionBlock, ...]:
+    """Return all text of a paper. Page furniture was removed by the layout stage."""
+    items = _without_frames(paper.items, headed_frames=paper.kind in _RECORDS_IN_TABLES)
+    blocks = (
+        _table_block(item, ctx) if isinstance(item, Table) else _text_block(item, ctx) for item in _join_labels(items)
+    )
+    return tuple(block for block in blocks if block is not None)
+
+
+def _without_frames(items: Iterable[Item], *, headed_frames: bool) -> Iterator[Item]:
+    """Replace each table that only positions text on the page by the blocks in its cells."""
+    for item in items:
+        if isinstance(item, Table) and _is_frame(item, headed_frames=headed_frames):
+            yield from blocks_in([item])
+        else:
+            yield item
+
+
+def _is_frame(table: Table, *, headed_frames: bool) -> bool:
+    """Whether a table holds running text and no data: a box, a single row, or paragraphs beside their numbers."""
+    rows = [filled for row in table.rows if (filled := [cell for cell in row if cell.blocks])]
+    widest = max(map(len, rows), default=0)
+    if widest <= 1 or (len(rows) == 1 and not table.ruled):
+        return True
+    if widest > MAX_FRAME_COLUMNS:
+        return False
+    if not headed_frames and len(rows[0]) > 1 and read_heading(table).rows:
+        return False
+    return _has_numbered_paragraphs(rows) or _has_prose_column(table)
+
+
+def _has_numbered_paragraphs(rows: Sequence[Sequence[Cell]]) -> bool:
+    """Whether each row is a single text, or a text after a number or bullet."""
+    return all(len(row) == 1 or (len(row) == 2 and is_label(_printed(row[0].blocks[0]))) for row in rows)
+
+
+def _has_prose_column(table: Table) -> bool:
+    """Whether one column holds most of the text, with a long cell of several paragraphs in it."""
+    lengths = [0] * table.width
+    prose_columns = set()
+    for cell in table.cells:
+        lengths[cell.column] += len(cell.text)
+        if len(cell.blocks) > 1 and len(cell.text) >= MIN_PROSE_CHARS:
+            prose_columns.add(cell.column)
+    return any(lengths[column] >= MIN_PROSE_SHARE * sum(lengths) for column in prose_columns)
+
+
+def _printed(block: Block) -> str:
+    return f"{block.label or ''} {block.text}".strip()
+
+
+def _join_labels(items: Iterable[Item]) -> Iterator[Item]:
+    """Give a number or bullet that is a block of its own to the unlabelled block after it."""
+    label: Block | None = None
+    for item in items:
+        if label is not None and isinstance(item, Block) and item.label is None and item.pages[0] == label.pages[0]:
+            kind = "list_item" if item.kind == "paragraph" else item.kind
+            item = replace(item, kind=kind, label=label.label, lines=[*label.lines, *item.lines])
+        elif label is not None:
+            yield label
+        label = item if isinstance(item, Block) and item.label and not item.text else None
+        if label is None:
+            yield item
+    if label is not None:
+        yield label
+
+
+def _text_block(block: Block, ctx: Context) -> models.SectionBlock | None:
+    if not block.text and block.numeral is None:
+        return None
+    label = block.label
+    if label is not None and not label.isprintable():  # a bullet from a symbol font, in the private use area
+        label = "•"
+    return models.SectionBlock(
+        kind=block.kind,
+        level=None if block.kind == "paragraph" else max(block.level, 1),
+        label=label,
+        text=block.text,
+        where=_evidence(block, ctx),
+    )
+
+
+def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
+    """Convert a table. Unlike in a report's tables, a cell that spans rows is kept once, in its first row."""
+    if len(grid.pages) > 1:
+        grid = join_cut_rows(grid)
+    captions, header, header_rows = read_heading(grid)
+    rows: list[list[str]] = []
+    pages: list[int] = []
+    for cells in grid.rows[header_rows:]:
+        row = [""] * grid.width
+        for cell in cells:
+            row[cell.column] = written(cell)
+        if any(row):
+            rows.append(row)
+            pages.extend(cell.page for cell in cells[:1] if cell.page is not None)
+    used = [index for index, name in enumerate(header) if name or any(row[index] for row in rows)]
+    where = _evidence(grid, ctx)
+    table = models.Table(
+        title=captions[0] if captions else None,
+        columns=tuple(header[index] for index in used) if any(header) else (),
+        rows=tuple(tuple([row[index] for index in used]) for row in rows),
+        notes=" ".join(captions[1:]) or None,
+        where=where,
+    )
+    spans_pages = ctx.paged and len(where) > 1 and len(pages) == len(rows)
+    return models.SectionBlock(kind="table", table=table, row_pages=tuple(pages) if spans_pages else (), where=where)
+
+
+def _evidence(item: Item, ctx: Context) -> tuple[models.Where, ...]:
+    """Like `Context.where` for one item, without the cache that pays off only for blocks cited many times."""
+    places = [ctx.place(page, box) for page, box in item.where]
+    return tuple(places if len(places) == 1 else dict.fromkeys(places))
