@@ -15,6 +15,7 @@ from agendaparse.document import Box, Document, LaidDocument, Note
 from agendaparse.errors import UsageError
 from agendaparse.extractors import (
     extract_agenda,
+    extract_blocks,
     extract_meeting,
     extract_membership,
     extract_minutes,
@@ -253,6 +254,7 @@ def _section(paper: Paper, ctx: Context) -> models.Section:
         agenda_item=paper.agenda_item,
         first_page=paper.first_page if ctx.paged else None,
         last_page=paper.last_page if ctx.paged else None,
+        blocks=ctx.guarded(extract_blocks, paper, ctx) or (),
         where=tuple(
             dict.fromkeys(
                 ctx.place(page.number, Box(0.0, 0.0, page.width, page.height) if page.width else None)
