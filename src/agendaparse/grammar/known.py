@@ -7,8 +7,9 @@ from dataclasses import replace
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.people_listed import surname
 from agendaparse.grammar.people_words import HONORIFICS
-from agendaparse.grammar.person import PersonText
+from agendaparse.grammar.person import PersonText, same_person
 
 # With an article they are a body's: "the DC", "a member of the PC".
 _INITIALS = regex.compile(
@@ -72,3 +73,19 @@ def _key_of(names: tuple[PersonText, ...]) -> dict[str, PersonText]:
 def _initials(name: str) -> str:
     words = [word for word in regex.split(r"[\s\-]+", name) if word and word.lower() not in HONORIFICS]
     return "".join(word[0].upper() if not word.isupper() or len(word) > 3 else word for word in words)
+
+
+def find_same(person: PersonText, others: Sequence[PersonText]) -> int | None:
+    """Index of the one other that is the same person; None where there is none or more than one could be."""
+    name = surname(person.name)
+    evidence = [
+        (same_person(person, other), index) for index, other in enumerate(others) if surname(other.name) == name
+    ]
+    for kind in ("name", "initials", "surname"):
+        found = [index for told, index in evidence if told == kind]
+        if len(found) == 1:
+            return found[0]
+        if found:
+            exact = [index for index in found if others[index].name == person.name]
+            return exact[0] if exact else None
+    return None

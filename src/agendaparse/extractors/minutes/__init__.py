@@ -5,9 +5,8 @@ from __future__ import annotations
 from agendaparse.document import Box
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.minutes.attendance import AttendanceReader
+from agendaparse.extractors.minutes.attendance import extract_attendance, extract_declarations
 from agendaparse.extractors.minutes.decisions import resolution_records
-from agendaparse.extractors.minutes.declarations import read_declarations
 from agendaparse.extractors.minutes.heading import HeadingBlock, read_heading
 from agendaparse.extractors.minutes.motion_drafts import motion_records
 from agendaparse.extractors.minutes.motion_words import movers_alone
@@ -34,11 +33,9 @@ def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
     Returns:
         The minutes; what was not found is empty or None.
     """
-    attendance = AttendanceReader()
-    ctx.guarded(attendance.read, outline)
     block = ctx.guarded(read_heading, paper, outline, ctx) or HeadingBlock()
     _note_struck(outline, ctx)
-    names = attendance.people
+    names = outline.attendance.people
     return Minutes(
         council=block.council,
         committee=block.committee,
@@ -46,7 +43,7 @@ def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
         venue=block.venue,
         commenced=block.commenced,
         concluded=block.concluded,
-        attendance=attendance.records(ctx),
+        attendance=extract_attendance(outline.attendance.entries, ctx),
         items=_items(outline, names, ctx),
         agenda_item=paper.agenda_item,
         draft=block.draft,
@@ -106,7 +103,7 @@ def minute_item(heading: Heading, names: list[PersonText], excluded: bool, ctx: 
             for one in paragraphs
             if one.text or one.label
         ),
-        declarations=read_declarations(heading.title, body, names, ctx),
+        declarations=extract_declarations(heading.declarations, ctx),
         motions=motion_records(motions, ctx),
         resolutions=resolution_records(decisions, ctx),
         actions=read_actions(body, ctx),

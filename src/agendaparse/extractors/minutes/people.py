@@ -1,12 +1,11 @@
-"""People of the minutes: from printed names to Person records, and telling whether two names are one person."""
+"""People of the minutes as `Person` models."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
 from agendaparse.extractors.context import Citable, Context
-from agendaparse.grammar.people import PersonText, same_person
-from agendaparse.grammar.people_listed import surname
+from agendaparse.grammar.people import PersonText
 from agendaparse.models import Person, Where
 
 
@@ -29,19 +28,3 @@ def make_person(
         raw=raw or None,
         where=ctx.where(sources, text=raw or text.name) if where is None else where,
     )
-
-
-def find_same(person: PersonText, others: list[PersonText]) -> int | None:
-    """Index of the one other that is the same person; None where there is none or more than one could be."""
-    name = surname(person.name)
-    evidence = [
-        (same_person(person, other), index) for index, other in enumerate(others) if surname(other.name) == name
-    ]
-    for kind in ("name", "initials", "surname"):
-        found = [index for told, index in evidence if told == kind]
-        if len(found) == 1:
-            return found[0]
-        if found:
-            exact = [index for index in found if others[index].name == person.name]
-            return exact[0] if exact else None
-    return None

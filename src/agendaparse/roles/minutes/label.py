@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Item
+from agendaparse.roles.minutes.attendance import label_attendance
 from agendaparse.roles.minutes.decisions import find_decisions
+from agendaparse.roles.minutes.declarations import label_declarations
 from agendaparse.roles.minutes.outline import Outline, find_outline
 from agendaparse.roles.minutes.paragraphs import group_paragraphs
 
@@ -20,7 +22,10 @@ def label_minutes(items: Sequence[Item]) -> Outline:
         Everything that `extract_minutes` needs to build the models.
     """
     outline = find_outline(items)
+    outline.attendance = label_attendance(outline)
+    names = outline.attendance.people
     for heading in outline.items:
+        heading.declarations = label_declarations(heading.title, heading.body, names)
         heading.paragraphs = group_paragraphs(heading.body, heading.number)
         heading.decisions = find_decisions(heading.body, heading.paragraphs)
     return outline

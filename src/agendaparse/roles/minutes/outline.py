@@ -10,8 +10,10 @@ from agendaparse.document import Block, Item, Role
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.labels import label_field
 from agendaparse.grammar.minutes_words import ITEM_REFERENCE, NEXT_MEETING, item_reference
+from agendaparse.roles.minutes.attendance import Roster
 from agendaparse.roles.minutes.broken_lines import margins_of, note_rows, split_lines
 from agendaparse.roles.minutes.decisions import Decision
+from agendaparse.roles.minutes.declarations import DeclaredInterest
 from agendaparse.roles.minutes.lines import business_role, tell_roles
 from agendaparse.roles.minutes.owners import take_owners
 from agendaparse.roles.minutes.paragraphs import Paragraph
@@ -39,6 +41,7 @@ class Heading:
     body: list[Block] = field(default_factory=list)
     paragraphs: list[Paragraph] = field(default_factory=list)
     decisions: list[Decision] = field(default_factory=list)
+    declarations: list[DeclaredInterest] = field(default_factory=list)
 
 
 @dataclass(slots=True)
@@ -49,6 +52,7 @@ class Outline:
     items: list[Heading]
     closing: list[Block]
     groups: list[Block] = field(default_factory=list)
+    attendance: Roster = field(default_factory=Roster)
 
 
 def find_outline(items: Sequence[Item]) -> Outline:

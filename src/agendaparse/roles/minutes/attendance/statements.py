@@ -17,8 +17,8 @@ from agendaparse.grammar.people_listed import INITIALLED, people_listed
 from agendaparse.grammar.people_titles import names_organisation, post_apart
 from agendaparse.grammar.people_words import PARTIES
 from agendaparse.grammar.person import is_job_title, parse_role
+from agendaparse.roles.minutes.attendance.rolls import roll_of
 from agendaparse.roles.minutes.passages import LABEL, NAMES, VALUE
-from agendaparse.roles.minutes.rolls import roll_of
 
 HEADING = "heading"
 LEAST = 3  # councillors of a list that no label announces

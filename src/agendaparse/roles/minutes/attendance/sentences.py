@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from agendaparse.document import Block
-from agendaparse.extractors.minutes.roster import Entry, Roster, status_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import AttendanceKind, attendance_label
 from agendaparse.grammar.decisions import sentence_end
 from agendaparse.grammar.known import find_known
 from agendaparse.grammar.people import PersonText, find_people, is_job_title, parse_people
 from agendaparse.grammar.people_listed import people_listed
+from agendaparse.roles.minutes.attendance.roster import Attendee, Roster, status_of
 
 TELLS = regex.compile(
     r"apolog|ymddiheur|unable\s+to|virtual|remote|online|\bvia\b|video|telephone|\balso\b|attend|absent|substitut|place\s+of|deputi|behalf|"
@@ -99,7 +99,7 @@ def _take_sentence(sentence: str, sources: list[Block], absent: list[PersonText]
     for person in people:
         status = status_of(person, "also_present" if kind == "present" and not person.office else kind, True)
         role = person.role if person.role in ("chair", "vice_chair") and status in ("present", "apologies") else None
-        roster.add(Entry(person, status, role, person.position, person.substituting_for, sources))
+        roster.add(Attendee(person, status, role, person.position, person.substituting_for, sources))
         if kind == "apologies":
             absent.append(person)
             take_stand_in(person, roster, sources)
@@ -152,7 +152,7 @@ def _take_chair(sentence: str, sources: list[Block], roster: Roster) -> bool:
         people = near if sentence[chaired.start() :][:2] != "in" else []
     for_a_part = _FOR_A_PART.match(sentence, chaired.end()) is not None
     for person in people[:1]:
-        roster.add(Entry(person, "present", None if for_a_part else "chair", None, None, sources))
+        roster.add(Attendee(person, "present", None if for_a_part else "chair", None, None, sources))
     return bool(people)
 
 

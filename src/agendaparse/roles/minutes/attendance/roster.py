@@ -2,19 +2,17 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block
-from agendaparse.extractors.context import Context
-from agendaparse.extractors.minutes.people import find_same, make_person
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import AttendanceKind
-from agendaparse.grammar.known import find_known
+from agendaparse.grammar.known import find_known, find_same
 from agendaparse.grammar.people import PersonText, same_person
 from agendaparse.grammar.people_titles import names_organisation
 from agendaparse.grammar.people_words import POLICE
 from agendaparse.grammar.person import COUNCIL_LETTERS
-from agendaparse.models import Attendance, AttendanceStatus
+from agendaparse.models import AttendanceStatus
 
 _STATUS: dict[AttendanceKind, AttendanceStatus] = {
     "present": "present", "apologies": "apologies", "also_present": "also_present", "officer": "officer",
@@ -41,7 +39,7 @@ _ELECTED_OFFICE = regex.compile(r"\b(?:councillor|cabinet\s+member|portfolio\s+h
 
 
 @dataclass(slots=True)
-class Entry:
+class Attendee:
     """What is said of one person so far; `absent_sources` tell whom the person replaced."""
 
     person: PersonText
@@ -59,14 +57,17 @@ class Roster:
 
     def __init__(self) -> None:
         """Start with nobody."""
-        self.entries: list[Entry] = []
+        self.entries: list[Attendee] = []
 
     @property
     def people(self) -> list[PersonText]:
-        """Everybody named so far."""
-        return [entry.person for entry in self.entries]
+        """Everybody named so far, each with the role they had at the meeting."""
+        return [
+            replace(one.person, role=one.role) if one.role and one.role != one.person.role else one.person
+            for one in self.entries
+        ]
 
-    def add(self, entry: Entry, *, list_begins: int | None = None) -> None:
+    def add(self, entry: Attendee, *, list_begins: int | None = None) -> None:
         """Add what is said, merged with what was said of the same person before where the two agree.
 
         Args:
@@ -94,7 +95,7 @@ class Roster:
         if known.substituting_for is None and entry.substituting_for is not None:
             known.substituting_for, known.absent_sources = entry.substituting_for, entry.sources
 
-    def _is_namesake(self, entry: Entry, at: int, list_begins: int | None) -> bool:
+    def _is_namesake(self, entry: Attendee, at: int, list_begins: int | None) -> bool:
         """Whether a surname is all that two share: two of one list ("Cllr Bell, Al Bell"), a Member and an officer."""
         known = self.entries[at]
         if same_person(entry.person, known.person) != "surname":
@@ -107,14 +108,10 @@ class Roster:
         """Say that a person stood in for another."""
         at = find_same(person, self.people)
         if at is None:
-            self.entries.append(Entry(person, "present", None, None, absent, sources))
+            self.entries.append(Attendee(person, "present", None, None, absent, sources))
         else:
             known = self.entries[at]
             known.substituting_for, known.absent_sources = absent, sources
-
-    def records(self, ctx: Context) -> tuple[Attendance, ...]:
-        """The entries as records, in printed order."""
-        return tuple(_record(entry, ctx) for entry in self.entries)
 
 
 def is_paid(person: PersonText) -> bool:
@@ -153,19 +150,6 @@ def _is_of_others(person: PersonText) -> bool:
         return True
     told = (*person.notes, *(part.partition(" – ")[0].strip() for part in (person.position or "").split(",")[1:]))
     return any(names_organisation(note) and "council" not in note.lower() for note in told)
-
-
-def _record(entry: Entry, ctx: Context) -> Attendance:
-    where = ctx.where(entry.sources, text=" ".join(entry.person.raw.split()) or entry.person.name)
-    absent = entry.substituting_for
-    return Attendance(
-        person=make_person(entry.person, entry.sources, ctx, where=where),
-        status=entry.status,
-        role="chair" if entry.role == "chair" else "vice_chair" if entry.role == "vice_chair" else None,
-        position=entry.position,
-        substituting_for=make_person(absent, entry.absent_sources or entry.sources, ctx) if absent else None,
-        where=where,
-    )
 
 
 def _contradict(a: AttendanceStatus, b: AttendanceStatus) -> bool:

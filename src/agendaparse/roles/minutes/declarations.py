@@ -5,10 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from agendaparse.document import Block, Role, Table
+from agendaparse.document import Block, Cell, Role, Table
 from agendaparse.document.texts import note_role
-from agendaparse.extractors.context import Citable, Context
-from agendaparse.extractors.minutes.people import make_person
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.declarations import (
     NAMED_INTEREST,
@@ -19,7 +17,6 @@ from agendaparse.grammar.declarations import (
 )
 from agendaparse.grammar.minutes_words import APOLOGIES_TITLE, DECLARATIONS_TITLE
 from agendaparse.grammar.people import PersonText, is_person_name, parse_people, same_person
-from agendaparse.models import Declaration
 from agendaparse.roles.minutes.reading import passages_in
 
 _MEMBER_HEAD = regex.compile(
@@ -31,25 +28,25 @@ _INTEREST_HEAD = regex.compile(r"interest|nature|reason|type|fuddiant|buddiant",
 
 
 @dataclass(slots=True)
-class _Draft:
-    first: DeclarationText
+class DeclaredInterest:
+    """What one person, or a group such as "All Members", declared under one item."""
+
+    person: PersonText | None
+    who: str
     interests: list[str] = field(default_factory=list)
-    sources: list[Citable] = field(default_factory=list)
+    sources: list[Block | Cell] = field(default_factory=list)
 
 
-def read_declarations(
-    title: str | None, body: Sequence[Block], names: Sequence[PersonText], ctx: Context
-) -> tuple[Declaration, ...]:
+def label_declarations(title: str | None, body: Sequence[Block], names: Sequence[PersonText]) -> list[DeclaredInterest]:
     """Read the declarations of a minute.
 
     Args:
         title: Its heading: in an item on declarations every sentence may declare, elsewhere only formal ones do.
         body: Its passages.
         names: People known to attend.
-        ctx: Cites the places.
     """
     strict = title is None or DECLARATIONS_TITLE.search(title) is None
-    drafts: list[_Draft] = []
+    drafts: list[DeclaredInterest] = []
     if not strict and body and APOLOGIES_TITLE.search(title or "") is None:  # "Declarations: Cllrs Ash and Elm."
         for person in only_people(body[0].text):
             if not (person.role or person.position or person.notes):
@@ -61,15 +58,7 @@ def read_declarations(
                 note_role([passage], Role("declaration", "somebody declares an interest"))
         elif not strict:
             _read_table(passage.table, names, drafts)
-    return tuple(
-        Declaration(
-            person=make_person(draft.first.person, draft.sources, ctx) if draft.first.person else None,
-            who=" ".join(draft.first.who.split()) or None,
-            interest="; ".join(draft.interests) or None,
-            where=ctx.where(draft.sources),
-        )
-        for draft in drafts
-    )
+    return drafts
 
 
 def _by_member(body: Sequence[Block]) -> Iterator[Block]:
@@ -88,7 +77,7 @@ def _by_member(body: Sequence[Block]) -> Iterator[Block]:
         before = passage
 
 
-def _read_table(table: Table, names: Sequence[PersonText], drafts: list[_Draft]) -> None:
+def _read_table(table: Table, names: Sequence[PersonText], drafts: list[DeclaredInterest]) -> None:
     """A table of declarations: a row for each, under a heading that says where the Member stands; else its passages."""
     heads = {cell.column: cell.text.strip() for cell in table.rows[0]} if table.rows else {}
     member = next((column for column, text in heads.items() if _MEMBER_HEAD.fullmatch(text)), None)
@@ -110,12 +99,12 @@ def _read_table(table: Table, names: Sequence[PersonText], drafts: list[_Draft])
             _take(drafts, DeclarationText(person, person.raw, " – ".join(told) or None), list(row))
 
 
-def _take(drafts: list[_Draft], found: DeclarationText, sources: Sequence[Citable]) -> None:
+def _take(drafts: list[DeclaredInterest], found: DeclarationText, sources: Sequence[Block | Cell]) -> None:
     for draft in drafts:
-        same = found.person and draft.first.person and same_person(found.person, draft.first.person)
-        if same or (found.person is None and draft.first.person is None and found.who == draft.first.who):
+        same = found.person and draft.person and same_person(found.person, draft.person)
+        if same or (found.person is None and draft.person is None and found.who == draft.who):
             if found.interest and found.interest not in draft.interests:
                 draft.interests.append(found.interest)
             draft.sources.extend(s for s in sources if s not in draft.sources)
             return
-    drafts.append(_Draft(found, [found.interest] if found.interest else [], list(sources)))
+    drafts.append(DeclaredInterest(found.person, found.who, [found.interest] if found.interest else [], list(sources)))

@@ -5,12 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import zip_longest
+from typing import TYPE_CHECKING
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decisions import sentences
 from agendaparse.grammar.known import find_known
 from agendaparse.grammar.people import PersonText, find_people
-from agendaparse.roles.minutes.outline import Heading
+
+if TYPE_CHECKING:
+    from agendaparse.roles.minutes.outline import Heading
 
 _ROLE = r"(?:the\s+)?(?:town\s+|council\s+)?(?P<vice>vice[\s-]*|deputy\s+)?(?:chair|conven[eo]r)(?P<end>\w*)"
 _ELECTED = regex.compile(  # "Cllr Ash was duly elected Chairman", "RESOLVED to elect Cllr Ash as Chairman"

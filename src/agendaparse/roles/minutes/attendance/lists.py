@@ -10,13 +10,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block
-from agendaparse.extractors.minutes.attendance_sentences import NONE, TELLS, take_sentences, take_stand_in
-from agendaparse.extractors.minutes.roster import Entry, Roster, is_paid, status_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import AttendanceKind
 from agendaparse.grammar.people import parse_people
 from agendaparse.grammar.people_listed import people_listed
-from agendaparse.roles.minutes.attendance import (
+from agendaparse.roles.minutes.attendance.rolls import OFFICE_LABEL
+from agendaparse.roles.minutes.attendance.roster import Attendee, Roster, is_paid, status_of
+from agendaparse.roles.minutes.attendance.sentences import NONE, TELLS, take_sentences, take_stand_in
+from agendaparse.roles.minutes.attendance.statements import (
     HEADING,
     LEAST,
     is_surname_alone,
@@ -26,7 +27,6 @@ from agendaparse.roles.minutes.attendance import (
     tell_attendance,
 )
 from agendaparse.roles.minutes.passages import NAMES
-from agendaparse.roles.minutes.rolls import OFFICE_LABEL
 
 OFFICED = 3  # one of so many at least bears an office where that tells the members
 HERE: regex.Pattern[str] = regex.compile(r"present|attend|sederunt|presennol|chair", regex.IGNORECASE)
@@ -259,7 +259,7 @@ class ListReader:
                 take_stand_in(person, self._roster, sources)
             own = own or (role if index == 0 else None)
             starred = any(p.text.endswith("*") and person.raw in p.text for p in passages)
-            entry = Entry(person, status, own, person.position, person.substituting_for, sources, starred=starred)
+            entry = Attendee(person, status, own, person.position, person.substituting_for, sources, starred=starred)
             self._roster.add(entry, list_begins=above)
 
 
