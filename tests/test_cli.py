@@ -18,6 +18,8 @@ from agendaparse.cli import app
 from agendaparse.cli.options import page_range
 from agendaparse.diagnostics import CATALOGUE
 from agendaparse.errors import EXIT_CODES, UsageError
+from agendaparse.readers.pdf.library import library
+from agendaparse.version import PARSER_VERSION
 
 PACK = Path(__file__).resolve().parents[1] / "fixtures/packs/brackenshire-scrutiny/pack.pdf"
 
@@ -43,7 +45,9 @@ def locked(tmp_path: Path) -> Path:
 
 def test_version() -> None:
     result = run("--version")
-    assert (result.exit_code, result.stdout) == (0, f"agendaparse {agendaparse.__version__}\n")
+    assert result.exit_code == 0
+    assert result.stdout.startswith(f"agendaparse {agendaparse.__version__} (parser {PARSER_VERSION}, ")
+    assert ("PDF page reader: C)" in result.stdout) == (library() is not None)
 
 
 @pytest.mark.parametrize("command", ["parse", "sections", "inspect", "review", "score", "schema", "explain"])

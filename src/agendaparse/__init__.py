@@ -9,6 +9,8 @@ from __future__ import annotations
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
+from agendaparse.version import VERSION
+
 if TYPE_CHECKING:
     from agendaparse.api import parse
     from agendaparse.archive.open import open_archive
@@ -24,7 +26,7 @@ if TYPE_CHECKING:
     )
     from agendaparse.models import AgendaPack
 
-__version__ = "0.2.0"
+__version__ = VERSION
 
 __all__ = [
     "AgendaPack",

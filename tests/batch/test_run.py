@@ -133,7 +133,7 @@ def test_an_older_version_is_parsed_again_in_place_of_the_old(run, heap, tmp_pat
     old = content(tmp_path / "archive")
     (heap / "6.pdf").unlink()
     summary = run(heap, tmp_path, version="1.1")
-    assert (summary.parsed, summary.skipped) == (6, 0)
+    assert (summary.parsed, summary.upgraded, summary.skipped) == (6, 6, 0)
     new = content(tmp_path / "archive")
     assert [row["id"] for row in new["agenda_items"]] == [row["id"] for row in old["agenda_items"]]
     versions = {row["name"]: row["version"] for row in new["files"]}

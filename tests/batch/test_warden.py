@@ -23,6 +23,14 @@ def warden():
     one.close()
 
 
+def test_a_module_in_the_current_folder_is_not_imported(tmp_path, monkeypatch, warden):
+    for name in ("random", "select", "pickle"):
+        (tmp_path / f"{name}.py").write_text("open('executed', 'w').close()")
+    monkeypatch.chdir(tmp_path)
+    assert warden.call(abs, -2, budget=BUDGET) == 2
+    assert not (tmp_path / "executed").exists()
+
+
 def double(number):
     return 2 * number
 

@@ -6,11 +6,11 @@ import os
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
-from agendaparse import __version__
 from agendaparse.archive.open import archive_needed
 from agendaparse.corrections import load_corrections
 from agendaparse.errors import UsageError
 from agendaparse.readers.scan.at_hand import INSTALL, missing
+from agendaparse.version import PARSER_VERSION
 
 if TYPE_CHECKING:
     from agendaparse.archive.sources import Found
@@ -38,7 +38,7 @@ def run_batch(
     cluster: str | None = None,
     chunk: int | None = None,
     parser: str = PARSER,
-    version: str = __version__,
+    version: str = PARSER_VERSION,
     progress: Progress | None = None,
     storage: Mapping[str, Any] | None = None,
     corrections: str | os.PathLike[str] | None = None,

@@ -105,6 +105,7 @@ class Known:
     Attributes:
         outdated: File → chunk it stands in, for files that are to be parsed anew.
         parsed: Those of them that could be parsed before.
+        from_older_parser: Those of them that an older parser stored.
         outdated_in: Chunk → number of such files.
     """
 
@@ -128,6 +129,7 @@ class Known:
         self._packs: dict[bytes, bytes] = {}
         self.outdated: dict[str, str] = {}
         self.parsed: set[str] = set()
+        self.from_older_parser: set[str] = set()
         self.outdated_in: Counter[str] = Counter()
 
     def learn(self, catalogue: Catalogue) -> Known:
@@ -150,6 +152,8 @@ class Known:
                     self.outdated[file] = chunk
                     if status == "parsed":
                         self.parsed.add(file)
+                    if is_older(_without_options(version), _without_options(self._version) or ""):
+                        self.from_older_parser.add(file)
                     self.outdated_in[chunk] += 1
                     continue
                 self._files.add(bytes.fromhex(file))
@@ -197,6 +201,11 @@ def is_older(version: str | None, than: str) -> bool:
     if _numbers(before[0]) != _numbers(after[0]):
         return _numbers(before[0]) < _numbers(after[0])
     return "ocr" in after and "ocr" not in before
+
+
+def _without_options(version: str | None) -> str | None:
+    """The parser's own version, without "+ocr" and the mark of corrections."""
+    return version and version.partition("+")[0]
 
 
 def _numbers(version: str) -> tuple[int, ...]:

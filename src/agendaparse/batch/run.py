@@ -44,6 +44,7 @@ class Summary:
         links: Links in the archive.
         interrupted: Whether it was stopped before its end.
         empty: Sources that do not exist, or in which nothing could be read.
+        upgraded: How many of the parsed files replace the result of an older parser.
     """
 
     parsed: int = 0
@@ -56,6 +57,7 @@ class Summary:
     links: int = 0
     interrupted: bool = False
     empty: tuple[str, ...] = ()
+    upgraded: int = 0
 
     def count(self, outcome: Outcome) -> None:
         """Count the final outcome of a file."""
@@ -102,6 +104,7 @@ class Run:
         """
         self._setup, self._engine, self._progress, self._size = setup, engine, progress, chunk
         self._summary = Summary()
+        self._from_older_parser: set[str] = set()
         self._stop = threading.Event()
         self._jobs: dict[Future[Outcome], tuple[Job, _Chunk]] = {}
         self._commits: dict[Future[list[str]], list[Outcome]] = {}
@@ -141,7 +144,7 @@ class Run:
             known = Known(self._setup.version, redo=redo, retry=retry, marks=marks, council=self._setup.council).learn(
                 catalogue
             )
-            self._parsed_before = known.parsed
+            self._parsed_before, self._from_older_parser = known.parsed, known.from_older_parser
             plan = Plan(
                 known, {} if redo or retry else staged(store), self._engine.submit, ahead=2 * self._engine.width
             )
@@ -227,6 +230,7 @@ class Run:
             self._late.append((outcome.job, chunk))
             return
         self._summary.count(outcome)
+        self._summary.upgraded += outcome.status == "parsed" and outcome.job.id in self._from_older_parser
         self._progress.done(outcome)
         if outcome.status == "failed" and outcome.job.id in self._parsed_before:
             self._setup.store.remove(staged_name(outcome.job.id))  # what an older version could read is better

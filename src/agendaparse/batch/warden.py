@@ -136,7 +136,7 @@ class Warden:
             raise Killed("interrupted", "The run was interrupted.", 0.0, 0)
         self._errors = tempfile.TemporaryFile()  # noqa: SIM115 (closed with the process)
         self._process = subprocess.Popen(
-            [sys.executable, "-m", "agendaparse.batch.child", *self._preload],
+            [sys.executable, "-P", "-m", "agendaparse.batch.child", *self._preload],  # -P: not the current folder
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             stderr=self._errors,

@@ -5,13 +5,16 @@ What a command needs is imported when it runs, so that `agendaparse --version` a
 
 from __future__ import annotations
 
+import runpy
 import sys
+from pathlib import Path
 from typing import Annotated
 
 import typer
 
 from agendaparse import __version__
 from agendaparse.cli import archive, batch, explain, inspect, parse, review
+from agendaparse.version import PARSER_VERSION
 
 app = typer.Typer(
     name="agendaparse",
@@ -24,9 +27,16 @@ app = typer.Typer(
 )
 
 
+def _has_c_reader() -> bool:
+    """Run the loader as a script: importing its package would load the PDF engines."""
+    loader = runpy.run_path(str(Path(__file__).parents[1] / "readers" / "pdf" / "library.py"))
+    return loader["library"]() is not None
+
+
 def _version(wanted: bool) -> None:
     if wanted:
-        typer.echo(f"agendaparse {__version__}")
+        reader = "C" if _has_c_reader() else "Python; install with a C compiler for the faster one"
+        typer.echo(f"agendaparse {__version__} (parser {PARSER_VERSION}, PDF page reader: {reader})")
         raise typer.Exit
 
 

@@ -71,6 +71,8 @@ def batch(
             f"{summary.parsed} parsed, {summary.duplicates} duplicates, {summary.skipped} unchanged, "
             f"{sum(summary.failed.values())} failed{failed}; {summary.pages} pages; {summary.links} links"
         )
+        if summary.upgraded:
+            typer.echo(f"Parsed again because an older version of agendaparse had stored them: {summary.upgraded}.")
         if summary.left:
             named = [
                 (n, *kind.partition(" of ")) for kind, n in sorted(summary.left.items())

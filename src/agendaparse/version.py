@@ -1,0 +1,10 @@
+"""The package's version, and the identity of its parser."""
+
+from __future__ import annotations
+
+VERSION = "0.2.0"
+PARSER_REVISION = 1
+"""Raised whenever a change alters what `parse` returns. `tests/versions/test_parser_identity.py` enforces this."""
+
+PARSER_VERSION = f"{VERSION}.{PARSER_REVISION}"
+"""What an archive records for each file. `batch` parses a file again if a lower one parsed it."""
