@@ -12,6 +12,7 @@ from types import MappingProxyType
 from typing import Literal
 
 from agendaparse.errors import UsageError
+from agendaparse.extras import install_command
 
 Severity = Literal["info", "warning", "error"]
 """How much a diagnostic matters.
@@ -68,8 +69,8 @@ _ENTRIES: tuple[CatalogueEntry, ...] = (
         "no-text-layer",
         "error",
         "The page is a picture without text, so nothing on it is in the result.",
-        "Install OCR (`pip install 'agendaparse[ocr]'` and Tesseract, on Debian `apt-get install tesseract-ocr`) and "
-        "parse again, without --no-ocr.",
+        f"Run `{install_command('ocr')}`, install Tesseract (Debian: `apt-get install tesseract-ocr`) and "
+        "parse again without --no-ocr.",
     ),
     CatalogueEntry(
         "ocr-failed",

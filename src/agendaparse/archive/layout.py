@@ -27,6 +27,7 @@ import pyarrow as pa
 from agendaparse.archive.columns import SCHEMA_VERSION
 from agendaparse.archive.opening import filesystem_of
 from agendaparse.errors import SourceError, UsageError
+from agendaparse.extras import install_command
 
 FORMAT: Final = "agendaparse-archive"
 _DRAFT: Final = ".draft-"
@@ -51,7 +52,7 @@ class Store:
         except (ImportError, ValueError) as error:
             raise UsageError(
                 f"{self.url!r} cannot be opened: {error}.",
-                remedy="Install the extra for that kind of address: pip install 'agendaparse[s3]' (or gcs, azure).",
+                remedy=f"Install its fsspec backend (s3fs, gcsfs or adlfs). For S3, run: {install_command('s3')}",
             ) from error
         return filesystem, root.rstrip("/") or "/"
 
@@ -187,7 +188,7 @@ def readable(store: Store, version: int | None) -> None:
     if version is None or version > SCHEMA_VERSION:
         raise SourceError(
             f"{store.url!r} was written by a later version of agendaparse.",
-            remedy="Upgrade: pip install -U agendaparse",
+            remedy="Upgrade: in an up-to-date clone of agendaparse, run: pip install --upgrade .",
         )
 
 

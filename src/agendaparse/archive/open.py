@@ -8,6 +8,7 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
 from agendaparse.errors import UsageError
+from agendaparse.extras import install_command
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive
@@ -25,7 +26,7 @@ def archive_needed() -> Iterator[None]:
     except ImportError as error:
         raise UsageError(
             f"Archives and exports need a library that is not installed ({error.name}).",
-            remedy="Run: pip install 'agendaparse[archive]'",
+            remedy=f"Run: {install_command('archive')}",
         ) from error
 
 

@@ -9,11 +9,12 @@ from typing import Final
 from agendaparse.archive.schema import RECORDS
 from agendaparse.archive.tables import Tables
 from agendaparse.errors import UsageError
+from agendaparse.extras import install_command
 
 try:
     import duckdb
 except ImportError as missing:
-    raise UsageError("SQL needs DuckDB.", remedy="Run: pip install 'agendaparse[archive]'") from missing
+    raise UsageError("SQL needs DuckDB.", remedy=f"Run: {install_command('archive')}") from missing
 
 _READING: Final = frozenset({"SELECT", "EXPLAIN", "MULTI"})  # a pivot counts as several statements
 _LISTING: Final = ("duckdb_", "information_schema", "pg_catalog", "sqlite_master")  # what lists the tables there are

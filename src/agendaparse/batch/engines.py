@@ -10,6 +10,7 @@ from typing import Any, Protocol
 
 from agendaparse.batch.warden import close_all, stop_all
 from agendaparse.errors import UsageError
+from agendaparse.extras import install_command
 
 
 class Engine(Protocol):
@@ -64,7 +65,7 @@ class Dask:
         try:
             distributed: Any = import_module("distributed")
         except ImportError as error:
-            raise UsageError("The engine dask is not installed.", remedy="pip install 'agendaparse[dask]'") from error
+            raise UsageError("The engine dask is not installed.", remedy=f"Run: {install_command('dask')}") from error
         self._cluster: Any = None
         try:
             if cluster is None:
@@ -114,7 +115,7 @@ class Ray:
         try:
             ray: Any = import_module("ray")
         except ImportError as error:
-            raise UsageError("The engine ray is not installed.", remedy="pip install 'agendaparse[ray]'") from error
+            raise UsageError("The engine ray is not installed.", remedy=f"Run: {install_command('ray')}") from error
         self._ray = ray
         os.environ.setdefault("RAY_USAGE_STATS_ENABLED", "0")  # nothing is told to anybody unless the user says so
         here = {"num_cpus": workers, "include_dashboard": False}

@@ -1,6 +1,6 @@
 """Pictures of rated tables: a stacked bar for each table, and how one table's statuses changed over time.
 
-Needs matplotlib: `pip install 'agendaparse[plots]'`.
+Needs the `plots` extra (matplotlib).
 """
 
 from __future__ import annotations
@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 from agendaparse.display.status import COLOURS, DARK, status_word
+from agendaparse.extras import install_command
 from agendaparse.models import RagTable
 from agendaparse.models.rag import RagStatus
 
@@ -108,7 +109,7 @@ def _new_axes(height: float, width: float = 8.0) -> Axes:
     try:
         from agendaparse.display.drawing import new_drawing
     except ImportError as error:
-        raise ImportError("plots need matplotlib: run `pip install 'agendaparse[plots]'` and try again.") from error
+        raise ImportError(f"Plots need matplotlib. Run: {install_command('plots')}") from error
     return new_drawing(width, height)
 
 

@@ -14,6 +14,7 @@ from agendaparse.exporters.cells import safe
 from agendaparse.exporters.printed import printed_tables
 from agendaparse.exporters.rowsets import Rowset, rows
 from agendaparse.exporters.whole import whole_file
+from agendaparse.extras import install_command
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.amounts import read_amount
 
@@ -46,7 +47,7 @@ def write_excel(rowset: Rowset, target: Path, *, rows_per_sheet: int = ROWS) -> 
     try:
         from openpyxl import Workbook
     except ImportError as error:
-        raise UsageError("Excel files need openpyxl.", remedy="Run: pip install 'agendaparse[excel]'") from error
+        raise UsageError("Excel files need openpyxl.", remedy=f"Run: {install_command('excel')}") from error
     book = Workbook(write_only=True)
     contents = book.create_sheet("contents")
     told: list[tuple[str, int, int, str]] = []

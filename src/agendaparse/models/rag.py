@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Literal
 
 from pydantic import Field
 
+from agendaparse.extras import install_command
 from agendaparse.models.common import CountMap, Evidence, FrozenMap, Record, TextMap
 
 if TYPE_CHECKING:
@@ -93,9 +94,7 @@ class RagTable(Record):
         try:
             import pandas as pd
         except ImportError as error:
-            raise ImportError(
-                "to_frame() needs pandas: run `pip install 'agendaparse[pandas]'` and try again."
-            ) from error
+            raise ImportError(f"to_frame() needs pandas. Run: {install_command('pandas')}") from error
         fields = [name for name in RagRow.model_fields if name not in ("cells", "where")]
         records = [
             {name: getattr(row, name) for name in fields} | {"page": row.where[0].page if row.where else None}

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from pydantic import Field
 
+from agendaparse.extras import install_command
 from agendaparse.models.common import Evidence, Record
 
 if TYPE_CHECKING:
@@ -53,9 +54,7 @@ class Table(Record):
         try:
             import pandas as pd
         except ImportError as error:
-            raise ImportError(
-                "to_frame() needs pandas: run `pip install 'agendaparse[pandas]'` and try again."
-            ) from error
+            raise ImportError(f"to_frame() needs pandas. Run: {install_command('pandas')}") from error
         from agendaparse.grammar.amounts import column_of_figures, unit_of
 
         frame = pd.DataFrame.from_records(self.to_records(), columns=self._names())

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator, Sequence
 
 from agendaparse.document import LaidPage, Table
 from agendaparse.errors import UsageError
+from agendaparse.extras import install_command
 from agendaparse.readers.source import Source
 
 MARGIN = 2.0  # points around an area: camelot leaves out what lies on its edge
@@ -27,9 +28,7 @@ def camelot_reader(
     try:
         from camelot.io import read_pdf
     except ImportError as error:
-        raise UsageError(
-            "camelot is asked for and not installed.", remedy="Run: pip install 'agendaparse[camelot]'"
-        ) from error
+        raise UsageError("camelot is not installed.", remedy=f"Run: {install_command('camelot')}") from error
     content = source.content()
 
     def rows(page: LaidPage, table: Table) -> list[list[str]]:

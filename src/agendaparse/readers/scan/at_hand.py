@@ -5,7 +5,9 @@ from __future__ import annotations
 import shutil
 from importlib.util import find_spec
 
-INSTALL = "Install both: pip install 'agendaparse[ocr]', and Tesseract (on Debian: apt-get install tesseract-ocr)."
+from agendaparse.extras import install_command
+
+INSTALL = f"Run {install_command('ocr')} and install Tesseract (Debian: apt-get install tesseract-ocr)."
 
 
 def missing() -> str | None:
