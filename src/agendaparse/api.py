@@ -31,6 +31,8 @@ from agendaparse.layout import TableReader, lay_out, reread
 from agendaparse.merge import merge_packs
 from agendaparse.models.common import number_key
 from agendaparse.readers import Engine, Form, Ocr, SourceLike, Tables, camelot_reader, open_source, read
+from agendaparse.roles.agenda import Agenda
+from agendaparse.roles.front import FrontSheet, label_agenda, label_front_sheet
 from agendaparse.roles.minutes import label_minutes
 from agendaparse.split import Paper, cases_in, cut_openings, first_announced, front_paper, label_pages, split
 
@@ -140,7 +142,7 @@ def gather(laid: LaidDocument) -> models.AgendaPack:
     labels = {page.number: page.printed for page in laid.pages if page.printed is not None}
     cited = document.paged and document.cited
     ctx = Context(labels, document.properties, paged=cited, measured=document.measured)
-    filed = _agenda(laid, ctx)
+    labelled_agenda, filed = _agenda(laid, ctx)
     agenda = tuple(item for _, item in filed)
     titles = {number: item.title for number, item in filed if number and item.title}
     agenda_end = max((place.page or 0 for item in agenda for place in item.where), default=0)
@@ -148,13 +150,14 @@ def gather(laid: LaidDocument) -> models.AgendaPack:
     papers = cut.papers
     settle_kinds(papers, ctx, listed=bool(agenda))
     file_minutes(papers, filed)
-    meeting = settle_meeting(ctx.guarded(extract_meeting, papers, ctx))
+    sheet = ctx.guarded(label_front_sheet, papers, ctx.properties, labelled_agenda) or FrontSheet()
+    meeting = settle_meeting(ctx.guarded(extract_meeting, sheet, ctx))
     minutes = _each(ctx, _minutes, [paper for paper in papers if paper.kind == "minutes"])
     reports = _reports(ctx, papers, filed)
     pack = models.AgendaPack(
         source=_source(document),
         meeting=meeting,
-        membership=_several(ctx, extract_membership, papers),
+        membership=ctx.guarded(extract_membership, sheet, ctx) or (),
         agenda=agenda,
         minutes=settle_minutes(minutes, meeting),
         rag_tables=settle_tables(_several(ctx, extract_rag_tables, papers), reports),
@@ -167,30 +170,31 @@ def gather(laid: LaidDocument) -> models.AgendaPack:
     return pack.model_copy(update={"diagnostics": (*noted, *ctx.diagnostics)})
 
 
-def _agenda(laid: LaidDocument, ctx: Context) -> list[tuple[str | None, models.AgendaItem]]:
-    """The agenda's items, each with the number that papers are filed by.
+def _agenda(laid: LaidDocument, ctx: Context) -> tuple[Agenda, list[tuple[str | None, models.AgendaItem]]]:
+    """The labelled agenda and its items, each with the number that papers are filed by.
 
     They are read again where the papers that they announce begin on what was taken for a page of the agenda.
     """
     front = front_paper(laid)
     said = len(ctx.diagnostics)
-    filed = _filed(ctx, front)
+    labelled, filed = _filed(ctx, front)
     first = first_announced(laid, _announced(filed)) if laid.paged else None
     if front is not None and first is not None and first <= front.last_page:
         del ctx.diagnostics[said:]
-        filed = _filed(ctx, front_paper(laid, first))
-    return filed
+        labelled, filed = _filed(ctx, front_paper(laid, first))
+    return labelled, filed
 
 
-def _filed(ctx: Context, front: Paper | None) -> list[tuple[str | None, models.AgendaItem]]:
+def _filed(ctx: Context, front: Paper | None) -> tuple[Agenda, list[tuple[str | None, models.AgendaItem]]]:
     if front is not None and len(front.likely) > 1:
         said = len(ctx.diagnostics)
         settle_kinds([front], ctx)
         del ctx.diagnostics[said:]  # told of the section, when the whole is cut
         if front.kind not in ("front_sheet", "supplement_letter"):
-            return []
-    agenda = _several(ctx, extract_agenda, [front] if front else [])
-    return list(zip(full_numbers(agenda), agenda, strict=True))
+            return Agenda(), []
+    labelled = ctx.guarded(label_agenda, [front] if front else []) or Agenda()
+    agenda = ctx.guarded(extract_agenda, labelled, ctx) or ()
+    return labelled, list(zip(full_numbers(agenda), agenda, strict=True))
 
 
 def _announced(filed: Sequence[tuple[str | None, models.AgendaItem]]) -> dict[str, tuple[int, int]]:

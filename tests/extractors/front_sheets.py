@@ -15,12 +15,14 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from agendaparse.document import Block, Box, Cell, Document, Item, LaidPage, Page, Run, Style, Table
+from agendaparse.extractors import extract_agenda, extract_meeting, extract_membership
 from agendaparse.extractors.context import Context
 from agendaparse.layout import lay_out
 from agendaparse.layout.labels import split_label
 from agendaparse.models import AgendaItem, Contact, Meeting, Member
 from agendaparse.models.section import SectionKind
 from agendaparse.readers import read
+from agendaparse.roles.front import label_agenda, label_front_sheet
 from agendaparse.split import front_paper
 from agendaparse.split.paper import Paper
 from fixtures.render.manifest import load, names
@@ -133,6 +135,21 @@ def _run(line: str) -> Run:
 def context(properties: dict[str, str] | None = None) -> Context:
     """A context without labels."""
     return Context({}, properties or {})
+
+
+def read_agenda(papers: list[Paper], ctx: Context) -> tuple[AgendaItem, ...]:
+    """Label and extract the agenda."""
+    return extract_agenda(label_agenda(papers), ctx)
+
+
+def read_meeting(papers: list[Paper], ctx: Context) -> Meeting | None:
+    """Label and extract the meeting."""
+    return extract_meeting(label_front_sheet(papers, ctx.properties), ctx)
+
+
+def read_membership(papers: list[Paper], ctx: Context) -> tuple[Member, ...]:
+    """Label and extract the membership."""
+    return extract_membership(label_front_sheet(papers, ctx.properties), ctx)
 
 
 def fixture_cases() -> list[tuple[Path, Path]]:

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from agendaparse.document import Block, Box, Line, Run, Segment, Style
-from agendaparse.extractors.agenda import extract_agenda, full_numbers
+from agendaparse.extractors.agenda import full_numbers
 from agendaparse.models import AgendaItem
 from agendaparse.roles.agenda.entries import entries_of
 from agendaparse.roles.agenda.numbers import read_number
@@ -18,6 +18,7 @@ from tests.extractors.front_sheets import (
     fixture_cases,
     item_line,
     paper_of,
+    read_agenda,
     read_sheet,
     sheet_names,
     without_styles,
@@ -27,13 +28,13 @@ FIXTURES = fixture_cases()
 
 
 def items(text: str) -> tuple[AgendaItem, ...]:
-    return extract_agenda([paper_of(f"# AGENDA\n{text}")], context())
+    return read_agenda([paper_of(f"# AGENDA\n{text}")], context())
 
 
 @pytest.mark.parametrize("name", sheet_names())
 def test_house_styles(name: str) -> None:
     sheet = read_sheet(name)
-    found = [item_line(item) for item in extract_agenda([sheet.paper], context())]
+    found = [item_line(item) for item in read_agenda([sheet.paper], context())]
     assert found == sheet.expected["agenda"]
 
 
@@ -63,7 +64,7 @@ def test_fixtures_without_styles(path: Path, facts: Path) -> None:
     expected = json.loads(facts.read_text("utf8"))["agenda"]
     paper = without_styles(path)
     assert paper is not None
-    found = extract_agenda([paper], context())
+    found = read_agenda([paper], context())
     assert [(item.number, item.title) for item in found] == [(item["number"], item["title"]) for item in expected]
 
 
@@ -96,7 +97,7 @@ def test_a_statute_or_a_year_at_a_line_start_is_no_item() -> None:
 
 def test_a_missing_number_is_noted_and_no_item_is_invented() -> None:
     ctx = context()
-    found = extract_agenda([paper_of("# AGENDA\n1. Apologies\n2. Minutes\n4. Budget\n5. Close")], ctx)
+    found = read_agenda([paper_of("# AGENDA\n1. Apologies\n2. Minutes\n4. Budget\n5. Close")], ctx)
     assert [item.number for item in found] == ["1", "2", "4", "5"]
     assert [note.code for note in ctx.diagnostics] == ["agenda-number-gap"]
     assert "no 3" in ctx.diagnostics[0].message
@@ -104,7 +105,7 @@ def test_a_missing_number_is_noted_and_no_item_is_invented() -> None:
 
 def test_what_a_supplement_leaves_out_is_no_gap() -> None:
     ctx = context()
-    found = extract_agenda([paper_of("# AGENDA SUPPLEMENT\n# AGENDA\n4. Budget (Pages 9 - 12)\n9. Close")], ctx)
+    found = read_agenda([paper_of("# AGENDA SUPPLEMENT\n# AGENDA\n4. Budget (Pages 9 - 12)\n9. Close")], ctx)
     assert [item.number for item in found] == ["4", "9"]
     assert not ctx.diagnostics
 
@@ -117,12 +118,12 @@ def test_numbers_that_papers_are_filed_by() -> None:
 
 def test_a_page_without_a_series_has_no_items() -> None:
     letter = paper_of("The Council met last year.\n1. A single point in a letter to members", "supplement_letter")
-    assert extract_agenda([letter], context()) == ()
+    assert read_agenda([letter], context()) == ()
 
 
 def test_reports_and_minutes_are_not_read() -> None:
     text = "# Report\n1. Introduction\n2. Background\n3. Conclusion"
-    assert extract_agenda([paper_of(text, "report"), paper_of(text, "minutes")], context()) == ()
+    assert read_agenda([paper_of(text, "report"), paper_of(text, "minutes")], context()) == ()
 
 
 @pytest.mark.parametrize(
@@ -187,9 +188,7 @@ def test_the_agendas_of_two_meetings_of_one_evening() -> None:
 
 def test_an_agenda_above_the_one_that_says_so() -> None:
     first = "1. Apologies\n2. Declarations of interest\n3. Trees\nThe oak\n# Ashby Parish Council\n# Annual Meeting"
-    found = extract_agenda(
-        [paper_of(f"Ashby\n{first}\n# AGENDA\n1. Election of Chair\n2. Apologies\n3. Bank")], context()
-    )
+    found = read_agenda([paper_of(f"Ashby\n{first}\n# AGENDA\n1. Election of Chair\n2. Apologies\n3. Bank")], context())
     assert [item.number for item in found] == ["1", "2", "3", "1", "2", "3"]
     assert found[2].description == "The oak"  # and not what stands over the second agenda
 
@@ -240,14 +239,14 @@ def test_behind_an_exclusion_only_the_day_of_the_next_meeting_is_open(title: str
 )
 def test_only_a_supplement_may_leave_numbers_out(text: str, told: bool) -> None:
     ctx = context()
-    extract_agenda([paper_of(text)], ctx)
+    read_agenda([paper_of(text)], ctx)
     assert [note.code for note in ctx.diagnostics] == (["agenda-number-gap"] if told else [])
 
 
 def test_every_item_says_where_it_stands() -> None:
     for name in sheet_names():
         sheet = read_sheet(name)
-        for item in extract_agenda([sheet.paper], context()):
+        for item in read_agenda([sheet.paper], context()):
             assert item.where
             assert all((where.bbox is not None) == name.startswith("printed") for where in item.where)
 

@@ -9,19 +9,26 @@ from pathlib import Path
 import pytest
 
 from agendaparse.document import Block, Box, Image, Line, Segment
-from agendaparse.extractors.meeting import extract_meeting
 from agendaparse.models import Meeting
 from agendaparse.roles.front.lines import AHEAD, Front, by_columns
 from agendaparse.roles.front.venue import venue_of
 from tests.corpus import parsed
-from tests.extractors.front_sheets import context, fixture_cases, meeting_lines, paper_of, read_sheet, sheet_names
+from tests.extractors.front_sheets import (
+    context,
+    fixture_cases,
+    meeting_lines,
+    paper_of,
+    read_meeting,
+    read_sheet,
+    sheet_names,
+)
 
 FIXTURES = fixture_cases()
 ITEMS = "# AGENDA\n1. Apologies\n2. Minutes\n3. Close"
 
 
 def meeting_of(text: str) -> Meeting:
-    meeting = extract_meeting([paper_of(f"{text}\n{ITEMS}")], context())
+    meeting = read_meeting([paper_of(f"{text}\n{ITEMS}")], context())
     assert meeting is not None
     return meeting
 
@@ -29,7 +36,7 @@ def meeting_of(text: str) -> Meeting:
 @pytest.mark.parametrize("name", [name for name in sheet_names() if "meeting" in read_sheet(name).expected])
 def test_house_styles(name: str) -> None:
     sheet = read_sheet(name)
-    assert meeting_lines(extract_meeting([sheet.paper], context())) == sheet.expected["meeting"]
+    assert meeting_lines(read_meeting([sheet.paper], context())) == sheet.expected["meeting"]
 
 
 @pytest.mark.parametrize(("path", "facts"), FIXTURES, ids=[f"{path.parent.name}/{path.name}" for path, _ in FIXTURES])
@@ -170,7 +177,7 @@ def test_published(line: str) -> None:
 
 def test_the_chairman_of_a_parish_meeting_signs() -> None:
     sheet = "Parish Meeting of Ashby\n8 May 2031 at 7 pm\n# AGENDA\n1. Minutes\n2. Accounts\nAnn O Fern\nChairman"
-    found = extract_meeting([paper_of(sheet)], context())
+    found = read_meeting([paper_of(sheet)], context())
     assert found is not None
     assert [(one.name, one.role) for one in found.signatories] == [("Ann O Fern", "Chairman")]
 
@@ -178,7 +185,7 @@ def test_the_chairman_of_a_parish_meeting_signs() -> None:
 def test_whom_to_ask_signs_nothing() -> None:
     ask = "Ann Ash, Chief Officer, Mill House\nPlease ask for:\nTom Fern, Clerk"
     sheet = f"Ashby Council\n4 June 2031\n# AGENDA\n1. Minutes\n2. Close\n{ask}"
-    found = extract_meeting([paper_of(sheet)], context())
+    found = read_meeting([paper_of(sheet)], context())
     assert found is not None
     assert [(one.name, one.role) for one in found.signatories] == [("Ann Ash", "Chief Officer")]
 
@@ -243,7 +250,7 @@ def test_committee(heading: str, committee: str | None) -> None:
 def test_values_of_the_properties_are_said_to_be() -> None:
     title = "(Public Pack)Agenda Document for Cabinet, 04/06/2024 10:00"
     ctx = context({"Title": title, "Author": "Ashby Borough Council"})
-    meeting = extract_meeting([paper_of(f"Cabinet\n{ITEMS}")], ctx)
+    meeting = read_meeting([paper_of(f"Cabinet\n{ITEMS}")], ctx)
     assert meeting is not None
     assert (meeting.council, meeting.committee, str(meeting.date)) == ("Ashby Borough Council", "Cabinet", "2024-06-04")
     assert meeting.time is not None
@@ -252,7 +259,7 @@ def test_values_of_the_properties_are_said_to_be() -> None:
 
 def test_a_printed_date_stands_against_the_properties() -> None:
     ctx = context({"Title": "(Public Pack)Agenda Document for Cabinet, 11/06/2024 10:00"})
-    meeting = extract_meeting([paper_of(f"Cabinet\nTuesday 4 June 2024 at 10 am\n{ITEMS}")], ctx)
+    meeting = read_meeting([paper_of(f"Cabinet\nTuesday 4 June 2024 at 10 am\n{ITEMS}")], ctx)
     assert meeting is not None
     assert str(meeting.date) == "2024-06-04"
     assert "meeting-conflict" in [note.code for note in ctx.diagnostics]
@@ -260,7 +267,7 @@ def test_a_printed_date_stands_against_the_properties() -> None:
 
 def test_a_wrong_weekday_is_noted() -> None:
     ctx = context()
-    extract_meeting([paper_of(f"Ashby Parish Council\nMonday 4 June 2024 at 7 pm\n{ITEMS}")], ctx)
+    read_meeting([paper_of(f"Ashby Parish Council\nMonday 4 June 2024 at 7 pm\n{ITEMS}")], ctx)
     assert [note.code for note in ctx.diagnostics] == ["date-weekday-mismatch"]
 
 
@@ -268,7 +275,7 @@ def test_the_council_of_a_logo_cites_the_picture() -> None:
     paper = paper_of(f"Cabinet\n4 June 2024 at 10 am\n{ITEMS}")
     paper.pages[0].images.append(Image(Box(10, 10, 90, 40), "Logo of Ashby Borough Council"))
     ctx = context()
-    meeting = extract_meeting([paper], ctx)
+    meeting = read_meeting([paper], ctx)
     assert meeting is not None
     assert meeting.council == "Ashby Borough Council"
     assert [note.code for note in ctx.diagnostics] == ["alternative-text-used"]
@@ -281,7 +288,7 @@ def test_a_council_named_only_in_the_text_is_said_to_be() -> None:
         "Cabinet\n4 June 2024 at 10 am\n# AGENDA\n1. Apologies\n2. Pay policy of Ashby Borough Council\n3. Close"
     )
     other = paper_of("A report to Ashby Borough Council.\nThe grant to Corby Town Council was paid.", "report")
-    meeting = extract_meeting([front, other], ctx)
+    meeting = read_meeting([front, other], ctx)
     assert meeting is not None
     assert meeting.council == "Ashby Borough Council"
     assert [note.code for note in ctx.diagnostics] == ["council-from-text"]
@@ -314,7 +321,7 @@ def test_a_covering_letter() -> None:
         "Leofric Ash\nBorough Solicitor",
         "supplement_letter",
     )
-    assert meeting_lines(extract_meeting([letter], context())) == [
+    assert meeting_lines(read_meeting([letter], context())) == [
         "council: Ashby Borough Council",
         "committee: CABINET",
         "date: 2024-06-04",
@@ -326,4 +333,4 @@ def test_a_covering_letter() -> None:
 
 
 def test_lone_minutes_announce_no_meeting() -> None:
-    assert extract_meeting([paper_of("Minutes of the meeting held on 4 June 2024", "minutes")], context()) is None
+    assert read_meeting([paper_of("Minutes of the meeting held on 4 June 2024", "minutes")], context()) is None

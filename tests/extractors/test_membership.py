@@ -8,7 +8,6 @@ from pathlib import Path
 import pytest
 
 from agendaparse import parse
-from agendaparse.extractors.membership import extract_membership
 from tests.corpus import parsed
 from tests.extractors.front_sheets import (
     context,
@@ -16,6 +15,7 @@ from tests.extractors.front_sheets import (
     member_line,
     paper_of,
     printed,
+    read_membership,
     read_sheet,
     sheet_names,
 )
@@ -25,13 +25,13 @@ ITEMS = "# AGENDA\n1. Apologies\n2. Minutes\n3. Close"
 
 
 def members(text: str) -> list[str]:
-    return [member_line(member) for member in extract_membership([paper_of(f"{text}\n{ITEMS}")], context())]
+    return [member_line(member) for member in read_membership([paper_of(f"{text}\n{ITEMS}")], context())]
 
 
 @pytest.mark.parametrize("name", sheet_names())
 def test_house_styles(name: str) -> None:
     sheet = read_sheet(name)
-    found = [member_line(member) for member in extract_membership([sheet.paper], context())]
+    found = [member_line(member) for member in read_membership([sheet.paper], context())]
     assert found == sheet.expected.get("membership", [])
 
 
@@ -86,7 +86,7 @@ def test_a_name_broken_behind_and() -> None:
             "72 133 Yew",
         ]
     )
-    found = [member_line(member) for member in extract_membership([sheet], context())]
+    found = [member_line(member) for member in read_membership([sheet], context())]
     assert found == ["Ann Ash | chair", "Bo Elm | member", "Ida Yew | member"]
 
 
@@ -95,7 +95,7 @@ def test_deputies_in_a_column_of_their_own() -> None:
         ["72 90 Members:", "320 90 Deputies (if any):", "72 106 Chair: Councillor A Ash", "72 120 Councillor B Birch",
          "320 120 Councillor C Cole", "72 134 Councillor D Elm", "72 200 AGENDA"]
     )  # fmt: skip
-    found = [member_line(member) for member in extract_membership([sheet], context())]
+    found = [member_line(member) for member in read_membership([sheet], context())]
     assert found == [
         "Councillor A Ash | chair", "Councillor B Birch | member", "Councillor D Elm | member",
         "Councillor C Cole | substitute",
@@ -164,14 +164,14 @@ def test_what_is_no_membership(text: str) -> None:
 def test_a_forward_plan_names_its_committee() -> None:
     names = "Councillor Jane Ash (Chair)\nCouncillor Bob Birch\nCouncillor Kay Cole"
     plan = paper_of(f"Forward plan\n# Transport Committee\n{names}", "work_plan")
-    assert len(extract_membership([plan], context())) == 3
+    assert len(read_membership([plan], context())) == 3
 
 
 def test_members_on_the_front_sheet_of_another_meeting_are_not_this_ones() -> None:
     other = paper_of("# AGENDA\nMembership: Councillors Jane Ash (Chair), Bob Birch and Kay Cole\n1. Apologies\n2. End")
-    assert len(extract_membership([other], context())) == 3
+    assert len(read_membership([other], context())) == 3
     papers = [paper_of("# AGENDA\n1. Apologies\n2. Minutes\n3. Close"), paper_of("A report.", "report"), other]
-    assert extract_membership(papers, context()) == ()
+    assert read_membership(papers, context()) == ()
 
 
 def test_the_chair_behind_a_label() -> None:

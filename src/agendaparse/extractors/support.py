@@ -16,6 +16,7 @@ from agendaparse.extractors.workplans import extract_work_plans
 from agendaparse.grammar.plan_columns import is_plan_title
 from agendaparse.models import Minutes, Report
 from agendaparse.models.section import SectionKind
+from agendaparse.roles.front import FrontSheet, label_front_sheet
 from agendaparse.roles.minutes import label_minutes
 from agendaparse.split import Paper
 
@@ -58,7 +59,7 @@ def settle_kinds(papers: Sequence[Paper], ctx: Context, *, listed: bool = True) 
 def _calls_nobody(paper: Paper, ctx: Context) -> bool:
     """Whether a paper with a day and an hour names no body that meets, as a poster does."""
     with _trial(paper, ctx) as trial:
-        meeting = trial.guarded(extract_meeting, [paper], trial)
+        meeting = (trial.guarded(label_front_sheet, [paper], ctx.properties) or FrontSheet()).announcement
     return meeting is None or not (meeting.council or meeting.committee)
 
 
@@ -109,8 +110,9 @@ def _support(paper: Paper, kind: SectionKind, ctx: Context) -> float:
             report = trial.guarded(extract_report, paper, [], trial)
             return _of_report(report) if report else 0.0
         if kind == "front_sheet":
-            meeting = trial.guarded(extract_meeting, [paper], trial)
-            items = trial.guarded(extract_agenda, [paper], trial) or ()
+            sheet = trial.guarded(label_front_sheet, [paper], ctx.properties) or FrontSheet()
+            meeting = trial.guarded(extract_meeting, sheet, trial)
+            items = trial.guarded(extract_agenda, sheet.agenda, trial) or ()
             told = [meeting.date, meeting.time, meeting.venue] if meeting else []
             return (sum(map(bool, told)) + 2 * (len(items) > FEW)) / 5
         if kind == "work_plan" and is_plan_title(paper.title or "") and _plans(paper, ctx):

@@ -4,10 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import pairwise
 
 from agendaparse.document import Block
-from agendaparse.extractors.agenda.front import read_front
 from agendaparse.extractors.contacts import read_contacts
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
@@ -27,9 +25,7 @@ from agendaparse.grammar.references import find_reference
 from agendaparse.models.agenda import AgendaItem
 from agendaparse.models.common import Contact, PageRange
 from agendaparse.roles.agenda import DESCRIPTION, EXCLUSION, ITEM, PART, SUB_ITEM, Agenda
-from agendaparse.roles.agenda.entries import CONTACT, PAGES, level_of
-from agendaparse.roles.series import missing_between
-from agendaparse.split.paper import Paper
+from agendaparse.roles.agenda.entries import CONTACT, PAGES
 
 _WITHDRAWN = regex.compile(
     r"\b(?:WITHDRAWN|withdrawn(?=\s*[)\]])|(?<=(?:has\s+been|was)\s)withdrawn|Withdrawn(?=\s*$|\s*[)\]]))"
@@ -61,17 +57,8 @@ class _Parts:
     contacts: list[Contact] = field(default_factory=list)
 
 
-def extract_agenda(papers: Sequence[Paper], ctx: Context) -> tuple[AgendaItem, ...]:
-    """Extract the agenda.
-
-    Args:
-        papers: The papers of the pack; the items are read from the front sheet or the supplement's letter only.
-        ctx: Cites and notes.
-
-    Returns:
-        The items in printed order, sub-items behind their item.
-    """
-    agenda, _ = read_front(papers, ctx)
+def extract_agenda(agenda: Agenda, ctx: Context) -> tuple[AgendaItem, ...]:
+    """Build the items of a labelled agenda in printed order, each sub-item after its item."""
     found: list[AgendaItem] = []
     onwards: list[bool] = []
     group: str | None = None
@@ -96,8 +83,7 @@ def extract_agenda(papers: Sequence[Paper], ctx: Context) -> tuple[AgendaItem, .
             ctx.note("struck-text-removed", f"Item {item.number or item.title!r} is struck through.", blocks)
         if closes_meeting(parts.title, " ".join(parts.description)):
             excluded = _closure(" ".join(parts.description), blocks)
-    if not agenda.supplement:
-        _note_gaps(agenda, ctx)
+    _note_gaps(agenda, ctx)
     return tuple(_up_to_the_next(found, onwards))
 
 
@@ -170,7 +156,7 @@ def _item(
         exempt=exempt,
         exemption=named.ground if named else parts.ground if exempt else None,
         withdrawn=parts.withdrawn,
-        level=level_of(head),
+        level=head.number.depth if head.number is not None else 0,
         where=(*ctx.where(blocks), *(ctx.where(named.blocks) if named else ())),
     )
 
@@ -261,8 +247,6 @@ def _describe(entry: Block, parts: _Parts, ctx: Context) -> None:
 
 
 def _note_gaps(agenda: Agenda, ctx: Context) -> None:
-    for before, after in pairwise(agenda.series):
-        if missing := missing_between(before, after):
-            blocks = [agenda.entries[one.at] for one in (before, after)]
-            told = f"Between item {before.value} and item {after.value} there is no {', '.join(missing)}."
-            ctx.note("agenda-number-gap", told, blocks)
+    for before, after, missing in agenda.gaps:
+        message = f"Between item {before.value} and item {after.value} there is no {', '.join(missing)}."
+        ctx.note("agenda-number-gap", message, [agenda.entries[one.at] for one in (before, after)])

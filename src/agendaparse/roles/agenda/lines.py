@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from itertools import dropwhile, takewhile
+from itertools import dropwhile, pairwise, takewhile
 
 from agendaparse.document import Block, Item, Role
 from agendaparse.document.texts import sources_of
@@ -44,7 +44,7 @@ from agendaparse.roles.agenda.looks import Looks
 from agendaparse.roles.agenda.numbers import number_items, read_number, with_running_numbers
 from agendaparse.roles.agenda.subitems import mark_sub_items
 from agendaparse.roles.agenda.unnumbered import unnumbered_titles
-from agendaparse.roles.series import Numbered
+from agendaparse.roles.series import Numbered, missing_between
 
 MASTHEAD = 15  # entries among which a supplement says that it is one
 LISTED = 2  # standing titles with numbers that are an agenda of their own
@@ -62,11 +62,23 @@ class Agenda:
         entries: Its lines; those that do not belong to it have no role.
         series: The numbers of its items.
         supplement: Whether it is a supplement, which holds some of the items only.
+        printed: The blocks and tables it was read from.
     """
 
     entries: Sequence[Block] = ()
     series: Sequence[Numbered] = ()
     supplement: bool = False
+    printed: Sequence[Item] = ()
+
+    def is_read_from(self, items: Sequence[Item]) -> bool:
+        """Whether it was read from exactly these blocks and tables."""
+        return [*map(id, items)] == [*map(id, self.printed)]
+
+    @property
+    def gaps(self) -> list[tuple[Numbered, Numbered, list[str]]]:
+        """Neighbouring items with the numbers missing between them. A supplement may skip any number."""
+        pairs = pairwise(() if self.supplement else self.series)
+        return [(before, after, missing) for before, after in pairs if (missing := missing_between(before, after))]
 
     @property
     def used(self) -> set[int]:
@@ -80,7 +92,7 @@ class Agenda:
         return [block for entry in items for block in entry.sources]
 
 
-def read_agenda(items: Iterable[Item], *, supplement: bool = False) -> Agenda:
+def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
     """Say what each line of an agenda is.
 
     Args:
@@ -103,7 +115,7 @@ def read_agenda(items: Iterable[Item], *, supplement: bool = False) -> Agenda:
         _Judge(entries, series, heading).mark()
         mark_sub_items(entries, some=supplement)
     _note_roles(entries)
-    return Agenda(entries, series, supplement)
+    return Agenda(entries, series, supplement, items)
 
 
 def _note_roles(entries: Sequence[Block]) -> None:

@@ -1,1 +1,5 @@
-"""What the lines around an agenda say: who meets, when and where, who calls the meeting, and what notices there are."""
+"""The structure of a front sheet: the meeting it announces, the membership and the agenda."""
+
+from agendaparse.roles.front.label import FrontSheet, label_agenda, label_front_sheet
+
+__all__ = ["FrontSheet", "label_agenda", "label_front_sheet"]

@@ -88,7 +88,9 @@ class Front:
     @property
     def heads(self) -> list[Furniture]:
         """What stands over the first page as it does over others, such as the letterhead of every paper."""
-        return [one for one in self.pages[0].furniture if one.kind == "running_head" and one.rotation == 0]
+        return [
+            one for page in self.pages[:1] for one in page.furniture if one.kind == "running_head" and one.rotation == 0
+        ]
 
     @property
     def blocks(self) -> Iterator[list[Block]]:

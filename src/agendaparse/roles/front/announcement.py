@@ -1,0 +1,156 @@
+"""The meeting that a front sheet announces: who meets, when and where, and who signed the summons."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, NamedTuple
+
+from agendaparse.document import Block, Role
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.bodies import PackTitle, parse_pack_title
+from agendaparse.grammar.dates import DateText, TimeText
+from agendaparse.grammar.values import look_up
+from agendaparse.roles.front.bodies import Body, committee_of, council_of
+from agendaparse.roles.front.lines import Front, is_ahead, name_block
+from agendaparse.roles.front.notices import notices_of
+from agendaparse.roles.front.signatures import Signature, signatures_of
+from agendaparse.roles.front.venue import venue_of
+from agendaparse.roles.front.when import MEETING_WORDS, Moment, announced, moments_of, published_on, time_of
+
+if TYPE_CHECKING:
+    from agendaparse.models.meeting import MeetingKind
+
+KINDS: dict[str, MeetingKind] = {
+    "ordinary": "ordinary", "annual": "annual", "extraordinary": "extraordinary", "extra-ordinary": "extraordinary",
+    "special": "special", "emergency": "emergency", "budget": "budget", "adjourned": "adjourned",
+}  # fmt: skip
+"""Words before "meeting" and the kind of meeting they stand for."""
+
+PROSE_WORDS_PER_LINE = 8  # a block with fewer is a form, which is read line by line
+
+_KIND = regex.compile(
+    rf"\b(?P<kind>{'|'.join(KINDS)})\s+(?:(?:full|parish|town|county|city|district|borough|general|council|committee|public"
+    r"|virtual|remote|statutory|budget)\s+){0,3}(?:meeting|assembly|council|cabinet)\b",
+    regex.IGNORECASE,
+)
+
+
+class ContactText(NamedTuple):
+    """A line or paragraph that may name a contact; `signed` says that it is the name in a signature."""
+
+    text: str
+    block: Block
+    signed: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Announcement:
+    """What a front sheet says about its meeting. Each value comes with the lines it was read from.
+
+    Attributes:
+        pack_title: What the publishing system wrote into the document's title. It fills in what is not printed.
+        contact_texts: The text around the agenda, without the notices, in reading order.
+    """
+
+    council: Body | None
+    committee: Body | None
+    date: Moment | None
+    time: tuple[TimeText, Block] | None
+    venue: tuple[str, list[Block]] | None
+    published: tuple[DateText, Block] | None
+    kind: MeetingKind | None
+    supplement: bool
+    signatures: Sequence[Signature]
+    notices: Sequence[tuple[str, Block]]
+    contact_texts: Sequence[ContactText]
+    pack_title: PackTitle | None
+
+    def evidence(self) -> Iterator[tuple[str, Sequence[Block]]]:
+        """The name of each value that is printed, with its lines."""
+        yield "date of the meeting", [self.date.line] if self.date else []
+        yield "council", self.council.lines if self.council else []
+        yield "committee", self.committee.lines if self.committee else []
+        yield "time of the meeting", [self.time[1]] if self.time else []
+        yield "place of the meeting", self.venue[1] if self.venue else []
+        yield "date of publication", [self.published[1]] if self.published else []
+
+
+def find_announcement(front: Front, properties: Mapping[str, str], pack_text: Iterable[Block]) -> Announcement | None:
+    """Find the meeting in the text around the agenda.
+
+    Args:
+        front: That text.
+        properties: The file's document properties.
+        pack_text: Every block of the pack. It is searched for the council if the front sheet names none.
+
+    Returns:
+        None if there is no date, council or committee.
+    """
+    title = pack_title_of(properties)
+    moments = moments_of(front, properties)
+    chosen = announced(moments)
+    date: dt.date | None = chosen.date.date if chosen else title.date if title else None
+    council = council_of(front, properties, pack_text)
+    committee = committee_of(front, council, title)
+    if date is None and committee is None and council is None:
+        return None
+    signatures, notices = signatures_of(front), notices_of(front)
+    found = Announcement(
+        council=council,
+        committee=committee,
+        date=chosen,
+        time=time_of(front, moments, chosen),
+        venue=venue_of(front, [moment for moment in moments if moment.date.date == date]),
+        published=published_on(front, date),
+        kind=_kind(front),
+        supplement=front.supplement or (title is not None and title.supplement),
+        signatures=signatures,
+        notices=notices,
+        contact_texts=_contact_texts(front, signatures, [block for _, block in notices]),
+        pack_title=title,
+    )
+    _assign_roles(found)
+    return found
+
+
+def pack_title_of(properties: Mapping[str, str]) -> PackTitle | None:
+    """The meeting named in the document's title or subject."""
+    return next(filter(None, (parse_pack_title(properties.get(key, "")) for key in ("Title", "Subject"))), None)
+
+
+def _assign_roles(found: Announcement) -> None:
+    """Record on the blocks what they were read as, for `agendaparse inspect`."""
+    for name, lines in (*found.evidence(), *(("signature", one.lines) for one in found.signatures)):
+        for line in lines:
+            name_block(line, name)
+    for _, block in found.notices:
+        block.role = Role("notice", "information for people who attend")
+
+
+def _kind(front: Front) -> MeetingKind | None:
+    for text in (lines[0].sources[0].text[:300] for lines in front.blocks if is_ahead(lines[0])):
+        match = _KIND.search(text) if len(text.split()) <= 12 or MEETING_WORDS.search(text) else None
+        if match is not None:
+            return look_up(KINDS, match["kind"])
+    return None
+
+
+def _contact_texts(front: Front, signatures: Sequence[Signature], notices: Sequence[Block]) -> list[ContactText]:
+    signed = {id(one.lines[0]) for one in signatures}
+    skipped = {id(block) for block in notices}
+    texts: list[ContactText] = []
+    for line in front.down or front.lines:
+        block = line.sources[0]
+        if id(block) in skipped:
+            continue
+        if not _is_prose(block):
+            texts.append(ContactText(line.text, block, id(line) in signed))
+        elif not texts or texts[-1].block is not block:
+            texts.append(ContactText(block.text, block))
+    return texts
+
+
+def _is_prose(block: Block) -> bool:
+    return len(block.lines) > 1 and len(block.text.split()) >= PROSE_WORDS_PER_LINE * len(block.lines)
