@@ -57,6 +57,17 @@ def resolved_clauses() -> tuple[m.ResolutionClause, ...]:
     )
 
 
+def application() -> m.Application:
+    return m.Application(
+        reference="31/00412/FUL",
+        site="4 Mill Lane",
+        proposal="Rear extension",
+        outcome="granted",
+        outcome_raw="approved subject to conditions",
+        where=HERE,
+    )
+
+
 def minutes() -> m.Minutes:
     motion = m.Motion(
         kind="substantive",
@@ -96,6 +107,7 @@ def minutes() -> m.Minutes:
                 where=OVER,
             ),
         ),
+        applications=(application(),),
         actions=(m.Action(text="Write to the band.", owner="Clerk", due="May 2031", where=HERE),),
         tables=(table(),),
         where=OVER,
@@ -151,6 +163,7 @@ def report() -> m.Report:
                 where=HERE,
             ),
         ),
+        applications=(application(),),
         reason_for_recommendation="The law asks for it.",
         purpose="To set the budget.",
         wards="All",
@@ -191,6 +204,8 @@ def rag_table() -> m.RagTable:
             lead="Clerk",
             partners="Scouts",
             target="95 %",
+            tolerance="90 %",
+            history=(m.RagPeriod(period="Q1", actual="91 %", target="95 %", status="amber"),),
             actual="97 %",
             previous="91 %",
             commentary="Forty planted.",

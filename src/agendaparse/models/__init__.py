@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from agendaparse.diagnostics import Severity
 from agendaparse.models.agenda import AgendaItem
+from agendaparse.models.application import Application, ApplicationOutcome
 from agendaparse.models.common import (
     BBox,
     Clause,
@@ -45,7 +46,7 @@ from agendaparse.models.minutes import (
     VoteSide,
 )
 from agendaparse.models.pack import SCHEMA_VERSION, AgendaPack, Source, TextLayer
-from agendaparse.models.rag import Direction, RagRow, RagStatus, RagTable, StatusSource
+from agendaparse.models.rag import Direction, RagPeriod, RagRow, RagStatus, RagTable, StatusSource
 from agendaparse.models.report import (
     BackgroundPaper,
     Consideration,
@@ -65,6 +66,8 @@ __all__ = [
     "Action",
     "AgendaItem",
     "AgendaPack",
+    "Application",
+    "ApplicationOutcome",
     "Attendance",
     "AttendanceStatus",
     "BBox",
@@ -98,6 +101,7 @@ __all__ = [
     "PageRange",
     "Part",
     "Person",
+    "RagPeriod",
     "RagRow",
     "RagStatus",
     "RagTable",

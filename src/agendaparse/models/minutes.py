@@ -7,6 +7,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from agendaparse.models.application import Application
 from agendaparse.models.common import Evidence, Person, Record, TimeOfDay, same_number
 from agendaparse.models.table import Table
 
@@ -138,6 +139,9 @@ class MinuteItem(Record):
     declarations: tuple[Declaration, ...] = Field(default=(), description="Interests declared under it.")
     motions: tuple[Motion, ...] = Field(default=(), description="Motions put under it.")
     resolutions: tuple[Resolution, ...] = Field(default=(), description="Decisions made under it.")
+    applications: tuple[Application, ...] = Field(
+        default=(), description="Planning and licensing applications decided or commented on under it."
+    )
     actions: tuple[Action, ...] = Field(default=(), description="Actions given out under it.")
     tables: tuple[Table, ...] = Field(default=(), description="Tables printed in it.")
     where: Evidence = ()

@@ -23,10 +23,19 @@ Direction = Literal["improving", "stable", "worsening"]
 """Direction of travel."""
 
 
+class RagPeriod(Record):
+    """The figures and status of a row for one of several periods printed side by side."""
+
+    period: str = Field(description="The period as the column header prints it ('Q1 2031/32').")
+    actual: str | None = Field(default=None, description="Result for the period, as printed, or null.")
+    target: str | None = Field(default=None, description="Target printed for this period, or null.")
+    status: RagStatus | None = Field(default=None, description="Status for the period, normalised, or null.")
+
+
 class RagRow(Record):
     """One action, measure or indicator and its status."""
 
-    ref: str | None = Field(default=None, description="Reference ('CS 1.1'), mended where miskeyed, or null.")
+    ref: str | None = Field(default=None, description="Reference ('CS 1.1'), corrected if mistyped, or null.")
     ref_raw: str | None = Field(
         default=None, description="The reference exactly as printed, or null when none is printed."
     )
@@ -41,8 +50,14 @@ class RagRow(Record):
     lead: str | None = Field(default=None, description="Who leads, as printed, or null.")
     partners: str | None = Field(default=None, description="Who helps, as printed, or null.")
     target: str | None = Field(default=None, description="Target with its unit, as printed, or null.")
+    tolerance: str | None = Field(
+        default=None, description="Floor, threshold or tolerance printed with the target ('90%', '±5%'), or null."
+    )
     actual: str | None = Field(default=None, description="Latest result with its unit, as printed, or null.")
     previous: str | None = Field(default=None, description="Result of the period before, as printed, or null.")
+    history: tuple[RagPeriod, ...] = Field(
+        default=(), description="Each period printed side by side, the latest included; empty for a single period."
+    )
     commentary: str | None = Field(default=None, description="Commentary, verbatim, or null.")
     cells: TextMap = Field(
         default_factory=FrozenMap,
@@ -85,8 +100,8 @@ class RagTable(Record):
         """Turn the rows into a pandas data frame.
 
         Returns:
-            One line per row, with a column for each field of `RagRow` except `cells` and `where`, and `page`:
-            the physical page on which the row begins.
+            One line per row, with a column for each field of `RagRow` except `history`, `cells` and `where`, and
+            `page`: the physical page on which the row begins.
 
         Raises:
             ImportError: pandas is not installed.
@@ -95,7 +110,7 @@ class RagTable(Record):
             import pandas as pd
         except ImportError as error:
             raise ImportError(f"to_frame() needs pandas. Run: {install_command('pandas')}") from error
-        fields = [name for name in RagRow.model_fields if name not in ("cells", "where")]
+        fields = [name for name in RagRow.model_fields if name not in ("history", "cells", "where")]
         records = [
             {name: getattr(row, name) for name in fields} | {"page": row.where[0].page if row.where else None}
             for row in self.rows

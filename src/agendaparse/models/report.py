@@ -6,6 +6,7 @@ import datetime as dt
 
 from pydantic import Field
 
+from agendaparse.models.application import Application
 from agendaparse.models.common import (
     Clause,
     Contact,
@@ -110,6 +111,9 @@ class Report(Record):
         default=(), description="Officers to ask; an extension goes in `telephone`."
     )
     recommendations: tuple[Recommendation, ...] = Field(default=(), description="What it recommends.")
+    applications: tuple[Application, ...] = Field(
+        default=(), description="Planning and licensing applications it puts forward, with the recommended outcome."
+    )
     reason_for_recommendation: str | None = Field(default=None, description="The printed reason, verbatim, or null.")
     purpose: str | None = Field(
         default=None, description="The 'Purpose of report' text, which stays in `content` too, or null."
