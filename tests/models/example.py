@@ -205,7 +205,7 @@ def rag_table() -> m.RagTable:
             partners="Scouts",
             target="95 %",
             tolerance="90 %",
-            history=(m.RagPeriod(period="Q1", actual="91 %", target="95 %", status="amber"),),
+            history=(m.RagPeriod(period="Q1", actual="91 %", target="95 %", status="amber", where=HERE),),
             actual="97 %",
             previous="91 %",
             commentary="Forty planted.",

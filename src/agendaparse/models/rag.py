@@ -30,6 +30,7 @@ class RagPeriod(Record):
     actual: str | None = Field(default=None, description="Result for the period, as printed, or null.")
     target: str | None = Field(default=None, description="Target printed for this period, or null.")
     status: RagStatus | None = Field(default=None, description="Status for the period, normalised, or null.")
+    where: Evidence = ()
 
 
 class RagRow(Record):
