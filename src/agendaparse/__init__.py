@@ -1,14 +1,14 @@
-"""Turn UK council agenda packs (PDF) into typed, cited data.
+"""Turn UK council agenda packs into typed, cited data.
 
-The public names are imported when they are first used, so that `import agendaparse` stays quick and pulls in
-no PDF engine.
+The public names are imported on first use, so `import agendaparse` is quick and loads no PDF engine.
 """
 
 from __future__ import annotations
 
 from importlib import import_module
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
+from agendaparse.errors import AgendaParseError, DamagedError, EncryptedError, NotAPdfError, SourceError, UsageError
 from agendaparse.version import VERSION
 
 if TYPE_CHECKING:
@@ -16,26 +16,106 @@ if TYPE_CHECKING:
     from agendaparse.archive.open import open_archive
     from agendaparse.display.evidence import show_evidence
     from agendaparse.display.review import review
-    from agendaparse.errors import (
-        AgendaParseError,
-        DamagedError,
-        EncryptedError,
-        NotAPdfError,
-        SourceError,
-        UsageError,
+    from agendaparse.models import (
+        Action,
+        AgendaItem,
+        AgendaPack,
+        Application,
+        Attendance,
+        BackgroundPaper,
+        Clause,
+        Consideration,
+        Contact,
+        Correction,
+        Declaration,
+        Diagnostic,
+        EqualityAnswer,
+        Implication,
+        ItemPapers,
+        Meeting,
+        Member,
+        MinuteItem,
+        MinuteParagraph,
+        Minutes,
+        Motion,
+        PageRange,
+        Part,
+        Person,
+        RagPeriod,
+        RagRow,
+        RagTable,
+        Recommendation,
+        RegisterEntry,
+        Report,
+        ReportParagraph,
+        Resolution,
+        ResolutionClause,
+        Section,
+        SectionBlock,
+        Signatory,
+        Source,
+        Table,
+        TextChunk,
+        Vote,
+        VoteSide,
+        Where,
+        WorkPlan,
+        WorkPlanEntry,
     )
-    from agendaparse.models import AgendaPack
 
 __version__ = VERSION
 
 __all__ = [
+    "Action",
+    "AgendaItem",
     "AgendaPack",
     "AgendaParseError",
+    "Application",
+    "Attendance",
+    "BackgroundPaper",
+    "Clause",
+    "Consideration",
+    "Contact",
+    "Correction",
     "DamagedError",
+    "Declaration",
+    "Diagnostic",
     "EncryptedError",
+    "EqualityAnswer",
+    "Implication",
+    "ItemPapers",
+    "Meeting",
+    "Member",
+    "MinuteItem",
+    "MinuteParagraph",
+    "Minutes",
+    "Motion",
     "NotAPdfError",
+    "PageRange",
+    "Part",
+    "Person",
+    "RagPeriod",
+    "RagRow",
+    "RagTable",
+    "Recommendation",
+    "RegisterEntry",
+    "Report",
+    "ReportParagraph",
+    "Resolution",
+    "ResolutionClause",
+    "Section",
+    "SectionBlock",
+    "Signatory",
+    "Source",
     "SourceError",
+    "Table",
+    "TextChunk",
     "UsageError",
+    "Vote",
+    "VoteSide",
+    "Where",
+    "WorkPlan",
+    "WorkPlanEntry",
     "__version__",
     "open_archive",
     "parse",
@@ -43,29 +123,22 @@ __all__ = [
     "show_evidence",
 ]
 
-_HOME = {
-    "AgendaPack": "agendaparse.models",
-    "AgendaParseError": "agendaparse.errors",
-    "DamagedError": "agendaparse.errors",
-    "EncryptedError": "agendaparse.errors",
-    "NotAPdfError": "agendaparse.errors",
-    "SourceError": "agendaparse.errors",
-    "UsageError": "agendaparse.errors",
+_FUNCTION_MODULES = {
     "open_archive": "agendaparse.archive.open",
     "parse": "agendaparse.api",
     "review": "agendaparse.display.review",
     "show_evidence": "agendaparse.display.evidence",
 }
 
+if not TYPE_CHECKING:  # a type checker that saw `__getattr__` would accept any misspelt name
 
-def __getattr__(name: str) -> Any:
-    """Import a public name from its room on first use."""
-    home = _HOME.get(name)
-    if home is None:
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    value = getattr(import_module(home), name)
-    globals()[name] = value
-    return value
+    def __getattr__(name: str) -> object:
+        """Import a public function or model class on first use."""
+        if name not in __all__:
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        value = getattr(import_module(_FUNCTION_MODULES.get(name, "agendaparse.models")), name)
+        globals()[name] = value
+        return value
 
 
 def __dir__() -> list[str]:

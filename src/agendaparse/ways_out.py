@@ -14,7 +14,8 @@ _WAYS: Final = {
     "archived": ("agendaparse.display.archived", "to_html"),
     "review": ("agendaparse.display.review.cited", "review_cited"),
     "frame": ("agendaparse.exporters.frames", "rag_frame"),
-    "markdown": ("agendaparse.exporters.markdown", "report_to_markdown"),
+    "markdown": ("agendaparse.exporters.markdown", "to_markdown"),
+    "chunks": ("agendaparse.text.chunks", "chunks_of"),
 }
 
 

@@ -124,14 +124,25 @@ def test_record_without_where_is_refused() -> None:
 @pytest.mark.parametrize(
     ("found", "expected"),
     [
-        (example.pack(), "<AgendaPack 'pack.pdf' 'Elmbury Town Council' 1 membership 2 agenda>"),
-        (example.pack().agenda[1], "<AgendaItem '7' 'Budget' '31/00007' 'To set it.'>"),
-        (example.minutes().items[0].motions[0].vote, "<Vote 2 0 1 unanimous>"),
+        (
+            example.pack(),
+            "<AgendaPack source.name='pack.pdf' meeting.council='Elmbury Town Council' membership=[1 item] "
+            "agenda=[2 items]>",
+        ),
+        (
+            example.pack().agenda[1],
+            "<AgendaItem number='7' title='Budget' reference='31/00007' description='To set it.'>",
+        ),
+        (
+            example.minutes().items[0].motions[0].vote,
+            "<Vote ayes.count=2 noes.count=0 abstentions.count=1 unanimous=True>",
+        ),
         (
             example.minutes().items[0].resolutions[0],
-            "<Resolution 'recommended' 'Council' '(a) that the grants be paid; and (b)…' 2 clauses>",
+            "<Resolution kind='recommended' to='Council' text='(a) that the grants be paid; and (b)…' "
+            "clauses=[2 items]>",
         ),
-        (example.HERE[0], "<Where 3 '1' (72.0, 90.5, 523.27, 104.12)>"),
+        (example.HERE[0], "<Where page=3 label='1' bbox=(72.0, 90.5, 523.27, 104.12)>"),
         (m.Where(page=None), "<Where>"),
     ],
 )

@@ -43,6 +43,10 @@ CorrectionsOption = Annotated[
         help="Corrections saved in a review: a file, or a folder of them. They are applied to the papers they are of.",
     ),
 ]
+MaxCharsOption = Annotated[
+    int | None,
+    typer.Option("--max-chars", min=1, metavar="N", help="Length of the longest chunk. [default: 1500]"),
+]
 FormName = Literal["pdf", "docx", "doc", "rtf", "odt", "markdown", "html", "text", "hocr", "alto", "pdf2xml"]
 FormOption = Annotated[
     FormName | None,

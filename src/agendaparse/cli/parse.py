@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -10,6 +10,7 @@ from agendaparse.cli.options import (
     CorrectionsOption,
     EngineOption,
     FormOption,
+    MaxCharsOption,
     OcrOption,
     PagesOption,
     PasswordOption,
@@ -25,15 +26,22 @@ if TYPE_CHECKING:
     from agendaparse.models import AgendaPack
 
 
-Format = Literal["json", "jsonl", "summary", "csv"]
+_ENDINGS = {"json": ".json", "jsonl": ".jsonl", "markdown": ".md", "chunks": ".chunks.jsonl", "summary": ".txt"}
+"""The formats of `parse`, and the endings of their files."""
 
 
 def parse(
     files: Annotated[list[str], typer.Argument(metavar="FILE", help="PDFs, or - for standard input.")],
     format: Annotated[
-        Format | None,
-        typer.Option("--format", "-f", help="json for one file, jsonl for several unless you choose."),
+        str | None,
+        typer.Option(
+            "--format",
+            "-f",
+            metavar=f"[{'|'.join(_ENDINGS)}]",
+            help="By default json for one file, jsonl for several, and markdown for -o FILE.md.",
+        ),
     ] = None,
+    max_chars: MaxCharsOption = None,
     output: OutputOption = None,
     pages: PagesOption = None,
     password: PasswordOption = None,
@@ -46,7 +54,7 @@ def parse(
         bool, typer.Option("--merge", help="Take the files for one pack that was published in parts.")
     ] = False,
 ) -> None:
-    """Parse packs and print them as JSON.
+    """Parse packs and print them as JSON, Markdown or chunks.
 
     One file gives one JSON object; several give one object a line (jsonl). A file that cannot be parsed is
     reported on standard error and the others are parsed; the exit code is then that of the worst. Besides PDF,
@@ -56,6 +64,8 @@ def parse(
     Examples:
       agendaparse parse pack.pdf                        JSON on standard output
       agendaparse parse pack.pdf --format summary       a table for people
+      agendaparse parse pack.pdf --format markdown      all the text
+      agendaparse parse pack.pdf --format chunks        JSON Lines for search and retrieval
       agendaparse parse pack.pdf -o pack.json           JSON into a file
       agendaparse parse *.pdf -o packs.jsonl            one line a pack
       agendaparse parse *.pdf -o parsed/                one JSON file a pack, in this folder
@@ -65,22 +75,26 @@ def parse(
       curl -s URL | agendaparse parse -                 from standard input
     """  # noqa: D301 (click wants the real character)
     with exit_codes() as outcome:
-        if format == "csv":
-            raise UsageError("A pack is several tables.", remedy="Run: agendaparse export FILE --to csv -o DIR/")
+        format = _checked(format or ("markdown" if (output or "").lower().endswith(".md") else None), max_chars)
         reading = Reading(page_range(pages), password, engine, ocr, as_form, tables, corrections)
         target = Output(output, files)
         if merge and len(files) > 1:
             form = format or "json"
-            text = _text(reading.parse(files), form, terminal=target.on_terminal)
+            text = _text(reading.parse(files), form, max_chars, terminal=target.on_terminal)
             if target.folder:
-                with target.stream(target.places(files[:1], _ending(form))[0]) as stream:
+                with target.stream(target.places(files[:1], _ENDINGS[form])[0]) as stream:
                     stream.write(text)
             else:
                 target.write(text)
             return
         form = format or ("json" if len(files) == 1 or target.folder else "jsonl")
         write_each(
-            files, reading, lambda pack: _text(pack, form, terminal=target.on_terminal), _ending(form), target, outcome
+            files,
+            reading,
+            lambda pack: _text(pack, form, max_chars, terminal=target.on_terminal),
+            _ENDINGS[form],
+            target,
+            outcome,
         )
 
 
@@ -119,15 +133,28 @@ def sections(
         )  # fmt: skip
 
 
-def _text(pack: AgendaPack, form: Format, *, terminal: bool) -> str:
-    if form != "summary":
+def _checked(form: str | None, max_chars: int | None) -> str | None:
+    """Return the value of `--format` if `parse` has that format and the other options fit it."""
+    if form in ("csv", "excel", "sqlite"):
+        raise UsageError("A pack is several tables.", remedy=f"Run: agendaparse export FILE --to {form}")
+    if form is not None and form not in _ENDINGS:
+        raise UsageError(f"There is no format {form!r}.", remedy=f"Use one of: {', '.join(_ENDINGS)}.")
+    if max_chars is not None and form != "chunks":
+        raise UsageError("--max-chars applies only to chunks.", remedy="Add --format chunks.")
+    return form
+
+
+def _text(pack: AgendaPack, form: str, max_chars: int | None, *, terminal: bool) -> str:
+    if form == "summary":
+        from agendaparse.display.console import printed
+        from agendaparse.display.summary import print_summary
+
+        return printed(lambda console: print_summary(pack, console), terminal=terminal)
+    if form == "markdown":
+        text = pack.to_markdown() + "\n"  # an empty line separates it from the next file's
+    elif form == "chunks":
+        chunks = pack.chunks() if max_chars is None else pack.chunks(max_chars)
+        text = "".join(f"{chunk.to_json()}\n" for chunk in chunks)
+    else:
         text = pack.to_json(indent=2 if form == "json" else None) + "\n"
-        return harmless(text) if terminal else text
-    from agendaparse.display.console import printed
-    from agendaparse.display.summary import print_summary
-
-    return printed(lambda console: print_summary(pack, console), terminal=terminal)
-
-
-def _ending(form: Format) -> str:
-    return ".txt" if form == "summary" else f".{form}"
+    return harmless(text) if terminal else text

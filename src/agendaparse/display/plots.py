@@ -1,4 +1,4 @@
-"""Pictures of rated tables: a stacked bar for each table, and how one table's statuses changed over time.
+"""Plots of RAG tables: a stacked bar for each table, and the statuses of one table over time.
 
 Needs the `plots` extra (matplotlib).
 """
@@ -6,12 +6,13 @@ Needs the `plots` extra (matplotlib).
 from __future__ import annotations
 
 import datetime
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 from agendaparse.display.status import COLOURS, DARK, status_word
+from agendaparse.errors import UsageError
 from agendaparse.extras import install_command
-from agendaparse.models import RagTable
+from agendaparse.models import AgendaPack, Model, RagTable
 from agendaparse.models.rag import RagStatus
 
 if TYPE_CHECKING:
@@ -23,11 +24,13 @@ WIDEST = 12.0  # inches of a history
 LABEL = 38  # characters of a table's or row's name
 
 
-def plot_rag_bars(tables: Sequence[RagTable], ax: Axes | None = None, *, share: bool = False) -> Axes:
+def plot_rag_bars(
+    tables: AgendaPack | RagTable | Iterable[RagTable], ax: Axes | None = None, *, share: bool = False
+) -> Axes:
     """Draw a stacked bar for each table, its length the number of rows of each status.
 
     Args:
-        tables: The tables, drawn from the top in this order.
+        tables: A pack, one RAG table, or several, which are drawn from the top in this order.
         ax: Where to draw; a new figure when None.
         share: Whether all bars have the same length, and show shares.
 
@@ -36,7 +39,9 @@ def plot_rag_bars(tables: Sequence[RagTable], ax: Axes | None = None, *, share: 
 
     Raises:
         ImportError: matplotlib is not installed.
+        UsageError: Something other than RAG tables was given.
     """
+    tables = _rag_tables(tables)
     axes = ax if ax is not None else _new_axes(1.1 + 0.45 * max(len(tables), 1))
     places = range(len(tables))
     left = [0.0] * len(tables)
@@ -65,14 +70,16 @@ def plot_rag_bars(tables: Sequence[RagTable], ax: Axes | None = None, *, share: 
 
 
 def plot_status_timeline(
-    history: Mapping[datetime.date, RagTable] | Sequence[tuple[datetime.date, RagTable]], ax: Axes | None = None
+    history: Mapping[datetime.date, RagTable] | Iterable[tuple[datetime.date, RagTable] | AgendaPack] | AgendaPack,
+    ax: Axes | None = None,
 ) -> Axes:
     """Draw how each row of a table was rated from one meeting to the next.
 
-    Rows are told to be the same by their reference, else by their title.
+    Rows are matched by their reference or, without one, by their title.
 
     Args:
-        history: The table as it stood at each meeting, by the meeting's date, in any order.
+        history: Packs, or the table of each meeting by the meeting's date, in any order. Of a pack, the rows of all
+            its RAG tables are drawn.
         ax: Where to draw; a new figure when None.
 
     Returns:
@@ -81,8 +88,9 @@ def plot_status_timeline(
 
     Raises:
         ImportError: matplotlib is not installed.
+        UsageError: A table has no date, or a pack has no meeting date.
     """
-    pairs = sorted(history.items() if isinstance(history, Mapping) else history, key=lambda pair: pair[0])
+    pairs = sorted(_dated_tables(history), key=lambda pair: pair[0])
     names: dict[str, str] = {}
     for _, table in pairs:
         for row in table.rows:
@@ -103,6 +111,46 @@ def plot_status_timeline(
     _tidy(axes)
     _legend(axes)
     return axes
+
+
+def _entries(given: object) -> list[object]:
+    """The entries of a collection, or a single model as a list of one. Models are iterable, but over their fields."""
+    if isinstance(given, Mapping):
+        return list(given.items())
+    return list(given) if isinstance(given, Iterable) and not isinstance(given, Model | str) else [given]
+
+
+def _rag_tables(given: object) -> list[RagTable]:
+    tables: list[RagTable] = []
+    for entry in _entries(given):
+        if not isinstance(entry, AgendaPack | RagTable):
+            raise UsageError(
+                f"plot_rag_bars needs a pack or RAG tables, not {type(entry).__name__}.",
+                remedy="Call plot_rag_bars(pack) or plot_rag_bars(pack.rag_tables[0]).",
+            )
+        tables.extend(entry.rag_tables if isinstance(entry, AgendaPack) else [entry])
+    return tables
+
+
+def _dated_tables(given: object) -> list[tuple[datetime.date, RagTable]]:
+    pairs: list[tuple[datetime.date, RagTable]] = []
+    for entry in _entries(given):
+        match entry:
+            case (datetime.date() as date, RagTable() as table):
+                pairs.append((date, table))
+            case AgendaPack() if date_of_pack := _meeting_date(entry):
+                rows = tuple(row for one in entry.rag_tables for row in one.rows)
+                pairs.append((date_of_pack, RagTable(rows=rows)))
+            case _:
+                raise UsageError(
+                    f"plot_status_timeline needs a date for each RAG table, and this {type(entry).__name__} has none.",
+                    remedy="Pass packs that have a meeting date, or a dictionary of dates and tables: {date: table}.",
+                )
+    return pairs
+
+
+def _meeting_date(pack: AgendaPack) -> datetime.date | None:
+    return next((record.date for record in (pack.meeting, *pack.reports) if record and record.date), None)
 
 
 def _new_axes(height: float, width: float = 8.0) -> Axes:

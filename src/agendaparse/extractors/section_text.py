@@ -20,6 +20,7 @@ from agendaparse.split import Paper
 MAX_FRAME_COLUMNS = 4  # filled cells in a row of a table that only positions text: number, title, text, action
 MIN_PROSE_CHARS = 300  # a cell of several paragraphs is running text from this length on
 MIN_PROSE_SHARE = 0.7  # of the characters of a table, in the column that holds the running text
+MAX_REPEATED_CHARS = 30  # of a header cell that is repeated over each column it spans
 _RECORDS_IN_TABLES = ("minutes", "front_sheet", "supplement_letter")  # kinds often set in a table with a header row
 
 
@@ -110,6 +111,7 @@ def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
     if len(grid.pages) > 1:
         grid = join_cut_rows(grid)
     captions, header, header_rows = read_heading(grid)
+    header = _without_long_repeats(header, grid.rows[len(captions) : header_rows])
     rows: list[list[str]] = []
     pages: list[int] = []
     for cells in grid.rows[header_rows:]:
@@ -130,6 +132,15 @@ def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
     )
     spans_pages = ctx.paged and len(where) > 1 and len(pages) == len(rows)
     return models.SectionBlock(kind="table", table=table, row_pages=tuple(pages) if spans_pages else (), where=where)
+
+
+def _without_long_repeats(header: Sequence[str], header_rows: Sequence[Sequence[Cell]]) -> tuple[str, ...]:
+    """A header cell is repeated in the name of each column it spans. Keep a long one only in the first."""
+    names = list(header)
+    for cell in (cell for row in header_rows for cell in row if len(cell.text) > MAX_REPEATED_CHARS):
+        for column in range(cell.column + 1, cell.column + cell.colspan):
+            names[column] = names[column].replace(cell.text, "").strip()
+    return tuple(names)
 
 
 def _evidence(item: Item, ctx: Context) -> tuple[models.Where, ...]:

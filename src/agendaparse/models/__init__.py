@@ -1,6 +1,6 @@
-"""What a caller gets: frozen pydantic models, one file per part of a pack.
+"""The results of a parse: frozen pydantic models, with one module for each part of a pack.
 
-`AgendaPack` is the whole; `AgendaPack.model_dump(mode="json")` is the JSON contract of the data model.
+`AgendaPack` is the root. `AgendaPack.model_dump(mode="json")` gives the form that the JSON Schema describes.
 """
 
 from __future__ import annotations
@@ -8,6 +8,7 @@ from __future__ import annotations
 from agendaparse.diagnostics import Severity
 from agendaparse.models.agenda import AgendaItem
 from agendaparse.models.application import Application, ApplicationOutcome
+from agendaparse.models.chunk import TextChunk
 from agendaparse.models.common import (
     BBox,
     Clause,
@@ -45,6 +46,7 @@ from agendaparse.models.minutes import (
     Vote,
     VoteSide,
 )
+from agendaparse.models.navigation import ItemPapers
 from agendaparse.models.pack import SCHEMA_VERSION, AgendaPack, Source, TextLayer
 from agendaparse.models.rag import Direction, RagPeriod, RagRow, RagStatus, RagTable, StatusSource
 from agendaparse.models.report import (
@@ -87,6 +89,7 @@ __all__ = [
     "Evidence",
     "FrozenMap",
     "Implication",
+    "ItemPapers",
     "Meeting",
     "MeetingKind",
     "Member",
@@ -122,6 +125,7 @@ __all__ = [
     "Source",
     "StatusSource",
     "Table",
+    "TextChunk",
     "TextLayer",
     "TextMap",
     "TimeOfDay",

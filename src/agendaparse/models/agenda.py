@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from pydantic import Field
 
-from agendaparse.models.common import Contact, Evidence, PageRange, Record
+from agendaparse.models.common import Contact, Evidence, MarkdownMixin, PageRange, Record
 
 
-class AgendaItem(Record):
+class AgendaItem(MarkdownMixin, Record):
     """One item of the agenda, numbered or not."""
 
     number: str | None = Field(
@@ -31,3 +33,15 @@ class AgendaItem(Record):
     withdrawn: bool = Field(default=False, description="True when struck through or marked as withdrawn.")
     level: int = Field(default=0, ge=0, description="0 for a top-level item, 1 for a sub-item.")
     where: Evidence = ()
+
+
+def full_numbers(agenda: Sequence[AgendaItem]) -> list[str | None]:
+    """Return the number by which papers refer to each item. Sub-item "b" of item 5 is "5b"."""
+    numbers: list[str | None] = []
+    parent: str | None = None
+    for item in agenda:
+        lettered = item.number is not None and item.level > 0 and not item.number[0].isdecimal()
+        if not lettered and (item.level == 0 or item.number):
+            parent = item.number
+        numbers.append(f"{parent}{item.number}" if lettered and parent and parent[-1].isdecimal() else item.number)
+    return numbers

@@ -24,8 +24,9 @@ from pydantic import (
 
 from agendaparse.ways_out import way_out
 
-TOLD, QUOTED = 4, 40  # things that a short form says, and letters of each
-_UNTOLD = frozenset({"where", "schema_version", "level", "blocks"})
+REPR_FIELDS = 4  # fields that a repr shows
+REPR_CHARS = 40  # characters of a text that a repr shows
+_NOT_IN_REPR = frozenset({"where", "schema_version", "level"})
 
 K = TypeVar("K")
 V = TypeVar("V")
@@ -84,7 +85,7 @@ PhysicalPage = Annotated[int, Field(ge=1)]
 
 
 class Model(BaseModel):
-    """Base of everything a parsed pack holds: frozen, deaf to fields of later versions, with a short `repr`."""
+    """Base class of all models. They are frozen, and ignore fields that a later version added."""
 
     model_config = ConfigDict(
         frozen=True,
@@ -93,21 +94,22 @@ class Model(BaseModel):
     )
 
     def __repr__(self) -> str:
-        """Return the first things it says, such as `<AgendaItem '7' 'Budget'>`."""
-        return f"<{' '.join([type(self).__name__, *islice(self._said(), TOLD)])}>"
+        """Return the first fields that have a value, such as `<AgendaItem number='7' title='Budget'>`."""
+        shown = (f"{name}={value}" for name, value in islice(self._short_fields(), REPR_FIELDS))
+        return f"<{' '.join([type(self).__name__, *shown])}>"
 
-    def _said(self) -> Iterator[str]:
-        """What its fields say, in a word or two each; records in it by the first thing that they say."""
+    def _short_fields(self) -> Iterator[tuple[str, str]]:
+        """Yield names and abridged values. A nested model gives its first field, a list its length."""
         for name in type(self).model_fields:
             value = getattr(self, name)
-            if name in _UNTOLD or name.endswith("raw") or value in (None, "", ()) or value is False:
+            if name in _NOT_IN_REPR or name.endswith("raw") or value in (None, "", ()) or value is False:
                 continue
             if isinstance(value, Model) and type(value).__str__ is Model.__str__:
-                yield next(value._said(), "nothing")
+                yield from ((f"{name}.{inner}", short) for inner, short in islice(value._short_fields(), 1))
             elif isinstance(value, tuple | dict) and name != "bbox":
-                yield f"{len(value)} {name}"
+                yield name, f"[{len(value)} item{'s' * (len(value) != 1)}]"
             else:
-                yield name if value is True else _quoted(value) if isinstance(value, str) else str(value)
+                yield name, _quoted(value) if isinstance(value, str) else str(value)
 
     __str__ = __repr__
 
@@ -160,6 +162,21 @@ class Record(Model):
         super().__pydantic_init_subclass__(**kwargs)
         if "where" not in cls.model_fields:
             raise TypeError(f"{cls.__name__} is a record and must declare `where: Evidence = ()`")
+
+
+class MarkdownMixin:
+    """Gives a model the method `to_markdown`."""
+
+    __slots__ = ()
+
+    def to_markdown(self) -> str:
+        """Return this as GitHub-flavoured Markdown.
+
+        Packs and sections are written from their full text, other models from their fields. Text from the document is
+        escaped, so it never becomes markup.
+        """
+        text: str = way_out("markdown")(self)
+        return text
 
 
 class PageRange(Model):
@@ -234,7 +251,7 @@ class Clause(Record):
 
 def _quoted(text: str) -> str:
     """A text in quotation marks, cut at a word."""
-    return repr(text if len(text) <= QUOTED else text[: QUOTED - 1].rsplit(" ", 1)[0] + "…")
+    return repr(text if len(text) <= REPR_CHARS else text[: REPR_CHARS - 1].rsplit(" ", 1)[0] + "…")
 
 
 def number_key(number: str) -> str:
@@ -255,17 +272,17 @@ def number_key(number: str) -> str:
     return key
 
 
-def same_number(number: str | None, asked: str) -> bool:
+def same_number(number: str | None, asked: str | int) -> bool:
     """Tell whether a printed number is the one asked for, as `number_key` compares them.
 
     Args:
         number: A number as the models hold it ("5a"), or None.
-        asked: A number as somebody may type it ("5A.", "(a)").
+        asked: A number as somebody may type it ("5A.", "(a)", 5).
 
     Returns:
         True when they are the same.
     """
-    return number is not None and number_key(number) == number_key(asked)
+    return number is not None and number_key(number) == number_key(str(asked))
 
 
 def best_match(names: list[str | None], asked: str) -> int | None:

@@ -8,7 +8,7 @@ from typing import Literal
 from pydantic import Field
 
 from agendaparse.models.application import Application
-from agendaparse.models.common import Evidence, Person, Record, TimeOfDay, same_number
+from agendaparse.models.common import Evidence, MarkdownMixin, Person, Record, TimeOfDay, same_number
 from agendaparse.models.table import Table
 
 AttendanceStatus = Literal["present", "apologies", "also_present", "officer", "absent", "virtual"]
@@ -127,7 +127,7 @@ class MinuteParagraph(Record):
     where: Evidence = ()
 
 
-class MinuteItem(Record):
+class MinuteItem(MarkdownMixin, Record):
     """One minute: what was said, declared, moved and decided under a heading."""
 
     number: str | None = Field(default=None, description="Number as printed ('F/193/26'), or null.")
@@ -147,7 +147,7 @@ class MinuteItem(Record):
     where: Evidence = ()
 
 
-class Minutes(Record):
+class Minutes(MarkdownMixin, Record):
     """The minutes of one meeting."""
 
     council: str | None = Field(default=None, description="Council whose minutes they are, or null.")
@@ -167,11 +167,11 @@ class Minutes(Record):
     next_meeting: dt.date | None = Field(default=None, description="Date of the next meeting, or null.")
     where: Evidence = ()
 
-    def item(self, number: str) -> MinuteItem | None:
+    def item(self, number: str | int) -> MinuteItem | None:
         """Find a minute by its number.
 
         Args:
-            number: The number, with or without brackets and full stop ("18", "18.").
+            number: The number, with or without brackets and full stop (18, "18.").
 
         Returns:
             The first minute of that number, or None.

@@ -6,8 +6,10 @@ from typing import TYPE_CHECKING, Annotated, Final, Literal
 
 from pydantic import BeforeValidator, Field
 
-from agendaparse.models.agenda import AgendaItem
-from agendaparse.models.common import Model, same_number
+from agendaparse.models import navigation
+from agendaparse.models.agenda import AgendaItem, full_numbers
+from agendaparse.models.chunk import MAX_CHARS, TextChunk
+from agendaparse.models.common import MarkdownMixin, Model, same_number
 from agendaparse.models.correction import Correction
 from agendaparse.models.diagnostic import Diagnostic
 from agendaparse.models.meeting import Meeting, Member
@@ -54,7 +56,7 @@ class Source(Model):
     )
 
 
-class AgendaPack(Model):
+class AgendaPack(MarkdownMixin, Model):
     """A parsed document: an agenda pack or any part of one. Parts it does not hold are empty."""
 
     schema_version: SchemaVersion = Field(default=SCHEMA_VERSION, description="Version of this data model.")
@@ -82,16 +84,64 @@ class AgendaPack(Model):
         default=(), description="What a person corrected, with what had been read; empty unless corrections were given."
     )
 
-    def item(self, number: str) -> AgendaItem | None:
+    def item(self, number: str | int) -> AgendaItem | None:
         """Find an agenda item by its number.
 
         Args:
-            number: The number, with or without brackets and full stop ("7", "7.").
+            number: The number, with or without brackets and full stop: 7, "7." or, for a sub-item, "7(b)".
 
         Returns:
-            The first agenda item of that number, or None.
+            The first agenda item with that number, or None.
         """
-        return next((item for item in self.agenda if same_number(item.number, number)), None)
+        for numbers in ([item.number for item in self.agenda], full_numbers(self.agenda)):
+            for item, printed in zip(self.agenda, numbers, strict=True):
+                if same_number(printed, number):
+                    return item
+        return None
+
+    def papers_for(self, item: AgendaItem | str | int) -> navigation.ItemPapers:
+        """Collect the sections, reports, appendices, RAG tables and pages of an agenda item and its sub-items.
+
+        Args:
+            item: An item of `agenda`, or its number.
+
+        Raises:
+            KeyError: The agenda has no such item.
+        """
+        found = item if isinstance(item, AgendaItem) else self.item(item)
+        if found is None or found not in self.agenda:
+            numbers = ", ".join(filter(None, full_numbers(self.agenda))) or "none"
+            raise KeyError(f"The agenda has no item {item!r}. Its numbered items are: {numbers}.")
+        return navigation.papers_for(self, found)
+
+    def appendices_of(self, report: Report) -> tuple[Section, ...]:
+        """Return the appendices that follow a report under its agenda item, each with its full text.
+
+        `Report.appendices` has only the titles that the report lists.
+        """
+        return navigation.appendices_of(self, report)
+
+    def section_of(self, record: Minutes | Report | RagTable | WorkPlan) -> Section | None:
+        """Return the section that a record of this pack was read from, or None if that cannot be determined."""
+        return navigation.section_of(self, record)
+
+    def chunks(self, max_chars: int = MAX_CHARS) -> list[TextChunk]:
+        """Cut the full text into chunks for search and retrieval.
+
+        A chunk never crosses a section, an agenda item or a minute. Chunks do not overlap, except that each part of a
+        split table starts with its header row.
+
+        Args:
+            max_chars: Length of the longest chunk, in characters.
+
+        Returns:
+            The chunks in printed order. There are none for a pack that was stored before version 1.2.
+
+        Raises:
+            UsageError: `max_chars` is not positive.
+        """
+        chunks: list[TextChunk] = way_out("chunks")(self, max_chars)
+        return chunks
 
     def rag_frame(self) -> pd.DataFrame:
         """Put the rows of all rated tables into one pandas data frame.

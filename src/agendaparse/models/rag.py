@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Literal
 from pydantic import Field
 
 from agendaparse.extras import install_command
-from agendaparse.models.common import CountMap, Evidence, FrozenMap, Record, TextMap
+from agendaparse.models.common import CountMap, Evidence, FrozenMap, MarkdownMixin, Record, TextMap
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -67,7 +67,7 @@ class RagRow(Record):
     where: Evidence = ()
 
 
-class RagTable(Record):
+class RagTable(MarkdownMixin, Record):
     """A table of red, amber and green, whole even when it runs over several pages."""
 
     title: str | None = Field(

@@ -12,6 +12,7 @@ from agendaparse.models.common import (
     Contact,
     Evidence,
     FrozenMap,
+    MarkdownMixin,
     PageRange,
     Person,
     Record,
@@ -20,7 +21,6 @@ from agendaparse.models.common import (
     best_match,
 )
 from agendaparse.models.table import Table
-from agendaparse.ways_out import way_out
 
 
 class Consideration(Record):
@@ -86,7 +86,7 @@ class BackgroundPaper(Record):
     where: Evidence = ()
 
 
-class Report(Record):
+class Report(MarkdownMixin, Record):
     """One officer report."""
 
     title: str | None = Field(default=None, description="Title, verbatim, or null.")
@@ -162,12 +162,3 @@ class Report(Record):
         """
         index = best_match([entry.kind for entry in self.implications], kind)
         return None if index is None else self.implications[index]
-
-    def to_markdown(self) -> str:
-        """Write the report as Markdown that a person can read from start to end.
-
-        Returns:
-            The text: title, title block, recommendations and reasons, the body, implications, tables, and whom to ask.
-        """
-        text: str = way_out("markdown")(self)
-        return text

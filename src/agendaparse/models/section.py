@@ -6,7 +6,7 @@ from typing import Literal
 
 from pydantic import Field, model_validator
 
-from agendaparse.models.common import Evidence, PhysicalPage, Record
+from agendaparse.models.common import Evidence, MarkdownMixin, PhysicalPage, Record
 from agendaparse.models.table import Table
 
 SectionKind = Literal[
@@ -49,7 +49,7 @@ class SectionBlock(Record):
         return "\n".join(filter(None, (self.table.title, self.table.notes, *rows)))
 
 
-class Section(Record):
+class Section(MarkdownMixin, Record):
     """A run of pages that is one document of the pack. Every page is in exactly one section."""
 
     kind: SectionKind = Field(description="The kind of document.")
@@ -72,6 +72,11 @@ class Section(Record):
         ),
     )
     where: Evidence = ()
+
+    @property
+    def pages(self) -> range:
+        """The physical pages, from 1; empty if the source has no pages."""
+        return range(self.first_page, self.last_page + 1) if self.first_page and self.last_page else range(0)
 
     @property
     def text(self) -> str:

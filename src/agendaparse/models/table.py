@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING
 from pydantic import Field
 
 from agendaparse.extras import install_command
-from agendaparse.models.common import Evidence, Record
+from agendaparse.models.common import Evidence, MarkdownMixin, Record
 
 if TYPE_CHECKING:
     import pandas as pd
 
 
-class Table(Record):
+class Table(MarkdownMixin, Record):
     """A table as printed, whole even when it runs over several pages."""
 
     title: str | None = Field(default=None, description="Caption or nearest heading, or null.")

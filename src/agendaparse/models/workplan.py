@@ -7,7 +7,7 @@ import warnings
 
 from pydantic import Field
 
-from agendaparse.models.common import Evidence, FrozenMap, Record, TextMap
+from agendaparse.models.common import Evidence, FrozenMap, MarkdownMixin, Record, TextMap
 
 
 class WorkPlanEntry(Record):
@@ -40,7 +40,7 @@ with warnings.catch_warnings():
     # which nobody calls on a work plan; pydantic warns of it.
     warnings.filterwarnings("ignore", message='Field name "register"')
 
-    class WorkPlan(Record):
+    class WorkPlan(MarkdownMixin, Record):
         """A work programme or forward plan."""
 
         title: str | None = Field(default=None, description="Title without the as-at note, or null.")

@@ -1,0 +1,103 @@
+"""Markdown of agenda items, minutes, RAG tables and work plans, from their typed fields."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from agendaparse.exporters.markdown import syntax as md
+from agendaparse.models import AgendaItem, Attendance, MinuteItem, Minutes, RagRow, RagTable, Resolution, WorkPlan
+
+
+def agenda_item_blocks(item: AgendaItem, depth: int = 1) -> Iterator[str]:
+    """The entry of an item on the agenda."""
+    yield md.heading(" ".join(filter(None, (item.number, item.title))), depth)
+    yield md.paragraph(item.description or "")
+    contacts = (filter(None, (one.name, one.role, one.telephone, one.email)) for one in item.contacts)
+    yield md.fields([
+        ("Pages", str(item.pages) if item.pages else None),
+        ("Exempt", item.exemption or "Yes" if item.exempt else None),
+        ("Withdrawn", "Yes" if item.withdrawn else None),
+        *(("Contact", ", ".join(details)) for details in contacts),
+    ])  # fmt: skip
+
+
+def minutes_blocks(minutes: Minutes) -> Iterator[str]:
+    """The meeting, the attendance and every minute."""
+    title = "Draft minutes" if minutes.draft else "Minutes"
+    yield md.heading(f"{title}: {minutes.committee}" if minutes.committee else title, 1)
+    yield md.fields([
+        ("Council", minutes.council),
+        ("Date", minutes.date.isoformat() if minutes.date else None),
+        ("Venue", minutes.venue),
+        ("Commenced", f"{minutes.commenced:%H:%M}" if minutes.commenced else None),
+        ("Concluded", f"{minutes.concluded:%H:%M}" if minutes.concluded else None),
+        ("Next meeting", minutes.next_meeting.isoformat() if minutes.next_meeting else None),
+    ])  # fmt: skip
+    for status, entries in minutes.attendance_by_status().items():
+        yield md.labelled(f"{status.replace('_', ' ').capitalize()}:", "; ".join(map(_attendee, entries)))
+    for item in minutes.items:
+        yield from minute_blocks(item, 2)
+
+
+def _attendee(entry: Attendance) -> str:
+    substitute = f"for {entry.substituting_for.name}" if entry.substituting_for else None
+    details = ", ".join(filter(None, (entry.role and entry.role.replace("_", "-"), entry.position, substitute)))
+    name = " ".join(filter(None, (entry.person.office, entry.person.name, *entry.person.post_nominals)))
+    return f"{name} ({details})" if details else name
+
+
+def minute_blocks(item: MinuteItem, depth: int = 1) -> Iterator[str]:
+    """One minute. Resolutions and actions are added only if its paragraphs do not already contain them."""
+    yield md.heading(" ".join(filter(None, (item.number, item.title))) or "Untitled minute", depth)
+    for paragraph in item.paragraphs:
+        yield md.labelled(paragraph.label, paragraph.text)
+    for table in item.tables:
+        yield from md.table(table)
+    cells = (cell for table in item.tables for row in table.rows for cell in row)
+    paragraphs = (f"{paragraph.label or ''} {paragraph.text}" for paragraph in item.paragraphs)
+    printed = md.comparable("".join([*paragraphs, *cells]))
+    for resolution in item.resolutions:
+        if not all(md.comparable(text) in printed for text in _texts(resolution)):
+            yield md.labelled(f"{resolution.kind.capitalize()}:", resolution.text)
+    for action in item.actions:
+        details = [action.text, action.owner, action.due]
+        if missing := [text for text in details if text and md.comparable(text) not in printed]:
+            yield md.labelled("Action:", "; ".join(missing))
+
+
+def _texts(resolution: Resolution) -> list[str]:
+    return [clause.text for clause in resolution.clauses] or [resolution.text]
+
+
+def rag_table_blocks(table: RagTable) -> Iterator[str]:
+    """The printed columns, and the status in words, since the page may show it only as a colour."""
+    if table.title:
+        yield f"**{md.inline(table.title)}**"
+    yield md.paragraph(table.period or "")
+    columns = list(dict.fromkeys(name for row in table.rows for name in row.cells))
+    rows = [[*(row.cells.get(name, "") for name in columns), _status(row)] for row in table.rows]
+    if any(row.group for row in table.rows):
+        columns = ["Group", *columns]
+        rows = [[row.group or "", *cells] for row, cells in zip(table.rows, rows, strict=True)]
+    yield md.grid([*columns, "RAG status"], rows)
+
+
+def _status(row: RagRow) -> str:
+    return (row.status or "").replace("_", " ")
+
+
+def work_plan_blocks(plan: WorkPlan) -> Iterator[str]:
+    """A forward plan as a table; a work programme as a list of items under each meeting date."""
+    yield md.heading(plan.title or "Work plan", 1)
+    if plan.as_at:
+        yield f"As at {plan.as_at.isoformat()}"
+    if columns := _register_columns(plan):
+        yield md.grid(columns, [[entry.cells.get(name, "") for name in columns] for entry in plan.register])
+        return
+    for meeting in plan.entries:
+        yield md.heading(meeting.date_raw or str(meeting.date or "No date"), 2)
+        yield md.bullets(meeting.items)
+
+
+def _register_columns(plan: WorkPlan) -> Sequence[str]:
+    return list(dict.fromkeys(name for entry in plan.register for name in entry.cells))

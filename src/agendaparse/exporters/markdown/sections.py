@@ -1,0 +1,91 @@
+"""Markdown of the full text of sections, from `Section.blocks`."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+from typing import NamedTuple
+
+from agendaparse.document.flow import is_bullet
+from agendaparse.exporters.markdown import syntax as md
+from agendaparse.models import Section, SectionBlock
+
+_ORDINAL = re.compile(r"([1-9][0-9]{0,8})([.)])")  # a label that Markdown has a list syntax for: "1.", "2)"
+_PARAGRAPH_NUMBER = re.compile(r"[0-9]+(?:\.[0-9]+)*\.?")  # "4", "4.2.1"
+
+
+class _OpenItem(NamedTuple):
+    """A list item under which later items may be nested."""
+
+    level: int
+    marker: str
+    indent: int  # of its text, in spaces
+
+
+def section_blocks(section: Section, depth: int = 1) -> Iterator[str]:
+    """The text of a section under a heading that names its agenda item.
+
+    The heading is the section's first block if that is a heading. Otherwise it is the kind of the section, because its
+    title is usually printed further down and would then appear twice.
+    """
+    if not section.blocks:
+        return
+    first = section.blocks[0]
+    starts_with_title = first.kind == "heading" and first.label is None
+    title = first.text if starts_with_title else section.kind.replace("_", " ").capitalize()
+    yield md.heading(f"Item {section.agenda_item}: {title}" if section.agenda_item else title, depth)
+    yield from _body(section.blocks[starts_with_title:], depth)
+
+
+def _body(blocks: Sequence[SectionBlock], depth: int) -> Iterator[str]:
+    open_levels: list[int] = []  # of the headings above, so that no depth is skipped
+    for is_list, run in groupby(blocks, key=_is_list_item):
+        if is_list:
+            yield _list(list(run))
+            continue
+        for block in run:
+            if block.table is not None:
+                yield from md.table(block.table)
+            elif block.kind == "heading":
+                level = block.level or 1
+                open_levels = [*(above for above in open_levels if above < level), level]
+                yield md.heading(block.full_text, depth + len(open_levels))
+            else:
+                yield md.labelled(block.label, block.text)
+
+
+def _is_list_item(block: SectionBlock) -> bool:
+    """Whether a block becomes an item of a Markdown list. "4.2" stays a paragraph with its number in bold."""
+    label = block.label or ""
+    return block.kind == "list_item" and bool(_ORDINAL.fullmatch(label) or not _PARAGRAPH_NUMBER.fullmatch(label))
+
+
+def _list(blocks: Sequence[SectionBlock]) -> str:
+    """Consecutive list items, nested by their level."""
+    text = ""
+    stack: list[_OpenItem] = []
+    for block in blocks:
+        level = block.level or 1
+        sibling = next((item for item in stack if item.level >= level), None)
+        stack = [item for item in stack if item.level < level]
+        indent = stack[-1].indent if stack else 0
+        marker, content = _marker(block, sibling)
+        same_list = sibling is not None and sibling.marker[-1] == marker[-1]
+        text += ("\n" if same_list else "\n\n") + f"{' ' * indent}{marker} {content}".rstrip()
+        stack.append(_OpenItem(level, marker, indent + len(marker) + 1))
+    return text.lstrip("\n")
+
+
+def _marker(block: SectionBlock, sibling: _OpenItem | None) -> tuple[str, str]:
+    """The list marker of an item, and the text after it.
+
+    Renderers number a list themselves, so a number that does not follow the one before it is written as text.
+    """
+    if block.label is None or is_bullet(block.label):
+        return "-", md.paragraph(block.text)
+    if ordinal := _ORDINAL.fullmatch(block.label):
+        previous = _ORDINAL.fullmatch(sibling.marker) if sibling else None
+        if previous is None or previous[2] != ordinal[2] or int(previous[1]) + 1 == int(ordinal[1]):
+            return block.label, md.paragraph(block.text)
+    return "-", md.paragraph(block.full_text)

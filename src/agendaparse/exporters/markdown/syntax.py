@@ -1,0 +1,92 @@
+"""Markdown syntax. Every text from a document is escaped, so that it renders as printed and never as markup."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from urllib.parse import quote
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.models import Table
+
+MAX_HEADING_DEPTH = 6
+
+_SPECIAL = regex.compile(r"([\\`*_\[\]<>~|$]|&(?=#?\w+;))")
+_BLOCK_START = regex.compile(
+    r"""(?mx) ^(?:
+        (?P<mark> (?: \#{1,6} | [-+] ) (?=\s|$)     # "# heading", "- item"
+                | -[\s-]+$ | =+$ )                  # a rule, or the underline of a heading
+      | (?P<number>\d+) (?P<stop>[.)]) (?=\s|$)     # "1. item"
+    )"""
+)
+_SAFE_URL = regex.compile(r"(?:https?://|ftp://|mailto:)|[^:&]*$", regex.IGNORECASE)
+"""Web and mail addresses and relative links. Other schemes, such as `javascript:`, can run code."""
+_UNSAFE_IN_URL = regex.compile(r"""[\s()<>"'\\\p{C}]|&(?=#?\w+;)""")
+
+
+def document(blocks: Iterable[str]) -> str:
+    """Join blocks of Markdown, leaving out empty ones. The result ends in a line break unless it is empty."""
+    text = "\n\n".join(filter(None, blocks))
+    return f"{text}\n" if text else ""
+
+
+def inline(text: str) -> str:
+    """Escape a text for use inside a line."""
+    return _SPECIAL.sub(r"\\\1", " ".join(text.split()))
+
+
+def paragraph(text: str) -> str:
+    """Escape a text that starts a line, where it could be taken for a list or a heading."""
+    escaped = "\n".join(map(inline, text.splitlines()))
+    return _BLOCK_START.sub(lambda m: f"\\{m['mark']}" if m["mark"] else f"{m['number']}\\{m['stop']}", escaped)
+
+
+def labelled(label: str | None, text: str) -> str:
+    """A paragraph after its printed number, which is set in bold."""
+    return f"**{inline(label)}** {inline(text)}".rstrip() if label else paragraph(text)
+
+
+def heading(text: str, depth: int) -> str:
+    """A heading; depth 1 is the highest."""
+    escaped = inline(text).replace("#", "\\#")
+    return f"{'#' * min(depth, MAX_HEADING_DEPTH)} {escaped}"
+
+
+def bullets(texts: Iterable[str]) -> str:
+    """A bulleted list."""
+    return "\n".join(f"- {paragraph(' '.join(text.split()))}" for text in texts if text)
+
+
+def grid(columns: Sequence[str], rows: Sequence[Sequence[str]]) -> str:
+    """A pipe table. Markdown needs a header row, so a table without one gets an empty row."""
+    width = max([len(columns), *map(len, rows)])
+    header, *body = ([*map(inline, row), *[""] * (width - len(row))] for row in (columns, *rows))
+    return "\n".join(f"| {' | '.join(row)} |" for row in (header, ["---"] * width, *body)) if width else ""
+
+
+def table(printed: Table) -> Iterator[str]:
+    """A table between its title and its notes."""
+    if printed.title:
+        yield f"**{inline(printed.title)}**"
+    yield grid(printed.columns, printed.rows)
+    if printed.notes:
+        yield f"*{inline(printed.notes)}*"
+
+
+def fields(pairs: Iterable[tuple[str, str | None]]) -> str:
+    """A table of labels and their values, leaving out those without a value."""
+    rows = [f"| **{inline(label)}** | {inline(value)} |" for label, value in pairs if value is not None]
+    return "\n".join(["| | |", "| --- | --- |", *rows]) if rows else ""
+
+
+def link(title: str, url: str | None) -> str:
+    """A link. An address that could run code is printed as text."""
+    if not url:
+        return paragraph(title)
+    if not _SAFE_URL.match(url):
+        return f"{paragraph(title)} ({inline(url)})"
+    return f"[{inline(title)}]({_UNSAFE_IN_URL.sub(lambda found: quote(found[0], safe=''), url)})"
+
+
+def comparable(text: str) -> str:
+    """Only the letters and digits of a text, in lower case, so that punctuation does not affect a comparison."""
+    return "".join(filter(str.isalnum, text.casefold()))

@@ -1,0 +1,122 @@
+"""Follow the links between the parts of a pack: from an item to its papers, from a record to its section."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from agendaparse.models.agenda import AgendaItem, full_numbers
+from agendaparse.models.common import MarkdownMixin, Record, number_key
+from agendaparse.models.minutes import Minutes
+from agendaparse.models.rag import RagTable
+from agendaparse.models.report import Report
+from agendaparse.models.section import Section
+from agendaparse.models.workplan import WorkPlan
+
+if TYPE_CHECKING:
+    from agendaparse.models.pack import AgendaPack
+
+Paper = Minutes | Report | RagTable | WorkPlan
+
+
+@dataclass(frozen=True, slots=True)
+class ItemPapers(MarkdownMixin):
+    """Everything that a pack holds for one agenda item and its sub-items.
+
+    `to_markdown` gives the agenda entry followed by the full text of the sections.
+
+    Attributes:
+        item: The agenda item.
+        sections: Its sections, in printed order.
+        reports: Its reports.
+        minutes: The minutes of earlier meetings that it presents.
+        rag_tables: The RAG tables in its reports and appendices.
+        work_plans: Its work programmes and forward plans.
+    """
+
+    item: AgendaItem
+    sections: tuple[Section, ...] = ()
+    reports: tuple[Report, ...] = ()
+    minutes: tuple[Minutes, ...] = ()
+    rag_tables: tuple[RagTable, ...] = ()
+    work_plans: tuple[WorkPlan, ...] = ()
+
+    @property
+    def appendices(self) -> tuple[Section, ...]:
+        """The sections that are appendices."""
+        return tuple(section for section in self.sections if section.kind == "appendix")
+
+    @property
+    def pages(self) -> tuple[int, ...]:
+        """The physical pages of the sections, from 1. `item.pages` has the printed range that the agenda gives."""
+        return tuple(page for section in self.sections for page in section.pages)
+
+
+def papers_for(pack: AgendaPack, item: AgendaItem) -> ItemPapers:
+    """Collect the papers of an agenda item; see `AgendaPack.papers_for`."""
+    numbers = _numbers_under(pack.agenda, item)
+
+    def belongs(record: Section | Minutes | Report | RagTable | None) -> bool:
+        return record is not None and record.agenda_item is not None and number_key(record.agenda_item) in numbers
+
+    return ItemPapers(
+        item,
+        sections=tuple(filter(belongs, pack.sections)),
+        reports=tuple(filter(belongs, pack.reports)),
+        minutes=tuple(filter(belongs, pack.minutes)),
+        rag_tables=tuple(filter(belongs, pack.rag_tables)),
+        work_plans=tuple(plan for plan in pack.work_plans if belongs(section_of(pack, plan))),
+    )
+
+
+def _numbers_under(agenda: Sequence[AgendaItem], item: AgendaItem) -> set[str]:
+    """The numbers of an item and of its sub-items, as `number_key` gives them."""
+    first = agenda.index(item)
+    end = next((index for index in range(first + 1, len(agenda)) if agenda[index].level <= item.level), len(agenda))
+    return {number_key(number) for number in full_numbers(agenda)[first:end] if number}
+
+
+def section_of(pack: AgendaPack, record: Paper) -> Section | None:
+    """Find the section that a record was read from; see `AgendaPack.section_of`."""
+    sections = [section for section in pack.sections if file_of(section) == file_of(record)]
+    page = record.where[0].page if record.where else None
+    if page is not None:
+        return next((section for section in sections if page in section.pages), None)
+    if isinstance(record, Minutes | Report):
+        kind, records = ("minutes", pack.minutes) if isinstance(record, Minutes) else ("report", pack.reports)
+        sections = [section for section in sections if section.kind == kind]
+        siblings = [other for other in records if file_of(other) == file_of(record)]
+        if len(siblings) == len(sections) and record in siblings:
+            return sections[siblings.index(record)]
+    return _best_section(record, sections)
+
+
+def _best_section(record: Paper, sections: Sequence[Section]) -> Section | None:
+    """In a source without pages, choose among sections by agenda item, then by the record's title."""
+    if isinstance(record, WorkPlan):
+        sections = [section for section in sections if section.kind == "work_plan"] or sections
+    else:
+        sections = [section for section in sections if section.agenda_item == record.agenda_item] or sections
+    if len(sections) == 1:
+        return sections[0]
+    title = record.committee if isinstance(record, Minutes) else record.title
+    return next((section for section in sections if title and title in section.text), None)
+
+
+def appendices_of(pack: AgendaPack, report: Report) -> tuple[Section, ...]:
+    """Find the appendices of a report; see `AgendaPack.appendices_of`."""
+    own = section_of(pack, report)
+    found = []
+    latest: dict[str | None, Section] = {}  # the last report seen under each agenda item
+    for section in pack.sections:
+        if section.kind == "report":
+            latest[section.agenda_item] = section
+        elif section.kind == "appendix" and own is not None and latest.get(section.agenda_item) is own:
+            found.append(section)
+    return tuple(found)
+
+
+def file_of(record: Record) -> str | None:
+    """The file that a record of a merged pack is from; None in a pack of one file."""
+    return record.where[0].file if record.where else None

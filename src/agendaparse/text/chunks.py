@@ -1,0 +1,149 @@
+"""Cut the text of a pack into chunks for search and retrieval."""
+
+from __future__ import annotations
+
+import re
+import uuid
+from collections import Counter
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import takewhile
+from typing import NamedTuple
+
+from agendaparse.errors import UsageError
+from agendaparse.models import AgendaPack, SectionBlock, TextChunk, Where
+from agendaparse.models.chunk import MAX_CHARS
+from agendaparse.models.navigation import file_of
+from agendaparse.text.passages import Passage, pages_of_rows, passages_of
+
+MIN_FILL = 0.25  # share of `max_chars` from which a heading starts a new chunk
+MAX_HEADER = 0.5  # share of `max_chars` that a table's header may take and still be repeated
+_ID_NAMESPACE = uuid.uuid5(uuid.NAMESPACE_URL, "agendaparse:chunk")
+_SENTENCE_END = re.compile(r"[.!?;][\"'”’)]* ")
+
+
+class _Piece(NamedTuple):
+    """Text that is not divided further: a block, part of a long block, or some rows of a table."""
+
+    text: str
+    where: Sequence[Where]
+    headings: tuple[str, ...]
+    is_heading: bool
+
+
+def chunks_of(
+    pack: AgendaPack, max_chars: int = MAX_CHARS, passages: Iterable[Passage] | None = None
+) -> list[TextChunk]:
+    """Cut a pack into chunks; see `AgendaPack.chunks`.
+
+    Args:
+        pack: The pack.
+        max_chars: Length of the longest chunk.
+        passages: The passages to cut, if not all those of the pack.
+    """
+    if max_chars < 1:
+        raise UsageError(f"max_chars must be positive, not {max_chars}.", remedy=f"The default is {MAX_CHARS}.")
+    chunks = []
+    seen: Counter[str] = Counter()
+    for passage in passages_of(pack) if passages is None else passages:
+        for pieces in _grouped(_pieces(passage, max_chars), max_chars):
+            text = "\n\n".join(piece.text for piece in pieces)
+            metadata = _metadata(pack, passage, pieces)
+            key = f"{pack.source.sha256}\n{passage.section_index}\n{metadata['first_page']}\n{text}"
+            seen[key] += 1
+            name = f"{seen[key]}\n{key}"
+            chunks.append(TextChunk(text, {"id": str(uuid.uuid5(_ID_NAMESPACE, name)), **metadata}))
+    return chunks
+
+
+def _pieces(passage: Passage, max_chars: int) -> Iterator[_Piece]:
+    for block, headings in passage.with_headings():
+        if block.table is not None:
+            yield from (_Piece(text, where, headings, False) for text, where in _table_parts(block, max_chars))
+        else:
+            parts = _split(block.full_text, max_chars)
+            yield from (_Piece(text, block.where, headings, block.kind == "heading") for text in parts)
+
+
+def _split(text: str, limit: int) -> Iterator[str]:
+    """Divide a text into parts of at most `limit` characters, after a sentence if possible, else after a word."""
+    start = 0
+    while len(text) - start > limit:
+        window = text[start : start + limit + 1]
+        sentence_ends = [found.end() for found in _SENTENCE_END.finditer(window, limit // 2)]
+        length = sentence_ends[-1] if sentence_ends else window.rfind(" ") + 1 or limit
+        if part := window[:length].strip():
+            yield part
+        start += length
+    if rest := text[start:].strip():
+        yield rest
+
+
+def _table_parts(block: SectionBlock, limit: int) -> Iterator[tuple[str, Sequence[Where]]]:
+    """Divide a table between its rows, and start each part with the header row."""
+    table = block.table
+    assert table is not None
+    header = " | ".join(table.columns)
+    repeated = [header] if header and table.rows and len(header) < MAX_HEADER * limit else []
+    for text in (table.title, table.notes, None if repeated else header):
+        yield from ((part, block.where[:1]) for part in _split(text or "", limit))
+    room = limit - (len(header) + 1 if repeated else 0)
+    lines: list[str] = []
+    length = first_row = last_row = 0
+    for row, cells in enumerate(table.rows):
+        for line in _split(" | ".join(cells), room):
+            if lines and length + len(line) > room:
+                yield "\n".join([*repeated, *lines]), pages_of_rows(block, first_row, last_row + 1)
+                lines, length, first_row = [], 0, row
+            lines.append(line)
+            length, last_row = length + len(line) + 1, row
+    if lines:
+        yield "\n".join([*repeated, *lines]), pages_of_rows(block, first_row, last_row + 1)
+
+
+def _grouped(pieces: Iterable[_Piece], max_chars: int) -> Iterator[list[_Piece]]:
+    """Fill chunks with pieces. A heading is kept with the text after it whenever both fit."""
+    group: list[_Piece] = []
+    length = 0
+    for piece in pieces:
+        new_topic = piece.is_heading and group and not group[-1].is_heading and length >= MIN_FILL * max_chars
+        if group and (new_topic or length + len(piece.text) > max_chars):
+            headings = list(takewhile(lambda one: one.is_heading, reversed(group)))[::-1]
+            if _length(headings) + len(piece.text) > max_chars:
+                headings = []
+            yield group[: len(group) - len(headings)]
+            group, length = headings, _length(headings)
+        group.append(piece)
+        length += _length([piece])
+    if group:
+        yield group
+
+
+def _length(pieces: Sequence[_Piece]) -> int:
+    """Characters of the pieces, with the empty line after each."""
+    return sum(len(piece.text) + 2 for piece in pieces)
+
+
+def _metadata(pack: AgendaPack, passage: Passage, pieces: Sequence[_Piece]) -> dict[str, str | int | None]:
+    places = [place for piece in pieces for place in piece.where]
+    pages = [place.page for place in places if place.page is not None]
+    return {
+        "council": passage.council,
+        "committee": passage.committee,
+        "date": passage.date.isoformat() if passage.date else None,
+        "item_number": passage.item_number,
+        "item_title": passage.item_title,
+        "section_kind": passage.section.kind,
+        "section_title": passage.section.title,
+        "heading_path": " > ".join(_common_headings(pieces)) or None,
+        "first_page": min(pages, default=None),
+        "last_page": max(pages, default=None),
+        "printed_page": places[0].label if places else None,
+        "file": file_of(passage.section) or pack.source.name,
+        "sha256": pack.source.sha256,
+    }
+
+
+def _common_headings(pieces: Sequence[_Piece]) -> list[str]:
+    """The headings that all the body text of a chunk is under."""
+    paths = [piece.headings for piece in pieces if not piece.is_heading] or [pieces[0].headings]
+    return [level[0] for level in takewhile(lambda level: len(set(level)) == 1, zip(*paths, strict=False))]

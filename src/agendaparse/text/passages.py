@@ -1,0 +1,171 @@
+"""Divide the text of a pack into passages, each of which belongs to one section, one meeting and one item."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import pairwise
+
+from agendaparse.models import AgendaPack, Minutes, Report, Section, SectionBlock, Where
+from agendaparse.models.agenda import full_numbers
+from agendaparse.models.navigation import file_of
+from agendaparse.text.item_starts import Position, agenda_end, item_starts
+
+_AGENDA_KINDS = ("front_sheet", "supplement_letter")
+
+
+@dataclass(frozen=True, slots=True)
+class Passage:
+    """Consecutive blocks of a section, and what they belong to.
+
+    Attributes:
+        section_index: Index of the section in the pack.
+        section: The section.
+        blocks: The blocks. One that holds parts of several items is divided between their passages.
+        council: Council of the meeting.
+        committee: Committee of the meeting. For minutes, this is the meeting they record.
+        date: Date of the meeting.
+        item_number: Number of the agenda item or, in minutes, of the minute.
+        item_title: Its title.
+        record: Path in the pack's JSON of the agenda item, minutes, minute or report that was read from the text.
+        starts_item: Whether the passage starts with the heading of its item.
+    """
+
+    section_index: int
+    section: Section
+    blocks: tuple[SectionBlock, ...]
+    council: str | None = None
+    committee: str | None = None
+    date: dt.date | None = None
+    item_number: str | None = None
+    item_title: str | None = None
+    record: str | None = None
+    starts_item: bool = False
+
+    def with_headings(self) -> Iterator[tuple[SectionBlock, tuple[str, ...]]]:
+        """Yield each block with the headings it is under, outermost first. A heading is under itself."""
+        item_heading = " ".join(filter(None, (self.item_number, self.item_title)))
+        stack = [(0, item_heading)] if self.starts_item and item_heading else []
+        for block in self.blocks:
+            is_item_heading = self.starts_item and block.text in (self.item_title or "")
+            if block.kind == "heading" and not (is_item_heading or (self.starts_item and block is self.blocks[0])):
+                level = block.level or 1
+                stack = [entry for entry in stack if entry[0] < level]
+                stack.append((level, block.full_text))
+            yield block, tuple(heading for _, heading in stack)
+
+
+def passages_of(pack: AgendaPack) -> Iterator[Passage]:
+    """Yield all text of a pack in printed order."""
+    minutes = _by_section(pack, pack.minutes)
+    reports = _by_section(pack, pack.reports)
+    last_report: Report | None = None
+    for index, section in enumerate(pack.sections):
+        if not section.blocks:
+            continue
+        if id(section) in reports:
+            last_report = pack.reports[reports[id(section)][0]]
+        whole = _whole_section(pack, index, last_report if section.kind in ("report", "appendix") else None)
+        if id(section) in minutes:
+            number = minutes[id(section)][0]
+            passages = _minute_passages(whole, pack.minutes[number], f"minutes/{number}")
+        elif section.kind in _AGENDA_KINDS:
+            passages = _agenda_passages(whole, pack)
+        elif id(section) in reports:
+            passages = iter([replace(whole, record=f"reports/{reports[id(section)][0]}")])
+        else:
+            passages = iter([whole])
+        yield from (passage for passage in passages if passage.blocks)
+
+
+def pages_of_rows(block: SectionBlock, first: int, end: int) -> tuple[Where, ...]:
+    """Return the evidence of a table block for the rows from `first` up to, but not including, `end`."""
+    pages = block.row_pages[first:end]
+    if not pages:
+        return block.where[:1] if block.row_pages else block.where
+    return tuple(place for place in block.where if pages[0] <= (place.page or 0) <= pages[-1]) or block.where
+
+
+def _by_section(pack: AgendaPack, records: Sequence[Minutes | Report]) -> dict[int, list[int]]:
+    """Map the identity of a section to the indexes of the records that were read from it."""
+    found: dict[int, list[int]] = {}
+    for index, record in enumerate(records):
+        if (section := pack.section_of(record)) is not None:
+            found.setdefault(id(section), []).append(index)
+    return found
+
+
+def _whole_section(pack: AgendaPack, index: int, report: Report | None) -> Passage:
+    """A section as one passage. Without a front sheet, its meeting is the one that its report is written for."""
+    section = pack.sections[index]
+    item = pack.item(section.agenda_item) if section.agenda_item else None
+    meeting = pack.meeting or report
+    named = [pack.meeting, *pack.minutes]
+    return Passage(
+        index,
+        section,
+        section.blocks,
+        council=next((record.council for record in named if record and record.council), None),
+        committee=meeting.committee if meeting else None,
+        date=meeting.date if meeting else None,
+        item_number=section.agenda_item,
+        item_title=item.title if item else report.title if report and section.agenda_item else None,
+    )
+
+
+def _minute_passages(whole: Passage, minutes: Minutes, path: str) -> Iterator[Passage]:
+    """The heading and attendance, then one passage for each minute."""
+    whole = replace(
+        whole, council=minutes.council or whole.council, committee=minutes.committee, date=minutes.date,
+        item_number=None, item_title=None, record=path,
+    )  # fmt: skip
+    starts = item_starts(whole.blocks, minutes.items)
+    bounds = [*(position for _, position in starts), Position(len(whole.blocks))]
+    yield replace(whole, blocks=_between(whole.blocks, Position(0), bounds[0]))
+    for (index, _), (start, end) in zip(starts, pairwise(bounds), strict=True):
+        item = minutes.items[index]
+        yield replace(
+            whole, blocks=_between(whole.blocks, start, end), item_number=item.number, item_title=item.title,
+            record=f"{path}/items/{index}", starts_item=True,
+        )  # fmt: skip
+
+
+def _agenda_passages(whole: Passage, pack: AgendaPack) -> Iterator[Passage]:
+    """The summons, one passage for each agenda item, and the notices after the last."""
+    listed = [index for index, item in enumerate(pack.agenda) if file_of(item) == file_of(whole.section)]
+    found = item_starts(whole.blocks, [pack.agenda[index] for index in listed])
+    if not found:
+        yield whole
+        return
+    starts = [(listed[index], position) for index, position in found]
+    last_index, last_start = starts[-1]
+    bounds = [*(position for _, position in starts), agenda_end(whole.blocks, pack.agenda[last_index], last_start)]
+    numbers = full_numbers(pack.agenda)
+    yield replace(whole, blocks=_between(whole.blocks, Position(0), bounds[0]))
+    for (index, _), (start, end) in zip(starts, pairwise(bounds), strict=True):
+        yield replace(
+            whole, blocks=_between(whole.blocks, start, end), item_number=numbers[index],
+            item_title=pack.agenda[index].title, record=f"agenda/{index}", starts_item=True,
+        )  # fmt: skip
+    yield replace(whole, blocks=whole.blocks[bounds[-1].block :])
+
+
+def _between(blocks: Sequence[SectionBlock], start: Position, end: Position) -> tuple[SectionBlock, ...]:
+    """The blocks from one position up to another, with the first and last cut to fit."""
+    found = []
+    for index in range(start.block, end.block + (end.offset > 0)):
+        first = start.offset if index == start.block else 0
+        last = end.offset if index == end.block else None
+        found.append(blocks[index] if first == 0 and last is None else _part(blocks[index], first, last))
+    return tuple(found)
+
+
+def _part(block: SectionBlock, first: int, end: int | None) -> SectionBlock:
+    """Some rows of a table, or some characters of a text."""
+    if block.table is None:
+        return block.model_copy(update={"text": block.text[first:end].strip(), "label": None if first else block.label})
+    where = pages_of_rows(block, first, end or len(block.table.rows))
+    captions = {"title": None, "notes": None} if first else {}
+    table = block.table.model_copy(update={"rows": block.table.rows[first:end], "where": where, **captions})
+    return block.model_copy(update={"table": table, "row_pages": block.row_pages[first:end], "where": where})

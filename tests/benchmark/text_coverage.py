@@ -1,0 +1,152 @@
+"""Compare the words of `to_markdown()` and `chunks()` with those that Poppler's `pdftotext` finds.
+
+    python -m tests.benchmark.text_coverage [--show] [WORD...]
+
+It reads the fixtures and every born-digital PDF of the accuracy gate, or those with a WORD in their name or suite.
+The exit code is 1 if a paper has under 98 % of its words or has a passage twice.
+"""
+
+from __future__ import annotations
+
+import argparse
+import re
+import subprocess
+import unicodedata
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+from agendaparse.api import gather
+from agendaparse.document import LaidDocument, Table
+from agendaparse.document.texts import blocks_in
+from agendaparse.layout import lay_out
+from agendaparse.models import AgendaPack
+from agendaparse.readers import open_source, read
+from tests.gate.papers import fixture_papers, papers
+
+MIN_COVERAGE = 0.98
+PASSAGE_WORDS = 12  # a run of this many words is a passage
+_WORD = re.compile(r"[^\W_]+")
+
+
+@dataclass(frozen=True)
+class Coverage:
+    """How one output compares with `pdftotext`."""
+
+    expected: int
+    missing: Counter[str]
+    repeated: list[str]
+
+    @property
+    def share(self) -> float:
+        return 1 - self.missing.total() / self.expected if self.expected else 1.0
+
+    @property
+    def passes(self) -> bool:
+        return self.share >= MIN_COVERAGE and not self.repeated
+
+
+def words(text: str) -> list[str]:
+    return _WORD.findall(unicodedata.normalize("NFKC", text).casefold())
+
+
+def measure(path: Path) -> dict[str, Coverage] | None:
+    """The coverage of the Markdown and of the chunks; None for a scan."""
+    document = read(open_source(path), ocr=False)
+    if document.text_layer != "native":
+        return None
+    laid = lay_out(document)
+    pack = gather(laid)
+    printed = subprocess.run(["pdftotext", str(path), "-"], capture_output=True, check=True).stdout.decode()
+    reference = Counter(words(printed))
+    expected = reference - Counter(words(" ".join(_furniture_and_struck(laid))))
+    headers = Counter(words(" ".join(_header_rows(laid))))
+    outputs = {"markdown": pack.to_markdown(), "chunks": _chunk_text(pack)}
+    return {name: _compare(reference, expected, headers, words(text)) for name, text in outputs.items()}
+
+
+def _furniture_and_struck(laid: LaidDocument) -> Iterator[str]:
+    for page in laid.pages:
+        yield from (piece.text for piece in page.furniture)
+        yield from (text for block in blocks_in(page.items) for text in block.struck)
+
+
+def _header_rows(laid: LaidDocument) -> Iterator[str]:
+    """Rows at the top of a table that were also at the top of the table before it."""
+    before: list[str] = []
+    for table in (item for page in laid.pages for item in page.items if isinstance(item, Table)):
+        top = [" ".join(cell.text for cell in row) for row in table.rows[:4]]
+        yield from (row for row in top if row in before)
+        before = top
+
+
+def _chunk_text(pack: AgendaPack) -> str:
+    """The text of all chunks. A header row that a chunk repeats is left out."""
+    tables = [block.table for section in pack.sections for block in section.blocks if block.table]
+    allowed = Counter(" | ".join(table.columns).strip() for table in tables if table.columns)
+    lines = []
+    for line in (line.strip() for chunk in pack.chunks() for line in chunk.text.splitlines()):
+        if line in allowed:
+            allowed[line] -= 1
+        if allowed.get(line, 0) >= 0:
+            lines.append(line)
+    return "\n".join(lines)
+
+
+def _compare(reference: Counter[str], expected: Counter[str], headers: Counter[str], found: list[str]) -> Coverage:
+    counts = Counter(found)
+    missing = _without_repairs(expected - counts - headers, counts - expected)
+    return Coverage(expected.total(), missing, list(_repeated(found, counts - reference)))
+
+
+def _without_repairs(missing: Counter[str], extra: Counter[str]) -> Counter[str]:
+    """Leave out words that are only spaced differently: "commit" and "tee" for "committee", or the other way round."""
+    missing = missing.copy()
+    for word, count in extra.items():
+        for head, tail in _halves(word):
+            repairs = min(count, missing[head], missing[tail])
+            missing.subtract({head: repairs})
+            missing.subtract({tail: repairs})
+            count -= repairs
+    for word in missing:
+        missing[word] -= max((min(extra[head], extra[tail]) for head, tail in _halves(word)), default=0)
+    return +missing
+
+
+def _halves(word: str) -> Iterable[tuple[str, str]]:
+    return ((word[:at], word[at:]) for at in range(1, len(word)))
+
+
+def _repeated(found: list[str], surplus: Counter[str]) -> Iterator[str]:
+    """Passages that are in the output twice, although the page does not have their words that often."""
+    passages = Counter(zip(*(found[start:] for start in range(PASSAGE_WORDS)), strict=False))
+    return (" ".join(passage) for passage, count in passages.items() if count > 1 and not Counter(passage) - surplus)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("words", nargs="*")
+    parser.add_argument("--show", action="store_true", help="print the missing words and repeated passages")
+    options = parser.parse_args()
+    pdfs = [one for one in (*fixture_papers(), *papers()) if one.path.suffix == ".pdf" and one.suite != "not-papers"]
+    chosen = [one for one in pdfs if not options.words or any(w in f"{one.suite} {one.name}" for w in options.words)]
+    results: list[Coverage] = []
+    for paper in chosen:
+        outputs = measure(paper.path)
+        if outputs is None:
+            continue
+        worst = min(outputs.values(), key=lambda one: (one.passes, one.share))
+        results.append(worst)
+        if not worst.passes:
+            print(f"{worst.share:7.2%} {len(worst.repeated):4} repeated  {paper.path}", flush=True)
+            if options.show:
+                print("        ", worst.missing.most_common(25), worst.repeated[:1])
+    failed = sum(not one.passes for one in results)
+    share = 1 - sum(one.missing.total() for one in results) / max(1, sum(one.expected for one in results))
+    print(f"{len(results)} PDFs, {share:.2%} of their words; {failed} below {MIN_COVERAGE:.0%} or with a passage twice")
+    return int(failed > 0)
+
+
+if __name__ == "__main__":
+    raise SystemExit(main())
