@@ -161,7 +161,7 @@ def _bare(lines: Sequence[Block], at: int, looks: Mapping[int, Look], known: Set
         title, set_apart=True
     ) is not None:
         return None
-    if at not in known and (find_reference(title) is not None or _PART.match(title) or _labels_decision(title)):
+    if at not in known and (find_reference(title) is not None or _PART.match(title) or labels_decision(title)):
         return None
     below = lines[at + 1] if at + 1 < len(lines) else None
     if marks:
@@ -174,7 +174,7 @@ def _bare(lines: Sequence[Block], at: int, looks: Mapping[int, Look], known: Set
     return Numbered(at, line.number.value if line.number else "", "", 0.0, marks, line.indent, line.size, weight)
 
 
-def _labels_decision(title: str) -> bool:
+def labels_decision(title: str) -> bool:
     """Whether a line is the label of something told of a decision, in a sheet for each: "Decision taken by"."""
     title = title.rstrip(" :")
     return label_field(title) in _OF_DECISION or _REASONS.fullmatch(title) is not None

@@ -5,7 +5,6 @@ And what does not belong to the minutes: running heads.
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Sequence
 from itertools import zip_longest
 
@@ -23,34 +22,8 @@ _NAME_OPENED = regex.compile(r"(?:(?:,|\band|&)\s(?:Sir|Dame|Lord|Lady|Councillo
 _MOVED_BY = r"(?:proposed|moved|seconded|proposer|mover|seconder|prop|sec)\b\.?(?:\s+by\b)?"
 _MOVED = regex.compile(rf"(?:it\s+was\s+)?{_MOVED_BY}\s*[:–-]?\s*[^.:;]{{3,60}}[,.]?", regex.IGNORECASE)
 _SECONDED = regex.compile(r"(?:and\s+)?(?:seconded|seconder|sec)\b", regex.IGNORECASE)
-_LETTERS = regex.compile(r"\p{Lu}{1,4}")
-_COUNTED = regex.compile(r"\d{1,4}/\d{2,4}\b")
 _YEAR = regex.compile(r"(?:19|20)\d\d(?:[.,;)]|\s\p{Ll}|$)")
 _FIGURE_DATE = regex.compile(r"\b\d{1,2}([./-])\d{1,2}\1(?:\d{2}){1,2}\b")
-
-
-def join_numbers(passages: Sequence[Block]) -> list[Block]:
-    """Put numbers together that are broken over two lines of a narrow column: "P" over "41/12"."""
-    found = list(passages)
-    letters = [one for one in passages if one.label is None and _LETTERS.fullmatch(one.text)]
-    printed = Counter(letter.text for letter in letters)
-    for letter in letters:
-        if printed[letter.text] < 2:  # "AOB"
-            continue
-        at = next(at for at, one in enumerate(found) if one is letter)
-        under = (
-            one for one in found[at + 1 : at + 3] if abs(one.indent - letter.indent) <= LEVEL and one.label is None
-        )
-        number = next((one for one in under if _COUNTED.match(one.text)), None)
-        if number is None:
-            continue
-        if _COUNTED.fullmatch(number.text):  # the title stands beside the letter
-            letter.text, letter.sources = f"{letter.text} {number.text}", letter.sources + number.sources
-            found = [one for one in found if one is not number]
-        else:
-            number.text, number.sources = f"{letter.text} {number.text}", letter.sources + number.sources
-            del found[at]
-    return found
 
 
 def join_passages(passages: Sequence[Block]) -> list[Block]:

@@ -29,7 +29,8 @@ from agendaparse.roles.minutes.headings import mark_headings
 from agendaparse.roles.minutes.passages import ACTION, LABEL, NAMES, VALUE, formulas_in, only_decides
 from agendaparse.roles.minutes.titles import SENTENCE_WORD
 
-SUBJECT = Role("item heading", "the subject of a form")
+ITEM_HEADING = "item heading"
+SUBJECT = Role(ITEM_HEADING, "the subject of a form")
 DECIDED = Role("decision", "the decision of a form")
 LONGEST = 260  # letters of a heading, and of the words that close a meeting
 MARGIN = 400.0  # points from the left edge: no text of minutes begins so far right
@@ -47,7 +48,7 @@ _TITLE = regex.compile(
     r"(?:draft\s+)?(?:minutes|notes|record)\s+of\s+(?:the\s+|an?\s+)?(?:[\p{L}'’-]+\s+){0,8}(?:meeting|committee|council|panel|board)\b(?!.*\b(?:held\s+on|previous|last)\b)",
     regex.IGNORECASE,
 )
-_ACTION = regex.compile(r"actions?\s*:\s*\S", regex.IGNORECASE)
+ACTION_LINE: regex.Pattern[str] = regex.compile(r"actions?\s*:\s*\S", regex.IGNORECASE)
 _FIGURES = regex.compile(r"\d+")
 
 
@@ -58,7 +59,7 @@ def tell_roles(lines: Sequence[Block], listed: Set[int] = frozenset()) -> None:
         lines: The paragraphs in reading order.
         listed: Those that stand in the lists of who attended.
     """
-    formed = any(line.role is SUBJECT for line in lines)
+    formed = any(line.is_a(ITEM_HEADING) for line in lines)
     first = 0  # the line behind the first label of the attendance
     known: set[int] = set()
     for at, line in enumerate(lines):
@@ -124,7 +125,7 @@ def _own_role(lines: Sequence[Block], at: int, *, labelled: bool) -> Role | None
         labelled and label[0] in ("apologies", "substitutes") and _is_told(lines, at, label[1])
     ):
         return Role(LABEL, "tells who attended")
-    if _ACTION.match(line.text):
+    if ACTION_LINE.match(line.text):
         return Role(ACTION)
     if not labelled and _TITLE.match(line.text):
         return Role("title")

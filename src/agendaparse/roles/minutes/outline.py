@@ -19,8 +19,10 @@ from agendaparse.roles.minutes.owners import take_owners
 from agendaparse.roles.minutes.paragraphs import Paragraph
 from agendaparse.roles.minutes.passages import ACTION, CAPTION
 from agendaparse.roles.minutes.reading import read_passages
+from agendaparse.roles.minutes.readings import choose_reading
 from agendaparse.roles.minutes.titles import look_of
 from agendaparse.roles.name_lists import listed_in
+from agendaparse.roles.outlines import Choice
 
 ATTENDANCE = 100  # passages among which the lists of those present stand
 LONGEST_STORY = 300  # letters of a paragraph that is business, whatever stands around it
@@ -52,15 +54,15 @@ class Outline:
     items: list[Heading]
     closing: list[Block]
     groups: list[Block] = field(default_factory=list)
+    choice: Choice | None = None  # the outline that was used, the runner-up and the margin between them
     attendance: Roster = field(default_factory=Roster)
 
 
 def find_outline(items: Sequence[Item]) -> Outline:
     """Say what each line of minutes is, and cut them into preamble, items and closing words."""
-    lines = read_passages(items)
-    note_rows(lines[:ATTENDANCE])
-    tell_roles(lines, listed_in(lines[:ATTENDANCE]))
+    lines, choice = choose_reading(read_passages(items), _assign_roles)
     outline = _grouped(lines)
+    outline.choice = choice
     if not outline.items:
         _without_headings(outline)
     if outline.items:
@@ -71,6 +73,11 @@ def find_outline(items: Sequence[Item]) -> Outline:
         heading.body = take_owners(heading.body)
         _caption_tables(heading.body)
     return outline
+
+
+def _assign_roles(lines: list[Block]) -> None:
+    note_rows(lines[:ATTENDANCE])
+    tell_roles(lines, listed_in(lines[:ATTENDANCE]))
 
 
 def _grouped(lines: Sequence[Block]) -> Outline:

@@ -23,10 +23,12 @@ from agendaparse.roles.minutes.grids import (
     seen_rows,
     separate_lines,
 )
-from agendaparse.roles.minutes.joins import join_numbers, join_passages, without_heads
+from agendaparse.roles.minutes.joins import join_passages, without_heads
 from agendaparse.roles.minutes.lines import DECIDED
 from agendaparse.roles.minutes.numbers import number_by_series, number_titles
 from agendaparse.roles.minutes.passages import ACTION, pair, passage_of, table_passage
+from agendaparse.roles.minutes.readings import is_label_within_item
+from agendaparse.roles.outlines import attach_numbers, join_wrapped_numbers, join_wrapped_titles
 
 
 def read_passages(items: Sequence[Item]) -> list[Block]:
@@ -44,9 +46,10 @@ def read_passages(items: Sequence[Item]) -> list[Block]:
         else:
             found.append(table_passage(item))
     forget_plain_marks(found)
-    found = join_numbers(without_heads(found))
+    found = join_wrapped_numbers(without_heads(found))
     number_by_series(found)
-    found = join_passages(found)
+    found = attach_numbers(join_passages(found))
+    found = join_wrapped_titles(found, lambda block: block.role is not None or is_label_within_item(block.text))
     number_titles(found)
     return found
 

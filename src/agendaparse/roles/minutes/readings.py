@@ -1,0 +1,113 @@
+"""Choose the item headings of minutes from competing readings: the rules of `headings`, or the paper's own styles."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from copy import copy
+from dataclasses import replace
+
+from agendaparse.document import Block, Role
+from agendaparse.grammar.attendance_words import attendance_label
+from agendaparse.grammar.decisions import opening_formula
+from agendaparse.grammar.minutes_words import GROUP_HEADING, ITEM_REFERENCE, STANDING_ITEMS
+from agendaparse.grammar.numbering import Label
+from agendaparse.grammar.people import opens_with_person
+from agendaparse.roles.minutes.headings import labels_decision
+from agendaparse.roles.minutes.lines import ACTION_LINE, ITEM_HEADING, is_closing
+from agendaparse.roles.minutes.passages import LABEL
+from agendaparse.roles.minutes.titles import look_of
+from agendaparse.roles.outlines import (
+    Candidate,
+    Choice,
+    HeadingNumber,
+    Proposal,
+    choose_outline,
+    describe_heading,
+    parse_heading_number,
+    propose_by_style,
+)
+
+
+def choose_reading(blocks: Sequence[Block], assign_roles: Callable[[list[Block]], None]) -> tuple[list[Block], Choice]:
+    """Label the blocks of minutes according to the best outline.
+
+    Args:
+        blocks: The blocks in reading order; each reading works on its own copies.
+        assign_roles: Gives every block a role, and finds the item headings unless some are marked already.
+
+    Returns:
+        The labelled blocks of the winning reading, and how it compares with the others.
+    """
+    by_rules = [copy(block) for block in blocks]
+    assign_roles(by_rules)
+    is_form = any(block.is_a(ITEM_HEADING) for block in blocks)
+    challengers = [] if is_form else _challengers(blocks, by_rules)
+    choice = choose_outline(blocks, _proposal_of(by_rules), challengers, is_usual_title=STANDING_ITEMS.search)
+    if choice.rules_won:
+        return by_rules, choice
+    by_style = [copy(block) for block in blocks]
+    for heading in choice.best.headings:
+        _mark_heading(by_style[heading.index], heading, choice.best.source)
+    assign_roles(by_style)
+    return by_style, choice
+
+
+def _proposal_of(labelled: Sequence[Block]) -> Proposal:
+    """The outline that the rules found."""
+    headings = (
+        replace(
+            describe_heading(labelled, index, numbered=False),
+            number=parse_heading_number(f"{block.number.value}.") if block.number else None,
+            title=block.text[: look_of(block).end] or block.text,
+        )
+        for index, block in enumerate(labelled)
+        if block.is_a(ITEM_HEADING)
+    )
+    return Proposal("rules", tuple(headings))
+
+
+def _challengers(blocks: Sequence[Block], labelled: Sequence[Block]) -> list[Proposal]:
+    """The outlines that the styles propose; `labelled` shows where the title block and the attendance are."""
+    attendance = next((index for index, block in enumerate(labelled) if block.is_a(LABEL)), -1)
+
+    def is_excluded(candidate: Candidate) -> bool:
+        if blocks[candidate.index].role is not None or is_label_within_item(candidate.title):
+            return True
+        if candidate.number is not None:
+            return False
+        return candidate.index <= attendance or _needs_number(candidate.title)
+
+    return propose_by_style(blocks, is_excluded)
+
+
+def is_label_within_item(text: str) -> bool:
+    """Whether emphasised text introduces a part of an item, as "RESOLVED" and "Reasons for the decision" do."""
+    return opening_formula(text, set_apart=True) is not None or labels_decision(text)
+
+
+def _needs_number(title: str) -> bool:
+    """Whether emphasised text is something other than an item's title, unless it has an item's number."""
+    return (
+        title[-1] in ".;,"
+        or is_closing(title)
+        or ACTION_LINE.match(title) is not None
+        or opens_with_person(title)
+        or GROUP_HEADING.match(title) is not None
+        or ITEM_REFERENCE.fullmatch(title) is not None
+        or (attendance_label(title) is not None and not STANDING_ITEMS.match(title))
+    )
+
+
+def _mark_heading(block: Block, heading: Candidate, source: str) -> None:
+    """Make a block an item heading, with the number as its label and the rest as its text."""
+    printed = block.whole
+    start = heading.number.end if heading.number else 0
+    lead_end = len(printed) - len(block.text) + len(block.lead)
+    block.text, block.lead = printed[start:], printed[start:lead_end] if block.lead else ""
+    block.label = printed[:start].strip() or None
+    block.number = _as_label(heading.number, block.label or "") if heading.number else None
+    block.take(Role(ITEM_HEADING, f"one of the {source}", "paragraph"))
+
+
+def _as_label(number: HeadingNumber, printed: str) -> Label:
+    return Label("number" if number.value.isdecimal() else "reference", number.value, printed, number.end, 0)

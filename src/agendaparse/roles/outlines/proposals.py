@@ -1,0 +1,154 @@
+"""Propose outlines from a paper's own styles: one for each group of blocks that are set alike."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from agendaparse.document import Block
+from agendaparse.roles.outlines.numbers import HeadingNumber, parse_heading_number, step_between
+from agendaparse.roles.outlines.styles import TextStyle, body_style, style_of, title_of
+
+MIN_HEADINGS = 2
+MAX_TITLE_CHARS = 600  # the title of a planning application includes its whole description
+MAX_UNNUMBERED_CHARS = 200
+MAX_SMALL_STEP = 3  # a sequence that advances further has lost several headings, or is two sequences
+MAX_STEP = 25
+LOOK_BACK = 40  # candidates that may lie between two headings of a sequence
+EDGE_TOLERANCE = 14.0  # points by which the left edges of headings of one level may differ
+
+
+@dataclass(frozen=True, slots=True)
+class Candidate:
+    """A block read as a heading.
+
+    Attributes:
+        index: The position of the block.
+        number: Its number, or None.
+        title: Its title, without the number and without body text that runs on in the same block.
+        style: The style of the title.
+        left: Its left edge in points, number included; 0 without geometry.
+    """
+
+    index: int
+    number: HeadingNumber | None
+    title: str
+    style: TextStyle
+    left: float
+
+
+@dataclass(frozen=True, slots=True)
+class Proposal:
+    """One possible outline of a paper.
+
+    Attributes:
+        source: What proposed it, in a few words.
+        headings: Its headings in reading order.
+        score: Its score, once `choose_outline` has compared it with the others.
+    """
+
+    source: str
+    headings: tuple[Candidate, ...]
+    score: float = 0.0
+
+
+def describe_heading(blocks: Sequence[Block], index: int, *, numbered: bool = True) -> Candidate:
+    """Read a block as a heading; with `numbered` false, digits at its start are part of the title."""
+    block = blocks[index]
+    title = title_of(block)
+    if block.label and not block.bullet:
+        title = f"{block.label} {title}"
+    number = parse_heading_number(title) if numbered else None
+    title = title[number.end :] if number else title
+    return Candidate(index, number, title.strip(), style_of(block), block.edge or 0.0)
+
+
+def propose_by_style(blocks: Sequence[Block], exclude: Callable[[Candidate], bool] = lambda _: False) -> list[Proposal]:
+    """Propose an outline for each style of emphasised block.
+
+    Args:
+        blocks: The blocks of a paper in reading order.
+        exclude: Whether a candidate cannot be a heading in this kind of paper, such as "RESOLVED" in minutes.
+
+    Returns:
+        The distinct outlines of two or more headings: numbered sequences first, then unnumbered styles.
+    """
+    body = body_style(blocks)
+    emphasised = (
+        describe_heading(blocks, index)
+        for index, block in enumerate(blocks)
+        if block.table is None and block.text and style_of(block).stands_out_from(body)
+    )
+    candidates = [one for one in emphasised if _can_be_title(one.title) and not exclude(one)]
+    distinct: dict[tuple[Candidate, ...], Proposal] = {}
+    for proposal in (*_numbered_outlines(candidates), *_unnumbered_outlines(candidates, blocks)):
+        if len(proposal.headings) >= MIN_HEADINGS:
+            distinct.setdefault(proposal.headings, proposal)
+    return list(distinct.values())
+
+
+def _can_be_title(title: str) -> bool:
+    return len(title) <= MAX_TITLE_CHARS and not title[:2].islower() and any(map(str.isalpha, title))
+
+
+def _numbered_outlines(candidates: Sequence[Candidate]) -> Iterator[Proposal]:
+    """The best sequence of each number shape and style, at one left edge and at any."""
+    groups: dict[tuple[str, TextStyle, bool], list[Candidate]] = defaultdict(list)
+    for one in candidates:
+        if one.number is not None:
+            groups[one.number.shape, one.style, True].append(one)
+            groups[one.number.shape, one.style.ignoring_case(), False].append(one)
+    for members in dict.fromkeys(map(tuple, groups.values())):
+        for group in dict.fromkeys((*_by_left_edge(members), members)):
+            yield Proposal("numbered headings of one style", _best_sequence(group))
+
+
+def _unnumbered_outlines(candidates: Sequence[Candidate], blocks: Sequence[Block]) -> Iterator[Proposal]:
+    groups: dict[TextStyle, list[Candidate]] = defaultdict(list)
+    for one in candidates:
+        if blocks[one.index].label is None and len(one.title) <= MAX_UNNUMBERED_CHARS:
+            groups[one.style].append(replace(one, number=None, title=title_of(blocks[one.index])))
+    for members in groups.values():
+        for group in _by_left_edge(members):
+            yield Proposal("unnumbered headings of one style", group)
+
+
+def _by_left_edge(candidates: Sequence[Candidate]) -> list[tuple[Candidate, ...]]:
+    """Cluster candidates by their left edge; each cluster is in reading order."""
+    clusters: list[list[Candidate]] = []
+    for one in sorted(candidates, key=lambda one: one.left):
+        if not clusters or one.left - clusters[-1][0].left > EDGE_TOLERANCE:
+            clusters.append([])
+        clusters[-1].append(one)
+    return [tuple(sorted(cluster, key=lambda one: one.index)) for cluster in clusters]
+
+
+def _best_sequence(candidates: Sequence[Candidate]) -> tuple[Candidate, ...]:
+    """The subsequence whose numbers count up best, by dynamic programming."""
+    totals: list[float] = []
+    previous: list[int | None] = []
+    for position, one in enumerate(candidates):
+        best, link = 0.0, None
+        for earlier in range(max(0, position - LOOK_BACK), position):
+            total = totals[earlier] + continuity(candidates[earlier].number, one.number)
+            if total > best:
+                best, link = total, earlier
+        totals.append(best)
+        previous.append(link)
+    sequence: list[Candidate] = []
+    last: int | None = max(range(len(totals)), key=totals.__getitem__)
+    while last is not None:
+        sequence.append(candidates[last])
+        last = previous[last]
+    return tuple(reversed(sequence))
+
+
+def continuity(before: HeadingNumber | None, after: HeadingNumber | None) -> float:
+    """How well one number continues another, from 1 for the next number to -2 for a sequence that goes back."""
+    step = step_between(before, after) if before is not None and after is not None else None
+    if step is None or step > MAX_STEP:
+        return -1.5
+    if step <= 0:
+        return -2.0 if step else -0.25  # typists repeat a number more often than they go back
+    return 1.0 if step == 1 else 0.5 if step <= MAX_SMALL_STEP else 0.1

@@ -1,0 +1,188 @@
+"""Score outlines as a whole and choose the best."""
+
+from __future__ import annotations
+
+import math
+from collections import Counter
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, replace
+from itertools import accumulate, pairwise
+
+from agendaparse.document import Block
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.roles.outlines.numbers import HeadingNumber
+from agendaparse.roles.outlines.proposals import EDGE_TOLERANCE, Candidate, Proposal, continuity
+from agendaparse.roles.outlines.styles import TextStyle, body_style
+
+# The evidence that one heading adds to its outline.
+IN_SEQUENCE = 1.5  # times the continuity of its number
+EMPHASISED = 0.5
+USUAL_TITLE = 0.75
+SENTENCE = -1.0
+REPEATED_TITLE = -1.0  # a label such as "Reasons" recurs, a title does not
+ODD_ONE_OUT = -0.5  # for each of style, left edge and numbering in which it differs from most headings
+
+MIN_SCORE = 1.0  # below this an outline from styles is too weak to be used
+MIN_MARGIN = 0.5  # by which an outline from styles must beat the rules
+MAX_PHRASE_CHARS = 80  # a longer title that ends with a full stop is a sentence
+
+_FINITE_VERB = regex.compile(r"\b(?:was|were|had|has|have|would|been|said|asked|reported|noted|agreed|advised)\b")
+
+TitleTest = Callable[[str], object]
+
+
+@dataclass(frozen=True, slots=True)
+class Choice:
+    """The outcome of comparing outlines.
+
+    Attributes:
+        best: The outline that is used.
+        runner_up: The best-scoring outline that differs from it, or None.
+        by_rules: The outline of the rules, which may be `best` or `runner_up` too.
+    """
+
+    best: Proposal
+    runner_up: Proposal | None
+    by_rules: Proposal
+
+    @property
+    def margin(self) -> float | None:
+        """The lead of `best` over `runner_up`; slightly negative if the rules were kept against a higher score."""
+        return None if self.runner_up is None else self.best.score - self.runner_up.score
+
+    @property
+    def rules_won(self) -> bool:
+        """Whether the outline of the rules is the one used."""
+        return self.best is self.by_rules
+
+
+def choose_outline(
+    blocks: Sequence[Block],
+    by_rules: Proposal,
+    challengers: Iterable[Proposal],
+    *,
+    is_usual_title: TitleTest,
+    min_margin: float = MIN_MARGIN,
+) -> Choice:
+    """Keep the outline of the rules unless another scores clearly higher.
+
+    Args:
+        blocks: The blocks that the outlines refer to.
+        by_rules: What the rules for this kind of paper found; it may have no headings.
+        challengers: Other outlines, usually from `propose_by_style`.
+        is_usual_title: Whether a title is common in this kind of paper, as "Apologies" is in minutes.
+        min_margin: The lead that a challenger needs.
+    """
+    scorer = _Scorer(blocks, is_usual_title)
+    by_rules = replace(by_rules, score=scorer.score(by_rules.headings))
+    rivals = (one for one in challengers if not _is_nested(one, by_rules))
+    distinct = {_key(one): one for one in (_completed(one, by_rules) for one in rivals)}
+    distinct.pop(_key(by_rules), None)
+    scored = (replace(one, score=scorer.score(one.headings)) for one in distinct.values())
+    ranked = sorted(scored, key=lambda one: -one.score)
+    if not ranked or ranked[0].score < max(MIN_SCORE, by_rules.score + _lead_needed(ranked[0], by_rules, min_margin)):
+        return Choice(by_rules, next(iter(ranked), None), by_rules)
+    return Choice(ranked[0], max([by_rules, *ranked[1:2]], key=lambda one: one.score), by_rules)
+
+
+def score_outline(blocks: Sequence[Block], headings: Sequence[Candidate], *, is_usual_title: TitleTest) -> float:
+    """Score one outline; 0 means no evidence, and ten numbered bold headings of a whole paper score about 7."""
+    return _Scorer(blocks, is_usual_title).score(headings)
+
+
+def _key(proposal: Proposal) -> tuple[tuple[int, str | None], ...]:
+    return tuple((one.index, one.number.value if one.number else None) for one in proposal.headings)
+
+
+def _lead_needed(challenger: Proposal, by_rules: Proposal, min_margin: float) -> float:
+    """A challenger that keeps every heading of the rules risks little, so any lead is enough."""
+    return 0.0 if {one.index for one in by_rules.headings} <= {one.index for one in challenger.headings} else min_margin
+
+
+def _is_nested(challenger: Proposal, by_rules: Proposal) -> bool:
+    """Whether a challenger is a list within one section of a credible outline, with sections before and after it."""
+    before = sum(one.index < challenger.headings[0].index for one in by_rules.headings)
+    after = sum(one.index > challenger.headings[-1].index for one in by_rules.headings)
+    return by_rules.score >= MIN_SCORE and before > 1 and after > 0 and before + after == len(by_rules.headings)
+
+
+def _completed(challenger: Proposal, by_rules: Proposal) -> Proposal:
+    """Add to a challenger the irregular headings that the rules found, if both are mostly the same outline.
+
+    One style misses a heading whose bold was forgotten or whose number is misprinted, and would score higher for it.
+    """
+    own = {one.index: one for one in challenger.headings}
+    others = [one for one in by_rules.headings if one.index not in own]
+    if 2 * (len(by_rules.headings) - len(others)) < len(own):
+        return challenger
+    values = {one.number.value for one in challenger.headings if one.number}
+    first, last = challenger.headings[0], challenger.headings[-1]
+    for one in others:
+        outside = not first.index < one.index < last.index
+        same_style = one.style.ignoring_case() == first.style.ignoring_case()
+        if not values or outside or (one.number is not None and (same_style or one.number.value not in values)):
+            own[one.index] = one
+    return replace(challenger, headings=tuple(own[index] for index in sorted(own)))
+
+
+class _Scorer:
+    """Scores the outlines of one paper."""
+
+    def __init__(self, blocks: Sequence[Block], is_usual_title: TitleTest) -> None:
+        self._body = body_style(blocks)
+        self._offsets = [0, *accumulate(len(block.text) for block in blocks)]
+        self._is_usual_title = is_usual_title
+
+    def score(self, headings: Sequence[Candidate]) -> float:
+        """The summed evidence over the square root of the number of headings, scaled by how much they span.
+
+        The square root lets a further good heading raise the score, while many weak ones cannot outweigh a few strong.
+        """
+        if not headings:
+            return 0.0
+        evidence = _sequence_evidence(headings) + self._title_evidence(headings) + self._style_evidence(headings)
+        return evidence / math.sqrt(len(headings)) * (1 + self._span(headings)) / 2
+
+    def _title_evidence(self, headings: Sequence[Candidate]) -> float:
+        counts = Counter(one.title for one in headings if one.title)
+        evidence = REPEATED_TITLE * (counts.total() - len(counts))
+        for title in counts:
+            if _is_sentence(title):
+                evidence += SENTENCE
+            elif self._is_usual_title(title[:MAX_PHRASE_CHARS]):
+                evidence += USUAL_TITLE
+        return evidence
+
+    def _style_evidence(self, headings: Sequence[Candidate]) -> float:
+        emphasised = sum(one.style.stands_out_from(self._body) for one in headings)
+        styles: Counter[TextStyle] = Counter(one.style.ignoring_case() for one in headings)
+        median_left = sorted(one.left for one in headings)[len(headings) // 2]
+        misaligned = sum(abs(one.left - median_left) > EDGE_TOLERANCE for one in headings)
+        return EMPHASISED * emphasised + ODD_ONE_OUT * (len(headings) - max(styles.values()) + misaligned)
+
+    def _span(self, headings: Sequence[Candidate]) -> float:
+        """The share of the text that lies under the headings, taking the last section to be of average length."""
+        between = self._offsets[headings[-1].index] - self._offsets[headings[0].index]
+        return min(1.0, between * len(headings) / max(1, len(headings) - 1) / max(1, self._offsets[-1]))
+
+
+def _sequence_evidence(headings: Sequence[Candidate]) -> float:
+    numbers = [one.number for one in headings if one.number is not None]
+    unnumbered = len(headings) - len(numbers)
+    in_sequence = sum(continuity(before, after) for before, after in pairwise(_without_misprints(numbers)))
+    return IN_SEQUENCE * in_sequence + ODD_ONE_OUT * min(unnumbered, len(numbers))
+
+
+def _without_misprints(numbers: Sequence[HeadingNumber]) -> list[HeadingNumber]:
+    """Leave out each single number that its neighbours count past, as in "55, 6, 57"."""
+    kept = list(numbers[:1])
+    for number, following in pairwise(numbers[1:]):
+        fits = continuity(kept[-1], number) > 0 and continuity(number, following) > 0
+        if fits or continuity(kept[-1], following) <= 0:
+            kept.append(number)
+    return [*kept, *numbers[1:][-1:]]
+
+
+def _is_sentence(title: str) -> bool:
+    stopped = title[-1] in ";," or (title[-1] == "." and len(title) > MAX_PHRASE_CHARS and not title.isupper())
+    return stopped or _FINITE_VERB.search(title) is not None

@@ -1,0 +1,232 @@
+"""Join headings that layout left in several blocks: a title over several lines, a number wrapped in a narrow cell."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from itertools import pairwise
+
+from agendaparse.document import Block, Line
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.minute_numbers import cell_number
+from agendaparse.grammar.text import join_lines
+from agendaparse.layout.breaks import had_room
+from agendaparse.roles.outlines.numbers import parse_heading_number, step_between
+from agendaparse.roles.outlines.proposals import MAX_SMALL_STEP
+from agendaparse.roles.outlines.styles import style_of
+
+ALIGNMENT = 4.0  # points by which two left edges may differ
+MAX_HANGING_INDENT = 75.0  # points from the left edge of a number to the further lines of its title
+MAX_LINE_PITCH = 1.6  # distance between the lines of one paragraph, in type sizes
+RIGHT_INDENT = 0.1  # share of the text width by which a heading's cell or frame may be narrower than the body
+UNFINISHED_SLACK = 0.5  # the same for a line that ends with "and", a dash or an open bracket
+MAX_LABEL_CHARS = 24
+MAX_FRAGMENT_CHARS = 10  # of the part of a number that fits on one line of its cell
+
+_OPEN_END = regex.compile(r"(?:[,&/(\-–—]|\b(?i:and|of|the|for|at|in|on|to|by|from|with|or))$")
+_LIST_LABEL = regex.compile(r"\(\w{1,4}\)|\w{1,4}\)|\p{L}{1,3}\.")  # (a), 1), iv.
+_WRAPPED_NUMBER = regex.compile(
+    r"""
+      (?P<prefix>\p{Lu}[\p{Lu}&]{0,5})\n\d[\d/]*\.?         # PAR, 14
+    | [\p{Lu}\d][\p{L}\d./\-]*[/\-]\n[\p{Lu}\d][\w/]*\.?    # 23/89/, Plan
+    | [\p{Lu}\d][\p{L}\d./\-]*\n/\w[\w/]*\.?                # CAB12, /24
+    | (?P<cut>[\p{Lu}\d][\p{L}\d./\-]*\d\n(?:\d\.?|\.))     # 10, 4.
+    """,
+    regex.VERBOSE,
+)
+
+
+def join_wrapped_titles(blocks: Sequence[Block], keep_apart: Callable[[Block], bool] = lambda _: False) -> list[Block]:
+    """Join each numbered, emphasised block with the blocks in the same style that continue its last line.
+
+    The further lines may hang under the title, be flush with the number or be on the next page.
+
+    Args:
+        blocks: The blocks of a paper in reading order; they are not changed.
+        keep_apart: Whether a block is never part of a title in this kind of paper, such as "RESOLVED" in minutes.
+    """
+    margin = _right_margin(blocks)
+    joined: list[Block] = []
+    for block in blocks:
+        title = joined[-1] if joined else None
+        if title is not None and _continues(title, block, margin) and not (keep_apart(block) or keep_apart(title)):
+            joined[-1] = _joined(title, block)
+        else:
+            joined.append(block)
+    return joined
+
+
+def _right_margin(blocks: Sequence[Block]) -> float:
+    """The right edge of the text, ignoring the few lines that stick out."""
+    edges = sorted(block.lines[0].segments[-1].box.x1 for block in blocks if block.lines)
+    return edges[len(edges) * 19 // 20] if edges else 0.0
+
+
+def _continues(title: Block, block: Block, margin: float) -> bool:
+    if not (title.set_apart and title.lines and block.lines and title.text and block.whole):
+        return False
+    if not (_is_next_line(title.lines[-1], block.lines[0]) and _has_style_of(title, block)):
+        return False
+    number = parse_heading_number(title.whole)
+    if number is None or _starts_new_entry(title, block):
+        return False
+    left = min(title.left, title.indent)
+    if not left - MAX_HANGING_INDENT * title.seat.hanging - ALIGNMENT <= block.left <= left + MAX_HANGING_INDENT:
+        return False
+    unfinished = _OPEN_END.search(title.text) is not None or title.text.count("(") > title.text.count(")")
+    slack = (UNFINISHED_SLACK if unfinished else RIGHT_INDENT) * (margin - left)
+    return not title.text.endswith((":", ":-")) and not had_room(title.lines[-1], block.lines[0], margin - slack)
+
+
+def _is_next_line(above: Line, below: Line) -> bool:
+    """Whether a line follows another without paragraph spacing, or starts the next page."""
+    if above.page != below.page:
+        return below.page == above.page + 1
+    upper, lower = above.segments[-1].runs[0], below.segments[-1].runs[0]
+    return upper.style.size / 2 < lower.baseline - upper.baseline <= MAX_LINE_PITCH * upper.style.size
+
+
+def _has_style_of(title: Block, block: Block) -> bool:
+    first, second = style_of(title), style_of(block)
+    if sum(map(str.isalpha, block.text)) <= len("LTD"):  # too few letters to have a case
+        second = second._replace(capitals=first.capitals, marked=first.marked)
+    if block.text[:1] == "(" or not first.capitals:  # "(Pages 1-10)" after capitals; a postcode after lower case
+        first, second = first.ignoring_case(), second.ignoring_case()
+    return first == second
+
+
+def _starts_new_entry(title: Block, block: Block) -> bool:
+    """Whether the label of a block is a list label or the next number, rather than a year or house number."""
+    if block.label is not None and (block.label not in "-–—" if block.bullet else _LIST_LABEL.fullmatch(block.label)):
+        return True
+    first, second = parse_heading_number(title.whole), parse_heading_number(block.whole)
+    if first is None or second is None:
+        return False
+    step = step_between(first, second)
+    in_sequence = step is not None and 0 <= step <= MAX_SMALL_STEP
+    return in_sequence or block.seat.hanging or (block.label or "").endswith(".")
+
+
+def _joined(title: Block, block: Block) -> Block:
+    text = join_lines((title.text, f"{block.label} {block.text}".strip() if block.label else block.text))
+    joined = replace(
+        title,
+        text=text,
+        lines=[*title.lines, *block.lines],
+        pages=tuple(dict.fromkeys((*title.pages, *block.pages))),
+        struck=title.struck + block.struck,
+        sources=title.sources + block.sources,
+        beside=title.beside + block.beside,
+    )
+    if block.lead:  # body text runs on after the title
+        lead = text[: len(text) - len(block.text) + len(block.lead)]
+        return replace(
+            joined, kind=block.kind, lead=lead, strong=block.strong, bold=False, underlined=False, capitals=False
+        )
+    return joined
+
+
+def attach_numbers(blocks: Sequence[Block]) -> list[Block]:
+    """Make a number that is a block of its own, such as "21 :", the label of the emphasised title next to it.
+
+    At least two numbers must have the same shape. The blocks passed in are not changed.
+    """
+    shapes = {
+        index: number.shape
+        for index, (block, title) in enumerate(pairwise(blocks))
+        if len(block.whole) <= MAX_LABEL_CHARS and (number := parse_heading_number(block.whole)) is not None
+        if number.end == len(block.whole) and _is_title_for(block, title)
+    }
+    counts = Counter(shapes.values())
+    result: list[Block] = []
+    for index, block in enumerate(blocks):
+        if index - 1 in shapes and counts[shapes[index - 1]] > 1:
+            result.append(_with_number(block, block.whole, blocks[index - 1].whole, [result.pop()]))
+        else:
+            result.append(block)
+    return result
+
+
+def _is_title_for(number: Block, title: Block) -> bool:
+    if number.table is not None or title.table is not None or not (title.text and (title.set_apart or title.lead)):
+        return False
+    if title.seat.hanging and title.label is not None:  # it has a number in the margin already
+        return False
+    return number.stands_before(title) or (title.label is None and (number.set_apart or not number.lines))
+
+
+def _with_number(title: Block, text: str, number: str, fragments: Sequence[Block]) -> Block:
+    """A copy of `title` with this text, labelled with the number that the blocks `fragments` make."""
+    return replace(
+        title,
+        text=text,
+        lead=title.lead and text[: len(text) - len(title.text) + len(title.lead)],
+        label=number,
+        number=cell_number(number),
+        seat=title.seat._replace(hanging=True, edge=fragments[0].edge),
+        sources=tuple(source for one in fragments if one is not title for source in one.sources) + title.sources,
+    )
+
+
+def join_wrapped_numbers(blocks: Sequence[Block]) -> list[Block]:
+    """Join numbers that wrap in a narrow column, such as "PAR" over "14" or "10" over "4.".
+
+    The number becomes the label of the title beside it. A second line of the title stays a block of its own, for
+    `join_wrapped_titles`. The blocks passed in are not changed.
+    """
+    fragments = [_fragment(block) for block in blocks]
+    counts = Counter(fragments)
+    result: list[Block | None] = list(blocks)
+    for first, upper in enumerate(fragments):
+        if upper is None or result[first] is not blocks[first]:
+            continue
+        for second in range(first + 1, min(first + 3, len(blocks))):
+            lower = fragments[second]
+            if lower is not None and _is_directly_below(blocks[first], blocks[second]):
+                number = _unwrapped(upper, lower, repeated=counts[upper] > 1)
+                if number is not None:
+                    _move_number(result, blocks, first, second, number)
+                break
+    return [block for block in result if block is not None]
+
+
+def _fragment(block: Block) -> str | None:
+    """The text at the left edge of a block that may be part of a number: its label, or its only word."""
+    text = block.label or block.text
+    return text if block.lines and 0 < len(text) <= MAX_FRAGMENT_CHARS and " " not in text else None
+
+
+def _is_directly_below(upper: Block, lower: Block) -> bool:
+    above, below = upper.lines[0], lower.lines[0]
+    return abs(upper.left - lower.left) <= ALIGNMENT and above.page == below.page and _is_next_line(above, below)
+
+
+def _unwrapped(upper: str, lower: str, *, repeated: bool) -> str | None:
+    """The number that two fragments make; `repeated` is whether the upper one occurs elsewhere in the paper."""
+    match = _WRAPPED_NUMBER.fullmatch(f"{upper}\n{lower}")
+    if match is None:
+        return None
+    if not repeated and (match["prefix"] or (match["cut"] and lower[-1] != ".")):
+        return None  # "AOB" over a numbered paragraph, or a number over a footnote mark
+    return f"{upper} {lower}" if match["prefix"] else upper + lower
+
+
+def _move_number(result: list[Block | None], blocks: Sequence[Block], first: int, second: int, number: str) -> None:
+    """Replace the blocks from `first` to `second` in `result` by a title that has `number` as its label."""
+    upper, lower = blocks[first], blocks[second]
+    with_text = [index for index in range(first, second + 1) if _has_title_text(blocks[index], index, first, second)]
+    if not with_text and second + 1 < len(blocks) and upper.stands_before(blocks[second + 1]):
+        with_text = [second + 1]  # both fragments were in one cell
+    if not with_text or (with_text[0] not in (first, second) and not upper.stands_before(blocks[with_text[0]])):
+        return
+    result[first] = result[second] = None
+    if second in with_text:
+        result[second] = replace(lower, label=None, number=None)
+    title = blocks[with_text[0]]
+    text = title.text if title is upper or title is lower else title.whole
+    result[with_text[0]] = _with_number(title, text, number, (upper, lower))
+
+
+def _has_title_text(block: Block, index: int, first: int, second: int) -> bool:
+    return bool(block.text) and (block.label is not None or index not in (first, second))
