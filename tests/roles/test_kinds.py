@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.grammar.plan_columns import names_plan
-from agendaparse.roles.papers.first_pages import is_appendix, opens_document
+from agendaparse.roles.papers.boundaries import opens_document
+from agendaparse.roles.papers.first_pages import is_appendix
 from agendaparse.roles.papers.kinds import kind_of, likely_kinds
 from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, table
 

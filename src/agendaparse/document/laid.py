@@ -23,7 +23,7 @@ class LaidPage:
         blank: Whether it carries no text but furniture.
         images: Pictures, with alternative text where known.
         opening: What `opening_texts` gathered, for the next time it is asked.
-        begins: Whether a paper begins on it by its look, once that was asked.
+        begins: For a source without pages, whether the page was cut because a paper starts on it; otherwise None.
     """
 
     number: int

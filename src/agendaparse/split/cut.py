@@ -8,22 +8,24 @@ from itertools import islice
 
 from agendaparse.document import Item, LaidDocument, LaidPage, Note
 from agendaparse.document.texts import OPENING, blocks_in
+from agendaparse.grammar.report_headings import heading_kind
 from agendaparse.layout.tables import stitch
 from agendaparse.models.section import SectionKind
-from agendaparse.roles.papers.first_pages import asks_as_report, is_appendix
+from agendaparse.roles.papers.first_pages import (
+    asks_as_report,
+    has_report_title_block,
+    heads_further_minutes,
+    is_appendix,
+    is_distribution_list,
+)
 from agendaparse.roles.papers.kinds import likely_kinds
 from agendaparse.roles.papers.titles import main_heading
 from agendaparse.split.filing import file_papers
 from agendaparse.split.paging import Paging, read_paging
 from agendaparse.split.paper import Paper
 from agendaparse.split.reconcile import reconcile
-from agendaparse.split.witnesses import (
-    Start,
-    outline_starts,
-    range_starts,
-    stamp_starts,
-    title_starts,
-)
+from agendaparse.split.starts import Start, outline_starts, range_starts, stamp_starts
+from agendaparse.split.title_starts import title_starts
 
 
 @dataclass(slots=True)
@@ -52,7 +54,9 @@ def _front_pages(laid: LaidDocument) -> list[LaidPage]:
     ends = [start.page for start in (*outlined, *stamp_starts(laid.pages)) if start.page > cover and start.item]
     if not ends:  # an outline of the files that were bound, without the numbers of items
         ends = [start.page for start in outlined if start.page > cover][:1]
-    if not _is_complete(outlined, laid.pages):
+    if _is_complete(outlined, laid.pages):
+        ends.extend(start.page for start in _unmarked_minutes(laid.pages, outlined))
+    else:
         if not ends:
             ends = [page.number for page in laid.pages if page.stamped_item or _has_notice(page)]
         end = min(ends, default=len(laid.pages) + 1)
@@ -126,13 +130,20 @@ def _starts(
     outlined = list(outline_starts(laid, titles))
     starts = [*outlined, *stamp_starts(laid.pages), *range_starts(ranges, paging)]
     if _is_complete(outlined, laid.pages):
-        return starts
+        return [*starts, *_unmarked_minutes(laid.pages, outlined)]
     front = min((start.page for start in starts if start.page > 1), default=0)
     headed = title_starts(laid.pages, titles)  # the agenda's own pages name the items too
     return [
         *starts,
         *(s for s in headed if not s.item or (s.page >= front and not (s.headed and s.page <= agenda_end))),
     ]
+
+
+def _unmarked_minutes(pages: Sequence[LaidPage], outlined: Sequence[Start]) -> list[Start]:
+    """Minutes that were bound into the front sheet's own file, and so have no bookmark or stamp."""
+    first_item = min(start.page for start in outlined if start.item)
+    front = (page for page in pages if 1 < page.number < first_item)
+    return [Start(page.number, "title") for page in front if heads_further_minutes(page)]
 
 
 def _is_complete(outlined: Sequence[Start], pages: Sequence[LaidPage]) -> bool:
@@ -158,13 +169,15 @@ def _has_notice(page: LaidPage) -> bool:
 
 def _paper(pages: list[LaidPage], starts: Sequence[Start], *, first: bool, paged: bool) -> Paper:
     here = [start for start in starts if start.page == pages[0].number]
-    outlined = next((start for start in here if start.witness == "outline"), None)
+    outlined = next((start for start in here if start.source == "outline"), None)
     title = outlined.title if outlined else None
     # What a lone report's own title block says is the report's to tell.
-    item = _item_of(pages, [start for start in here if not (first and start.witness == "title")])
+    item = _item_of(pages, [start for start in here if not (first and start.source == "title")])
     if _has_notice(pages[0]):
         return Paper("blank", None, None, pages)
     judged = _to_judge(pages, paged)
+    if not first and is_distribution_list(pages[0], title):
+        return Paper("other", title or main_heading(judged, "other"), None, pages, bookmarked=title is not None)
     likely = (None if paged else _told_by_site(pages)) or likely_kinds(judged, first=first, title=title)
     kind = _kind(next(iter(likely)), judged, title, first=first, child=bool(outlined and outlined.child))
     if first and kind in ("front_sheet", "supplement_letter"):
@@ -175,7 +188,7 @@ def _paper(pages: list[LaidPage], starts: Sequence[Start], *, first: bool, paged
         item,
         pages,
         bookmarked=title is not None,
-        likely=likely,
+        likely={kind: 1.0} if kind == "report" and "work_plan" in likely else likely,
     )
 
 
@@ -207,17 +220,28 @@ def _to_judge(pages: list[LaidPage], paged: bool) -> list[LaidPage]:
 def _item_of(pages: Sequence[LaidPage], here: Sequence[Start]) -> str | None:
     """The agenda item of a run: the stamp on it, else what the agenda or the outline says of its first page."""
     stamped = next((page.stamped_item for page in pages if page.stamped_item), None)
-    said = {start.witness: start.item for start in here if start.item}
+    said = {start.source: start.item for start in here if start.item}
     return stamped or said.get("agenda") or said.get("outline") or said.get("title")
 
 
 def _kind(kind: SectionKind, pages: Sequence[LaidPage], title: str | None, *, first: bool, child: bool) -> SectionKind:
     """The kind of a paper, with regard to what it calls itself and where it is filed."""
+    if kind == "work_plan" and _is_cover_report(pages):
+        kind = "report"
     if first and kind in ("front_sheet", "supplement_letter", "report"):
         return kind  # an appendix that stands alone is read as the report it is
     if (child or kind in ("report", "other")) and is_appendix(pages, title):
         return "appendix"
     return kind
+
+
+def _is_cover_report(pages: Sequence[LaidPage]) -> bool:
+    """Whether a paper about a work programme is its cover report, with a title block and a recommendation."""
+    first = next((page for page in pages if page.items), None)
+    if first is None or not has_report_title_block(first):
+        return False
+    blocks = (block for page in pages[:2] for block in blocks_in(page.items))
+    return asks_as_report(pages) or any(heading_kind(block.text) == "recommendations" for block in blocks)
 
 
 def _know_reports(papers: Sequence[Paper]) -> None:

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar.references import find_reference
 from agendaparse.grammar.text import fold
+from agendaparse.roles.papers.first_pages import is_distribution_list
 from agendaparse.roles.papers.last_pages import stands_for_a_paper
 from agendaparse.split.paging import Paging
 from agendaparse.split.paper import Paper
@@ -36,7 +37,7 @@ def file_papers(
     for place, paper in enumerate(papers):
         if paper.kind == "blank":
             continue
-        if paper.agenda_item is None and place:
+        if paper.agenda_item is None and place and not is_distribution_list(paper.pages[0], paper.title):
             after = paper.kind == "other" and kind in ("report", "appendix") and not stands_for_a_paper(paper.pages[0])
             hangs = told or paper.bookmarked or after or paper.kind == "appendix"
             found = _announced(paper, paging, ranges) or _titled(paper, known, cases)

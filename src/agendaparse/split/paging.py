@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from agendaparse.document import LaidPage
 from agendaparse.grammar.values import whole
-from agendaparse.roles.papers.first_pages import own_number
+from agendaparse.roles.papers.continuity import own_number
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,8 +1,8 @@
-"""Whether a page is the first of a paper, by what stands at its head: the witness of title blocks."""
+"""What the head of a page says about it: a title block, a minutes heading, an appendix label, an agenda item."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import islice, zip_longest
 
@@ -11,32 +11,57 @@ from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.appendices import heads_appendix, lists_appendices, names_appendix, read_appendix
 from agendaparse.grammar.attendance_words import tells_present
-from agendaparse.grammar.bodies import is_committee
+from agendaparse.grammar.bodies import is_committee, is_council_name
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.item_numbers import named_item
 from agendaparse.grammar.label_signs import ANY_REPORT_LABEL, END_LABELS, REPORT_OF, label_count
 from agendaparse.grammar.labels import is_generic_title
-from agendaparse.grammar.paper_words import says
+from agendaparse.grammar.paper_words import says, signs_in
 from agendaparse.grammar.plan_columns import is_meeting_date, names_plan
 from agendaparse.grammar.report_headings import read_heading
 from agendaparse.grammar.text import fold
-from agendaparse.grammar.values import whole
-from agendaparse.models.section import SectionKind
-from agendaparse.roles.papers.kinds import kind_of
 
-FEW_LABELS = 2  # labels that show a report where it is known to be a paper of an item
-REGISTER = 3  # rows and columns from which a table is a list under headings
-OPENING_WORDS = 5  # of a sentence, in which minutes say that they are some
-HEAD = 10  # blocks among which a title block says what it is
-SHORT = 12  # words of a line in the head of a report
-TITLE_BLOCK = 16  # blocks among which the labels of a report stand, a letterhead above them
-SAME_HEAD = 5  # blocks at the head of two pages that are the same where a title block is printed again
+FEW_LABELS = 2  # labels that show a report when something else already suggests one
+TITLE_BLOCK_LABELS = 3  # labels that make a title block by themselves
+REGISTER_SIZE = 3  # rows and columns from which a table is a list under column headers
+OPENING_WORDS = 5  # words of a sentence within which minutes call themselves minutes
+TITLE_BLOCKS = 5  # leading blocks that may hold a paper's title, body and date
+HEAD_BLOCKS = 10  # leading blocks within which a title block says what the paper is
+LABEL_BLOCKS = 16  # leading blocks that may hold a report's labels, after a letterhead
+ATTENDANCE_BLOCKS = 25  # leading blocks within which minutes list those present
+SHORT_WORDS = 12  # words of a line in a title block
+TITLE_WORDS = 25  # words of a title that includes the body, date and venue
+APPENDIX_HEADING_CHARACTERS = 120
 
-
+_KIND_SIGNS = frozenset({"minutes title", "decisions title", "report title", "agenda title", "taken alone", "held"})
 _FURTHER_PAGE = regex.compile(r"\bpage (?!1\b)\d+", regex.IGNORECASE)
 _ASKS = regex.either(r"^(?:\d+\W*)?(?:officer )?recommend(?:ation|ed)s?\b", REPORT_OF.pattern)
-_PART = regex.compile(r"\(?\d{1,2}(?:\.\d{1,2})+[.):]?")
 _NUMBER = regex.compile(r"^\d{1,2}(?:\.\d{0,2})?[.)]?\s+")
+_DISTRIBUTION_LIST = regex.compile(r"\b(?:distribution|circulation) list\b", regex.IGNORECASE)
+_REPORT_IDENTITY = regex.compile(
+    r"""
+      (?:\w+\ )?report(?:\ (?:of|by|to|for|from|title)\b|$)    # Joint Report of
+    | (?:to|from|by)\s*(?::|$)                                 # To:
+    | (?:(?:name|date)\ of\ )?(?:meeting|committee)\b          # Date of meeting
+    | agenda\ item | item\ no | decision[- ](?:maker|taker) | adroddiad | pwyllgor
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_END_MATTER = regex.compile(
+    r"""
+    (?:\d{1,2}(?:\.\d{1,2})?\W*\s)?
+    (?:
+        audit\ trail                                                      # AUDIT TRAIL
+      | (?:final\ )?(?:report\ )?(?:clearance|sign[- ]?off|history|tracking)  # Final report clearance
+      | (?:document|version)\ (?:control|history)                         # Version control
+      | consultation\ with\ other\ officers.*                             # Consultation with other officers
+      | (?:list\ of\ )?background\ (?:papers|documents).*                 # Background documents
+      | (?:list\ of\ )?appendices                                         # Appendices
+      | (?:officer\ )?contact\ details | (?:report\ )?(?:author|approval)s?\ and\ \w+.*
+    )\W*
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 
 
 def heads_minutes(text: str) -> bool:
@@ -44,57 +69,118 @@ def heads_minutes(text: str) -> bool:
     return says(" ".join(text.split()[:OPENING_WORDS]), "minutes title")
 
 
-def _texts_for_labels(page: LaidPage) -> list[str]:
-    """The first blocks of a page without the tables whose column headings sound like the labels of a title block."""
-    heads = [_headings(item) for item in page.items if isinstance(item, Table) and _is_register(item)]
-    items = [item for item in page.items if not (isinstance(item, Table) and _headings(item) in heads)]
-    return opening_texts(replace(page, items=items)) if len(items) < len(page.items) else opening_texts(page)
+def heads_further_minutes(page: LaidPage) -> bool:
+    """Whether a minutes heading is at the very top of the page, with those present just below it."""
+    texts = opening_texts(page)[:HEAD_BLOCKS]
+    heading = next((at for at, text in enumerate(texts[:TITLE_BLOCKS]) if says(text, "minutes title")), None)
+    return heading is not None and any(map(tells_present, texts[heading + 1 :]))
 
 
-def _headings(table: Table) -> list[str]:
-    return [cell.text for cell in table.rows[0]] if table.rows else []
+def looks_like_minutes(page: LaidPage) -> bool:
+    """Whether the page is headed as minutes, or with a body and a date, and lists those present."""
+    texts = opening_texts(page)
+    headed = any(says(text, "minutes title") for text in texts[: TITLE_BLOCKS + 1]) or _names_meeting(texts)
+    return headed and any(map(tells_present, texts[:ATTENDANCE_BLOCKS]))
 
 
-def _is_register(table: Table) -> bool:
-    """Whether a table lists things under headings: every column headed, rows enough below, and no label opens one."""
-    heads = _headings(table)
-    if min(len(table.rows), len(heads)) < REGISTER or not all(heads):
+def has_report_title_block(page: LaidPage) -> bool:
+    """Whether the page starts with the labels of a report, or with a body, a date and a report's first heading."""
+    return _title_labels(page) >= TITLE_BLOCK_LABELS or _is_headed_as_report(opening_texts(page))
+
+
+def has_plan_title(page: LaidPage) -> bool:
+    """Whether the page is titled as a work plan and lists business, in a table or under meeting dates."""
+    if not any(map(names_plan, opening_texts(page)[:2])):
         return False
-    return not any(row and ANY_REPORT_LABEL.match(row[0].text) for row in table.rows[1:])
+    dated = [item for item in page.items[:HEAD_BLOCKS] if isinstance(item, Block) and is_meeting_date(item.text)]
+    return len(dated) > 1 or any(isinstance(item, Table) for item in page.items[:4])
+
+
+def ends_report(page: LaidPage) -> bool:
+    """Whether the page's labels belong to a report's end matter, such as an audit trail.
+
+    The heading of that matter then comes before the second label, whereas a title block has its labels first.
+    """
+    labels = 0
+    for text in opening_texts(page)[:LABEL_BLOCKS]:
+        if _END_MATTER.fullmatch(text):
+            return True
+        labels += ANY_REPORT_LABEL.match(text) is not None
+        if labels >= FEW_LABELS:
+            break
+    return False
+
+
+def head_features(page: LaidPage) -> Iterator[str]:
+    """The ways in which the top of a page resembles the start of a paper. None of them proves it."""
+    blocks = list(islice(blocks_in(page.items), TITLE_BLOCKS))
+    lines = [block.text for block in blocks if block.label is None and block.words <= TITLE_WORDS]
+    if not blocks or not lines or blocks[0].words > 2 * TITLE_WORDS:
+        return
+    if any(not _KIND_SIGNS.isdisjoint(signs_in(line)) for line in lines):
+        yield "kind of paper named"
+    if isinstance(page.items[0], Block) and _is_display_title(blocks[0]):
+        yield "display title"
+    if any(find_dates(line) for line in lines if not line.endswith(".")):
+        yield "date"
+    if any(is_committee(line) or is_council_name(line) for line in lines):
+        yield "council or committee"
+    if any(map(tells_present, opening_texts(page)[:LABEL_BLOCKS])):
+        yield "attendance"
+    if _title_labels(page) >= FEW_LABELS:
+        yield "report labels"
 
 
 def is_appendix(pages: Sequence[LaidPage], title: str | None) -> bool:
-    """Whether the pages call themselves an appendix or annex, in the outline or at their head."""
+    """Whether the pages call themselves an appendix or annex, in their bookmark or at their head."""
     if title and names_appendix(title):
         return True
     texts = [text for page in pages[:1] for text in opening_texts(page)]
-    if sum(map(bool, map(read_appendix, texts))) > 1 or any(
-        map(lists_appendices, texts[:2])
-    ):  # a list of appendices is none
-        return False
-    return any(heads_appendix(text) and len(text) < 120 for text in [*texts[:3], *running_heads(pages[:1])])
+    if sum(map(bool, map(read_appendix, texts))) > 1 or any(map(lists_appendices, texts[:2])):
+        return False  # a list of appendices
+    heads = [*texts[:3], *running_heads(pages[:1])]
+    return any(heads_appendix(text) and len(text) < APPENDIX_HEADING_CHARACTERS for text in heads)
+
+
+def is_distribution_list(page: LaidPage, title: str | None = None) -> bool:
+    """Whether a page, or its bookmark, is titled as the list of those who are sent the pack."""
+    titles = (title or "", *(block.text for block in islice(blocks_in(page.items), 3) if block.set_apart))
+    return any(len(text.split()) <= SHORT_WORDS and _DISTRIBUTION_LIST.search(text) for text in titles)
+
+
+def names_report(page: LaidPage) -> bool:
+    """Whether the head of a page says whose report it is or which body it is for, as every real title block does."""
+    texts = opening_texts(page)[:LABEL_BLOCKS]
+    short = [text for text in texts[:TITLE_BLOCKS] if len(text.split()) <= SHORT_WORDS]
+    return any(map(_REPORT_IDENTITY.match, texts)) or any(is_committee(t) or is_council_name(t) for t in short)
+
+
+def appendix_names(page: LaidPage) -> set[str]:
+    """The appendices that the head of a page or its running head names, folded: "appendix a"."""
+    texts = [*opening_texts(page)[:3], *running_heads([page])]
+    return {fold(found.name) for text in texts if (found := read_appendix(text)) is not None}
 
 
 def running_heads(pages: Sequence[LaidPage]) -> list[str]:
-    """What stands over the pages, page numbers aside."""
+    """The running heads of the pages, without page numbers."""
     return [f.text for page in pages for f in page.furniture if f.kind == "running_head"]
 
 
 def asks_as_report(pages: Sequence[LaidPage]) -> bool:
-    """Whether a paper known to be filed under an item is a report: it says whose it is, or what it recommends."""
-    read = [page for page in pages if page.items]
-    texts = _texts_for_labels(read[0]) if read else []
+    """Whether a paper filed under an agenda item is a report: it names its author or makes a recommendation."""
+    first = next((page for page in pages if page.items), None)
+    texts = _texts_for_labels(first) if first else []
     return any(map(_ASKS.search, texts)) and label_count(texts) >= FEW_LABELS
 
 
 def heads_item(page: LaidPage, known: Mapping[str, str]) -> str | None:
-    """The agenda item a page is headed with, by its number or its title.
+    """The agenda item whose number or title heads a page.
 
     Args:
         page: The page.
-        known: Items by folded title.
+        known: Item numbers by folded title.
     """
-    texts = opening_texts(page)[:HEAD]
+    texts = opening_texts(page)[:HEAD_BLOCKS]
     for text, following in zip_longest(texts, texts[1:], fillvalue=""):
         if (item := named_item(text, following)) is not None:
             return item
@@ -105,119 +191,57 @@ def heads_item(page: LaidPage, known: Mapping[str, str]) -> str | None:
     return next((known[title] for text in headings for title in known if text.startswith(f"{title} ")), None)
 
 
-def opens_document(page: LaidPage, before: LaidPage | None) -> bool:
-    """Whether a document begins on this page by the look of it: the witness of title blocks.
+def _is_display_title(block: Block) -> bool:
+    return block.label is None and (block.set_apart or block.centred) and read_heading(block.text) is None
 
-    Args:
-        page: The page.
-        before: The page before it. A page whose own number carries on from it opens nothing.
-    """
-    if before is not None and _reports_another_meeting(page):
-        return True
-    if before is not None and (carries_on(before, page) or _counts_on(before, page)):
+
+def _title_labels(page: LaidPage) -> int:
+    """Count the labels at the head of a page, except those that are as common at the end of a report."""
+    return label_count(_texts_for_labels(page)[:LABEL_BLOCKS], besides=END_LABELS)
+
+
+def _texts_for_labels(page: LaidPage) -> list[str]:
+    """The first blocks of a page, without tables whose column headers read like the labels of a title block."""
+    headers = [_header_row(item) for item in page.items if isinstance(item, Table) and _is_register(item)]
+    items = [item for item in page.items if not (isinstance(item, Table) and _header_row(item) in headers)]
+    return opening_texts(replace(page, items=items)) if len(items) < len(page.items) else opening_texts(page)
+
+
+def _header_row(table: Table) -> list[str]:
+    return [cell.text for cell in table.rows[0]] if table.rows else []
+
+
+def _is_register(table: Table) -> bool:
+    """Whether a table is a list: every column has a header, there are several rows, and none starts with a label."""
+    header = _header_row(table)
+    if min(len(table.rows), len(header)) < REGISTER_SIZE or not all(header):
         return False
-    if before is not None and own_number(page) == 1 and own_number(before) is not None:
-        return True  # its pages are counted anew
-    texts = opening_texts(page)
-    if before is not None and len(texts) > SAME_HEAD and texts[:SAME_HEAD] == opening_texts(before)[:SAME_HEAD]:
-        return False  # the title block of a summary, printed again over the report itself
-    signs: dict[SectionKind, bool] = {
-        "minutes": (any(says(text, "minutes title") for text in texts[:6]) or _names_meeting(texts))
-        and any(map(tells_present, texts[:25])),
-        # The signs must stand at the head: the last page of a report has labels too.
-        "report": label_count(_texts_for_labels(page)[:TITLE_BLOCK], besides=END_LABELS) >= 3
-        or _is_headed_as_report(texts),
-        "work_plan": any(map(names_plan, texts[:2])) and _plans(page),
-    }
-    appended = is_appendix([page], None)
-    if not (appended or any(signs.values())):
-        return False  # most pages: what they are need not be asked
-    kind = kind_of([page], first=False)
-    if kind in signs:  # a plan is known by its title: without one, the labels of a report are a report's
-        return signs[kind] or (kind == "work_plan" and signs["report"] and not _repeats_form(before, page))
-    if not appended:
-        return False
-    if before is None or not running_heads([page]):
-        return True
-    # A title page, or a first page, may be without the running head that the next has.
-    return running_heads([page]) != running_heads([before]) and not (_appendix_names(page) & _appendix_names(before))
-
-
-def _repeats_form(before: LaidPage | None, page: LaidPage) -> bool:
-    """Whether a page goes on with the form that the page before it holds: a plan prints one for each decision."""
-    forms = [
-        {tuple(row[0].text for row in item.rows if row) for item in one.items if isinstance(item, Table)}
-        for one in (before, page)
-        if one is not None
-    ]
-    return len(forms) == 2 and any(len(labels) > 1 for labels in forms[0] & forms[1])
-
-
-def _reports_another_meeting(page: LaidPage) -> bool:
-    """Whether minutes are headed at the top of a page, with those present below: of two meetings in one evening."""
-    texts = opening_texts(page)[:HEAD]
-    headed = next((at for at, text in enumerate(texts[: HEAD // 2]) if says(text, "minutes title")), None)
-    return headed is not None and any(map(tells_present, texts[headed + 1 :]))
-
-
-def _counts_on(before: LaidPage, page: LaidPage) -> bool:
-    """Whether the first numbered part of a page is the next after the last of the page before: "8.0" after "7.2"."""
-    last, first = (
-        [
-            label.strip("().:").split(".")
-            for block in blocks_in(one.items)
-            if _PART.fullmatch(label := block.label or "")
-        ]
-        for one in (before, page)
-    )
-    if not last or not first:
-        return False
-    a, b = whole(last[-1][0]) or 0, whole(first[0][0]) or 0
-    return (b == a and len(first[0]) == len(last[-1]) and first[0] != last[-1]) or (b == a + 1 and first[0][1] in "01")
+    return not any(row and ANY_REPORT_LABEL.match(row[0].text) for row in table.rows[1:])
 
 
 def _names_meeting(texts: Sequence[str]) -> bool:
-    """Whether a page is headed with a body and the day it meets."""
-    return any(map(is_committee, texts[:4])) and bool(_days_over(texts))
+    """Whether a page is headed with a committee and a date."""
+    return any(map(is_committee, texts[:4])) and _date_line(texts) is not None
 
 
-def _days_over(texts: Sequence[str]) -> list[int]:
-    return [i for i, text in enumerate(texts[:5]) if len(text.split()) <= SHORT and find_dates(text)]
+def _date_line(texts: Sequence[str]) -> int | None:
+    """The index of the first short line with a date in the page's title."""
+    short = ((at, text) for at, text in enumerate(texts[:TITLE_BLOCKS]) if len(text.split()) <= SHORT_WORDS)
+    return next((at for at, text in short if find_dates(text)), None)
 
 
 def _is_headed_as_report(texts: Sequence[str]) -> bool:
-    """Whether a page is headed with a body and the day it meets, and below them with what only a report begins with."""
-    days = _days_over(texts)
-    names = [i for i, text in enumerate(texts[: 2 * HEAD]) if text.isupper() and is_generic_title(text)]
-    if names and label_count(texts[names[0] + 1 : names[0] + 1 + HEAD], besides=END_LABELS) >= FEW_LABELS:
-        return True  # "REPORT TO COUNCIL" under a letterhead
-    if not days or any(map(_FURTHER_PAGE.search, texts[:2])):
+    """Whether a page has "REPORT TO COUNCIL" and labels, or a body, a date and a heading that reports start with."""
+    title = next(
+        (at for at, text in enumerate(texts[: 2 * HEAD_BLOCKS]) if text.isupper() and is_generic_title(text)), None
+    )
+    if title is not None and label_count(texts[title + 1 :][:HEAD_BLOCKS], besides=END_LABELS) >= FEW_LABELS:
+        return True
+    date = _date_line(texts)
+    if date is None or any(map(_FURTHER_PAGE.search, texts[:2])):
         return False
-    below = texts[days[0] + 1 : days[0] + 1 + 2 * HEAD]
-    short = [_NUMBER.sub("", text) for text in below if len(text.split()) <= SHORT]
-    headings = [read_heading(text.partition(":")[0]) for text in short]
-    asks = any(says is not None and says.kind in ("purpose", "recommendations", "summary") for says in headings)
-    return asks and (_names_meeting(texts) or any(map(REPORT_OF.match, below)))
-
-
-def _plans(page: LaidPage) -> bool:
-    """Whether a page lists what is planned: in a table, or under the days of meetings."""
-    dated = [item for item in page.items[:HEAD] if isinstance(item, Block) and is_meeting_date(item.text)]
-    return len(dated) > 1 or any(isinstance(item, Table) for item in page.items[:4])
-
-
-def _appendix_names(page: LaidPage) -> set[str]:
-    """The appendices that the head of a page, or what runs over it, names: "appendix a"."""
-    texts = [*opening_texts(page)[:3], *running_heads([page])]
-    return {fold(found.name) for text in texts if (found := read_appendix(text)) is not None}
-
-
-def carries_on(before: LaidPage, page: LaidPage) -> bool:
-    """Whether a page's own number is the next after that of the page before it."""
-    a, b = own_number(before), own_number(page)
-    return a is not None and b is not None and b == a + 1
-
-
-def own_number(page: LaidPage) -> int | None:
-    """The number that a paper itself gives a page."""
-    return next((whole(f.value) for f in page.furniture if f.kind == "page_number" and f.value != page.printed), None)
+    below = texts[date + 1 :][: 2 * HEAD_BLOCKS]
+    short = [_NUMBER.sub("", text) for text in below if len(text.split()) <= SHORT_WORDS]
+    headings = filter(None, (read_heading(text.partition(":")[0]) for text in short))
+    opens = any(heading.kind in ("purpose", "recommendations", "summary") for heading in headings)
+    return opens and (_names_meeting(texts) or any(map(REPORT_OF.match, below)))

@@ -6,6 +6,7 @@ from agendaparse.document import Block, LaidPage, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.appendices import APPENDIX, read_appendix
+from agendaparse.grammar.label_signs import END_LABELS
 from agendaparse.grammar.paper_words import says
 from agendaparse.grammar.people_words import CHAIR
 from agendaparse.grammar.text import fold
@@ -18,6 +19,7 @@ NOTICE_WORDS = 60  # most words of a sheet in place of a paper that is held back
 
 _SIGNED_BY = regex.compile(rf"(?:{CHAIR}|signed)\b.{{0,30}}[.…_]{{4,}}", regex.IGNORECASE)
 _SIGNED = regex.compile(rf"^(?:{CHAIR}|mayor|signed|dated?)\b|[.…_]{{4,}}", regex.IGNORECASE)
+_BACKGROUND = regex.compile(r"(?:list of )?background (?:papers|documents)\b|report author\b", regex.IGNORECASE)
 _HELD_BACK = regex.compile(
     r"\bdocument is restricted\b|^by virtue of paragraph|\bnot for publication\b"
     rf"|\bexempt (?:report|{APPENDIX}|paper)\b",
@@ -31,6 +33,12 @@ def closes_minutes(page: LaidPage) -> bool:
     return any(says(text, "closed") or _SIGNED_BY.match(text) for text in texts[-LAST:])
 
 
+def ends_paper(page: LaidPage) -> bool:
+    """Whether a page ends as minutes or a report do: the close of the meeting, background papers or a contact."""
+    texts = [block.text for block in blocks_in(page.items)][-LAST:]
+    return closes_minutes(page) or any(label.match(text) for text in texts for label in (*END_LABELS, _BACKGROUND))
+
+
 def is_left_over(page: LaidPage) -> bool:
     """Whether there is no more on a page than the last words of the paper before it: a signature, no heading."""
     blocks = list(blocks_in(page.items))
@@ -38,6 +46,11 @@ def is_left_over(page: LaidPage) -> bool:
     return few and (
         any(_SIGNED.search(block.text) for block in blocks) or not any(block.kind == "heading" for block in blocks)
     )
+
+
+def is_signature(page: LaidPage) -> bool:
+    """Whether a page holds only the signature of the paper before it."""
+    return is_left_over(page) and any(_SIGNED.search(block.text) for block in blocks_in(page.items))
 
 
 def listed_appendices(page: LaidPage) -> set[str]:

@@ -1,4 +1,4 @@
-"""The four witnesses of where papers begin: the agenda's page ranges, item stamps, the outline, title blocks."""
+"""Paper starts that the publishing system marks: bookmarks, item stamps and the agenda's page ranges."""
 
 from __future__ import annotations
 
@@ -7,24 +7,12 @@ from dataclasses import dataclass
 from typing import Literal
 
 from agendaparse.document import Block, LaidDocument, LaidPage, OutlineEntry
-from agendaparse.document.texts import opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import number_key
-from agendaparse.roles.papers.cases import HEAD as CASE_HEAD
-from agendaparse.roles.papers.cases import case_of
-from agendaparse.roles.papers.first_pages import carries_on, heads_item, is_appendix, opens_document
-from agendaparse.roles.papers.last_pages import (
-    closes_minutes,
-    is_left_over,
-    is_sheet,
-    listed_appendices,
-    stands_for_a_paper,
-)
-from agendaparse.split.filing import SHORT_TITLE
 from agendaparse.split.paging import Paging
 
-Witness = Literal["agenda", "stamp", "outline", "title"]
+StartSource = Literal["agenda", "stamp", "outline", "title"]
 
 _ITEM_TITLE = regex.compile(
     r"^(?:(?:agenda )?item )?(?P<number>\d{1,3}(?:\.\d+)?(?:[a-z]|\s?\([a-z]{1,4}\))?)[.:)]?"
@@ -37,14 +25,19 @@ _PACK_TITLE = regex.compile(r"^\((?:public|private|members?)[ -]?pack\)|\bagenda
 
 @dataclass(frozen=True, slots=True)
 class Start:
-    """A page on which a paper begins, as one witness says.
+    """A page on which a paper starts, according to one source.
 
-    `item` is its agenda item, None where the witness does not tell; `title` is the outline's, without item number;
-    `child` says that it is not the first paper of its item, `headed` that only the item named over the page says so.
+    Attributes:
+        page: The PDF page.
+        source: What marks the start.
+        item: The paper's agenda item, if the source gives one.
+        title: The bookmark's title without its item number.
+        child: Whether it is a later paper of its item.
+        headed: Whether the page has no title block, so that only its context or an item's name marks the start.
     """
 
     page: int
-    witness: Witness
+    source: StartSource
     item: str | None = None
     title: str | None = None
     child: bool = False
@@ -119,53 +112,6 @@ def stamp_starts(pages: Sequence[LaidPage], *, headed: bool = False) -> Iterator
             if not headed or (isinstance(first, Block) and first.label is None and first.set_apart):
                 yield Start(page.number, "stamp", page.stamped_item)
             last = page.stamped_item
-
-
-def title_starts(pages: Sequence[LaidPage], titles: Mapping[str, str] | None = None) -> Iterator[Start]:
-    """Pages that look like the first of a document, or that are headed with the title of an agenda item.
-
-    Args:
-        pages: The pages in order.
-        titles: Title of each agenda item, where the agenda has been read.
-    """
-    known = {fold(title): item for item, title in (titles or {}).items() if len(title) > SHORT_TITLE}
-    listed: set[str] = set()
-    current: str | None = None
-    appended = False
-    last_case: str | None = None
-    before: LaidPage | None = None
-    for page in pages:
-        if page.items:
-            case = case_of(page)
-            item = heads_item(page, known) if case is None or _names_agenda(page) else None
-            if page.begins is None:  # the front pages are looked for before the papers are
-                page.begins = opens_document(page, before)
-            opens = own = page.begins or (case is not None and case != last_case)
-            last_case = case or last_case
-            if not opens and before is not None and not carries_on(before, page):
-                opens = (item or current) != current or bool(titles and _follows_end(page, before, listed))
-                opens = opens or bool(titles and not appended and is_sheet(before) and is_sheet(page))
-            if opens:
-                yield Start(page.number, "title", item, headed=not own)
-                current = item or current
-                appended = is_appendix([page], None) or bool(listed)
-            if titles:
-                listed |= listed_appendices(page)
-        before = page
-
-
-def _names_agenda(page: LaidPage) -> bool:
-    """Whether the head of a page speaks of the agenda: "Item 1" alone is the first of a schedule."""
-    return any("agenda" in text.casefold() for text in opening_texts(page)[:CASE_HEAD])
-
-
-def _follows_end(page: LaidPage, before: LaidPage, listed: Collection[str]) -> bool:
-    """Whether a page of a pack opens a paper by what went before: minutes closed, or it was listed as an appendix."""
-    if stands_for_a_paper(page) or (closes_minutes(before) and not is_left_over(page)):
-        return True
-    if not listed:
-        return False
-    return any(fold(text) in listed for text in opening_texts(page)[:2])
 
 
 def range_starts(ranges: Mapping[str, tuple[int, int]], paging: Paging) -> Iterator[Start]:

@@ -1,0 +1,147 @@
+"""Whether a paper starts on a page, judged from the page's head and from how it follows the page before.
+
+Each signal has a weight, and a paper starts where the weights add up to `THRESHOLD`. A full title block is enough
+by itself. A head that only resembles one (a title, a date, the name of a body) also needs a break in page numbering or
+typography. Signs that the text continues count against both.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from agendaparse.document import LaidPage
+from agendaparse.roles.papers import continuity
+from agendaparse.roles.papers.first_pages import (
+    appendix_names,
+    ends_report,
+    has_plan_title,
+    has_report_title_block,
+    head_features,
+    heads_further_minutes,
+    is_appendix,
+    looks_like_minutes,
+    names_report,
+    running_heads,
+)
+from agendaparse.roles.papers.kinds import kind_of
+from agendaparse.roles.papers.last_pages import ends_paper
+
+THRESHOLD = 4.0
+DECISIVE = 100.0
+WEIGHTS = {
+    # The head of the page
+    "minutes heading and attendance": DECISIVE,
+    "title block": 4.0,
+    "kind of paper named": 1.0,
+    "display title": 1.0,
+    "date": 1.0,
+    "council or committee": 0.5,
+    "attendance": 1.5,
+    "report labels": 1.5,
+    # A break between the pages
+    "page numbers restart": DECISIVE,
+    "page one": 2.5,
+    "page numbers end": 0.5,
+    "running head changes": 0.5,
+    "typeface changes": 1.5,
+    "type size changes": 0.5,
+    "paper size changes": 1.0,
+    "previous page ends a paper": 1.0,
+    # Text that continues
+    "page number continues": -DECISIVE,
+    "part number continues": -DECISIVE,
+    "head repeated": -DECISIVE,
+    "end matter of a report": -4.0,
+    "labels name no report": -1.0,
+    "running head continues": -2.0,
+}
+
+
+def opens_document(page: LaidPage, before: LaidPage | None) -> bool:
+    """Whether a paper starts on a page.
+
+    Args:
+        page: A page with text.
+        before: The page before it, or None for the first.
+    """
+    return sum(WEIGHTS[signal] for signal in start_signals(page, before)) >= THRESHOLD
+
+
+def start_signals(page: LaidPage, before: LaidPage | None) -> list[str]:
+    """The signals for and against a paper starting on a page, as keys of `WEIGHTS`."""
+    if before is not None and (signal := _decisive_signal(page, before)):
+        return [signal]
+    if _has_title_block(page, before):
+        return ["title block", *_objections(page, before)]
+    if before is None or not before.items or continuity.starts_inside_text(page):
+        return []
+    head = list(head_features(page))
+    if not head or ends_report(page) or appendix_names(page) & appendix_names(before):
+        return []
+    return [*head, *_breaks(page, before)]
+
+
+def _objections(page: LaidPage, before: LaidPage | None) -> Iterator[str]:
+    """Reasons why labels at the head of a page may be part of a report's body instead of its title block."""
+    if before is None or is_appendix([page], None) or not has_report_title_block(page):
+        return
+    if ends_report(page):
+        yield "end matter of a report"
+    elif not names_report(page) and continuity.body_type(page) is not None:
+        yield "labels name no report"
+        yield from _breaks(page, before)
+
+
+def _decisive_signal(page: LaidPage, before: LaidPage) -> str | None:
+    if heads_further_minutes(page):  # two meetings of one evening share their page numbers
+        return "minutes heading and attendance"
+    if continuity.page_number_continues(before, page):
+        return "page number continues"
+    if continuity.part_number_continues(before, page):
+        return "part number continues"
+    if continuity.own_number(page) == 1 and continuity.own_number(before) is not None:
+        return "page numbers restart"
+    return "head repeated" if continuity.repeats_head(before, page) else None
+
+
+def _has_title_block(page: LaidPage, before: LaidPage | None) -> bool:
+    """Whether the page has the head of minutes, a report, a plan or an appendix, and the classifier agrees."""
+    heads = {
+        "minutes": looks_like_minutes(page),
+        "report": has_report_title_block(page),
+        "work_plan": has_plan_title(page),
+    }
+    appended = is_appendix([page], None)
+    if not (appended or any(heads.values())):
+        return False  # most pages, which are spared the classifier
+    kind = kind_of([page], first=False)
+    if kind == "work_plan" and not heads[kind]:  # without a plan's title, the labels of a report are a report's
+        return heads["report"] and not (before is not None and continuity.repeats_form(before, page))
+    return heads[kind] if kind in heads else appended and _is_new_appendix(page, before)
+
+
+def _is_new_appendix(page: LaidPage, before: LaidPage | None) -> bool:
+    """An appendix's running head may first appear on its second page, where it starts nothing."""
+    if before is None or not running_heads([page]):
+        return True
+    return running_heads([page]) != running_heads([before]) and not appendix_names(page) & appendix_names(before)
+
+
+def _breaks(page: LaidPage, before: LaidPage) -> Iterator[str]:
+    """Signals that the two pages were produced separately, or together."""
+    if continuity.own_number(page) == 1:
+        yield "page one"
+    elif continuity.own_number(page) is None and continuity.own_number(before) is not None:
+        yield "page numbers end"
+    running, previous = continuity.running_text(page), continuity.running_text(before)
+    if running & previous:
+        yield "running head continues"
+    elif running or previous:
+        yield "running head changes"
+    body, previous_body = continuity.body_type(page), continuity.body_type(before)
+    if body and previous_body and body != previous_body:
+        yield "typeface changes" if body[0] != previous_body[0] else "type size changes"
+    if continuity.paper_size_changes(before, page):
+        yield "paper size changes"
+    if ends_paper(before):
+        yield "previous page ends a paper"

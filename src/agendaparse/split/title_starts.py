@@ -1,0 +1,168 @@
+"""Paper starts found from the pages themselves, for documents that bookmarks and stamps do not fully describe."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property
+
+from agendaparse.document import LaidPage
+from agendaparse.document.texts import blocks_in, opening_texts
+from agendaparse.grammar.text import fold
+from agendaparse.roles.papers.boundaries import opens_document
+from agendaparse.roles.papers.cases import HEAD as CASE_HEAD
+from agendaparse.roles.papers.cases import case_of
+from agendaparse.roles.papers.continuity import own_number, page_number_continues, running_text
+from agendaparse.roles.papers.first_pages import (
+    appendix_names,
+    has_report_title_block,
+    head_features,
+    heads_item,
+    is_appendix,
+    is_distribution_list,
+    looks_like_minutes,
+)
+from agendaparse.roles.papers.kinds import kind_of
+from agendaparse.roles.papers.last_pages import (
+    closes_minutes,
+    is_left_over,
+    is_sheet,
+    is_signature,
+    listed_appendices,
+    stands_for_a_paper,
+)
+from agendaparse.split.filing import SHORT_TITLE
+from agendaparse.split.starts import Start
+
+COVER_WORDS = 60  # a first page with no more words than this is a cover
+
+
+@dataclass
+class _OpenPaper:
+    """The paper that the pages read so far end in."""
+
+    pages: list[LaidPage]
+    item: str | None = None
+    case: str | None = None
+    appended: bool = False
+
+    @cached_property
+    def is_minutes(self) -> bool:
+        return kind_of(self.pages[:1], first=False) == "minutes"
+
+    @property
+    def is_cover(self) -> bool:
+        """Whether all so far is the title page of the document or of an appendix."""
+        first, *others = self.pages
+        if others or sum(block.words for block in blocks_in(first.items)) > COVER_WORDS:
+            return False
+        return first.number == 1 or is_appendix([first], None)
+
+    def mentions(self, reference: str) -> bool:
+        return any(reference in text for text in opening_texts(self.pages[0]))
+
+
+@dataclass
+class _Scan:
+    """State of one pass over the pages.
+
+    Attributes:
+        pages: All pages.
+        items: Agenda item numbers by folded title; None where there is no agenda.
+        listed: Titles of the appendices that the pages so far have listed.
+    """
+
+    pages: Sequence[LaidPage]
+    items: Mapping[str, str] | None
+    paper: _OpenPaper | None = None
+    listed: set[str] = field(default_factory=set)
+
+    def start_at(self, index: int) -> Start | None:
+        """Read the next page with text, and return the start on it, if any."""
+        page, before = self.pages[index], self.pages[index - 1] if index else None
+        case = case_of(page)
+        item = heads_item(page, self.items or {}) if case is None or _names_agenda(page) else None
+        own = self._has_own_head(index, case)
+        starts = own or (before is not None and self._follows_from_agenda(page, before, item))
+        if starts or self.paper is None:
+            previous_item = self.paper.item if self.paper else None
+            appended = starts and (is_appendix([page], None) or bool(self.listed))
+            self.paper = _OpenPaper([], (item if starts else None) or previous_item, appended=appended)
+        self.paper.pages.append(page)
+        self.paper.case = case or self.paper.case
+        if self.items is not None:
+            self.listed |= listed_appendices(page)
+        return Start(page.number, "title", item, headed=not own) if starts else None
+
+    def _has_own_head(self, index: int, case: str | None) -> bool:
+        page, paper = self.pages[index], self.paper
+        if page.begins:  # a source without pages was cut where its papers start
+            return True
+        if case is not None:
+            return paper is None or self._is_new_case(paper, case) or own_number(page) == 1
+        if page.begins is not None:
+            return False
+        if paper is None:
+            return opens_document(page, None)
+        if is_distribution_list(page) or self._is_enclosure(index):
+            return True
+        return opens_document(page, self.pages[index - 1]) and not _continues(paper, page)
+
+    @staticmethod
+    def _is_new_case(paper: _OpenPaper, case: str) -> bool:
+        """Minutes record many applications, and a report may repeat the facts of its own after its title page."""
+        if paper.case is None and paper.mentions(case):
+            return False
+        return case != paper.case and not (paper.is_minutes and not closes_minutes(paper.pages[-1]))
+
+    def _is_enclosure(self, index: int) -> bool:
+        """Whether a titled page lacks the page number and running text of the paper before, which never resume."""
+        page, before = self.pages[index], self.pages[index - 1]
+        if (own_number(before) or 0) < 2 or not running_text(before) or own_number(page) or running_text(page):
+            return False
+        following = next(filter(None, map(own_number, self.pages[index + 1 :])), 1)
+        return following == 1 and "display title" in head_features(page) and not is_signature(page)
+
+    def _follows_from_agenda(self, page: LaidPage, before: LaidPage, item: str | None) -> bool:
+        """Whether a page without a head of its own starts a paper: it names another item, or follows an end."""
+        current = self.paper.item if self.paper else None
+        if page_number_continues(before, page):
+            return False
+        if item is not None and item != current:
+            return True
+        if self.items is None:
+            return False
+        if stands_for_a_paper(page) or (closes_minutes(before) and not is_left_over(page)):
+            return True
+        if self.listed and any(fold(text) in self.listed for text in opening_texts(page)[:2]):
+            return True
+        return not (self.paper and self.paper.appended) and is_sheet(before) and is_sheet(page)
+
+
+def title_starts(pages: Sequence[LaidPage], titles: Mapping[str, str] | None = None) -> Iterator[Start]:
+    """Find pages that look like the first of a paper, or that are headed with an agenda item.
+
+    Args:
+        pages: The pages in order.
+        titles: The title of each agenda item, if the agenda has been read.
+    """
+    items = {fold(title): item for item, title in titles.items() if len(title) > SHORT_TITLE} if titles else None
+    scan = _Scan(pages, items)
+    for index, page in enumerate(pages):
+        if page.items and (start := scan.start_at(index)) is not None:
+            yield start
+
+
+def _continues(paper: _OpenPaper, page: LaidPage) -> bool:
+    """Whether a page that looks like a start only repeats its appendix's label, or follows the paper's cover."""
+    if has_report_title_block(page) or looks_like_minutes(page):
+        return False
+    names, own_names = appendix_names(page), appendix_names(paper.pages[0])
+    if names and own_names:
+        return names <= own_names and is_appendix(paper.pages, None)
+    return paper.is_cover and not is_appendix([page], None) and "kind of paper named" not in head_features(page)
+
+
+def _names_agenda(page: LaidPage) -> bool:
+    """Whether the head of a page mentions the agenda. "Item 1" alone is the first entry of a schedule."""
+    return any("agenda" in text.casefold() for text in opening_texts(page)[:CASE_HEAD])
