@@ -8,6 +8,7 @@ from functools import cached_property
 
 from agendaparse.document import LaidPage
 from agendaparse.document.texts import blocks_in, opening_texts
+from agendaparse.grammar.appendices import heads_appendix
 from agendaparse.grammar.text import fold
 from agendaparse.roles.papers.boundaries import opens_document
 from agendaparse.roles.papers.cases import HEAD as CASE_HEAD
@@ -160,7 +161,8 @@ def _continues(paper: _OpenPaper, page: LaidPage) -> bool:
     names, own_names = appendix_names(page), appendix_names(paper.pages[0])
     if names and own_names:
         return names <= own_names and is_appendix(paper.pages, None)
-    return paper.is_cover and not is_appendix([page], None) and "kind of paper named" not in head_features(page)
+    labelled = any(map(heads_appendix, opening_texts(page)[:3]))
+    return paper.is_cover and not labelled and "kind of paper named" not in head_features(page)
 
 
 def _names_agenda(page: LaidPage) -> bool:

@@ -52,7 +52,7 @@ WEIGHTS = {
     "part number continues": -DECISIVE,
     "head repeated": -DECISIVE,
     "end matter of a report": -4.0,
-    "labels name no report": -1.0,
+    "labels name no report": -1.5,
     "running head continues": -2.0,
 }
 
@@ -89,6 +89,7 @@ def _objections(page: LaidPage, before: LaidPage | None) -> Iterator[str]:
         yield "end matter of a report"
     elif not names_report(page) and continuity.body_type(page) is not None:
         yield "labels name no report"
+        yield from {"council or committee", "date"}.intersection(head_features(page))
         yield from _breaks(page, before)
 
 

@@ -149,10 +149,8 @@ def is_distribution_list(page: LaidPage, title: str | None = None) -> bool:
 
 
 def names_report(page: LaidPage) -> bool:
-    """Whether the head of a page says whose report it is or which body it is for, as every real title block does."""
-    texts = opening_texts(page)[:LABEL_BLOCKS]
-    short = [text for text in texts[:TITLE_BLOCKS] if len(text.split()) <= SHORT_WORDS]
-    return any(map(_REPORT_IDENTITY.match, texts)) or any(is_committee(t) or is_council_name(t) for t in short)
+    """Whether the head of a page says whose report it is or which body it is for, as most title blocks do."""
+    return any(map(_REPORT_IDENTITY.match, opening_texts(page)[:LABEL_BLOCKS]))
 
 
 def appendix_names(page: LaidPage) -> set[str]:
