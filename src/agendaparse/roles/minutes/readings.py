@@ -14,8 +14,8 @@ from agendaparse.grammar.numbering import Label
 from agendaparse.grammar.people import opens_with_person
 from agendaparse.roles.minutes.headings import labels_decision
 from agendaparse.roles.minutes.lines import ACTION_LINE, ITEM_HEADING, is_closing
-from agendaparse.roles.minutes.passages import LABEL
-from agendaparse.roles.minutes.titles import look_of
+from agendaparse.roles.minutes.passages import LABEL, only_decides
+from agendaparse.roles.minutes.titles import SENTENCE_WORD, look_of
 from agendaparse.roles.outlines import (
     Candidate,
     Choice,
@@ -71,13 +71,21 @@ def _challengers(blocks: Sequence[Block], labelled: Sequence[Block]) -> list[Pro
     attendance = next((index for index, block in enumerate(labelled) if block.is_a(LABEL)), -1)
 
     def is_excluded(candidate: Candidate) -> bool:
-        if blocks[candidate.index].role is not None or is_label_within_item(candidate.title):
+        index = candidate.index
+        if blocks[index].role is not None or is_label_within_item(candidate.title):
+            return True
+        if index and blocks[index - 1].table is None and only_decides(blocks[index - 1]):  # what was decided
             return True
         if candidate.number is not None:
             return False
-        return candidate.index <= attendance or _needs_number(candidate.title)
+        lists_people = labelled[index].is_a(LABEL) and not _has_sentence(blocks[index : index + 2])
+        return index <= attendance or lists_people or _needs_number(candidate.title)
 
     return propose_by_style(blocks, is_excluded)
+
+
+def _has_sentence(blocks: Sequence[Block]) -> bool:
+    return any(SENTENCE_WORD.search(block.text) for block in blocks)
 
 
 def is_label_within_item(text: str) -> bool:

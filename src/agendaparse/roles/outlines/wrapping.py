@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import pairwise
+from typing import NamedTuple
 
 from agendaparse.document import Block, Line
 from agendaparse.grammar import lazy_regex as regex
@@ -169,64 +170,78 @@ def _with_number(title: Block, text: str, number: str, fragments: Sequence[Block
     )
 
 
+class _Fragment(NamedTuple):
+    """The word at the left edge of a block, which may be part of a number, and the text beside it."""
+
+    block: Block
+    word: str
+    rest: str
+
+
 def join_wrapped_numbers(blocks: Sequence[Block]) -> list[Block]:
     """Join numbers that wrap in a narrow column, such as "PAR" over "14" or "10" over "4.".
 
     The number becomes the label of the title beside it. A second line of the title stays a block of its own, for
     `join_wrapped_titles`. The blocks passed in are not changed.
     """
-    fragments = [_fragment(block) for block in blocks]
-    counts = Counter(fragments)
-    result: list[Block | None] = list(blocks)
-    for first, upper in enumerate(fragments):
-        if upper is None or result[first] is not blocks[first]:
-            continue
-        for second in range(first + 1, min(first + 3, len(blocks))):
-            lower = fragments[second]
-            if lower is not None and _is_directly_below(blocks[first], blocks[second]):
-                number = _unwrapped(upper, lower, repeated=counts[upper] > 1)
-                if number is not None:
-                    _move_number(result, blocks, first, second, number)
-                break
-    return [block for block in result if block is not None]
+    counts = Counter(block.label or block.text for block in blocks)
+    result: list[Block] = []
+    index = 0
+    while index < len(blocks):
+        block = blocks[index]
+        word = block.label or block.text
+        joined = None
+        if 0 < len(word) <= MAX_FRAGMENT_CHARS and " " not in word:
+            upper = _Fragment(block, word, block.text if block.label else "")
+            joined = _join_number(upper, blocks[index + 1 : index + 3], repeated=counts[word] > 1)
+        replacement, used = joined or ([block], 0)
+        result += replacement
+        index += 1 + used
+    return result
 
 
-def _fragment(block: Block) -> str | None:
-    """The text at the left edge of a block that may be part of a number: its label, or its only word."""
-    text = block.label or block.text
-    return text if block.lines and 0 < len(text) <= MAX_FRAGMENT_CHARS and " " not in text else None
+def _join_number(upper: _Fragment, following: Sequence[Block], *, repeated: bool) -> tuple[list[Block], int] | None:
+    """Complete a number from the next two blocks; `repeated` is whether its first part occurs elsewhere.
+
+    Returns:
+        The blocks that replace it and how many of `following` they use; None if the number does not wrap.
+    """
+    position = next((at for at, block in enumerate(following) if _is_directly_below(upper.block, block)), None)
+    if position is None:
+        return None
+    word, _, rest = following[position].whole.partition(" ")
+    lower = _Fragment(following[position], word, rest)
+    number = _unwrapped(upper.word, lower.word, repeated=repeated)
+    if number is None:
+        return None
+    fragments = (upper.block, lower.block)
+    beside = next((block for block in following if upper.block.stands_before(block)), None)
+    if not upper.rest and lower.rest and position == 0:  # the title is level with the second part
+        return [_with_number(lower.block, lower.rest, number, fragments)], 1
+    if upper.rest and position == 0:
+        title, used = _with_number(upper.block, upper.rest, number, fragments), 1
+    elif not upper.rest and beside is not None:
+        title, used = _with_number(beside, beside.whole, number, fragments), 2
+    else:
+        return None
+    if not lower.rest:
+        return [title], used
+    second_line = replace(lower.block, text=lower.rest, label=None, number=None)
+    return ([title, second_line], used) if repeated or _has_style_of(title, second_line) else None
 
 
 def _is_directly_below(upper: Block, lower: Block) -> bool:
+    if not (upper.lines and lower.lines):
+        return upper.label is None and not lower.lines and lower.table is None
     above, below = upper.lines[0], lower.lines[0]
     return abs(upper.left - lower.left) <= ALIGNMENT and above.page == below.page and _is_next_line(above, below)
 
 
 def _unwrapped(upper: str, lower: str, *, repeated: bool) -> str | None:
-    """The number that two fragments make; `repeated` is whether the upper one occurs elsewhere in the paper."""
+    """The number that two fragments make, or None."""
     match = _WRAPPED_NUMBER.fullmatch(f"{upper}\n{lower}")
     if match is None:
         return None
     if not repeated and (match["prefix"] or (match["cut"] and lower[-1] != ".")):
         return None  # "AOB" over a numbered paragraph, or a number over a footnote mark
     return f"{upper} {lower}" if match["prefix"] else upper + lower
-
-
-def _move_number(result: list[Block | None], blocks: Sequence[Block], first: int, second: int, number: str) -> None:
-    """Replace the blocks from `first` to `second` in `result` by a title that has `number` as its label."""
-    upper, lower = blocks[first], blocks[second]
-    with_text = [index for index in range(first, second + 1) if _has_title_text(blocks[index], index, first, second)]
-    if not with_text and second + 1 < len(blocks) and upper.stands_before(blocks[second + 1]):
-        with_text = [second + 1]  # both fragments were in one cell
-    if not with_text or (with_text[0] not in (first, second) and not upper.stands_before(blocks[with_text[0]])):
-        return
-    result[first] = result[second] = None
-    if second in with_text:
-        result[second] = replace(lower, label=None, number=None)
-    title = blocks[with_text[0]]
-    text = title.text if title is upper or title is lower else title.whole
-    result[with_text[0]] = _with_number(title, text, number, (upper, lower))
-
-
-def _has_title_text(block: Block, index: int, first: int, second: int) -> bool:
-    return bool(block.text) and (block.label is not None or index not in (first, second))
