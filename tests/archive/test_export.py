@@ -210,7 +210,17 @@ def test_printed_tables_have_a_sheet_or_file_each(tmp_path: Path) -> None:
     pack = example_pack()
     (path,) = export(PackRows(pack), "excel", tmp_path / "pack.xlsx")
     sheet = openpyxl.load_workbook(path)["printed 1"]
-    assert list(sheet.values) == [("Body", "£000"), ("Library", 12.5), ("Band", 3)]
+    assert list(sheet.values) == [("Body", "£000", "file"), ("Library", 12.5, "pack.pdf"), ("Band", 3, "pack.pdf")]
     written = export(PackRows(pack), "csv", tmp_path / "pack")
     assert '"Library","12.5"' in (tmp_path / "pack" / "printed" / "table-001.csv").read_text("utf-8")
     assert tmp_path / "pack" / "printed" / "table-001.csv" in written
+
+
+def test_excel_names_the_file_of_each_row_and_keeps_error_words_as_text(tmp_path: Path) -> None:
+    openpyxl = pytest.importorskip("openpyxl")
+    pack = example_pack()
+    pack = pack.model_copy(update={"agenda": (pack.agenda[0].model_copy(update={"title": "#N/A"}),)})
+    (path,) = export(PackRows(pack), "excel", tmp_path / "pack.xlsx")
+    header, row = openpyxl.load_workbook(path)["agenda_items"].rows
+    cells = {name.value: (cell.value, cell.data_type) for name, cell in zip(header, row, strict=True)}
+    assert (cells["title"], cells["file"]) == (("#N/A", "s"), ("pack.pdf", "s"))

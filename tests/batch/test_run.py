@@ -276,14 +276,15 @@ def test_a_paper_that_names_no_council_is_of_the_one_the_user_names(run, tmp_pat
     assert (row["council"], row["council_from"]) == ("Elmbury Town Council", "user")
 
 
-def test_papers_of_an_archive_are_parsed_again_when_the_user_says_whose_they_are(run, tmp_path):
+def test_papers_of_an_archive_get_the_users_council_without_being_parsed_again(run, tmp_path):
     papers, archive, options = tmp_path / "papers", tmp_path / "archive", {"parser": "agendaparse.api:parse"}
     papers.mkdir()
     (papers / "wall.md").write_text("# Mill Lane\n\nReport to: Cabinet\n\n## Recommendation\n\nThat it be mended.\n")
     (papers / "agenda.md").write_text("# Ashcombe Town Council\n\n## Agenda\n\n3 May 2031\n\n1. Apologies\n2. Budget\n")
     run(papers, tmp_path, **options)
-    parsed = [run(papers, tmp_path, council="Elmbury Town Council", **options).parsed for _ in range(2)]
-    assert parsed == [1, 0]
+    runs = [run(papers, tmp_path, council="Elmbury Town Council", **options) for _ in range(2)]
+    assert [(summary.parsed, summary.reassigned) for summary in runs] == [(0, 1), (0, 0)]
     assert run(papers, tmp_path, **options).parsed == 0
+    assert run(papers, tmp_path, redo=True, **options).parsed == 2  # the name outlasts a later parse
     whose = {row["name"]: row["council"] for row in files(archive).values()}
     assert whose == {"wall.md": "Elmbury Town Council", "agenda.md": "Ashcombe Town Council"}

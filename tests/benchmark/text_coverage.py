@@ -63,7 +63,7 @@ def measure(path: Path) -> dict[str, Coverage] | None:
     expected = reference - Counter(words(" ".join(_furniture_and_struck(laid))))
     headers = Counter(words(" ".join(_header_rows(laid))))
     outputs = {"markdown": pack.to_markdown(), "chunks": _chunk_text(pack)}
-    return {name: _compare(reference, expected, headers, words(text)) for name, text in outputs.items()}
+    return {name: compare(reference, expected, headers, words(text)) for name, text in outputs.items()}
 
 
 def _furniture_and_struck(laid: LaidDocument) -> Iterator[str]:
@@ -94,7 +94,7 @@ def _chunk_text(pack: AgendaPack) -> str:
     return "\n".join(lines)
 
 
-def _compare(reference: Counter[str], expected: Counter[str], headers: Counter[str], found: list[str]) -> Coverage:
+def compare(reference: Counter[str], expected: Counter[str], headers: Counter[str], found: list[str]) -> Coverage:
     counts = Counter(found)
     missing = _without_repairs(expected - counts - headers, counts - expected)
     return Coverage(expected.total(), missing, list(_repeated(found, counts - reference)))

@@ -10,7 +10,9 @@ from pathlib import Path
 
 import pytest
 
+from agendaparse import UsageError
 from tests.display.rated import HISTORY, TABLES, rated
+from tests.models.example import pack as example_pack
 
 matplotlib = pytest.importorskip("matplotlib")
 
@@ -68,6 +70,20 @@ def test_rows_are_the_same_by_reference() -> None:
     axes = plot_status_timeline(dict(HISTORY))
     assert len(axes.get_yticks()) == 5
     assert [label.get_text() for label in axes.get_xticklabels()] == ["4 Jun 2030", "10 Sep 2030", "3 Dec 2030"]
+
+
+def test_a_pack_or_a_single_table_can_be_plotted() -> None:
+    pack = example_pack()
+    assert len(plot_rag_bars(pack).get_yticks()) == len(pack.rag_tables)
+    assert len(plot_rag_bars(TABLES[0]).get_yticks()) == 1
+    assert [label.get_text() for label in plot_status_timeline([pack]).get_xticklabels()] == ["1 Apr 2031"]
+
+
+def test_other_arguments_get_a_message_that_says_what_is_needed() -> None:
+    with pytest.raises(UsageError, match="needs a pack or RAG tables, not Report"):
+        plot_rag_bars(example_pack().reports)
+    with pytest.raises(UsageError, match="needs a date for each RAG table"):
+        plot_status_timeline(TABLES[0])
 
 
 if __name__ == "__main__":

@@ -1,10 +1,13 @@
-"""Markdown of a report."""
+"""Markdown of reports, sections and other records."""
 
 from __future__ import annotations
 
 import datetime as dt
+from html import escape
 from html.parser import HTMLParser
 
+from hypothesis import example, given
+from hypothesis import strategies as st
 from markdown_it import MarkdownIt
 
 from agendaparse.exporters.markdown import report_to_markdown
@@ -12,6 +15,8 @@ from agendaparse.models import Contact, Report
 from agendaparse.models.common import Clause
 from agendaparse.models.report import BackgroundPaper, Implication, Part, Recommendation, ReportParagraph
 from agendaparse.models.table import Table
+from tests.models import example as examples
+from tests.text.papers import block, pack_of, table_block
 
 REPORT = Report(
     title="Winter *Gritting*",
@@ -104,3 +109,65 @@ def test_nothing_that_is_printed_runs() -> None:
         "https://example.org/a%20b%28c%29%22%20onmouseover=%22x?a=1&b=2", "papers/one.pdf", "mailto:tom@example.org",
     ]  # fmt: skip
     assert "javascript:alert(3)" in report_to_markdown(report).replace("\\", "")  # told, not hidden
+
+
+def html_of(*blocks) -> str:
+    markdown = pack_of(*blocks).to_markdown()
+    html = MarkdownIt("commonmark", {"html": True}).enable(["table", "strikethrough"]).render(markdown)
+    return html.replace("\n", "").removeprefix("<h1>Other</h1>")
+
+
+def test_a_section_keeps_headings_lists_and_tables() -> None:
+    html = html_of(
+        block("Gritting", "heading", level=2),
+        block("Routes", "heading", label="1", level=6),
+        block("There are two.", "list_item", label="1.1"),
+        block("North", "list_item", label="3.", level=1),
+        block("by the mill", "list_item", label="(a)", level=2),
+        block("South", "list_item", label="4.", level=1),
+        table_block(("Route",), (("A | B",),)),
+    )
+    assert html == (
+        "<h1>Gritting</h1><h2>1 Routes</h2><p><strong>1.1</strong> There are two.</p>"
+        '<ol start="3"><li><p>North</p><ul><li>(a) by the mill</li></ul></li><li><p>South</p></li></ol>'
+        "<table><thead><tr><th>Route</th></tr></thead><tbody><tr><td>A | B</td></tr></tbody></table>"
+    )
+
+
+def test_a_number_out_of_sequence_is_shown_as_printed() -> None:
+    html = html_of(block("North", "list_item", label="1."), block("South", "list_item", label="7."))
+    assert html == "<ol><li>North</li></ol><ul><li>7. South</li></ul>"
+
+
+@given(st.text("ab1 #-+*_~`|<>[]()!&;\\.=$:", min_size=1, max_size=14).map(lambda text: " ".join(text.split()) or "a"))
+@example("~~gone~~")
+@example("---")
+@example("1.")
+def test_any_text_renders_as_itself(text: str) -> None:
+    shown = escape(text, quote=False)
+    assert html_of(block(text)) == f"<p>{shown}</p>"
+    assert html_of(block(text, "heading")) == f"<h1>{shown}</h1>"
+    assert html_of(block(text, "list_item", label="•")) == f"<ul><li>{shown}</li></ul>"
+    assert f"<td>{shown}</td>" in html_of(table_block(("x",), ((text,),)))
+
+
+def test_every_record_has_markdown_with_its_text() -> None:
+    pack = examples.pack()
+    minute, row, plan = pack.minutes[0].items[0], pack.rag_tables[0].rows[0], pack.work_plans[0]
+    assert pack.agenda[1].to_markdown().startswith("# 7 Budget\n\nTo set it.")
+    assert minute.to_markdown().count("the grants be paid") == 1
+    assert minute.to_markdown().removeprefix("# ") in pack.minutes[0].to_markdown()
+    assert pack.minutes[0].attendance[0].person.name in pack.minutes[0].to_markdown()
+    assert f"| {row.status} |" in pack.rag_tables[0].to_markdown()
+    assert next(iter(plan.register[0].cells.values())) in plan.to_markdown()
+    assert f"- {plan.entries[0].items[0]}" in plan.model_copy(update={"register": ()}).to_markdown()
+    assert (
+        REPORT.tables[0].to_markdown()
+        == "**Costs**\n\n| Route | £ |\n| --- | --- |\n| North \\| South | -9 |\n\n*£000*\n"
+    )
+
+
+def test_a_pack_stored_without_its_text_is_written_from_its_records() -> None:
+    pack = examples.pack().model_copy(update={"sections": ()})
+    assert pack.reports[0].to_markdown() in pack.to_markdown()
+    assert pack.chunks() == []

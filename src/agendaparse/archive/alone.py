@@ -33,17 +33,22 @@ def settle(store: Store, run: str | None = None) -> None:
     listed = _listed(catalogue, set(titles.values())) if papers else {}
     days = _days(catalogue, {row["meeting_date"] for rows in papers.values() for row in rows})
     for chunk, rows in papers.items():
-        found: list[Row] = []
+        changed = []
         for row in rows:
-            told, known_from = listed.get((row["council"], titles.get(row["pack"], "")), set()), "pack"
-            if not told and row["meeting_from"] == "folder":
-                told, known_from = days[row["council"], row["meeting_date"]], "folder"
-            fitting = [one for one in told if _fits(row, *one)]
-            if len(fitting) == 1 and fitting[0] != (row["committee"], row["meeting_date"]):
+            items = listed.get((row["council"], titles.get(row["pack"], "")), {})
+            by_folder = not items and row["meeting_from"] == "folder"
+            candidates = days[row["council"], row["meeting_date"]] if by_folder else items
+            fitting = [meeting for meeting in candidates if _fits(row, *meeting)]
+            if len(fitting) != 1:
+                continue
+            new = row | items.get(fitting[0], {})
+            if fitting[0] != (row["committee"], row["meeting_date"]):
                 committee, date = fitting[0]
-                found.append(row | {"committee": committee, "meeting_date": date, "meeting_from": known_from})
-        if found:
-            write_chunk(store, new_chunk(), found, [chunk], run)
+                new |= {"committee": committee, "meeting_date": date, "meeting_from": "folder" if by_folder else "pack"}
+            if new != row:
+                changed.append(new)
+        if changed:
+            write_chunk(store, new_chunk(), changed, [chunk], run)
 
 
 def _unsettled(catalogue: Catalogue, chunk: str) -> list[Row]:
@@ -51,7 +56,7 @@ def _unsettled(catalogue: Catalogue, chunk: str) -> list[Row]:
     files = read_part(catalogue.store, "files", chunk)
     told = pc.is_in(files["meeting_from"], value_set=pa.array(["front", "pack"]))
     rows: list[Row] = files.filter(pc.and_(pc.invert(told), pc.is_valid(files["council"]))).to_pylist()
-    return rows
+    return [row for row in rows if row["appendix_to"] is None]
 
 
 def _titles(catalogue: Catalogue, packs: Collection[str]) -> dict[str, str]:
@@ -62,14 +67,15 @@ def _titles(catalogue: Catalogue, packs: Collection[str]) -> dict[str, str]:
     return {pack: titles.pop() for pack, titles in found.items() if len(titles) == 1 and "" not in titles}
 
 
-def _listed(catalogue: Catalogue, titles: Collection[str]) -> dict[tuple[str, str], set[Meeting]]:
-    """Council and title → the meetings that list it, on their agenda or in their minutes."""
-    found: dict[tuple[str, str], set[Meeting]] = defaultdict(set)
+def _listed(catalogue: Catalogue, titles: Collection[str]) -> dict[tuple[str, str], dict[Meeting, Row]]:
+    """Map a council and a title to the meetings whose agenda or minutes list it, each with its agenda item."""
+    found: dict[tuple[str, str], dict[Meeting, Row]] = defaultdict(dict)
     columns = ("title", "council", "committee", "meeting_date", "meeting_key")
-    for table in ("agenda_items", "minutes"):
-        for row in _rows(catalogue, table, columns, "title", titles):
+    for table, number in (("minutes", "agenda_item"), ("agenda_items", "number")):  # the agenda's number wins
+        for row in _rows(catalogue, table, (*columns, number), "title", titles):
             if row["meeting_key"]:
-                found[row["council"], row["title"].casefold()].add((row["committee"], row["meeting_date"]))
+                item = {"agenda_item": row[number], "item_title": row["title"]}
+                found[row["council"], row["title"].casefold()][row["committee"], row["meeting_date"]] = item
     return found
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import Any, Final
 
@@ -13,12 +13,14 @@ from agendaparse.archive.columns import CELLS, CLAUSES, Column
 from agendaparse.archive.names import SHORT, person_key
 from agendaparse.archive.schema import RECORDS, TABLES
 from agendaparse.archive.settings import Setting
-from agendaparse.grammar.amounts import read_amount, unit_of
+from agendaparse.grammar.money_columns import read_money
 
 Row = dict[str, Any]
 
 _PLACE: Final = ("id", "pack", "council", "committee", "meeting_date", "meeting_key", "page", "label", "bbox")
 """Columns that say where a row belongs, whatever its record has under these names."""
+
+_TEXT_OWNERS: Final = frozenset({"agenda_items", "meetings", "minutes", "reports", "sections"})
 
 
 @dataclass(frozen=True)
@@ -34,6 +36,10 @@ class Entry:
         where: Its evidence.
         title: Title of the item, report or row, which is searched with its words.
         number: Number printed there.
+        agenda_item: Number of the agenda item that it belongs to.
+        item_title: Title of that item or, in minutes, of the minute.
+        entries: The rows that text can belong to, by `id`; shared by all rows of the pack.
+        table_blocks: The tables in the pack's full text, by their last row, each with the text above it.
     """
 
     rows: dict[str, list[Row]]
@@ -44,12 +50,23 @@ class Entry:
     where: Sequence[models.Where] = ()
     title: str | None = None
     number: str | None = None
+    agenda_item: str | None = None
+    item_title: str | None = None
+    entries: dict[str, Entry] = field(default_factory=dict)
+    table_blocks: Mapping[tuple[str, ...], tuple[models.SectionBlock, str]] = field(default_factory=dict)
 
     @classmethod
     def of_pack(cls, pack: models.AgendaPack, setting: Setting) -> Entry:
         """Begin with a pack that has no rows yet."""
         sha = pack.source.sha256
-        return cls({name: [] for name in RECORDS}, sha, "", sha[:SHORT], setting)
+        return cls(
+            {name: [] for name in RECORDS}, sha, "", sha[:SHORT], setting,
+            agenda_item=setting.agenda_item, item_title=setting.item_title, table_blocks=_table_blocks(pack),
+        )  # fmt: skip
+
+    def under_item(self, number: str | None, title: str | None) -> Entry:
+        """Return this row, with the item that the rows added under it belong to."""
+        return replace(self, agenda_item=number, item_title=title)
 
     @property
     def record(self) -> str | None:
@@ -83,7 +100,12 @@ class Entry:
         about, setting = TABLES[table], setting or self.setting
         where = where or getattr(record, "where", ()) or self.where
         title, number = (getattr(record, name, None) or getattr(self, name) for name in ("title", "number"))
-        entry = Entry(self.rows, self.pack, table, f"{self.id}/{step}", setting, where, title, number)
+        entry = Entry(
+            self.rows, self.pack, table, f"{self.id}/{step}", setting, where, title, number,
+            self.agenda_item, self.item_title, self.entries, self.table_blocks,
+        )  # fmt: skip
+        if table in _TEXT_OWNERS:
+            self.entries[entry.id] = entry
         place = (where[0].page, where[0].label, where[0].bbox) if where else (None, None, None)
         parents = {
             column: setting.meeting if other == "meetings" else self.id
@@ -111,6 +133,7 @@ class Entry:
             self.add(
                 "paragraphs", f"{step}/text".lstrip("/"), where=where, kind=kind, title=title,
                 number=number or self.number, text=text or title, record_table=self.table, record=self.record,
+                agenda_item=self.agenda_item, item_title=self.item_title,
             )  # fmt: skip
 
     def name(
@@ -137,31 +160,47 @@ class Entry:
         for index, one in enumerate(people):
             self.name(one, part, f"{step}/{index}", position=one.role)
 
-    def words(self, tables: Iterable[models.Table]) -> None:
-        """Add the words of its tables for full-text search, a row a line, and each of their cells."""
+    def tables(self, tables: Iterable[models.Table]) -> None:
+        """Add the cells of its tables. Their words are indexed with the full text, if the pack has that."""
         for index, table in enumerate(tables):
-            step, title = f"tables/{index}", table.title or self.title
-            self._cells(table, step, title)
-            lines = [table.columns, *table.rows]
-            text = "\n".join(" | ".join(cell for cell in line if cell) for line in lines if any(line))
-            self.say("table", text, step, where=table.where, title=title)
+            step = f"tables/{index}"
+            self.cells(table, step)
+            if not self.table_blocks:
+                self.say("table", table_text([table.columns, *table.rows]), step, where=table.where, title=table.title)
 
-    def _cells(self, table: models.Table, step: str, title: str | None) -> None:
-        """Add the cells of a table that say something, with their figures as numbers."""
-        units = [unit_of(header, table.title, table.notes) for header in table.columns]
-        for place, row in enumerate(table.rows):
-            whole = " | ".join(cell for cell in row if cell)
-            for column, text in enumerate(row):
+    def cells(self, table: models.Table, step: str) -> None:
+        """Add the cells of a table that have text, with their numbers and amounts of money."""
+        block, lead_in = self.table_blocks.get(table.rows[-1] if table.rows else (), (None, None))
+        pages = block.row_pages if block is not None and len(block.row_pages) == len(table.rows) else ()
+        money = read_money(table.columns, table.rows, (table.title, table.notes), (lead_in, self.title))
+        for index, (row, cells) in enumerate(zip(table.rows, money, strict=True)):
+            where = [place for place in table.where if pages and place.page == pages[index]] or table.where
+            row_text = table_text([row])
+            for column, (text, (amount, total, payment)) in enumerate(zip(row, cells, strict=True)):
                 if not text:
                     continue
-                amount = read_amount(text, units[column] if column < len(units) else None)
                 self.add(
-                    "table_cells", f"{step}/rows/{place}/{column}", where=table.where,
-                    table_title=title, row=place, column=column,
+                    "table_cells", f"{step}/rows/{index}/{column}", where=where,
+                    table_title=table.title or self.title, row=index, column=column,
                     header=(table.columns[column] or None) if column < len(table.columns) else None,
                     text=text, number=amount and amount.number, unit=amount and amount.unit,
-                    pounds=amount and amount.pounds, row_text=whole, record_table=self.table, record=self.record,
+                    pounds=amount and amount.pounds, is_total=total, is_payment=payment, row_text=row_text,
+                    record_table=self.table, record=self.record,
                 )  # fmt: skip
+
+
+def table_text(rows: Iterable[Sequence[str]]) -> str:
+    """One line per row, with " | " between the cells that have text."""
+    return "\n".join(" | ".join(filter(None, row)) for row in rows if any(row))
+
+
+def _table_blocks(pack: models.AgendaPack) -> dict[tuple[str, ...], tuple[models.SectionBlock, str]]:
+    found = {}
+    for section in pack.sections:
+        for above, block in zip((None, *section.blocks), section.blocks, strict=False):
+            if block.table is not None and block.table.rows:
+                found[block.table.rows[-1]] = block, above.text.rpartition(". ")[2] if above else ""
+    return found
 
 
 @cache  # to ask a record for what it does not have takes longer than all else here
@@ -183,7 +222,7 @@ def _printed(record: object, table: str) -> Row:
         elif isinstance(value, dt.time):
             value = value.strftime("%H:%M")
         values[column.name] = value
-    if pages := getattr(record, "pages", None):
+    if isinstance(pages := getattr(record, "pages", None), models.PageRange):
         values |= {"first_printed_page": pages.first, "last_printed_page": pages.last}
     if person := getattr(record, "person", None):
         values |= {name: getattr(person, name) for name in ("name", "office", "post_nominals")}

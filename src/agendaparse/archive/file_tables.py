@@ -44,8 +44,9 @@ FILES = table_of(
         (
             "council_from",
             TEXT,
-            "How that is known: `front` (printed as such), `user` (`batch --council`), `text` (the council it "
-            "speaks of as its own) or `folder` (only a hint: the folder it lay in has that name).",
+            "How that is known: `front` (printed on a front sheet or in a heading), `user` (`batch --council`), "
+            "`text` (inferred from its text), `pack` (the report or meeting it is attached to) or `folder` (a hint: "
+            "its folder has that name).",
         ),
         ("committee", TEXT, "Body that meets."),
         ("meeting_date", DAY, "Day of the meeting; of a plan the day it was drawn up."),
@@ -55,6 +56,10 @@ FILES = table_of(
             "How they are known: `front` (it has an agenda or minutes), `text` (what its reports are written "
             "for), `pack` (the meeting that lists it) or `folder` (a hint: a file or folder names the day).",
         ),
+        ("agenda_item", TEXT, "For a report or appendix published alone, the agenda item it was matched to."),
+        ("item_title", TEXT, "Title of that item, or of the report that an appendix is attached to."),
+        ("appendix", TEXT, "For a file that is only an appendix, its heading and file name; else null."),
+        ("appendix_to", TEXT, "The `reports.id` of the report that the appendix is attached to."),
         (
             "version",
             TEXT,

@@ -8,6 +8,7 @@ from itertools import groupby, pairwise
 from typing import Any, Final
 
 from agendaparse.archive.alone import settle
+from agendaparse.archive.appendices import attach_appendices
 from agendaparse.archive.collect import Row
 from agendaparse.archive.copies import find_copies, told_by_several
 from agendaparse.archive.layout import Store
@@ -36,6 +37,7 @@ def update_links(store: Store, run: str | None = None) -> int:
         Number of links in the archive.
     """
     settle(store, run)
+    attach_appendices(store, run)
     catalogue = load(store)
     links = list(find_links(catalogue))
     for table, rows in (("links", links), ("copies", list(find_copies(catalogue)))):

@@ -10,7 +10,7 @@ from typing import Any
 import pyarrow.compute as pc
 
 from agendaparse.archive.citations import Citation, citation, file_names, whole_pack
-from agendaparse.archive.names import committee_name, is_whole_council, meeting_key, one_name
+from agendaparse.archive.names import check_name, committee_name, is_whole_council, meeting_key, one_name
 from agendaparse.archive.shown import Shown
 from agendaparse.archive.tables import Tables
 from agendaparse.errors import UsageError
@@ -60,6 +60,8 @@ def find_meeting(
     tables: Tables, council: str | None, committee: str | None, date: dt.date | str | None
 ) -> ArchivedMeeting | None:
     """Find one meeting; see `Archive.meeting`."""
+    check_name(council)
+    check_name(committee)
     day, told = to_date(date), tables["all_meetings"].filter(pc.field("meeting_key").is_valid())
     body = one_name(council)
     exact = meeting_key(body, committee_name(committee, body), day)
@@ -67,8 +69,9 @@ def find_meeting(
     if not rows:
         whole = committee is not None and is_whole_council(committee)
         told = told.named("council", council).named("committee", None if whole else committee)
-        told = told.filter(pc.field("committee") == pc.field("council")) if whole else told
         rows = (told.where(meeting_date=day) if day else told).rows()
+        if whole:  # format 1 stored the body as printed ("County Council"), later formats the council's name
+            rows = [row for row in rows if committee_name(row["committee"], row["council"]) == row["council"]]
     keys = sorted({row["meeting_key"] for row in rows})
     if not keys:
         return None
@@ -99,7 +102,7 @@ def to_date(value: dt.date | str | None) -> dt.date | None:
     try:
         return dt.date.fromisoformat(value)
     except ValueError:
-        raise UsageError(f"{value!r} is not a date.", remedy="Write year-month-day: 2019-12-10.") from None
+        raise UsageError(f"{value[:40]!r} is not a date.", remedy="Write year-month-day: 2019-12-10.") from None
 
 
 def _kind(row: dict[str, Any]) -> str:

@@ -6,11 +6,13 @@ import datetime as dt
 import unicodedata
 from functools import cache
 
+from agendaparse.errors import UsageError
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.bodies import COUNCIL_KINDS
 from agendaparse.grammar.naming import name_case
 from agendaparse.grammar.people_words import HONORIFICS
 
+MAX_NAME_CHARS = 200
 SHORT = 16
 """Characters of a hash that begin every `id`: enough for billions of packs."""
 
@@ -110,6 +112,15 @@ def person_key(name: str) -> str:
     return " ".join(kept or words)
 
 
+def check_name(name: str | None) -> None:
+    """Raise `UsageError` if an argument is too long to be the name of a council, committee or person."""
+    if name is not None and len(name) > MAX_NAME_CHARS:
+        raise UsageError(
+            f"The name {name[:30]!r}… has {len(name):,} characters; the limit is {MAX_NAME_CHARS}.",
+            remedy="Give only a few words of the name.",
+        )
+
+
 def name_patterns(words: str | None) -> list[str]:
     """Patterns that all occur in a name which has some words, for Arrow and `regex` alike; case is to be ignored.
 
@@ -119,7 +130,11 @@ def name_patterns(words: str | None) -> list[str]:
 
     Returns:
         A pattern for each word, blind to accents and apostrophes.
+
+    Raises:
+        UsageError: The text is too long to be a name.
     """
+    check_name(words)
     plain = "".join(char for char in unicodedata.normalize("NFKD", words or "") if not unicodedata.combining(char))
     patterns = [rf"(?:^|[^\p{{L}}\p{{M}}\p{{N}}]){''.join(map(_letter, word))}" for word in _words(plain)]
     if _INITIALS.fullmatch(plain.strip()):

@@ -21,8 +21,10 @@ from agendaparse.archive.search import Hit, SearchIndex
 from agendaparse.archive.shown import Shown
 from agendaparse.archive.sources import fetch
 from agendaparse.archive.tables import Tables
+from agendaparse.archive.text_chunks import archive_chunks
 from agendaparse.errors import SourceError
-from agendaparse.models import AgendaPack
+from agendaparse.models import AgendaPack, TextChunk
+from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.readers import Source, open_source
 from agendaparse.ways_out import way_out
 
@@ -154,7 +156,7 @@ class Archive(Shown):
         since_run: bool = False,
         progress: Callable[[int, int], None] | None = None,
     ) -> list[Hit]:
-        """Search titles, paragraphs, decisions and commentary.
+        """Search all the text of the archive.
 
         The first search makes an index beside the archive (in the user's cache folder when it is on another
         machine or cannot be written to); later ones add what is new.
@@ -172,10 +174,10 @@ class Archive(Shown):
             progress: Called while the index is made, with the number of chunks done and to do.
 
         Returns:
-            The hits, best first, each with its page.
+            The hits, best first, each with its agenda item and page.
 
         Raises:
-            UsageError: There is nothing to search for.
+            UsageError: There is nothing to search for, the kind is unknown, or an argument is too long.
         """
         index = self._connections.mine("words", lambda: SearchIndex(self.tables))
         index.update(progress)
@@ -229,6 +231,17 @@ class Archive(Shown):
             if row["json"] and row["json"] not in seen:
                 seen.add(row["json"])
                 yield read_pack(self.store, row["json"])
+
+    def chunks(self, max_chars: int = MAX_CHARS) -> Iterator[TextChunk]:
+        """Cut the text of every pack into chunks for search and retrieval, as `AgendaPack.chunks` does.
+
+        Minutes, reports and agenda items that were published more than once are included once. The metadata has the
+        archive's names for councils and committees, and the meeting and item that a separate file was matched to.
+
+        Args:
+            max_chars: Length of the longest chunk, in characters.
+        """
+        return archive_chunks(self.tables, max_chars)
 
     def review(self, cited: Citation | ArchivedMeeting | str) -> str:
         """Show a document beside what was read from it, as `agendaparse.review` does.

@@ -9,9 +9,11 @@ import pyarrow as pa
 
 from agendaparse import models
 from agendaparse.archive.collect import Entry, Row
+from agendaparse.archive.full_text import add_full_text
 from agendaparse.archive.schema import TABLES
 from agendaparse.archive.settings import Setting, setting_of
 from agendaparse.grammar.periods import last_day
+from agendaparse.models.agenda import full_numbers
 
 
 def rows_of(pack: models.AgendaPack, setting: Setting | None = None) -> dict[str, list[Row]]:
@@ -28,20 +30,26 @@ def rows_of(pack: models.AgendaPack, setting: Setting | None = None) -> dict[str
     for index, member in enumerate(pack.membership):
         listed = paper.add("members", f"membership/{index}", member)
         listed.name(member.person, "chair" if member.role == "chair" else "member", party=member.party)
-    for index, item in enumerate(pack.agenda):
-        entry = paper.add("agenda_items", f"agenda/{index}", item, position=index, group_heading=item.group)
+    for index, (item, number) in enumerate(zip(pack.agenda, full_numbers(pack.agenda), strict=True)):
+        under = paper.under_item(number, item.title)
+        entry = under.add("agenda_items", f"agenda/{index}", item, position=index, group_heading=item.group)
         entry.say("agenda_item", item.description)
         entry.contacts(item.contacts, "contact", "contacts")
     for index, minutes in enumerate(pack.minutes):
         _minutes(paper, minutes, f"minutes/{index}")
     for index, report in enumerate(pack.reports):
-        _report(paper, report, f"reports/{index}")
+        _report(_filed(paper, pack, report), report, f"reports/{index}")
     for index, table in enumerate(pack.rag_tables):
-        _rag(paper, table, f"rag_tables/{index}")
+        _rag(_filed(paper, pack, table), table, f"rag_tables/{index}")
     for index, plan in enumerate(pack.work_plans):
-        _plan(paper, plan, f"work_plans/{index}")
+        _plan(_filed(paper, pack, pack.section_of(plan)), plan, f"work_plans/{index}")
     for index, section in enumerate(pack.sections):
-        paper.add("sections", f"sections/{index}", section).say("section", None, number=section.agenda_item)
+        under = _filed(paper, pack, section)
+        entry = under.add(
+            "sections", f"sections/{index}", section, agenda_item=under.agenda_item, block_count=len(section.blocks)
+        )
+        entry.say("section", None, number=section.agenda_item)
+    add_full_text(paper, pack)
     for index, doubt in enumerate(pack.diagnostics):
         paper.add("diagnostics", f"diagnostics/{index}", doubt)
     return paper.rows
@@ -73,6 +81,16 @@ def to_arrow(table: str, rows: Sequence[Row]) -> pa.Table:
     schema = TABLES[table].schema
     columns = [pa.array([row.get(field.name) for row in rows], field.type) for field in schema]
     return pa.Table.from_arrays(columns, schema=schema)
+
+
+def _filed(
+    paper: Entry, pack: models.AgendaPack, record: models.Report | models.RagTable | models.Section | None
+) -> Entry:
+    """The paper under the agenda item of one of its records."""
+    if record is None or record.agenda_item is None:
+        return paper
+    item = pack.item(record.agenda_item)
+    return paper.under_item(record.agenda_item, item.title if item else paper.item_title)
 
 
 def _meeting(paper: Entry, pack: models.AgendaPack) -> Entry:
@@ -120,7 +138,7 @@ def _minutes(paper: Entry, minutes: models.Minutes, step: str) -> None:
 
 
 def _minute(sitting: Entry, item: models.MinuteItem, position: int) -> None:
-    minute = sitting.add(
+    minute = sitting.under_item(item.agenda_item, item.title).add(
         "minutes", f"items/{position}", item, position=position, group_heading=item.group,
         text="\n".join(paragraph.text for paragraph in item.paragraphs) or None,
     )  # fmt: skip
@@ -139,7 +157,7 @@ def _minute(sitting: Entry, item: models.MinuteItem, position: int) -> None:
         decided.say("resolution", resolution.text)
     for index, action in enumerate(item.actions):
         minute.add("actions", f"actions/{index}", action).say("action", action.text)
-    minute.words(item.tables)
+    minute.tables(item.tables)
 
 
 def _motion(minute: Entry, motion: models.Motion, step: str) -> None:
@@ -166,6 +184,7 @@ def _report(paper: Entry, report: models.Report, step: str) -> None:
         setting = _told(paper, setting.of(None, report.committee, report.date), step)
     made = paper.add(
         "reports", step, report, setting=setting, written_for=report.committee, report_date=report.date,
+        agenda_item=paper.agenda_item,
         portfolio_holders=[person.name for person in report.portfolio_holders],
         contact_officers=[name for one in report.contact_officers if (name := one.name or one.role)],
     )  # fmt: skip
@@ -186,7 +205,7 @@ def _report(paper: Entry, report: models.Report, step: str) -> None:
             )  # fmt: skip
     for index, told in enumerate(report.implications):
         made.say("implication", told.text, f"implications/{index}", where=told.where, title=told.kind)
-    made.words(report.tables)
+    made.tables(report.tables)
     for index, person in enumerate(report.portfolio_holders):
         made.name(person, "portfolio_holder", f"portfolio_holders/{index}")
     made.contacts(report.contact_officers, "contact", "contact_officers")
@@ -199,7 +218,7 @@ def _rag(paper: Entry, table: models.RagTable, step: str) -> None:
         entry = paper.add(
             "rag_rows", f"{step}/rows/{index}", row, where=row.where or table.where,
             rag_table=f"{paper.id}/{step}", table_title=table.title, period=table.period, as_at=as_at,
-            agenda_item=table.agenda_item, report_title=table.report, position=index, group_heading=row.group,
+            agenda_item=paper.agenda_item, report_title=table.report, position=index, group_heading=row.group,
         )  # fmt: skip
         entry.say("rag", row.commentary, title=row.title or table.title, number=row.ref)
 

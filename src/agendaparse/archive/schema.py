@@ -43,6 +43,12 @@ _EVIDENCE = (
     ("bbox", BOX, "[x0, top, x1, bottom] on that page, in points from the top-left corner."),
 )
 
+TEXT_KINDS: Final = (
+    "agenda_item", "notice", "front_sheet", "minute", "resolution", "motion", "action", "declaration", "report",
+    "recommendation", "implication", "appendix", "table", "rag", "work_plan", "section", "other",
+)  # fmt: skip
+"""The values of `paragraphs.kind`."""
+
 
 def _table(name: str, meaning: str, columns: Iterable[Entry], label: str = "title") -> ArchiveTable:
     """A table of records: keys, the meeting they belong to, their own columns, and evidence."""
@@ -285,10 +291,12 @@ _TABLES = (
             ("header", TEXT, "What heads the column."),
             ("text", TEXT, "The cell, verbatim."),
             ("number", DECIMAL, "The figure it is, brackets read as a minus; null for words."),
-            ("unit", TEXT, "What the figure counts, where printed: `£`, `£000`, `£m` or `%`."),
+            ("unit", TEXT, "Unit of the number, from the cell, its column or its table: `£`, `£000`, `£m` or `%`."),
             ("pounds", DECIMAL, "The sum in pounds, thousands and millions multiplied out; null where it is no money."),
+            ("is_total", YES_NO, "True when its row is a total or a balance."),
+            ("is_payment", YES_NO, "True for the amount paid (with VAT, if printed) in a row of a list of payments."),
             ("row_text", TEXT, "All cells of its row, so that a sum is found by whom it was paid to."),
-            ("record_table", TEXT, "Table of the record it stands in: `minutes` or `reports`."),
+            ("record_table", TEXT, "Table of the record it stands in: `minutes`, `reports` or `sections`."),
             ("record", TEXT, "`id` of that record."),
         ],
         label="text",
@@ -321,6 +329,7 @@ _TABLES = (
             ("agenda_item", TEXT, "Number of its agenda item."),
             ("first_page", NUMBER, "First physical page."),
             ("last_page", NUMBER, "Last physical page."),
+            ("block_count", NUMBER, "Number of its blocks of text; null if a version before 0.2 stored it."),
         ],
     ),
     _table(
@@ -356,17 +365,14 @@ _TABLES = (
     ),
     _table(
         "paragraphs",
-        "One piece of text for full-text search, with its page: titles, paragraphs, decisions, commentary.",
+        "A piece of text for full-text search, with its item and page. Together they hold all the text of a pack.",
         [
-            (
-                "kind",
-                TEXT,
-                "`agenda_item`, `notice`, `minute`, `resolution`, `motion`, `action`, `declaration`, `report`, "
-                "`recommendation`, `implication`, `table`, `rag`, `work_plan` or `section`.",
-            ),
+            ("kind", TEXT, f"One of {', '.join(f'`{kind}`' for kind in TEXT_KINDS)}."),
+            ("agenda_item", TEXT, "Number of its agenda item. In minutes, the item that the minute names, if any."),
+            ("item_title", TEXT, "Title of its agenda item or minute."),
             ("title", TEXT, "Title of the item, report, row or table it stands in; search it too."),
             ("number", TEXT, "Number of the item or paragraph, as printed."),
-            ("text", TEXT, "The words, verbatim; the title again where there are no others."),
+            ("text", TEXT, "The text, or else the title again. An ellipsis replaces what another row holds."),
             ("record_table", TEXT, "Table of the record it belongs to."),
             ("record", TEXT, "`id` of that record."),
         ],

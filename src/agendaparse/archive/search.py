@@ -26,12 +26,14 @@ from agendaparse.archive.layout import Store
 from agendaparse.archive.manifest import chunk_since
 from agendaparse.archive.migrations import read_part
 from agendaparse.archive.names import name_patterns
-from agendaparse.archive.schema import RECORD
+from agendaparse.archive.schema import RECORD, TEXT_KINDS
 from agendaparse.archive.shown import Listing, Shown
 from agendaparse.archive.tables import Tables
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.grammar import lazy_regex as regex
 
+MAX_QUERY_CHARS: Final = 1000
+_MAX_FETCH: Final = 10_000  # matches read from the index at once
 _VERSION: Final = 2
 _BITS: Final = 32  # of a row's number in its chunk; the chunk's number stands above them
 _CONTEXT: Final = 160
@@ -66,6 +68,8 @@ class Hit(Shown):
         record: `id` of that record.
         score: How well it fits; only good for comparing hits of one search.
         words: The words found, for marking them.
+        agenda_item: Number of its agenda item. In minutes, the item that the minute names, if any.
+        item_title: Title of its agenda item or minute.
     """
 
     kind: str
@@ -80,6 +84,8 @@ class Hit(Shown):
     record: str | None
     score: float
     words: tuple[str, ...]
+    agenda_item: str | None = None
+    item_title: str | None = None
 
     @property
     def snippet(self) -> str:
@@ -157,6 +163,8 @@ class SearchIndex:
         added: dt.datetime | None = None,
     ) -> list[Hit]:
         """Search; see `Archive.search`. With `added`, only in papers that came into the archive from then on."""
+        if kind is not None and kind not in TEXT_KINDS:
+            raise UsageError(f"There is no kind of text {kind[:40]!r}.", remedy=f"Use one of: {', '.join(TEXT_KINDS)}.")
         query, terms = to_query(words)
         asked = [("words match", query)]
         asked += [("council regexp", pattern) for pattern in name_patterns(council)]
@@ -176,7 +184,7 @@ class SearchIndex:
         )
         hits: dict[tuple[Any, ...], Hit] = {}
         said: dict[tuple[Any, ...], str] = {}
-        while len(hits) < limit and (some := found.fetchmany(max(limit, 1))):
+        while len(hits) < limit and (some := found.fetchmany(min(max(limit, 1), _MAX_FETCH))):
             for hit in sorted(self._read(some, terms), key=lambda hit: (-hit.score, self._repeats(hit))):
                 if fresh is not None and hit.citation.pack not in fresh:
                     continue
@@ -251,8 +259,12 @@ def to_query(words: str) -> tuple[str, tuple[str, ...]]:
         The query, in which nothing typed is taken for an operator, and the words wanted.
 
     Raises:
-        UsageError: There is no word in it.
+        UsageError: There is no word in it, or it is too long.
     """
+    if len(words) > MAX_QUERY_CHARS:
+        raise UsageError(
+            f"The search has {len(words):,} characters; the limit is {MAX_QUERY_CHARS:,}.", remedy="Use fewer words."
+        )
     wanted: list[str] = []
     unwanted: list[str] = []
     terms: list[str] = []
@@ -273,8 +285,8 @@ def to_query(words: str) -> tuple[str, tuple[str, ...]]:
     query = " AND ".join(wanted)
     if plain and len(wanted) > 1:
         query = f'("{" ".join(terms)}") OR ({query})'  # where the words stand together counts for more
-    for term in unwanted:
-        query = f"({query}) NOT {term}"
+    if unwanted:
+        query = f"({query}) NOT ({' OR '.join(unwanted)})"
     return query, tuple(terms)
 
 

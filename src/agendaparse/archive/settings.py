@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import datetime as dt
 from collections import Counter
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from functools import cache, cached_property
 from pathlib import PurePosixPath
-from typing import Final
+from typing import Any, Final
 from urllib.parse import unquote
 
 from agendaparse.archive.names import committee_name, levelled, meeting_key, one_name
@@ -17,6 +18,7 @@ from agendaparse.grammar.contacts import find_emails
 from agendaparse.models import AgendaPack
 from agendaparse.models.texts import texts_in
 
+_INFERRED: Final = ("council-from-text", "meeting-from-properties")
 _APART: Final = regex.compile(r"[-_+\s]+")
 _DAY: Final = regex.compile(
     r"(?<!\d)(?P<year>(?:19|20)\d\d)(?P<sign>[-_. ]?)(?P<month>\d\d)(?P=sign)(?P<day>\d\d)(?!\d)"
@@ -37,9 +39,12 @@ class Setting:
         council: Its council, under the name the archive gives it.
         committee: The body that meets.
         date: Its day.
-        council_from: How the council is known: "front", "user", "text" or "folder".
+        council_from: How the council is known: "front", "user", "text", "pack" or "folder".
         meeting_from: How committee and date are known: "front", "text", "pack" or "folder".
         telling: The row of `all_meetings` in which the paper tells of it; None where it has none.
+        agenda_item: The agenda item that a paper published alone was matched to.
+        item_title: Title of that item.
+        overruled: Names that the parser inferred for the council and that the user's name replaces.
     """
 
     council: str | None = None
@@ -48,6 +53,9 @@ class Setting:
     council_from: str | None = None
     meeting_from: str | None = None
     telling: str | None = None
+    agenda_item: str | None = None
+    item_title: str | None = None
+    overruled: frozenset[str] = frozenset()
 
     @cached_property
     def key(self) -> str | None:
@@ -63,7 +71,8 @@ class Setting:
         self, council: str | None, committee: str | None, date: dt.date | None, telling: str | None = None
     ) -> Setting:
         """The meeting that a part of the paper is for, of this council unless it names another."""
-        name = one_name(council) or self.council
+        name = self.council if council in self.overruled else one_name(council) or self.council
+        committee = name if committee in self.overruled else committee
         return replace(self, council=name, committee=committee_name(committee, name), date=date, telling=telling)
 
 
@@ -76,7 +85,7 @@ def setting_of(pack: AgendaPack, council: str | None = None, source: str | None 
         source: Where it was found; names of folders and files are hints where the paper itself says nothing.
     """
     name, known_from = _council_of(pack, council, source or "")
-    whose = Setting(name, council_from=known_from)
+    whose = Setting(name, council_from=known_from, overruled=_inferred_names(pack) if council else frozenset())
     if pack.meeting or pack.minutes:
         told = pack.meeting or (pack.minutes[0] if len(pack.minutes) == 1 else None)
         # A heading that names the council alone is that of the council's own meeting.
@@ -90,18 +99,45 @@ def setting_of(pack: AgendaPack, council: str | None = None, source: str | None 
     return replace(whose.of(None, committee, date), meeting_from="text" if date else None)
 
 
+def setting_of_file(pack: AgendaPack, row: Mapping[str, Any]) -> Setting:
+    """Return the meeting that a paper names, completed from its row of `files` by what it was matched to."""
+    named = row.get("council") if row.get("council_from") in (None, "user") else None
+    own = setting_of(pack, named, row.get("source"))
+    if own.meeting_from == "front":
+        return own
+    own = replace(own, agenda_item=row.get("agenda_item"), item_title=row.get("item_title"))
+    if row.get("council_from") == "pack":
+        own = replace(own, council=row["council"], council_from="pack")
+    if not row.get("committee"):
+        return own
+    return replace(own.of(None, row["committee"], row["meeting_date"]), meeting_from=row["meeting_from"])
+
+
 def _council_of(pack: AgendaPack, said: str | None, source: str) -> tuple[str | None, str | None]:
     """The council, and how it is known."""
-    printed = [pack.meeting.council if pack.meeting else None, *(minutes.council for minutes in pack.minutes)]
-    addressed = (_OF_BODY.sub("", report.committee or "") for report in pack.reports)
-    if name := next(filter(None, [*printed, *map(find_council_name, addressed)]), None):
+    found = _council_names(pack)
+    inferred = _inferred_names(pack)
+    if name := next((name for name in found if name not in inferred), None):
         return one_name(name), "front"
     if said:
         return one_name(said), "user"
+    addressed = (_OF_BODY.sub("", report.committee or "") for report in pack.reports)
+    if name := next(filter(None, [*found, *map(find_council_name, addressed)]), None):
+        return one_name(name), "text"
     if name := _named(pack):
         return one_name(name), "text"
     name = _of_folder(source)
     return one_name(name), "folder" if name else None
+
+
+def _council_names(pack: AgendaPack) -> list[str]:
+    return [record.council for record in (pack.meeting, *pack.minutes) if record and record.council]
+
+
+def _inferred_names(pack: AgendaPack) -> frozenset[str]:
+    """The names of councils that the parser took from running text or file properties, as its diagnostics report."""
+    messages = [levelled(one.message) for one in pack.diagnostics if one.code in _INFERRED]
+    return frozenset(name for name in _council_names(pack) if any(levelled(name) in text for text in messages))
 
 
 def _named(pack: AgendaPack) -> str | None:

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import datetime as dt
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import replace
 
 import pyarrow as pa
 import pyarrow.compute as pc
@@ -14,15 +12,18 @@ from agendaparse.archive.collect import Row
 from agendaparse.archive.columns import SCHEMA_VERSION
 from agendaparse.archive.layout import Store, part_name, raise_format
 from agendaparse.archive.lock import check
-from agendaparse.archive.manifest import Manifest, load
+from agendaparse.archive.manifest import Manifest, load, new_chunk
 from agendaparse.archive.migrations import as_written, read_pack, read_part, upgrade, version_of
 from agendaparse.archive.names import SHORT
 from agendaparse.archive.rows import tables_of, to_arrow
 from agendaparse.archive.schema import TABLES
-from agendaparse.archive.settings import Setting, setting_of
-from agendaparse.models import AgendaPack
+from agendaparse.archive.settings import setting_of_file
+from agendaparse.text.appendices import appendix_heading
 
 Parts = dict[str, list[pa.Table]]
+
+_MATCHED = ("committee", "meeting_date", "meeting_from", "agenda_item", "item_title", "appendix_to")
+"""Columns of `files` that may come from other papers of the same council."""
 
 
 def write_chunk(
@@ -47,7 +48,7 @@ def write_chunk(
     lost: list[str] = []
     before = _read_before(store, replaces)
     for row in files:
-        row = {**row, "added": before.get(row["id"]) or row.get("recorded")}
+        row = {**row, "added": row.get("recorded")} | _kept_from(before.get(row["id"]), row)
         if row.get("json") is None:
             kept.append(row)
             continue
@@ -56,7 +57,7 @@ def write_chunk(
         except (OSError, ValueError):
             lost.append(row["id"])
             continue
-        setting = _setting(pack, row)
+        setting = setting_of_file(pack, row)
         tables = tables_of(pack, setting)
         for name, table in tables.items():
             parts[name].append(table)
@@ -74,6 +75,7 @@ def write_chunk(
                 "committee": setting.committee,
                 "meeting_date": setting.date,
                 "meeting_from": setting.meeting_from,
+                "appendix": appendix_heading(pack),
             }
         )
     if not kept:
@@ -86,23 +88,36 @@ def write_chunk(
     return lost
 
 
-def _read_before(store: Store, chunks: Iterable[str]) -> dict[str, dt.datetime]:
-    """File → when it came into the archive, for those of some chunks that could be read."""
-    known: dict[str, dt.datetime] = {}
-    for chunk in chunks:
-        for row in read_part(store, "files", chunk, ("id", "status", "added", "recorded")).to_pylist():
-            if row["status"] != "failed":
-                known[row["id"]] = row["added"] or row["recorded"]
-    return known
+def set_council(store: Store, files: Collection[str], council: str, run: str | None = None) -> None:
+    """Write the rows of some files again, from their stored JSON, with the council that the user names.
+
+    Args:
+        store: The archive.
+        files: Ids of the files.
+        council: The name.
+        run: Token of the run that commits, from `lock.locked`.
+    """
+    wanted = pa.array(sorted(files), pa.string())
+    named = dict.fromkeys(_MATCHED) | {"council": council, "council_from": "user"}
+    for chunk in load(store).holding("files"):
+        table = read_part(store, "files", chunk)
+        if rows := table.filter(pc.is_in(table["id"], value_set=wanted)).to_pylist():
+            write_chunk(store, new_chunk(), [row | named for row in rows], [chunk], run)
 
 
-def _setting(pack: AgendaPack, row: Row) -> Setting:
-    """The meeting a paper is for: what was found out about it before, else what it says itself."""
-    said = row.get("council") if row.get("council_from") in (None, "user") else None
-    own = setting_of(pack, said, row.get("source"))
-    if own.meeting_from == "front" or not row.get("committee"):
-        return own
-    return replace(own.of(None, row["committee"], row["meeting_date"]), meeting_from=row["meeting_from"])
+def _read_before(store: Store, chunks: Iterable[str]) -> dict[str, Row]:
+    """The rows of the files in some chunks that could be read, by id."""
+    columns = ("id", "status", "added", "recorded", "council", "council_from")
+    rows = (row for chunk in chunks for row in read_part(store, "files", chunk, columns).to_pylist())
+    return {row["id"]: row for row in rows if row["status"] != "failed"}
+
+
+def _kept_from(old: Row | None, new: Row) -> Row:
+    """What a file keeps when it is written again: when it was added, and the council that the user named."""
+    if old is None:
+        return {}
+    council = {"council": old["council"]} if old["council_from"] == "user" and not new.get("council") else {}
+    return {"added": old["added"] or old["recorded"], **council}
 
 
 def commit_tables(store: Store, chunk: str, parts: Parts, replaces: Iterable[str] = (), run: str | None = None) -> None:

@@ -35,6 +35,7 @@ class Plan:
         submit: Hashes files somewhere.
         ahead: Number of calls to have under way.
         skipped: Number of files that need nothing.
+        reassigned: Files that were found and need only the user's council, not another parse.
     """
 
     known: Known
@@ -42,6 +43,7 @@ class Plan:
     submit: Submit
     ahead: int = 4
     skipped: int = 0
+    reassigned: list[str] = field(default_factory=list)
     _seen: set[str] = field(default_factory=set)
 
     def __call__(self, found: Iterable[Found]) -> Iterator[Job | Outcome]:
@@ -94,6 +96,7 @@ class Plan:
                 yield file, "" if file.reason else next(hashes)
 
     def _rests(self, file: Found) -> bool:
+        self.reassigned += self.known.of_other_council.pop(file.source, [])
         untouched = self.known.untouched(file)
         self.skipped += untouched
         return untouched
@@ -107,6 +110,7 @@ class Known:
         parsed: Those of them that could be parsed before.
         from_older_parser: Those of them that an older parser stored.
         outdated_in: Chunk → number of such files.
+        of_other_council: Source → its current files that print no council and are not filed under the user's.
     """
 
     def __init__(
@@ -120,7 +124,7 @@ class Known:
             redo: Take everything for outdated.
             retry: Take what failed for outdated.
             marks: Paper → mark of its corrections; one that was parsed with others, or none, is outdated.
-            council: Whose the papers are, as the user says; those known as others' that do not print it are outdated.
+            council: The council that the user names for papers that do not print theirs.
         """
         self._version, self._redo, self._retry = version, redo, retry
         self._marks, self._council = marks or {}, one_name(council)
@@ -129,6 +133,7 @@ class Known:
         self._packs: dict[bytes, bytes] = {}
         self.outdated: dict[str, str] = {}
         self.parsed: set[str] = set()
+        self.of_other_council: dict[str, list[str]] = {}
         self.from_older_parser: set[str] = set()
         self.outdated_in: Counter[str] = Counter()
 
@@ -147,7 +152,6 @@ class Known:
                     self._packs[bytes.fromhex(pack[:32])] = bytes.fromhex(file)
                 anew = self._redo or is_older(version, self._version) or (self._retry and status == "failed")
                 anew = anew or (status == "parsed" and not (version or "").endswith(self._marks.get(pack, "")))
-                anew = anew or (status == "parsed" and self._is_news(*whose))
                 if anew and status != "duplicate":
                     self.outdated[file] = chunk
                     if status == "parsed":
@@ -156,6 +160,8 @@ class Known:
                         self.from_older_parser.add(file)
                     self.outdated_in[chunk] += 1
                     continue
+                if status == "parsed" and self._is_news(*whose):
+                    self.of_other_council.setdefault(source, []).append(file)
                 self._files.add(bytes.fromhex(file))
                 if pack is not None and modified is not None:
                     self._untouched.add(_mark(source, size, modified))

@@ -19,7 +19,7 @@ from agendaparse.batch.jobs import Job, Outcome, Setup
 from agendaparse.batch.plan import Known, Plan
 from agendaparse.batch.progress import Progress
 from agendaparse.batch.warden import Killed
-from agendaparse.batch.work import commit, link, process, staged
+from agendaparse.batch.work import commit, link, process, reassign, staged
 from agendaparse.errors import SourceError
 
 CHUNK = 64
@@ -45,6 +45,7 @@ class Summary:
         interrupted: Whether it was stopped before its end.
         empty: Sources that do not exist, or in which nothing could be read.
         upgraded: How many of the parsed files replace the result of an older parser.
+        reassigned: How many of the skipped files were filed under the council that the user named.
     """
 
     parsed: int = 0
@@ -58,6 +59,7 @@ class Summary:
     interrupted: bool = False
     empty: tuple[str, ...] = ()
     upgraded: int = 0
+    reassigned: int = 0
 
     def count(self, outcome: Outcome) -> None:
         """Count the final outcome of a file."""
@@ -154,6 +156,9 @@ class Run:
             finally:
                 self._finish()
             self._summary.skipped = plan.skipped
+            if plan.reassigned and not self._stop.is_set():
+                self._engine.submit(reassign, self._setup, plan.reassigned).result()
+                self._summary.reassigned = len(plan.reassigned)
             if not self._stop.is_set():
                 self._summary.links = self._engine.submit(link, self._setup).result()
                 end_run(store)

@@ -12,7 +12,7 @@ from agendaparse.archive.collect import Row
 from agendaparse.archive.layout import Store, compress, json_name, staged_name
 from agendaparse.archive.links import update_links
 from agendaparse.archive.sources import Found, digest, fetch
-from agendaparse.archive.writer import write_chunk
+from agendaparse.archive.writer import set_council, write_chunk
 from agendaparse.batch.jobs import Budget, Job, Outcome, Setup, file_id
 from agendaparse.batch.warden import Killed, Warden, my_warden
 from agendaparse.errors import AgendaParseError, DamagedError, EncryptedError, NotAPdfError, SourceError
@@ -120,6 +120,11 @@ def commit(setup: Setup, chunk: str, outcomes: list[Outcome], replaces: tuple[st
     for outcome in outcomes:
         setup.store.remove(staged_name(outcome.job.id))
     return lost
+
+
+def reassign(setup: Setup, files: list[str]) -> None:
+    """File stored papers under the council that the user names, without parsing them again."""
+    _warden(setup).call(set_council, setup.store, files, setup.council, setup.run, budget=_UNBOUNDED)
 
 
 def link(setup: Setup) -> int:

@@ -14,6 +14,7 @@ import typer
 from agendaparse.cli.options import (
     EngineOption,
     FormOption,
+    MaxCharsOption,
     OcrOption,
     PagesOption,
     PasswordOption,
@@ -21,7 +22,7 @@ from agendaparse.cli.options import (
 )
 from agendaparse.cli.output import Output, OutputOption, TableFormat, chosen, exit_codes
 from agendaparse.cli.reading import Reading
-from agendaparse.display.console import harmless
+from agendaparse.display.console import harmless, say
 from agendaparse.errors import UsageError
 
 if TYPE_CHECKING:
@@ -33,6 +34,7 @@ if TYPE_CHECKING:
 
 _HIT: Final = (
     "citation", "council", "committee", "date", "kind", "number", "title", "text", "record_table", "record", "score",
+    "agenda_item", "item_title",
 )  # fmt: skip
 """Columns of what was found."""
 
@@ -91,7 +93,7 @@ def search(
     committee: Annotated[str | None, typer.Option("--committee", help="Words of the committee's name.")] = None,
     since: Annotated[str | None, typer.Option("--since", metavar="DATE", help="First date, 2019-12-10.")] = None,
     until: Annotated[str | None, typer.Option("--until", metavar="DATE", help="Last date.")] = None,
-    kind: Annotated[str | None, typer.Option("--kind", help="minute, resolution, report, rag and so on.")] = None,
+    kind: Annotated[str | None, typer.Option("--kind", help="minute, resolution, report, appendix and so on.")] = None,
     since_run: SinceRunOption = False,
     limit: Annotated[int, typer.Option("--limit", "-n", min=1, help="How many at most.")] = 10,
     format: Annotated[
@@ -104,7 +106,7 @@ def search(
         typer.Option("--review", metavar="PATH", help="Write the first hit's page, beside what was read from it."),
     ] = None,
 ) -> None:
-    """Search an archive for words; each hit names its page.
+    """Search an archive for words; each hit names its agenda item and page.
 
     \b
     Examples:
@@ -143,7 +145,7 @@ def search(
 def export(
     source: Annotated[list[str], typer.Argument(metavar="ARCHIVE|PACK.pdf", help="An archive, or packs.")],
     to: Annotated[
-        Literal["sqlite", "csv", "jsonl", "excel"],
+        Literal["sqlite", "csv", "jsonl", "chunks", "excel"],
         typer.Option("--to", "--format", "-f", help="sqlite opens in Datasette; csv writes a folder."),
     ],
     output: Annotated[
@@ -155,6 +157,7 @@ def export(
             help="The file or folder; named after the source if left out.",
         ),
     ] = None,
+    max_chars: MaxCharsOption = None,
     pages: PagesOption = None,
     password: PasswordOption = None,
     engine: EngineOption = "auto",
@@ -168,6 +171,7 @@ def export(
       agendaparse export archive --to sqlite -o packs.sqlite
       datasette packs.sqlite --metadata packs.metadata.json
       agendaparse export archive --to csv -o tables/
+      agendaparse export archive --to chunks -o chunks.jsonl
       agendaparse export *.pdf --to excel -o packs.xlsx
     """  # noqa: D301 (click wants the real character)
     with exit_codes():
@@ -176,20 +180,33 @@ def export(
         with archive_needed():
             from agendaparse.exporters.export import FORMS
             from agendaparse.exporters.export import export as write
-            from agendaparse.exporters.jsonl import write_lines
+            from agendaparse.exporters.jsonl import chunk_lines, pack_lines, write_chunks
+            from agendaparse.models.chunk import MAX_CHARS
+        if max_chars is not None and to != "chunks":
+            raise UsageError("--max-chars applies only to chunks.", remedy="Use --to chunks.")
         rows = _rowset(source, Reading(page_range(pages), password, engine, ocr, as_form))
+        if to == "chunks":
+            _warn_of_missing_text(rows)
         if output == "-":
-            if to != "jsonl":
+            if to not in ("jsonl", "chunks"):
                 raise UsageError(f"{to} does not go to standard output.", remedy="Name a file with -o.")
             with Output(output).one("") as stream:
-                write_lines(rows, stream)
+                stream.writelines(pack_lines(rows) if to == "jsonl" else chunk_lines(rows, max_chars or MAX_CHARS))
             return
         ending = FORMS[to][0]
         named = f"{Path(source[0].rstrip('/').rpartition('/')[2]).stem or 'archive'}{ending}"
         target = Output(output or named, source)
         place = target.folder / named if target.folder and to != "csv" else Path(output or named)
-        for path in write(rows, to, place):
+        for path in write_chunks(rows, place, max_chars) if max_chars else write(rows, to, place):
             typer.echo(harmless(str(path)))
+
+
+def _warn_of_missing_text(rowset: Rowset) -> None:
+    """Report papers that an earlier version stored without their text, since they give no chunks."""
+    from agendaparse.exporters.rowsets import rows
+
+    if count := len({row["pack"] for row in rows(rowset, "sections") if row["block_count"] is None}):
+        say(f"Papers stored without their text give no chunks: {count}. Run `agendaparse batch` on them again.")
 
 
 def _rowset(sources: list[str], reading: Reading) -> Rowset:
@@ -251,7 +268,9 @@ def _write_rows(stream: IO[str], columns: Sequence[str], rows: Iterable[Iterable
 def _hit_text(hit: Hit, *, bold: bool) -> str:
     meeting = ", ".join(str(part) for part in dict.fromkeys((hit.council, hit.committee, hit.date)) if part)
     heading = " ".join(part for part in (hit.number, hit.title if hit.title != hit.text else None) if part)
-    about = harmless(" · ".join(part for part in (meeting or "No meeting named", hit.kind, heading) if part))
+    item = f"item {hit.agenda_item}" if hit.agenda_item else None
+    heading = "" if item and heading == hit.agenda_item else heading
+    about = harmless(" · ".join(part for part in (meeting or "No meeting named", item, hit.kind, heading) if part))
     rest = harmless(f"  {hit.snippet}\n  {hit.citation}")
     return f"{typer.style(about, bold=True) if bold else about}\n{rest}\n\n"
 

@@ -35,7 +35,7 @@ def batch(
     ocr: OcrOption = None,
     corrections: CorrectionsOption = None,
     council: Annotated[
-        str | None, typer.Option("--council", metavar="NAME", help="Whose papers they are, where they do not say it.")
+        str | None, typer.Option("--council", metavar="NAME", help="The council of papers that do not print theirs.")
     ] = None,
     engine: Annotated[
         Literal["local", "dask", "ray"], typer.Option("--engine", help="Where files are parsed.")
@@ -73,6 +73,8 @@ def batch(
         )
         if summary.upgraded:
             typer.echo(f"Parsed again because an older version of agendaparse had stored them: {summary.upgraded}.")
+        if summary.reassigned:
+            typer.echo(harmless(f"{summary.reassigned} of the unchanged files are now filed under {council}."))
         if summary.left:
             named = [
                 (n, *kind.partition(" of ")) for kind, n in sorted(summary.left.items())

@@ -64,7 +64,10 @@ def _one_hit(hit: Hit) -> HtmlElement:
 
 
 def _hit(hit: Hit) -> Sequence[HtmlElement | str | None]:
-    heading = joined((hit.number, hit.title if hit.title != hit.text else None))
+    item = f"item {hit.agenda_item}" if hit.agenda_item else None
+    heading = joined(
+        (item, hit.number if hit.number != hit.agenda_item else None, hit.title if hit.title != hit.text else None)
+    )
     text = E.div(*([E.div({"class": "faint"}, heading)] if heading else []), hit.snippet)
     body = E.div({"class": "short"}, hit.committee or "", E.div({"class": "faint"}, hit.council or ""))
     return str(hit.date or ""), body, hit.kind.replace("_", " "), text, str(hit.citation)

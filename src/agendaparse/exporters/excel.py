@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any, Final
 
@@ -51,6 +51,7 @@ def write_excel(rowset: Rowset, target: Path, *, rows_per_sheet: int = ROWS) -> 
     book = Workbook(write_only=True)
     contents = book.create_sheet("contents")
     told: list[tuple[str, int, int, str]] = []
+    file_names = {row["pack"]: row["name"] for row in rows(rowset, "files") if row["status"] == "parsed"}
     for table in TABLES.values():
         written, cut = 0, 0
         found = rows(rowset, table.name)
@@ -60,7 +61,7 @@ def write_excel(rowset: Rowset, target: Path, *, rows_per_sheet: int = ROWS) -> 
                 sheet = _sheet(book, table, written // (rows_per_sheet - 1))
             cells = [_cell(name, row[name]) for name in table.names]
             cut += sum(isinstance(cell, str) and cell.endswith(CUT) for cell in cells)
-            sheet.append(cells)
+            _append(sheet, cells if table.name == "files" else [*cells, _cell("file", file_names.get(row["pack"]))])
             written += 1
         if written:
             told.append((table.name, written, cut, table.meaning))
@@ -77,7 +78,7 @@ def _sheet(book: Any, table: ArchiveTable, part: int) -> Any:
     for index, column in enumerate(table.columns):
         wide = column.name in ("title", "text", "commentary", "message", "interest", "description")
         sheet.column_dimensions[_letters(index)].width = 60 if wide else 16
-    sheet.append(list(_headings(sheet, table.names)))
+    sheet.append(list(_headings(sheet, table.names if table.name == "files" else (*table.names, "file"))))
     return sheet
 
 
@@ -85,11 +86,13 @@ def _printed(book: Any, rowset: Rowset) -> Iterator[tuple[str, int, int, str]]:
     """A sheet for each table that minutes and reports print, its figures as numbers."""
     for number, (source, title, table) in enumerate(printed_tables(rowset), 1):
         sheet = book.create_sheet(f"printed {number}")
+        width = max([len(table.columns), *map(len, table.rows)])
         if table.columns:
-            sheet.append(list(_headings(sheet, tuple(map(str, map(safe, table.columns))))))
+            names = (*table.columns, *[""] * (width - len(table.columns)), "file")
+            sheet.append(list(_headings(sheet, tuple(_cell("", name) for name in names))))
         for row in table.rows:
-            sheet.append([_figure(text) for text in row])
-        yield sheet.title, len(table.rows), 0, str(safe(f"{title or 'Table'} ({source or 'no name'})"))
+            _append(sheet, [*map(_figure, row), *[None] * (width - len(row)), _cell("file", source)])
+        yield sheet.title, len(table.rows), 0, _cell("", f"{title or 'Table'} ({source or 'no name'})")
 
 
 def _figure(text: str) -> Any:
@@ -99,13 +102,25 @@ def _figure(text: str) -> Any:
 
 
 def _headings(sheet: Any, names: tuple[str, ...]) -> Iterator[Any]:
-    from openpyxl.cell import WriteOnlyCell
     from openpyxl.styles import Font
 
     for name in names:
-        cell = WriteOnlyCell(sheet, value=name)
+        cell = _text_cell(sheet, name)
         cell.font = Font(bold=True)
         yield cell
+
+
+def _append(sheet: Any, values: Iterable[Any]) -> None:
+    """Add a row. openpyxl would store a text such as "#N/A" as an error value."""
+    sheet.append([_text_cell(sheet, one) if isinstance(one, str) and one[:1] == "#" else one for one in values])
+
+
+def _text_cell(sheet: Any, text: str) -> Any:
+    from openpyxl.cell import WriteOnlyCell
+
+    cell = WriteOnlyCell(sheet, value=text)
+    cell.data_type = "s"
+    return cell
 
 
 def _cell(column: str, value: Any) -> Any:

@@ -8,7 +8,7 @@ from typing import Final
 
 from agendaparse.exporters.csv import write_csv
 from agendaparse.exporters.excel import write_excel
-from agendaparse.exporters.jsonl import write_jsonl
+from agendaparse.exporters.jsonl import write_chunks, write_jsonl
 from agendaparse.exporters.rowsets import Rowset
 from agendaparse.exporters.sqlite import write_sqlite
 
@@ -16,6 +16,7 @@ FORMS: Final[dict[str, tuple[str, Callable[[Rowset, Path], list[Path]]]]] = {
     "sqlite": (".sqlite", write_sqlite),
     "csv": ("-csv", write_csv),
     "jsonl": (".jsonl", write_jsonl),
+    "chunks": (".chunks.jsonl", write_chunks),
     "excel": (".xlsx", write_excel),
 }
 """Form → the ending of its file (or folder), and what writes it."""
@@ -26,7 +27,7 @@ def export(rowset: Rowset, form: str, target: Path) -> list[Path]:
 
     Args:
         rowset: What to write.
-        form: "sqlite", "csv", "jsonl" or "excel".
+        form: "sqlite", "csv", "jsonl", "chunks" or "excel".
         target: The file, or the folder for "csv".
 
     Returns:

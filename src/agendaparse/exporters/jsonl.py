@@ -1,30 +1,36 @@
-"""Packs as JSON Lines: one object a line, each as `agendaparse parse` prints it."""
+"""JSON Lines: one pack or one text chunk per line."""
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Iterator
 from pathlib import Path
-from typing import IO
 
 from agendaparse.exporters.rowsets import Rowset
 from agendaparse.exporters.whole import whole_file
+from agendaparse.models.chunk import MAX_CHARS
 
 
 def write_jsonl(rowset: Rowset, target: Path) -> list[Path]:
-    """Write every pack whole, one a line.
+    """Write each pack as `agendaparse parse` prints it, and return the file."""
+    return _write(pack_lines(rowset), target)
 
-    Args:
-        rowset: What to write.
-        target: The file.
 
-    Returns:
-        The file.
-    """
+def write_chunks(rowset: Rowset, target: Path, max_chars: int = MAX_CHARS) -> list[Path]:
+    """Write each chunk as an object with `text` and `metadata`, and return the file."""
+    return _write(chunk_lines(rowset, max_chars), target)
+
+
+def pack_lines(rowset: Rowset) -> Iterator[str]:
+    """Yield a line of JSON for each pack."""
+    return (f"{pack.to_json()}\n" for pack in rowset.packs())
+
+
+def chunk_lines(rowset: Rowset, max_chars: int = MAX_CHARS) -> Iterator[str]:
+    """Yield a line of JSON for each chunk."""
+    return (f"{chunk.to_json()}\n" for chunk in rowset.chunks(max_chars))
+
+
+def _write(lines: Iterable[str], target: Path) -> list[Path]:
     with whole_file(target) as draft, draft.open("w", encoding="utf-8", newline="\n") as file:
-        write_lines(rowset, file)
+        file.writelines(lines)
     return [target]
-
-
-def write_lines(rowset: Rowset, stream: IO[str]) -> None:
-    """Write every pack to an open file."""
-    for pack in rowset.packs():
-        stream.write(pack.to_json() + "\n")

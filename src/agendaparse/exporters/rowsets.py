@@ -12,7 +12,7 @@ from agendaparse.archive.names import SHORT
 from agendaparse.archive.rows import tables_of, to_arrow
 from agendaparse.archive.settings import setting_of
 from agendaparse.archive.tables import each_meeting
-from agendaparse.models import AgendaPack
+from agendaparse.models import AgendaPack, TextChunk
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive
@@ -29,6 +29,9 @@ class Rowset(Protocol):
     def packs(self) -> Iterator[AgendaPack]:
         """The packs whole, one after the other."""
 
+    def chunks(self, max_chars: int) -> Iterator[TextChunk]:
+        """The text of the packs, cut for search and retrieval."""
+
 
 @dataclass(frozen=True)
 class ArchiveRows:
@@ -43,6 +46,10 @@ class ArchiveRows:
     def packs(self) -> Iterator[AgendaPack]:
         """The packs whole, one after the other."""
         return self.archive.packs()
+
+    def chunks(self, max_chars: int) -> Iterator[TextChunk]:
+        """The text of the packs, cut for search and retrieval."""
+        return self.archive.chunks(max_chars)
 
 
 class PackRows:
@@ -79,6 +86,10 @@ class PackRows:
     def packs(self) -> Iterator[AgendaPack]:
         """The packs."""
         yield from self._packs.values()
+
+    def chunks(self, max_chars: int) -> Iterator[TextChunk]:
+        """The text of the packs, cut for search and retrieval."""
+        return (chunk for pack in self._packs.values() for chunk in pack.chunks(max_chars))
 
 
 def rows(rowset: Rowset, table: str) -> Iterator[Row]:

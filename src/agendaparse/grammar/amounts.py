@@ -23,7 +23,7 @@ _UNITS: tuple[tuple[Unit, regex.Pattern[str]], ...] = (
     ("£m", regex.compile(r"£\s*m(?:illions?|n)?\b", regex.IGNORECASE)),
     ("£000", regex.compile(r"£\s*[‘’'`]?\s*(?:000|k\b)|£\s*thousands?\b", regex.IGNORECASE)),
     ("%", regex.compile(r"%|\bper ?cent(?:age)?\b", regex.IGNORECASE)),
-    ("£", regex.compile(r"£")),
+    ("£", regex.compile(r"£(?!\s*\d)")),  # "over £500" is an amount, not a unit
 )
 
 

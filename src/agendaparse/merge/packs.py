@@ -11,6 +11,7 @@ from agendaparse.extractors.settle import settle_minutes
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
 from agendaparse.merge.agendas import doubt, find_item, lead_pack, merge_agendas, merge_meetings
+from agendaparse.merge.filing import filed_sections
 from agendaparse.merge.provenance import file_names, from_file
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Minutes, RagTable, Report, Source, WorkPlan
 from agendaparse.models.common import same_number
@@ -67,7 +68,7 @@ def merge_packs(packs: Sequence[AgendaPack]) -> AgendaPack:
         reports=tuple(sorted(reports, key=lambda report: _order(agenda, report.agenda_item))),
         rag_tables=_once([_under(table, reports) for pack in ordered for table in pack.rag_tables], doubts),
         work_plans=_once([plan for pack in ordered for plan in pack.work_plans], doubts),
-        sections=tuple(section for pack in ordered for section in pack.sections),
+        sections=tuple(filed_sections(ordered, reports)),
         corrections=tuple(correction for pack in ordered for correction in pack.corrections),
     )
     said = (diagnostic for pack in ordered for diagnostic in pack.diagnostics)

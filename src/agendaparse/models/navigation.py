@@ -108,7 +108,9 @@ def appendices_of(pack: AgendaPack, report: Report) -> tuple[Section, ...]:
     """Find the appendices of a report; see `AgendaPack.appendices_of`."""
     own = section_of(pack, report)
     found = []
-    latest: dict[str | None, Section] = {}  # the last report seen under each agenda item
+    # The last report seen under each item. An appendix of a merged pack may come before the first.
+    latest = {section.agenda_item: section for section in reversed(pack.sections) if section.kind == "report"}
+    latest.pop(None, None)
     for section in pack.sections:
         if section.kind == "report":
             latest[section.agenda_item] = section

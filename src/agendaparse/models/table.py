@@ -55,12 +55,14 @@ class Table(MarkdownMixin, Record):
             import pandas as pd
         except ImportError as error:
             raise ImportError(f"to_frame() needs pandas. Run: {install_command('pandas')}") from error
-        from agendaparse.grammar.amounts import column_of_figures, unit_of
+        from agendaparse.grammar.amounts import column_of_figures
+        from agendaparse.grammar.money_columns import column_units
 
         frame = pd.DataFrame.from_records(self.to_records(), columns=self._names())
         units: dict[str, str] = {}
-        for name in frame.columns:
-            figures = column_of_figures(list(frame[name].fillna("")), unit_of(name, self.title, self.notes))
+        column_unit = column_units(self.columns, self.rows, (self.title, self.notes))
+        for name, default_unit in zip(frame.columns, column_unit, strict=True):
+            figures = column_of_figures(list(frame[name].fillna("")), default_unit)
             if figures is not None:
                 frame[name] = pd.Series([one.number if one else None for one in figures], dtype="float64")
                 told = {one.unit for one in figures if one}

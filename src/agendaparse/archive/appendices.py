@@ -1,0 +1,126 @@
+"""Attach appendices that were published as separate files to their report or meeting."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+import pyarrow.compute as pc
+
+from agendaparse.archive.collect import Row
+from agendaparse.archive.layout import Store
+from agendaparse.archive.manifest import Catalogue, load, new_chunk
+from agendaparse.archive.migrations import read_part, read_parts
+from agendaparse.archive.writer import write_chunk
+from agendaparse.text.appendices import ListedReport, named_item, report_by_number, report_by_words
+
+_MEETING = ("council", "committee", "meeting_date")
+
+
+@dataclass
+class _Papers:
+    """The reports and meetings of an archive, without its separate appendices."""
+
+    reports_by_folder: dict[str, list[Row]] = field(default_factory=lambda: defaultdict(list))
+    reports_by_council: dict[str, list[Row]] = field(default_factory=lambda: defaultdict(list))
+    meetings_by_folder: dict[str, list[Row]] = field(default_factory=lambda: defaultdict(list))
+
+
+def attach_appendices(store: Store, run: str | None = None) -> None:
+    """Write the rows of each separate appendix again if exactly one report or meeting fits it.
+
+    Args:
+        store: The archive.
+        run: Token of the run that commits, from `lock.locked`.
+    """
+    catalogue = load(store)
+    appendices = {chunk: rows for chunk in catalogue.holding("files") if (rows := _appendix_files(store, chunk))}
+    if not appendices:
+        return
+    papers = _read_papers(catalogue)
+    for chunk, rows in appendices.items():
+        changed = [new for row in rows if (new := row | _attachment(row, papers)) != row]
+        if changed:
+            write_chunk(store, new_chunk(), changed, [chunk], run)
+
+
+def _appendix_files(store: Store, chunk: str) -> list[Row]:
+    files = read_part(store, "files", chunk)
+    rows: list[Row] = files.filter(pc.is_valid(files["appendix"])).to_pylist()
+    return rows
+
+
+def _read_papers(catalogue: Catalogue) -> _Papers:
+    papers = _Papers()
+    folders: dict[str, set[str]] = defaultdict(set)
+    appendices = set()
+    for part in read_parts(catalogue, "files", ("pack", "source", "appendix", *_MEETING)):
+        for row in part.to_pylist():
+            folders[row["pack"]].add(_folder(row))
+            if row["appendix"] is not None:
+                appendices.add(row["pack"])
+            elif row["committee"] and row["meeting_date"]:
+                papers.meetings_by_folder[_folder(row)].append(row)
+    for part in read_parts(catalogue, "reports", ("id", "pack", "title", "agenda_item", "appendices", *_MEETING)):
+        for row in part.to_pylist():
+            if row["pack"] not in appendices:
+                papers.reports_by_council[row["council"]].append(row)
+                for folder in folders[row["pack"]]:
+                    papers.reports_by_folder[folder].append(row)
+    return papers
+
+
+def _attachment(appendix: Row, papers: _Papers) -> Row:
+    """The columns of `files` that attach an appendix; empty if nothing fits, or more than one paper does."""
+    heading, folder = appendix["appendix"], _folder(appendix)
+    beside = [row for row in papers.reports_by_folder[folder] if _may_belong(appendix, row)]
+    of_council = papers.reports_by_council[appendix["council"]] if appendix["council"] else []
+    for reports in (beside, [row for row in of_council if _may_belong(appendix, row)]):
+        if report := _only([reports[index] for index in report_by_words(heading, _listed(reports))]):
+            return _to_report(appendix, report, "pack")
+    meetings = papers.meetings_by_folder[folder]
+    if len({tuple(row[name] for name in _MEETING) for row in meetings}) > 1:
+        return {}  # a folder with the papers of several meetings says nothing
+    if report := _only([beside[index] for index in report_by_number(heading, _listed(beside))]):
+        return _to_report(appendix, report, "folder")
+    if meetings and _may_belong(appendix, meetings[0]):
+        item = appendix["agenda_item"] or named_item(heading)
+        return _to_meeting(appendix, meetings[0], "folder") | {"agenda_item": item}
+    return {}
+
+
+def _to_report(appendix: Row, report: Row, evidence: str) -> Row:
+    attached = {"appendix_to": report["id"], "agenda_item": report["agenda_item"], "item_title": report["title"]}
+    return attached | _to_meeting(appendix, report, evidence)
+
+
+def _to_meeting(appendix: Row, paper: Row, evidence: str) -> Row:
+    columns: Row = {}
+    if paper["council"] and not appendix["council"]:
+        columns |= {"council": paper["council"], "council_from": "pack"}
+    if paper["committee"] and paper["meeting_date"]:
+        columns |= {"committee": paper["committee"], "meeting_date": paper["meeting_date"], "meeting_from": evidence}
+    return columns
+
+
+def _may_belong(appendix: Row, paper: Row) -> bool:
+    """Whether the council and date that are known of an appendix agree with another paper's."""
+    names = ("council", "meeting_date")
+    return all(appendix[name] is None or paper[name] is None or appendix[name] == paper[name] for name in names)
+
+
+def _only(reports: Sequence[Row]) -> Row | None:
+    """The report, if there is only one. Its copies in several editions of a pack count as one."""
+    different = {(row["title"], *(row[name] for name in _MEETING)) for row in reports}
+    return min(reports, key=lambda row: (row["agenda_item"] is None, row["id"])) if len(different) == 1 else None
+
+
+def _listed(reports: Sequence[Row]) -> list[ListedReport]:
+    return [ListedReport(row["title"], row["agenda_item"], row["appendices"] or ()) for row in reports]
+
+
+def _folder(file: Row) -> str:
+    """The folder of a file. In a zip file ("zip://folder/a.pdf::old.zip") it includes the zip file's name."""
+    path, _, container = (file["source"] or "").replace("\\", "/").partition("::")
+    return f"{path.rpartition('/')[0]}::{container}"

@@ -1,0 +1,62 @@
+"""Every section keeps its text."""
+
+from __future__ import annotations
+
+import pytest
+
+import agendaparse
+from agendaparse.document import Block, Cell, LaidPage, Table
+from agendaparse.extractors import extract_blocks
+from agendaparse.extractors.context import Context
+from agendaparse.split import Paper
+
+LONG = "The gutters of the pavilion were cleared in the spring. " * 4
+
+
+def blocks_of(*items, kind="other"):
+    return extract_blocks(Paper(kind, None, None, [LaidPage(1, 595, 842)], list(items)), Context())
+
+
+def cell(row, column, *texts, **options):
+    return Cell(row, column, [Block(text=text, pages=(1,)) for text in texts], page=1, **options)
+
+
+@pytest.mark.parametrize(
+    ("form", "source"),
+    [
+        ("markdown", "# Otters\n\nThey swim at dusk.\n\n- Count them\n"),
+        ("html", "<html><body><h1>Otters</h1><p>They swim at dusk.</p><ul><li>Count them</li></ul></body></html>"),
+        ("text", "OTTERS\n\nThey swim at dusk.\n\n- Count them\n"),
+    ],
+)
+def test_a_file_in_which_nothing_is_recognised_keeps_its_text(form, source):
+    (section,) = agendaparse.parse(source.encode(), form=form).sections
+    assert [block.text.casefold() for block in section.blocks] == ["otters", "they swim at dusk.", "count them"]
+    assert section.blocks[-1].kind == "list_item"
+    assert "They swim at dusk.\n\n" in section.text
+
+
+def test_a_number_in_a_block_of_its_own_joins_its_text():
+    (block,) = blocks_of(Block("list_item", "", "4.1", pages=(1,)), Block(text="It rained.", pages=(1,)))
+    assert (block.kind, block.label, block.text, block.where[0].page) == ("list_item", "4.1", "It rained.", 1)
+
+
+def test_a_box_around_text_is_not_a_table():
+    box = Table([cell(0, 0, "Notice"), cell(1, 0, "The hall is shut.")], "ruled")
+    assert [(block.kind, block.text) for block in blocks_of(box)] == [
+        ("paragraph", "Notice"),
+        ("paragraph", "The hall is shut."),
+    ]
+
+
+def test_prose_under_a_header_row_is_text_in_minutes_and_a_table_elsewhere():
+    header = [cell(0, 0, "Item", header=True), cell(0, 1, "Discussion", header=True)]
+    grid = Table([*header, cell(1, 0, "Pavilion"), cell(1, 1, LONG, LONG)], "ruled")
+    assert {block.kind for block in blocks_of(grid, kind="minutes")} == {"paragraph"}
+    assert [block.kind for block in blocks_of(grid, kind="appendix")] == ["table"]
+
+
+def test_a_cell_that_spans_rows_is_kept_once():
+    cells = [cell(0, 0, "Parks", rowspan=2), cell(0, 1, "12"), cell(1, 1, "14")]
+    (block,) = blocks_of(Table(cells, "ruled"))
+    assert block.table.rows == (("Parks", "12"), ("", "14"))

@@ -1,0 +1,71 @@
+"""Which columns of a table are money, and which cells are payments."""
+
+from __future__ import annotations
+
+import pytest
+
+from agendaparse.grammar.money_columns import column_units, read_money
+from agendaparse.models import Table
+
+
+def grid(text):
+    return [[cell.strip() for cell in line.split("|")] for line in text.split(";")] if text else [[]]
+
+
+@pytest.mark.parametrize(
+    ("title", "header", "rows", "units"),
+    [
+        (None, "Item|Amount", "Seat|650", [None, "£"]),
+        (None, "Item|Net|VAT|Total", "Seat|100|20|120", [None, "£", "£", "£"]),
+        (None, "Item|Total", "Seat|650", [None, "£"]),
+        (None, "Item|£", "Seat|650", [None, "£"]),
+        (None, "Invoice|Invoice value|Amount (inc. VAT)", "7731|650|780", [None, "£", "£"]),
+        (None, "Cheque No.|Payee|Amount", "100231|Ash Ltd|650.00", [None, None, "£"]),
+        ("Payments over £500", "Chq|Payee|Cost", "100231|Ash Ltd|650", [None, None, "£"]),
+        ("Payments (£)", "Year|Invoice no|Paid", "2031|7731|650", [None, None, "£"]),
+        ("Cheques for approval", "", "100231|Ash Ltd|650.00", [None, None, "£"]),
+        ("Cheques for approval", "", "100231|Ash Ltd|650", [None, None, "£"]),
+        ("Cheques for approval", "", "Ash Ltd|650.00|100231", [None, "£", None]),
+        ("Savings, £000", "Service|Amount", "Parks|12", ["£000", "£000"]),
+        (None, "Fund|Held", "Roof|£900;Hall|£40;Pond|75", [None, "£"]),
+        (None, "Ward|Flats|Houses|Total", "Ash|12|30|42", [None, None, None, None]),
+        ("Number of complaints", "Service|Total", "Parks|12", [None, None]),
+        (None, "Site|Net dwellings|Amount of land", "Mill|12|3.25", [None, None, None]),
+        ("Schemes costing over £500", "Scheme|Homes", "Mill|12", [None, None]),
+    ],
+)
+def test_units_of_columns(title, header, rows, units):
+    assert column_units(grid(header)[0], grid(rows), [title]) == units
+
+
+@pytest.mark.parametrize(
+    ("title", "header", "rows", "payments"),
+    [
+        ("Payments", "Payee|Net|VAT|Gross", "Ash Ltd|500.00|100.00|600.00;Total|500.00|100.00|600.00", [600]),
+        ("Payments", "Payee|Amount|VAT", "Ash Ltd|600.00|100.00", [600]),
+        (None, "Cheque|Payee|Amount", "100231|Ash Ltd|650;100232|Oak Ltd|50;||700", [650, 50]),
+        ("Bills to pay", "", "Total Gas Ltd|650.00;Balance of fence contract|50.00", [650, 50]),
+        ("Payments", "", "Ash Ltd|1.00;Oak Ltd|2.00;Total March outlay|3.00", [1, 2]),
+        ("Payments", "", "Balance b/f|9,000.00;Ash Ltd|650.00;Closing balance|8,350.00", [650]),
+        ("Payments", "", "Ash Ltd|650.00;Receipts|;Precept|9,000.00;Payments|;Oak Ltd|5.00", [650, 5]),
+        ("Cash book", "Detail|Receipts|Payments|Balance", "Precept|900.00||900.00;Ash Ltd||650.00|250.00", [650]),
+        ("Taliadau", "", "Onnen Cyf|£650.00;Cyfanswm|£650.00", [650]),
+        ("Payments received", "From|Amount", "Ash Ltd|650.00", []),
+        ("Bank balances", "Account|Amount", "Deposit|9,000.00", []),
+        ("Budget", "Service|Amount", "Parks|9,000", []),
+        ("Income and expenditure", "Heading|Amount", "Parks|9,000", []),
+    ],
+)
+def test_payments_leave_out_totals_and_balances(title, header, rows, payments):
+    cells = [cell for row in read_money(grid(header)[0], grid(rows), [title]) for cell in row]
+    assert [cell.amount.pounds for cell in cells if cell.payment] == payments
+
+
+def test_the_line_above_a_table_can_call_it_payments():
+    (row,) = read_money((), [["Ash Ltd", "650.00"]], context=["These invoices were approved:", "Finance"])
+    assert row[1].payment
+
+
+def test_a_frame_knows_the_unit_of_an_amount_column():
+    table = Table(columns=("Cheque", "Amount"), rows=(("100231", "650.00"),))
+    assert table.to_frame().attrs["units"] == {"Amount": "£"}
