@@ -29,7 +29,7 @@ def archive_of(folder, papers, council=None):
     store = open_store(folder / "archive", create=True)
     rows = []
     for source, paper in papers.items():
-        pack = paper if isinstance(paper, m.AgendaPack) else agendaparse.parse(paper.encode())
+        pack = paper if isinstance(paper, m.AgendaPack) else agendaparse.parse(paper.encode(), form="markdown")
         name, sha = source.rpartition("/")[2], pack.source.sha256
         pack = pack.model_copy(update={"source": pack.source.model_copy(update={"name": name})})
         store.write(json_name(sha, "0"), compress(pack.to_json()))

@@ -66,7 +66,7 @@ def test_each_report_has_the_appendices_that_follow_it():
 
 @pytest.mark.parametrize("files", [(AGENDA, REPORT, APPENDIX), (APPENDIX, REPORT, AGENDA)])
 def test_separate_files_are_linked_when_they_are_merged(files):
-    pack = agendaparse.parse([text.encode() for text in files])
+    pack = agendaparse.parse([text.encode() for text in files], form="markdown")
     papers = pack.papers_for(3)
     (appendix,) = papers.appendices
     report = next(one for one in papers.reports if one.recommendations)
