@@ -34,6 +34,7 @@ from agendaparse.readers import Engine, Form, Ocr, SourceLike, Tables, camelot_r
 from agendaparse.roles.agenda import Agenda
 from agendaparse.roles.front import FrontSheet, label_agenda, label_front_sheet
 from agendaparse.roles.minutes import label_minutes
+from agendaparse.roles.report import label_report, label_tables
 from agendaparse.split import Paper, cases_in, cut_openings, first_announced, front_paper, label_pages, split
 
 T = TypeVar("T")
@@ -229,13 +230,18 @@ def _reports(
             for part in parts:
                 if part is not parts[0] and reports:
                     part.agenda_item = part.agenda_item or reports[-1].agenda_item
-                report = ctx.guarded(extract_report, part, appendices if part is parts[-1] else [], ctx)
+                report = ctx.guarded(_report, part, appendices if part is parts[-1] else [], ctx)
                 if report is None:
                     continue
                 reports.append(report.model_copy(update={"pages": pages.get(number_key(report.agenda_item or ""))}))
                 if len(parts) == 1 and not paper.bookmarked:
                     paper.title = report.title or paper.title
     return tuple(reports)
+
+
+def _report(paper: Paper, appendices: Sequence[Paper], ctx: Context) -> models.Report:
+    structure = label_report(paper.items, paper.running_heads, paper.title if paper.bookmarked else None)
+    return extract_report(structure, paper, [table for one in appendices for table in label_tables(one.items)], ctx)
 
 
 def _source(document: Document) -> models.Source:

@@ -11,13 +11,13 @@ from agendaparse.extractors.context import Context
 from agendaparse.extractors.meeting import extract_meeting
 from agendaparse.extractors.minutes import extract_minutes
 from agendaparse.extractors.rag import extract_rag_tables
-from agendaparse.extractors.reports import extract_report
 from agendaparse.extractors.workplans import extract_work_plans
 from agendaparse.grammar.plan_columns import is_plan_title
-from agendaparse.models import Minutes, Report
+from agendaparse.models import Minutes
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.front import FrontSheet, label_front_sheet
 from agendaparse.roles.minutes import label_minutes
+from agendaparse.roles.report import label_report
 from agendaparse.split import Paper
 
 UNREAD = 0.4  # support of a kind that nothing is read from
@@ -82,7 +82,7 @@ def _has_tables(paper: Paper, ctx: Context) -> bool:
     with _trial(paper, ctx) as trial:
         if trial.guarded(extract_rag_tables, [paper], trial):
             return False
-        report = trial.guarded(extract_report, paper, [], trial)
+        report = trial.guarded(label_report, paper.items)
     return report is not None and bool(report.tables)
 
 
@@ -107,8 +107,8 @@ def _support(paper: Paper, kind: SectionKind, ctx: Context) -> float:
             minutes = trial.guarded(extract_minutes, outline, paper, trial) if outline else None
             return _of_minutes(minutes) if minutes else 0.0
         if kind == "report":
-            report = trial.guarded(extract_report, paper, [], trial)
-            return _of_report(report) if report else 0.0
+            report = trial.guarded(label_report, paper.items)
+            return report.evidence if report else 0.0
         if kind == "front_sheet":
             sheet = trial.guarded(label_front_sheet, [paper], ctx.properties) or FrontSheet()
             meeting = trial.guarded(extract_meeting, sheet, trial)
@@ -124,10 +124,3 @@ def _of_minutes(minutes: Minutes) -> float:
     present = [one for one in minutes.attendance if one.status in ("present", "virtual")]
     decided = any(item.resolutions or item.motions or item.actions for item in minutes.items)
     return (bool(minutes.date) + 2 * (len(present) >= FEW) + decided + (len(minutes.items) >= FEW)) / 5
-
-
-def _of_report(report: Report) -> float:
-    told = (report.recommendations or report.tables, report.contact_officers or report.author, report.background_papers)
-    headed = sum(1 for part in report.content if part.heading) >= FEW
-    signed = headed and bool(report.signatories)  # by a councillor who tells of the month
-    return (2 * (len(report.header) >= FEW or signed) + sum(map(bool, told))) / 5

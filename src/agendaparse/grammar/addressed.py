@@ -21,6 +21,8 @@ _ARTICLE = regex.compile(r"^the\s+(?=\S)", regex.IGNORECASE)
 _TO_BODY = regex.compile(r"(?<!\s)(?:,\s*|\s+)to\s+(?:(?:an?\s+|the\s+)?meeting\s+of\s+)?(?:the\s+)?", regex.IGNORECASE)
 _ITS_CLERK = regex.compile(r"\b(?:clerk|secretary|advis[eo]r)\s+to\s+(?:the\s+)?\w+$", regex.IGNORECASE)
 _LONGEST_AUTHOR = 300  # letters of a line that says whose a report is
+_CONJUNCTION = regex.compile(r"^(?:and|&|then)\s+")
+_MAX_BODY_WORDS = 14
 _LETTERS = regex.compile(r"\p{L}+")
 _DATE_WORDS = frozenset(("at", "on", "date", "of", "for", "meeting", "the", "dated", "held", "to", "be", "this"))
 
@@ -74,6 +76,21 @@ def before_date(text: str) -> str:
             break
         text = head.rstrip(_MARKS_BEFORE_DATE)
     return text.strip(EDGE)
+
+
+def bodies_with_dates(text: str) -> list[tuple[str, dt.date | None]]:
+    """Read "Cabinet - 4 May 2031 and Council - 9 June 2031" as two meetings, or "Cabinet" as one without a date."""
+    dates = find_dates(text)
+    if not dates:
+        return [(body, None)] if is_committee(body := text.strip(EDGE)) else []
+    found: list[tuple[str, dt.date | None]] = []
+    start = 0
+    for date in dates:
+        body = _CONJUNCTION.sub("", before_date(text[start : date.start])) or (found[-1][0] if found else "")
+        if body and len(body.split()) <= _MAX_BODY_WORDS:
+            found.append((body, date.date))
+        start = date.end
+    return found
 
 
 def is_date_line(text: str) -> bool:

@@ -21,7 +21,7 @@ COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
     ("committee", "maker taker", "final decision name of", ""),
     ("committee", "name title", "committee meeting of date", ""),
     ("agenda_item", "no number ref reference rhif", "agenda item eitem", ""),
-    ("key_decision", "key", "decision non required y n report for", ""),
+    ("key_decision", "key", "decision non required y n yes report for reason", ""),
     ("reference", "no number reference ref", "report decision paper forward plan key item agenda executive cabinet"
      " of the notice our file application planning case", ""),
     ("report_author", "author writer awdur", "report lead officer name job title contact details of the yr adroddiad",
@@ -33,6 +33,7 @@ COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
      " telephone", ""),
     ("wards", "ward division locality parish area", "affected electoral local group county borough city which name"
      " of involved directly to report relate", ""),
+    ("wards", "ward division|affected", "electoral community member councillor specific", ""),
     ("portfolio_holder", "portfolio member councillor aelod", "cabinet lead executive responsible holder name area"
      " arweiniol portffolio", ""),
     ("job_title", "job post role", "title contact officer", ""),
@@ -58,14 +59,15 @@ LABELS: dict[Field, tuple[str, ...]] = {
     "author": (
         "report of", "report from", "report by", "from", "by", "joint report of", "joint report by",
         "open report on behalf of", "report on behalf of", "responsible director", "submitted by", "adroddiad gan",
-        "adroddiad", "gan", "originating officer", "originator", "presented by", "report presented by",
+        "adroddiad", "gan", "originator", "presented by", "report presented by",
         "reporting officer", "report of cabinet member", "report of lead officer",
     ),
-    "report_author": ("author", "awdur", "prepared by", "report prepared by", "written by"),
+    "report_author": ("author", "awdur", "prepared by", "report prepared by", "written by", "originating officer",
+                      "officer reporting"),
     "committee": (
         "report to", "to", "committee", "meeting", "body", "decision level", "decision making body", "decision body",
         "decision to be made by", "decision to be taken by", "decision taken by", "decision made by", "taken by",
-        "made by", "meeting of",
+        "made by", "meeting of", "council/committee", "meeting or decision maker", "considered at",
         "for submission to", "for consideration by", "for meeting of", "forum", "board", "adroddiad i", "pwyllgor",
         "cyfarfod",
     ),
@@ -93,7 +95,7 @@ LABELS: dict[Field, tuple[str, ...]] = {
         "pathway", "previous meetings", "consulted bodies", "other committees", "pre-decision scrutiny",
         "scrutiny date", "report history", "referred from", "reported previously to",
     ),
-    "portfolio_holder": ("portfolio", "cabinet lead", "committee lead"),
+    "portfolio_holder": ("portfolio", "cabinet lead", "committee lead", "policy lead"),
     "contact": ("contact", "name", "officer", "enquiries to", "further information", "contact officer/author"),
     "email": ("email", "e-bost"),
     "telephone": (
@@ -108,7 +110,7 @@ LABELS: dict[Field, tuple[str, ...]] = {
         "policy framework", "budget/policy framework", "policy document", "corporate plan", "urgent", "urgency",
         "chair", "chairman", "committee chair", "proposal", "proposal origin", "directorate", "department", "service",
         "service area", "director", "head of service", "priority", "time", "venue", "place", "location", "lead",
-        "published", "date published", "scrutiny", "relevant scrutiny committee", "overview and scrutiny committee",
+        "published", "date published", "scrutiny", "relevant scrutiny committee",
         "lead scrutiny member", "forward plan", "on forward plan", "in forward plan", "included in forward plan",
         "date entered onto forward plan", "consultation", "prior consultation", "consultees", "timetable",
         "implementation date", "decision deadline", "decision due date", "report deadline", "expiry date",
@@ -116,7 +118,8 @@ LABELS: dict[Field, tuple[str, ...]] = {
         "key decision criteria", "key decision reason", "reason key", "reason for key decision", "cabinet decision",
         "previous decisions", "previous relevant decision", "executive/routine", "parish", "applicant", "site",
         "site address", "application type", "local government act", "exempt paragraph", "open report", "sponsor",
-        "senior responsible owner", "fax", "fax no",
+        "senior responsible owner", "chief officer", "report authorised by", "authorised by", "contributors",
+        "reporting to", "public report", "reason for lateness", "open or part/fully exempt", "fax", "fax no",
     ),
 }  # fmt: skip
 """Labels by what they stand for."""

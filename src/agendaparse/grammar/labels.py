@@ -27,7 +27,7 @@ RELEASE_STATUSES: tuple[str, ...] = (
 PROTECTIVE_MARKINGS: tuple[str, ...] = (
     r"official(?:\s*[-–:]*\s*sensitive(?:\s*[-–:].{0,40})?)?", r"not\s+protectively\s+marked",
     r"protect(?:\s*[-–:].{0,40})?",
-    r"internal\s+use\s+only", r"(?:unclassified|nprotect)",
+    r"data\s+label\s*:\s*(?:public|official.{0,20})", r"internal\s+use\s+only", r"(?:unclassified|nprotect)",
 )  # fmt: skip
 """Markings of the government's security classification, which many councils print on every page."""
 
@@ -39,7 +39,9 @@ GENERIC_TITLES: tuple[str, ...] = (
     r"report\s+(?:of|by|from)\s+.{3,200}",
     rf"(?:item|{APPENDIX}|paper)\s+(?:no\.?\s*)?\w{{1,4}}", r"adroddiad.{0,20}", r"page\s+\d+.{0,10}",
     r"reports?\s+for\s+(?:decision|information|noting|discussion|resolution|approval).{0,20}",
-    r"for\s+(?:decision|information|noting|discussion)",
+    r"for\s+(?:decision|information|noting|discussion)", r"decision\s+details",
+    r"applications\s+for\s+(?:determination|decision)",
+    r"non-executive\s+report(?:\s+of\s+the)?", r"(?:corporate\s+)?report\s+(?:format|cover\s+sheet)",
     r"(?:record|notice)\s+of\s+(?:an?\s+|the\s+)?(?:[\p{L}’'-]+\s+){0,4}?"
     r"(?:executive|officer|delegated|individual|portfolio|cabinet|key)\s+"
     r"(?:[\p{L}’'-]+\s+){0,3}?decisions?(?:\s+(?:taken\s+)?by\s+.{3,80})?",
@@ -48,12 +50,15 @@ GENERIC_TITLES: tuple[str, ...] = (
 )  # fmt: skip
 """Headings that name the form and not the report."""
 
+_OPEN_ENDED = ("committee", "title", "key_decision", "wards", "contact", "portfolio_holder")
+_MAX_STATUS_WORDS = 6
 _SMALL = frozenset(("the", "a", "of"))
 _JOINING = frozenset(("and", "or", "(", "."))
 _PLURAL = regex.compile(r"\s*\((?:s|es|ies|(?:if|where)\s+\w+)\)|\s*/s\b|[’']s\b", regex.IGNORECASE)
 _TRAIL = regex.compile(r"(?<![\s.:?\-–—*])[\s.:?\-–—*]+$")
 _ASKS = regex.compile(
-    r"(?:is|are)\s+(?:this|it|the\s+(?:decision|report|item|matter))\s+(?:an?\s+|(?=open|public))|relevant\s+",
+    r"(?:is|are)\s+(?:this|it|the\s+(?:decision|report|item|matter))\s+(?:an?\s+|(?=open|public))|relevant\s+"
+    r"|(?:is|will\s+(?:this|it)\s+be)\s+(?:an?\s+)?(?=key\b)",
     regex.IGNORECASE,
 )
 _DEFINED = regex.compile(r"\s+as\s+defined\s.*", regex.IGNORECASE)  # "Is this a “Key Decision” as defined in ...?"
@@ -114,6 +119,13 @@ def label_field(text: str) -> Field | None:
     return both.pop() if len(both) == 1 else None
 
 
+def opening_field(text: str) -> Field | None:
+    """The field of a long label that starts with a known one: "Decision maker(s) at each authority and date"."""
+    words = text.split()
+    fields = (label_field(" ".join(words[:count])) for count in range(min(len(words) - 1, 4), 1, -1))
+    return next((field for field in fields if field in _OPEN_ENDED), None)
+
+
 def _words(text: str) -> tuple[str, ...]:
     """The words a label is compared by, without what only asks for it ("Is this a ...")."""
     bare = _TRAIL.sub("", _PLURAL.sub("", _DEFINED.sub("", text).translate(_QUOTES)))
@@ -140,7 +152,7 @@ def read_label(text: str) -> LabelText | None:
     question = _QUESTION.match(text)
     if question is not None:
         field = label_field(question["label"])
-        answer = question["value"]
+        answer = question["value"].lstrip(": ")
         if field is not None or answer[:3].casefold() in ("yes", "no", "no.", "n/a"):
             return LabelText(question["label"], field or "other", answer.strip(), known=field is not None)
     if (_words(text[:_LONGEST].split(" ", 1)[0]) or ("",))[0] not in _FIRST:
@@ -148,7 +160,7 @@ def read_label(text: str) -> LabelText | None:
     for mark in _MARK.finditer(text[: _LONGEST + 4]):
         label = text[: mark.start()]
         if field := label_field(label) or ("portfolio_holder" if _LEADS.fullmatch(label) else None):
-            return LabelText(label + "?" * ("?" in mark.group()), field, text[mark.end() :].lstrip(" ."))
+            return LabelText(label + "?" * ("?" in mark.group()), field, text[mark.end() :].lstrip(" .:"))
     for end in reversed([end.start() for end in _END.finditer(text[: _LONGEST + 1])]):
         value = text[end:].lstrip(" .")
         if text[end - 2 : end] in ("'s", "’s") or (value[:1].islower() and fold(text[:end]) not in SPOKEN):
@@ -223,6 +235,40 @@ def is_generic_title(text: str) -> bool:
     return _GENERIC.fullmatch(text.strip(" .:-–—")) is not None
 
 
+def is_status(text: str) -> bool:
+    """Whether the text after "Purpose" says what the report is for ("For decision") and not why it was written."""
+    return len(text.split()) <= _MAX_STATUS_WORDS and not text.casefold().startswith("to ")
+
+
+def read_key_decision(label: str, value: str) -> bool | None:
+    """Whether a label and its value say that the decision is a key one; None if they do not say.
+
+    Besides a yes or no, this reads a type of decision ("Non-key") and a key decision's number, with or without a label.
+    """
+    field = label_field(label) or opening_field(label)
+    if field == "key_decision" and (answer := parse_yes_no(value.rpartition("?")[2])) is not None:
+        return answer
+    if "key" not in f"{label} {value}".casefold():
+        return None
+    if _KEY_NUMBER.match(f"{label} {value}".strip()):
+        return True
+    if (
+        field in ("status", "classification", "key_decision")
+        or fold(label).endswith("key decision")
+        or (not label and len(value.split()) <= 3)
+    ):
+        kinds = {match["non"] is None for match in _KEY_TYPE.finditer(ticked(value) or value)}
+        if len(kinds) == 1 and (label or kinds == {False}):  # "Key Decision" alone may be a label without its answer
+            return kinds.pop()
+    return states_key_decision(value)
+
+
+def states_key_decision(text: str) -> bool | None:
+    """What a sentence such as "This is not a Key Decision" says; None for any other text."""
+    match = _KEY_SENTENCE.search(text) if "ey " in text or "EY " in text else None
+    return None if match is None else match["not"] is None
+
+
 def ticked(text: str) -> str:
     """The one answer that is ticked among several with boxes; empty where there is none, or more than one."""
     if _UNPARTED.search(text) and len(_BOX.findall(text)) > 1:
@@ -240,6 +286,23 @@ def parse_yes_no(text: str) -> bool | None:
     return True if _YES.match(words) else None
 
 
+_KEY_NUMBER = regex.compile(  # "Key Decision No. REG/04/31", "Key Decision Number: KD 5712"
+    r"key\s+decision\s+(?:no|number|ref|reference)\b\W*(?:(?-i:[A-Z]{2,4})\s)?[\p{L}/.-]*\d", regex.IGNORECASE
+)
+_KEY_TYPE = regex.compile(
+    r"\b(?P<non>non[-–\s]*|not\s+(?:an?\s+)?)?key\b(?=\s+decision|\s*(?:$|[^\w\s]))", regex.IGNORECASE
+)
+_KEY_SENTENCE = regex.compile(
+    r"""
+    \b(?:this|it|(?:this|the)\s+(?:matter|report|item|decision|proposal))\s+
+    (?: (?:is|represents|constitutes|involves)\s+(?P<not>not\s+)?     # This is not ...
+        (?:(?:deemed|considered)\s+(?:to\s+be\s+)?)?(?P<not>not\s+)?   # This is deemed to be ...
+      | does\s+(?P<not>not)\s+(?:represent|constitute|involve)\s+      # This does not constitute ...
+    )
+    a\s+(?P<not>non[-\s])?key\s+decision\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _BOX = regex.compile(r"[☒☑✓✔☐□]")
 _TICK_BEFORE = regex.compile(r"[☒☑✓✔]([^☒☑✓✔☐□]+)")
 _TICK_BEHIND = regex.compile(

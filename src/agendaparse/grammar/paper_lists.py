@@ -6,10 +6,14 @@ from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.appendices import APPENDICES, APPENDIX
+from agendaparse.grammar.contact_labels import is_contact_line
+from agendaparse.grammar.contacts import find_emails, find_telephones
+from agendaparse.grammar.named_posts import named
 
 NONE_LISTED = regex.compile(
     r"(?:there\s+(?:are|were|is)\s+)?(?:no(?:ne|t\s+applicable|t\s+attached|thing)?|n/a|nil|dim)(?:\s+(?:background|papers?|documents?|"
-    rf"{APPENDIX}|{APPENDICES}|attached|used|applicable|for|this|report|specific|other|published|relevant|to|the|were|relied|upon|in|preparing|of|as|defined|by)"
+    rf"{APPENDIX}|{APPENDICES}|attached|used|applicable|for|this|report|specific|other|published|relevant|to|the|were|relied|upon|in|preparing|of|as|defined|by"
+    r"|than|those|referred|mentioned|in|identified|listed|required|that|require|listing|preparation|this|item)"
     r"|[^.:]{0,80}act\s*1972)*\W*",
     regex.IGNORECASE,
 )
@@ -31,6 +35,7 @@ _LAW = regex.compile(r"\(?section\s+100\w?\s+(?:of\s+)?(?:the\s+)?local\s+govern
 BEHIND_LIST = regex.compile(  # who signs, what became of the report, who helps to read it
     r"(?:signed|signature)\s*[(._…]|call[\s-]*in\s+(?:ends|expires|period|deadline)\b"
     r"|(?:signed|signature|date\s+of\s+publication|date\s+published|published)\s*(?:by\s*)?:|\W*(?:report\s+)?ends?\W*$"
+    r"|(?:file\s+|our\s+)?ref(?:erence)?\s*:|previous\s+minute\s+reference"
     r"|the\s+decision\s+will\s+come\s+into\s+force|i\s+(?:approve|agree|confirm)\b"
     r"|reasons?\s+for\s+(?:inclusion|exemption|being)\s+in\s+part\b"
     r"|the\s+recommendations?(?:\(s\))?\s+set\s+out\s+above"
@@ -65,6 +70,13 @@ def lists_nothing(text: str) -> bool:
     return NONE_LISTED.fullmatch(text) is not None or (
         _NO_PAPERS.fullmatch(text) is not None and len(text.split()) < 45
     )
+
+
+def names_contact(text: str) -> bool:
+    """Whether an entry gives someone's telephone number or e-mail address instead of a paper."""
+    if not (find_emails(text) or find_telephones(text)):
+        return False
+    return is_contact_line(text) or named(text)[0] is not None or "contact" in text.casefold()
 
 
 def names_the_law(text: str) -> bool:

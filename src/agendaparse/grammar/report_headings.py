@@ -79,10 +79,10 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("appendices", "document documentation paper", "information supporting attached and reference the following are"
      " to be published", "with"),
     ("contacts", "contact author cyswllt", "report officer key lead s further detail point person information name"
-     " and for the document query this background job title post position to manylion", ""),
+     " and for the document query this background job title post position to manylion contributor", ""),
     ("contacts", "officer director", "lead responsible relevant", ""),
-    ("contacts", "contact further", "if you have would like any query question about this report need more for"
-     " information please", ""),
+    ("contacts", "contact further", "if you have would like any query enquiry question about this report need more for"
+     " information please or wish to inspect of the background paper on regarding", ""),
     ("implications", "implication goblygiadau", "key other corporate general all any summary of the main wider"
      " additional consideration and for arising from this report recommendation decision proposal council", ""),
     ("implications", "implication|policy|resource", "and", ""),
@@ -156,6 +156,14 @@ _ASIDE = regex.compile(r"\((?P<says>[^()]+)\)$")  # "Description of Decision (Re
 _TAIL = regex.compile(r"(?<![\s.:;\-–—*¹²³⁴-⁹])[\s.:;\-–—*¹²³⁴-⁹]+$")
 _RUN_IN = regex.compile(r"(?P<head>[^:?!\n]{3,130}?)\s*(?:\s[-–—]|:\s*[-–—]?)\s*(?P<rest>[^\w\s]*\w.*)", regex.DOTALL)
 _PLURAL = regex.compile(r"\s*(?:\(s\)|/s\b)", regex.IGNORECASE)  # "Recommendation(s)", "REASON/S"
+_OPENING = regex.compile(
+    r"""
+    (?:introduction|background|context|overview|headlines?|(?:the\s+|key\s+|main\s+)?issues?|detail|main\s+report)
+    (?:\s*(?:and|&|/)\s*\w+|\s+information)?          # Introduction and Background
+    | (?:cabinet\s+member[’']?s?\s+)?foreword\b.*     # Foreword - Councillor Ash
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _CASE_PART = regex.compile("|".join(CASE_PARTS), regex.IGNORECASE)
 
 
@@ -238,6 +246,11 @@ def split_number(text: str) -> tuple[str | None, str]:
 def tidy_heading(text: str) -> str:
     """A heading without the stop, colon or dash at its end."""
     return _TAIL.sub("", text).strip()
+
+
+def opens_report_text(text: str) -> bool:
+    """Whether a heading is one that the text of a report may start with, so that it is not the title."""
+    return _OPENING.fullmatch(tidy_heading(text)) is not None or heads_case_part(text)
 
 
 def heads_case_part(text: str) -> bool:

@@ -45,6 +45,11 @@ class Paper:
         return self.pages[-1].number
 
     @property
+    def running_heads(self) -> list[str]:
+        """The texts of the headers, footers and stamps on its first page."""
+        return [furniture.text for page in self.pages[:1] for furniture in page.furniture]
+
+    @property
     def blocks(self) -> Iterator[Block]:
         """Every block in reading order, those in table cells included."""
         return blocks_in(self.items)

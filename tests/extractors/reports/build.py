@@ -9,6 +9,7 @@ from agendaparse.extractors.context import Context
 from agendaparse.extractors.reports import extract_report
 from agendaparse.grammar.numbering import parse_label
 from agendaparse.models.report import Report
+from agendaparse.roles.report import label_report
 from agendaparse.split.paper import Paper
 
 
@@ -63,4 +64,4 @@ def report_of(
 ) -> Report:
     running = [Furniture("running_head", text, 1, Box(0, 0, 9, 9)) for text in heads]
     paper = Paper("report", title, item, [LaidPage(1, 0.0, 0.0, found, running)], found)
-    return extract_report(paper, [], Context())
+    return extract_report(label_report(found, heads, title), paper, [], Context())

@@ -11,7 +11,10 @@ import pytest
 
 from agendaparse.document import Block
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.reports import grid_kind, is_plain, table_of
+from agendaparse.extractors.reports.tables import extract_table
+from agendaparse.roles.report import DataTable
+from agendaparse.roles.report.grids import grid_kind, is_data_table
+from agendaparse.roles.report.implications import equality_rows
 from tests.layout.build import laid, page, run
 
 _SPEC = importlib.util.spec_from_file_location("report_build", Path(__file__).with_name("build.py"))
@@ -152,9 +155,7 @@ def test_the_equality_form_goes_on_over_a_page_end() -> None:
         build.table(["Question", "Answer", "Explanation / Evidence"], ["a. Does it harm?", "No", "It does not"]),
         build.table(["b. Does it help?", "Yes", "It does"]),
     ]
-    from agendaparse.extractors.reports.implications import equality_of
-
-    found = equality_of(form, Context())
+    found = equality_rows(form)
     assert [(entry.question, entry.answer) for entry in found] == [("Does it harm?", "No"), ("Does it help?", "Yes")]
 
 
@@ -234,8 +235,8 @@ def test_a_plain_table_keeps_its_figures_and_a_layout_grid_is_none() -> None:
         ["Service", "Budget", "Variance"], ["Parks", "1,200", "-15"], ["Roads", "", "(3.5)"], header=True
     )
     assert grid_kind(data) is None
-    assert is_plain(data)
-    record = table_of(data, None, Context())
+    assert is_data_table(data)
+    record = extract_table(DataTable(data), Context())
     assert record is not None
     assert record.columns == ("Service", "Budget", "Variance")
     assert record.to_records()[1] == {"Service": "Roads", "Budget": "", "Variance": "(3.5)"}
@@ -255,7 +256,7 @@ def test_a_form_is_no_table_and_the_equality_questions_are_no_form() -> None:
 
 def test_rows_of_words_above_the_figures_are_the_header() -> None:
     grid = build.table(["", "Core", "Total"], ["", "£000", "£000"], ["Parks", "1.0", "2.0"], ["Roads", "-3.0", "(4.0)"])
-    record = table_of(grid, None, Context())
+    record = extract_table(DataTable(grid), Context())
     assert record is not None
     assert record.columns == ("", "Core £000", "Total £000")
     assert record.rows == (("Parks", "1.0", "2.0"), ("Roads", "-3.0", "(4.0)"))
@@ -307,7 +308,7 @@ def test_not_applicable_is_no_figure_that_ends_the_headings() -> None:
     grid = build.table(
         ["Assessment", "Outcome"], ["Equality", "Not needed"], ["Privacy", "Not needed"], ["Other", "N/A"]
     )
-    assert len(table_of(grid, None, Context()).rows) >= 3
+    assert len(extract_table(DataTable(grid), Context()).rows) >= 3
 
 
 def test_questions_name_implications() -> None:

@@ -14,6 +14,7 @@ from agendaparse.extractors.reports import extract_report
 from agendaparse.layout import lay_out
 from agendaparse.models.report import Report
 from agendaparse.readers import read
+from agendaparse.roles.report import label_report
 from agendaparse.split import Paper, front_paper, split
 
 _WORD = regex.compile(r"[^\W_]+")
@@ -38,7 +39,7 @@ def _reports(path: Path) -> Iterator[tuple[Paper, Report]]:
     papers = split(laid, {}).papers
     for paper in papers:
         if paper.kind == "report":
-            yield paper, extract_report(paper, [], Context())
+            yield paper, extract_report(label_report(paper.items), paper, [], Context())
 
 
 def _texts(value: object) -> Iterator[str]:

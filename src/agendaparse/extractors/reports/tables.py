@@ -1,40 +1,27 @@
-"""Plain tables: what layout found and no other field of the model takes, as title, columns, rows and notes."""
+"""Build the models of the data tables in a report."""
 
 from __future__ import annotations
 
-from agendaparse.document import Table as Grid
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.printed_tables import read_printed
 from agendaparse.layout.tables import join_cut_rows
 from agendaparse.models.table import Table
-from agendaparse.roles.report.captions import Setting
-from agendaparse.roles.report.grids import grid_kind
+from agendaparse.roles.report.structure import DataTable
 
 
-def is_plain(table: Grid) -> bool:
-    """Whether a table is data that becomes a `Table`: no layout, no contacts, no form."""
-    return grid_kind(table) is None and len([row for row in table.rows if any(cell.text for cell in row)]) > 1
-
-
-def table_of(grid: Grid, setting: Setting | None, ctx: Context) -> Table | None:
-    """A table as the model wants it; None where there is nothing in it.
-
-    Args:
-        grid: The table of layout.
-        setting: Its title and notes, where known.
-        ctx: For citing.
-    """
-    grid = join_cut_rows(grid)
+def extract_table(data: DataTable, ctx: Context) -> Table | None:
+    """Build a table with its title and notes; None if it has no text."""
+    grid, caption = join_cut_rows(data.table), data.caption
     printed = read_printed(grid)
     if printed is None:
         return None
     title = printed.title
-    around = list(setting.notes) if setting else []
+    around = list(caption.notes) if caption else []
     notes = " ".join([*printed.notes, *(piece.whole for piece in around)])
-    if setting and setting.titled and (setting.own or not title):
-        title = setting.titled.whole
-        around.append(setting.titled)
+    if caption and caption.title and (caption.explicit or not title):
+        title = caption.title.whole
+        around.append(caption.title)
     return Table(
         title=title,
         columns=printed.columns,

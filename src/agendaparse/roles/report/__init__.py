@@ -1,10 +1,15 @@
-"""What each block of a report is: labels and their values, headings with what stands under them, clauses, lists.
+"""Label the blocks of an officer report.
 
-In this order: `flow` opens the tables that `grids` takes for no data, and has `headings` tell those that nothing sets
-apart and `labels` those of the title block (`lines` makes a grid of one that has no table). `captions` and `signatures`
-take theirs. Then `parts` walks the rest once, and gives each piece to a label or a section of the `anatomy`.
+`label_report` runs the steps and returns a `ReportStructure`:
+
+1. `flow` flattens layout tables into rows of blocks; `grids` decides which tables those are.
+2. `title_block` proposes several readings of the head of the report and keeps the best.
+3. `captions` and `signatures` take their blocks out of the flow.
+4. `walk` assigns every other block to a label or a section.
+5. `recommendations`, `implications`, `paper_lists`, `people` and `body` interpret the sections.
 """
 
-from agendaparse.roles.report.parts import read_report
+from agendaparse.roles.report.report import label_report, label_tables
+from agendaparse.roles.report.structure import DataTable, ReportStructure
 
-__all__ = ["read_report"]
+__all__ = ["DataTable", "ReportStructure", "label_report", "label_tables"]

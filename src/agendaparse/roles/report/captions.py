@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter
-from dataclasses import dataclass, field
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.columns import names_unit
 from agendaparse.grammar.recommending import read_lead_in
 from agendaparse.roles.report.pieces import Flow, is_heading, kind_headed
+from agendaparse.roles.report.structure import Caption
 
 _CAPTION = regex.compile(r"(?:table|chart|figure|tabl)\s*\d*[a-z]?(?:\.\d+)*\s*[-–—:.|]?\s*.*", regex.IGNORECASE)
 _NOTE = regex.compile(
@@ -20,18 +20,9 @@ _NOTE = regex.compile(
 )
 
 
-@dataclass
-class Setting:
-    """Where a table stands: what gives it its title, whether that is a caption of its own, and the notes around it."""
-
-    titled: Block | None
-    own: bool = False
-    notes: list[Block] = field(default_factory=list)
-
-
-def settings_of(flow: Flow) -> dict[int, Setting]:
+def find_captions(flow: Flow) -> dict[int, Caption]:
     """Title and notes of each table in a flow, by the table's identity; the caption stands next to it."""
-    found: dict[int, Setting] = {}
+    found: dict[int, Caption] = {}
     body = _body_size(flow)
     heading: Block | None = None
     for index, item in enumerate(flow):
@@ -39,21 +30,21 @@ def settings_of(flow: Flow) -> dict[int, Setting]:
             if is_heading(item) and read_lead_in(item.text) is None:
                 heading = None if kind_headed(item) == "recommendations" else item
             continue
-        setting = Setting(heading)
+        caption = Caption(heading)
         before = index - 1
         while before >= 0 and isinstance(above := flow[before], Block) and names_unit(above.text):
-            setting.notes.insert(0, above)
+            caption.notes.insert(0, above)
             before -= 1
         if before >= 0 and isinstance(above := flow[before], Block) and _is_caption(above):
-            setting.titled = above
-            setting.own = _CAPTION.fullmatch(above.text) is not None or above.tag == "Caption"
-            if setting.own:
+            caption.title = above
+            caption.explicit = _CAPTION.fullmatch(above.text) is not None or above.tag == "Caption"
+            if caption.explicit:
                 above.take(Role("table caption", "stands over a table, and calls itself its title", "heading"))
         for below in flow[index + 1 : index + 4]:
             if not isinstance(below, Block) or not _is_note(below, body):
                 break
-            setting.notes.append(below)
-        found[id(item)] = setting
+            caption.notes.append(below)
+        found[id(item)] = caption
     return found
 
 

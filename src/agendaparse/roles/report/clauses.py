@@ -13,8 +13,8 @@ from agendaparse.grammar.named_posts import GROUP, WHOM_TO_ASK, is_name
 from agendaparse.grammar.numbering import counts_on
 from agendaparse.grammar.people import is_job_title
 from agendaparse.grammar.recommending import read_lead_in
-from agendaparse.roles.report.anatomy import Section
 from agendaparse.roles.report.pieces import known_heading, stem
+from agendaparse.roles.report.sections import Section
 
 _SIGNED = regex.compile(r"sign(?:ed|ature)\s*(?:by\s*)?:", regex.IGNORECASE)
 _FEW_WORDS = 25  # of a line that names somebody
@@ -62,10 +62,12 @@ def _recommends(section: Section, piece: Block, sections: Sequence[Section]) -> 
         return True
     if piece.label is not None:
         numbered = next((one.heading for one in reversed(sections) if one.heading and one.number), own)
+        if (piece.numeral or "").startswith(f"{stem(section.number)}."):
+            return True
         if counts_on(numbered.label, piece.label) and piece.look == numbered.look:  # the next part of the report
             return False
         clause = last_clause(section)
-        if (piece.numeral or "").startswith(f"{section.number}.") or piece.label.startswith("("):
+        if piece.label.startswith("("):
             return True
         return _is_led_into(section) or (clause is not None and counts_on(clause.label, piece.label))
     if not section.items and piece.text[-1] == ":":

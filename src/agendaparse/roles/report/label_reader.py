@@ -17,8 +17,9 @@ from agendaparse.grammar.labels import (
     split_labels,
 )
 from agendaparse.grammar.people import opens_with_person
-from agendaparse.roles.report.anatomy import FRONT, Anatomy, Entry, Section
 from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, known_heading, same_text
+from agendaparse.roles.report.sections import FRONT, Entry, Section, Segments
+from agendaparse.roles.report.title_block.extent import find_extent
 
 _SHORT = 5  # letters of a label that says too little behind the title block: "Name:", "Tel:"
 _AT_END: dict[Field, int] = {"wards": 30, "portfolio_holder": 30, "classification": 30, "key_decision": 6}
@@ -32,11 +33,11 @@ class LabelReader:
     def __init__(self, flow: Flow) -> None:
         """Start at the head of a report."""
         self.flow = flow
-        self.found = Anatomy()
+        self.found = Segments()
         self.head = True
         self.section: Section | None = None
         self.told: dict[int, Entry] = {}
-        self.block_end = _block_end(flow)
+        self.block_end = find_extent(flow)[0]
 
     def _told(self, index: int, piece: Block) -> bool:
         """Take what was told before: a label of the title block, or what answers one."""
@@ -131,15 +132,3 @@ class LabelReader:
         self.found.sections.append(section)
         if section.kind not in FRONT:
             self.head = False
-
-
-def _block_end(flow: Flow) -> int:
-    """Where the last grid of the title block ends: a long line before that is of the block too."""
-    end = 0
-    for index, item in enumerate(flow):
-        if not isinstance(item, Block) or (
-            item.seat.grid != "labels" and (is_numbered(item) or known_heading(item) is not None)
-        ):
-            break
-        end = index if item.tells is not None or label_field(item.text) == "title" else end
-    return end

@@ -12,6 +12,7 @@ from agendaparse.grammar.label_words import SPOKEN, Field
 from agendaparse.grammar.labels import (
     LabelText,
     is_release_status,
+    is_status,
     label_field,
     read_answered,
     read_label,
@@ -28,7 +29,6 @@ _BACK: dict[str, Field] = {
     "contacts": "contact", "appendices": "appendices", "background_papers": "background_papers",
 }  # fmt: skip
 """Parts of a report that may be told in its title block, behind a label."""
-_FEW = 6  # words that say what a report is for
 _LONGEST_QUESTION = 25
 _LONGEST = 9  # words of a label that the vocabulary does not have
 
@@ -199,11 +199,6 @@ class _Grid:
             return None
         short = piece.words <= _LONGEST and not _is_value(text)
         return unknown or (LabelText(text.rstrip(" :"), "other", "", known=False) if short else None)
-
-
-def is_status(text: str) -> bool:
-    """Whether words behind "Purpose" say what the report is for ("For decision") and not why it was written."""
-    return len(text.split()) <= _FEW and not text.casefold().startswith("to ")
 
 
 def _by_place(cell: Sequence[Block]) -> LabelText | None:

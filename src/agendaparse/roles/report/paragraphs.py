@@ -3,25 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.roles.report.pieces import is_numbered
+from agendaparse.roles.report.structure import Paragraph
 
 _DECIMAL = regex.compile(r"\(?\d{1,3}(?:\.\d{1,3})+[a-z]?[.):]?")
 _DEEPER = 4.0  # points right of a number where its paragraph's further text stands
-
-
-@dataclass
-class Paragraph:
-    """A paragraph of the body: its number, its texts, its first piece, its points, and the blocks of all these."""
-
-    number: str | None
-    texts: list[str]
-    at: Block
-    bullets: list[str] = field(default_factory=list)
-    blocks: list[Block] = field(default_factory=list)
 
 
 def paragraphs_of(pieces: Sequence[Block]) -> list[Paragraph]:
@@ -89,7 +78,7 @@ def _belongs(piece: Block, found: Sequence[Paragraph], scheme: str | None) -> bo
         return False
     if scheme == "decimal" or found[0].number is not None:
         return True
-    at = found[-1].at
+    at = found[-1].first
     if piece.edge is None or at.edge is None or piece.lines[0].page != at.lines[-1].page:
         return False
     return piece.edge > at.edge + _DEEPER

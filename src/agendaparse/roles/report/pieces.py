@@ -12,6 +12,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.report_headings import (
     HeadingText,
     PartKind,
+    heading_kind,
     read_heading,
     split_number,
     split_run_in,
@@ -85,6 +86,12 @@ def run_in_heading(piece: Block) -> tuple[str, str] | None:
     told = piece.lead != "" and read_heading(piece.lead) is not None
     bold = (piece.lead, piece.text.removeprefix(piece.lead).strip(" :-–")) if told else None
     return split_run_in(piece.text) or bold
+
+
+def run_in_kind(piece: Block) -> PartKind | None:
+    """The kind of section whose heading runs on into a block."""
+    split = run_in_heading(piece)
+    return heading_kind(split[0]) if split is not None else None
 
 
 def rows_of(pieces: Sequence[Block]) -> Iterator[list[Block]]:

@@ -1,34 +1,110 @@
-"""Which pieces of a recommendation are its clauses, and which stand under one."""
+"""Split the recommendation sections of a report into recommendations, lead-ins and clauses."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
+from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block
+from agendaparse.document.texts import sources_of
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbering import Label, counts_on, parse_label
+from agendaparse.grammar.recommending import body_name, read_lead_in, split_lead_in
+from agendaparse.grammar.text import fold
 from agendaparse.roles.report.pieces import is_numbered, same_text
+from agendaparse.roles.report.sections import Section
+from agendaparse.roles.report.structure import Passage, RecommendationText
 
-_DEEPER = 8.0  # points a clause stands right of the one it is under
+_SUB_CLAUSE_INDENT_PT = 8.0
+_MAX_LEAD_IN_WORDS = 40
+_MAX_SUBHEADING_WORDS = 8
+_NO_RECOMMENDATION = regex.compile(r"\W*(?:none|n/a|not\s+applicable|(?:as|see)\b.{0,40}\babove)\W*", regex.IGNORECASE)
 
 
-def without_own_number(parts: list[Block]) -> list[Block]:
-    """The parts without the number of the paragraph that they stand in: "5.1 Approve …: 1. …", "1 a) That …"."""
+@dataclass
+class _Draft:
+    """The blocks addressed to one body."""
+
+    to: str | None
+    parts: list[Block] = field(default_factory=list)
+
+
+def find_recommendations(sections: Sequence[Section], decision_maker: str | None) -> list[RecommendationText]:
+    """Read every recommendation section, in printed order.
+
+    Args:
+        sections: The sections of the report.
+        decision_maker: The committee or member in the title block. A recommendation that starts with their name
+            ("That the Leader approves ...") is addressed to them.
+    """
+    drafts = [draft for section in sections if section.kind == "recommendations" for draft in _split_by_body(section)]
+    found: list[RecommendationText] = []
+    for draft in drafts:
+        parts = _without_paragraph_number([part for part in draft.parts if part.text])
+        text = " ".join(part.whole for part in parts)
+        if text and not _NO_RECOMMENDATION.fullmatch(text):
+            named = decision_maker is not None and _starts_with_name(draft.parts[0].text, decision_maker)
+            to = draft.to or (decision_maker if named else None)
+            found.append(RecommendationText(to, text, _clauses(parts), sources_of(draft.parts)))
+    return found
+
+
+def _starts_with_name(text: str, name: str) -> bool:
+    start = fold(text).removeprefix("that ").removeprefix("the ")
+    return start.startswith(f"{fold(name).removeprefix('the ')} ")
+
+
+def _split_by_body(section: Section) -> list[_Draft]:
+    """Split a section at each lead-in that addresses another body, and drop the lead-ins."""
+    addressed = (body_name(section.to) or section.to) if section.to else read_lead_in(section.words or "")
+    drafts = [_Draft(addressed or None)]
+    pieces = [piece for piece in section.pieces if piece.label or any(map(str.isalnum, piece.text))]  # no ornaments
+    for piece in pieces:
+        draft = drafts[-1]
+        body = _lead_in_body(piece, started=bool(draft.parts))
+        if not draft.parts:
+            _start(draft, piece, body, pieces)
+        elif not body:
+            draft.parts.append(piece)
+        elif body != draft.to:
+            drafts.append(_Draft(body))
+    return [draft for draft in drafts if draft.parts]
+
+
+def _lead_in_body(piece: Block, *, started: bool) -> str | None:
+    """The body that a lead-in addresses, "" if it names none, or None if the block is not a lead-in."""
+    lettered_clause = started and piece.numeral is not None and not is_numbered(piece)
+    if piece.bullet or lettered_clause or piece.words > _MAX_LEAD_IN_WORDS:
+        return None
+    return read_lead_in(piece.text)
+
+
+def _start(draft: _Draft, piece: Block, lead_in_body: str | None, pieces: Sequence[Block]) -> None:
+    """Give an empty draft its first block, without the lead-in that the block is or starts with."""
+    to, rest = split_lead_in(piece.text) if lead_in_body is None else (lead_in_body, "")
+    draft.to = draft.to or to or None
+    if lead_in_body is not None:
+        return
+    if rest == piece.text or any(counts_on(piece.label, other.label) for other in pieces):
+        draft.parts.append(piece)  # in a series of clauses, each may repeat "Members are asked to"
+    elif rest:
+        draft.parts.append(same_text(piece, rest))
+
+
+def _without_paragraph_number(parts: list[Block]) -> list[Block]:
+    """Drop a first number that counts paragraphs of the report and not clauses: "5.1 Approve: 1. ...", "1 a) That"."""
     first = parts[0] if parts else None
     if first is None or not is_numbered(first) or (first.label or "")[-1] == ")" or len(_outermost(parts)) > 1:
         return parts
     inner = parse_label(first.text)
     if inner is None or not any(counts_on(inner.raw, part.label) for part in parts[1:]):
         return [same_text(first, first.text), *parts[1:]]
-    edge = next(part.edge for part in parts[1:] if part.label)
-    return [
-        replace(first, text=first.text[inner.end :], label=inner.raw.strip(), seat=first.seat._replace(edge=edge)),
-        *parts[1:],
-    ]
+    seat = first.seat._replace(edge=next(part.edge for part in parts[1:] if part.label))
+    return [replace(first, text=first.text[inner.end :], label=inner.raw.strip(), seat=seat), *parts[1:]]
 
 
-def clauses_in(parts: Sequence[Block]) -> list[list[Block]]:
-    """The clauses of the outermost series; deeper ones belong to the clause they stand under."""
+def _clauses(parts: Sequence[Block]) -> list[Passage]:
+    """The clauses of the outermost series. A deeper clause belongs to the text of the one above it."""
     outer = _outermost(parts)
     if len(outer) == 1 and outer[0] is not parts[0]:
         return []
@@ -36,30 +112,33 @@ def clauses_in(parts: Sequence[Block]) -> list[list[Block]]:
     for part, following in zip(parts, [*parts[1:], None], strict=True):
         if any(part is one for one in outer):
             clauses.append([part])
-        elif clauses and not _is_break(part, following):
+        elif clauses and not _is_subheading(part, following):
             clauses[-1].append(part)
-    return clauses
+    return [
+        Passage(first.numeral or "", " ".join([first.text, *(p.whole for p in rest)]), sources_of([first, *rest]))
+        for first, *rest in clauses
+    ]
 
 
 def _outermost(parts: Sequence[Block]) -> list[Block]:
-    """The parts with a label of the first's kind, and no further right."""
+    """The parts that are numbered in the same way as the first numbered one and are not indented from it."""
     found: list[Block] = []
     last: Label | None = None
     for part in (part for part in parts if part.numeral is not None):
         label = parse_label(f"{part.label} x", last) or parse_label(f"{part.label}. x", last)
-        deeper = bool(found) and (part.edge or 0.0) > (found[0].edge or 0.0) + _DEEPER
-        if label is not None and not deeper and (last is None or _kind(label) == _kind(last)):
+        deeper = bool(found) and (part.edge or 0.0) > (found[0].edge or 0.0) + _SUB_CLAUSE_INDENT_PT
+        if label is not None and not deeper and (last is None or _numbering(label) == _numbering(last)):
             found.append(part)
             last = label
     return found
 
 
-def _kind(label: Label) -> str:
-    """What a label counts in: figures, decimals, capitals, letters or roman figures."""
+def _numbering(label: Label) -> str:
+    """The kind of a label, with capital letters as a kind of their own."""
     return "capital" if label.kind == "letter" and label.value.isupper() else label.kind
 
 
-def _is_break(part: Block, following: Block | None) -> bool:
-    """Whether a short line with a colon heads the clauses below it, and is no part of the one before."""
-    heads = part.numeral is None and part.words <= 8 and part.text.endswith(":")
-    return heads and following is not None and following.numeral is not None
+def _is_subheading(part: Block, following: Block | None) -> bool:
+    """Whether a short line with a colon introduces the clauses below it."""
+    short = part.numeral is None and part.words <= _MAX_SUBHEADING_WORDS and part.text.endswith(":")
+    return short and following is not None and following.numeral is not None

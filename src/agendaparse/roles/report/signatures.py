@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from typing import NamedTuple
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
@@ -14,6 +13,7 @@ from agendaparse.grammar.named_posts import has_job, is_name, named
 from agendaparse.grammar.people import is_job_title, opens_with_person
 from agendaparse.grammar.report_headings import heading_kind
 from agendaparse.roles.report.pieces import Flow, is_heading, kind_headed, rows_of
+from agendaparse.roles.report.structure import Signature
 
 _TO_SIGN_ON = regex.compile(r"(?:signed|signature)?[\s:]*(?:(?:[._]\s*){6,}|(?:…\s*){2,}\.*\s*)", regex.IGNORECASE)
 _SIGNED = regex.compile(r"(?:signed(?:\s+by)?|signature)\s*:?\s*(?:\.{3,}|_{3,}|…+)?\s*(?P<who>.*)", regex.IGNORECASE)
@@ -22,15 +22,7 @@ _BELOW = 3  # lines of an address, or a day, that may stand below a signature
 _TITLE_BLOCK = 30  # pieces at the head of a report that may be of its title block
 
 
-class Signed(NamedTuple):
-    """Who signed, with name or office or both, and where it stands."""
-
-    name: str | None
-    role: str | None
-    pieces: Sequence[Block]
-
-
-def take_signatures(flow: Flow) -> list[Signed]:
+def take_signatures(flow: Flow) -> list[Signature]:
     """Take the names and offices that close a report out of its flow; only its back matter may follow them."""
     lines = [item for item in flow if isinstance(item, Block) and _TO_SIGN_ON.fullmatch(item.sources[0].text)]
     found, used = list(_on_lines(flow, lines)), lines
@@ -44,22 +36,22 @@ def take_signatures(flow: Flow) -> list[Signed]:
     return found
 
 
-def _on_lines(flow: Flow, lines: Sequence[Block]) -> Iterator[Signed]:
+def _on_lines(flow: Flow, lines: Sequence[Block]) -> Iterator[Signature]:
     """Those named below a dotted line to sign on, by name, by office or by both."""
     for line in lines:
         index = next(i for i, item in enumerate(flow) if item is line)
         below = [item for item in flow[index + 1 : index + 3] if isinstance(item, Block)]
         if below and (both := _name_and_role(below[0])) is not None:
-            yield Signed(*both, below[:1])
+            yield Signature(*both, below[:1])
             continue
         name = below.pop(0) if below and _is_name(below[0]) else None
         role = below[0] if below and _is_role(below[0]) and not is_heading(below[0]) else None
         pieces = [piece for piece in (name, role) if piece is not None]
         if pieces:
-            yield Signed(name.text if name else None, role.text if role else None, pieces)
+            yield Signature(name.text if name else None, role.text if role else None, pieces)
 
 
-def _at_end(flow: Flow) -> tuple[list[Signed], list[Block]]:
+def _at_end(flow: Flow) -> tuple[list[Signature], list[Block]]:
     """Those named where the text of a report ends, and the lines around their names."""
     rows = list(rows_of([item for item in flow[-_LAST:] if isinstance(item, Block)]))
     ends = [index for index, row in enumerate(rows) if index and _opens_back_matter(row[0])]
@@ -78,27 +70,27 @@ def _at_end(flow: Flow) -> tuple[list[Signed], list[Block]]:
         last = rows[end - 1]
         above = heading_kind(rows[end - 2][-1].text) if end > 1 else None
         if len(last) == 1 and above != "contacts" and _is_role(last[0]) and _says_author_again(last[0], flow):
-            return [Signed(None, last[0].text, last)], []
+            return [Signature(None, last[0].text, last)], []
     return [], []
 
 
-def _signed(rows: Sequence[Sequence[Block]]) -> tuple[list[Signed], int]:
+def _signed(rows: Sequence[Sequence[Block]]) -> tuple[list[Signature], int]:
     """The signatures that rows end in, and where they begin: offices below their names, or both in one paragraph."""
-    found: list[Signed] = []
+    found: list[Signature] = []
     index = len(rows)
     while index:
         row, above = rows[index - 1], rows[index - 2] if index > 1 else []
         if len(row) == len(above) and all(_is_name(a) and _is_role(b) for a, b in zip(above, row, strict=True)):
-            found[:0] = [Signed(a.text, b.text.rstrip("."), (a, b)) for a, b in zip(above, row, strict=True)]
+            found[:0] = [Signature(a.text, b.text.rstrip("."), (a, b)) for a, b in zip(above, row, strict=True)]
             index -= 2
         elif len(row) == 1 and (both := _name_and_role(row[0])) is not None:
-            found.insert(0, Signed(*both, row))
+            found.insert(0, Signature(*both, row))
             index -= 1
         else:
             break
     last = rows[-1] if rows else []
     if not found and len(last) == 1 and not last[0].label and last[0].words <= 5 and opens_with_person(last[0].text):
-        return [Signed(last[0].text, None, last)], len(rows) - 1  # a member under their report
+        return [Signature(last[0].text, None, last)], len(rows) - 1  # a member under their report
     return found, index
 
 

@@ -2,21 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable
 from dataclasses import replace
 
-from agendaparse.document import Block, Item, Role, Seat, Table
+from agendaparse.document import Block, Role, Seat, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.contacts import find_emails, find_telephones
 from agendaparse.grammar.labels import is_generic_title, read_label
 from agendaparse.grammar.named_posts import opens_contact
 from agendaparse.grammar.numbering import counts_on
-from agendaparse.grammar.report_headings import heads_case_part, read_heading
+from agendaparse.grammar.report_headings import opens_report_text, read_heading
 from agendaparse.grammar.text import fold
-from agendaparse.roles.report.anatomy import Anatomy, Section, SectionKind, set_levels
-from agendaparse.roles.report.captions import settings_of
+from agendaparse.grammar.title_lines import read_item_value
 from agendaparse.roles.report.clauses import closes_recommendations, last_clause, stays_in
-from agendaparse.roles.report.flow import flow_of
 from agendaparse.roles.report.label_reader import LabelReader
 from agendaparse.roles.report.lists import entries_in, listed_in
 from agendaparse.roles.report.pieces import (
@@ -30,8 +28,8 @@ from agendaparse.roles.report.pieces import (
     run_in_heading,
     same_text,
 )
-from agendaparse.roles.report.signatures import take_signatures
-from agendaparse.roles.report.titles import item_in, may_title, titles
+from agendaparse.roles.report.sections import FRONT, Section, SectionKind, Segments, set_levels
+from agendaparse.roles.report.title_block.unlabelled import is_likely_title, may_be_title
 
 _SUPPORTS = regex.compile(
     r"(?:this|the)\s+report\s+supports\s+(?:the\s+)?(?:council'?s?\s+)?(?:key\s+)?(?:aims?|priorit(?:y|ies)|objectives?|promises?)"
@@ -46,17 +44,7 @@ _TALLEST = 14  # pieces of a letterhead
 _FOOT = 16  # pieces at the end among which those to ask may stand
 
 
-def read_report(items: Sequence[Item]) -> Anatomy:
-    """Say what each block of a report is, and cut it into its parts."""
-    flow = flow_of(items)
-    settings = settings_of(flow)
-    signatures = take_signatures(flow)
-    captions = {id(setting.titled) for setting in settings.values() if setting.own}
-    anatomy = _walk([item for item in flow if id(item) not in captions])
-    return replace(anatomy, signatures=signatures, flow=flow, settings=settings)
-
-
-def _walk(flow: Flow) -> Anatomy:
+def segment(flow: Flow) -> Segments:
     """Cut the flow of a report into labels, loose lines of the title block, and sections."""
     walker = _Walker(flow)
     page: int | None = None
@@ -214,12 +202,26 @@ class _Walker(LabelReader):
             return False
         number, words = heading_words(piece)
         free = number is None or self._numbers_item(index, piece)
-        if says is None and self.head and free and (index < self.block_end or self._maybe_title(piece)):
+        if says is not None and self._names_subject(index, says.kind):
+            says = None
+        if (
+            says is None
+            and self.head
+            and ((index < self.block_end and not self.found.sections) or (free and self._maybe_title(piece)))
+        ):
             self.found.loose.append(piece)
             return True
         kind: SectionKind = "body" if says is None else says.kind
         self._open(Section(kind, piece, number, words, says.to if says else None))
         return True
+
+    def _names_subject(self, index: int, kind: SectionKind) -> bool:
+        """Whether what reads like a section heading is the title: "Financial Implications of the Pay Award"."""
+        if kind in FRONT or kind in _LISTS or self.found.sections:
+            return False
+        below = self.flow[index + 1] if index + 1 < len(self.flow) else None
+        no_text_below = isinstance(below, Table) or (below is not None and is_heading(below))
+        return index < self.block_end or (no_text_below and not self._has_title())
 
     def _numbers_item(self, index: int, piece: Block) -> bool:
         """Whether the number before a heading is that of the agenda's item: the report's begin with 1 below it."""
@@ -230,13 +232,15 @@ class _Walker(LabelReader):
     def _maybe_title(self, piece: Block) -> bool:
         if not self.found.sections and not self.found.labels:
             return True
-        if heads_case_part(piece.text):
+        if opens_report_text(piece.text):
             return False
-        if not self.found.sections and not may_title(piece):  # the day, the council, whose report it is
+        if not self.found.sections and not may_be_title(piece):  # the day, the council, whose report it is
             return True
-        if any(entry.kind == "title" and not item_in(entry.value) for entry in self.found.labels):
-            return False
-        return not self.found.sections and not any(map(titles, self.found.loose))
+        return not self.found.sections and not self._has_title()
+
+    def _has_title(self) -> bool:
+        labelled = any(entry.kind == "title" and not read_item_value(entry.value) for entry in self.found.labels)
+        return labelled or any(map(is_likely_title, self.found.loose))
 
     def _split(self, piece: Block) -> tuple[str, str] | None:
         """Heading and rest of a piece whose heading runs on, where something shows that it is one."""

@@ -9,9 +9,7 @@ from typing import Literal
 from agendaparse.document import Block, Table
 from agendaparse.grammar.label_words import Field
 from agendaparse.grammar.report_headings import PartKind
-from agendaparse.roles.report.captions import Setting
-from agendaparse.roles.report.pieces import Flow, is_numbered, stem
-from agendaparse.roles.report.signatures import Signed
+from agendaparse.roles.report.pieces import is_numbered, stem
 
 SectionKind = PartKind | Literal["body", "supports"]
 
@@ -72,7 +70,7 @@ class Section:
 
 
 @dataclass
-class Anatomy:
+class Segments:
     """What a report is made of, in printed order.
 
     Attributes:
@@ -81,9 +79,6 @@ class Anatomy:
         sections: Its headings with what stands under each.
         release: The line that says who may read it, or None.
         footnotes: Its footnotes.
-        signatures: Who signed it.
-        flow: All its pieces and tables but the signatures.
-        settings: The title and notes of each table, by the table's identity.
     """
 
     labels: list[Entry] = field(default_factory=list)
@@ -91,9 +86,11 @@ class Anatomy:
     sections: list[Section] = field(default_factory=list)
     release: Block | None = None
     footnotes: list[Block] = field(default_factory=list)
-    signatures: list[Signed] = field(default_factory=list)
-    flow: Flow = field(default_factory=list)
-    settings: dict[int, Setting] = field(default_factory=dict)
+
+    @property
+    def head_labels(self) -> list[Entry]:
+        """The labels of the title block, without those at the end of the report."""
+        return [entry for entry in self.labels if not entry.back]
 
 
 def set_levels(sections: Sequence[Section]) -> None:

@@ -1,0 +1,92 @@
+"""The entry points of the package: from the items of a paper to its structure."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.document import Item, Table
+from agendaparse.roles.report.body import body_parts
+from agendaparse.roles.report.captions import find_captions
+from agendaparse.roles.report.flow import flow_of
+from agendaparse.roles.report.grids import is_data_table, lists_implications
+from agendaparse.roles.report.implications import equality_rows, find_implications, is_equality_form
+from agendaparse.roles.report.paper_lists import find_appendices, find_background_papers
+from agendaparse.roles.report.paragraphs import text_of
+from agendaparse.roles.report.people import closing_lines, contact_lines
+from agendaparse.roles.report.pieces import Flow
+from agendaparse.roles.report.recommendations import find_recommendations
+from agendaparse.roles.report.sections import Section
+from agendaparse.roles.report.signatures import take_signatures
+from agendaparse.roles.report.structure import Caption, DataTable, ReportStructure
+from agendaparse.roles.report.title_block.fields import read_fields, unused_lines
+from agendaparse.roles.report.title_block.readings import choose_reading
+from agendaparse.roles.report.walk import segment
+
+_LISTING_SECTIONS = ("appendices", "background_papers", "contacts")  # their tables fill fields of their own
+
+
+def label_report(
+    items: Sequence[Item], running_heads: Sequence[str] = (), listed_title: str | None = None
+) -> ReportStructure:
+    """Find the title block, sections, recommendations and lists of one report.
+
+    Args:
+        items: Its blocks and tables in reading order.
+        running_heads: The headers and footers of its first page, which may name the committee and the date.
+        listed_title: Its title in the bookmarks or on the agenda. It helps to choose between printed lines.
+    """
+    flow, title_contest = choose_reading(flow_of(items), listed_title)
+    captions = find_captions(flow)
+    signatures = take_signatures(flow)
+    explicit = {id(caption.title) for caption in captions.values() if caption.explicit}
+    segments = segment([item for item in flow if id(item) not in explicit])
+    sections = segments.sections
+    title_block = read_fields(segments, running_heads, listed_title)
+    appendices, not_appendices = find_appendices(segments.labels, sections)
+    background_papers, not_papers = find_background_papers(segments.labels, sections)
+    tables = _data_tables(flow, sections, captions)
+    table_notes = [note for _, caption in tables if caption for note in caption.notes]
+    return ReportStructure(
+        title_block=title_block,
+        title_contest=title_contest,
+        summary=_first_text(sections, "summary"),
+        supports=(_first_text(sections, "supports") or "").rstrip(". ") or None,
+        purpose=_first_text(sections, "purpose") or title_block.purpose,
+        reason=_first_text(sections, "reason"),
+        recommendations=find_recommendations(sections, title_block.committee),
+        parts=body_parts(segments, unused_lines(segments, title_block), [*not_appendices, *not_papers], table_notes),
+        implications=find_implications(sections),
+        equality=equality_rows(flow),
+        appendices=appendices,
+        background_papers=background_papers,
+        contacts=contact_lines(segments),
+        closing_lines=closing_lines(sections),
+        signatures=signatures,
+        tables=tables,
+    )
+
+
+def label_tables(items: Sequence[Item]) -> list[DataTable]:
+    """Find the data tables, with their captions, of a paper that is not a report itself, such as an appendix."""
+    if not any(isinstance(item, Table) for item in items):
+        return []
+    flow = flow_of(items)
+    return _data_tables(flow, [], find_captions(flow))
+
+
+def _data_tables(flow: Flow, sections: Sequence[Section], captions: dict[int, Caption]) -> list[DataTable]:
+    listed = {id(item) for section in sections if section.kind in _LISTING_SECTIONS for item in section.items}
+    return [
+        DataTable(item, captions.get(id(item)))
+        for item in flow
+        if isinstance(item, Table)
+        and id(item) not in listed
+        and is_data_table(item)
+        and not (is_equality_form(item) or lists_implications(item))
+    ]
+
+
+def _first_text(sections: Sequence[Section], kind: str) -> str | None:
+    """The text of the first section of a kind that has any."""
+    texts = (text_of(section.pieces) for section in sections if section.kind == kind)
+    return next(filter(None, texts), None)

@@ -1,0 +1,175 @@
+"""The result of labelling a report. Every value keeps the blocks or cells it was read from, for citation."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from agendaparse.document import Block, Cell, Table
+
+_FEW = 2  # labels or headings that are evidence of a report
+
+
+class Passage(NamedTuple):
+    """Text with the label printed before it: a clause and its letter, an implication and its heading."""
+
+    label: str
+    text: str
+    sources: Sequence[Block | Cell]
+
+
+class TextLine(NamedTuple):
+    """A line that may name a person; `kind` is "name", "role", "telephone" or "email" if a label says so."""
+
+    text: str
+    sources: Sequence[Block]
+    kind: str | None = None
+
+
+class Signature(NamedTuple):
+    """The name or office of someone who signed the report, or both."""
+
+    name: str | None
+    role: str | None
+    pieces: Sequence[Block]
+
+
+class ListedPaper(NamedTuple):
+    """A background paper."""
+
+    title: str
+    url: str | None
+    sources: Sequence[Block]
+
+
+class EqualityRow(NamedTuple):
+    """A question of the equality form with its answer."""
+
+    question: str
+    answer: str | None
+    explanation: str | None
+    sources: Sequence[Cell]
+
+
+class RecommendationText(NamedTuple):
+    """A recommendation without its lead-in, and the body it is addressed to."""
+
+    to: str | None
+    text: str
+    clauses: Sequence[Passage]
+    sources: Sequence[Block]
+
+
+@dataclass
+class Paragraph:
+    """A paragraph of the body; `first` is its first block and `blocks` are the sources of its text and bullets."""
+
+    number: str | None
+    texts: list[str]
+    first: Block
+    bullets: list[str] = field(default_factory=list)
+    blocks: list[Block] = field(default_factory=list)
+
+
+class BodyPart(NamedTuple):
+    """A heading of the body with its paragraphs."""
+
+    number: str | None
+    heading: str | None
+    level: int
+    paragraphs: Sequence[Paragraph]
+    sources: Sequence[Block]
+
+
+@dataclass
+class Caption:
+    """The title and notes of a table; `explicit` is false if the title is only the nearest heading."""
+
+    title: Block | None
+    explicit: bool = False
+    notes: list[Block] = field(default_factory=list)
+
+
+class DataTable(NamedTuple):
+    """A table that holds data, as opposed to one used for page layout."""
+
+    table: Table
+    caption: Caption | None = None
+
+
+@dataclass(frozen=True)
+class TitleBlock:
+    """The fields of the title block, named as in `models.Report`; None where the report does not print one.
+
+    Attributes:
+        site: The address of a planning application, which names a report that has no title.
+        also_considered: Lines that name other bodies and their meeting dates.
+        portfolio_holders: Lines that name the responsible members.
+    """
+
+    title: str | None = None
+    site: str | None = None
+    reference: str | None = None
+    committee: str | None = None
+    date: dt.date | None = None
+    agenda_item: str | None = None
+    author: str | None = None
+    status: str | None = None
+    purpose: str | None = None
+    classification: str | None = None
+    key_decision: bool | None = None
+    wards: str | None = None
+    header: dict[str, str] = field(default_factory=dict)
+    also_considered: Sequence[TextLine] = ()
+    portfolio_holders: Sequence[TextLine] = ()
+
+
+class Contest(NamedTuple):
+    """The outcome of comparing readings: the winner, the best one that differs from it, and the winner's lead."""
+
+    winner: str
+    runner_up: str | None = None
+    margin: float | None = None
+
+
+@dataclass(frozen=True)
+class ReportStructure:
+    """Everything that is needed to build a `models.Report`.
+
+    Attributes:
+        title_contest: Which reading of the title block was chosen.
+        contacts: Groups of lines that name contact officers; each group is read on its own.
+        closing_lines: The last paragraphs, which may say in a sentence whom to ask.
+        tables: The data tables that no other field holds.
+    """
+
+    title_block: TitleBlock
+    title_contest: Contest
+    summary: str | None
+    supports: str | None
+    purpose: str | None
+    reason: str | None
+    recommendations: Sequence[RecommendationText]
+    parts: Sequence[BodyPart]
+    implications: Sequence[Passage]
+    equality: Sequence[EqualityRow]
+    appendices: Sequence[str]
+    background_papers: Sequence[ListedPaper]
+    contacts: Sequence[Sequence[TextLine]]
+    closing_lines: Sequence[TextLine]
+    signatures: Sequence[Signature]
+    tables: Sequence[DataTable]
+
+    @property
+    def evidence(self) -> float:
+        """How many of the usual parts of a report were found, from 0 to 1."""
+        signed_prose = bool(self.signatures) and sum(part.heading is not None for part in self.parts) >= _FEW
+        has_form = len(self.title_block.header) >= _FEW or signed_prose
+        others = (
+            self.recommendations or self.tables,
+            self.contacts or self.title_block.author,
+            self.background_papers,
+        )
+        return (2 * has_form + sum(map(bool, others))) / 5

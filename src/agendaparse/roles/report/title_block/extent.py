@@ -1,0 +1,96 @@
+"""Find where the title block of a report ends."""
+
+from __future__ import annotations
+
+from agendaparse.document import Block, Table
+from agendaparse.grammar.columns import FIGURE
+from agendaparse.grammar.labels import label_field, read_label
+from agendaparse.grammar.report_headings import opens_report_text
+from agendaparse.grammar.title_lines import line_kind
+from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, kind_headed, run_in_kind
+
+MAX_BLOCKS = 70
+_MAX_TRAILING_LINES = 4  # after the last label, date or committee
+_MAX_GRID_ROWS = 16
+_MAX_HEADED_GRID_ROWS = 4  # if all its labels are in one row
+_LABEL_LOOKAHEAD = 5  # blocks
+_PROSE_WORDS = 25
+_SENTENCE_WORDS = 12
+_VALUE_INDENT_PT = 50.0  # from the left margin to a column of values, at least
+_FIRST_NUMBERS = frozenset(("1", "1.0", "1.00", "1.1", "1.01", "A"))
+_OPENING_SECTIONS = frozenset(("summary", "purpose", "recommendations", "reason", "contents"))
+_MAIN_FIELDS = frozenset(("title", "committee", "date", "author"))
+
+
+def find_extent(flow: Flow) -> tuple[int, int]:
+    """Count the items at the start of a report that belong to its title block.
+
+    Returns:
+        How many certainly do (up to the last label, value, date or committee), and how many may.
+    """
+    margin = min((item.left for item in flow[:MAX_BLOCKS] if isinstance(item, Block)), default=0.0)
+    title_label = next((i for i, item in enumerate(flow[:MAX_BLOCKS]) if _label_field(item) == "title"), 0)
+    certain = end = 0
+    for index, item in enumerate(flow[:MAX_BLOCKS]):
+        if isinstance(item, Table):
+            if not _holds_labels(item):
+                break
+        elif _is_section_heading(flow, index) or (index >= title_label and _starts_body(flow, index, margin)):
+            above = flow[index - 1]
+            end -= end > certain and isinstance(above, Block) and is_heading(above) and not is_heading(item)
+            break
+        end = index + 1
+        if isinstance(item, Table) or _is_typical(item) or (item.seat.aside and certain == index):
+            certain = end
+    return certain, min(end, certain + _MAX_TRAILING_LINES)
+
+
+def _is_typical(piece: Block) -> bool:
+    """Whether a block is something that only a title block holds."""
+    if piece.tells is not None or piece.answers is not None:
+        return True
+    return line_kind(piece.text) in ("meeting", "date", "council") or _label_field(piece) in _MAIN_FIELDS
+
+
+def _label_field(item: Block | Table) -> str | None:
+    """The field of the label that a block is or starts with."""
+    label = read_label(item.text) if isinstance(item, Block) and not item.label else None
+    return label.field if label is not None and (label.marked or not label.value) else None
+
+
+def _holds_labels(table: Table) -> bool:
+    """Whether a table that looked like data may be a grid of labels."""
+    if len(table.rows) > _MAX_GRID_ROWS or any("£" in c.text and FIGURE.fullmatch(c.text) for c in table.cells):
+        return False
+    rows = [cell.row for cell in table.cells if cell.blocks and label_field(cell.blocks[0].text) not in (None, "other")]
+    return len(set(rows)) > 1 or (len(rows) > 1 and len(table.rows) <= _MAX_HEADED_GRID_ROWS)
+
+
+def _is_section_heading(flow: Flow, index: int) -> bool:
+    """Whether a block is a heading that a report's text starts with, or its first numbered heading."""
+    piece, below = flow[index], flow[index + 1] if index + 1 < len(flow) else None
+    assert isinstance(piece, Block)
+    if piece.seat.aside or piece.answers is not None or piece.tells is not None:
+        return False
+    if (kind_headed(piece) or run_in_kind(piece)) in _OPENING_SECTIONS:
+        return True
+    if not is_heading(piece) or (isinstance(below, Block) and below.seat.aside):
+        return False
+    return piece.numeral in _FIRST_NUMBERS or opens_report_text(piece.text) or kind_headed(piece) == "contacts"
+
+
+def _starts_body(flow: Flow, index: int, margin: float) -> bool:
+    """Whether a block is the first numbered paragraph, bullet or sentence of the body."""
+    piece, above = flow[index], flow[index - 1] if index else None
+    assert isinstance(piece, Block)
+    if not piece.text or piece.seat.aside or piece.answers is not None or piece.tells is not None:
+        return False
+    at_margin = piece.left < margin + _VALUE_INDENT_PT
+    if is_numbered(piece):  # an address may start with a number
+        following = flow[index + 1 : index + 1 + _LABEL_LOOKAHEAD]
+        return (piece.numeral in _FIRST_NUMBERS and at_margin) or _MAIN_FIELDS.isdisjoint(map(_label_field, following))
+    if above is not None and _label_field(above) == "title" and label_field(above.text):
+        return False
+    sentence = piece.words > _SENTENCE_WORDS and piece.text.endswith(".")
+    prose = not piece.set_apart and (sentence or piece.words > _PROSE_WORDS)
+    return at_margin and (prose or piece.bullet)

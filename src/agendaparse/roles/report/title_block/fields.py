@@ -1,0 +1,321 @@
+"""Read the fields of a title block from its labelled values and unlabelled lines."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from agendaparse.document import Block, Role
+from agendaparse.document.texts import sources_of
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.addressed import EDGE, NONE, addressed, body_and_date, is_date_line
+from agendaparse.grammar.dates import parse_date
+from agendaparse.grammar.label_words import Field
+from agendaparse.grammar.labels import is_release_status, is_status, read_key_decision, states_key_decision, ticked
+from agendaparse.grammar.member_reports import read_member_heading
+from agendaparse.grammar.pages import item_stamp
+from agendaparse.grammar.people import opens_with_person
+from agendaparse.grammar.references import find_reference
+from agendaparse.grammar.text import fold
+from agendaparse.grammar.title_lines import (
+    line_kind,
+    meeting_in_title,
+    names_portfolio_holder,
+    read_decision_maker,
+    read_item_value,
+    read_meeting_line,
+    read_paper_number,
+    split_item_prefix,
+    split_subject,
+)
+from agendaparse.roles.report.sections import Entry, Section, Segments
+from agendaparse.roles.report.structure import TextLine, TitleBlock
+from agendaparse.roles.report.title_block.unlabelled import choose_lines, full_title
+
+_DOTTED_DATE = regex.compile(r"\b(\d{1,2})\.(\d{1,2})\.(\d\d)\b")  # "4.5.31" is a date only after a date's label
+_DATE_OF_BODY = regex.compile(  # "Scrutiny Panel meeting date"
+    r".+?(?:committee|cabinet|council|board|panel|executive|forum)\s+(?:meeting\s+)?date(?:\s+\d{4}/\d\d(?:\d\d)?)?",
+    regex.IGNORECASE,
+)
+_NAMES_MEETING = regex.compile(r"committee|meeting|decision", regex.IGNORECASE)
+_SIGNATURE_LINES = 6
+_WRITING_DATE_LABELS = frozenset(("date of report", "dated", "date written"))
+_SITE_LABELS = frozenset(
+    ("site", "site address", "location", "address", "address of site", "site location", "application site")
+)
+
+
+@dataclass(frozen=True)
+class Identity:
+    """The three fields that identify a report, and the unlabelled lines they were read from."""
+
+    title: str | None
+    committee: str | None
+    date: dt.date | None
+    title_blocks: Sequence[Block] = ()
+    lines: Sequence[Block] = ()
+
+
+def read_identity(segments: Segments, listed_title: str | None) -> Identity:
+    """Read the title, committee and date: from their labels if they have any, otherwise from unlabelled lines."""
+    labels, loose = segments.head_labels, segments.loose
+    entry = next((e for e in labels if e.kind == "title" and e.value and not read_item_value(e.value)), None)
+    committee, date = _labelled_meeting([e for e in labels if not _names_later_body(e)])
+    choice = choose_lines(
+        loose, need_title=entry is None, committee=committee, listed_title=listed_title, has_site=bool(_site(labels))
+    )
+    title, title_blocks = (entry.value, entry.pieces) if entry else (None, [])
+    if choice.title is not None:
+        title, title_blocks = full_title(choice.title, loose)
+    if choice.meeting is not None:
+        committee, line_date = read_meeting_line(choice.meeting.text)
+        date = date or line_date
+    date = date or _unlabelled_date(loose, committee)
+    later_committee, later_date = _labelled_meeting(labels)
+    committee, date = committee or later_committee, date or later_date or _writing_date(labels)
+    for author in (addressed(e.value) for e in labels if e.kind == "author"):  # "Report of the Clerk to Cabinet"
+        committee, date = committee or author.committee, date or author.date
+        title = title or split_subject(author.author)[1]
+    lines = [line for line in (*title_blocks, choice.meeting) if line is not None]
+    return Identity(title, committee, date, title_blocks, lines)
+
+
+def read_fields(segments: Segments, running_heads: Sequence[str], listed_title: str | None) -> TitleBlock:
+    """Read all fields of the title block, with those that a report prints at its end or in a running head."""
+    labels = segments.head_labels
+    identity = _with_fallbacks(read_identity(segments, listed_title), segments, running_heads)
+    for block in identity.title_blocks:
+        block.take(Role("title", "follows its label") if block.answers else Role("title", "is set as the title"))
+    prefix, title = split_item_prefix(identity.title or "")
+    item, item_title = split_item_prefix(f"item {_first(labels, 'agenda_item')}")  # "Agenda item 7: Skate park"
+    status, release = _status(labels, identity.committee)
+    block = TitleBlock(
+        title=(item_title if item and not prefix else title) or None,
+        site=_site(labels),
+        reference=_reference(segments),
+        committee=identity.committee,
+        date=identity.date,
+        agenda_item=prefix or item or _agenda_item(segments, identity),
+        author=_author(segments, identity.title),
+        status=status,
+        purpose=max((entry.value for entry in labels if entry.kind == "purpose"), key=len, default="") or None,
+        classification=_classification(segments, release),
+        key_decision=_key_decision(segments),
+        wards=(_first(segments.labels, "wards") or "").rstrip(";") or None,
+        header=_header(labels),
+        also_considered=list(_also_considered(labels)),
+        portfolio_holders=list(_portfolio_holders(segments)),
+    )
+    return _as_member_report(block, segments)
+
+
+def unused_lines(segments: Segments, block: TitleBlock) -> list[Block]:
+    """The unlabelled lines of the title block that no field holds."""
+    return [line for line in segments.loose if not _is_used(line, block)]
+
+
+def _is_used(line: Block, block: TitleBlock) -> bool:
+    text = line.text
+    if line.is_a("title") or text == block.title or (block.author is not None and block.author in text):
+        return True
+    if line_kind(text) in ("council", "form", "release") or is_date_line(text) or item_stamp(text):
+        return True
+    if block.reference is not None and block.reference in line.whole and line.words <= 4:
+        return True
+    committee = (block.committee or "").casefold()
+    return bool(committee) and committee in text.casefold() and len(text) < len(committee) + 60
+
+
+def _names_later_body(entry: Entry) -> bool:
+    """Whether a label names who decides in the end, which need not be the committee that the report goes to."""
+    return entry.kind == "committee" and fold(entry.label).startswith("final")
+
+
+def _labelled_meeting(labels: Sequence[Entry]) -> tuple[str | None, dt.date | None]:
+    """The committee and the date, each from the first label that gives it."""
+    committee: str | None = None
+    date: dt.date | None = None
+    for entry in labels:
+        value = _DOTTED_DATE.sub(r"\1/\2/\3", entry.value)
+        day = body_and_date(value)[1]
+        if entry.kind == "committee":
+            committee, date = committee or read_decision_maker(value), date or day
+        elif entry.kind == "date" or (entry.kind == "other" and _DATE_OF_BODY.fullmatch(entry.label)):
+            named = read_meeting_line(value)[0] if _NAMES_MEETING.search(entry.label) else None
+            committee, date = committee or named, date or day
+        elif _may_address_body(entry) and line_kind(value) == "meeting":
+            committee, date = committee or read_meeting_line(value)[0], date or day
+    return committee, date
+
+
+def _may_address_body(entry: Entry) -> bool:
+    """Whether a label that usually has another value may name the committee: "Report for: Cabinet"."""
+    label = fold(entry.label)
+    return entry.kind == "status" or label == "report" or label.endswith("executive report of the")
+
+
+def _unlabelled_date(lines: Sequence[Block], committee: str | None) -> dt.date | None:
+    """The date on a line of its own, or after the name of the committee."""
+    for line in lines:
+        body, date = read_meeting_line(line.text)
+        if date is not None and (body is None or fold(body) == fold(committee or "")):
+            return date
+    return None
+
+
+def _writing_date(labels: Sequence[Entry]) -> dt.date | None:
+    return next((parse_date(entry.value) for entry in labels if fold(entry.label) in _WRITING_DATE_LABELS), None)
+
+
+def _with_fallbacks(identity: Identity, segments: Segments, running_heads: Sequence[str]) -> Identity:
+    """Fill a missing committee or date from the end of the report, its title or its running heads."""
+    at_end = [entry for entry in segments.labels if entry.back and entry.kind == "date"]
+    date = identity.date or _labelled_meeting(at_end)[1] or _signing_date(segments.sections)
+    committee = identity.committee
+    if committee is None and date is None:
+        titles = (meeting_in_title(line.text) for line in segments.loose if line.may_be("heading"))
+        committee, date = next(filter(None, titles), (None, None))
+    if committee is None:
+        meetings = [read_meeting_line(text) for text in running_heads]
+        head_committee = next((body for body, _ in meetings if body), None)
+        head_date = next((day for _, day in meetings if day), None)
+        if head_committee is not None and date in (None, head_date):  # a date alone may be the date of printing
+            committee, date = head_committee, head_date
+    return replace(identity, committee=committee, date=date)
+
+
+def _signing_date(sections: Sequence[Section]) -> dt.date | None:
+    """The date on a line of its own at the end, where a decision is signed."""
+    last = sections[-1].pieces[-_SIGNATURE_LINES:] if sections else []
+    dates = {parse_date(piece.text) for piece in last if is_date_line(piece.text)}
+    return dates.pop() if len(dates) == 1 else None
+
+
+def _as_member_report(block: TitleBlock, segments: Segments) -> TitleBlock:
+    """Complete the fields of a councillor's written report, whose heading names its author and the meeting."""
+    if any(entry.kind not in ("author", "date") for entry in segments.head_labels):
+        return block
+    texts = [*(entry.at.text for entry in segments.head_labels), *(line.text for line in segments.loose)]
+    member = read_member_heading(texts)
+    if member is None:
+        return block
+    has_subject = block.title not in (None, member.title) and line_kind(block.title or "") == "subject"
+    return replace(
+        block,
+        title=block.title if has_subject else member.title,
+        author=member.author or block.author,
+        committee=block.committee or member.committee,
+        date=block.date or member.date,
+    )
+
+
+def _first(labels: Sequence[Entry], kind: Field) -> str | None:
+    """The first value of a kind that is not "None" or "N/A"."""
+    values = (ticked(entry.value) or entry.value for entry in labels if entry.kind == kind)
+    return next((value for value in values if fold(value).strip(EDGE) not in NONE), None)
+
+
+def _printed_lines(blocks: Sequence[Block]) -> list[str]:
+    return [text for block in blocks for text in ([line.text for line in block.lines] or [block.text])]
+
+
+def _reference(segments: Segments) -> str | None:
+    in_key_decision = (find_reference(entry.value) for entry in segments.labels if entry.kind == "key_decision")
+    in_lines = (find_reference(line.whole) for line in segments.loose)
+    paper_numbers = map(read_paper_number, _printed_lines(segments.loose))
+    found = (_first(segments.head_labels, "reference"), *in_key_decision, *in_lines, *paper_numbers)
+    return next(filter(None, found), None)
+
+
+def _item_value(labels: Sequence[Entry]) -> tuple[str, str] | None:
+    """The number and release status after the label "Item", which otherwise gives the title."""
+    return next(filter(None, (read_item_value(entry.value) for entry in labels if entry.kind == "title")), None)
+
+
+def _agenda_item(segments: Segments, identity: Identity) -> str | None:
+    labelled = _item_value(segments.head_labels)
+    before_title = (block.numeral for block in identity.title_blocks[:1] if not block.answers)
+    stamps = map(item_stamp, _printed_lines(segments.loose))
+    found = (labelled[0] if labelled else _first(segments.head_labels, "agenda_item"), *before_title, *stamps)
+    return next(filter(None, found), None)
+
+
+def _author(segments: Segments, title: str | None) -> str | None:
+    labels = segments.head_labels
+    authors = [entry for entry in labels if not (_may_address_body(entry) and line_kind(entry.value) == "meeting")]
+    value = _first(authors, "author") or _first(labels, "report_author")
+    if value is not None:
+        author, subject = split_subject(addressed(value).author)
+        return author if subject == title else addressed(value).author
+    people = (line.text for line in segments.loose if not labels and opens_with_person(line.text))
+    posts = (line.text for line in segments.loose if line_kind(line.text) == "post" and not line.is_a("title"))
+    return next(people, None) or next((post for post in posts if not names_portfolio_holder(post)), None)
+
+
+def _status(labels: Sequence[Entry], committee: str | None) -> tuple[str | None, str | None]:
+    """What the report is for ("For decision"), and who may read it if the label "Status" says that instead."""
+    labels = [entry for entry in labels if committee is None or body_and_date(entry.value)[0] != committee]
+    release = next((e.value for e in labels if e.kind == "status" and is_release_status(e.value)), None)
+    labels = [entry for entry in labels if entry.value != release]
+    purpose = _first(labels, "purpose")
+    return _first(labels, "status") or (purpose if purpose and is_status(purpose) else None), release
+
+
+def _classification(segments: Segments, release_in_status: str | None) -> str | None:
+    after_item = _item_value(segments.head_labels)
+    return (
+        _first(segments.labels, "classification")
+        or (segments.release.text if segments.release is not None else None)
+        or release_in_status
+        or (after_item[1] if after_item else None)
+        or None
+    )
+
+
+def _key_decision(segments: Segments) -> bool | None:
+    """The answer after a label; failing that, a line such as "Key Decision No. 7/24"; failing that, a sentence."""
+    entries = sorted(segments.labels, key=lambda entry: entry.kind != "key_decision")
+    answers = (
+        *(read_key_decision(entry.label, entry.value) for entry in entries),
+        *(read_key_decision("", line.text) for line in segments.loose),
+    )
+    answer = next((answer for answer in answers if answer is not None), None)
+    if answer is not None:
+        return answer
+    stated = {states_key_decision(piece.text) for section in segments.sections for piece in section.pieces} - {None}
+    return stated.pop() if len(stated) == 1 else None
+
+
+def _header(labels: Sequence[Entry]) -> dict[str, str]:
+    header: dict[str, str] = {}
+    for entry in labels:
+        key = " ".join(entry.label.split()).rstrip(" :")
+        header[key] = " ".join(filter(None, (header.get(key), entry.value)))
+    return header
+
+
+def _site(labels: Sequence[Entry]) -> str | None:
+    if not any(entry.kind == "reference" for entry in labels):
+        return None
+    return next((entry.value for entry in labels if fold(entry.label) in _SITE_LABELS and entry.value), None)
+
+
+def _also_considered(labels: Sequence[Entry]) -> Iterator[TextLine]:
+    for entry in labels:
+        for text in entry.texts if entry.kind == "also_considered_by" else ():
+            if fold(text).strip(EDGE) not in NONE:
+                yield TextLine(text, sources_of(entry.pieces))
+
+
+def _is_by_member(entry: Entry) -> bool:
+    return entry.kind == "author" and fold(entry.label).endswith("cabinet member")
+
+
+def _portfolio_holders(segments: Segments) -> Iterator[TextLine]:
+    """The values of the portfolio holder's labels; failing those, lines that give a councillor such a post."""
+    entries = [e for e in segments.labels if e.kind == "portfolio_holder" or _is_by_member(e)]
+    lines = [TextLine(entry.value, sources_of(entry.pieces)) for entry in entries]
+    lines += [TextLine(line.text, line.sources) for line in segments.loose if names_portfolio_holder(line.text)]
+    authors = (entry for entry in segments.head_labels if entry.kind == "author")
+    yield from lines or (TextLine(e.value, sources_of(e.pieces)) for e in authors if names_portfolio_holder(e.value))

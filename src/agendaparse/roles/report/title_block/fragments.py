@@ -1,0 +1,146 @@
+"""The printed lines of a title block, cut at wide gaps, without the paragraphs and tables that layout made of them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from agendaparse.document import Block, Box, Line, Run, Table
+from agendaparse.document.flow import Segment
+from agendaparse.grammar.labels import label_field, read_label
+from agendaparse.grammar.text import join_lines, normalise
+from agendaparse.grammar.title_lines import line_kind
+from agendaparse.roles.report.pieces import Flow
+
+ALIGNMENT_PT = 4.0
+_LINE_GAP = 0.42  # between the lines of one paragraph, at most, in type sizes
+_CELL_GAP = 0.45  # between a label and its value in adjacent cells, at least, in type sizes
+
+
+@dataclass(eq=False)
+class Fragment:
+    """Text without a wide gap in it, on one line or wrapped over several.
+
+    Attributes:
+        lines: Its part of each printed line.
+        blocks: The blocks of the layout that the lines came from.
+    """
+
+    lines: list[Line]
+    blocks: list[Block]
+
+    def __post_init__(self) -> None:
+        """Measure the fragment."""
+        runs = [run for line in self.lines for run in line.runs if any(map(str.isalnum, run.text))]
+        self.text = join_lines([line.text for line in self.lines])
+        self.box = Box.around([line.box for line in self.lines])
+        self.size = max((run.style.size for run in runs), default=self.lines[0].box.height)
+        self.starts_bold = bool(runs) and runs[0].style.bold
+        self.ends_bold = bool(runs) and runs[-1].style.bold
+        self.bold = self.starts_bold and all(run.style.bold for run in runs)
+
+    def __add__(self, below: Fragment) -> Fragment:
+        """Join the fragment that continues this one on the next line."""
+        added = [block for block in below.blocks if block is not self.blocks[-1]]
+        return Fragment([*self.lines, *below.lines], [*self.blocks, *added])
+
+    @property
+    def lead(self) -> str:
+        """The bold words at the start, if the rest is plain."""
+        if self.bold or not self.starts_bold:
+            return ""
+        runs = list(self.lines[0].runs)
+        end = next((i for i, run in enumerate(runs) if run.text.strip() and not run.style.bold), len(runs))
+        return _text_of(runs[:end])
+
+    def is_left_of(self, other: Fragment) -> bool:
+        """Whether another fragment starts to the right of this one, at the height of one of its lines."""
+        first = other.lines[0].box
+        return other.box.x0 >= self.box.x1 - ALIGNMENT_PT and self.box.top <= middle(first) <= self.box.bottom
+
+    def wraps_to(self, below: Fragment) -> bool:
+        """Whether another fragment is on the next line of this one's column, at single spacing and in the same size."""
+        last, first = self.lines[-1].box, below.lines[0].box
+        if middle(first) < last.bottom or abs(self.size - below.size) > 1:
+            return False
+        close = first.top - last.bottom < _LINE_GAP * self.size or below.blocks[0] is self.blocks[-1]
+        return close and first.x0 < last.x1 and last.x0 < first.x1 and first.top - last.bottom < 1.5 * self.size
+
+    def to_block(self) -> Block:
+        """The fragment as a block of the flow."""
+        source = self.blocks[0]
+        piece = source.part(self.text, self.lines)
+        piece.sources, piece.role = tuple(self.blocks), None
+        piece.bold, piece.lead, piece.capitals = self.bold, self.lead, self.text.isupper()
+        piece.strong = source.strong
+        if self.bold or source.kind == "heading":
+            piece.kind = "heading"
+        return piece
+
+
+def middle(box: Box) -> float:
+    """The height of the centre of a box."""
+    return (box.top + box.bottom) / 2
+
+
+def fragments_of(head: Flow) -> list[Fragment]:
+    """Cut the items of a title block into one-line fragments, in reading order; none unless all are on one page."""
+    blocks: dict[int, Block] = {}
+    for item in head:
+        sources = [block for cell in item.cells for block in cell.blocks] if isinstance(item, Table) else item.sources
+        blocks.update((id(block), block) for block in sources if block.text or block.label)
+    if not all(block.lines for block in blocks.values()):
+        return []
+    if len({line.page for block in blocks.values() for line in block.lines}) != 1:
+        return []
+    found = [Fragment([part], [block]) for block in blocks.values() for line in block.lines for part in _cut(line)]
+    return in_reading_order([fragment for fragment in found if fragment.text])
+
+
+def in_reading_order(fragments: Sequence[Fragment]) -> list[Fragment]:
+    """Sort fragments by their first lines: top to bottom, and left to right where they are level."""
+    rows: list[list[Fragment]] = []
+    for fragment in sorted(fragments, key=lambda one: middle(one.lines[0].box)):
+        first = rows[-1][0].lines[0].box if rows else None
+        if first is not None and middle(fragment.lines[0].box) - middle(first) < first.height / 2:
+            rows[-1].append(fragment)
+        else:
+            rows.append([fragment])
+    return [fragment for row in rows for fragment in sorted(row, key=lambda one: one.box.x0)]
+
+
+def _cut(line: Line) -> Iterator[Line]:
+    """Cut a line at the gaps beside labels, dates and item numbers. Other gaps come from tabs and justified text."""
+    group: list[Segment] = []
+    for segment in (part for whole in line.segments if whole.text for part in _split_after_label(whole)):
+        if group and (_is_bare_label(" ".join(one.text for one in group)) or _starts_field(segment.text)):
+            yield Line(line.page, group)
+            group = []
+        group.append(segment)
+    if group:
+        yield Line(line.page, group)
+
+
+def _is_bare_label(text: str) -> bool:
+    return text.endswith((":", "?")) or label_field(text) is not None
+
+
+def _starts_field(text: str) -> bool:
+    label = read_label(text)
+    return (label is not None and label.marked) or line_kind(text) in ("date", "item")
+
+
+def _split_after_label(segment: Segment) -> list[Segment]:
+    """Split a label from its value where only the padding of two borderless cells separates them."""
+    runs = [run for run in segment.runs if run.text.strip()]
+    for index in range(1, min(len(runs), 4)):
+        gap = runs[index].box.x0 - runs[index - 1].box.x1
+        label = _text_of(runs[:index])
+        if gap > _CELL_GAP * runs[index].style.size and segment.text.startswith(label) and label_field(label):
+            parts = ((label, runs[:index]), (segment.text[len(label) :].strip(), runs[index:]))
+            return [replace(segment, text=text, runs=own, box=Box.around([r.box for r in own])) for text, own in parts]
+    return [segment]
+
+
+def _text_of(runs: Sequence[Run]) -> str:
+    return normalise("".join(run.text for run in runs))

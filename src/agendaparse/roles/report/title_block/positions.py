@@ -1,0 +1,312 @@
+"""Pair the labels of a title block with their values by position alone.
+
+The result is the same whether the grid has borders, structure tags or neither. Which fragments are labels is not
+known in advance, because values look like labels too ("Key", "For Decision"). So the caller names a style that the
+labels may have, tries each, and compares the results.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from functools import reduce
+from operator import add
+from typing import Literal
+
+from agendaparse.document import Block, Seat
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.label_words import SPOKEN
+from agendaparse.grammar.labels import LabelText, label_field, opening_field, read_label, read_unknown_label
+from agendaparse.grammar.report_headings import heading_kind
+from agendaparse.grammar.text import fold
+from agendaparse.grammar.title_lines import is_cut_off, line_kind
+from agendaparse.roles.report.title_block.fragments import ALIGNMENT_PT, Fragment, in_reading_order, middle
+
+LabelStyle = Literal["bold", "left column", "colon"]
+"""What marks a label that has no colon: bold type, a place in the left column, or nothing."""
+LABEL_STYLES: tuple[LabelStyle, ...] = ("bold", "left column", "colon")
+
+_MAX_LABEL_LINES = 8
+_MAX_LABEL_WORDS = 9
+_MAX_VALUE_GAP = 1.6  # between a label and the value below it, or two paragraphs of a value, in type sizes
+_FULL_LINE = 0.6  # share of the width of the title block that a line fills if it wrapped
+_REMARK = regex.compile(r"\s+\([^()]{6,}\)\s*$")  # advice to whoever fills in the form
+_NEVER_LABELS = ("meeting", "date", "council")
+_SELF_CONTAINED = ("meeting", "date", "council", "form", "release", "item", "reference", "year")
+
+
+@dataclass
+class _Pair:
+    """A label and the fragments of its value."""
+
+    fragment: Fragment
+    label: LabelText
+    values: list[Fragment] = field(default_factory=list)
+
+
+def join_wrapped_labels(fragments: Sequence[Fragment]) -> list[Fragment]:
+    """Join the lines of each label that wraps in its column."""
+    remaining, joined = list(fragments), []
+    while remaining:
+        chain = [remaining.pop(0)]
+        while len(chain) < _MAX_LABEL_LINES and (below := next(filter(chain[-1].wraps_to, remaining), None)):
+            chain.append(below)
+        count = _label_line_count(chain, fragments)
+        joined.append(reduce(add, chain[:count]))
+        remaining = [fragment for fragment in remaining if fragment not in chain[1:count]]
+    return joined
+
+
+def pair_by_position(fragments: Sequence[Fragment], style: LabelStyle) -> list[Block]:
+    """Read a title block on the assumption that its labels have a style.
+
+    Returns:
+        Its blocks in reading order, each label (`tells`) followed by its value (`answers`).
+    """
+    pairs: list[_Pair] = []
+    for fragment in fragments:
+        label = _read_label(fragment, fragments, style)
+        if label is not None and not (pairs and _is_value_of(pairs[-1], fragment, label)):
+            pairs.append(_Pair(fragment, label))
+    if sum(pair.label.known for pair in pairs) < 2:  # not a form, so style alone makes no label
+        pairs = [pair for pair in pairs if pair.label.known]
+    free = [fragment for fragment in fragments if not any(fragment is pair.fragment for pair in pairs)]
+    labels = [pair.fragment for pair in pairs]
+    for take in (_take_beside, _take_wrapped, _take_below):
+        for pair in pairs:
+            take(pair, free, labels)
+            free = [fragment for fragment in free if fragment not in pair.values]
+    unanswered = [pair for pair in pairs if not (pair.values or pair.label.value or pair.label.marked)]
+    pairs = [pair for pair in pairs if pair not in unanswered]
+    width = max(one.box.x1 for one in fragments) - min(one.box.x0 for one in fragments)
+    loose = _join_wrapped(in_reading_order([*free, *(pair.fragment for pair in unanswered)]), width)
+    return _to_blocks(pairs, loose)
+
+
+def _label_line_count(chain: Sequence[Fragment], fragments: Sequence[Fragment]) -> int:
+    """How many lines of a column, from the first, are one label; 1 if they are none."""
+    first = chain[0]
+    complete = line_kind(first.text) in _NEVER_LABELS
+    if complete and _right_of(first, fragments) is None:
+        return 1
+    may_be_unknown = not complete and _is_in_left_column(first, fragments)
+    count = 1
+    for index in range(1, len(chain)):
+        above, line = chain[index - 1], chain[index]
+        text = " ".join(one.text for one in chain[: index + 1])
+        in_remark = line.text.startswith("(") or text.count("(") > text.count(")") or line.text.endswith(")")
+        if not in_remark and (above.text.endswith((":", "?")) or above.bold != line.bold):
+            break
+        if _starts_own_row(first, line, text, fragments):
+            break
+        unfinished = in_remark or line.text[:1].islower() or _right_of(line, fragments) is None
+        question = line.text.endswith((":", "?")) and label_field(first.text) is None
+        if (
+            label_field(text) is not None
+            or (question and line.text.endswith("?") and line.bold)
+            or (may_be_unknown and (unfinished or question))
+        ):
+            count = index + 1
+    return count
+
+
+def _starts_own_row(first: Fragment, line: Fragment, joined: str, fragments: Sequence[Fragment]) -> bool:
+    """Whether a line under a label is a label or a heading of its own: "Meeting" over "Date", each with a value."""
+    own, together = label_field(line.text), label_field(joined)
+    if together is None:
+        label = read_label(line.text)
+        known = label is not None and (label.marked or not label.value) and line.text[:1].isupper()
+        return known or heading_kind(line.text) is not None
+    both_answered = _right_of(first, fragments) is not None and _right_of(line, fragments) is not None
+    return both_answered and own is not None and label_field(first.text) not in (None, own)
+
+
+def _right_of(fragment: Fragment, fragments: Sequence[Fragment]) -> Fragment | None:
+    """The nearest fragment to the right."""
+    return min(filter(fragment.is_left_of, fragments), key=lambda one: one.box.x0, default=None)
+
+
+def _is_in_left_column(fragment: Fragment, fragments: Sequence[Fragment]) -> bool:
+    """Whether a fragment has text to its right and none to its left."""
+    left = (one for one in fragments if one.box.x1 <= fragment.box.x0)
+    return _right_of(fragment, fragments) is not None and not any(one.is_left_of(fragment) for one in left)
+
+
+def _read_label(fragment: Fragment, fragments: Sequence[Fragment], style: LabelStyle) -> LabelText | None:
+    """The label that a fragment is or starts with."""
+    text = _REMARK.sub("", fragment.text) or fragment.text
+    label = read_label(text)
+    if label is not None and not label.value:
+        marked = label.marked or text.endswith(":")
+        if not marked and not _has_style(fragment, fragments, style, known=True):
+            return None
+        return replace(label, label=label.label if text == fragment.text else fragment.text, marked=marked)
+    if (inline := _label_with_value(fragment)) is not None:
+        return inline
+    marked = text.endswith((":", "?")) and not _wraps_after_colon(fragment, fragments)
+    if not marked and not _has_style(fragment, fragments, style, known=False):
+        return None
+    return LabelText(fragment.text.rstrip(" :"), opening_field(text) or "other", "", known=False, marked=marked)
+
+
+def _label_with_value(fragment: Fragment) -> LabelText | None:
+    """The label at the start of a fragment, if a colon, bold type or the words themselves set it off."""
+    lead = fragment.lead.rstrip(" :")
+    label = read_label(fragment.text)
+    if label is not None and (label.marked or label.label == lead or fold(label.label) in SPOKEN):
+        return label
+    unknown = read_unknown_label(fragment.text)
+    return unknown if unknown is not None and unknown.value and unknown.label == lead else None
+
+
+def _wraps_after_colon(fragment: Fragment, fragments: Sequence[Fragment]) -> bool:
+    """Whether a colon at the end of a line is inside a title that continues below in the same type."""
+    below = next(filter(fragment.wraps_to, fragments), None)
+    return below is not None and below.bold == fragment.bold and _right_of(fragment, fragments) is None
+
+
+def _has_style(fragment: Fragment, fragments: Sequence[Fragment], style: LabelStyle, *, known: bool) -> bool:
+    """Whether a fragment without a colon is a label in a style."""
+    kind = line_kind(fragment.text)
+    if style == "colon" or kind in _NEVER_LABELS or not fragment.text[:1].isalpha():
+        return False
+    right = _right_of(fragment, fragments)
+    short = len(fragment.text.split()) <= _MAX_LABEL_WORDS or opening_field(fragment.text) is not None
+    if style == "left column":
+        return (known or short) and _is_in_left_column(fragment, fragments)
+    if not fragment.starts_bold:
+        return False
+    in_row = [one for one in fragments if one.is_left_of(fragment) or fragment.is_left_of(one)]
+    if known:
+        return kind not in ("form", "status") or bool(in_row)  # "Report" on its own names the form
+    if right is not None and not right.starts_bold:
+        return short
+    return short and any(one.bold and label_field(one.text) for one in in_row) and _has_plain_below(fragment, fragments)
+
+
+def _has_plain_below(fragment: Fragment, fragments: Sequence[Fragment]) -> bool:
+    return any(fragment.wraps_to(one) and not one.starts_bold for one in fragments)
+
+
+def _is_value_of(pair: _Pair, fragment: Fragment, label: LabelText) -> bool:
+    """Whether text with a colon in it is the value of the label to its left: "Title: | Corporate Plan: Year 2"."""
+    if pair.label.value or not pair.fragment.is_left_of(fragment):
+        return False
+    if not label.value:  # "Title: | Traffic Regulation Order:" over the rest of the title
+        return pair.label.field == "title" and not label.known and fragment.bold != pair.fragment.bold
+    return pair.label.field == "title" or label.field == "other" or not label.marked
+
+
+def _take_beside(pair: _Pair, free: Sequence[Fragment], labels: Sequence[Fragment]) -> None:
+    """Take the value to the right of a label: as far as the next label in its row, and down to the next row."""
+    label = pair.fragment
+    if pair.label.value:
+        return
+    next_label = _right_of(label, labels)
+    right = next_label.box.x0 if next_label is not None else float("inf")
+    below = [one for one in labels if middle(one.lines[0].box) > label.box.bottom]
+    bottom = min((one.box.top for one in below if one.box.x0 < right - ALIGNMENT_PT), default=float("inf"))
+    reached = label.box.bottom
+    for fragment in free:
+        box = fragment.box
+        if not (label.box.x1 - ALIGNMENT_PT <= box.x0 < right and label.box.top < box.bottom and middle(box) < bottom):
+            continue
+        level = box.top < label.box.bottom
+        if level or (pair.values and _continues_value(pair.values, fragment, reached)):
+            pair.values.append(fragment)
+            reached = max(reached, box.bottom)
+
+
+def _continues_value(values: Sequence[Fragment], fragment: Fragment, reached: float) -> bool:
+    """Whether a fragment below a value is another line or paragraph of it."""
+    if any(value.wraps_to(fragment) for value in values):
+        return True
+    aligned = abs(fragment.box.x0 - values[0].box.x0) < ALIGNMENT_PT and abs(fragment.size - values[0].size) < 1
+    if line_kind(fragment.text) in ("release", "form", "status"):
+        return False
+    return aligned and fragment.box.top - reached < _MAX_VALUE_GAP * fragment.size
+
+
+def _take_wrapped(pair: _Pair, free: Sequence[Fragment], labels: Sequence[Fragment]) -> None:
+    """Take the lines that continue a value printed straight after its label."""
+    if not pair.label.value:
+        return
+    last = pair.fragment
+    for fragment in free:
+        if last.wraps_to(fragment) and last.ends_bold == fragment.starts_bold:
+            alone = line_kind(fragment.text) in _SELF_CONTAINED and not is_cut_off(last.text)
+            if alone or (last is pair.fragment and line_kind(pair.label.value) in ("meeting", "date")):
+                break
+            pair.values.append(last := fragment)
+
+
+def _take_below(pair: _Pair, free: Sequence[Fragment], labels: Sequence[Fragment]) -> None:
+    """Take the value under a label that has none beside it."""
+    if pair.label.value or pair.values:
+        return
+    last = pair.fragment
+    bottom = max(one.box.bottom for one in labels if one.box.top < last.box.bottom and last.box.top < one.box.bottom)
+    for fragment in in_reading_order([*free, *labels]):
+        box = fragment.box
+        if middle(box) < last.box.bottom or box.x0 >= last.box.x1 or box.x1 <= last.box.x0:
+            continue
+        if fragment in labels or box.top - max(bottom, last.box.bottom) > _MAX_VALUE_GAP * last.size:
+            break
+        if pair.values and not (last.wraps_to(fragment) and last.bold == fragment.bold):
+            break
+        pair.values.append(last := fragment)
+
+
+def _join_wrapped(fragments: Sequence[Fragment], width: float) -> list[Fragment]:
+    """Join the lines of titles and other unlabelled text that wraps."""
+    joined: list[Fragment] = []
+    for fragment in fragments:
+        index = next((i for i, above in enumerate(joined) if _continues(above, fragment, width)), None)
+        if index is None:
+            joined.append(fragment)
+        else:
+            joined[index] += fragment
+    return joined
+
+
+def _continues(above: Fragment, below: Fragment, width: float) -> bool:
+    if not above.wraps_to(below) or above.ends_bold != below.starts_bold:
+        return False
+    if is_cut_off(above.text) or below.text[:1].islower():
+        return True
+    if line_kind(above.text) in _SELF_CONTAINED:
+        return False
+    one_paragraph = below.blocks[0] is above.blocks[-1]
+    full = above.lines[-1].box.width > _FULL_LINE * width
+    if line_kind(below.text) not in _SELF_CONTAINED:
+        return one_paragraph or full
+    ends_name = line_kind(f"{above.text} {below.text}") == "meeting" and len(below.text.split()) < 3
+    return one_paragraph and (ends_name or (full and line_kind(below.text) in ("meeting", "year")))
+
+
+def _to_blocks(pairs: Sequence[_Pair], loose: Sequence[Fragment]) -> list[Block]:
+    by_label = {pair.fragment: pair for pair in pairs}
+    blocks: list[Block] = []
+    ordered = in_reading_order([*by_label, *loose])
+    for row, fragment in enumerate(ordered, -len(ordered)):  # the rows of the flow count from 1
+        block = fragment.to_block()
+        block.seat = Seat(row=row, grid="labels" if fragment in by_label else None)
+        blocks.append(block)
+        if fragment in by_label:
+            block.tells = by_label[fragment].label
+            for paragraph in _paragraphs(by_label[fragment].values):
+                value = paragraph.to_block()
+                value.answers, value.seat = block, Seat(row=row, column=1, place=1, grid="labels")
+                blocks.append(value)
+    return blocks
+
+
+def _paragraphs(values: Sequence[Fragment]) -> list[Fragment]:
+    """Join the lines of a value that layout put in one block."""
+    joined: list[Fragment] = []
+    for value in values:
+        if joined and joined[-1].blocks[-1] is value.blocks[0]:
+            joined[-1] += value
+        else:
+            joined.append(value)
+    return joined

@@ -1,0 +1,119 @@
+"""Propose several readings of a title block, score each as a whole, and keep the best."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from agendaparse.document import Block
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.labels import label_field, read_key_decision
+from agendaparse.grammar.title_lines import is_cut_off, line_kind, read_decision_maker
+from agendaparse.roles.report.pieces import Flow
+from agendaparse.roles.report.sections import Entry
+from agendaparse.roles.report.structure import Contest
+from agendaparse.roles.report.title_block.extent import find_extent
+from agendaparse.roles.report.title_block.fields import read_identity
+from agendaparse.roles.report.title_block.fragments import fragments_of
+from agendaparse.roles.report.title_block.positions import LABEL_STYLES, join_wrapped_labels, pair_by_position
+from agendaparse.roles.report.walk import segment
+
+LAYOUT = "layout"
+"""The name of the reading that follows the tables and paragraphs found by layout."""
+
+_MAIN_FIELDS = ("title", "committee", "date")
+_MAIN_FIELD = 2.0  # for each of title, committee and date
+_OTHER_FIELD = 1.0  # for each other field whose value fits its label
+_MISFIT = 1.0  # for a value that does not fit its label
+_UNEXPLAINED = 0.5  # for a line that no field holds, a label without a value, and a second title or date
+_UNKNOWN_LABEL = 0.25
+_REQUIRED_LEAD = 0.4  # over the layout's reading, which has the evidence of borders and tags
+_LABEL_LIKE_VALUES = ("key_decision", "status", "purpose", "classification", "other")  # "Key", "For Decision"
+_CONTEXT_ITEMS = 2  # of the body, which show whether the last heading is a title
+
+
+@dataclass(frozen=True)
+class _Reading:
+    """One way to read the head of a report; `values` identifies readings that agree."""
+
+    name: str
+    head: Flow
+    score: float
+    flawless: bool
+    values: tuple[object, ...]
+
+
+def choose_reading(flow: Flow, listed_title: str | None) -> tuple[Flow, Contest]:
+    """Replace the head of a report with its best reading.
+
+    Args:
+        flow: The report, with the labels and values that its tables and rows suggest.
+        listed_title: Its title in the bookmarks or on the agenda.
+    """
+    _, end = find_extent(flow)
+    context = flow[end : end + _CONTEXT_ITEMS]
+    layout = _score(LAYOUT, flow[:end], context, listed_title)
+    if layout.flawless:
+        return flow, Contest(LAYOUT)
+    readings = [layout, *(_score(name, head, context, listed_title) for name, head in _by_position(flow[:end]))]
+    best = max(readings, key=lambda reading: reading.score + _REQUIRED_LEAD * (reading is layout))
+    rival = max((one for one in readings if one.values != best.values), key=lambda one: one.score, default=None)
+    contest = Contest(best.name, rival.name, best.score - rival.score) if rival else Contest(best.name)
+    return [*best.head, *flow[end:]], contest
+
+
+def _by_position(head: Flow) -> Iterator[tuple[str, Flow]]:
+    """The readings that ignore tables and paragraphs, one for each style of label."""
+    fragments = join_wrapped_labels(fragments_of(head))
+    for style in LABEL_STYLES if fragments else ():
+        yield f"labels by {style}", list(pair_by_position(fragments, style))
+
+
+def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> _Reading:
+    """Score a reading by the fields it finds and the text it cannot explain."""
+    segments = segment([*head, *context])
+    identity = read_identity(segments, listed_title)
+    main = (identity.title, identity.committee, identity.date)
+    in_head = {id(item) for item in head}
+    entries = [entry for entry in segments.labels if id(entry.at) in in_head]
+    misfits = [entry for entry in entries if not _fits(entry)]
+    fields = {entry.kind for entry in entries if entry not in misfits}.difference(_MAIN_FIELDS, ["other"])
+    explained = {id(piece) for entry in entries for piece in (entry.at, *entry.pieces)}
+    explained.update(map(id, (*identity.lines, segments.release)))
+    unexplained = sum(id(item) not in explained and not _needs_no_label(item) for item in head)
+    repeated = [kind for kind in _MAIN_FIELDS if sum(entry.kind == kind for entry in entries) > 1]
+    penalty = (
+        _UNEXPLAINED * (unexplained + len(repeated))
+        + _UNKNOWN_LABEL * sum(entry.at.tells is not None and not entry.at.tells.known for entry in entries)
+        + sum(_MISFIT if entry.value else _UNEXPLAINED for entry in misfits)
+        + _MISFIT * is_cut_off(identity.title or "")
+    )
+    score = _MAIN_FIELD * sum(map(bool, main)) + _OTHER_FIELD * len(fields) - penalty
+    return _Reading(name, head, score, flawless=all(main) and not penalty, values=main)
+
+
+def _needs_no_label(item: object) -> bool:
+    """Whether a line is complete as it is, such as the council's name or "Committee Report"."""
+    if not isinstance(item, Block):
+        return False
+    return not item.whole or line_kind(item.text) not in ("subject", "post", "person", "department", "meeting")
+
+
+def _fits(entry: Entry) -> bool:
+    """Whether a value is of the type that its label calls for."""
+    value = entry.value
+    if not value or is_cut_off(value):
+        return bool(value) and entry.kind == "other"
+    if entry.kind not in _LABEL_LIKE_VALUES and any(map(_is_label, entry.texts)):
+        return False
+    if entry.kind == "date":
+        return bool(find_dates(value)) or any(map(str.isdecimal, value))
+    if entry.kind == "committee":
+        return read_decision_maker(value) is not None
+    if entry.kind == "key_decision":
+        return read_key_decision(entry.label, value) is not None or len(value.split()) <= 2
+    return True
+
+
+def _is_label(text: str) -> bool:
+    return label_field(text) not in (None, "other")

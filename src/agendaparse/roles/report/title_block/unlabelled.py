@@ -1,0 +1,132 @@
+"""Choose the title and the committee among the lines of a title block that have no label.
+
+The two choices are scored together, because a line can be only one of them: "Annual Report of the Audit Committee"
+is the committee only if nothing else is, and "Cabinet" is the title only if nothing else is.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from agendaparse.document import Block
+from agendaparse.grammar.addressed import as_name
+from agendaparse.grammar.bodies import is_committee
+from agendaparse.grammar.phrases import words_of
+from agendaparse.grammar.text import fold, join_lines
+from agendaparse.grammar.title_lines import LineKind, line_kind, read_meeting_line
+from agendaparse.roles.report.pieces import is_heading
+
+_TITLE_SCORES: dict[LineKind, float] = {
+    "subject": 4.0,
+    "department": 1.5,
+    "post": 1.5,
+    "person": 1.5,
+    "meeting": 0.3,
+    "address": 0.2,
+}
+"""How likely each kind of line is to be the title. Lines of other kinds never are."""
+_PLAIN_PENALTY = 2.6  # for a line that is not set as a heading
+_PER_POINT = 0.1  # for each point of type size above the smallest candidate, up to _MAX_SIZE_BONUS
+_MAX_SIZE_BONUS = 1.2
+_LISTED_BONUS = 4.0  # for a line with the same words as the bookmark or the agenda item
+_MIN_LISTED_OVERLAP = 0.6
+_COMMITTEE_SCORE = 3.0
+_WITH_DATE_BONUS = 1.0
+_MAX_TITLE_WORDS = 40
+_SITE_SCORE = 2.8  # what a line must beat if the site of an application can name the report
+_EDGE_PT = 4.0
+
+
+class Choice(NamedTuple):
+    """The line that is the title and the line that names the committee."""
+
+    title: Block | None
+    meeting: Block | None
+
+
+def choose_lines(
+    lines: Sequence[Block], *, need_title: bool, committee: str | None, listed_title: str | None, has_site: bool
+) -> Choice:
+    """Find the best pair of a title line and a committee line.
+
+    Args:
+        lines: The unlabelled lines of the title block.
+        need_title: False if a label gives the title.
+        committee: The committee, if a label gives it.
+        listed_title: The title in the bookmarks or on the agenda.
+        has_site: Whether the report is on an application and gives its site.
+    """
+    candidates = [line for line in lines if need_title and may_be_title(line, committee)]
+    smallest = min((line.size for line in candidates), default=0)
+    titles: list[tuple[Block | None, float]] = [
+        (line, _title_score(line, smallest, listed_title)) for line in candidates
+    ]
+    titles.append((None, _SITE_SCORE if has_site else 0.0))
+    meetings: list[tuple[Block | None, float]] = [
+        (line, _meeting_score(line)) for line in lines if committee is None and line_kind(line.text) == "meeting"
+    ]
+    meetings.append((None, 0.0))
+    pairs = (
+        (Choice(title, meeting), title_score + meeting_score)
+        for meeting, meeting_score in meetings
+        for title, title_score in titles
+        if title is None or title is not meeting
+    )
+    return max(pairs, key=lambda pair: pair[1])[0]  # of equal pairs, the one printed first
+
+
+def may_be_title(line: Block, committee: str | None = None) -> bool:
+    """Whether a line could be the title. A body's name could, as in a report about the Youth Forum."""
+    kind = line_kind(line.text)
+    if kind not in _TITLE_SCORES or line.words > _MAX_TITLE_WORDS:
+        return False
+    body, date = read_meeting_line(line.text)
+    if committee is not None and fold(body or line.text) == fold(committee):
+        return False
+    return kind != "meeting" or (
+        is_heading(line) and date is None and line.words > 1 and is_committee(as_name(line.text))
+    )
+
+
+def is_likely_title(line: Block) -> bool:
+    """Whether a line is set as a heading and reads as the subject of a report."""
+    return is_heading(line) and may_be_title(line) and line_kind(line.text) == "subject"
+
+
+def full_title(first: Block, lines: Sequence[Block]) -> tuple[str, list[Block]]:
+    """The text and blocks of a title that is centred or flush right, where layout made each line a block."""
+    blocks = [first]
+    for line in lines[next(i for i, other in enumerate(lines) if other is first) + 1 :]:
+        if not _continues_title(blocks[-1], line):
+            break
+        blocks.append(line)
+    return join_lines([block.text for block in blocks]), blocks
+
+
+def _title_score(line: Block, smallest_size: int, listed_title: str | None) -> float:
+    score = _TITLE_SCORES[line_kind(line.text)]
+    if not is_heading(line):
+        score = max(score - _PLAIN_PENALTY, 0.1)
+    if listed_title and _overlap(line.text, listed_title) >= _MIN_LISTED_OVERLAP:
+        score += _LISTED_BONUS
+    return score + min(_PER_POINT * (line.size - smallest_size), _MAX_SIZE_BONUS)
+
+
+def _meeting_score(line: Block) -> float:
+    return _COMMITTEE_SCORE + _WITH_DATE_BONUS * (read_meeting_line(line.text)[1] is not None)
+
+
+def _overlap(one: str, other: str) -> float:
+    """The Dice coefficient of the words of two texts."""
+    a, b = set(words_of(one)), set(words_of(other))
+    return 2 * len(a & b) / max(len(a) + len(b), 1)
+
+
+def _continues_title(above: Block, line: Block) -> bool:
+    if not above.lines or line.top is None or line.look != above.look or line.seat.row != above.seat.row + 1:
+        return False
+    a, b = above.lines[-1].box, line.top
+    aligned = abs(a.x1 - b.x1) < _EDGE_PT or abs((a.x0 + a.x1) - (b.x0 + b.x1)) < 2 * _EDGE_PT
+    adjacent = b.top <= a.bottom + a.height
+    return aligned and adjacent and abs(a.x0 - b.x0) >= _EDGE_PT and line_kind(line.text) in ("subject", "person")
