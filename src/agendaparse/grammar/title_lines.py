@@ -99,9 +99,9 @@ _BEFORE_BODY = regex.compile(
 )
 _AFTER_BODY = regex.compile(
     r"""
-    \s*[-–—(]\s*for\s+(?:decision|information|discussion)\b.*      # Finance Committee - For decision
-    | \s+(?:to\s+be|date(?:\s+of\s+meeting)?)$ | \s*/$            # Cabinet to be [held on ...], Cabinet / [4 May]
-    | [-–—,\s]+\d{1,2}(?:[.:]\d\d)?\s*[ap]\.?m\.?$                # Cabinet, 7.00pm [4 May]
+    [-–—(]\s?for\s(?:decision|information|discussion)\b.*          # Finance Committee - For decision
+    | \s(?:to\sbe|date(?:\sof\smeeting)?)$ | /$                  # Cabinet to be [held on ...], Cabinet / [4 May]
+    | \b\d{1,2}(?:[.:]\d\d)?\s?[ap]\.?m\.?$                # Cabinet, 7.00pm [4 May]
     """,
     _FLAGS,
 )

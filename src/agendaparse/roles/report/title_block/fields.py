@@ -85,8 +85,8 @@ def read_fields(segments: Segments, running_heads: Sequence[str], listed_title: 
     """Read all fields of the title block, with those that a report prints at its end or in a running head."""
     labels = segments.head_labels
     identity = _with_fallbacks(read_identity(segments, listed_title), segments, running_heads)
-    for block in identity.title_blocks:
-        block.take(Role("title", "follows its label") if block.answers else Role("title", "is set as the title"))
+    for line in identity.title_blocks:
+        line.take(Role("title", "follows its label" if line.answers else "is set as the title"))
     prefix, title = split_item_prefix(identity.title or "")
     item, item_title = split_item_prefix(f"item {_first(labels, 'agenda_item')}")  # "Agenda item 7: Skate park"
     status, release = _status(labels, identity.committee)

@@ -87,7 +87,7 @@ def _label_line_count(chain: Sequence[Fragment], fragments: Sequence[Fragment]) 
     """How many lines of a column, from the first, are one label; 1 if they are none."""
     first = chain[0]
     complete = line_kind(first.text) in _NEVER_LABELS
-    if complete and _right_of(first, fragments) is None:
+    if fold(first.text) in ("yes", "no") or (complete and _right_of(first, fragments) is None):
         return 1
     may_be_unknown = not complete and _is_in_left_column(first, fragments)
     count = 1

@@ -27,8 +27,9 @@ _OTHER_FIELD = 1.0  # for each other field whose value fits its label
 _MISFIT = 1.0  # for a value that does not fit its label
 _UNEXPLAINED = 0.5  # for a line that no field holds, a label without a value, and a second title or date
 _UNKNOWN_LABEL = 0.25
-_REQUIRED_LEAD = 0.4  # over the layout's reading, which has the evidence of borders and tags
+_REQUIRED_LEAD = 0.2  # over the layout's reading, which has the evidence of borders and tags
 _LABEL_LIKE_VALUES = ("key_decision", "status", "purpose", "classification", "other")  # "Key", "For Decision"
+_NEEDS_LABEL = ("subject", "post", "person", "department", "meeting")  # kinds of line
 _CONTEXT_ITEMS = 2  # of the body, which show whether the last heading is a title
 
 
@@ -77,7 +78,9 @@ def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> _R
     in_head = {id(item) for item in head}
     entries = [entry for entry in segments.labels if id(entry.at) in in_head]
     misfits = [entry for entry in entries if not _fits(entry)]
-    fields = {entry.kind for entry in entries if entry not in misfits}.difference(_MAIN_FIELDS, ["other"])
+    fields = {entry.kind for entry in entries if entry not in misfits}.difference(
+        _MAIN_FIELDS, ["other", "also_considered_by"]
+    )
     explained = {id(piece) for entry in entries for piece in (entry.at, *entry.pieces)}
     explained.update(map(id, (*identity.lines, segments.release)))
     unexplained = sum(id(item) not in explained and not _needs_no_label(item) for item in head)
@@ -96,13 +99,13 @@ def _needs_no_label(item: object) -> bool:
     """Whether a line is complete as it is, such as the council's name or "Committee Report"."""
     if not isinstance(item, Block):
         return False
-    return not item.whole or line_kind(item.text) not in ("subject", "post", "person", "department", "meeting")
+    return not item.whole or (line_kind(item.text) not in _NEEDS_LABEL and "@" not in item.text)
 
 
 def _fits(entry: Entry) -> bool:
     """Whether a value is of the type that its label calls for."""
     value = entry.value
-    if not value or is_cut_off(value):
+    if not value or is_cut_off(value) or (value.startswith("(") and value.endswith(")") and entry.kind != "wards"):
         return bool(value) and entry.kind == "other"
     if entry.kind not in _LABEL_LIKE_VALUES and any(map(_is_label, entry.texts)):
         return False
