@@ -113,6 +113,14 @@ ITEM_REFERENCE: regex.Pattern[str] = regex.compile(
 """The item of the agenda that a minute names: "(Item 3)", "(Agenda Item No 1)"."""
 
 
+PAGE_REFERENCE: regex.Pattern[str] = regex.compile(
+    r"""
+    \(\s*(?:agenda\s+)?(?:pages?|pp?\.|tudalen(?:nau)?)\s*\d+(?:\s*(?:[-–—]|to)\s*\d+)?\s*\)\.?$   # (Pages 1 - 10)
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+"""The pages of the agenda pack, after the title of a minute."""
+
 DECLARATIONS_TITLE: regex.Pattern[str] = regex.compile(
     r"declar\w*\s+(?:of|by)\b.*interest|disclos\w*\s+of\b.*interest|\binterests?\b.*declar|members['’]?\s+interests|"
     r"disclosable\s+pecuniary|datgan\w*\s+(?:o\s+)?(?:[bf]uddian\w+|d?diddordeb\w*)|^declarations$|conflicts?\s+of\s+interest",

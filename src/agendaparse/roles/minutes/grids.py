@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import pairwise
@@ -12,6 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.minute_numbers import cell_number, is_minute_number
 from agendaparse.grammar.minutes_words import STANDING_ITEMS
 from agendaparse.grammar.numbering import parse_label
+from agendaparse.roles.outlines import HeadingNumber, TextStyle, parse_heading_number, step_between, style_of
 from agendaparse.roles.series import running_figures
 
 MINUTES_GRID = 0.4  # share of a paper's words that a ruled table must hold to be the minutes themselves
@@ -66,9 +68,42 @@ def minutes_grids(tables: Sequence[Table], total: int) -> dict[int, Grid]:
         if sum(len(table.text) for table in alike) < MINUTES_GRID * total:
             continue
         counting = running_figures({at: head for at, head in enumerate(heads) if is_minute_number(head)})
-        if max(plain, len(counting)) >= 0.5 * len(heads):
+        if max(plain, len(counting), _count_in_sequence(heads)) >= 0.5 * len(heads):
             found |= {id(table): Grid(_actions_of(alike)) for table in alike}
     return found
+
+
+def _count_in_sequence(texts: Sequence[str]) -> int:
+    """How many texts are numbers that follow the number before them."""
+    numbers = [number for text in texts if (number := _whole_number(text)) is not None]
+    return sum(step_between(before, after) == 1 for before, after in pairwise(numbers))
+
+
+def heading_boxes(tables: Sequence[Table], body: TextStyle) -> set[int]:
+    """Find the tables that only frame the heading of an item, and sometimes its text.
+
+    Such a table starts with a number beside an emphasised title, and at least two of them have numbers of one shape.
+
+    Returns:
+        The identities of the tables.
+    """
+    shapes = {id(table): number.shape for table in tables if (number := _boxed_number(table, body)) is not None}
+    counts = Counter(shapes.values())
+    return {identity for identity, shape in shapes.items() if counts[shape] > 1}
+
+
+def _boxed_number(table: Table, body: TextStyle) -> HeadingNumber | None:
+    """The first number of a table whose first column holds only the numbers of emphasised titles or of paragraphs."""
+    rows = [cells for row in table.rows if (cells := [cell for cell in row if cell.text])]
+    if not rows or len(rows[0]) < 2 or any(len(cells) > 2 for cells in rows):
+        return None
+    numbers = [_whole_number(cells[0].text) for cells in rows if len(cells) == 2]
+    return numbers[0] if all(numbers) and style_of(rows[0][1].blocks[0]).stands_out_from(body) else None
+
+
+def _whole_number(text: str) -> HeadingNumber | None:
+    number = parse_heading_number(text)
+    return number if number is not None and number.end == len(text) else None
 
 
 def _lists_others(table: Table) -> bool:
@@ -76,7 +111,7 @@ def _lists_others(table: Table) -> bool:
     first = table.rows[0] if table.rows else []
     if len(first) < table.width or not all(cell.header for cell in first):
         return False
-    return _NUMBERS_ITEMS.fullmatch(first[0].text.strip()) is None
+    return _NUMBERS_ITEMS.fullmatch(first[0].text.strip()) is None and _whole_number(first[0].text) is None
 
 
 def names_items(rows: Sequence[Sequence[Cell]]) -> bool:
@@ -168,7 +203,7 @@ def separate_lines(cell: Cell) -> str:
 def _may_go_on(table: Table) -> bool:
     """Whether a table may be a part of numbered minutes: some row has a number at its head, or none has anything."""
     heads = [row[0].text for row in table.rows if row and row[0].text]
-    return not heads or any(is_minute_number(head) or _opens_with_number(head) for head in heads)
+    return not heads or any(_whole_number(head) or is_minute_number(head) or _opens_with_number(head) for head in heads)
 
 
 def _opens_with_number(text: str) -> bool:

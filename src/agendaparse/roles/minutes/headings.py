@@ -15,10 +15,10 @@ from operator import itemgetter
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decisions import opening_formula
-from agendaparse.grammar.labels import label_field
 from agendaparse.grammar.minutes_words import NEXT_MEETING, STANDING_ITEMS
 from agendaparse.grammar.references import find_reference
 from agendaparse.roles.minutes.passages import LABEL
+from agendaparse.roles.minutes.subheadings import labels_decision, numbered_paragraphs, states_decision
 from agendaparse.roles.minutes.titles import SENTENCE_WORD, SHORT, Look, look_of
 from agendaparse.roles.series import (
     INDENTED,
@@ -49,12 +49,6 @@ KNOWN = 3.0
 DECIDED = -1.0
 NOTHING_UNDER, DECISION_UNDER = -1.5, 1.0
 _PART = regex.compile(r"part\s+(?:\d|[A-C]|I{1,3}|one|two)\b", regex.IGNORECASE)  # "PART II - MINUTES" gathers items
-_OF_DECISION = ("committee", "reference", "date", "wards", "key_decision", "contact", "portfolio_holder")
-_REASONS = regex.compile(
-    r"reasons?(?:\s+for\b.*)?|matters?\s+for\s+decision|scrutiny\s+considerations?|for\s+(?:the\s+)?information\b.*|(?:(?:alternative|other)\s+)?options\s+(?:considered|rejected)\b.*|date\s+(?:of\s+publication|published)"
-    r"|(?:any\s+)?(?:conflicts?\s+of\s+)?interests?\s+declared\b.*|record\s+of\s+(?:\w+\s+)?decisions?|decisions?\W+s?\W*and\s+reasons?\W*s?\W*",
-    regex.IGNORECASE,
-)
 _CLAUSE = regex.compile(r"\p{Ll}{2}")  # "1) the report be noted", but not "2. a) Minutes"
 _SUM_LAST = regex.compile(r"£\s?\d[\d,.]*\s*$")
 
@@ -70,7 +64,8 @@ def mark_headings(lines: Sequence[Block], first: int, known: Set[int]) -> None:
         known: Lines that are told to be headings by what stands beside them.
     """
     looks = {i: look_of(line) for i, line in enumerate(lines) if line.role is None and line.text}
-    printed = [t for i in looks if (t := _numbered(lines, i, looks[i], known)) is not None]
+    paragraphs = numbered_paragraphs(lines)
+    printed = [t for i in looks if i not in paragraphs and (t := _numbered(lines, i, looks[i], known)) is not None]
     numbered = without_parts(printed)
     bare = [t for i in looks if i >= first and (t := _bare(lines, i, looks, known)) is not None]
     lettered = [title for title in numbered if title.form in LETTERS]
@@ -123,7 +118,7 @@ def _numbered(lines: Sequence[Block], at: int, look: Look, known: Set[int]) -> N
     if label.style == "(" and not (marks and line.text[:1].isupper()):
         return None  # "(49) APOLOGIES" may head an item, "(1) to pay the bill" not
     decided = opening_formula(title) is not None
-    if decided and (marks or label.style == "("):
+    if (marks and states_decision(title)) or (decided and label.style == "("):
         return None
     run_in = len(title) < len(line.text) - 1
     stopped = line.text[-1] == ";" or (line.text[-1] == "." and (len(title) > SHORT or SENTENCE_WORD.search(title)))
@@ -138,7 +133,7 @@ def _numbered(lines: Sequence[Block], at: int, look: Look, known: Set[int]) -> N
             weight += DECISION_UNDER if opening_formula(below.text) else 0.0
         elif not below.number.value.startswith(f"{label.value}.") and (marks or below.number.kind == label.kind):
             weight += NOTHING_UNDER  # "2.1" under "2" is something, and so is "a)", but under a clause in bold
-    weight += DECIDED if decided else 0.0
+    weight += DECIDED if decided or labels_decision(title) else 0.0
     weight += KNOWN if at in known else 0.0
     form, count = counted(label)
     beside = line.seat.hanging or len(line.lead) > 2
@@ -174,12 +169,6 @@ def _bare(lines: Sequence[Block], at: int, looks: Mapping[int, Look], known: Set
     return Numbered(at, line.number.value if line.number else "", "", 0.0, marks, line.indent, line.size, weight)
 
 
-def labels_decision(title: str) -> bool:
-    """Whether a line is the label of something told of a decision, in a sheet for each: "Decision taken by"."""
-    title = title.rstrip(" :")
-    return label_field(title) in _OF_DECISION or _REASONS.fullmatch(title) is not None
-
-
 def _with_bare(
     chain: list[Numbered], numbered: Sequence[Numbered], bare: Sequence[Numbered], lines: Sequence[Block]
 ) -> list[Numbered]:
@@ -205,7 +194,7 @@ def _with_bare(
     end = next((t.at for t in bare if t.at > last.at and NEXT_MEETING.search(lines[t.at].text)), len(lines))
     tables = {at - 1 for at in range(last.at, len(lines)) if lines[at].table is not None}
     behind = (t for t in known if last.at + 1 < t.at < end and t.marks >= last.marks and t.at not in tables)
-    return [*ahead, *chain, *(t for t in behind if t.indent <= last.indent + INDENTED)]
+    return [*ahead, *chain, *(t for t in behind if t.indent <= last.indent + INDENTED and t.size >= last.size - 1)]
 
 
 def _with_figures(chain: list[Numbered], numbered: Sequence[Numbered], lines: Sequence[Block]) -> list[Numbered]:

@@ -12,7 +12,7 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.minutes_words import BODY_ALONE
-from agendaparse.roles.minutes.passages import only_decides
+from agendaparse.roles.minutes.passages import only_decides, unlabel_title
 
 OPENING = 5  # passages that may be the head of a page
 SHORT = 90  # letters of a running head
@@ -33,6 +33,9 @@ def join_passages(passages: Sequence[Block]) -> list[Block]:
     for passage in _pair_by_height(passages):
         if pending is not None:
             right = passage.indent > 0 and pending.indent > passage.indent + FAR
+            above_title = pending.set_apart and passage.set_apart and not pending.whole.isdecimal()  # no page number
+            if above_title or pending.stands_before(passage):
+                unlabel_title(passage)
             if passage.label is None and passage.table is None and passage.text and not right:
                 _take_number(passage, pending)
             else:
@@ -65,7 +68,7 @@ def _pair_by_height(passages: Sequence[Block]) -> list[Block]:
     found: list[Block] = []
     for passage, below in zip_longest(passages, passages[1:]):
         number = passage.number is not None and not passage.text and passage.table is None
-        over = below is not None and abs(below.indent - passage.indent) <= LEVEL  # its title stands under it
+        over = below is not None and bool(below.text) and abs(below.indent - passage.indent) <= LEVEL  # over its title
         spot = _spot(passage) if number and not over else None
         beside = None
         if spot is not None:

@@ -9,7 +9,7 @@ from itertools import pairwise
 from agendaparse.document import Block, Item, Role
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.labels import label_field
-from agendaparse.grammar.minutes_words import ITEM_REFERENCE, NEXT_MEETING, item_reference
+from agendaparse.grammar.minutes_words import ITEM_REFERENCE, NEXT_MEETING, PAGE_REFERENCE, item_reference
 from agendaparse.roles.minutes.attendance import Roster
 from agendaparse.roles.minutes.broken_lines import margins_of, note_rows, split_lines
 from agendaparse.roles.minutes.decisions import Decision
@@ -104,8 +104,9 @@ def _grouped(lines: Sequence[Block]) -> Outline:
 def _headed(line: Block, group: str | None) -> Heading:
     """The item that a line heads; what runs in behind its title is the first of its body."""
     end = look_of(line).end
-    title = ITEM_REFERENCE.sub("", line.text[:end]).strip(" :–—-" if line.set_apart else " :.…–—-")
-    rest = line.text[end:].lstrip(" :.…–—-" if end else " ").rstrip(" :–—-")
+    title = PAGE_REFERENCE.sub("", ITEM_REFERENCE.sub("", line.text[:end]).rstrip())
+    title = title.strip(" :–—-" if line.set_apart else " :.…–—-")
+    rest = PAGE_REFERENCE.sub("", line.text[end:]).lstrip(" :.…–—-" if end else " ").rstrip(" :–—-")
     label, _, subject = title.partition(":")
     if label_field(label) == "title" and (subject.strip() or rest):  # "Subject: Library Opening Hours"
         title, rest = (subject.strip(), rest) if subject.strip() else (rest, "")

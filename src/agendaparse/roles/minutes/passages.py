@@ -32,6 +32,13 @@ def _read_label(label: str) -> Label | None:
     return None if number is None or number.kind == "bullet" else number
 
 
+def unlabel_title(passage: Block) -> None:
+    """Put a leading number back into the text of a title that gets its number from the margin: "14 Orchard Way"."""
+    if passage.label is not None and passage.text and passage.label[-1].isalnum() and not passage.bullet:
+        passage.text, passage.lead = passage.whole, passage.lead and f"{passage.label} {passage.lead}"
+        passage.label = passage.number = None
+
+
 def pair(first: Block, second: Block) -> None:
     """Note that two passages share a row, as a name and an office do."""
     first.hang(VALUE, second)

@@ -9,12 +9,14 @@ from agendaparse.document.seat import HANGING
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.minute_numbers import cell_number, is_minute_number
 from agendaparse.grammar.numbering import parse_label
+from agendaparse.layout.headings import LARGER
 from agendaparse.roles.looks import forget_plain_marks
 from agendaparse.roles.minutes.forms import decisions_column, read_form
 from agendaparse.roles.minutes.grids import (
     LEVEL,
     Grid,
     action_column,
+    heading_boxes,
     heads_actions,
     heads_columns,
     minutes_grids,
@@ -26,22 +28,27 @@ from agendaparse.roles.minutes.grids import (
 from agendaparse.roles.minutes.joins import join_passages, without_heads
 from agendaparse.roles.minutes.lines import DECIDED
 from agendaparse.roles.minutes.numbers import number_by_series, number_titles
-from agendaparse.roles.minutes.passages import ACTION, pair, passage_of, table_passage
-from agendaparse.roles.minutes.readings import is_label_within_item
-from agendaparse.roles.outlines import attach_numbers, join_wrapped_numbers, join_wrapped_titles
+from agendaparse.roles.minutes.passages import ACTION, pair, passage_of, table_passage, unlabel_title
+from agendaparse.roles.minutes.subheadings import is_label_within_item
+from agendaparse.roles.minutes.titles import ignore_reference_style
+from agendaparse.roles.outlines import attach_numbers, body_style, join_wrapped_numbers, join_wrapped_titles
+
+MAX_NUMBER_CHARS = 12
 
 
 def read_passages(items: Sequence[Item]) -> list[Block]:
     """Give the passages of a paper; layout tables are read cell by cell, data tables stay one passage each."""
+    body = body_style(blocks_in(items))
     total = sum(len(block.text) for block in blocks_in(items)) or 1
     grids = minutes_grids([item for item in items if isinstance(item, Table) and item.ruled], total)
+    boxes = heading_boxes([item for item in items if isinstance(item, Table)], body)
     found: list[Block] = []
     for item in items:
         if isinstance(item, Block):
             found.append(passage_of(item))
         elif (form := read_form(item)) is not None:
             found.extend(form)
-        elif (not item.ruled and item.method != "aligned") or item.width == 1 or id(item) in grids:
+        elif (not item.ruled and item.method != "aligned") or item.width == 1 or id(item) in grids or id(item) in boxes:
             found.extend(passages_in(item, grids.get(id(item))))
         else:
             found.append(table_passage(item))
@@ -49,9 +56,18 @@ def read_passages(items: Sequence[Item]) -> list[Block]:
     found = join_wrapped_numbers(without_heads(found))
     number_by_series(found)
     found = attach_numbers(join_passages(found))
+    _mark_titles(found, body.size)
     found = join_wrapped_titles(found, lambda block: block.role is not None or is_label_within_item(block.text))
     number_titles(found)
     return found
+
+
+def _mark_titles(passages: Sequence[Block], body_size: int) -> None:
+    """Note emphasis that layout misses: larger type in a cell or a long title, and a title with a plain reference."""
+    for passage in passages:
+        ignore_reference_style(passage)
+        if passage.seat.hanging and passage.size >= LARGER * body_size > 0 and not passage.lead:
+            passage.kind = "heading"
 
 
 def passages_in(table: Table, grid: Grid | None = None) -> list[Block]:
@@ -79,12 +95,13 @@ def passages_in(table: Table, grid: Grid | None = None) -> list[Block]:
                 if first is not None and not heads_actions(cell):
                     _put_action(found[first_at:], cell)
                 continue
-            if label is None and first is None and len(cell.text) <= 12 and _is_number(cell.text):
+            if label is None and first is None and len(cell.text) <= MAX_NUMBER_CHARS and _is_number(cell.text):
                 label = cell
                 continue
             for block in cell.blocks:
                 passage = passage_of(block)
                 if label is not None:
+                    unlabel_title(passage)
                     passage.label, passage.number, passage.seat = label.text, cell_number(label.text), HANGING
                     passage.sources += tuple(label.blocks)
                     label = None

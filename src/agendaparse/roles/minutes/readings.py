@@ -12,9 +12,9 @@ from agendaparse.grammar.decisions import opening_formula
 from agendaparse.grammar.minutes_words import GROUP_HEADING, ITEM_REFERENCE, STANDING_ITEMS
 from agendaparse.grammar.numbering import Label
 from agendaparse.grammar.people import opens_with_person
-from agendaparse.roles.minutes.headings import labels_decision
 from agendaparse.roles.minutes.lines import ACTION_LINE, ITEM_HEADING, is_closing
 from agendaparse.roles.minutes.passages import LABEL, only_decides
+from agendaparse.roles.minutes.subheadings import is_label_within_item, numbered_paragraphs
 from agendaparse.roles.minutes.titles import SENTENCE_WORD, look_of
 from agendaparse.roles.outlines import (
     Candidate,
@@ -69,15 +69,15 @@ def _proposal_of(labelled: Sequence[Block]) -> Proposal:
 def _challengers(blocks: Sequence[Block], labelled: Sequence[Block]) -> list[Proposal]:
     """The outlines that the styles propose; `labelled` shows where the title block and the attendance are."""
     attendance = next((index for index, block in enumerate(labelled) if block.is_a(LABEL)), -1)
+    paragraphs = numbered_paragraphs(blocks)
 
     def is_excluded(candidate: Candidate) -> bool:
         index = candidate.index
-        if blocks[index].role is not None or is_label_within_item(candidate.title):
+        if blocks[index].role is not None or index in paragraphs or is_label_within_item(candidate.title):
             return True
-        if index and blocks[index - 1].table is None and only_decides(blocks[index - 1]):  # what was decided
-            return True
+        follows_cue = index > 0 and blocks[index - 1].table is None and only_decides(blocks[index - 1])
         if candidate.number is not None:
-            return False
+            return follows_cue and candidate.number.parts[-1] == 1  # the first clause of a decision
         lists_people = labelled[index].is_a(LABEL) and not _has_sentence(blocks[index : index + 2])
         return index <= attendance or lists_people or _needs_number(candidate.title)
 
@@ -88,15 +88,11 @@ def _has_sentence(blocks: Sequence[Block]) -> bool:
     return any(SENTENCE_WORD.search(block.text) for block in blocks)
 
 
-def is_label_within_item(text: str) -> bool:
-    """Whether emphasised text introduces a part of an item, as "RESOLVED" and "Reasons for the decision" do."""
-    return opening_formula(text, set_apart=True) is not None or labels_decision(text)
-
-
 def _needs_number(title: str) -> bool:
     """Whether emphasised text is something other than an item's title, unless it has an item's number."""
     return (
-        title[-1] in ".;,"
+        (title[-1] in ".;," and not title.lower().startswith("to "))  # "To approve the minutes."
+        or opening_formula(title, set_apart=True) is not None
         or is_closing(title)
         or ACTION_LINE.match(title) is not None
         or opens_with_person(title)
@@ -112,6 +108,7 @@ def _mark_heading(block: Block, heading: Candidate, source: str) -> None:
     start = heading.number.end if heading.number else 0
     lead_end = len(printed) - len(block.text) + len(block.lead)
     block.text, block.lead = printed[start:], printed[start:lead_end] if block.lead else ""
+    block.kind = block.kind if block.lead else "heading"
     block.label = printed[:start].strip() or None
     block.number = _as_label(heading.number, block.label or "") if heading.number else None
     block.take(Role(ITEM_HEADING, f"one of the {source}", "paragraph"))

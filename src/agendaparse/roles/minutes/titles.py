@@ -7,7 +7,8 @@ from typing import NamedTuple
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decisions import find_formulas
-from agendaparse.grammar.minutes_words import STANDING_ITEMS, item_reference
+from agendaparse.grammar.minutes_words import ITEM_REFERENCE, PAGE_REFERENCE, STANDING_ITEMS, item_reference
+from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.breaks import had_room
 
 SHORT = 60  # letters of a title that only its place or the sentence behind it tells
@@ -50,7 +51,7 @@ def look_of(line: Block) -> Look:
     marks |= {"underlined"} if line.underlined else set()
     marks |= {"capitals"} if line.capitals and len(text) > 3 else set()
     marks = marks or ({"heading"} if line.kind == "heading" else set())
-    if item_reference(line.text) is not None:  # "Apologies (Item 1)"
+    if item_reference(line.text) is not None or (marks and PAGE_REFERENCE.search(text)):  # "Apologies (Item 1)"
         end = len(text)
     elif lead:
         end = lead
@@ -61,6 +62,17 @@ def look_of(line: Block) -> Look:
     if (told := _COLON_DASH.search(text, 0, end)) is not None:
         end = told.start()
     return Look(frozenset(marks), end)
+
+
+def ignore_reference_style(block: Block) -> None:
+    """Judge the style of a title without the reference after it, which is often plain: "APOLOGIES (Item 1)"."""
+    start = block.text.rfind("(") if block.text.endswith(")") else -1
+    if start < 1 or not (ITEM_REFERENCE.match(block.text, start) or PAGE_REFERENCE.match(block.text, start)):
+        return
+    title = block.text[:start].rstrip()
+    block.capitals = in_capitals(title)
+    if block.lead.rstrip() == title:
+        block.bold, block.underlined, block.lead = bool(block.strong), not block.strong, ""
 
 
 def _lead_end(line: Block) -> int:

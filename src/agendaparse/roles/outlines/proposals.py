@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from bisect import bisect
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
+from itertools import islice
 
 from agendaparse.document import Block
 from agendaparse.roles.outlines.numbers import HeadingNumber, parse_heading_number, step_between
@@ -57,9 +59,11 @@ def describe_heading(blocks: Sequence[Block], index: int, *, numbered: bool = Tr
     """Read a block as a heading; with `numbered` false, digits at its start are part of the title."""
     block = blocks[index]
     title = title_of(block)
-    if block.label and not block.bullet:
-        title = f"{block.label} {title}"
+    label = block.label if block.label and not block.bullet else ""
+    title = f"{label} {title}".lstrip()
     number = parse_heading_number(title) if numbered else None
+    if number is not None and label and (own := parse_heading_number(label)) is not None:
+        number = own  # "VIII" before "20 mph Zones" is not "VIII 20"
     title = title[number.end :] if number else title
     return Candidate(index, number, title.strip(), style_of(block), block.edge or 0.0)
 
@@ -93,25 +97,45 @@ def _can_be_title(title: str) -> bool:
 
 
 def _numbered_outlines(candidates: Sequence[Candidate]) -> Iterator[Proposal]:
-    """The best sequence of each number shape and style, at one left edge and at any."""
+    """The best sequence of each number shape and style, in one case and in any, at each left edge and at any."""
+    numbered = [one for one in candidates if one.number is not None]
     groups: dict[tuple[str, TextStyle, bool], list[Candidate]] = defaultdict(list)
     for one in candidates:
         if one.number is not None:
             groups[one.number.shape, one.style, True].append(one)
             groups[one.number.shape, one.style.ignoring_case(), False].append(one)
-    for members in dict.fromkeys(map(tuple, groups.values())):
-        for group in dict.fromkeys((*_by_left_edge(members), members)):
-            yield Proposal("numbered headings of one style", _best_sequence(group))
+    edges = (group for members in groups.values() for group in (*_by_left_edge(members), tuple(members)))
+    for sequence in dict.fromkeys(map(_best_sequence, dict.fromkeys(edges))):
+        if len(sequence) >= MIN_HEADINGS:
+            yield Proposal("numbered headings of one style", _with_gaps_filled(sequence, numbered))
+
+
+def _with_gaps_filled(sequence: Sequence[Candidate], numbered: Sequence[Candidate]) -> tuple[Candidate, ...]:
+    """Add the headings in another style, at the same edge, that have a number which the sequence skips."""
+    filled = [sequence[0]]
+    for following in sequence[1:]:
+        start = bisect(numbered, filled[-1].index, key=lambda one: one.index)
+        for one in islice(numbered, start, start + LOOK_BACK):
+            if one is following or continuity(filled[-1].number, following.number) == 1:
+                break
+            fits = continuity(filled[-1].number, one.number) == 1 and continuity(one.number, following.number) > 0
+            if fits and abs(one.left - following.left) <= EDGE_TOLERANCE:
+                filled.append(one)
+        filled.append(following)
+    return tuple(filled)
 
 
 def _unnumbered_outlines(candidates: Sequence[Candidate], blocks: Sequence[Block]) -> Iterator[Proposal]:
     groups: dict[TextStyle, list[Candidate]] = defaultdict(list)
     for one in candidates:
-        if blocks[one.index].label is None and len(one.title) <= MAX_UNNUMBERED_CHARS:
-            groups[one.style].append(replace(one, number=None, title=title_of(blocks[one.index])))
+        block = blocks[one.index]
+        has_list_label = block.label is not None and (block.seat.hanging or not block.label[-1].isalnum())
+        if not has_list_label and len(one.title) <= MAX_UNNUMBERED_CHARS:  # "14 Orchard Way" may be a title
+            groups[one.style].append(describe_heading(blocks, one.index, numbered=False))
     for members in groups.values():
         for group in _by_left_edge(members):
-            yield Proposal("unnumbered headings of one style", group)
+            if 2 * sum(parse_heading_number(one.title) is not None for one in group) < len(group):
+                yield Proposal("unnumbered headings of one style", group)
 
 
 def _by_left_edge(candidates: Sequence[Candidate]) -> list[tuple[Candidate, ...]]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import math
+from bisect import bisect
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
@@ -24,6 +25,7 @@ ODD_ONE_OUT = -0.5  # for each of style, left edge and numbering in which it dif
 
 MIN_SCORE = 1.0  # below this an outline from styles is too weak to be used
 MIN_MARGIN = 0.5  # by which an outline from styles must beat the rules
+MAX_IRREGULAR_SHARE = 0.25  # of the headings of an outline that may be misprinted
 MAX_PHRASE_CHARS = 80  # a longer title that ends with a full stop is a sentence
 
 _FINITE_VERB = regex.compile(r"\b(?:was|were|had|has|have|would|been|said|asked|reported|noted|agreed|advised)\b")
@@ -94,9 +96,16 @@ def _key(proposal: Proposal) -> tuple[tuple[int, str | None], ...]:
     return tuple((one.index, one.number.value if one.number else None) for one in proposal.headings)
 
 
+def _mostly_agree(challenger: Proposal, by_rules: Proposal) -> bool:
+    """Whether the rules found at least half of a challenger's headings too."""
+    found = {one.index for one in by_rules.headings}
+    return 2 * sum(one.index in found for one in challenger.headings) >= len(challenger.headings)
+
+
 def _lead_needed(challenger: Proposal, by_rules: Proposal, min_margin: float) -> float:
     """A challenger that keeps every heading of the rules risks little, so any lead is enough."""
-    return 0.0 if {one.index for one in by_rules.headings} <= {one.index for one in challenger.headings} else min_margin
+    keeps_all = {one.index for one in by_rules.headings} <= {one.index for one in challenger.headings}
+    return 0.0 if keeps_all else min_margin
 
 
 def _is_nested(challenger: Proposal, by_rules: Proposal) -> bool:
@@ -110,19 +119,31 @@ def _completed(challenger: Proposal, by_rules: Proposal) -> Proposal:
     """Add to a challenger the irregular headings that the rules found, if both are mostly the same outline.
 
     One style misses a heading whose bold was forgotten or whose number is misprinted, and would score higher for it.
+    Where the rules found many more headings, only those that fit the challenger's sequence are added.
     """
-    own = {one.index: one for one in challenger.headings}
-    others = [one for one in by_rules.headings if one.index not in own]
-    if 2 * (len(by_rules.headings) - len(others)) < len(own):
+    if not _mostly_agree(challenger, by_rules):
         return challenger
-    values = {one.number.value for one in challenger.headings if one.number}
-    first, last = challenger.headings[0], challenger.headings[-1]
+    own = challenger.headings
+    indices = [one.index for one in own]
+    taken = set(indices)
+    titles = Counter(one.title for one in by_rules.headings)
+    others = [one for one in by_rules.headings if one.index not in taken and (one.number or titles[one.title] == 1)]
+    few = len(others) <= 1 + MAX_IRREGULAR_SHARE * len(own)
+    added = []
     for one in others:
-        outside = not first.index < one.index < last.index
-        same_style = one.style.ignoring_case() == first.style.ignoring_case()
-        if not values or outside or (one.number is not None and (same_style or one.number.value not in values)):
-            own[one.index] = one
-    return replace(challenger, headings=tuple(own[index] for index in sorted(own)))
+        position = bisect(indices, one.index)
+        before, after = own[position - 1] if position else None, own[position] if position < len(own) else None
+        if own[0].number is None or (few and one.number is not None) or _fits(before, one, after):
+            added.append(one)
+    return replace(challenger, headings=tuple(sorted([*own, *added], key=lambda one: one.index)))
+
+
+def _fits(before: Candidate | None, one: Candidate, after: Candidate | None) -> bool:
+    """Whether a heading's number lies between those of its neighbours; without a number it must be at either end."""
+    if one.number is None:
+        return before is None or after is None
+    pairs = ((before, one), (one, after))
+    return all(continuity(a.number, b.number) > 0 for a, b in pairs if a is not None and b is not None)
 
 
 class _Scorer:

@@ -76,7 +76,8 @@ def _continues(title: Block, block: Block, margin: float) -> bool:
     if not left - MAX_HANGING_INDENT * title.seat.hanging - ALIGNMENT <= block.left <= left + MAX_HANGING_INDENT:
         return False
     unfinished = _OPEN_END.search(title.text) is not None or title.text.count("(") > title.text.count(")")
-    slack = (UNFINISHED_SLACK if unfinished else RIGHT_INDENT) * (margin - left)
+    same_page = title.lines[-1].page == block.lines[0].page  # otherwise the spacing is no evidence
+    slack = (UNFINISHED_SLACK if unfinished else RIGHT_INDENT if same_page else 0.0) * (margin - left)
     return not title.text.endswith((":", ":-")) and not had_room(title.lines[-1], block.lines[0], margin - slack)
 
 
@@ -99,6 +100,8 @@ def _has_style_of(title: Block, block: Block) -> bool:
 
 def _starts_new_entry(title: Block, block: Block) -> bool:
     """Whether the label of a block is a list label or the next number, rather than a year or house number."""
+    if title.text.count("(") > title.text.count(")") and block.whole.count(")") > block.whole.count("("):
+        return False  # "(Agenda Item" over "7)"
     if block.label is not None and (block.label not in "-–—" if block.bullet else _LIST_LABEL.fullmatch(block.label)):
         return True
     first, second = parse_heading_number(title.whole), parse_heading_number(block.whole)

@@ -1,0 +1,89 @@
+"""Emphasised or numbered text inside a minute that must not be mistaken for the heading of an item."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Sequence
+
+from agendaparse.document import Block
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.decisions import opening_formula
+from agendaparse.grammar.labels import label_field
+from agendaparse.roles.outlines import parse_heading_number
+
+_DECISION_FIELDS = ("committee", "reference", "date", "wards", "key_decision", "contact", "portfolio_holder")
+_DECISION_LABEL = regex.compile(
+    r"""
+      reasons?(?:\s+for\b.*)?                                   # Reasons for the decision
+    | decisions?(?:\s+(?:taken|made))?                          # Decision
+    | decisions?\W+s?\W*and\s+reasons?\W*s?\W*                  # Decision(s) and Reason(s)
+    | record\s+of\s+(?:\w+\s+)?decisions?                       # Record of Cabinet Decision
+    | matters?\s+for\s+decision
+    | scrutiny\s+considerations?
+    | for\s+(?:the\s+)?information\b.*                          # For the information of the Council
+    | (?:details\s+of\s+)?(?:any\s+)?(?:(?:alternative|other)\s+)?
+      (?:options?|alternatives?)\s+(?:considered|rejected)\b.*  # Alternative options considered and rejected
+    | (?:alternative|other)\s+options
+    | date\s+(?:of\s+publication|published)
+    | (?:any\s+)?(?:conflicts?\s+of\s+)?interests?\s+declared\b.*
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_CLAUSE_START = regex.compile(r"\W*(?:$|(?i:that|to)\b)")
+_THAT_CLAUSE = regex.compile(r"that\s+\w", regex.IGNORECASE)
+
+
+def labels_decision(text: str) -> bool:
+    """Whether a text labels a part of the record of a decision: "Decision taken by", "Reasons for the decision"."""
+    text = text.rstrip(" :")
+    return label_field(text) in _DECISION_FIELDS or _DECISION_LABEL.fullmatch(text) is not None
+
+
+def states_decision(text: str) -> bool:
+    """Whether emphasised text is a decision or its cue: "RESOLVED:", "Agreed to defer", "That it be noted".
+
+    A title may start with a cue too, as "Agreed Syllabus" does.
+    """
+    cue = opening_formula(text, set_apart=True)
+    if cue is not None and (":" in text[: cue.end] or _CLAUSE_START.match(text, cue.end)):
+        return True
+    return _THAT_CLAUSE.match(text) is not None
+
+
+def is_label_within_item(text: str) -> bool:
+    """Whether emphasised text belongs to the record of a decision rather than heading an item."""
+    return states_decision(text) or labels_decision(text)
+
+
+def numbered_paragraphs(blocks: Sequence[Block]) -> set[int]:
+    """Find the blocks whose numbers, such as "6.1" and "6.2.1", count the paragraphs of an item with a heading.
+
+    Sibling numbers are judged together. If most of them have emphasised titles they are items in their own right, as
+    planning applications often are. Otherwise they are all paragraphs, including a subheading among them.
+
+    Returns:
+        The positions of the blocks.
+    """
+    headings: set[int] = set()
+    siblings: dict[tuple[int, ...], list[int]] = defaultdict(list)
+    for index, block in enumerate(blocks):
+        dotted = block.number is not None and block.number.kind == "decimal" and not block.number.value.endswith(".0")
+        number = (
+            parse_heading_number(f"{block.label}" if dotted else block.whole) if dotted or block.set_apart else None
+        )
+        if number is None:
+            continue
+        if not dotted:
+            headings.update(number.parts)
+        elif number.parts[0] in headings:
+            siblings[number.parts[:-1]].append(index)
+    return {
+        index
+        for group in siblings.values()
+        if 2 * sum(_is_title(blocks[index]) for index in group) <= len(group)
+        for index in group
+    }
+
+
+def _is_title(block: Block) -> bool:
+    return block.set_apart and bool(block.text) and not is_label_within_item(block.text)
