@@ -1,4 +1,4 @@
-"""What the columns of a performance table hold, by the words councils print over them."""
+"""The roles of the columns of a performance table, from their headers."""
 
 from __future__ import annotations
 
@@ -11,9 +11,10 @@ from agendaparse.grammar.text import fold
 
 Role = Literal[
     "ref", "group", "title", "status", "previous_status", "direction", "due", "lead", "partners", "target", "actual",
-    "previous", "commentary", "period",
+    "tolerance", "previous", "commentary", "period", "other",
 ]  # fmt: skip
-"""What a column is for; "period" is one headed only by a quarter, month or year, whatever it holds."""
+"""What a column is for. A "period" column is headed only by a quarter, month or year; an "other" column is a known
+one that has no field, such as a benchmark or the unit."""
 
 FIGURE = regex.compile(
     r"[-+–−(£$€<>~]*\s*£?\s*\d[\d,.\s]*(?:%|[kmb]n?|p|pp|FTE)?\)?\*?|[-–—]|n/?a|nil|tbc", regex.IGNORECASE
@@ -28,22 +29,25 @@ HEADERS: dict[Role, tuple[str, ...]] = {
         "activity", "activities", "key activity", "key activities", "how will we do it", "success criteria",
         "output", "outputs", "detail", "details", "camau", "gweithredu", "mesur", "dangosydd", "disgrifiad",
         "work stream", "workstream", "risk description", "risk title", "issue", "programme", "audit", "audit title",
-        "target/action", "pledge", "promise", "step", "steps", "key steps",
+        "target/action", "pledge", "promise", "step", "steps", "key steps", "short name", "metric", "metrics", "saving",
+        "proposal", "finding", "definition", "intervention",
     ),
     "group": (
         "priorities", "themes", "objectives", "outcomes", "goals", "directorate", "service", "service area",
         "department", "category", "section", "area", "portfolio", "workstrand", "ambition", "challenge",
         "blaenoriaeth", "amcan", "thema", "division", "team", "area of focus", "focus area", "pillar", "mission",
+        "dept", "business unit", "strand", "topic", "cabinet portfolio",
     ),
     "status": (
         "bragrating", "on target", "on track", "delivery confidence", "delivery confidence assessment", "r/a/g",
         "icon", "target met", "target achieved", "current", "overall", "status update rag", "cag", "cog",
         "how are we doing", "how are we performing", "how did we do", "are we on track", "are we on target",
-        "will we meet the target",
+        "will we meet the target", "deliverability", "confidence", "ryg", "ragb", "rag+", "alert", "flag",
     ),
     "direction": (
         "direction", "change", "travel", "movement", "d o t", "tuedd", "cyfeiriad teithio", "cyfeiriad",
         "on previous quarter", "improvement", "improving?", "progress against last quarter", "performance direction",
+        "dir of travel", "better or worse", "better/worse",
     ),
     "due": (
         "due", "when", "target completion", "date due", "milestone date", "date for completion", "timeline",
@@ -62,12 +66,12 @@ HEADERS: dict[Role, tuple[str, ...]] = {
         "support from",
     ),
     "target": (
-        "targed",
+        "targed", "tgt",
     ),
     "actual": (
         "latest", "value", "ytd", "current position", "this quarter", "this period", "this month", "this year",
         "current quarter", "current period", "achieved", "cumulative", "perfformiad", "gwirioneddol",
-        "latest quarter", "latest period", "reported value", "current figure",
+        "latest quarter", "latest period", "reported value", "current figure", "last value", "latest position",
     ),
     "previous": (
         "previous", "previous actual", "last report", "blaenorol", "previous figure", "previous data",
@@ -94,6 +98,7 @@ _FORMS: tuple[tuple[Role, str], ...] = (
         r"\b(?:previous|prior|last|past)\b.*\b(?:b?rag|status|rating)\b"
         r"|\b(?:b?rag|status|rating)\b.*\b(?:previous|prior|last (?:quarter|period|month|year|report|q))\b",
     ),
+    ("other", r"^(?:preferred|desired|good) direction|\b(?:bigger|higher|high|smaller|lower) is\b|\bpolarity\b"),
     ("direction", r"\bdirection of|\btrend\b|\btrajectory\b|\bdot\b|^(?:change|movement) (?:since|from|on)\b"),
     (
         "due",
@@ -104,13 +109,26 @@ _FORMS: tuple[tuple[Role, str], ...] = (
         "commentary",
         r"\bmitigat|\bcontrols?\b|\bcomment|\bnarrative\b|\bprogress\b.*\b(?:update|report|to|made|since)\b|\bupdate\b|\bnotes?\b",
     ),
-    ("target", r"^target risk$|^target (?:risk )?(?:score|rating|level)\b"),
+    ("target", r"^target risk$|^target (?:risk )?(?:score|rating|level|rag)\b"),
+    (
+        "other",
+        r"""(?x)
+          ^(?:good\ (?:performance|is|to\ be)|what\ is\ good|aim\ to|(?:high|low)\w*\ ?(?:or|/)\ ?(?:high|low))
+        | \bbenchmark | \bcomparator | \bquartile | \bneighbours?\b          # London benchmark
+        | \b(?:london|national|england|regional|scottish|welsh)\ (?:av|mean|median|result|value|perf|rank)
+        | \b(?:frequency|units?(?:\ of\ measure\w*)?|source|appetite)$      # Unit of measure
+        | \b(?:measure|indicator|k?pi|risk|action|target)\ type$ | ^type\ of\b
+        | ^(?:%\ )?(?:variance|variation|difference|gap|distance)\ (?:from|to|against)\b(?!.*\brag)
+        | \b(?:causes?|consequences?|triggers?|effects?)$(?<!\b(?:risk|description)\b.*\band\b.*|,.*)""",
+    ),
+    ("tolerance", r"^(?!target ?[/&a])(?:[\w/]+ ){0,3}(?:floor|tolerance|threshold|intervention level)(?: \S+)?$"),
+    ("group", r"\b(?:risk|action|project|saving)s? (?:category|area|theme|group)$"),
     (
         "status",
-        r"\bb?rag\b|\bstatus\b|\btraffic light|\brating\b|\bstatws\b"
+        r"\bb?ragb?\b|\br/a/g\b|\bstatus\b|\btraffic light|\brating\b|\bstatws\b"
         r"|\bscore$|\brisk level\b|\b(?:residual|net|inherent|gross|current) (?:risk|level)$",
     ),
-    ("ref", r"^(?:(?!target|actual|total|current)\w+ )?(?:ref|reference|code|id|no|number)(?: (?:no|number))?$"),
+    ("ref", r"^(?:(?!target|actual|total|current)\w+ ){0,2}(?:ref|reference|code|id|no|number)(?: (?:no|number))?$"),
     ("partners", r"\bpartners?\b|\bsupported by\b|\bstakeholders?\b"),
     ("lead", r"\blead\b|^who will (?:do|lead)\b|\bowner\b|\bresponsib|\baccountable\b|\bby whom\b"),
     ("previous", r"\b(?:previous|prior|last) (?:quarter|year|period|month|outturn|result|value|performance)\b"),
@@ -124,7 +142,7 @@ _FORMS: tuple[tuple[Role, str], ...] = (
         "title",
         r"^(?:\w+ ){0,2}risks?$"
         r"|\b(?:actions?|measures?|indicators?|kpis?|pis?|milestones?|deliverables?|tasks?|projects?)\b"
-        r"|\brecommendations?\b"
+        r"|\brecommendations?\b|\bmetrics?\b|\b(?:description|title|name|proposals?|commitments?)$|^description of\b"
         r"|^what\b|\bwe (?:will|need|said|plan)\b",
     ),
     ("group", r"\b(?:priority|theme|objective|outcome|aim|goal)\b"),
@@ -138,7 +156,7 @@ _UNIT = regex.compile(
     regex.IGNORECASE,
 )
 _BRACKETS = regex.compile(r"\([^()]*\)")
-_RAG_ASIDE = regex.compile(r"\(\s*b?rag(?: status| rating)?\s*\)")
+_RAG_ASIDE = regex.compile(r"\(\s*(?:b?rag|r/a/g|red\W+amber\W+green)(?: status| rating| rated)?\s*\)")
 _SYNONYMS: dict[str, Role] = {fold(word): role for role, words in HEADERS.items() for word in words}
 _COMMON = frozenset(word for header in _SYNONYMS for word in regex.findall(r"[\p{L}\p{N}]+", header)) | frozenset(
     """a accountable action agency agreed aim ambr an and annual arrow arrows body brag business change coch code

@@ -1,48 +1,157 @@
-"""Quarters, years and other periods that performance is reported for, and the day on which they end."""
+"""Reporting periods: quarters, months and years, as column headers and report titles name them.
+
+A year printed as "2031/32" is a financial year, which begins in April.
+"""
 
 from __future__ import annotations
 
 import calendar
 import datetime as dt
+from functools import lru_cache
+from itertools import pairwise
+from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, find_dates, full_year
 from agendaparse.grammar.text import fold
-from agendaparse.grammar.values import day, whole
+from agendaparse.grammar.values import day, look_up, whole
+
+MARCH = 3  # the last month of a financial year
+_NUMBER_WORDS = {
+    "one": 1, "two": 2, "three": 3, "four": 4, "first": 1, "second": 2, "third": 3, "fourth": 4, "final": 4,
+}  # fmt: skip
 
 _MONTH = rf"(?:{'|'.join(MONTHS)})\b"
-_PART = (
-    r"(?:q(?:uarter|tr)?|chwarter)\s*[1-4]\b|[1-4](?:st|nd|rd|th)?\s*q(?:uarter|tr)\b|half[ -]?year(?:\s[12]\b)?"
-    r"|h[12]\b|year[ -]end\b"
-)
-_YEAR = r"(?:(?:19|20)\d\d|'?\d\d)(?:\s*[/–-]\s*(?:20)?\d\d)?"
 _DAY = rf"(?:\d{{1,2}}(?:st|nd|rd|th)?\s+)?{_MONTH}"
-_PERIOD = regex.compile(
-    rf"(?:(?:end of |as at |at |to |for )*(?:{_PART}|{_DAY}\.?|fy|ytd|year|annual|{_YEAR})"
-    rf"(?:[\s,/()'–-]|to|and|of|{_MONTH}|q[1-4]|quarter|{_YEAR}|\d{{1,2}}(?:st|nd|rd|th)?)*+)"
+_YEAR = r"(?:(?:19|20)\d\d|'?\d\d)(?:\s*[/–-]\s*(?:20)?\d\d)?"
+_TWO_YEARS = r"(?:FY\ ?)?(?:19|20)?\d\d\s?[/–-]\s?(?:20)?\d\d\b"
+_PART_OF_YEAR = r"""(?:
+      (?:q(?:uarter|tr\.?)?|chwarter)\s*(?P<quarter>[1-4])\b                        # Q2, Qtr. 2
+    | quarter\ (?P<quarter>one|two|three|four)\b                                    # Quarter Two
+    | (?P<quarter>[1-4])(?:st|nd|rd|th)?\s*q(?:uarter|tr)\b                         # 2nd Quarter
+    | (?P<quarter>first|second|third|fourth|final)\ quarter\b                       # second quarter
+    | (?:half|mid)[\ -]?year(?:\s(?P<half>[12])\b|(?P<half>)) | h(?P<half>[12])\b   # Half Year 1, H2
+    | (?:month|period)\ ?(?P<count>0?[1-9]|1[0-2])\b(?!\w|\ \p{L}+\ \d{4}|[/.]\d)   # Month 6
+    | (?P<end>year[\ -]end|end[\ -]of[\ -]year)\b                                   # Year End
+)"""
+_FLAGS = regex.IGNORECASE | regex.VERBOSE
+_ONLY_PERIOD = regex.compile(
+    rf"""(?:end\ of\ |as\ at\ |at\ |to\ |for\ )*
+    (?:{_PART_OF_YEAR}|{_DAY}\.?|fy|ytd|year|annual|{_YEAR})
+    (?:[\s,/()'–-]|to|and|of|{_MONTH}|q[1-4]|quarter|qtr|{_YEAR}|\d{{1,2}}(?:st|nd|rd|th)?)*+""",
+    _FLAGS,
 )
-_SAID = regex.compile(
-    rf"\b(?P<name>(?:{_PART})(?:[\s,:(–-]*(?:of |for )?(?:FY ?)?(?:20)?\d\d\s?[/–-]\s?(?:20)?\d\d\b\)?)?)"
-    rf"(?:\s*[,:(–-]*\s*(?P<days>{_DAY}.{{0,12}}?\s*(?:-|–|to)\s*{_DAY}\s*(?:\d{{4}})?))?",
-    regex.IGNORECASE,
+_NAMED_PERIOD = regex.compile(
+    rf"""\b(?P<name>
+        (?:{_TWO_YEARS}[\s,:(–-]*)?                             # 2031/32 Quarter 2
+        {_PART_OF_YEAR}
+        (?:[\s,:(–-]*(?:of\ |for\ )?{_TWO_YEARS}\)?)?           # Quarter 2 (2031/32)
+    )(?:\s*[,:(–-]*\s*(?P<days>{_DAY}.{{0,12}}?\s*(?:-|–|to)\s*{_DAY}\s*(?:\d{{4}})?))?  # July to September 2031""",
+    _FLAGS,
+)
+_DATED_PERIOD = regex.compile(
+    rf"""\b(?:
+          (?:as\ at|as\ of|position\ at|(?:ending|ended|end\ of|up\ to)(?:\ the\ end\ of)?)
+          \ {_DAY},?\ (?:19|20)\d\d                             # as at 30 June 2031
+        | {_DAY}(?:\ \d{{4}})?\s*(?:-|–|to)\s*{_DAY}\ (?:19|20)\d\d     # April to June 2031
+    )""",
+    _FLAGS,
+)
+_WHOLE_YEAR = regex.compile(r"\b(?:annual|outturn|year[ -]end|end[ -]of[ -]year)\b", regex.IGNORECASE)
+_TOKEN = regex.compile(
+    rf"""(?<![\p{{L}}\d])(?:
+          {_PART_OF_YEAR}
+        | \d{{1,2}}[/.](?P<month>\d{{1,2}})[/.](?P<year>(?:20)?\d\d)\b                  # 30/06/31
+        | (?:FY\ ?)?(?P<first>(?:19|20)?\d\d)\s?[/–-]\s?(?:19|20)?(?P<second>\d\d)\b    # 2031/32
+        | (?:\d{{1,2}}(?:st|nd|rd|th)?[\ -])?(?P<month>(?-i:(?=\p{{Lu}})){_MONTH})\.?   # 30 June 2031, Jun-31
+          (?:[\ '’-]+(?P<year>(?:19|20)\d\d|\d\d)\b(?![/%]))?
+        | (?P<year>(?:19|20)\d\d)\b                                                     # 2031
+    )""",
+    _FLAGS,
 )
 _QUARTER = regex.compile(r"\b(?:q|quarter|qtr|chwarter)\s*([1-4])\b|\b([1-4])(?:st|nd|rd|th)?\s*(?:q\b|quarter|qtr)")
 _CALENDAR = regex.compile(rf"\b{_MONTH}|\b(?:19|20)\d\d\b|\b\d\d/\d\d\b")
-_YEARS = regex.compile(r"(?<!\d)(?:19|20)\d\d(?!\d)")
-_MONTH_OF = regex.compile(rf"\b({'|'.join(MONTHS)})\b\.?\s+((?:19|20)\d\d)")
-_FINANCIAL = regex.compile(r"\b((?:19|20)?\d\d)\s?[/–-]\s?(?:19|20)?(\d\d)\b")
-_HALF = regex.compile(r"\bhalf[ -]year\b(?! 2)|\bfirst half\b")
+_FULL_YEAR = regex.compile(r"(?<!\d)(?:19|20)\d\d(?!\d)")
+_OTHER_WORDS = regex.compile(r"\b(?!(?:to|of|for)\b)\p{L}", regex.IGNORECASE)
+
+
+class Period(NamedTuple):
+    """A reporting period.
+
+    Attributes:
+        label: The words that name it, as printed.
+        year: The calendar year in which it ends, or None if that is not printed.
+        month: Its last month, 1 to 12.
+        whole_year: Whether it is a year, as opposed to a part of one.
+    """
+
+    label: str
+    year: int | None
+    month: int
+    whole_year: bool = False
+
+    @property
+    def key(self) -> tuple[int, int, bool]:
+        """A sort key that is equal for two spellings of one period; the year is 0 if unknown."""
+        return self.year or 0, self.month, self.whole_year
+
+
+@lru_cache(maxsize=2048)
+def find_period(text: str) -> Period | None:
+    """The period that a header names: "Q2 2031/32 Actual", "Jun-31 RAG", "2030/31 outturn"; None if it names none."""
+    tokens = [token for token in _TOKEN.finditer(text) if not token["first"] or _first_year(token) is not None]
+    if not tokens:
+        return None
+    label = _label(text, tokens)
+    financial = next(filter(None, map(_first_year, tokens)), None)
+    months = [token for token in tokens if token["month"]]
+    month = (look_up(MONTHS, months[-1]["month"]) or whole(months[-1]["month"])) if months else None
+    if month is not None and month <= 12 and months[-1]["year"]:
+        return Period(label, full_year(months[-1]["year"]), month)
+    month = next(filter(None, map(_last_month, tokens)), month if month and month <= 12 else None)
+    if month is not None:
+        return Period(label, financial and financial + (month <= MARCH), month)
+    if financial is not None:
+        return Period(label, financial + 1, MARCH, whole_year=True)
+    year = full_year(tokens[-1]["year"])
+    return Period(label, year, 12, whole_year=True) if year else None
+
+
+def _first_year(token: regex.Match[str]) -> int | None:
+    """The year in which a financial year begins; None for "2030-35" and for other tokens."""
+    first = full_year(token["first"])
+    return first if first is not None and (first + 1) % 100 == whole(token["second"]) else None
+
+
+def _last_month(token: regex.Match[str]) -> int | None:
+    """The calendar month in which a quarter, half or numbered month of the financial year ends."""
+    if token["quarter"]:
+        elapsed = 3 * (whole(token["quarter"]) or look_up(_NUMBER_WORDS, token["quarter"]) or 0)
+    elif token["half"] is not None:
+        elapsed = 12 if token["half"] == "2" else 6
+    else:
+        elapsed = 12 if token["end"] else whole(token["count"]) or 0
+    return (elapsed + MARCH - 1) % 12 + 1 if elapsed else None
+
+
+def _label(text: str, tokens: list[regex.Match[str]]) -> str:
+    """The tokens with the punctuation between them, but without other words: "2031/32 Target Q2" is "2031/32 Q2"."""
+    label = tokens[0].group()
+    for before, token in pairwise(tokens):
+        between = text[before.end() : token.start()]
+        label += (" " if _OTHER_WORDS.search(between) else between) + token.group()
+    return label + ")" * (label.count("(") > label.count(")"))
 
 
 def is_period(text: str) -> bool:
-    """Whether a text names a quarter, half-year or stretch of the calendar."""
+    """Whether a text names a quarter, a half-year or a range of dates."""
     words = fold(text)
     return bool(_QUARTER.search(words)) or len(_CALENDAR.findall(words)) >= 2 or is_only_period(words)
 
 
 def is_only_period(text: str) -> bool:
     """Whether a text is the name of a period and nothing else: "Q3", "Apr-24", "End of June 2031"."""
-    return _PERIOD.fullmatch(fold(text)) is not None
+    return _ONLY_PERIOD.fullmatch(fold(text)) is not None
 
 
 def quarter_of(text: str) -> int | None:
@@ -52,37 +161,45 @@ def quarter_of(text: str) -> int | None:
 
 
 def year_of(text: str) -> int | None:
-    """The year a header names, of two the first ("2030/31 outturn"), or None."""
-    match = _YEARS.search(text)
+    """The first four-digit year in a text, or None."""
+    match = _FULL_YEAR.search(text)
     return whole(match[0]) if match else None
 
 
 def periods_in(text: str) -> list[str]:
-    """The periods a text names, their days behind a comma: "Quarter 2, 1st July 2031 - 30th Sept 2031"."""
+    """The parts of a year that a text names, with their dates after a comma: "Quarter 2, July - Sept 2031"."""
     return [
-        ", ".join(part.strip(" ,(") for part in match.group("name", "days") if part) for match in _SAID.finditer(text)
+        ", ".join(_balanced(part.strip(" ,(")) for part in match.group("name", "days") if part)
+        for match in _NAMED_PERIOD.finditer(text)
     ]
 
 
-def last_day(period: str) -> dt.date | None:
-    """The last day of a period, where its year is printed; a year over two, as "2031/32", begins in April.
+def _balanced(text: str) -> str:
+    """Close a bracket that the match left open, or drop one that it did not open."""
+    return f"{text})" if text.count("(") > text.count(")") else text if "(" in text else text.rstrip(")")
+
+
+def dated_period_in(title: str) -> str | None:
+    """The period that a title gives by dates ("as at 30 June 2031") or as a completed year ("Outturn 2031/32")."""
+    if match := _DATED_PERIOD.search(title):
+        return match.group()
+    period = find_period(title) if _WHOLE_YEAR.search(title) else None
+    return period.label if period is not None and period.whole_year else None
+
+
+def last_day(period: str, *, reported: dt.date | None = None) -> dt.date | None:
+    """The last day of a period, or None if its year is unknown.
 
     Args:
         period: A period as printed: "Quarter 3, 2031/32", "1 July 2031 - 30 Sept 2031", "Year End 2031/32".
+        reported: The date of the report. A period without a year is then the last one to end by that month.
     """
     if dates := find_dates(period):
         return max(found.date for found in dates)
-    words = fold(period)
-    if months := _MONTH_OF.findall(words):
-        return _end(full_year(months[-1][1]), MONTHS[months[-1][0]])
-    years = _FINANCIAL.search(words)
-    first, second = map(full_year, years.groups()) if years else (None, None)
-    if first is None or second != first + 1:
+    found = find_period(period)
+    if found is None:
         return None
-    quarter = quarter_of(words) or (2 if _HALF.search(words) else 4)
-    return _end(second, 3) if quarter == 4 else _end(first, 3 + 3 * quarter)
-
-
-def _end(year: int | None, month: int) -> dt.date | None:
-    """The last day of a month."""
-    return day(year, month, calendar.monthrange(year, month)[1]) if year else None
+    year = found.year
+    if year is None and reported is not None:
+        year = reported.year - (found.month > reported.month)
+    return day(year, found.month, calendar.monthrange(year, found.month)[1]) if year else None

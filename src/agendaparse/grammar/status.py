@@ -1,4 +1,4 @@
-"""Words, letters and signs that say how a thing stands: red, amber, green, complete, missing; better or worse."""
+"""RAG statuses and directions of travel, as words, letters and symbols."""
 
 from __future__ import annotations
 
@@ -34,19 +34,24 @@ STATUS_WORDS: dict[Status | None, tuple[str, ...]] = {
         r"(?:slightly|just|marginally) (?:below|off|behind)\b.*", "(?:part(?:ial)?|most)ly (?:met|achieved|on track)",
         r"(?:some|minor) (?:slippage|concerns?|issues|delays?)", "slippage", "warning", "caution", "in danger",
         r"(?:below target but )?within tolerance", r"(?:near|close to|within \d+ ?% of) target", "at risk(?: of .*)?",
-        "needs attention", "attention required",
+        "needs attention", "attention required", "(?:nearly|almost) (?:met|achieved|on target)", "close monitoring",
+        "(?:minor|small) (?:risks?|variance)", r"(?:below|off|behind) target but .*", "partially delivered",
     ),
     "red": (
         rf"(?:not (?:on|meeting|achieving)|off|(?:significantly |well )?(?:below|behind)|worse than|missed) {_AIM}",
         rf"(?:{_AIM} )?(?:(?:has |have )?not (?:been )?(?:met|achieved)|missed)", "not achieving", "critical",
         "overdue", "(?:significantly )?behind", "(?:significant|major|serious) (?:slippage|concerns?|issues|delays?)",
         "alert", "fail(?:ing|ed)", "outside tolerance", "urgent attention required", "wedi methu", "heb ei gyflawni",
+        "un(?:achievable|deliverable)", "not (?:achievable|deliverable)", "will not be (?:met|achieved|delivered)",
+        "under-? ?performing", "intervention required", "significantly delayed",
     ),
     "green": (
         rf"(?:(?:on|at|above|within|meeting|met|achieved|exceed(?:s|ed|ing)|better than|ahead of|or) )+{_AIM}"
         "(?: to (?:be )?achieved?)?",
         rf"(?:{_AIM} )?(?:(?:has|have) been )?(?:fully )?(?:met|achiev(?:ed|ing)|exceeded)",
         "(?:performing|progressing|going) (?:well|as planned)", "ok", "good(?: performance)?", "no concerns",
+        rf"on {_AIM} (?:to|for) (?:be )?(?:deliver|complet|meet|achiev)\w*(?: target| on time)?", "ahead", "exceeding",
+        "no (?:issues|slippage)",
         "ar y trywydd(?: iawn)?", "ar darged", "wedi cyrraedd y targed",
     ),
     "complete": (
@@ -69,7 +74,7 @@ STATUS_WORDS: dict[Status | None, tuple[str, ...]] = {
         "delayed", "superseded", "(?:part|partially|partly|not) (?:completed?|implemented)", "incomplete", "tbc",
         "outstanding", "awaiting", "(?:data|monitoring|for information) only", "for information", "no target(?: set)?",
         "(?:target )?not set", "contextual", "(?:un)?assigned", "annual", "baseline year", "new(?: indicator)?",
-        "ar y gweill", "parhaus",
+        "ar y gweill", "parhaus", "n/?a", "no rag", "not rated", "monitor(?:ing)?",
     ),
 }  # fmt: skip
 """Printed statuses by what they mean, the first that fits; those of None say how a thing stands without grading it."""
@@ -112,13 +117,18 @@ _TRAVELS = regex.compile(
     r"(?:(?:performance|is|has|the|getting|yn|remain(?:s|ed)|stay(?:ing|ed)) )*"
     rf"(?:{'|'.join(f'({words})' for words in DIRECTION_WORDS.values())})(?: performance| trend)?"
 )
+_RISK_CHANGE = regex.compile(
+    r"(?:risk )?(?:(?P<more>increas(?:e|ed|ing)|up(?:wards?)?|rising|higher)"
+    r"|(?:decreas|reduc)(?:e|ed|ing)|down(?:wards?)?|falling|lower)(?: risk)?"
+)
 _LONGEST = 60
 _COLOUR = regex.compile(rf"(?<![\p{{L}}\p{{N}}])(?:{'|'.join(COLOUR_WORDS)})(?![\p{{L}}\p{{N}}])")
 _SIGNS = "".join(ARROWS)
 _TRIM = " .:;,-–—()[]*\"'“”"
 _RATED = "b?rag|status|rating|rated"
 _ASIDE = regex.compile(
-    rf"^(?:(?:current|overall|action|project|progress|performance|statws|{_RATED})\b[ :-]*)+|\b(?:light|{_RATED})$"
+    rf"^(?:(?:current|overall|light|dark|action|project|progress|performance|statws|{_RATED})\b[ :-]*)+"
+    rf"|\b(?:light|{_RATED})$"
 )
 _PARTS = regex.compile(r"[-/,;:()]|\band\b")
 _BREAK = regex.compile(r"\s*(?:[:;,.(/\[]|\s[-–—]|[-–—]\s|\bbut\b)\s*")
@@ -192,7 +202,7 @@ def _whole(text: str) -> StatusText | None:
 
 def _meaning(words: str) -> tuple[Status | None, Strength] | None:
     """What words mean that are one status, and how they say it."""
-    for said in dict.fromkeys((words, _bare(words))):
+    for said in dict.fromkeys((words, _bare(words), words.replace("-", " "))):  # "on-track"
         if said in COLOUR_WORDS:
             return COLOUR_WORDS[said], "colour"
         if said in LETTERS:
@@ -235,9 +245,16 @@ def read_answer(text: str, question: str) -> StatusText | None:
     return StatusText("green" if answer["yes"] else "red", text, "word")
 
 
-def read_direction(text: str) -> Direction | None:
-    """Read a direction of travel in words: "Improving", "No change"; None where the text says none."""
-    found = _TRAVELS.fullmatch(fold(text.strip(_TRIM))) if 0 < len(text) <= _LONGEST else None
+def read_direction(text: str, *, of_risk: bool = False) -> Direction | None:
+    """Read a direction of travel in words: "Improving", "No change"; None if the text gives none.
+
+    Args:
+        text: The cell's text.
+        of_risk: Whether it describes a risk, which gets worse by increasing.
+    """
+    if of_risk and (change := _RISK_CHANGE.fullmatch(fold(text.strip(_TRIM + _SIGNS)))) is not None:
+        return "worsening" if change["more"] else "improving"
+    found = _TRAVELS.fullmatch(fold(text.strip(_TRIM + _SIGNS))) if 0 < len(text) <= _LONGEST else None
     return _TRAVELLED[(found.lastindex or 1) - 1] if found is not None else None
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.document import Table
-from agendaparse.extractors.rag.columns import rate
+from agendaparse.extractors.rag.structure import read_structure
 from tests.extractors.rag.making import heading, read_one, read_tables, table
 
 RATED = {
@@ -147,7 +147,7 @@ NOT_RATED = {
 
 @pytest.mark.parametrize("rated", RATED.values(), ids=RATED)
 def test_rated(rated: Table) -> None:
-    assert rate(rated) is not None
+    assert read_structure(rated) is not None
     tables, _ = read_tables(rated)
     assert len(tables) == 1
     graded = [row for row in tables[0].rows if row.status is not None or row.status_raw is not None]
@@ -156,7 +156,7 @@ def test_rated(rated: Table) -> None:
 
 @pytest.mark.parametrize("other", NOT_RATED.values(), ids=NOT_RATED)
 def test_not_rated(other: Table) -> None:
-    assert rate(other) is None
+    assert read_structure(other) is None
     assert read_tables(other)[0] == ()
 
 
@@ -168,9 +168,9 @@ def test_minutes_and_front_sheets_are_left_alone() -> None:
 
 def test_what_scores_mean_is_a_key() -> None:
     rows = [["15-25", "#R Red", "Act at once"], ["5-12", "#A Amber", "Watch it"], ["1-4", "#G Green", "Look yearly"]]
-    assert rate(table(["Score", "Rating", "What is to be done"], *rows)) is None
+    assert read_structure(table(["Score", "Rating", "What is to be done"], *rows)) is None
     signs = [["@disc:R", "Alert", "@up", "Improving"], ["@disc:A", "Warning", "@level", "No change"]]
-    assert rate(table(*signs, ["@disc:G", "OK", "@down", "Getting worse"], header=False)) is None
+    assert read_structure(table(*signs, ["@disc:G", "OK", "@down", "Getting worse"], header=False)) is None
 
 
 def test_answers_under_a_question_are_a_status() -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.document import Style, Table
-from agendaparse.extractors.rag.columns import rate
+from agendaparse.extractors.rag.structure import read_structure
 from tests.extractors.rag.making import COLOURS, read_one, table
 
 
@@ -22,5 +22,5 @@ def test_figures_in_green_amber_and_red_rate_their_rows():
 
 
 def test_sums_in_red_are_only_negative():
-    assert rate(inked("R", "black", "R", "R", header="Variance")) is None
-    assert rate(inked("R", "R", "R", "R", header="Variance")) is None
+    assert read_structure(inked("R", "black", "R", "R", header="Variance")) is None
+    assert read_structure(inked("R", "R", "R", "R", header="Variance")) is None

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.extractors.rag.refs import mend_refs
+from agendaparse.extractors.rag.refs import repair_refs
 from tests.extractors.rag.making import codes, read_tables, table
 
 
 def mended(*printed: str, groups: str | None = None) -> list[str | None]:
-    return mend_refs(list(zip(printed, groups or [None] * len(printed), strict=True)))
+    return repair_refs(list(zip(printed, groups or [None] * len(printed), strict=True)))
 
 
 @pytest.mark.parametrize(

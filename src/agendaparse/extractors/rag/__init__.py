@@ -1,14 +1,16 @@
-"""Tables of red, amber and green: found by what they hold, read so that each status can be trusted."""
+"""RAG tables: scorecards, action plans, savings trackers and risk registers that rate their rows."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from itertools import groupby
 
 from agendaparse.document import Table
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.rag.build import build_table
-from agendaparse.extractors.rag.columns import rate
 from agendaparse.extractors.rag.legend import read_key
+from agendaparse.extractors.rag.period import PeriodFinder
+from agendaparse.extractors.rag.structure import read_structure
 from agendaparse.extractors.rag.tables import find_tables
 from agendaparse.extractors.rag.totals import Totals, read_totals
 from agendaparse.models.rag import RagTable
@@ -17,12 +19,12 @@ from agendaparse.split.paper import Paper
 __all__ = ["extract_rag_tables", "holds_status"]
 
 NOT_READ = frozenset({"front_sheet", "minutes", "blank"})
-"""Papers that report no performance: an action list in minutes belongs to the minutes."""
+"""Papers that report no performance. An action list in minutes belongs to the minutes."""
 
 
 def holds_status(table: Table) -> bool:
-    """Whether a table grades its rows red, amber or green, or counts such grades: it is no plain table then."""
-    return bool(read_totals(table)) or rate(table) is not None
+    """Whether a table rates its rows or counts such ratings, and so is not an ordinary table."""
+    return bool(read_totals(table)) or read_structure(table) is not None
 
 
 def extract_rag_tables(papers: Sequence[Paper], ctx: Context) -> tuple[RagTable, ...]:
@@ -30,27 +32,45 @@ def extract_rag_tables(papers: Sequence[Paper], ctx: Context) -> tuple[RagTable,
 
     Args:
         papers: All papers of the document.
-        ctx: For evidence and doubts.
+        ctx: Cites evidence and collects diagnostics.
     """
-    built: list[RagTable] = []
-    means = read_key(papers)
+    readable = (paper for paper in papers if paper.kind not in NOT_READ)
+    by_item = groupby(readable, key=lambda paper: paper.agenda_item)
+    return tuple(table for _, group in by_item for table in _tables_of_item(list(group), ctx))
+
+
+def _tables_of_item(papers: Sequence[Paper], ctx: Context) -> Iterator[RagTable]:
+    """The RAG tables in the papers of one agenda item, which share a key and a reporting period."""
+    if not any(isinstance(item, Table) for paper in papers for item in paper.items):
+        return
+    key = read_key(item for paper in papers for item in paper.items)
+    periods = PeriodFinder(papers)
     totals: list[Totals] = []
     for paper in papers:
-        if paper.kind in NOT_READ:
-            continue
         if paper.parent is None:
             totals = []
-        head = paper if paper.kind == "report" else paper.parent
-        for found in find_tables(paper):
+        report = paper if paper.kind == "report" else paper.parent
+        for found in find_tables(paper, key):
             if isinstance(found, Totals):
                 totals.append(found)
                 continue
-            near = [one for one in totals if one.label is None]
-            named = (one for one in totals if one.count(found.title or ""))
-            counted = next(named, None) or (near[0] if len(near) == 1 else None)
+            title, title_block = found.title(paper)
+            described = RagTable(
+                title=title,
+                agenda_item=paper.agenda_item,
+                report=report.title if report else None,
+                period=periods.period(found, title, paper),
+                summary=_summary(totals, title),
+                where=ctx.where(title_block or (), found.parts),
+            )
             totals = [one for one in totals if one.label is not None]
-            summary, report = counted.counts if counted else None, head.title if head else None
-            table = ctx.guarded(build_table, found, summary, paper.agenda_item, report, means, ctx)
+            table = ctx.guarded(build_table, described, found.structure, ctx)
             if table is not None and table.rows:
-                built.append(table)
-    return tuple(built)
+                yield table
+
+
+def _summary(totals: Sequence[Totals], title: str | None) -> dict[str, int] | None:
+    """The totals labelled with a table's title, else the only unlabelled ones printed since the previous table."""
+    unlabelled = [one for one in totals if one.label is None]
+    matching = [one for one in totals if one.count(title or "")] or (unlabelled if len(unlabelled) == 1 else [])
+    return matching[0].counts if matching else None

@@ -1,4 +1,8 @@
-"""Indicators printed one to a box, their figures under names or beside them: each box is a row of one table."""
+"""Indicators, actions or risks printed one to a box. Each box is unfolded into a row of one table.
+
+A scorecard box has a title row and labelled figures. A form has a label beside each value, including its title and its
+status.
+"""
 
 from __future__ import annotations
 
@@ -8,60 +12,92 @@ from itertools import pairwise
 
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.printed_tables import Heading, Row, heads_group
-from agendaparse.extractors.rag.status import GRADES, directions, fill_status, read_named
+from agendaparse.extractors.rag.cells import GRADES, fill_status
+from agendaparse.extractors.rag.status import directions, read_cell, read_named
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.columns import Role, column_role
+from agendaparse.grammar.columns import Role, column_role, is_known_header
 
-MOST_ROWS = 8  # of a box
+MAX_ROWS = 8  # of a scorecard box
+MAX_FORM_ROWS = 20  # of a form
+MAX_LABEL = 40  # characters
 UNNAMED: tuple[Role, ...] = ("title", "status", "direction")
-"""What the first columns hold, over which a box prints no words; those that it names follow."""
+"""The roles of the first columns, which a box prints without labels. The labelled values follow."""
 
 _BOUND = regex.compile(r"(?:floor|lower|upper|minimum|tolerance|threshold|benchmark|national)\b.*", regex.IGNORECASE)
-_FIGURE = regex.compile(r"[^\p{L}]*\d.{0,24}|n/?a|tbc|-|–", regex.IGNORECASE)
-_SAID = regex.compile(r"(?P<name>\p{L}[^:]{1,38}?)\s*:\s*(?P<value>\S.*)", regex.DOTALL)
-_FIGURES = ("target", "actual", "previous", "period")
-_WORDS = ("lead", "due", "partners", "commentary")
+_FIGURE = regex.compile(r"[^\p{L}]*\d.{0,40}|n/?a|tbc|-|–", regex.IGNORECASE)
+_LABELLED = regex.compile(
+    r"""(?: (?P<name>\p{L}[^:]{1,38}?)\s*:\s*                                   # Target: 90%
+          | (?P<name>Latest|Target|Actual|Previous)\ (?=£?\d)(?!20\d\d|\d\d/)   # Target 90%, but not Target 2031/32
+        )(?P<value>\S.*)""",
+    regex.DOTALL | regex.VERBOSE,
+)
+_FIGURE_ROLES = ("target", "actual", "previous", "period")
+_TEXT_ROLES = ("lead", "due", "partners", "commentary")
+
+Box = Sequence[Sequence[Cell]]
+Unfolded = tuple[Heading, list[Row]]
 
 
-def unfold(table: Table) -> tuple[Heading, list[Row]] | None:
-    """The boxes of a table as its rows, with the names of their columns; None for any other table."""
-    if not table.rows or not _opens(table, 0):  # most tables
+def unfold(table: Table) -> Unfolded | None:
+    """The boxes of a table as rows, with their labels as the column headers; None if it is not made of boxes."""
+    return _unfold_scorecard(table) or _unfold_forms(table)
+
+
+def join_boxes(parts: Sequence[Unfolded]) -> Unfolded:
+    """One table of several, with a column for every label that any of them has."""
+    first = len(UNNAMED)
+    names = list(dict.fromkeys(name for heading, _ in parts for name in heading.columns[first:]))
+    rows: list[Row] = []
+    for heading, unfolded in parts:
+        columns = [*range(first), *(first + names.index(name) for name in heading.columns[first:])]
+        for row in unfolded:
+            cells = {columns[n]: replace(cell, row=len(rows)) for n, cell in row.cells.items()}
+            rows.append(Row(cells, row.own, None))
+    return Heading((), ("",) * first + tuple(names), 0), rows
+
+
+def _as_row(box: Box, unnamed: dict[Role, Cell], labelled: dict[str, Cell]) -> Unfolded:
+    cells = {UNNAMED.index(role): cell for role, cell in unnamed.items()} | dict(
+        enumerate(labelled.values(), len(UNNAMED))
+    )
+    return Heading((), ("",) * len(UNNAMED) + tuple(labelled), 0), [Row(cells, [c for row in box for c in row], None)]
+
+
+def _unfold_scorecard(table: Table) -> Unfolded | None:
+    starts = [number for number in range(2) if _starts_box(table, number)][:1]  # the first row may be a heading
+    if not starts or (starts[0] and not heads_group(table.rows[0])):
         return None
-    starts = [number for number in range(len(table.rows)) if _opens(table, number)]
+    starts = [number for number in range(len(table.rows)) if _starts_box(table, number)]
     boxes = [table.rows[start:end] for start, end in pairwise([*starts, len(table.rows)])]
-    named = [dict(_named(box)) for box in boxes]
-    names = list(dict.fromkeys(name for box in named for name in box))
-    figures = [sum(map(_names_figure, box)) for box in named]
-    if len(table.rows) > MOST_ROWS * len(starts) or min(figures) < 2:
+    labelled = [dict(_labelled_values(box)) for box in boxes]
+    if len(table.rows) > MAX_ROWS * len(starts) or min(sum(map(_names_figure, one)) for one in labelled) < 2:
         return None
-    if not {"actual", "period"} & set(map(column_role, names)):
+    if not any(column_role(name) in ("actual", "period") for one in labelled for name in one):
         return None
-    rows = []
-    for box, held in zip(boxes, named, strict=True):
-        cells = {UNNAMED.index(role): cell for role, cell in _head(box)}
-        cells |= {len(UNNAMED) + names.index(name): cell for name, cell in held.items()}
-        rows.append(Row(cells, [cell for row in box for cell in row], None))
-    return Heading((), ("",) * len(UNNAMED) + tuple(names), 0), rows
+    return join_boxes([_as_row(box, dict(_unlabelled(box)), one) for box, one in zip(boxes, labelled, strict=True)])
 
 
-def _opens(table: Table, number: int) -> bool:
-    """Whether a row opens a box: it rates what it names, or lies across over the names of figures."""
+def _starts_box(table: Table, number: int) -> bool:
+    """Whether a row starts a box: a title beside its rating, or a title across the labels of figures."""
     row, below = table.rows[number], table.rows[number + 1 : number + 2]
     if _rating(row) is not None:
         return True
-    return heads_group(row) and any(sum(_names_figure(cell.text) for cell in names) > 1 for names in below)
+    return heads_group(row) and any(
+        sum(_names_figure(cell.text) for cell in names) > 1 and not any(column_role(c.text) == "title" for c in names)
+        for names in below
+    )
 
 
 def _rating(row: Sequence[Cell]) -> Cell | None:
-    """The cell of a row that names a colour, the only one, beside a title."""
+    """The only cell of a row that names a status, beside a title."""
     if not row or " " not in row[0].text:
         return None
-    rated = [cell for cell in row if read_named(cell, alone=True) is not None]
+    rated = [cell for cell in row if read_named(cell, alone=True) is not None and not _LABELLED.match(cell.text)]
     return rated[0] if len(rated) == 1 and row[0] is not rated[0] else None
 
 
-def _head(box: Sequence[Sequence[Cell]]) -> Iterator[tuple[Role, Cell]]:
-    """What a box says without a name for it: title, status, direction of travel."""
+def _unlabelled(box: Box) -> Iterator[tuple[Role, Cell]]:
+    """The title, status and direction of a scorecard box."""
     row, *below = box
     yield "title", row[0]
     coloured = [cell for row in below for cell in row if fill_status(cell) in GRADES]
@@ -71,26 +107,54 @@ def _head(box: Sequence[Sequence[Cell]]) -> Iterator[tuple[Role, Cell]]:
     yield from (("direction", cell) for cell in row[1:] if directions(cell))
 
 
-def _named(box: Sequence[Sequence[Cell]]) -> Iterator[tuple[str, Cell]]:
-    """What a box has names for: each stands over its value, at its left, or before it in its cell."""
-    standing = {(cell.row, cell.column): cell for row in box for cell in row}
-    for cell in standing.values():
+def _labelled_values(box: Box) -> Iterator[tuple[str, Cell]]:
+    """The labels of a box with their values. A label is above its value, left of it, or before it in its cell."""
+    cells = {(cell.row, cell.column): cell for row in box for cell in row}
+    for cell in cells.values():
         for block in cell.blocks:
-            said = _SAID.fullmatch(block.text)
-            if said is not None and _is_value(said["value"], said["name"]):
-                yield said["name"], replace(cell, blocks=[block.part(said["value"])])
-        near = ((cell.row + cell.rowspan, cell.column), (cell.row, cell.column + cell.colspan))
-        values = (standing[place] for place in near if place in standing)
+            match = _LABELLED.fullmatch(block.text)
+            if match is not None and _is_value(match["value"], match["name"]):
+                yield match["name"], replace(cell, blocks=[block.part(match["value"])])
+        adjacent = ((cell.row + cell.rowspan, cell.column), (cell.row, cell.column + cell.colspan))
+        values = (cells[position] for position in adjacent if position in cells)
         if (value := next((one for one in values if _is_value(one.text, cell.text)), None)) is not None:
             yield cell.text, value
 
 
-def _is_value(text: str, name: str) -> bool:
-    """Whether a text may be the value of a name: a figure, or words that name nothing themselves."""
-    if _names_figure(name):
+def _is_value(text: str, label: str) -> bool:
+    """Whether a text can be the value of a label: a figure, or words that are not a label themselves."""
+    if _LABELLED.fullmatch(label):
+        return False
+    if _names_figure(label):
         return _FIGURE.fullmatch(text) is not None
-    return column_role(name) in _WORDS and bool(text) and column_role(text) is None and not _names_figure(text)
+    return column_role(label) in _TEXT_ROLES and bool(text) and column_role(text) is None and not _names_figure(text)
 
 
 def _names_figure(text: str) -> bool:
-    return any(map(str.isalpha, text)) and (column_role(text) in _FIGURES or _BOUND.fullmatch(text) is not None)
+    return any(map(str.isalpha, text)) and (column_role(text) in _FIGURE_ROLES or _BOUND.fullmatch(text) is not None)
+
+
+def _unfold_forms(table: Table) -> Unfolded | None:
+    """Forms whose rows alternate labels and values. A new form starts where the first label comes again."""
+    if table.width > 6 or not any(_is_labelled_status(row) for row in table.rows[:MAX_FORM_ROWS]):
+        return None
+    first = table.rows[0][0].text if table.rows[0] else ""
+    starts = [number for number, row in enumerate(table.rows) if number == 0 or (row and row[0].text == first)]
+    forms: list[Unfolded] = []
+    for box in (table.rows[start:end] for start, end in pairwise([*starts, len(table.rows)])):
+        pairs = [pair for row in box for pair in zip(row[::2], row[1::2], strict=False)]
+        labelled = {label.text.rstrip(": "): value for label, value in pairs if 0 < len(label.text) <= MAX_LABEL}
+        if len(box) > MAX_FORM_ROWS or 2 * sum(map(is_known_header, labelled)) <= max(len(pairs), 3):
+            return None
+        forms.append(_as_row(box, {"title": box[0][0]} if len(box[0]) == 1 else {}, labelled))
+    return join_boxes(forms)
+
+
+def _is_labelled_status(row: Sequence[Cell]) -> bool:
+    return len(row) % 2 == 0 and any(
+        len(label.text) <= MAX_LABEL
+        and column_role(label.text) == "status"
+        and (one := read_cell(value))
+        and one.status
+        for label, value in zip(row[::2], row[1::2], strict=True)
+    )

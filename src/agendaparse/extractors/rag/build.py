@@ -1,154 +1,214 @@
-"""From a rated table to its record: every row with its status, and every doubt said."""
+"""Turn the structure of a RAG table into its model, with a diagnostic for each repair or conflict."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
 from agendaparse.document import Cell
-from agendaparse.document import Role as BlockRole
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.printed_tables import Row
-from agendaparse.extractors.rag.columns import Rated
-from agendaparse.extractors.rag.legend import Meanings
-from agendaparse.extractors.rag.refs import mend_refs, part_refs
-from agendaparse.extractors.rag.status import GRADES, Reading, directions, read_cell
-from agendaparse.extractors.rag.tables import FoundTable
+from agendaparse.extractors.rag.cells import GRADES, arrow_in, fill_status, icon_colour, ink_status
+from agendaparse.extractors.rag.fields import PeriodColumns
+from agendaparse.extractors.rag.refs import repair_refs, split_refs
+from agendaparse.extractors.rag.status import Reading, directions, read_cell
+from agendaparse.extractors.rag.structure import RagStructure
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.columns import Role
-from agendaparse.grammar.status import ARROW_MEANS, Direction, has_words
+from agendaparse.grammar.indicator_values import split_status, split_tolerance
+from agendaparse.grammar.status import Direction, Status, has_words
 from agendaparse.grammar.text import fold
-from agendaparse.models.rag import RagRow, RagTable
+from agendaparse.models.rag import RagPeriod, RagRow, RagTable
 
-_TOTAL = regex.compile(r"(?:grand |overall |sub[- ]?)?totals?\W*|cyfanswm", regex.IGNORECASE)
-SHORT = 6  # most words of a status that says nothing known
+_TOTAL = regex.compile(r"(?:grand |overall |sub[- ]?)?totals?(?: savings)?\W*|.*\b(?:sub-?)?total|cyfanswm", regex.I)
+_NAMES_TOLERANCE = regex.compile(r"floor|tolerance|threshold", regex.IGNORECASE)
+_COLOUR_DIRECTIONS: dict[str | None, Direction] = {"green": "improving", "red": "worsening"}
+MAX_STATUS_WORDS = 6  # of a printed status whose meaning is unknown
 
-
-def build_table(
-    found: FoundTable,
-    summary: Mapping[str, int] | None,
-    item: str | None,
-    report: str | None,
-    means: Meanings,
-    ctx: Context,
-) -> RagTable:
-    """The record of a rated table, its arrows read as the document's key has them."""
-    rated = found.rated
-    if "risk" in fold(rated.heading.columns[rated.at["title"]]) and means == ARROW_MEANS:
-        means = {"level": "stable"}  # up is worse where the risk goes up, and better where its control does
-    _tell_roles(rated)
-    names = _column_names(rated)
-    said = [{role: row.text(column) or None for role, column in rated.at.items()} for row in rated.rows]
-    if "ref" not in rated.at and (parted := part_refs([values["title"] or "" for values in said])) is not None:
-        for values, (ref, title) in zip(said, parted, strict=True):
-            values |= {"ref": ref, "title": title}
-    refs = mend_refs([(values.get("ref") or "", row.group) for values, row in zip(said, rated.rows, strict=True)])
-    records = zip(rated.rows, said, refs, strict=True)
-    rows = (_row(row, values, ref, rated.at, names, means, ctx) for row, values, ref in records)
-    return RagTable(
-        title=found.title,
-        agenda_item=item,
-        report=report,
-        period=found.period,
-        columns=tuple(filter(None, rated.heading.columns)),
-        rows=tuple(row for row in rows if row is not None),
-        summary=summary or None,
-        where=ctx.where(found.titled or (), found.tables),
-    )
+Values = dict[Role, str | None]
+"""The text of each field of a row."""
 
 
-def _tell_roles(rated: Rated) -> None:
-    """Note on what stands in each column what that was taken for."""
-    for name, column in rated.at.items():
-        header = rated.heading.columns[column]
-        why = f"its column is headed “{header}”" if header else "nothing heads it; told by its place and its words"
-        role = BlockRole(name.replace("_", " "), why)
-        for block in (block for row in rated.rows if column in row.cells for block in row.cells[column].blocks):
-            block.role = role
+def build_table(described: RagTable, structure: RagStructure, ctx: Context) -> RagTable:
+    """Add the columns and rows to a table that has its title, period and summary."""
+    values = _row_values(structure)
+    refs = repair_refs([(one.get("ref") or "", one["group"]) for one in values])
+    builder = _RowBuilder(structure, ctx)
+    rows = (builder.build(row, one, ref) for row, one, ref in zip(structure.rows, values, refs, strict=True))
+    columns = tuple(filter(None, structure.heading.columns))
+    return described.model_copy(update={"columns": columns, "rows": tuple(row for row in rows if row is not None)})
 
 
-def _column_names(rated: Rated) -> dict[int, str]:
-    """A name for every column that says anything: its header, or its place; each name once."""
+def _row_values(structure: RagStructure) -> list[Values]:
+    """The text of each field of each row, with groups filled down and references split from titles."""
+    rows: list[Values] = []
+    group: str | None = None
+    for row in structure.rows:
+        values: Values = {role: row.text(column) or None for role, column in structure.fields.items()}
+        group = values.get("group") or group
+        rows.append(values | {"group": row.group or group})
+    if "ref" not in structure.fields:
+        numbered = split_refs([(one["title"] or "", one["group"]) for one in rows])
+        for values, (ref, title) in zip(rows, numbered, strict=False):
+            values |= {"ref": ref, "title": title or None}
+    return rows
+
+
+class _RowBuilder:
+    """Builds the rows of one table."""
+
+    def __init__(self, structure: RagStructure, ctx: Context) -> None:
+        self._structure = structure
+        self._fields = structure.fields
+        self._ctx = ctx
+        self._key = structure.columns[0].key
+        self._names = _column_names(structure)
+        headers = (structure.heading.columns[self._fields[role]] for role in ("title", "status"))
+        self._of_risk = any(regex.search(r"\b(?:risks?|residual)\b", fold(header)) for header in headers)
+        self._coloured_arrows = self._arrow_colours_show_direction()
+
+    def build(self, row: Row, values: Values, ref: str | None) -> RagRow | None:
+        """The model of a row; None for a total or an empty row."""
+        name = ref or (values["title"] or "a row")[:60]
+        reading = self._status(row, values, name)
+        raw = (reading.raw if reading else None) or _unknown_status(values["status"], self._fields)
+        status = reading.status if reading else None
+        if status is None and ref is None and (values["title"] is None or _TOTAL.fullmatch(values["title"])):
+            return None
+        printed_ref = values.get("ref")
+        if ref != (printed_ref and printed_ref.rstrip(".")):
+            message = f"{printed_ref or 'a missing reference'!r} must be {ref!r} by the sequence"
+            self._ctx.note("ref-repaired", message, row.cells.get(self._fields.get("ref", -1)) or row.own)
+        target, tolerance = self._target(row, self._fields.get("target"))
+        return RagRow(
+            ref=ref,
+            ref_raw=printed_ref,
+            group=values["group"],
+            title=values["title"],
+            status=status,
+            status_raw=raw,
+            status_source=reading.source if reading else "text" if raw else None,
+            previous_status=self._past_status(row, self._fields.get("previous_status"), self._fields.get("previous")),
+            direction=self._direction(row, name),
+            due=values.get("due"),
+            lead=values.get("lead"),
+            partners=values.get("partners"),
+            target=target,
+            tolerance=values.get("tolerance") or tolerance,
+            actual=_figure(values.get("actual")),
+            previous=_figure(values.get("previous")),
+            history=tuple(filter(None, (self._period(row, period) for period in self._structure.periods))),
+            commentary=values.get("commentary", reading.rest if reading else None) or None,
+            cells={name: row.text(index) for index, name in self._names.items()},
+            where=self._ctx.where(row.own),
+        )
+
+    def _read(self, row: Row, column: int | None) -> Reading | None:
+        if column is None:
+            return None
+        return read_cell(row.cells.get(column), self._key, header=self._structure.heading.columns[column])
+
+    def _status(self, row: Row, values: Values, name: str) -> Reading | None:
+        """Read the row's status. One found in another column is removed from that column's value."""
+        reading = self._read(row, self._fields["status"])
+        if reading is None and values["status"] is None and (found := self._misplaced_status(row)) is not None:
+            column, reading = found
+            message = f"{name}: the status {reading.raw!r} is printed in the column {self._names[column]!r}"
+            self._ctx.note("status-from-wrong-column", f"{message}, and the status column is empty", row.cells[column])
+            if not split_status(row.text(column))[1]:
+                values |= {role: reading.rest or None for role, index in self._fields.items() if index == column}
+        elif reading is not None and reading.conflicts:
+            message = f"{name}: the words say {reading.raw!r}, {', '.join(reading.conflicts)}"
+            self._ctx.note("status-conflict", message, row.cells[self._fields["status"]])
+        return reading
+
+    def _misplaced_status(self, row: Row) -> tuple[int, Reading] | None:
+        """The status that exactly one other column states, alone or on a line above its text."""
+        skipped = {self._fields.get(role) for role in ("status", "previous_status", "previous", "title", "ref")}
+        skipped |= {c.index for c in self._structure.columns if c.role in ("status", "target")}
+        skipped |= {index for period in self._structure.periods for index in period.fields.values()}
+        found = [
+            (column, reading)
+            for column, cell in row.cells.items()
+            if column not in skipped
+            and (reading := read_cell(cell, alone=True)) is not None
+            and reading.named
+            and reading.status in GRADES
+        ]
+        return found[0] if len(found) == 1 else None
+
+    def _past_status(self, row: Row, status: int | None, result: int | None) -> Status | None:
+        """The status of another period: from its status column, else from its result ("89% (Amber)", or a fill)."""
+        reading = self._read(row, status if status is not None else result)
+        if reading is None or status is not None or result is None:
+            return reading.status if reading else None
+        is_rating = reading.raw is not None or self._structure.columns[result].variety > 1
+        return reading.status if is_rating and reading.status in GRADES else None
+
+    def _target(self, row: Row, column: int | None) -> tuple[str | None, str | None]:
+        if column is None or not row.text(column):
+            return None, None
+        headed = _NAMES_TOLERANCE.search(self._structure.heading.columns[column]) is not None
+        return split_tolerance(row.text(column), headed=headed)
+
+    def _period(self, row: Row, period: PeriodColumns) -> RagPeriod | None:
+        fields = period.fields
+        actual = _figure(row.text(fields.get("actual")))
+        status = self._past_status(row, fields.get("status"), fields.get("actual"))
+        if actual is None and status is None:
+            return None
+        where = self._ctx.where(row.cells[column] for column in fields.values() if column in row.cells)
+        target = self._target(row, fields.get("target"))[0]
+        return RagPeriod(period=period.label, actual=actual, target=target, status=status, where=where)
+
+    def _direction(self, row: Row, name: str) -> Direction | None:
+        cell = row.cells.get(self._fields.get("direction", -1))
+        if cell is None:
+            return None
+        found = directions(cell, self._key, of_risk=self._of_risk)
+        if self._coloured_arrows and "the words" not in found and (coloured := _direction_by_colour(cell)):
+            return coloured
+        if len({*found.values()}) > 1:
+            sources = ", ".join(f"{source} {direction!r}" for source, direction in found.items())
+            self._ctx.note("direction-conflict", f"{name}: the direction of travel is, by {sources}", cell)
+        return next(iter(found.values()), None)
+
+    def _arrow_colours_show_direction(self) -> bool:
+        """Whether green arrows mean better and red ones worse, whichever way they point.
+
+        They do not if all arrows have one colour, or if each has the colour of its row's status.
+        """
+        column = self._fields.get("direction")
+        if column is None or column in (self._fields["status"], self._fields.get("actual")):
+            return False
+        rows = [row for row in self._structure.rows if column in row.cells and _direction_by_colour(row.cells[column])]
+        colours = [_arrow_colour(row.cells[column]) for row in rows]
+        statuses = [reading and reading.status for reading in (self._read(row, self._fields["status"]) for row in rows)]
+        return len({*colours}) > 1 and colours != statuses
+
+
+def _arrow_colour(cell: Cell) -> str | None:
+    return icon_colour(cell) or ink_status(cell) or fill_status(cell)
+
+
+def _direction_by_colour(cell: Cell) -> Direction | None:
+    return _COLOUR_DIRECTIONS.get(_arrow_colour(cell)) if arrow_in(cell) in ("up", "down") else None
+
+
+def _column_names(structure: RagStructure) -> dict[int, str]:
+    """A unique name for each column that has a header or any text."""
     names: dict[int, str] = {}
-    for index, header in enumerate(rated.heading.columns):
-        if header or any(row.text(index) for row in rated.rows):
+    for index, header in enumerate(structure.heading.columns):
+        if header or any(row.text(index) for row in structure.rows):
             name = header or f"column {index + 1}"
             names[index] = f"{name} (column {index + 1})" if name in names.values() else name
     return names
 
 
-def _row(
-    row: Row,
-    values: dict[Role, str | None],
-    ref: str | None,
-    at: Mapping[Role, int],
-    names: Mapping[int, str],
-    means: Meanings,
-    ctx: Context,
-) -> RagRow | None:
-    name = ref or (values["title"] or "a row")[:60]
-    if ref != values.get("ref"):
-        message = f"{values.get('ref') or 'a missing reference'!r} must be {ref!r} by the sequence"
-        ctx.note("ref-repaired", message, row.cells[at.get("ref", at["title"])])
-    reading = read_cell(row.cells.get(at["status"]), asked=names.get(at["status"], ""))
-    if reading is None and values["status"] is None and (found := _elsewhere(row, at)) is not None:
-        column, reading = found
-        message = f"{name}: the status {reading.raw!r} is printed in the column {names[column]!r}"
-        ctx.note("status-from-wrong-column", f"{message}, and the status column is empty", row.cells[column])
-        values |= {role: reading.rest or None for role, place in at.items() if place == column}
-    elif reading is not None and reading.others:
-        message = f"{name}: the words say {reading.raw!r}, {', '.join(reading.others)}"
-        ctx.note("status-conflict", message, row.cells[at["status"]])
-    raw = (reading.raw if reading else None) or _short(values["status"])
-    status = reading.status if reading else None
-    if status is None and ref is None and (values["title"] is None or _TOTAL.fullmatch(values["title"])):
+def _figure(text: str | None) -> str | None:
+    """A result without the status or arrow printed beside it."""
+    return split_status(text)[0] if text else None
+
+
+def _unknown_status(text: str | None, fields: dict[Role, int]) -> str | None:
+    """The text of a status cell whose meaning is unknown; None for a symbol, a result or commentary."""
+    if not text or fields["status"] == fields.get("actual"):
         return None
-    before = read_cell(row.cells.get(at["previous_status"])) if "previous_status" in at else None
-    return RagRow(
-        ref=ref,
-        ref_raw=values.get("ref"),
-        group=row.group or values.get("group"),
-        title=values["title"],
-        status=status,
-        status_raw=raw,
-        status_source=reading.source if reading else "text" if raw else None,
-        previous_status=before.status if before else None,
-        direction=_direction(row.cells.get(at["direction"]), name, means, ctx) if "direction" in at else None,
-        due=values.get("due"),
-        lead=values.get("lead"),
-        partners=values.get("partners"),
-        target=values.get("target"),
-        actual=values.get("actual"),
-        previous=values.get("previous"),
-        commentary=values["commentary"] if "commentary" in at else (reading.rest or None) if reading else None,
-        cells={name: row.text(index) for index, name in names.items()},
-        where=ctx.where(row.own),
-    )
-
-
-def _direction(cell: Cell | None, name: str, means: Meanings, ctx: Context) -> Direction | None:
-    """The direction of travel of a row; witnesses that disagree are said."""
-    if cell is None:
-        return None
-    said = directions(cell, means)
-    if len({*said.values()}) > 1:
-        told = ", ".join(f"{witness} {direction!r}" for witness, direction in said.items())
-        ctx.note("direction-conflict", f"{name}: the direction of travel is, by {told}", cell)
-    return next(iter(said.values()), None)
-
-
-def _short(text: str | None) -> str | None:
-    """A printed status of unknown meaning; longer text is commentary and no status, and neither is a sign or figure."""
-    return text if text and has_words(text) and len(text.split()) <= SHORT else None
-
-
-def _elsewhere(row: Row, at: Mapping[Role, int]) -> tuple[int, Reading] | None:
-    """The status that one other column has alone, or on a line above its words, by a colour's name."""
-    found = [
-        (column, reading)
-        for column, cell in row.cells.items()
-        if column not in (at["status"], at.get("previous_status"), at["title"], at.get("ref"))
-        and (reading := read_cell(cell, alone=True)) is not None
-        and reading.named
-        and reading.status in GRADES
-    ]
-    return found[0] if len(found) == 1 else None
+    return text if has_words(text) and len(text.split()) <= MAX_STATUS_WORDS else None

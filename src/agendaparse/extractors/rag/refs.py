@@ -1,4 +1,4 @@
-"""References of rows: taken as printed, mended where their neighbours prove what they were."""
+"""Row references: split from titles, and corrected where the sequence shows a typing error."""
 
 from __future__ import annotations
 
@@ -9,26 +9,39 @@ from agendaparse.grammar.values import whole
 
 _FORM = regex.compile(r"(?P<head>(?:\p{L}[\p{L} ./_-]*?)?[ .:/_-]*(?:\d+\.)*)(?P<last>\d+)\.?")
 _NUMBERED = regex.compile(
-    r"(?P<ref>(?:\p{Lu}{1,5}[ ._-]?\d+|\d+(?=\.))(?:[._]\d+)*\p{L}?)[.:]?\s*[-–—:]?\s+(?P<title>\p{L}.+)", regex.DOTALL
+    r"""(?:
+          (?P<ref>\p{Lu}{1,6}(?:[ /-]\p{Lu}{1,4})?[ ._/-]?\d+(?:[._/-]\d+)*\p{L}?)[.:]?     # KPI 4, CS-01a
+        | (?P<ref>\d+(?:\.\d+)+\p{L}?)[.:]?                                                 # 1.2
+        | \(?(?P<ref>\d{1,3}\p{Ll}?)[.):]                                                   # 3.  (3)
+    )\s*[-–—:]?\s+(?P<title>[\p{L}%#£].+)""",
+    regex.DOTALL | regex.VERBOSE,
 )
+NUMBERED_SHARE = 0.7  # of the titles must begin with a reference; one alone may be a name such as "A20 junction"
 _STAMP = regex.compile(r"\b(?:page|agenda item|tudalen)\s*\d+[a-z]?\b", regex.IGNORECASE)
 _FIGURES = regex.compile(r"\d+")
 
 
-def part_refs(titles: Sequence[str]) -> list[tuple[str, str]] | None:
-    """The references that stand before the titles of all rows, and the rest: "KPI 4 - Lamps lit", "1.2 Parks"."""
-    found = [(said["ref"], said["title"]) for title in titles if (said := _NUMBERED.fullmatch(title)) is not None]
-    return found if len({ref for ref, _ in found}) == len(titles) else None
-
-
-def mend_refs(rows: Sequence[tuple[str, str | None]]) -> list[str | None]:
-    """The references of a table's rows; empty ones are None.
-
-    One that is not built as most are is mended where its neighbours in the group leave one possibility, and its last
-    figure is none other.
+def split_refs(rows: Sequence[tuple[str, str | None]]) -> list[tuple[str | None, str]]:
+    """Split the references from titles such as "KPI 4 - Lamps lit"; empty unless most titles have one.
 
     Args:
-        rows: The reference as printed, and the heading of its group.
+        rows: The title and the group of each row. Numbers may restart in each group.
+    """
+    matches = [_NUMBERED.fullmatch(title) for title, _ in rows]
+    distinct = {(match["ref"], group) for match, (_, group) in zip(matches, rows, strict=True) if match}
+    if len(distinct) < NUMBERED_SHARE * sum(bool(title) for title, _ in rows):
+        return []
+    return [(one["ref"], one["title"]) if one else (None, title) for one, (title, _) in zip(matches, rows, strict=True)]
+
+
+def repair_refs(rows: Sequence[tuple[str, str | None]]) -> list[str | None]:
+    """The references of a table's rows, without a final full stop; None for an empty one.
+
+    A reference that does not have the table's usual format is corrected if its neighbours in the group leave only one
+    possibility and its last number agrees with that.
+
+    Args:
+        rows: The printed reference and the group of each row.
     """
     texts = [" ".join(_STAMP.sub(" ", text).split()) for text, _ in rows]
     forms = [_FORM.fullmatch(text) for text in texts]
@@ -38,13 +51,13 @@ def mend_refs(rows: Sequence[tuple[str, str | None]]) -> list[str | None]:
         (form["head"], last) if form and shape == usual and (last := whole(form["last"])) is not None else None
         for form, shape in zip(forms, shapes, strict=True)
     ]
-    found: list[str | None] = [text or None for text in texts]
+    found: list[str | None] = [text.rstrip(".") or None for text in texts]
     for i, text in enumerate(texts):
         near = [(i - j, numbers[j]) for j in (i - 1, i + 1) if 0 <= j < len(rows) and rows[j][1] == rows[i][1]]
         turns = [(number[0], number[1] + step) for step, number in near if number is not None]
         said = _FIGURES.findall(text)[-1:]
         fitting = {(head, turn) for head, turn in turns if turn > 0 and said in ([], [str(turn)])}
-        sure = len(fitting) == 1 and (text or len(turns) == 2)  # nothing printed: both must say it
+        sure = len(fitting) == 1 and (text or len(turns) == 2)  # a missing one needs both neighbours
         if numbers[i] is None and usual is not None and sure:
             numbers[i] = (head, turn) = fitting.pop()
             found[i] = f"{head}{turn}"

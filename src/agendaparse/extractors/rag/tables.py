@@ -1,133 +1,158 @@
-"""The rated tables of a paper with their titles and periods, and its tables of totals."""
+"""Find the RAG tables and the tables of totals in a paper, with their titles."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import dataclass, field
 
 from agendaparse.document import Block, Table
-from agendaparse.extractors.rag.columns import Rated, rate
+from agendaparse.extractors.rag.boxes import join_boxes
+from agendaparse.extractors.rag.continuation import TableParts
+from agendaparse.extractors.rag.grid import CONTINUED, find_heading, names_columns
+from agendaparse.extractors.rag.legend import Key
+from agendaparse.extractors.rag.structure import RagStructure, box_structure, read_structure
 from agendaparse.extractors.rag.totals import Totals, read_totals
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.bodies import is_committee
-from agendaparse.grammar.columns import Role, names_set
+from agendaparse.grammar.columns import column_role, names_set
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.periods import periods_in
-from agendaparse.grammar.text import fold
 from agendaparse.split.paper import Paper
 
 _CAPTION = regex.compile(r"(?:table|tabl)\s+\d", regex.IGNORECASE)
-_CONTINUED = regex.compile(r"(?<![\s(–-])\s*[-–(]*\s*\b(?:continued|cont'?d?|parhad)\b\.?\s*\)?$", regex.IGNORECASE)
 _STRAY = regex.compile(
     r"(?:agenda item|page|tudalen|eitem)\s*\d*\w?|\d{1,3}|.*\(?(?:continued|cont'?d|parhad)\)?|", regex.IGNORECASE
 )
-_FOOTNOTE = regex.compile(r"[⁰¹²³⁴-⁹]")
-_YEARS = regex.compile(r"\d\d\s?[/–-]\s?\d\d|(?:19|20)\d\d")
+_FOOTNOTE = regex.compile(r"[⁰¹²³⁴-⁹*†]")
 _AS_AT = regex.compile(r"(?:position |status )?(?:as )?(?:at|of|on)\b", regex.IGNORECASE)
-
-_REPORTING: tuple[Role, ...] = ("commentary", "status", "actual")
-"""Columns over which the period reported on may stand."""
+_KEY_HEADING = regex.compile(r"(?:rag )?(?:key|legend)(?::| to\b|$)", regex.IGNORECASE)
 
 MAX_HEADING = 25  # words
-MAX_DAY = 60  # characters of a heading that is a day
+MAX_DATE_HEADING = 60  # characters of a heading that only gives a date
+NEAREST_HEADINGS = 30  # headings above a table that are searched for its title and period
 
 
 @dataclass
 class FoundTable:
-    """A rated table and what stands around it.
+    """A RAG table in its paper.
 
     Attributes:
-        rated: Its columns and rows.
-        title: Its title.
-        titled: The heading the title was read from; None where it stands in the table, or is the paper's.
-        period: The period it reports on.
-        tables: The parts it was put together from.
+        structure: Its columns and rows.
+        headings: The headings above it, nearest first.
+        parts: The tables that it was joined from.
     """
 
-    rated: Rated
-    title: str | None
-    titled: Block | None
-    period: str | None
-    tables: list[Table]
+    structure: RagStructure
+    headings: list[Block]
+    parts: list[Table]
+
+    def title(self, paper: Paper) -> tuple[str | None, Block | None]:
+        """Its title, and the heading that it comes from if that is outside the table.
+
+        A caption across the columns comes first, then a first header that names the set, then the nearest heading.
+        """
+        heading = self.structure.heading
+        if heading.across:
+            return CONTINUED.sub("", heading.across[-1]), None
+        nearest = next((block for block in self.headings if block.label or not _is_front_matter(block.text)), None)
+        first = next(filter(None, heading.columns), "")
+        heads_titles = first == heading.columns[self.structure.fields["title"]]
+        if heads_titles and names_set(first) and (" " in first or nearest is None):
+            return first, None
+        return (CONTINUED.sub("", nearest.text), nearest) if nearest is not None else (paper.title, None)
 
 
-def find_tables(paper: Paper) -> list[FoundTable | Totals]:
-    """The rated tables of a paper, and the totals printed in it, in order."""
+@dataclass
+class _Candidate:
+    """A table with the later parts that continue it, before it is known to be a RAG table."""
+
+    table: Table
+    structure: RagStructure | None
+    headings: list[Block]
+    parts: TableParts | None = None
+    boxes: list[tuple[Table, RagStructure]] = field(default_factory=list)
+
+
+def find_tables(paper: Paper, key: Key) -> list[FoundTable | Totals]:
+    """The RAG tables of a paper and the totals printed in it, in order."""
     found: list[FoundTable | Totals] = []
-    above: list[Block] = []  # headings, nearest first
-    parted = True  # whether anything was said since the last rated table
-    for item in paper.items:
-        if isinstance(item, Block):
-            parted = parted or not (_STRAY.fullmatch(item.text) or _FOOTNOTE.match(item.label or item.text))
-            if _is_heading(item):
-                above.insert(0, item)
-            continue
-        rated, last = rate(item), found[-1] if found else None
-        if rated is None:
-            found.extend(read_totals(item))
-        elif isinstance(last, FoundTable) and _goes_on(rated, last, above, parted=parted):
-            for row in rated.rows:  # under a heading printed again, and perhaps that of a group above it
-                row.group = row.group or next(iter(rated.heading.across), last.rated.rows[-1].group)
-            last.rated.rows.extend(rated.rows)
-            last.tables.append(item)
+    for candidate in _candidates(paper, key):
+        structure, parts = candidate.structure, [candidate.table]
+        if len(candidate.boxes) > 1:
+            parts = [table for table, _ in candidate.boxes]
+            structure = box_structure(*join_boxes([(one.heading, one.rows) for _, one in candidate.boxes]), key)
+        elif candidate.parts is not None and len(candidate.parts.parts) > 1:
+            parts = candidate.parts.parts
+            structure = read_structure(candidate.parts.joined(), key)
+        if structure is None and candidate.structure is not None:  # the later parts were another table after all
+            structure, parts = candidate.structure, [candidate.table]
+        if structure is not None:
+            found.append(FoundTable(structure, candidate.headings, parts))
         else:
-            title, titled = _title(rated, above, paper)
-            over = [rated.heading.columns[rated.at[role]] for role in _REPORTING if role in rated.at]
-            near = [
-                *over,
-                title,
-                *(block.text for block in above),
-                paper.title,
-                paper.parent.title if paper.parent else None,
-            ]
-            period = _period(near, paper)
-            found.append(FoundTable(rated, title, titled, period, [item]))
-        parted = rated is None
+            found.extend(totals for part in parts for totals in read_totals(part))
     return found
 
 
-def _period(near: Iterable[str | None], paper: Paper) -> str | None:
-    """The period that the nearest text names, in its fullest form, else the only one with its year in the paper."""
-    found = ""
-    for said in (said for text in near if text for said in periods_in(text)):
-        if not found or fold(said).startswith(fold(found)):  # "Quarter 3", "Quarter 3, 2032/33"
-            found = said
-    if found:
-        return found
-    whole = {fold(said): said for block in paper.blocks for said in periods_in(block.text) if _YEARS.search(said)}
-    return next(iter(whole.values())) if len(whole) == 1 else None
+def _candidates(paper: Paper, key: Key) -> list[_Candidate]:
+    """Group the tables of a paper: consecutive boxes under one heading, and the parts of a continued table."""
+    candidates: list[_Candidate] = []
+    headings: list[Block] = []  # nearest first
+    between: list[Block] = []  # the text since the last table
+    last_boxes: _Candidate | None = None
+    for item in paper.items:
+        if isinstance(item, Block):
+            if not _is_stray(item, headings):
+                between.append(item)
+                headings = [item, *headings[:NEAREST_HEADINGS]] if _is_heading(item) else headings
+            continue
+        structure = read_structure(item, key)
+        if structure is not None and structure.boxed:
+            if last_boxes is None or last_boxes.headings is not headings:
+                candidates.append(last_boxes := _Candidate(item, structure, headings))
+            last_boxes.boxes.append((item, structure))
+        elif not (candidates and _continue(candidates[-1], item, between)):
+            candidates.append(_Candidate(item, structure, headings, _start_parts(item, structure, key)))
+        between = []
+    return candidates
 
 
-def _goes_on(rated: Rated, last: FoundTable, above: Sequence[Block], *, parted: bool) -> bool:
-    """Whether a table goes on from the last one; between boxes there may be remarks, but no heading."""
-    near = bool(above) and above[0] is last.titled if rated.boxed else not parted
-    return near and rated.heading.columns == last.rated.heading.columns
+def _start_parts(table: Table, structure: RagStructure | None, key: Key) -> TableParts | None:
+    """Collect later parts for a RAG table, and for a header with a status column whose rated rows may all follow."""
+    if structure is not None:
+        return TableParts(table, find_heading(table), structure.fields["status"], key)
+    headers = (cell for row in table.rows[:3] if names_columns(row) for cell in row)
+    status = next((cell.column for cell in headers if column_role(cell.text) == "status"), None)
+    return TableParts(table, find_heading(table), status, key) if status is not None else None
+
+
+def _continue(candidate: _Candidate, table: Table, between: Sequence[Block]) -> bool:
+    """Append a table to the one before it if at most a group heading separates them and their columns agree."""
+    if candidate.parts is None or len(between) > 1 or not all(map(_is_heading, between)) or read_totals(table):
+        return False
+    if between and (_KEY_HEADING.match(between[0].text) or _CAPTION.match(between[0].text)):
+        return False
+    return candidate.parts.add(table, between[0] if between else None)
+
+
+def _is_stray(block: Block, headings: Sequence[Block]) -> bool:
+    """Whether a block may interrupt a table: a page stamp, a footnote, or a heading repeated on a later page."""
+    if _STRAY.fullmatch(block.text) or _FOOTNOTE.match(block.label or block.text):
+        return True
+    return bool(headings) and block.text == headings[0].text and block.first_page != headings[0].first_page
 
 
 def _is_heading(block: Block) -> bool:
-    """Whether a block is a heading, by tag, style or the word Table."""
+    """Whether a block is a heading, by its tag, its style or the word "Table"."""
     if not block.text or len(block.text.split()) > MAX_HEADING:
         return False
     strong = (block.bold or block.underlined) and block.kind == "paragraph" and not block.text.endswith((".", ";", ","))
     return block.kind == "heading" or strong or _CAPTION.match(block.text) is not None
 
 
-def _title(rated: Rated, above: Sequence[Block], paper: Paper) -> tuple[str | None, Block | None]:
-    """Caption laid over the columns, else a first header that names the set, else the nearest heading, and which."""
-    if rated.heading.across:
-        return _CONTINUED.sub("", rated.heading.across[-1]), None
-    named = next((block for block in above if block.label or not _is_front_matter(block.text)), None)
-    first = next(filter(None, rated.heading.columns), "")
-    if first == rated.heading.columns[rated.at["title"]] and names_set(first) and (" " in first or named is None):
-        return first, None
-    return (_CONTINUED.sub("", named.text), named) if named is not None else (paper.title, None)
-
-
 def _is_front_matter(text: str) -> bool:
-    """Whether a heading only says when, or names a body, as the head of a paper does under its title."""
-    dates = find_dates(text) if len(text) < MAX_DAY else []
+    """Whether a heading only gives a date, names a committee or introduces the key."""
+    dates = find_dates(text) if len(text) < MAX_DATE_HEADING else []
     if len(dates) == 1:
         around = _AS_AT.sub("", text[: dates[0].start]) + text[dates[0].end :]
         if not any(map(str.isalpha, around)):
             return True
-    return is_committee(text)
+    return is_committee(text) or _KEY_HEADING.match(text) is not None

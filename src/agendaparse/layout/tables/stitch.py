@@ -86,7 +86,7 @@ def column_map(above: Table, below: Table) -> tuple[list[int], list[int]] | None
         return None
     if above.width == below.width and repeated_heading(above, below):
         return same, list(range(below.width))  # edges found in the white between figures move with the figures
-    if len(above.rows) > 2:
+    if len(above.rows) > 2 or (len(above.rows) == 2 and above.width == 2):  # the latter is two labels with values
         return None
     found: list[int] = []
     for cell in above.rows[-1]:

@@ -1,0 +1,123 @@
+"""Later parts of a RAG table that layout left separate, with the header repeated or without one."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import cached_property
+
+from agendaparse.document import Block, Cell, Table
+from agendaparse.extractors.printed_tables import Heading
+from agendaparse.extractors.rag.grid import CONTINUED, find_heading, names_columns
+from agendaparse.extractors.rag.legend import Key
+from agendaparse.extractors.rag.status import read_cell
+from agendaparse.grammar.text import fold
+from agendaparse.layout.tables.stitch import column_edges
+
+MAX_WIDTH_CHANGE = 0.1  # share by which the parts of one table may differ in overall width
+
+
+class TableParts:
+    """The parts of one table, with the cells of each later part moved to the first part's columns."""
+
+    def __init__(self, first: Table, heading: Heading, status: int, key: Key) -> None:
+        """Start with the part that has the header; `status` is the index of its status column."""
+        self._status = status
+        self._key = key
+        self.parts = [first]
+        self._heading = heading
+        self._cells = list(first.cells)
+        self._height = len(first.rows)
+
+    def joined(self) -> Table:
+        """All parts as one table."""
+        first = self.parts[0]
+        pages = tuple(dict.fromkeys(page for part in self.parts for page in part.pages))
+        return replace(first, cells=self._cells, pages=pages) if len(self.parts) > 1 else first
+
+    def add(self, table: Table, group: Block | None = None) -> bool:
+        """Append a table if it continues this one, and return whether it did.
+
+        Args:
+            table: The next table.
+            group: A heading printed between the two. Only a part without a header continues after one.
+        """
+        heading = find_heading(table)
+        repeated = bool(_names(heading)) and _names(heading) == _names(self._heading)
+        if repeated or any(map(names_columns, table.rows[: heading.rows])):
+            if group is not None or not repeated:
+                return False
+            columns = self._columns_by_header(heading)
+            titles = [text for text in heading.across if CONTINUED.sub("", text) not in self._heading.across[:1]]
+            skipped = heading.rows
+        else:
+            columns, titles, skipped = self._columns_by_position(table), [group.text] if group else [], 0
+            if columns and not self._has_our_rows(table, heading, columns):
+                return False
+        if not columns:
+            return False
+        for title in titles:
+            block = Block(text=title, bold=True)
+            self._cells.append(Cell(self._height, 0, [block], colspan=self.parts[0].width, page=table.pages[0]))
+            self._height += 1
+        self._append([cell for cell in table.cells if cell.row >= skipped], self._height - skipped, columns)
+        self._height += len(table.rows) - skipped
+        self.parts.append(table)
+        return True
+
+    def _has_our_rows(self, table: Table, heading: Heading, columns: Sequence[int]) -> bool:
+        """Whether a part has statuses where ours are, from its first row, or is text that overflowed onto a page."""
+        cells = [cell for cell in table.cells if columns[cell.column] == self._status and cell.colspan == 1]
+        rated = [cell.row for cell in cells if (reading := read_cell(cell, self._key)) and reading.status != "grey"]
+        if any(heading.columns):  # an emphasised first row is another table's header, unless it has a status
+            return bool(rated) and rated[0] < heading.rows and len({cell.fill for cell in table.rows[rated[0]]}) > 1
+        return bool(rated) or (len(table.rows) == 1 and table.pages[0] != self.parts[-1].pages[-1])
+
+    def _append(self, cells: Sequence[Cell], down: int, columns: Sequence[int]) -> None:
+        placed: dict[tuple[int, int], Cell] = {}
+        for cell in cells:
+            first, last = columns[cell.column], columns[cell.column + cell.colspan - 1]
+            moved = replace(cell, row=cell.row + down, column=first, colspan=max(last - first + 1, 1))
+            if (other := placed.get((moved.row, first))) is not None:  # the column is split in this part
+                fill = other.fill if other.fill is not None else cell.fill
+                blocks, drawings = [*other.blocks, *cell.blocks], [*other.drawings, *cell.drawings]
+                moved = replace(other, blocks=blocks, fill=fill, drawings=drawings)
+            placed[moved.row, first] = moved
+        self._cells += placed.values()
+
+    def _columns_by_header(self, heading: Heading) -> list[int]:
+        """Our column for each column of a part with the same headers; it may have other unnamed columns."""
+        ours = self._heading.columns
+        if len(ours) == len(heading.columns):
+            return list(range(len(ours)))
+        named = iter(n for n, name in enumerate(ours) if name and ours[n - 1 : n] != (name,))
+        columns: list[int] = []
+        for n, name in enumerate(heading.columns):
+            is_new = name and heading.columns[n - 1 : n] != (name,)
+            columns.append(next(named) if is_new else columns[-1] if columns else 0)
+        return columns
+
+    def _columns_by_position(self, table: Table) -> list[int]:
+        """Our column for each column of a part without a header; empty if the two do not line up."""
+        first = self.parts[0]
+        if first.box is None or table.box is None:
+            return list(range(first.width)) if table.width == first.width > 2 else []
+        if abs(table.box.width - first.box.width) > MAX_WIDTH_CHANGE * first.box.width or table.width < 3:
+            return []
+        if table.width == first.width:
+            return list(range(first.width))
+        theirs = [edge - table.box.x0 + first.box.x0 for edge in column_edges(table)]
+        if not theirs or not self._edges or abs(table.width - first.width) > 2:
+            return []
+        # A column may have merged with an empty neighbour, or split; its left edge identifies it.
+        return [min(range(first.width), key=lambda n: abs(self._edges[n] - edge)) for edge in theirs]
+
+    @cached_property
+    def _edges(self) -> list[float]:
+        return column_edges(self.parts[0])
+
+
+def _names(heading: Heading) -> list[str]:
+    """The headers for comparison: folded, without spaces, and once each if they span several columns."""
+    columns = heading.columns
+    return ["".join(fold(name).split()) for n, name in enumerate(columns) if name and columns[n - 1 : n] != (name,)]

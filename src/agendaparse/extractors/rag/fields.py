@@ -1,0 +1,218 @@
+"""Which column supplies each field of a RAG row, once the status columns are known."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from agendaparse.extractors.rag.cells import arrow_in
+from agendaparse.extractors.rag.columns import Column, latest
+from agendaparse.extractors.rag.ratings import RANK, UNCONTROLLED
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.columns import Role
+from agendaparse.grammar.people import is_person_name
+from agendaparse.grammar.status import read_arrow, read_direction
+
+_REF = regex.compile(r"\(?(?:[\p{L}&]{1,8}[ .:/_-]{0,3}){0,3}\d+(?:[.:/_ -]\d+)*\s?\(?\p{L}{0,3}[.)]?|\(?\p{L}[.)]?")
+_LONG_TERM = regex.compile(r"\b(?:long|annual|year|12 months)\b", regex.I)
+_WHOLE_YEAR = regex.compile(r"\b(?:annual|year[ -]end|full[ -]year|end of year|next|stretch)\b", regex.I)
+_PART_SCORE = regex.compile(r"\b(?:likelihood|impact|probability|severity)\b", regex.I)
+
+REPEATING = 0.7  # distinct values for each row, at or below which a column is a grouping
+UNSUITABLE = 9  # the rank of a column that cannot be the title
+WITH_DATA = 0.25  # cells with a result, as a share of the fullest period's, in a period that has been reported
+
+Fields = dict[Role, int]
+"""The index of the column that supplies each field."""
+
+
+class PeriodColumns(NamedTuple):
+    """The columns of one of several periods printed side by side."""
+
+    label: str
+    fields: Fields
+
+
+def assign_fields(columns: Sequence[Column], ratings: Sequence[Column], rows: int) -> Fields:
+    """Choose a column for each field.
+
+    Args:
+        columns: All columns. Their roles are corrected by their content.
+        ratings: The status columns.
+        rows: The number of rows.
+    """
+    fullest = max(len(c.grades) for c in ratings)
+    status, previous = latest([c for c in ratings if len(c.grades) >= WITH_DATA * fullest or c.is_earlier])
+    fields: Fields = {"status": status.index}
+    if previous is not None:
+        fields["previous_status"] = previous.index
+    for column in columns:
+        column.role = _role_by_content(column, column in ratings)
+    fields |= _figure_fields(columns, status)
+    others = [c for c in columns if c not in ratings and c.index not in fields.values()]
+    fields |= _naming_fields(others, rows)
+    fields |= _other_fields([c for c in others if c.index not in fields.values()])
+    if "direction" not in fields and (arrows := _arrows_beside_values(columns, fields)) is not None:
+        fields["direction"] = arrows
+    return fields
+
+
+def _role_by_content(column: Column, rates: bool) -> Role | None:
+    """The header's role, unless the cells contradict it."""
+    role = column.role
+    if rates:
+        return "actual" if role in ("actual", "period") and column.figures else "status"
+    if column.texts and all(read_direction(text) is not None for text in column.texts):
+        return "direction"
+    if role in ("period", "actual"):  # "Quarter 2" heads figures or commentary
+        return "actual" if column.figures and not column.is_prose else "commentary" if column.is_prose else "other"
+    if role == "status" and column.figures:  # "Score"
+        return "other" if UNCONTROLLED.search(column.header) or _PART_SCORE.search(column.header) else "actual"
+    if role == "direction" and 2 * column.figures > len(column.cells) and not any(map(arrow_in, column.cells)):
+        return "previous" if column.period else "other"  # the figure beside the arrow, under "DoT against Q1"
+    if role == "group" and all(map(RANK.fullmatch, column.texts)):
+        return "other"  # "Priority": "High"
+    if role in ("title", "group", None) and column.index < 3 and _holds_references(column):
+        return "ref"  # "KPI": "CS1"
+    if role == "ref" and column.is_text and not _holds_references(column):
+        return "title" if column.is_prose or not any(map(str.isdecimal, "".join(column.texts))) else role
+    return role
+
+
+def _holds_references(column: Column) -> bool:
+    texts = column.texts
+    if not texts or not all(len(text) <= 16 and _REF.fullmatch(text) for text in texts):
+        return False
+    worded = any(regex.search(r"\p{Ll}{4}", text) for text in texts)  # "Phase 1" may be a name
+    return column.index == 0 or (column.role == "title" and not worded)
+
+
+def _figure_fields(columns: Sequence[Column], status: Column) -> Fields:
+    """The actual, previous, target and tolerance columns, for the period of the status."""
+    fields: Fields = {}
+    results = [c for c in columns if c.role == "actual"]
+    fullest = max((c.figures for c in results), default=0)
+    results = [c for c in results if c.figures >= WITH_DATA * fullest or c is status]
+    earlier = [c for c in columns if c.role == "previous" and c.texts]
+    previous = min(earlier, key=lambda c: c.is_year_ago, default=None)
+    period = status.period
+    if current := [c for c in results if not c.is_earlier]:
+        actual, before = latest(results)
+        rated = [status] if status in current else [c for c in current if _same_period(c, status)]
+        if rated and actual not in rated:
+            actual, before = rated[0], latest([c for c in results if c.index <= rated[0].index])[1]
+        fields["actual"], period = actual.index, actual.period or period
+        previous = previous if previous and not (previous.period or previous.is_year_ago) else before or previous
+    if previous := previous or next((c for c in results if c.is_earlier), None):
+        fields["previous"] = previous.index
+    for role in ("target", "tolerance"):
+        if candidates := [c for c in columns if c.role == role and c.texts]:
+            fields[role] = min(candidates, key=lambda c: _target_rank(c, period and period.key)).index
+    return fields
+
+
+def _same_period(one: Column, other: Column) -> bool:
+    return one.period is not None and other.period is not None and one.period.key == other.period.key
+
+
+def _target_rank(target: Column, period: tuple[int, int, bool] | None) -> tuple[int, int]:
+    """Sort key of target columns, best first: that of the same period, an undated one, then that of the year."""
+    if target.is_earlier:
+        return 4, 0
+    if target.period is None:
+        return (2 if _WHOLE_YEAR.search(target.header) else 1), 0
+    year, month, whole_year = target.period.key
+    if period is not None and (month, whole_year) == period[1:] and (year == period[0] or not (year and period[0])):
+        return 0, 0
+    if period is None or not period[0]:
+        return (2, -year) if whole_year else (1 if period is None else 3, -target.index)
+    months_ahead = 12 * (year - period[0]) + month - period[1]
+    return (2 if whole_year and 0 <= months_ahead < 12 else 3), abs(months_ahead)
+
+
+def _naming_fields(columns: Sequence[Column], rows: int) -> Fields:
+    """The title, reference and group columns."""
+    texts = [c for c in columns if c.is_text and c.role != "ref"]
+    title = min(texts, key=lambda c: _title_rank(c, rows), default=None)
+    refs = [c for c in columns if c.role == "ref" and c.texts]
+    if title is None or _title_rank(title, rows)[0] >= UNSUITABLE:
+        title = next((c for c in refs if c.is_text), None)  # "Phase 1"
+        if title is None:
+            return {}
+    fields: Fields = {"title": title.index}
+    if refs := [c for c in refs if c is not title]:
+        fields["ref"] = max(refs, key=lambda c: len({*c.texts})).index
+    before = [c for c in texts if c.index < title.index and c.role in ("title", None) and _repeats(c, rows)]
+    if groups := [c for c in texts if c.role == "group" and c is not title] or before:
+        fields["group"] = groups[0].index
+    return fields
+
+
+def _title_rank(column: Column, rows: int) -> tuple[int, int]:
+    """Sort key of text columns, best title first: one that names the measure, action or risk, and does not repeat."""
+    repeats = _repeats(column, rows)
+    if column.role == "title":
+        if all(map(RANK.fullmatch, column.texts)):
+            return UNSUITABLE, 0
+        return (4 if repeats else 0), column.index
+    if column.role is None:
+        if all(is_person_name(text) for text in column.texts[:3]) and column.index > 1:
+            return 6, column.index
+        return (7 if repeats else 1 if column.index < 2 else 3), column.index
+    if column.role == "group":
+        return (8 if repeats else 2), -column.index if column.index < 3 else column.index
+    if column.role == "commentary" and column.index < 2:  # "Saving narrative"
+        return 5, column.index
+    return UNSUITABLE, 0
+
+
+def _repeats(column: Column, rows: int) -> bool:
+    """Whether a column groups the rows: its values recur, or are printed only on the first row of each group."""
+    return len({*column.texts}) <= REPEATING * rows
+
+
+def _other_fields(columns: Sequence[Column]) -> Fields:
+    """The direction, due date, lead, partners and commentary columns."""
+    fields: Fields = {}
+    for role in ("due", "lead", "partners"):
+        if found := [c for c in columns if c.role == role and c.texts]:
+            fields[role] = found[-1 if role == "due" else 0].index  # "Original date", "Revised date"
+    if found := [c for c in columns if c.role == "direction" and c.cells]:
+        short_term = [c for c in found if not _LONG_TERM.search(c.header)] or found
+        fields["direction"] = latest(short_term)[0].index
+    texts = [c for c in columns if c.is_text]
+    remarks = [c for c in texts if c.role == "commentary"] or [c for c in texts if c.role is None and c.is_prose]
+    if dated := [c for c in remarks if c.period]:
+        fields["commentary"] = latest(dated)[0].index
+    elif remarks:
+        fields["commentary"] = max(remarks, key=lambda c: (not c.is_earlier, sum(map(len, c.texts)))).index
+    return fields
+
+
+def _arrows_beside_values(columns: Sequence[Column], fields: Fields) -> int | None:
+    """The column with typed arrows that have no header of their own: "Green ▲", "93% ↑", or a column of arrows."""
+    for column in columns:
+        arrows = [text for text in column.texts if read_arrow(text) and text not in column.key.symbols]
+        if column.index in (fields["status"], fields.get("actual")):
+            pointing = {read_arrow(text) for text in arrows}
+            other_shapes = any(len(text) == 1 and not text.isalnum() for text in {*column.texts} - {*arrows, "-"})
+            if pointing and not other_shapes:  # among stars and discs, a triangle is a status
+                return column.index
+        elif column.index not in fields.values() and not column.header and 2 * len(arrows) > len(column.cells):
+            return column.index
+    return None
+
+
+def period_columns(columns: Sequence[Column], ratings: Sequence[Column]) -> list[PeriodColumns]:
+    """The periods that have a result or a status, in printed order; empty unless there are several."""
+    periods: dict[object, PeriodColumns] = {}
+    for column in columns:
+        roles: list[Role] = ["status"] if column in ratings else []
+        if column.role in ("actual", "previous", "target"):
+            roles.append("target" if column.role == "target" else "actual")
+        if column.period is not None and roles:
+            period = periods.setdefault(column.period.key, PeriodColumns(column.period.label, {}))
+            for role in roles:
+                period.fields.setdefault(role, column.index)
+    reported = [period for period in periods.values() if period.fields.keys() & {"actual", "status"}]
+    return reported if len(reported) > 1 else []

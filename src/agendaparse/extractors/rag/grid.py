@@ -1,0 +1,173 @@
+"""The header and the logical rows of a table that may be a RAG table.
+
+A logical row is one measure, action or risk. It may be printed as several rows of the grid, with cells that span them
+or with its commentary in a row underneath.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import takewhile
+
+from agendaparse.document import Cell, Table
+from agendaparse.extractors.printed_tables import Heading, Row, heads_group, holds, read_heading, standing
+from agendaparse.extractors.rag.cells import fill_status
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.colours import is_pale
+from agendaparse.grammar.columns import FIGURE, column_role, is_known_header
+from agendaparse.layout.tables.cut_rows import join_cells
+
+COMMENTARY = "Commentary"
+"""The name given to the column that holds commentary printed under each row."""
+
+CONTINUED = regex.compile(r"(?<![\s(–-])\s*[-–(]*\s*\b(?:continued|cont'?d?|parhad)\b\.?\s*\)?$", regex.IGNORECASE)
+_COMMENT_LABEL = regex.compile(
+    r"(?:(?:latest|performance|service|management|q[1-4]) )?(?:comment(?:s|ary)?|narrative|notes?|update)\b\s*(?::|$)",
+    regex.IGNORECASE,
+)
+MAX_TITLE_ROWS = 8  # above the header of a spreadsheet export: titles, a key, blank rows
+MIN_COMMENT_WORDS = 12  # of an unlabelled sentence under a row; a shorter one may be a group heading
+
+
+def names_columns(row: Sequence[Cell]) -> bool:
+    """Whether a row consists mostly of the usual column headers."""
+    texts = [cell.text for cell in row if cell.text]
+    known = sum(len(text) <= 60 and column_role(text) is not None for text in texts)
+    return known >= 2 and 2 * known >= len(texts) and any(map(is_known_header, texts))
+
+
+def find_heading(table: Table) -> Heading:
+    """The table's heading, which may start below title rows and may have a second level that is not emphasised."""
+    heading = read_heading(table)
+    if not any(map(names_columns, table.rows[: heading.rows])):
+        top = next(
+            (n for n, row in enumerate(table.rows[:MAX_TITLE_ROWS]) if len(row) > 2 and names_columns(row)), None
+        )
+        if top is not None:
+            titles = (cell.text for row in table.rows[:top] if heads_group(row) for cell in row if cell.text)
+            heading = Heading(tuple(titles), _joined_headers([()] * table.width, table.rows[top]), top + 1)
+    spanned = max((cell.row + cell.rowspan for row in table.rows[: heading.rows] for cell in row), default=0)
+    while 0 < heading.rows < len(table.rows) - 1 and _continues_header(table, heading, spanned):
+        columns = _joined_headers([(name,) for name in heading.columns], table.rows[heading.rows])
+        heading = Heading(heading.across, columns, heading.rows + 1)
+    return heading
+
+
+def _continues_header(table: Table, heading: Heading, spanned: int) -> bool:
+    """Whether the row after the heading is its lower level: "Actual | Target | RAG" under each period."""
+    texts = [cell.text for cell in table.rows[heading.rows] if cell.text]
+    if len(texts) < 2 or any(FIGURE.fullmatch(text) and column_role(text) is None for text in texts):
+        return False
+    return heading.rows < spanned or all(is_known_header(text) or column_role(text) == "period" for text in texts)
+
+
+def _joined_headers(above: Sequence[tuple[str, ...]], row: Sequence[Cell]) -> tuple[str, ...]:
+    levels = list(above)
+    for cell in row:
+        for column in range(cell.column, cell.column + cell.colspan):
+            levels[column] = (*levels[column], cell.text)
+    return tuple(" ".join(filter(None, texts)) for texts in levels)
+
+
+def read_body(table: Table, heading: Heading) -> tuple[Heading, list[Row]]:
+    """The rows under a heading, and the heading with a column added if commentary is printed under the rows."""
+    rows: list[Row] = []
+    group: str | None = None
+    for own, cells in zip(table.rows[heading.rows :], standing(table)[heading.rows :], strict=True):
+        if not any(map(holds, own)) or _repeats_header(cells, heading):
+            continue
+        if rows and (comment := _comment(own, table.width)) is not None:
+            above = rows[-1].cells.get(table.width)
+            rows[-1].cells[table.width] = join_cells(above, comment) if above else comment
+            rows[-1].own = [*rows[-1].own, *own]
+        elif len(own) == len(cells) and _is_group_heading(own):
+            group = CONTINUED.sub("", next(cell.text for cell in own if cell.text))
+        else:
+            rows.append(Row(dict(cells), own, group))
+    if any(table.width in row.cells for row in rows):
+        heading = heading._replace(columns=(*heading.columns, COMMENTARY))
+    if heading.across and rows and rows[0].group is None and any(row.group for row in rows):
+        for row in takewhile(lambda row: row.group is None, rows):  # the first group heading is above the header
+            row.group = heading.across[-1]
+        heading = heading._replace(across=heading.across[:-1])
+    _remove_banding(rows)
+    return heading, rows
+
+
+def _repeats_header(cells: dict[int, Cell], heading: Heading) -> bool:
+    """Whether a row is the header, or one level of it, printed again."""
+    texts = {column: cell.text for column, cell in cells.items() if cell.text}
+    return 2 * sum(text in heading.columns[column] for column, text in texts.items()) > max(2, len(texts))
+
+
+def _comment(row: Sequence[Cell], width: int) -> Cell | None:
+    """The cell of a row that is commentary on the row above: a wide cell with a label or with sentences."""
+    full = [cell for cell in row if cell.text]
+    if not full or len(full) > 2 or 2 * full[-1].colspan <= width or width < 3:
+        return None
+    if _COMMENT_LABEL.match(full[0].text):
+        return full[-1]
+    text = full[0].text
+    is_prose = len(text.split()) >= MIN_COMMENT_WORDS and not full[0].bold and (text[-1] == "." or not heads_group(row))
+    return full[0] if len(full) == 1 and is_prose and (full[0].fill is None or not heads_group(row)) else None
+
+
+def _is_group_heading(row: Sequence[Cell]) -> bool:
+    """Whether a row heads the rows below: one text that spans the table, is bold, or is in a shaded band."""
+    full = [cell for cell in row if cell.text]
+    if len(full) != 1:
+        return False
+    others = [cell for cell in row if cell is not full[0]]
+    if any(cell.drawings or (fill_status(cell) and cell.fill != full[0].fill) for cell in others):
+        return False  # a bold title beside a blank coloured cell is a rated row
+    banded = len(row) > 2 and full[0].fill is not None and all(cell.fill == full[0].fill for cell in row)
+    return heads_group(row) or banded
+
+
+def _remove_banding(rows: Sequence[Row]) -> None:
+    """Clear a tint that shades whole rows, so that it is not read as a status."""
+    banded: dict[int, list[Row]] = {}
+    for row in rows:
+        fills = [cell.fill for cell in row.cells.values()]
+        first = fills[0] if len(fills) > 2 else None
+        if first is not None and is_pale(first) and 2 * fills.count(first) > len(fills):
+            banded.setdefault(first, []).append(row)
+    if len(banded) == 1:  # rows in several tints are coloured by their status
+        ((tint, shaded),) = banded.items()
+        for row in shaded:
+            row.cells = {n: replace(cell, fill=None) if cell.fill == tint else cell for n, cell in row.cells.items()}
+
+
+def merge_spanned_rows(rows: Sequence[Row], title: int, status: int) -> list[Row]:
+    """Join consecutive grid rows that share their title cell, unless each has a status of its own."""
+    merged: list[Row] = []
+    for row in rows:
+        above = merged[-1] if merged else None
+        cell = row.cells.get(title)
+        if (
+            above is None
+            or cell is None
+            or not _same_cell(cell, above.cells.get(title))
+            or _both_rated(above, row, status)
+        ):
+            merged.append(row)
+            continue
+        for column, lower in row.cells.items():
+            upper = above.cells.get(column)
+            if not _same_cell(lower, upper):
+                above.cells[column] = lower if upper is None else join_cells(upper, lower)
+        above.own = [*above.own, *row.own]
+    return merged
+
+
+def _same_cell(one: Cell, other: Cell | None) -> bool:
+    return other is not None and (one.row, one.column) == (other.row, other.column)
+
+
+def _both_rated(above: Row, row: Row, status: int) -> bool:
+    """Whether two rows each have their own status cell. A figure above a colour's name is one status."""
+    upper, lower = above.cells.get(status), row.cells.get(status)
+    if upper is None or lower is None or _same_cell(lower, upper) or not (holds(upper) and holds(lower)):
+        return False
+    return any(not _same_cell(cell, above.cells.get(n)) and cell.text for n, cell in row.cells.items() if n != status)

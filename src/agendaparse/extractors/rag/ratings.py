@@ -1,0 +1,182 @@
+"""Which columns of a table hold RAG ratings.
+
+A coloured column is a rating only if its header, the key or its values say so. Colours that distinguish departments,
+mark a timetable or compare options are not ratings.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.document import Cell
+from agendaparse.extractors.printed_tables import Row
+from agendaparse.extractors.rag.cells import fill_status
+from agendaparse.extractors.rag.columns import Column
+from agendaparse.extractors.rag.status import Reading
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.colours import is_pale
+from agendaparse.grammar.status import read_status
+
+RANK = regex.compile(
+    r"(?:very )?(?:high|medium|med|low|critical|significant|moderate|minor|major)(?: priority| risk)?|[HML\d]", regex.I
+)
+UNCONTROLLED = regex.compile(r"\b(?:inherent|gross|initial|original|raw|unmitigated|uncontrolled)\b", regex.I)
+_RAG = regex.compile(r"\b(?:b?ragb?|r/a/g|traffic light)", regex.I)
+_ASSESSMENT = regex.compile(r"\b(?:risk|progress|performance|assessment|assurance|deliver\w+|confidence)\b", regex.I)
+
+# Each pattern narrows several status columns down, in this order: True keeps the matches and False the others.
+_PREFERENCES = tuple(
+    (regex.compile(pattern, regex.IGNORECASE), keep)
+    for pattern, keep in (
+        (UNCONTROLLED.pattern + r"|\b(?:before|pre|without)[ -](?:controls?|mitigation)", False),
+        (r"\b(?:likelihood|impact|probability|severity|priority|data quality)\b(?!.*\b(?:total|overall))", False),
+        (r"\b(?:forecast|projected|predicted|expected|future|anticipated)\b", False),
+        (r"\b(?:overall|total)\b", True),
+        (_RAG.pattern, True),
+        (r"\b(?:current|latest|now)\b", True),
+    )
+)
+
+# Shares of the rows that must show a status.
+HEADED_RAG = 0.15  # in a column headed "RAG"; the rest may be indicators without a target
+HEADED = 0.4  # in another status column, or in results beside a target
+UNHEADED = 0.8  # in any other column
+
+
+def status_columns(columns: Sequence[Column], rows: Sequence[Row]) -> list[Column]:
+    """The columns that rate the rows, one for each period; empty if the table is not a RAG table."""
+    headed = [c for c in columns if c.role in ("status", "previous_status") and _is_headed_rating(c, len(rows))]
+    current = _preferred([c for c in headed if c.role == "status"])
+    previous = [c for c in headed if c.role == "previous_status"]
+    if current and _is_key(columns, current[0]):
+        return []
+    if current and not all(c.period for c in current):
+        return [*current, *previous]
+    rated_periods = {c.period.key for c in current if c.period}
+    results = [c for c in _coloured_results(columns, len(rows)) if not current or _is_after(c, rated_periods)]
+    found = [*current, *results] or _unheaded_ratings(columns, rows)
+    return [*found, *previous] if found else []
+
+
+def _is_headed_rating(column: Column, rows: int) -> bool:
+    """Whether a column headed as a status grades its rows, or at least tells complete ones from others."""
+    share = HEADED_RAG if _RAG.search(column.header) else HEADED
+    if len(column.readings) < share * rows:
+        return False
+    return bool(column.grades) or len({reading.status for reading in column.readings} - {None, "grey"}) > 1
+
+
+def _preferred(columns: list[Column]) -> list[Column]:
+    for pattern, keep in _PREFERENCES:
+        chosen = [c for c in columns if (pattern.search(c.header) is not None) == keep]
+        if chosen and keep:  # "Current RAG" does not displace the ratings of earlier periods
+            chosen += [c for c in columns if c not in chosen and c.period and not any(one.period for one in chosen)]
+        columns = chosen or columns
+    if len(columns) > 1 and len({c.header for c in columns}) == 1 and not any(c.period for c in columns):
+        return columns[-1:]  # "Score" before and after controls, under an upper header that was lost
+    return columns
+
+
+def _is_after(column: Column, periods: set[tuple[int, int, bool]]) -> bool:
+    return column.period is not None and column.period.key > max(periods)
+
+
+def _is_key(columns: Sequence[Column], status: Column) -> bool:
+    """Whether the table is the key itself: each status occurs once, before a definition and nothing else."""
+    statuses = [reading.status for reading in status.readings]
+    if len(statuses) < 3 or len({*statuses}) < len(statuses) or any(c.is_text for c in columns[: status.index]):
+        return False
+    return not any(c.role in ("lead", "due", "target", "actual") for c in columns)
+
+
+def _coloured_results(columns: Sequence[Column], rows: int) -> list[Column]:
+    """Columns of results or periods whose cells also show the status."""
+    results = [c for c in columns if c.role in ("actual", "period") and c.grades]
+    named = [c for c in results if _states_ratings(c) and len(c.readings) >= HEADED * rows]
+    if named:
+        return [c for c in results if _states_ratings(c) or c.variety > 1]
+    coloured = [c for c in results if not c.is_text and len(c.grades) >= HEADED * rows]
+    if any(c.role == "target" for c in columns) and any(c.variety > 1 or _is_strong_green(c) for c in coloured):
+        return [c for c in coloured if c.variety > 1 or not all(map(_is_shaded, c.cells))]
+    blank = [c for c in coloured if not c.texts and len(c.grades) >= UNHEADED * rows]
+    return blank if any(c.variety > 1 for c in blank) and not _is_timetable(columns, blank) else []
+
+
+def _states_ratings(column: Column) -> bool:
+    """Whether words, letters or icons state the ratings. An attendance list's "A" alone is not amber."""
+    if any(reading.named for reading in column.grades):
+        return True
+    return column.variety > 1 and all(reading.source != "colour" for reading in column.grades)
+
+
+def _is_shaded(cell: Cell) -> bool:
+    return cell.fill is not None and is_pale(cell.fill)
+
+
+def _is_strong_green(column: Column) -> bool:
+    """Whether every result is green, as opposed to a column tinted to stand out."""
+    return column.grades[0].status == "green" and not any(map(_is_shaded, column.cells))
+
+
+def _is_timetable(columns: Sequence[Column], filled: Sequence[Column]) -> bool:
+    """Whether filled period columns are a Gantt chart: many periods, or each row in a single colour."""
+    colours: dict[int, set[int | None]] = {}
+    for cell in (cell for column in filled for cell in column.cells):
+        colours.setdefault(cell.row, set()).add(cell.fill)
+    periods = sum(c.role == "period" for c in columns)
+    return periods > 4 or (len(filled) > 1 and all(len(row) == 1 for row in colours.values()))
+
+
+def _unheaded_ratings(columns: Sequence[Column], rows: Sequence[Row]) -> list[Column]:
+    """The one column whose values are ratings although its header does not say so; several compare options."""
+    candidates = [
+        c for c in columns
+        if (c.role in (None, "commentary") or (c.role == "title" and not c.is_prose and c.index > 0))
+        and len(_evident_grades(c)) >= UNHEADED * len(rows)
+    ]  # fmt: skip
+    if len(candidates) != 1:
+        return []
+    (column,) = candidates
+    assessed = _ASSESSMENT.search(column.header) is not None
+    if not _has_rating_values(column, assessed=assessed) or _follows_a_category(column, columns, rows):
+        return []
+    repeats = 1 < column.variety < len(column.grades)
+    last_and_blank = column is columns[-1] and not column.texts and column.variety > 1
+    phrases = all(reading.named and not _names_colour(reading.raw) for reading in column.grades)
+    return candidates if repeats or last_and_blank or (assessed and phrases) else []
+
+
+def _evident_grades(column: Column) -> list[Reading]:
+    """The grades shown by a fill, an icon, words or a keyed symbol; a bare letter or red ink is too weak."""
+    if not any(cell.fill is not None or cell.drawings or not cell.text[:1].isdecimal() for cell in column.cells):
+        return []
+    filled = sum(fill_status(cell) is not None for cell in column.cells)
+    mostly_filled = 2 * filled > len(column.cells)
+    return [one for one in column.readings if one.status and (one.named or one.source == "icon" or mostly_filled)]
+
+
+def _names_colour(text: str | None) -> bool:
+    word = read_status(text or "", leading=False)
+    return word is not None and word.strength == "colour"
+
+
+def _has_rating_values(column: Column, *, assessed: bool) -> bool:
+    """Whether its cells are blank or hold statuses. Under "Risk" or "Progress" any short coloured text will do."""
+    if assessed and column.role != "title":
+        return True
+    unexplained = len(column.texts) - sum(r.raw is not None or r.source == "icon" for r in column.readings)
+    if assessed:
+        unexplained -= sum(RANK.fullmatch(text) is not None for text in column.texts)
+    return 2 * unexplained <= len(column.texts) or all(len(text) == 1 and not text.isalnum() for text in column.texts)
+
+
+def _follows_a_category(column: Column, columns: Sequence[Column], rows: Sequence[Row]) -> bool:
+    """Whether blank fills only repeat a grouping column or the group headings: one colour for each department."""
+    if column.texts or any(cell.drawings for cell in column.cells):
+        return False
+    fills = [row.cells[column.index].fill if column.index in row.cells else None for row in rows]
+    groupings = [[row.text(c.index) for row in rows] for c in columns if c.role == "group"]
+    groupings.append([row.group or "" for row in rows])
+    return any(
+        1 < len({*names}) == len({*fills}) == len({*zip(names, fills, strict=True)}) < len(rows) for names in groupings
+    )

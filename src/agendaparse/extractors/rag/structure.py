@@ -1,0 +1,95 @@
+"""The structure of a RAG table: its header, its rows, and the column that supplies each field."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from agendaparse.document import Cell, Table
+from agendaparse.extractors.printed_tables import Heading, Row, holds
+from agendaparse.extractors.rag.boxes import UNNAMED, unfold
+from agendaparse.extractors.rag.columns import Column
+from agendaparse.extractors.rag.fields import Fields, PeriodColumns, assign_fields, period_columns
+from agendaparse.extractors.rag.grid import find_heading, merge_spanned_rows, read_body
+from agendaparse.extractors.rag.legend import NO_KEY, Key
+from agendaparse.extractors.rag.ratings import status_columns
+from agendaparse.grammar.columns import Role, column_role
+from agendaparse.grammar.periods import Period, find_period
+from agendaparse.layout.tables import join_cut_rows
+
+_PER_PERIOD: tuple[Role | None, ...] = ("status", "target", "actual", "direction", None)
+"""Roles of the columns that are repeated for each period."""
+
+
+@dataclass
+class RagStructure:
+    """A table that rates its rows.
+
+    Attributes:
+        heading: Its title rows and column headers.
+        rows: One for each measure, action or risk.
+        columns: Its columns, with their roles and periods.
+        fields: The column that supplies each field.
+        periods: The columns of each period, if several are printed side by side.
+        boxed: Whether each row is printed as a box of its own.
+    """
+
+    heading: Heading
+    rows: list[Row]
+    columns: list[Column]
+    fields: Fields
+    periods: list[PeriodColumns]
+    boxed: bool = False
+
+    def column(self, role: Role) -> Column | None:
+        """The column that supplies a field, or None."""
+        return self.columns[self.fields[role]] if role in self.fields else None
+
+
+def read_structure(table: Table, key: Key = NO_KEY) -> RagStructure | None:
+    """The structure of a table that rates its rows; None for any other table, such as a key or a table of totals."""
+    if table.width < 2 or len(table.rows) < 2:
+        return None
+    if (boxes := unfold(table)) is not None:
+        return box_structure(*boxes, key)
+    table = join_cut_rows(table)
+    heading, rows = read_body(table, find_heading(table))
+    return _structure(heading, rows, [column_role(header) for header in heading.columns], key)
+
+
+def box_structure(heading: Heading, rows: list[Row], key: Key) -> RagStructure | None:
+    """The structure of boxes that have been unfolded into rows."""
+    roles = [*UNNAMED, *map(column_role, heading.columns[len(UNNAMED) :])]
+    structure = _structure(heading, rows, roles, key)
+    if structure is not None:
+        structure.boxed = True
+    return structure
+
+
+def _structure(heading: Heading, rows: list[Row], roles: Sequence[Role | None], key: Key) -> RagStructure | None:
+    periods = _column_periods(heading.columns, roles)
+    columns = [Column(n, name, roles[n], periods[n], _cells(rows, n), key) for n, name in enumerate(heading.columns)]
+    ratings = status_columns(columns, rows) if rows else []
+    if not ratings:
+        return None
+    spanned = len(ratings[0].cells) - len({cell.row for cell in ratings[0].cells})  # extra rows under one status cell
+    fields = assign_fields(columns, ratings, len(rows) - spanned)
+    if "title" not in fields:
+        return None
+    rows = merge_spanned_rows(rows, fields["title"], fields["status"])
+    return RagStructure(heading, rows, columns, fields, period_columns(columns, ratings))
+
+
+def _cells(rows: Sequence[Row], column: int) -> list[Cell]:
+    return [row.cells[column] for row in rows if column in row.cells and holds(row.cells[column])]
+
+
+def _column_periods(headers: Sequence[str], roles: Sequence[Role | None]) -> list[Period | None]:
+    """The period of each column. A repeated header without one ("Q1, RAG, Q2, RAG") takes its left neighbour's."""
+    periods = [None if roles[n] in ("title", "ref") else find_period(header) for n, header in enumerate(headers)]
+    counts = Counter(headers)
+    for n in range(1, len(headers)):
+        if periods[n] is None and counts[headers[n]] > 1 and roles[n] in _PER_PERIOD:
+            periods[n] = periods[n - 1]
+    return periods
