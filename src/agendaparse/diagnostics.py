@@ -121,6 +121,30 @@ _ENTRIES: tuple[CatalogueEntry, ...] = (
         "Look for the English edition of the document, which Welsh councils publish beside the Welsh one.",
     ),
     CatalogueEntry(
+        "invisible-text-removed",
+        "info",
+        "Text that a reader cannot see (in the colour of its background, or under a box) was left out.",
+        "Nothing, if you want what is printed. The area is in `where`; a PDF viewer can still select the text.",
+    ),
+    CatalogueEntry(
+        "line-numbers-removed",
+        "info",
+        "The lines of a page are numbered in the margin, as in a draft. The numbers were left out of the text.",
+        "Nothing, unless the numbers are those of items: then report the page.",
+    ),
+    CatalogueEntry(
+        "picture-not-read",
+        "warning",
+        "A page of text has a picture that looks like a table or like text, and its words are not in the result.",
+        "Look at the picture named in `where`. With OCR installed, and without --no-ocr, legible pictures are read.",
+    ),
+    CatalogueEntry(
+        "content-not-read",
+        "error",
+        "Part of a Word file or web page is damaged, nested too deeply or of a kind that is not read.",
+        "Open the file to see what is missing; saving it again, or as a PDF, usually makes it readable.",
+    ),
+    CatalogueEntry(
         "struck-text-removed",
         "info",
         "Struck-through words (tracked changes, withdrawn items) were left out of the text.",

@@ -6,46 +6,13 @@ import io
 import time
 
 import pytest
-from pikepdf import Array, Dictionary, Name, Pdf
+from pikepdf import Dictionary, Name, Pdf
 
-from agendaparse.document import Page
 from agendaparse.readers import read
-from agendaparse.readers.pdf import page as in_one_call
 from tests.conftest import FIXTURES
+from tests.readers.pdf_pages import page_of, text
 
-
-@pytest.fixture(autouse=True, params=["compiled", "python"])
-def _way(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Read the pages in both ways there are."""
-    if request.param == "python":
-        monkeypatch.setattr(in_one_call, "library", lambda: None)
-    elif in_one_call.library() is None:
-        pytest.skip("installed without a compiler")
-
-
-def page_of(content: str, *, rotate: int = 0, form: str = "", form_matrix: tuple[float, ...] = ()) -> Page:
-    """A page of 600 × 800 points with this content, read; Helvetica is /F1, a form /X."""
-    pdf = Pdf.new()
-    page = pdf.add_blank_page(page_size=(600, 800))
-    font = pdf.make_indirect(Dictionary(Type=Name.Font, Subtype=Name.Type1, BaseFont=Name("/Helvetica")))
-    resources = Dictionary(Font=Dictionary(F1=font))
-    if form:
-        stream = pdf.make_stream(form.encode(), Type=Name.XObject, Subtype=Name.Form)
-        stream.BBox = Array([-1000, -1000, 2000, 2000])
-        stream.Resources = Dictionary(resources)
-        if form_matrix:
-            stream.Matrix = Array(form_matrix)
-        resources.XObject = Dictionary(X=stream)
-    page.Resources = resources
-    page.Contents = pdf.make_stream(content.encode())
-    page.Rotate = rotate
-    out = io.BytesIO()
-    pdf.save(out)
-    return read(out.getvalue(), ocr=False).pages[0]
-
-
-def text(words: str, x: float = 100, y: float = 700, more: str = "") -> str:
-    return f"BT /F1 10 Tf {more} 1 0 0 1 {x} {y} Tm ({words}) Tj ET\n"
+pytestmark = pytest.mark.usefixtures("both_scanners")
 
 
 def test_a_run_has_box_baseline_and_style() -> None:

@@ -7,11 +7,12 @@ from itertools import islice
 from textwrap import shorten
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from agendaparse.display.picture import SCALE, render_page, write
+from agendaparse.display.picture import SCALE, write
 from agendaparse.errors import UsageError
 from agendaparse.models import Where
 from agendaparse.readers import Source, SourceLike, open_source, read
 from agendaparse.readers.pdf import opened
+from agendaparse.readers.pdf.rendering import count_pages, has_text, render_page
 
 if TYPE_CHECKING:
     from PIL.Image import Image
@@ -100,9 +101,9 @@ def _places(record: Any) -> Iterator[tuple[Spot, Box]]:
 def _strips(file: Source, places: dict[Spot, list[Box]], password: str | None) -> Iterator[Image]:
     with opened(file, password, None, []) as document:
         for spot, boxes in places.items():
-            if spot.page <= len(document):
-                page = render_page(document, spot.page)
-                if not document[spot.page - 1].get_textpage().count_chars():
+            if spot.page <= count_pages(document):
+                page = render_page(document, spot.page, SCALE)
+                if not has_text(document, spot.page):
                     page = page.rotate(-_turned(file, spot.page, password), expand=True)
                 if spot.name:
                     yield _band(spot.name, page.width)

@@ -6,15 +6,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-import pypdfium2
-
 from agendaparse.document import Block, Box, Item, LaidDocument, Line, Table
 from agendaparse.errors import UsageError
 from agendaparse.readers import Source
 from agendaparse.readers.pdf import opened
+from agendaparse.readers.pdf.rendering import render_page
 
 if TYPE_CHECKING:
-    from PIL.Image import Image
     from PIL.ImageDraw import ImageDraw
 
 # What is drawn, in the order of the key; later ones lie on top.
@@ -95,7 +93,7 @@ def draw_page(
     from PIL import Image, ImageDraw
 
     with opened(source, password, None, []) as document:
-        page = render_page(document, number)
+        page = render_page(document, number, SCALE)
     key = 40 + LETTER * max(map(len, colours), default=0)
     picture = Image.new("RGB", (page.width + key, page.height), "white")
     picture.paste(page)
@@ -114,12 +112,6 @@ def draw_page(
             f"The picture could not be written to {str(target)!r}: {error}.",
             remedy="Name a file that ends in .png, in a folder you may write to.",
         ) from error
-
-
-def render_page(document: pypdfium2.PdfDocument, number: int, scale: float = SCALE) -> Image:
-    """Draw a physical page as it is, `scale` pixels a point."""
-    picture: Image = document[number - 1].render(scale=scale).to_pil().convert("RGB")
-    return picture
 
 
 def _item_marks(item: Item, number: int) -> Iterator[Mark]:

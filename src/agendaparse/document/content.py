@@ -39,6 +39,7 @@ class Run:
         askew: Whether it is set at an angle, as watermarks and the headings of narrow columns are.
         link: Where the words lead to, once layout has joined links to runs.
         hidden: Whether it is drawn in invisible mode or clipped away (such as the OCR layer of a scan).
+        starts_column: Whether it is known to start a column, however narrow the gap before it.
     """
 
     text: str
@@ -54,6 +55,7 @@ class Run:
     askew: bool = False
     hidden: bool = False
     link: str | None = None
+    starts_column: bool = False
 
 
 @dataclass(slots=True)

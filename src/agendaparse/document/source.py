@@ -7,12 +7,15 @@ from typing import Literal
 
 from agendaparse.document.content import Image, Link, Run, Shape
 from agendaparse.document.flow import Furniture, Item
+from agendaparse.document.geometry import Box
 from agendaparse.document.note import Note
 from agendaparse.document.tags import Tag
 
 TextLayer = Literal["native", "ocr", "mixed", "none"]
 
 PICTURED = 0.5  # share of a page its pictures cover
+SCANNED = 0.7  # the same, from which a page with typed text in its margins is a scan
+STAMP_MARGIN, STAMP_WORDS = 0.12, 30  # share of the page at each edge where stamps are, and their words at most
 LETTERS, TALLEST = 60, 40.0  # small drawings that make lines of text, and the height of one in points
 
 
@@ -30,7 +33,8 @@ class Page:
     """One page.
 
     `label` is the page label of the PDF, not a printed stamp; `confidence` (0 to 100) is an OCR engine's, of a page
-    whose words were recognised, and `turned` the degrees that it was turned clockwise by for that.
+    whose words were recognised, and `turned` the degrees that it was turned clockwise by for that. `invisible` is
+    text that was left out of `runs` because it has the colour of its background or is painted over.
     """
 
     number: int
@@ -44,6 +48,7 @@ class Page:
     problem: str | None = None
     confidence: float | None = None
     turned: int = 0
+    invisible: list[Run] = field(default_factory=list)
 
     @property
     def landscape(self) -> bool:
@@ -55,6 +60,23 @@ class Page:
         """Whether pictures cover most of the page."""
         covered = sum(image.box.width * image.box.height for image in self.images)
         return covered > PICTURED * self.width * self.height
+
+    @property
+    def stamps(self) -> list[Run]:
+        """The visible text of a scanned page, if it is no more than a few words in the margins ("Page 7")."""
+        area = self.width * self.height
+        if sum(image.box.width * image.box.height for image in self.images) <= SCANNED * area:
+            return []
+        visible = [run for run in self.runs if not run.hidden]
+        side, end = STAMP_MARGIN * self.width, STAMP_MARGIN * self.height
+        body = Box(side, end, self.width - side, self.height - end)
+        in_margins = not any(body.holds(run.box.mid_x, run.box.mid_y) and not run.askew for run in visible)
+        return visible if in_margins and sum(len(run.text.split()) for run in visible) <= STAMP_WORDS else []
+
+    @property
+    def is_textless(self) -> bool:
+        """Whether the page is a picture, or letters drawn as shapes, with no text but stamps."""
+        return (self.pictured or self.outlined) and self.confidence is None and len(self.runs) == len(self.stamps)
 
     @property
     def outlined(self) -> bool:

@@ -24,6 +24,7 @@ from agendaparse.layout.conversion.pages import lay_out_conversion
 from agendaparse.layout.decoration import decorate
 from agendaparse.layout.furniture import take_furniture
 from agendaparse.layout.headings import mark_centred, mark_headings
+from agendaparse.layout.line_numbers import remove_line_numbers
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.make import make_block
 from agendaparse.layout.tables import (
@@ -63,10 +64,13 @@ def _lay_out_pages(document: Document, laid: LaidDocument) -> None:
         if page.problem:
             code = "page-incomplete" if page.runs else "page-unreadable"
             laid.notes.append(Note(code, page.problem, page.number))
-        page.runs = [run for run in page.runs if not run.hidden] or page.runs
+        visible = [run for run in page.runs if not run.hidden]
+        if len(visible) > len(page.stamps):  # else the hidden text is that of a scan
+            page.runs = visible
         decorate(page)
         _attach_links(page)
     laid.notes.extend(_textless(document.pages))
+    laid.notes.extend(remove_line_numbers(document.pages))
     _forget_marks(document)
     drawn = DrawnPages()
     furniture = _furniture(document, drawn)
@@ -124,7 +128,7 @@ def _afloat(item: Item) -> Item:
 
 def _textless(pages: Sequence[Page]) -> list[Note]:
     """One note for all pages that are pictures without text."""
-    bare = [page.number for page in pages if not page.runs and (page.pictured or page.outlined)]
+    bare = [page.number for page in pages if page.is_textless]
     if not bare:
         return []
     listed = ", ".join(map(str, bare[:12])) + (" …" if len(bare) > 12 else "")

@@ -131,7 +131,7 @@ def _cut_at_stops(segment: Segment, stops: set[int]) -> list[Segment]:
     cuts = [
         i
         for i, (last, run) in enumerate(pairwise(runs), 1)
-        if run.box.x0 - last.box.x1 > max(STOP_GAP * run.style.size, least)
+        if (run.starts_column or run.box.x0 - last.box.x1 > max(STOP_GAP * run.style.size, least))
         and not stops.isdisjoint((round(run.box.x0), round(run.box.x0 - AT_STOP), round(run.box.x0 + AT_STOP)))
     ]
     if not cuts:

@@ -29,6 +29,8 @@ def camelot_reader(
         from camelot.io import read_pdf
     except ImportError as error:
         raise UsageError("camelot is not installed.", remedy=f"Run: {install_command('camelot')}") from error
+    from agendaparse.readers.pdf.lock import using_pdfium  # camelot renders pages with PDFium
+
     content = source.content()
 
     def rows(page: LaidPage, table: Table) -> list[list[str]]:
@@ -36,7 +38,7 @@ def camelot_reader(
             return []
         x0, top, x1, bottom = table.box
         corners = (x0 - MARGIN, page.height - top + MARGIN, x1 + MARGIN, page.height - bottom - MARGIN)
-        with warnings.catch_warnings():
+        with using_pdfium(), warnings.catch_warnings():
             warnings.simplefilter("ignore")
             try:
                 found = read_pdf(

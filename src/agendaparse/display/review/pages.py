@@ -11,13 +11,13 @@ import pypdfium2
 
 from agendaparse.checks.coverage import Result
 from agendaparse.display.fields import Fields
-from agendaparse.display.picture import render_page
 from agendaparse.document import Box, LaidDocument, Page
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.values import has_figures
 from agendaparse.models import AgendaPack
 from agendaparse.readers import FORMS, Source
 from agendaparse.readers.pdf import opened
+from agendaparse.readers.pdf.rendering import render_page
 
 if TYPE_CHECKING:
     from PIL.Image import Image

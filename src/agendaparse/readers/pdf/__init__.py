@@ -6,7 +6,6 @@ Each page is opened once and closed at once. PDFium is not safe in threads, so a
 from __future__ import annotations
 
 import logging
-import threading
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from io import BytesIO
@@ -16,11 +15,12 @@ import pikepdf
 import pypdfium2
 import pypdfium2.raw as c
 
-from agendaparse.document import Document, Note, Page, Run, Tag
+from agendaparse.document import Box, Document, Note, Page, Tag
 from agendaparse.document.source import TextLayer
 from agendaparse.errors import DamagedError, EncryptedError, UsageError
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, Guard
 from agendaparse.readers.pdf.layers import layers_off
+from agendaparse.readers.pdf.lock import using_pdfium
 from agendaparse.readers.pdf.misnamed import name_letters
 from agendaparse.readers.pdf.outline import page_label, property_text, read_outline
 from agendaparse.readers.pdf.page import scanner_for
@@ -28,8 +28,9 @@ from agendaparse.readers.pdf.pdfium import PageScanner
 from agendaparse.readers.pdf.pictures import describe_pictures
 from agendaparse.readers.pdf.second import read_again
 from agendaparse.readers.pdf.tagtree import read_tags
+from agendaparse.readers.pdf.text_pictures import find_text_pictures
 from agendaparse.readers.scan.at_hand import INSTALL, missing
-from agendaparse.readers.scan.need import is_garbled, needs_reading
+from agendaparse.readers.scan.need import is_garbled, needs_reading, own_text, picture_not_read
 from agendaparse.readers.source import Source
 
 __all__ = ["read_pdf"]
@@ -38,7 +39,6 @@ MAX_PAGES = 20_000
 MOST_NAMED = 12
 A4 = (595.0, 842.0)
 
-_LOCK = threading.RLock()
 logging.getLogger("pypdfium2").addHandler(logging.NullHandler())  # what it says of forms is for programmers
 _PROPERTIES = ("Title", "Author", "Subject", "Keywords", "Creator", "Producer", "CreationDate", "ModDate")
 
@@ -59,7 +59,7 @@ def read_pdf(
         raise UsageError(f"Pictures of text cannot be read here: {lacking} is not installed.", remedy=INSTALL)
     if password is not None:  # bytes from a terminal that are no text would fail deep inside the libraries
         password = password.encode("utf-8", "replace").decode("utf-8").replace("\0", "?")
-    with _LOCK, ExitStack() as stack:
+    with using_pdfium(), ExitStack() as stack:
         notes: list[Note] = []
         structure = _open_structure(source, password, notes)
         if structure is not None:
@@ -80,9 +80,11 @@ def read_pdf(
             notes.extend(_recognised(document, read, garbled, anew=ocr is True))
         if all(page.problem and not page.runs for page in read):
             raise DamagedError(f"Not one page of {source.called} could be read: {read[0].problem}")
+        notes.extend(_invisible_text(read))
         notes.extend(_enclosed(structure))
         tags = _tags(structure, source, pages and wanted, notes)
         describe_pictures(read, tags)
+        notes.extend(_read_text_pictures(document, read, ocr=bool(ocr)))
         return Document(
             name=source.name,
             sha256=source.sha256,
@@ -183,23 +185,25 @@ def opened(
         notes: Gets a note where the file was rebuilt.
 
     Yields:
-        The document, open as long as the block lasts.
+        The document, open as long as the block lasts. Use it inside `using_pdfium`, or through `rendering`.
 
     Raises:
         EncryptedError: It is locked, and no password or a wrong one was given.
         DamagedError: It cannot be opened.
     """
-    try:
-        document = _open_pdfium(source.path if source.data is None else source.data, password)
-    except pypdfium2.PdfiumError as error:
-        if error.err_code in (c.FPDF_ERR_PASSWORD, c.FPDF_ERR_SECURITY):
-            raise EncryptedError(source.name or None, password_given=password is not None) from error
-        document = _rebuilt(source, structure, error)
-        notes.append(Note("document-repaired", "The file is damaged and was rebuilt before it could be read."))
+    with using_pdfium():
+        try:
+            document = _open_pdfium(source.path if source.data is None else source.data, password)
+        except pypdfium2.PdfiumError as error:
+            if error.err_code in (c.FPDF_ERR_PASSWORD, c.FPDF_ERR_SECURITY):
+                raise EncryptedError(source.name or None, password_given=password is not None) from error
+            document = _rebuilt(source, structure, error)
+            notes.append(Note("document-repaired", "The file is damaged and was rebuilt before it could be read."))
     try:
         yield document
     finally:
-        document.close()
+        with using_pdfium():
+            document.close()
 
 
 def _open_pdfium(data: object, password: str | None) -> pypdfium2.PdfDocument:
@@ -226,6 +230,15 @@ def _rebuilt(source: Source, structure: pikepdf.Pdf | None, reason: Exception) -
 def _short(warning: object) -> str:
     """What pikepdf says, without the name of the file or stream it begins with."""
     return str(warning).rpartition(": ")[2]
+
+
+def _invisible_text(pages: list[Page]) -> Iterator[Note]:
+    """A note for each page with words that were left out. It does not quote them: they may have been redacted."""
+    for page in pages:
+        words = sum(any(map(str.isalnum, word)) for run in page.invisible for word in run.text.split())
+        if words:
+            message = f"Page {page.number} has {words} invisible or covered word{'s' * (words > 1)}, left out."
+            yield Note("invisible-text-removed", message, page.number, Box.around(run.box for run in page.invisible))
 
 
 def _enclosed(structure: pikepdf.Pdf | None) -> Iterator[Note]:
@@ -278,6 +291,16 @@ def _recognised(document: pypdfium2.PdfDocument, read: list[Page], garbled: set[
     return list(read_scans(document, wanted, anew=anew))
 
 
+def _read_text_pictures(document: pypdfium2.PdfDocument, pages: list[Page], *, ocr: bool) -> list[Note]:
+    """Read tables and text that are pasted as pictures by OCR, or report them."""
+    pictures = find_text_pictures(document, pages)
+    if pictures and ocr and not missing():
+        from agendaparse.readers.scan.reading import read_pictures
+
+        return list(read_pictures(document, pictures))
+    return [picture_not_read(page, box, "OCR is not installed" if ocr else "OCR is off") for page, box in pictures]
+
+
 def _text_layer(pages: list[Page]) -> TextLayer:
     """Where the words of the document come from; blank and damaged pages have no say."""
     layers = {layer for page in pages if (layer := _page_layer(page))}
@@ -290,12 +313,7 @@ def _page_layer(page: Page) -> TextLayer | None:
     if page.confidence is not None:
         return "ocr"
     scanned = page.pictured
-
-    def printed(run: Run) -> bool:
-        # A stamp is put on scanned pages too, and says nothing of them.
-        return not run.hidden and not (scanned and run.form)
-
-    if any(printed(run) for run in page.runs):
+    if any(not run.hidden for run in (own_text(page) if scanned else page.runs)):
         return "native"
     if any(run.hidden for run in page.runs):
         return "ocr"

@@ -10,7 +10,7 @@ from itertools import pairwise
 from agendaparse.document import Box, Run
 from agendaparse.readers.pdf.matrix import Matrix, box_of
 from agendaparse.readers.pdf.pieces import Edge, stands_between
-from agendaparse.readers.pdf.textpage import TextPage, clean
+from agendaparse.readers.pdf.textpage import REMOVED, TextPage, clean
 
 # In type sizes. Where the producer wrote no space, a gap so wide is a column's; so is one this much wider than others.
 COLUMN_GAP, MOVED = 1.5, 0.5
@@ -39,9 +39,10 @@ def trimmed(run: Run, raw: str, start: int, characters: TextPage, upright: Matri
         upright: From the coordinates of the file to the page as it is read.
     """
     # Both ends always: PDFium lists no space at the start of a line, yet counts it in.
-    first, last = start + len(raw) - len(raw.lstrip()), start + len(raw.rstrip()) - 1
+    inked = raw.replace(REMOVED, " ")
+    first, last = start + len(raw) - len(inked.lstrip()), start + len(inked.rstrip()) - 1
     box = run.box
-    if first == last and run.rotation == 0 and (room := characters.room(first)):
+    if first == last and run.rotation == 0 and (room := characters.advance_box(first)):
         around = box_of(upright, *room)
         return Box(around.x0, box.top, around.x1, box.bottom)
     opening, closing = characters.box(first), characters.box(last)
@@ -74,7 +75,7 @@ def forward(part: Part, characters: TextPage, upright: Matrix) -> list[Part]:
     """A run parted where its producer went back on its line to what stands further left; arguments as for `cut`."""
     run, raw, start = part
     size = run.style.size
-    shown = [offset for offset, letter in enumerate(raw) if not letter.isspace()]
+    shown = [offset for offset, letter in enumerate(raw) if not letter.isspace() and letter != REMOVED]
     place = characters.box(start + shown[0])
     if place is None or box_of(upright, *place).x0 <= run.box.x0 + size:  # nearly always
         return [part]
@@ -89,7 +90,9 @@ def forward(part: Part, characters: TextPage, upright: Matrix) -> list[Part]:
     return parts
 
 
-def cut(run: Run, raw: str, start: int, characters: TextPage, upright: Matrix, edges: Sequence[Edge] = ()) -> list[Run]:
+def cut(
+    run: Run, raw: str, start: int, characters: TextPage, upright: Matrix, edges: Sequence[Edge] = ()
+) -> list[Part]:
     """Part a run where its producer went on in another column, at a tab, or behind a label.
 
     Args:
@@ -106,7 +109,7 @@ def cut(run: Run, raw: str, start: int, characters: TextPage, upright: Matrix, e
         low, high = match.span()
         before, after = characters.box(start + low - 1), characters.box(start + high)
         if before is not None and after is not None:
-            written = not all(map(characters.is_made_up, range(start + low, start + high)))
+            written = not all(map(characters.is_generated, range(start + low, start + high)))
             gaps.append((high, box_of(upright, *before).x1, box_of(upright, *after).x0, written))
     # A producer that writes spaces writes none only where it moves on; others place each word.
     usual = 0.0 if len(gaps) < 2 or any(gap[3] for gap in gaps) else min(left - right for _, right, left, _ in gaps)
@@ -122,13 +125,14 @@ def cut(run: Run, raw: str, start: int, characters: TextPage, upright: Matrix, e
             limit = min(usual + MOVED * size, COLUMN_GAP * size)
         if left - right > limit or stands_between(edges, right, left, middle):
             cuts.append((offset, right, left))
-    pieces: list[Run] = []
+    pieces: list[Part] = []
     x0, at = run.box.x0, 0
     for offset, end, begin in [*cuts, (len(raw), run.box.x1, 0.0)]:
         text = clean(raw[at:offset])
         if text.strip():
             box = Box(x0, run.box.top, end, run.box.bottom)
-            pieces.append(replace(run, text=text if offset == len(raw) else text.rstrip(), box=box))
+            piece = replace(run, text=text if offset == len(raw) else text.rstrip(), box=box)
+            pieces.append((piece, raw[at:offset], start + at))
         x0, at = begin, offset
     return pieces
 

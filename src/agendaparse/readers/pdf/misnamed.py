@@ -10,6 +10,7 @@ import pikepdf
 from agendaparse.document import Page, Run
 from agendaparse.readers.pdf.fonts import plain_name
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, fonts_of
+from agendaparse.readers.pdf.ligatures import restore_ligatures
 
 SYMBOLIC = 4  # among the flags of a font
 LIGATURES = ("ff", "fi", "fl", "ffi", "ffl", "ft", "fj", "tt", "ti", "tf")
@@ -45,8 +46,10 @@ def name_letters(pages: Sequence[Page], structure: pikepdf.Pdf | None) -> None:
         structure: The file, which tells how its fonts are coded.
     """
     soft: list[Run] = []
+    unusual: list[Run] = []
     for page in pages:
         runs = [run for run in page.runs if not run.text.isascii()]
+        unusual += runs
         unmapped = _unmapped_fonts(structure, page.number) if structure and _is_mistaken(runs) else ()
         for run in runs:
             if run.style.font in unmapped:
@@ -54,6 +57,7 @@ def name_letters(pages: Sequence[Page], structure: pikepdf.Pdf | None) -> None:
             run.text = _LIGATURE.sub(lambda match: _LIGATURES[match.group()], run.text)
             if "\xad" in run.text:
                 soft.append(run)
+    restore_ligatures(unusual)
     # Only at the end of a line is a soft hyphen drawn: a font that has one elsewhere has no others.
     hard = {run.style.font for run in soft if _HYPHEN_INSIDE.search(run.text)}
     for run in soft:

@@ -6,13 +6,15 @@ with raised figures, a picture) is only named, and Python reads it object by obj
 #include "pdfium.h"
 
 enum { RULE = 101, AREA = 102, FRAME = 103, DRAWING = 104 }; /* kinds of a finished shape */
-enum { BOLD = 1, HIDDEN = 2, LOOSE = 4, ODD = 8, GAPS = 16 }; /* what is said of a text */
+enum { BOLD = 1, HIDDEN = 2, LOOSE = 4, ODD = 8, GAPS = 16, AFTER_SPACE = 32 }; /* what is said of a text */
 
 /* The same as in `pdfium.py`, `pieces.py`, `gaps.py` and `raised.py`. */
 static const double ASCENT = 0.76, DESCENT = 0.22, RULE_THICKNESS = 2.6, STRAIGHT = 0.6;
 static const double LOOSE_BY = 0.3, MOVED = 0.5, HIGH = 0.2, SAME = 0.01, HAIR = 0.15, ICON_SIZE = 60;
 enum { MAX_FORM_DEPTH = 8, MAX_SEGMENTS = 4000, COPIES = 4, CORNERS = 6, FONTS = 64 };
-enum { WIDTHS = 0x2100 }; /* letters whose widths are kept; `page.py` makes the room */
+static const double MIN_SPACE = 0.15; /* this and the next as in `spacing.py` */
+enum { MAX_LETTERS_PER_SPACE = 3 };
+enum { WIDTHS = 0x2100, WHITE = 0xFFFFFF }; /* widths are cached for code points below WIDTHS */
 
 /* As `page.py` takes it apart. */
 typedef struct {
@@ -35,14 +37,13 @@ static struct {
     const uint32_t *letters;
     Matrix upright;
     double width, height;
-    float *(*widths_of)(Handle font);
     Record *records;
     Container *containers;
     Corner *corners; /* of small drawings */
-    int count, containers_count, corners_count, seen, most, failed;
+    int count, containers_count, corners_count, seen, most, failed, after_space;
     Span *table; /* spans by owner */
     size_t mask;
-    struct { Handle font; float *widths; } fonts[FONTS];
+    Handle fonts[FONTS];
     int fonts_count;
     struct { double x, y, size; int record; } drawn[COPIES]; /* the texts drawn last */
     int drawn_count;
@@ -124,15 +125,32 @@ static int collect(int count) {
 
 /* ---- text ---- */
 
+/* The cache of a font's advance widths on this page; 0 stands for a width that has not been fetched. */
 static float *widths_of(Handle font) {
-    for (int i = page.fonts_count - 1; i >= 0; i--)
-        if (page.fonts[i].font == font) return page.fonts[i].widths;
-    float *widths = page.widths_of(font);
-    if (widths && page.fonts_count < FONTS) {
-        page.fonts[page.fonts_count].font = font;
-        page.fonts[page.fonts_count++].widths = widths;
+    static float widths[FONTS][WIDTHS];
+    for (int i = 0; i < page.fonts_count && i < FONTS; i++)
+        if (page.fonts[i] == font) return widths[i];
+    int slot = page.fonts_count++ % FONTS; /* with more fonts than slots, the oldest is replaced */
+    page.fonts[slot] = font;
+    return memset(widths[slot], 0, sizeof widths[slot]);
+}
+
+/* Whether PDFium may have generated a space inside a word: `without_false_spaces` in `spacing.py` then decides. */
+static int has_false_space(const Record *record, int first, int last) {
+    int glyphs = 1, generated = 0;
+    for (int i = first + 1; i <= last; i++) {
+        if (page.letters[i] != ' ') glyphs++;
+        else if (pdfium.is_generated(page.characters, i)) {
+            float advance[4]; /* left, top, right, bottom */
+            double x, y;
+            generated++;
+            if (!pdfium.get_char_room(page.characters, i - 1, advance)) continue;
+            if (!pdfium.get_char_origin(page.characters, i + 1, &x, &y)) continue;
+            double end = box_of(&page.upright, advance[0], advance[3], advance[2], advance[1]).x1;
+            if (box_of(&page.upright, x, y, x, y).x0 - end < MIN_SPACE * record->size + SAME) return 1;
+        }
     }
-    return widths;
+    return MAX_LETTERS_PER_SPACE * generated >= glyphs;
 }
 
 /* Whether a run is so much wider than its letters that there may be more than a word space inside it (GAPS), and whether
@@ -223,6 +241,7 @@ static void add_text(Handle object, int container) {
             double away = fabs(m.e - page.drawn[i].x) + fabs(m.f - page.drawn[i].y);
             if (SAME < away && away < HAIR * page.drawn[i].size) page.records[page.drawn[i].record].says |= BOLD;
         }
+        page.after_space = 1; /* or a space on its own, which has none either */
         return;
     }
     int start = span->start, end = span->end, first = start, last = end - 1, odd = end < 0;
@@ -237,6 +256,7 @@ static void add_text(Handle object, int container) {
     Record *record = add(object, TEXT, container);
     if (!record) return;
     Handle form = page.containers[container].form;
+    record->says = page.after_space ? AFTER_SPACE : 0, page.after_space = 0;
     record->start = start, record->end = end, record->mark = pdfium.mark_of(form ? form : object);
     pdfium.get_font_size(object, &size);
     record->size = rounded(size * (m.c == 0 ? fabs(m.d) : hypot(m.c, m.d)));
@@ -246,20 +266,20 @@ static void add_text(Handle object, int container) {
     page.drawn[page.drawn_count - 1].x = m.e, page.drawn[page.drawn_count - 1].y = m.f;
     page.drawn[page.drawn_count - 1].size = record->size, page.drawn[page.drawn_count - 1].record = page.count - 1;
 
-    float *widths = widths_of(record->font = pdfium.font_of(object));
-    if (odd || !widths || m.a <= 0 || m.b != 0 || m.c != 0 || record->size <= 0) {
-        record->says = ODD;
+    record->font = pdfium.font_of(object);
+    if (odd || m.a <= 0 || m.b != 0 || m.c != 0 || record->size <= 0 || has_false_space(record, first, last)) {
+        record->says |= ODD;
         return;
     }
     int mode = pdfium.render_mode(object), colour = tone(pdfium.get_fill, object);
     Box box = bounds_of(object, outer);
     record->box = (Box){box.x0, m.f - ASCENT * record->size, box.x1, m.f + DESCENT * record->size};
     record->baseline = rounded(m.f);
-    record->colour = colour < 0 ? 0 : colour;
+    record->colour = colour < 0 ? WHITE : colour;
     if (page.letters[start] == ' ' || page.letters[end - 1] == ' ' || end - start == 1) trim(&record->box, first, last);
-    record->says = (mode == FILL_STROKE ? BOLD : 0) |
-                   (mode == INVISIBLE || is_out_of_sight(object, &record->box, outer) ? HIDDEN : 0) |
-                   gaps_in(record, widths, first, last) | (may_be_raised(record, start, end) ? ODD : 0);
+    record->says |= (mode == FILL_STROKE ? BOLD : 0) |
+                    (mode == INVISIBLE || is_out_of_sight(object, &record->box, outer) ? HIDDEN : 0) |
+                    gaps_in(record, widths_of(record->font), first, last) | (may_be_raised(record, start, end) ? ODD : 0);
 }
 
 /* ---- shapes ---- */
@@ -374,9 +394,9 @@ typedef struct {
 
 /* Read an open page, `look` being its matrix, width and height; 0 for want of memory. */
 SHARED int read_page(Handle handle, Handle characters, const uint32_t *letters, int count, const double *look, int most,
-                     float *(*widths_of)(Handle font), Result *result) {
+                     Result *result) {
     memset(&page, 0, sizeof page);
-    page.characters = characters, page.letters = letters, page.widths_of = widths_of, page.most = most;
+    page.characters = characters, page.letters = letters, page.most = most;
     memcpy(&page.upright, look, sizeof(Matrix));
     page.width = look[6], page.height = look[7];
     page.containers = room_for(&containers_room, 1, sizeof(Container));

@@ -30,9 +30,9 @@ FUNCTIONS = (
     *("FPDFClipPath_GetPathSegment", "FPDFPath_GetDrawMode", "FPDFPath_CountSegments", "FPDFPath_GetPathSegment"),
     *("FPDFPathSegment_GetType", "FPDFPathSegment_GetPoint"),
     *("FPDFText_GetTextObject", "FPDFText_GetLooseCharBox", "FPDFText_GetCharBox"),
+    *("FPDFText_GetCharOrigin", "FPDFText_IsGenerated"),
 )
-WIDTHS = 0x2100
-BOLD, HIDDEN, LOOSE, ODD, GAPS = 1, 2, 4, 8, 16
+BOLD, HIDDEN, LOOSE, ODD, GAPS, AFTER_SPACE = 1, 2, 4, 8, 16, 32
 SHAPES: dict[int, Literal["rule", "area", "frame", "drawing"]] = {
     101: "rule",
     102: "area",
@@ -42,7 +42,6 @@ SHAPES: dict[int, Literal["rule", "area", "frame", "drawing"]] = {
 _RECORD = struct.Struct("6d2q8i")
 _CONTAINER = struct.Struct("6dq")
 _CORNER = struct.Struct("2d")
-_ASK_WIDTHS = ctypes.CFUNCTYPE(ctypes.c_void_p, ctypes.c_void_p)
 
 
 class _List(ctypes.Structure):
@@ -73,7 +72,6 @@ class CompiledScanner(PageScanner):
         functions = (native.address_of(getattr(c, name)) for name in FUNCTIONS)
         library.connect_pdfium((ctypes.c_void_p * len(FUNCTIONS))(*functions))
         self._read_page = library.read_page
-        self._widths: dict[Font, Any] = {}
 
     def _drawn(self, sheet: Sheet) -> list[Loose]:
         result = self._asked(sheet)
@@ -87,14 +85,18 @@ class CompiledScanner(PageScanner):
         styles: dict[tuple[int, float, int, int], Style] = {}
         records = _taken(_RECORD, result.records)
         for x0, top, x1, bottom, base, size, handle, font, kind, at, start, end, fill, stroke, mark, says in records:
+            if says & AFTER_SPACE:
+                sheet.characters.after_space.add(start)
             if kind == c.FPDF_PAGEOBJ_TEXT and not says & ODD:
                 text = letters[start:end]
                 look = font, size, fill, says & BOLD
+                if look not in styles:
+                    styles[look] = self._style(self._font(font, sheet.fonts), size, fill, says)
                 run = Run(
                     text if text.isprintable() else clean(text),
                     Box(x0, top, x1, bottom),
                     base,
-                    styles.get(look) or styles.setdefault(look, self._style(sheet.fonts[font], size, fill, says)),
+                    styles[look],
                     0,
                     mark if mark >= 0 else None,
                     at > 0,
@@ -103,6 +105,7 @@ class CompiledScanner(PageScanner):
                 if says & GAPS:
                     spaced.append(len(texts))
                 texts.append(((run, text, start), says & LOOSE > 0))
+                sheet.shapes_before.append(len(shapes))
             elif kind in SHAPES:
                 colours = fill if fill >= 0 else None, stroke if stroke >= 0 else None
                 box, of = Box(x0, top, x1, bottom), mark if mark >= 0 else None
@@ -113,6 +116,7 @@ class CompiledScanner(PageScanner):
                 if says & BOLD:
                     self._make_bold(parts)
                 texts += parts
+                sheet.shapes_before += [len(shapes)] * len(parts)
             else:
                 self._draw(sheet, handle, kind, *containers[at])
         edges = upright_edges(shapes) if spaced else []
@@ -122,14 +126,10 @@ class CompiledScanner(PageScanner):
         return texts
 
     def _asked(self, sheet: Sheet) -> _Result:
-        """What `page.c` finds on a page; its own until the next call."""
+        """Run `page.c` on a page. The result points into its buffers, which the next call overwrites.
 
-        def widths_of(address: int) -> int:
-            font = self._font(address, sheet.fonts)
-            if font not in self._widths:
-                self._widths[font] = (ctypes.c_float * WIDTHS)()
-            return ctypes.addressof(self._widths[font])
-
+        C never calls back into Python: ctypes would swallow a `KeyboardInterrupt` raised in the callback.
+        """
         letters, result = sheet.characters.letters, _Result()
         if not self._read_page(
             sheet.page,
@@ -138,7 +138,6 @@ class CompiledScanner(PageScanner):
             len(letters),
             (ctypes.c_double * 8)(*sheet.upright, sheet.found.width, sheet.found.height),
             pdfium.MAX_OBJECTS,
-            _ASK_WIDTHS(widths_of),
             ctypes.byref(result),
         ):
             raise MemoryError

@@ -44,6 +44,8 @@ static struct {
     Handle (*character_owner)(Handle characters, int index);
     int (*get_char_room)(Handle characters, int index, float *left_top_right_bottom);
     int (*get_char_box)(Handle characters, int index, double *left, double *right, double *bottom, double *top);
+    int (*get_char_origin)(Handle characters, int index, double *x, double *y);
+    int (*is_generated)(Handle characters, int index);
 } pdfium;
 
 enum { TEXT = 1, PATH = 2, FORM = 5 };           /* kinds of object */

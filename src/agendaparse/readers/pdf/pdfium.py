@@ -15,11 +15,14 @@ from math import hypot
 import pypdfium2.raw as c
 from pypdfium2 import PdfDocument
 
-from agendaparse.document import Box, Image, Link, Page, Run, Shape, Style
+from agendaparse.document import Box, Image, Page, Run, Shape, Style
 from agendaparse.readers.pdf import native
+from agendaparse.readers.pdf.accents import join_accents
 from agendaparse.readers.pdf.fonts import is_bold, is_italic, own_name, plain_name
 from agendaparse.readers.pdf.gaps import Part, cut, forward, is_loose, trimmed
 from agendaparse.readers.pdf.layers import Layers
+from agendaparse.readers.pdf.ligatures import mark_unknown_glyphs
+from agendaparse.readers.pdf.links import read_links
 from agendaparse.readers.pdf.matrix import Matrix, apply, box_of, compose
 from agendaparse.readers.pdf.pieces import (
     ASCENT,
@@ -36,8 +39,10 @@ from agendaparse.readers.pdf.pieces import (
 )
 from agendaparse.readers.pdf.pixels import is_small, look_at
 from agendaparse.readers.pdf.raised import parted
-from agendaparse.readers.pdf.textpage import TextPage, clean
+from agendaparse.readers.pdf.spacing import resolve_gaps, without_false_spaces
+from agendaparse.readers.pdf.textpage import BLANK, TextPage, clean
 from agendaparse.readers.pdf.typed import put_typed
+from agendaparse.readers.pdf.visibility import WHITE, find_suspects, split_by_visibility
 
 MAX_FORM_DEPTH = 8
 MAX_OBJECTS = 60_000  # beyond this a page is a drawing; the rest is left unread and said so
@@ -53,9 +58,11 @@ Loose = tuple[Part, bool]
 class _Widths(dict[str, float]):
     """Advance widths of a font's characters at size 1, asked for once each."""
 
-    font = 0
     _width = ctypes.c_float()
     _width_at = ctypes.addressof(_width)
+
+    def __init__(self, font: int) -> None:
+        self.font = font
 
     def __missing__(self, character: str) -> float:
         self._width.value = 0.0
@@ -71,18 +78,23 @@ class Font:
     name: str
     bold: bool
     italic: bool
-    widths: _Widths
 
 
 @dataclass(slots=True)
 class Sheet:
-    """A page while it is read; an address may be another font's on the next."""
+    """A page while it is read.
+
+    `fonts` and `widths` are keyed by address, which may be another font's on the next page. `shapes_before` has, for
+    each piece of text, the number of shapes that were drawn before it.
+    """
 
     page: c.FPDF_PAGE
     characters: TextPage
     upright: Matrix
     found: Page
     fonts: dict[int, Font] = field(default_factory=dict)
+    widths: dict[int, _Widths] = field(default_factory=dict)
+    shapes_before: list[int] = field(default_factory=list)
 
     def leave_rest(self) -> None:
         """Say that there are more objects than are read."""
@@ -123,25 +135,34 @@ class PageScanner:
             with TextPage(page) as characters:
                 self._walk(Sheet(page, characters, upright, found))
             put_typed(page, upright, found, self._forms)
-            found.links = list(self._links(page, upright))
+            found.links = list(read_links(self._document, page, upright))
             return found
         finally:
             c.FPDF_ClosePage(page)
 
     def _walk(self, sheet: Sheet) -> None:
         runs, characters, upright = sheet.found.runs, sheet.characters, sheet.upright
-        drawn = self._drawn(sheet)
+        join_accents(characters, upright)
+        mark_unknown_glyphs(characters)
+        drawn = _without_invisible(self._drawn(sheet), sheet)
         edges = upright_edges(sheet.found.shapes)  # may be drawn after the text
+        parts: list[Part] = []
         for part, loose in drawn:
-            for run, text, start in forward(part, characters, upright) if loose else (part,):
-                for piece in cut(run, text, start, characters, upright, edges) if loose else (run,):
-                    if not (runs and merge(runs[-1], piece, edges)):
-                        runs.append(piece)
+            if loose:
+                for forwards in forward(part, characters, upright):
+                    parts += cut(*forwards, characters, upright, edges)
+            else:
+                parts.append(part)
+        resolve_gaps(parts, characters, upright)
+        for run, _, _ in parts:
+            if not (runs and merge(runs[-1], run, edges)):
+                runs.append(run)
 
     def _drawn(self, sheet: Sheet) -> list[Loose]:
         """Find shapes and images; give the texts, which are still to be cut at their gaps."""
         texts: list[Loose] = []
         last: deque[_Drawn] = deque(maxlen=COPIES)
+        after_space = False
         for count, (handle, kind, matrix, form) in enumerate(self._objects(sheet.page, sheet.upright)):
             if count >= MAX_OBJECTS:
                 sheet.leave_rest()
@@ -152,21 +173,31 @@ class PageScanner:
             text, start = sheet.characters.text_of(handle)
             if not text:
                 self._thicken(handle, matrix, last)
+                after_space = True
             elif not text.isspace():
+                if after_space:
+                    sheet.characters.after_space.add(start)
+                after_space = False
                 parts = self._parts(sheet, handle, text, start, matrix, form)
                 last.append((self._corner, parts))
                 texts += parts
+                sheet.shapes_before += [len(sheet.found.shapes)] * len(parts)
         return texts
 
     def _parts(self, sheet: Sheet, handle: int, text: str, start: int, matrix: Matrix, form: int | None) -> list[Loose]:
         """The run that a text object is, its raised figures parted from it."""
-        font = self._font(native.font_of(handle), sheet.fonts)
-        run = self._run(handle, clean(text), matrix, form, font)
-        if text[0] == " " or text[-1] == " " or len(text) == 1:
+        address = native.font_of(handle)
+        run = self._run(handle, clean(text), matrix, form, self._font(address, sheet.fonts))
+        if not run.text.strip():  # an accent that was joined to its letter
+            return []
+        text = without_false_spaces(run, text, start, sheet.characters, sheet.upright)
+        run.text = clean(text)
+        if text[0] in BLANK or text[-1] in BLANK or len(text) == 1:
             run.box = trimmed(run, text, start, sheet.characters, sheet.upright)
         run.hidden = run.hidden or self._is_out_of_sight(handle, run.box, matrix, sheet.found)
         parts = parted(run, text, start, sheet.characters, sheet.upright)
-        return [(part, is_loose(part[0], font.widths)) for part in parts]
+        widths = sheet.widths.setdefault(address, _Widths(address))
+        return [(part, is_loose(part[0], widths)) for part in parts]
 
     def _draw(self, sheet: Sheet, handle: int, kind: int, matrix: Matrix, form: int | None) -> None:
         if kind == c.FPDF_PAGEOBJ_PATH:
@@ -179,7 +210,7 @@ class PageScanner:
         native.get_matrix(handle, self._numbers_at)
         *_, x, y = compose(self._numbers, matrix)
         for (left, base), parts in drawn:
-            if SAME < abs(x - left) + abs(y - base) < HAIR * parts[0][0][0].style.size:
+            if parts and SAME < abs(x - left) + abs(y - base) < HAIR * parts[0][0][0].style.size:
                 self._make_bold(parts)
 
     def _make_bold(self, parts: Iterable[Loose]) -> None:
@@ -224,7 +255,8 @@ class PageScanner:
         mode = native.render_mode(handle)
         heavy = font.bold or mode == c.FPDF_TEXTRENDERMODE_FILL_STROKE
         slanted = font.italic or (rotation == 0 and abs(up_x) > 0.1 * abs(up_y))
-        look = font, size, heavy, slanted, self._tone(native.get_fill, handle) or 0
+        colour = self._tone(native.get_fill, handle)
+        look = font, size, heavy, slanted, WHITE if colour is None else colour  # transparent text is as good as white
         style = self._styles.get(look)
         if style is None:
             style = Style(font.name, round(size, 2), *look[2:])
@@ -281,9 +313,8 @@ class PageScanner:
             known = raw, name, native.is_embedded(address)  # of two fonts of one name one may have a few letters only
             font = self._fonts.get(known)
             if font is None:
-                font = self._fonts[known] = Font(name, is_bold(name), is_italic(name), _Widths())
+                font = self._fonts[known] = Font(name, is_bold(name), is_italic(name))
             fonts[address] = font
-            font.widths.font = address
         return font
 
     def _point(self, segment: int) -> Corner:
@@ -347,30 +378,26 @@ class PageScanner:
                     parts[-1] = (parts[-1][0], True)
         return [part for part in parts if len(part[0]) > 1]
 
-    def _links(self, page: c.FPDF_PAGE, matrix: Matrix) -> Iterator[Link]:
-        position, link, rect = ctypes.c_int(0), c.FPDF_LINK(), c.FS_RECTF()
-        while c.FPDFLink_Enumerate(page, position, link):
-            if not c.FPDFLink_GetAnnotRect(link, rect):
-                continue
-            box = box_of(matrix, rect.left, rect.bottom, rect.right, rect.top)
-            action = c.FPDFLink_GetAction(link)
-            if action and c.FPDFAction_GetType(action) == c.PDFACTION_URI:
-                size = c.FPDFAction_GetURIPath(self._document, action, None, 0)
-                buffer = ctypes.create_string_buffer(size)
-                c.FPDFAction_GetURIPath(self._document, action, buffer, size)
-                yield Link(box, uri=buffer.value.decode("utf-8", "replace"))
-            else:
-                target = c.FPDFLink_GetDest(self._document, link)
-                page_index = c.FPDFDest_GetDestPageIndex(self._document, target) if target else -1
-                if page_index >= 0:
-                    yield Link(box, page=page_index + 1)
-
 
 _Object = tuple[int, int, Matrix, int | None]
 """An object, its kind, the matrix of what contains it, and the outermost form that does."""
 
 _Drawn = tuple[Corner, list[Loose]]
 """Where a text object begins, and what is read of it."""
+
+
+def _without_invisible(drawn: list[Loose], sheet: Sheet) -> list[Loose]:
+    """Move the text that nobody can see to the page's `invisible`."""
+    suspects = find_suspects([part[0] for part, _ in drawn], sheet.shapes_before, sheet.found)
+    if not suspects:
+        return drawn
+    parts = [drawn[index][0] for index in suspects]
+    split = split_by_visibility(parts, sheet.page, sheet.found, sheet.characters, sheet.upright)
+    kept = [[one] for one in drawn]
+    for index, (visible, invisible) in zip(suspects, split, strict=True):
+        kept[index] = [(part, drawn[index][1]) for part in visible]
+        sheet.found.invisible += [run for run, _, _ in invisible]
+    return [one for group in kept for one in group]
 
 
 def _page_matrix(page: c.FPDF_PAGE) -> Matrix:

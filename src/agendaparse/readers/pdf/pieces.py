@@ -80,6 +80,7 @@ def merge(last: Run, run: Run, edges: Sequence[Edge] = ()) -> bool:
         or last.form != run.form
         or last.hidden != run.hidden
         or last.raised != run.raised
+        or run.starts_column
         or abs(last.baseline - run.baseline) > 0.2
     ):
         return False

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 
-from agendaparse.document import Note, Page
+from agendaparse.document import Note, Page, Run
 from agendaparse.errors import DamagedError
 from agendaparse.readers.pdf.guard import BOMB
 from agendaparse.readers.scan.need import is_garbled
@@ -37,11 +37,19 @@ def read_again(source: Source, password: str | None, pages: list[Page], *, every
                 reader.read(other)
             except ValueError as error:
                 other.problem = str(error)
+            other.runs = [run for run in other.runs if not _is_invisible(run, page)]
             if every or (other.runs and not is_garbled(other)):
                 pages[pages.index(page)] = other
                 if not every:
                     note = "PDFium could not read this page; pdfplumber did."
                     yield Note("second-engine-used", note, page.number)
+
+
+def _is_invisible(run: Run, page: Page) -> bool:
+    """Whether pdfplumber's run is text that PDFium found to be invisible."""
+    return any(
+        other.box.holds(run.box.mid_x, run.box.mid_y) and run.text.strip() in other.text for other in page.invisible
+    )
 
 
 def _is_unread(page: Page) -> bool:

@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
+from contextlib import closing, suppress
 
 import cv2
 import numpy as np
 import pypdfium2
 import pypdfium2.raw as c
 
+from agendaparse.limits import MAX_OCR_PIXELS
+from agendaparse.readers.pdf.lock import using_pdfium
+from agendaparse.readers.pdf.rendering import scale_within
 from agendaparse.readers.scan.engine import Pixels
 
 LEAST_DPI, MOST_DPI = 200, 300
-MOST_PIXELS = 40_000_000  # a poster is read at a lower resolution
 MOST_SKEW = 6.0  # degrees; pages lie more crooked than this only by intent
 LEVEL = 0.04  # degrees of skew that do no harm
 FEW_LETTERS = 30  # fewer tell no direction
@@ -24,14 +26,10 @@ def render(document: pypdfium2.PdfDocument, index: int) -> tuple[Pixels, int]:
     Raises:
         PdfiumError: PDFium cannot load the page.
     """
-    page = document[index]
-    try:
-        dpi = _resolution(page)
-        while dpi > 50 and page.get_width() * page.get_height() * (dpi / 72) ** 2 > MOST_PIXELS:
-            dpi = dpi * 3 // 4
-        return np.array(page.render(scale=dpi / 72, may_draw_forms=False).to_numpy(), np.uint8), dpi
-    finally:
-        page.close()
+    with using_pdfium(), closing(document[index]) as page:
+        dpi = max(int(72 * scale_within(_resolution(page) / 72, *page.get_size(), MAX_OCR_PIXELS) + 1e-6), 1)
+        with closing(page.render(scale=dpi / 72, may_draw_forms=False)) as bitmap:
+            return np.array(bitmap.to_numpy(), np.uint8), dpi
 
 
 def _resolution(page: pypdfium2.PdfPage) -> int:

@@ -6,17 +6,25 @@ import os
 from collections import deque
 from collections.abc import Iterator, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
+from dataclasses import replace
 
+import numpy as np
 import pypdfium2
 
 from agendaparse.document import Box, Note, Page
+from agendaparse.limits import MAX_OCR_PIXELS
+from agendaparse.readers.pdf.rendering import render_page, scale_within
 from agendaparse.readers.scan.engine import EngineError, OcrEngine
-from agendaparse.readers.scan.need import own_text, reads_better
+from agendaparse.readers.scan.need import own_text, picture_not_read, reads_better
 from agendaparse.readers.scan.page import read_page
 from agendaparse.readers.scan.picture import render
 from agendaparse.readers.scan.tesseract import Tesseract, find_tesseract
 
-__all__ = ["read_scans"]
+__all__ = ["read_pictures", "read_scans"]
+
+PICTURE_DPI = 300
+BORDER_PT = 18.0
+MIN_PICTURE_CONFIDENCE = 80.0  # below this, a picture's words would do more harm to the text around it than good
 
 
 def read_scans(
@@ -58,6 +66,52 @@ def read_scans(
         yield Note("ocr-language-missing", f"The language {language!r} is not installed; on Debian it is {package}.")
 
 
+def read_pictures(
+    document: pypdfium2.PdfDocument, pictures: Sequence[tuple[Page, Box]], engine: OcrEngine | None = None
+) -> Iterator[Note]:
+    """Add the words and rules of pasted pictures to the pages of real text that they are on.
+
+    Args:
+        document: The open document.
+        pictures: Each picture's page, which is changed in place, and its box.
+        engine: Tesseract unless given.
+
+    Yields:
+        For each picture, the engine's confidence or why it was not read.
+    """
+    engine = engine or find_tesseract()
+    for page, box in pictures:
+        dpi = int(72 * scale_within(PICTURE_DPI / 72, box.width, box.height, MAX_OCR_PIXELS))
+        rgb = np.asarray(render_page(document, page.number, dpi / 72, box))
+        border = round(BORDER_PT * dpi / 72)  # a table's outer rules are at the very edge of its picture
+        pixels = np.pad(rgb[:, :, ::-1], ((border, border), (border, border), (0, 0)), constant_values=255)
+        try:
+            read = read_page(page.number, pixels, dpi, engine)[0] if engine else None
+        except Exception as error:  # as for a page: a failure costs the picture, not the document
+            yield picture_not_read(page, box, f"OCR failed ({error})")
+            continue
+        if read is None or read.turned or (read.confidence or 0) < MIN_PICTURE_CONFIDENCE:
+            yield picture_not_read(page, box, "OCR could not make out its words")
+            continue
+        _paste(read, page, box.x0 - BORDER_PT, box.top - BORDER_PT)
+        message = f"A picture on page {page.number} was read by OCR with a confidence of {read.confidence:.0f}%."
+        yield Note("ocr-used", message, page.number, box)
+
+
+def _paste(picture: Page, page: Page, left: float, top: float) -> None:
+    """Add what was read in a picture to a page, with the picture's top left corner at the given point."""
+
+    def moved(box: Box) -> Box:
+        return Box(box.x0 + left, box.top + top, box.x1 + left, box.bottom + top)
+
+    for run in picture.runs:
+        baseline = run.baseline + (left if run.rotation in (90, 270) else top)
+        page.runs.append(replace(run, box=moved(run.box), baseline=baseline))
+    for shape in picture.shapes:
+        points = tuple((x + left, y + top) for x, y in shape.points)
+        page.shapes.append(replace(shape, box=moved(shape.box), points=points))
+
+
 def _jobs() -> int:
     wanted = os.environ.get("AGENDAPARSE_OCR_JOBS", "")
     if wanted.isdecimal() and int(wanted):
@@ -76,7 +130,8 @@ def _finish(page: Page, future: Future[tuple[Page, list[Note]]], engine: OcrEngi
     if read.confidence is None or (layer and not anew and not reads_better(read.runs, layer)):
         return
     # What the publishing system printed on a scan is in its picture too.
-    printed = [run for run in page.runs if run.form and not run.hidden and not read.turned]
+    stamped = page.stamps or [run for run in page.runs if run.form and not run.hidden]
+    printed = [] if read.turned else stamped
     page.runs = [run for run in read.runs if not any(_lies_on(run.box, other.box) for other in printed)] + printed
     page.width, page.height, page.turned = read.width, read.height, read.turned
     page.shapes, page.confidence = read.shapes, read.confidence

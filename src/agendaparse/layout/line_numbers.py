@@ -1,0 +1,105 @@
+"""Remove line numbers from the margin of drafts and legal documents.
+
+Agenda items and table rows are numbered in the margin too, so a column of numbers is not enough. Line numbers count
+every line of the page, and they count lines that cannot be items: the second line of a sentence, or a line that has
+a number of its own. Numbers that are printed on every fifth line only are evidence in themselves.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Sequence
+from itertools import pairwise
+from typing import NamedTuple
+
+from agendaparse.document import Box, Line, Note, Page, Run
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.layout.lines import lines_of
+
+MIN_NUMBERS = 3
+MIN_LINES = 8  # on the page that gives the evidence
+STEPS = (1, 5, 10)
+MARGIN = 0.12  # share of the page height at the top and at the bottom where running heads are not counted
+MIN_WRAPPED_WORDS = 8  # a shorter line was not wrapped
+SAME_LINE_PT = 3.0
+
+_OWN_NUMBER = regex.compile(r"\d{1,4}(?:\.\d+)*\.\s+\p{Lu}")  # "41. Allotment rents"
+
+
+class _Numbering(NamedTuple):
+    """A column of numbers that counts the lines of a page."""
+
+    page: Page
+    numbers: list[Run]
+    lines: list[Line]
+    step: int
+
+
+def remove_line_numbers(pages: Sequence[Page]) -> list[Note]:
+    """Take line numbers out of the runs of the pages, and return a note if there were any."""
+    numberings = [numbering for page in pages if (numbering := _numbering(page))]
+    proven = {n.page.number for n in numberings if _counts_lines_not_items(n)}
+    removed: list[_Numbering] = []
+    for numbering in numberings:
+        # A draft's later pages need no evidence of their own, but an agenda in the same pack does.
+        follows = bool(removed) and removed[-1].page.number == numbering.page.number - 1
+        if numbering.page.number in proven or (follows and _is_same_column(removed[-1], numbering)):
+            numbers = set(map(id, numbering.numbers))
+            numbering.page.runs = [run for run in numbering.page.runs if id(run) not in numbers]
+            removed.append(numbering)
+    if not removed:
+        return []
+    first = removed[0]
+    message = f"Line numbers were left out of {len(removed)} page{'s' * (len(removed) > 1)}."
+    return [Note("line-numbers-removed", message, first.page.number, Box.around(run.box for run in first.numbers))]
+
+
+def _numbering(page: Page) -> _Numbering | None:
+    digits = [run for run in page.runs if len(run.text) <= 5 and run.text.strip().isdecimal() and not run.rotation]
+    if len(digits) < MIN_NUMBERS:
+        return None
+    high, low = MARGIN * page.height, (1 - MARGIN) * page.height
+    words = [run for run in page.runs if not run.text.strip().isdecimal() and not run.rotation]
+    body = [run.box for run in words if high < run.baseline < low]
+    if not body:
+        return None
+    left, right = min(box.x0 for box in body), max(box.x1 for box in body)
+    for numbers in ([run for run in digits if run.box.x1 < left], [run for run in digits if run.box.x0 > right]):
+        numbers.sort(key=lambda run: run.baseline)
+        steps = {int(below.text) - int(above.text) for above, below in pairwise(numbers)}
+        if len(numbers) >= MIN_NUMBERS and len(steps) == 1 and (step := steps.pop()) in STEPS:
+            top, bottom = min(high, numbers[0].box.top), max(low, numbers[-1].box.bottom)
+            lines = lines_of((run for run in words if top < run.baseline < bottom), page.number)
+            if _counts_every_line(numbers, lines, step):
+                return _Numbering(page, numbers, lines, step)
+    return None
+
+
+def _counts_every_line(numbers: Sequence[Run], lines: Sequence[Line], step: int) -> bool:
+    """Whether no stretch of the page has more lines than its numbers allow for. Empty lines are counted as well."""
+    baselines = [line.segments[0].runs[0].baseline for line in lines]
+    counted = [bisect_left(baselines, number.baseline + SAME_LINE_PT) for number in numbers]
+    between = [after - before for before, after in pairwise([0, *counted])]
+    full = step == 1 or step in between[1:]
+    return full and max(between) <= step and len(lines) - counted[-1] < step
+
+
+def _counts_lines_not_items(numbering: _Numbering) -> bool:
+    if len(numbering.lines) < MIN_LINES:
+        return False
+    if numbering.step > 1:
+        return int(numbering.numbers[0].text) % numbering.step == 0
+    texts = [" ".join(segment.text for segment in line.segments) for line in numbering.lines]
+    wrapped = sum(
+        len(line.segments) == 1
+        and len(above.split()) >= MIN_WRAPPED_WORDS
+        and above[-1].isalpha()
+        and below[:1].islower()
+        for line, (above, below) in zip(numbering.lines, pairwise(texts), strict=False)
+    )
+    own_numbers = sum(_OWN_NUMBER.match(text) is not None for text in texts)
+    return wrapped + own_numbers >= 2 and 2 * own_numbers <= len(texts)
+
+
+def _is_same_column(one: _Numbering, other: _Numbering) -> bool:
+    return one.step == other.step and one.numbers[-1].box.overlap_x(other.numbers[-1].box) > 0

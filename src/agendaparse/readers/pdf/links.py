@@ -1,0 +1,31 @@
+"""The hyperlinks of a page."""
+
+from __future__ import annotations
+
+import ctypes
+from collections.abc import Iterator
+
+import pypdfium2.raw as c
+
+from agendaparse.document import Link
+from agendaparse.readers.pdf.matrix import Matrix, box_of
+
+
+def read_links(document: c.FPDF_DOCUMENT, page: c.FPDF_PAGE, matrix: Matrix) -> Iterator[Link]:
+    """Yield the links of an open page; `matrix` transforms user space to the page as it is read."""
+    position, link, rect = ctypes.c_int(0), c.FPDF_LINK(), c.FS_RECTF()
+    while c.FPDFLink_Enumerate(page, position, link):
+        if not c.FPDFLink_GetAnnotRect(link, rect):
+            continue
+        box = box_of(matrix, rect.left, rect.bottom, rect.right, rect.top)
+        action = c.FPDFLink_GetAction(link)
+        if action and c.FPDFAction_GetType(action) == c.PDFACTION_URI:
+            size = c.FPDFAction_GetURIPath(document, action, None, 0)
+            buffer = ctypes.create_string_buffer(size)
+            c.FPDFAction_GetURIPath(document, action, buffer, size)
+            yield Link(box, uri=buffer.value.decode("utf-8", "replace"))
+        else:
+            target = c.FPDFLink_GetDest(document, link)
+            page_index = c.FPDFDest_GetDestPageIndex(document, target) if target else -1
+            if page_index >= 0:
+                yield Link(box, page=page_index + 1)

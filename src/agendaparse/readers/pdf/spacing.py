@@ -1,0 +1,183 @@
+"""Decide which gaps between characters are word spaces.
+
+A PDF need not contain space characters, so PDFium generates one wherever it sees a gap. It does so too eagerly after
+narrow letters ("Cle rk") and in letter-spaced headings ("C O U N C I L"). Ink boxes mislead as well: the ink of "1"
+leaves a gap as wide as a space before the next digit. Gaps are therefore measured here between advances, from where
+the pen stops after one character to where it starts the next. A space that the producer wrote is always kept.
+
+All tolerances are in ems (multiples of the font size) unless they say otherwise.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby, pairwise
+from statistics import median_low
+from typing import NamedTuple
+
+from agendaparse.document import Run
+from agendaparse.readers.pdf.gaps import Part
+from agendaparse.readers.pdf.matrix import Matrix, apply, box_of
+from agendaparse.readers.pdf.textpage import BLANK, REMOVED, TextPage
+
+MIN_SPACE = 0.15  # the narrowest word space; those of common fonts are 0.22 to 0.33
+OVERHANG = 0.11  # how far the ink of "f" or of an italic letter may reach past its advance
+MIN_TRACKING, MAX_TRACKING = 0.1, 0.6  # between letter-spaced letters; those further apart are in separate columns
+MIN_TRACKED_LETTERS = 3
+MAX_LETTERS_PER_SPACE = 3  # text with longer words is not letter-spaced
+MAX_BEARINGS = 0.7  # ink further apart than this is never one word
+COLUMN_GAP = 1.25  # text after a gap this wide starts a column
+COLUMN_REACH = 3.0  # vertical distance over which the start of a column carries to other lines
+SAME_BASELINE_PT, SAME_INK_EDGE_PT, SAME_ORIGIN_PT = 0.5, 2.0, 0.1
+
+
+class _Joint(NamedTuple):
+    """A gap without a written space between part `position` and the one before it."""
+
+    position: int
+    width: float
+    between_single_letters: bool
+
+
+def without_false_spaces(run: Run, raw: str, start: int, characters: TextPage, upright: Matrix) -> str:
+    """Replace the spaces that PDFium generated inside the words of one text object by `REMOVED`.
+
+    `has_false_space` in `page.c` picks the objects for which this may change anything.
+
+    Args:
+        run: The text object.
+        raw: Its characters as PDFium lists them.
+        start: Index of the first of them.
+        characters: All characters of the page.
+        upright: Transformation from user space to the page as it is read.
+    """
+    if run.rotation or run.style.size <= 0 or " " not in raw.strip():
+        return raw
+    glyphs = [offset for offset, letter in enumerate(raw) if letter not in BLANK]
+    pairs = list(pairwise(glyphs))
+    generated = [
+        (left, right)
+        for left, right in pairs
+        if " " in raw[left:right] and not characters.has_written_space(start + left + 1, start + right)
+    ]
+
+    def gap(pair: tuple[int, int]) -> float:
+        return _advance_gap(run, start + pair[0], start + pair[1], characters, upright)
+
+    tracking = 0.0
+    if MAX_LETTERS_PER_SPACE * len(generated) >= len(glyphs) and _is_wording(raw):
+        usual = median_low(map(gap, pairs))
+        tracking = usual if 0 < usual < MAX_TRACKING else 0.0
+    letters = list(raw)
+    for left, right in generated:
+        in_word = tracking >= MIN_TRACKING or _may_be_one_word(raw[left], raw[right])
+        if in_word and -MIN_SPACE < gap((left, right)) < tracking + MIN_SPACE:
+            letters[left + 1 : right] = REMOVED * (right - left - 1)
+    return "".join(letters)
+
+
+def resolve_gaps(parts: Sequence[Part], characters: TextPage, upright: Matrix) -> None:
+    """Classify the gaps between consecutive parts of a line, changing their runs.
+
+    Runs that continue a word lose the generated space between them and their boxes are made to touch. A run that the
+    producer moved to a column, however little the gap before it, gets `starts_column`.
+    """
+    joints: list[_Joint] = []
+    columns: list[Part] = []
+    for position, ((last, last_raw, last_start), part) in enumerate(pairwise(parts), 1):
+        run, raw, start = part
+        size, ink_gap = run.style.size, run.box.x0 - last.box.x1
+        if abs(last.baseline - run.baseline) > SAME_BASELINE_PT or run.rotation or last.rotation or size <= 0:
+            continue
+        if ink_gap > COLUMN_GAP * size:
+            columns.append(part)
+        elif -MIN_SPACE * size < ink_gap < MAX_BEARINGS * size and (
+            ink_gap > MIN_SPACE * size or last_raw[-1] in BLANK
+        ):
+            left, right = last_start + len(last_raw.rstrip(BLANK)) - 1, start + len(raw) - len(raw.lstrip(BLANK))
+            if not characters.has_written_space(left + 1, right):
+                width = _advance_gap(last, left, right, characters, upright)
+                joints.append(_Joint(position, width, left == last_start and len(raw.strip(BLANK)) == 1))
+    tracked = set(_letter_spaced(joints, parts))
+    for joint in joints:
+        before, after = parts[joint.position - 1], parts[joint.position]
+        narrow = joint.width < MIN_SPACE and _may_be_one_word(before[0].text.rstrip(), after[0].text.lstrip())
+        if narrow or joint in tracked:
+            _close_gap(before[0], after[0])
+        elif columns and _writes_spaces(before, characters):
+            after[0].starts_column = _is_aligned(after, columns, characters, upright)
+
+
+def _advance_gap(run: Run, left: int, right: int, characters: TextPage, upright: Matrix) -> float:
+    """The gap in ems between two characters, the left of which belongs to `run`."""
+    extent, origin = characters.advance_box(left), characters.origin(right)
+    if extent is None or origin is None:
+        return MAX_TRACKING
+    gap = (apply(upright, *origin)[0] - box_of(upright, *extent).x1) / run.style.size
+    # PDFium widens the advance box to include the ink.
+    return gap + OVERHANG if run.style.italic or characters.letters[left] == "f" else gap
+
+
+def _may_be_one_word(before: str, after: str) -> bool:
+    """Whether the characters around a gap can be neighbours in a word or number; "10." and "Finance" cannot."""
+    left, right = before[-1:], after[:1]
+    if right.isalpha():
+        return left.isalpha() and (right.islower() or left.isupper())
+    if right.isdecimal():
+        return left.isdecimal() or left in "£/"
+    return right in ".,:;)’/" and not after.startswith("..")
+
+
+def _is_wording(text: str) -> bool:
+    """Whether text is mostly letters; evenly spaced digits and ticks are cells of a table."""
+    letters = sum(map(str.isalpha, text))
+    return letters >= MIN_TRACKED_LETTERS and 2 * letters > len(text) - text.count(" ")
+
+
+def _letter_spaced(joints: Sequence[_Joint], parts: Sequence[Part]) -> Iterator[_Joint]:
+    """The gaps inside letter-spaced words that are drawn one character at a time."""
+    singles = [joint for joint in joints if joint.between_single_letters]
+    for _, group in groupby(enumerate(singles), key=lambda entry: entry[1].position - entry[0]):
+        chain = [joint for _, joint in group]
+        first, last = chain[0].position - 1, chain[-1].position
+        if _touch(parts, first - 1) or _touch(parts, last):  # the spaces around initials: "Cllr J R Hale"
+            continue
+        text = "".join(run.text for run, _, _ in parts[first : last + 1])
+        tracking = median_low(joint.width for joint in chain)
+        if tracking < MAX_TRACKING and _is_wording(text):
+            yield from (joint for joint in chain if joint.width < tracking + MIN_SPACE)
+
+
+def _touch(parts: Sequence[Part], position: int) -> bool:
+    """Whether a part and the next have no gap between them."""
+    if not 0 <= position < len(parts) - 1:
+        return False
+    run, following = parts[position][0], parts[position + 1][0]
+    return abs(following.box.x0 - run.box.x1) < MIN_TRACKING * run.style.size
+
+
+def _close_gap(last: Run, run: Run) -> None:
+    last.text, run.text = last.text.rstrip(" "), run.text.lstrip(" ")
+    last.box = last.box._replace(x1=max(last.box.x1, run.box.x0))
+
+
+def _writes_spaces(part: Part, characters: TextPage) -> bool:
+    """Whether the producer wrote the spaces inside a part, so that it had a reason to write none after it."""
+    _, raw, start = part
+    offset = raw.rstrip().rfind(" ")
+    return offset > 0 and not characters.is_generated(start + offset)
+
+
+def _is_aligned(part: Part, columns: Sequence[Part], characters: TextPage, upright: Matrix) -> bool:
+    """Whether a part starts exactly where a column starts on a nearby line."""
+
+    def left_edge(of: Part) -> float:
+        return apply(upright, *(characters.origin(of[2]) or (0.0, 0.0)))[0]
+
+    run = part[0]
+    return any(
+        abs(other[0].box.x0 - run.box.x0) < SAME_INK_EDGE_PT
+        and abs(other[0].baseline - run.baseline) < COLUMN_REACH * run.style.size
+        and abs(left_edge(other) - left_edge(part)) < SAME_ORIGIN_PT
+        for other in columns
+    )

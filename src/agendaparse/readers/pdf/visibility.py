@@ -1,0 +1,197 @@
+"""Find text that nobody can see: it has the colour of its background, or a box was painted over it.
+
+Geometry only finds suspects, because a box may be translucent, clipped or hollow and a background may be a gradient.
+The page is then rendered with and without the suspects, and a word is invisible if that changes none of its pixels.
+Pages without suspects, which is nearly all, are never rendered.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import re
+from bisect import bisect_left, bisect_right
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import lru_cache
+from itertools import groupby
+from math import ceil, floor
+
+import pypdfium2.raw as c
+
+from agendaparse.document import Box, Page, Run
+from agendaparse.readers.pdf import native
+from agendaparse.readers.pdf.gaps import Part
+from agendaparse.readers.pdf.matrix import Matrix, box_of
+from agendaparse.readers.pdf.textpage import TextPage, clean
+
+WHITE = 0xFFFFFF
+SAME_COLOUR = 8  # of 255: the largest difference in a channel that a reader does not notice
+MIN_COVERED_EMS = 0.8  # a box that overlaps a line by less hides no word
+X_HEIGHT = 0.5  # ems above the baseline that a box must cover
+MAX_COMPARISONS = 500_000  # of boxes with text on one page
+MAX_SIDE_PX = 2000
+PIXELS_PER_POINT = 1.5
+
+_WORD = re.compile(r"\S+\s*")
+
+
+def find_suspects(runs: Sequence[Run], shapes_before: Sequence[int], page: Page) -> list[int]:
+    """The indices of the runs that may be invisible.
+
+    Args:
+        runs: The text of a page in drawing order.
+        shapes_before: For each run, how many of the page's shapes were drawn before it.
+        page: The page with its shapes and images.
+    """
+    backgrounds, covered = _fills_around(runs, shapes_before, page)
+    suspects = []
+    for index, run in enumerate(runs):
+        background = backgrounds.get(index, WHITE)
+        if index in covered or (_is_same_colour(run.style.colour, background) and _is_plain(run, background, page)):
+            suspects.append(index)
+    return [index for index in suspects if not runs[index].hidden and any(map(str.isalnum, runs[index].text))]
+
+
+def _fills_around(runs: Sequence[Run], shapes_before: Sequence[int], page: Page) -> tuple[dict[int, int], set[int]]:
+    """The colour of the last fill under each run that has one, and the runs with a fill on top."""
+    backgrounds: dict[int, int] = {}
+    covered: set[int] = set()
+    fills = [(at, shape) for at, shape in enumerate(page.shapes) if shape.kind != "rule" and shape.fill is not None]
+    if not fills:
+        return backgrounds, covered
+    order = sorted((run.box.top + run.box.bottom, index) for index, run in enumerate(runs))
+    comparisons = 0
+    for position, shape in fills:
+        x0, top, x1, bottom = shape.box
+        level = order[bisect_left(order, (2 * top,)) : bisect_right(order, (2 * bottom,))]
+        if (comparisons := comparisons + len(level)) > MAX_COMPARISONS:
+            break
+        for _, index in level:
+            left, _, right, _ = runs[index].box
+            if right <= x0 or left >= x1:
+                continue
+            if position < shapes_before[index]:
+                if x0 <= (left + right) / 2 <= x1:
+                    backgrounds[index] = shape.fill or 0
+            elif shape.kind == "area" and _covers(shape.box, runs[index]):
+                covered.add(index)
+    return backgrounds, covered
+
+
+def _covers(box: Box, run: Run) -> bool:
+    size = run.style.size
+    if run.rotation:
+        return box.holds(run.box.mid_x, run.box.mid_y)
+    tall = box.top <= run.baseline - X_HEIGHT * size and box.bottom >= run.baseline
+    return tall and box.overlap_x(run.box) >= min(MIN_COVERED_EMS * size, run.box.width / 2)
+
+
+@lru_cache(maxsize=1024)
+def _is_same_colour(one: int, other: int) -> bool:
+    return all(abs((one >> shift & 0xFF) - (other >> shift & 0xFF)) <= SAME_COLOUR for shift in (0, 8, 16))
+
+
+def _is_plain(run: Run, background: int, page: Page) -> bool:
+    """Whether text in the colour of its background has no other way of being shown.
+
+    Text with effects is printed as a picture or as outlines, with an invisible copy for searching. A status cell often
+    holds its word in the colour of its fill, and that word says what the colour shows.
+    """
+    if background % 0x010101 and len(run.text.split()) == 1:
+        return False
+    middle = run.box.mid_x, run.box.mid_y
+    return not any(image.box.holds(*middle) for image in page.images) and not any(
+        shape.kind == "drawing" and shape.box.overlap(run.box) for shape in page.shapes
+    )
+
+
+def split_by_visibility(
+    suspects: Sequence[Part], handle: c.FPDF_PAGE, page: Page, characters: TextPage, upright: Matrix
+) -> Iterator[tuple[list[Part], list[Part]]]:
+    """Yield the visible and the invisible stretches of each suspect.
+
+    Args:
+        suspects: Text that may be invisible.
+        handle: The open page.
+        page: The page as read so far.
+        characters: All its characters.
+        upright: Transformation from user space to the page as it is read.
+    """
+    objects = {native.character_owner(characters.address, start) for _, _, start in suspects}
+    rendering = _Rendering(handle, page, Box.around(run.box for run, _, _ in suspects), objects - {None})
+    for part in suspects:
+        words = _words(part, characters, upright)
+        seen = [rendering.differs(box) for _, _, box in words]
+        if all(seen) or not any(seen):
+            yield ([part], []) if all(seen) else ([], [part])
+            continue
+        run, raw, start = part
+        stretches: dict[bool, list[Part]] = {True: [], False: []}
+        for visible, group in groupby(zip(seen, words, strict=True), key=lambda pair: pair[0]):
+            lows, highs, boxes = zip(*(word for _, word in group), strict=True)
+            text = raw[lows[0] : highs[-1]]
+            stretches[visible].append((replace(run, text=clean(text), box=Box.around(boxes)), text, start + lows[0]))
+        yield stretches[True], stretches[False]
+
+
+def _words(part: Part, characters: TextPage, upright: Matrix) -> list[tuple[int, int, Box]]:
+    """The start, end and box of each word of a part; text that is not level counts as one word."""
+    run, raw, start = part
+    words = []
+    for match in _WORD.finditer(raw):
+        first = characters.box(start + match.start())
+        last = characters.box(start + match.start() + len(match.group().rstrip()) - 1)
+        if first is None or last is None or run.rotation or run.askew:
+            return [(0, len(raw), run.box)]
+        left, right = box_of(upright, *first).x0, box_of(upright, *last).x1
+        words.append((*match.span(), Box(min(left, right), run.box.top, max(left, right), run.box.bottom)))
+    return words
+
+
+class _Rendering:
+    """A region of a page, rendered with and without some text objects."""
+
+    def __init__(self, handle: c.FPDF_PAGE, page: Page, region: Box, objects: set[int]) -> None:
+        self._scale = min(PIXELS_PER_POINT, MAX_SIDE_PX / max(page.width, page.height, 1.0))
+        self._page_size = ceil(page.width * self._scale), ceil(page.height * self._scale)
+        self._left, self._top, right, bottom = self._pixels(region)
+        self._width, self._height = right - self._left, bottom - self._top
+        self._with = self._render(handle)
+        modes = {address: native.render_mode(address) for address in objects}
+        try:
+            for address in modes:
+                native.set_render_mode(address, c.FPDF_TEXTRENDERMODE_INVISIBLE)
+            self._without = self._render(handle)
+        finally:
+            for address, mode in modes.items():
+                native.set_render_mode(address, mode)
+
+    def differs(self, box: Box) -> bool:
+        """Whether the text objects change any pixel in a box. If the page could not be rendered they are taken to."""
+        if not self._with or not self._without:
+            return True
+        left, top, right, bottom = self._pixels(box)
+        first, last = max(left - self._left, 0), min(right - self._left, self._width)
+        for row in range(max(top - self._top, 0), min(bottom - self._top, self._height)):
+            span = slice(4 * (row * self._width + first), 4 * (row * self._width + last))
+            one, other = self._with[span], self._without[span]
+            if one != other and any(abs(a - b) > SAME_COLOUR for a, b in zip(one, other, strict=True)):
+                return True
+        return False
+
+    def _pixels(self, box: Box) -> tuple[int, int, int, int]:
+        x0, top, x1, bottom = (edge * self._scale for edge in box)
+        width, height = self._page_size
+        return max(floor(x0), 0), max(floor(top), 0), min(ceil(x1), width), min(ceil(bottom), height)
+
+    def _render(self, handle: c.FPDF_PAGE) -> bytes:
+        """Four bytes for each pixel of the region; empty if PDFium cannot allocate it."""
+        bitmap = c.FPDFBitmap_Create(self._width, self._height, 0) if min(self._width, self._height) > 0 else None
+        if not bitmap:
+            return b""
+        try:
+            c.FPDFBitmap_FillRect(bitmap, 0, 0, self._width, self._height, 0xFFFFFFFF)
+            c.FPDF_RenderPageBitmap(bitmap, handle, -self._left, -self._top, *self._page_size, 0, 0)
+            return ctypes.string_at(c.FPDFBitmap_GetBuffer(bitmap), 4 * self._width * self._height)
+        finally:
+            c.FPDFBitmap_Destroy(bitmap)

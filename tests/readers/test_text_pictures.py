@@ -1,0 +1,111 @@
+"""Scans with typed stamps, and tables pasted as pictures."""
+
+from __future__ import annotations
+
+import pypdfium2
+import pytest
+
+import agendaparse
+from agendaparse.readers import read
+from agendaparse.readers.scan import at_hand
+from tests.readers.pdf_pages import pdf_of, text
+
+needs_engine = pytest.mark.skipif(at_hand.missing() is not None, reason="OCR is not installed")
+
+ROWS = [
+    ("Ref", "Action", "RAG", "Progress"),
+    ("B1", "Repair the harbour wall", "Red", "The contractor has withdrawn"),
+    ("B2", "Open the new library", "Green", "Opened on time in the spring"),
+    ("B3", "Resurface Mill Lane", "Amber", "Delayed by the wet weather"),
+]
+EDGES = (2, 40, 190, 250, 438)
+STAMPS = text("Agenda Item 4", 450, 770) + text("Page 7", 280, 25)
+MINUTES = [
+    "Minutes of the meeting of the Harbour Committee held on 9 March 2027",
+    "Present: Councillors Orla Finch (Chair), Piers Lamb and Nadia Rook",
+]
+
+
+def picture_of(content: str, size: tuple[int, int]):
+    document = pypdfium2.PdfDocument(pdf_of(content, size=size))
+    picture = document[0].render(scale=3).to_pil().convert("RGB")
+    document.close()
+    return picture
+
+
+def table():
+    content = ""
+    for row, cells in enumerate(ROWS):
+        for left, right, cell in zip(EDGES, EDGES[1:], cells, strict=False):
+            content += f"{left} {74 - 24 * row} {right - left} 24 re S " + text(cell, left + 4, 82 - 24 * row)
+    return picture_of(content, (440, 100))
+
+
+def chart():
+    axis = "".join(
+        text(str(20 * i), 5, 25 + 20 * i) + f"0.8 G 25 {28 + 20 * i} m 430 {28 + 20 * i} l S " for i in range(4)
+    )
+    bars = "".join(
+        f"0 g {text(f'Mar-2{i}', 40 + 65 * i, 10)} 0.6 g {40 + 65 * i} 28 35 {20 + 7 * i} re f " for i in range(6)
+    )
+    return picture_of(axis + bars, (440, 100))
+
+
+def report_with(picture) -> bytes:
+    prose = text("Progress of the action plan", y=700) + text("That the progress be noted.", y=500)
+    return pdf_of(prose + "q 440 0 0 100 80 560 cm /P Do Q", picture=picture)
+
+
+def scan(more: str = "") -> bytes:
+    page = picture_of("".join(text(line, 80, 650 - 30 * i) for i, line in enumerate(MINUTES)), (600, 800))
+    return pdf_of("q 600 0 0 800 0 0 cm /P Do Q " + STAMPS + more, picture=page)
+
+
+def codes(pack) -> list[str]:
+    return [diagnostic.code for diagnostic in pack.diagnostics]
+
+
+def test_a_scan_with_typed_stamps_is_reported_without_ocr():
+    pack = agendaparse.parse(scan(), ocr=False)
+    assert pack.source.text_layer == "none"
+    assert "no-text-layer" in codes(pack)
+
+
+def test_the_hidden_text_of_a_stamped_scan_is_kept():
+    layer = "".join(text(line, 80, 650 - 30 * i, "3 Tr") for i, line in enumerate(MINUTES))
+    pack = agendaparse.parse(scan(layer), ocr=False)
+    assert pack.source.text_layer == "ocr"
+    assert len(pack.minutes[0].attendance) == 3
+
+
+def test_a_title_on_a_cover_picture_is_native_text():
+    assert read(scan(text("Annual Report", 250, 400))).text_layer == "native"
+
+
+@needs_engine
+def test_a_scan_with_typed_stamps_is_recognised():
+    document = read(scan())
+    texts = [run.text.strip() for run in document.pages[0].runs]
+    assert document.text_layer == "ocr"
+    assert "Harbour Committee" in " ".join(texts)
+    assert " ".join(texts).count("Page 7") == 1
+
+
+def test_a_pasted_table_is_reported_without_ocr():
+    (note,) = read(report_with(table()), ocr=False).notes
+    assert (note.code, note.page, note.box) == ("picture-not-read", 1, (80, 140, 520, 240))
+
+
+def test_a_pasted_chart_is_left_alone():
+    assert read(report_with(chart())).notes == []
+
+
+@needs_engine
+def test_a_pasted_table_is_recognised():
+    pack = agendaparse.parse(report_with(table()))
+    assert [(row.ref, row.status) for row in pack.rag_tables[0].rows] == [
+        ("B1", "red"),
+        ("B2", "green"),
+        ("B3", "amber"),
+    ]
+    assert "ocr-used" in codes(pack)
