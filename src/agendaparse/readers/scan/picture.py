@@ -27,7 +27,8 @@ def render(document: pypdfium2.PdfDocument, index: int) -> tuple[Pixels, int]:
         PdfiumError: PDFium cannot load the page.
     """
     with using_pdfium(), closing(document[index]) as page:
-        dpi = max(int(72 * scale_within(_resolution(page) / 72, *page.get_size(), MAX_OCR_PIXELS) + 1e-6), 1)
+        width, height = page.get_size()
+        dpi = max(int(72 * scale_within(_resolution(page) / 72, width, height, MAX_OCR_PIXELS) + 1e-6), 1)
         with closing(page.render(scale=dpi / 72, may_draw_forms=False)) as bitmap:
             return np.array(bitmap.to_numpy(), np.uint8), dpi
 
