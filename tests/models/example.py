@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
+from typing import get_args
 
 from agendaparse import models as m
 
@@ -308,4 +309,5 @@ def pack() -> m.AgendaPack:
             m.Diagnostic(code="unclaimed-text", severity="error", message="A line is lost.", where=HERE),
         ),
         corrections=(m.Correction(action="correct", path="agenda[0].title", read="Budgct", where=HERE),),
+        parts=get_args(m.PartName),
     )

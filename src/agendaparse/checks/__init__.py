@@ -1,6 +1,8 @@
-"""Cross-checks between the parts of a pack; each says its doubts as diagnostics."""
+"""Consistency checks between the parts of a pack. Each reports what it finds as diagnostics."""
 
 from __future__ import annotations
+
+from collections.abc import Sequence
 
 from agendaparse.checks.counted_pages import check_counted_pages
 from agendaparse.checks.coverage import check_coverage
@@ -8,20 +10,22 @@ from agendaparse.checks.minutes import check_minutes
 from agendaparse.checks.rag import check_rag_tables
 from agendaparse.extractors.context import Context
 from agendaparse.models import AgendaPack
-from agendaparse.split import Split
+from agendaparse.split import Paper
 
 __all__ = ["check_pack"]
 
 
-def check_pack(pack: AgendaPack, cut: Split, ctx: Context) -> None:
-    """Run every check over a pack; doubts go to `ctx`.
+def check_pack(pack: AgendaPack, papers: Sequence[Paper], ctx: Context) -> None:
+    """Run every check over a pack; diagnostics go to `ctx`.
 
     Args:
         pack: The pack as extracted.
-        cut: The papers it was extracted from.
+        papers: The papers it was extracted from.
         ctx: Collects the diagnostics.
     """
-    ctx.guarded(check_coverage, pack, cut.papers, ctx)
+    if pack.parts is None:  # parts that were not asked for leave their text unclaimed
+        ctx.guarded(check_coverage, pack, papers, ctx)
     ctx.diagnostics.extend(ctx.guarded(check_minutes, pack.minutes) or ())
     ctx.guarded(check_rag_tables, pack, ctx)
-    ctx.guarded(check_counted_pages, cut.papers, ctx)
+    if pack.parts is None or "sections" in pack.parts:
+        ctx.guarded(check_counted_pages, papers, ctx)

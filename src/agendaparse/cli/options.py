@@ -43,6 +43,14 @@ CorrectionsOption = Annotated[
         help="Corrections saved in a review: a file, or a folder of them. They are applied to the papers they are of.",
     ),
 ]
+PartsOption = Annotated[
+    str | None,
+    typer.Option(
+        "--parts",
+        metavar="agenda,minutes",
+        help="Parse only these parts: meeting, membership, agenda, minutes, reports, rag_tables, work_plans, sections.",
+    ),
+]
 MaxCharsOption = Annotated[
     int | None,
     typer.Option("--max-chars", min=1, metavar="N", help="Length of the longest chunk. [default: 1500]"),

@@ -13,6 +13,7 @@ from agendaparse.cli.options import (
     MaxCharsOption,
     OcrOption,
     PagesOption,
+    PartsOption,
     PasswordOption,
     TablesOption,
     page_range,
@@ -23,7 +24,7 @@ from agendaparse.display.console import harmless
 from agendaparse.errors import UsageError
 
 if TYPE_CHECKING:
-    from agendaparse.models import AgendaPack
+    from agendaparse.models import AgendaPack, PartName
 
 
 _ENDINGS = {"json": ".json", "jsonl": ".jsonl", "markdown": ".md", "chunks": ".chunks.jsonl", "summary": ".txt"}
@@ -50,6 +51,7 @@ def parse(
     as_form: FormOption = None,
     tables: TablesOption = "auto",
     corrections: CorrectionsOption = None,
+    parts: PartsOption = None,
     merge: Annotated[
         bool, typer.Option("--merge", help="Take the files for one pack that was published in parts.")
     ] = False,
@@ -70,13 +72,14 @@ def parse(
       agendaparse parse *.pdf -o packs.jsonl            one line a pack
       agendaparse parse *.pdf -o parsed/                one JSON file a pack, in this folder
       agendaparse parse pack.pdf --pages 1-40           only the first forty pages
+      agendaparse parse pack.pdf --parts agenda         only the agenda, from the first pages
       agendaparse parse front.pdf report.pdf --merge    one pack of several files
       agendaparse parse pack.pdf --corrections c.json   with what was corrected in a review
       curl -s URL | agendaparse parse -                 from standard input
     """  # noqa: D301 (click wants the real character)
     with exit_codes() as outcome:
         format = _checked(format or ("markdown" if (output or "").lower().endswith(".md") else None), max_chars)
-        reading = Reading(page_range(pages), password, engine, ocr, as_form, tables, corrections)
+        reading = Reading(page_range(pages), password, engine, ocr, as_form, tables, corrections, _part_names(parts))
         target = Output(output, files)
         if merge and len(files) > 1:
             form = format or "json"
@@ -131,6 +134,14 @@ def sections(
             ".txt" if form == "table" else f".{form}", target, outcome,
             header=HEADER if form == "csv" else "",
         )  # fmt: skip
+
+
+def _part_names(option: str | None) -> tuple[PartName, ...] | None:
+    if option is None:
+        return None
+    from agendaparse.pipeline.parts import checked_parts
+
+    return checked_parts(option.replace(",", " ").replace("-", "_").split())
 
 
 def _checked(form: str | None, max_chars: int | None) -> str | None:

@@ -14,7 +14,7 @@ from agendaparse.cli.output import Outcome, Output
 from agendaparse.errors import AgendaParseError, UsageError
 
 if TYPE_CHECKING:
-    from agendaparse.models import AgendaPack
+    from agendaparse.models import AgendaPack, PartName
 
 
 @dataclass(frozen=True, slots=True)
@@ -28,6 +28,7 @@ class Reading:
     form: FormName | None = None
     tables: TablesName = "auto"
     corrections: Path | None = None
+    parts: tuple[PartName, ...] | None = None
 
     def parse(self, file: str | list[str]) -> AgendaPack:
         """Parse a file, or several as one pack; "-" is standard input."""
@@ -47,6 +48,7 @@ class Reading:
                 progress=bar.step,
                 tables=self.tables,
                 corrections=self.corrections,
+                parts=self.parts,
             )
 
 

@@ -45,6 +45,10 @@ class Context:
         self._known: dict[tuple[int | None, Box | None], Where] = {}
         self._kept: dict[Hashable, Any] = {}
 
+    def fresh(self) -> Context:
+        """A context for the same document without any diagnostics, for an alternative reading."""
+        return Context(self.labels, self.properties, paged=self.paged, measured=self.measured)
+
     def once(self, key: Hashable, make: Callable[[], T]) -> T:
         """What `make` makes, made once for all extractors that ask for it by this key."""
         if key not in self._kept:

@@ -1,20 +1,13 @@
-"""What the parts of a pack tell each other: names out of display capitals, minutes filed, councils inherited."""
+"""Values that one part of a pack takes from another, and names converted from display capitals."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.document.texts import opening_texts
-from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.naming import name_case
 from agendaparse.grammar.text import fold
-from agendaparse.models import AgendaItem, Meeting, Minutes, RagTable, Report
-from agendaparse.split import Paper
+from agendaparse.models import Meeting, Minutes, RagTable, Report
 
-HEADING = 6  # blocks at the head of minutes that name their day
-_MINUTES_ITEM = regex.compile(r"\b(?:minutes?|cofnodion)\b", regex.IGNORECASE)
-_MINUTES = regex.compile(r"\b(?:minutes?|notes|cofnodion)\b", regex.IGNORECASE)
 # A committee that minutes call by no more than this is the one the pack is for.
 _BARE_BODIES = frozenset({"committee", "the committee", "sub-committee", "panel", "board", "council"})
 
@@ -41,31 +34,6 @@ def settle_tables(tables: Sequence[RagTable], reports: Sequence[Report]) -> tupl
     return tuple(
         table.model_copy(update={"report": unique.get(table.agenda_item or "", table.report)}) for table in tables
     )
-
-
-def file_minutes(papers: Sequence[Paper], numbers: Sequence[tuple[str | None, AgendaItem]]) -> None:
-    """File minutes that nothing else did: the only ones under the only item about minutes, others by their date.
-
-    Args:
-        papers: Those of the pack; changed.
-        numbers: The agenda's items, each with the number that papers are filed by.
-    """
-    filed = [paper for paper in papers if paper.kind == "minutes"]
-    items = [(number, item) for number, item in numbers if number and _MINUTES_ITEM.search(item.title)]
-    if len(filed) == len(items) == 1:
-        filed[0].agenda_item = filed[0].agenda_item or items[0][0]
-    said = [(number, f"{item.title} {item.description or ''}") for number, item in numbers if number]
-    named = [(number, _days(text)) for number, text in said if _MINUTES.search(text)]
-    for paper in filed:
-        if paper.agenda_item is None:
-            days = _days(" ".join(opening_texts(paper.pages[0])[:HEADING]))
-            about = [number for number, said in named if days & said]
-            paper.agenda_item = about[0] if len(about) == 1 else None
-
-
-def _days(text: str) -> set[object]:
-    """The days a text names."""
-    return {found.date for found in find_dates(text)}
 
 
 def _settled(minutes: Minutes, meeting: Meeting | None) -> Minutes:

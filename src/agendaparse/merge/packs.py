@@ -70,6 +70,7 @@ def merge_packs(packs: Sequence[AgendaPack]) -> AgendaPack:
         work_plans=_once([plan for pack in ordered for plan in pack.work_plans], doubts),
         sections=tuple(filed_sections(ordered, reports)),
         corrections=tuple(correction for pack in ordered for correction in pack.corrections),
+        parts=lead.parts,
     )
     said = (diagnostic for pack in ordered for diagnostic in pack.diagnostics)
     return merged.model_copy(update={"diagnostics": (*doubts, *said)})

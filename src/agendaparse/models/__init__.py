@@ -47,7 +47,7 @@ from agendaparse.models.minutes import (
     VoteSide,
 )
 from agendaparse.models.navigation import ItemPapers
-from agendaparse.models.pack import SCHEMA_VERSION, AgendaPack, Source, TextLayer
+from agendaparse.models.pack import SCHEMA_VERSION, AgendaPack, PartName, Source, TextLayer
 from agendaparse.models.rag import Direction, RagPeriod, RagRow, RagStatus, RagTable, StatusSource
 from agendaparse.models.report import (
     BackgroundPaper,
@@ -103,6 +103,7 @@ __all__ = [
     "MotionOutcome",
     "PageRange",
     "Part",
+    "PartName",
     "Person",
     "RagPeriod",
     "RagRow",

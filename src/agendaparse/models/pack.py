@@ -37,6 +37,9 @@ SchemaVersion = Annotated[str, BeforeValidator(_as_of_today), Field(pattern=r"^1
 TextLayer = Literal["native", "ocr", "mixed", "none"]
 """Where the document's text comes from: typeset, recognised from pictures, both, or there is none."""
 
+PartName = Literal["meeting", "membership", "agenda", "minutes", "reports", "rag_tables", "work_plans", "sections"]
+"""A part of a pack that `parse` can be asked for, named like its field in `AgendaPack`."""
+
 
 class Source(Model):
     """The document that was parsed."""
@@ -82,6 +85,10 @@ class AgendaPack(MarkdownMixin, Model):
     )
     corrections: tuple[Correction, ...] = Field(
         default=(), description="What a person corrected, with what had been read; empty unless corrections were given."
+    )
+    parts: tuple[PartName, ...] | None = Field(
+        default=None,
+        description="The parts that were asked for, or null for a full parse. Other parts are then empty.",
     )
 
     def item(self, number: str | int) -> AgendaItem | None:

@@ -26,6 +26,7 @@ __all__ = [
     "Tables",
     "camelot_reader",
     "identify",
+    "is_pdf",
     "open_source",
     "read",
 ]
@@ -105,6 +106,11 @@ def read(
     from agendaparse.readers.conversions import read_conversion
 
     return read_conversion(source, kind, pages)
+
+
+def is_pdf(source: Source, form: str | None = None) -> bool:
+    """Whether `read` treats a source as a PDF."""
+    return form == "pdf" or (form is None and identify(source.head) == PDF)
 
 
 def _media_type(source: Source, form: str | None) -> str:

@@ -1,9 +1,21 @@
-"""Which pages are what: the document cut into papers by several witnesses."""
+"""The split: where each paper of a pack starts, what kind it is and which agenda item it belongs to."""
 
 from agendaparse.split.cases import cases_in
 from agendaparse.split.cut import Split, first_announced, front_paper, split
+from agendaparse.split.filing import file_minutes
 from agendaparse.split.openings import cut_openings
 from agendaparse.split.paging import label_pages
-from agendaparse.split.paper import Paper
+from agendaparse.split.paper import Paper, revised
 
-__all__ = ["Paper", "Split", "cases_in", "cut_openings", "first_announced", "front_paper", "label_pages", "split"]
+__all__ = [
+    "Paper",
+    "Split",
+    "cases_in",
+    "cut_openings",
+    "file_minutes",
+    "first_announced",
+    "front_paper",
+    "label_pages",
+    "revised",
+    "split",
+]

@@ -3,17 +3,25 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
 
 from agendaparse.document.texts import opening_texts
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.references import find_reference
 from agendaparse.grammar.text import fold
+from agendaparse.models import AgendaItem
 from agendaparse.roles.papers.first_pages import is_distribution_list
 from agendaparse.roles.papers.last_pages import stands_for_a_paper
 from agendaparse.split.paging import Paging
-from agendaparse.split.paper import Paper
+from agendaparse.split.paper import Paper, revised
 
 HEAD_TEXTS = 16  # blocks at a paper's head among which its title stands
 SHORT_TITLE = 10  # letters of a title ("Minutes", "Finance") that other papers' headings hold too
+MINUTES_HEAD = 6  # leading blocks of minutes that give their date
+_MINUTES = regex.compile(r"\b(?:minutes?|cofnodion)\b", regex.IGNORECASE)
+_MINUTES_OR_NOTES = regex.compile(r"\b(?:minutes?|notes|cofnodion)\b", regex.IGNORECASE)
 
 
 def file_papers(
@@ -46,6 +54,32 @@ def file_papers(
     first = [paper for paper in papers if paper.kind != "blank"][:2]
     if [paper.kind for paper in first] in (["report", "other"], ["report", "appendix"]):  # the second alone is stamped
         first[0].agenda_item = first[0].agenda_item or first[1].agenda_item
+
+
+def file_minutes(papers: Sequence[Paper], items: Mapping[str, AgendaItem]) -> list[Paper]:
+    """File minutes that have no item yet: a single set under the single item on minutes, others by their date.
+
+    Args:
+        papers: The papers of the pack.
+        items: The agenda's items by number.
+    """
+    on_minutes = [number for number, item in items.items() if _MINUTES.search(item.title)]
+    single = len(on_minutes) == sum(paper.kind == "minutes" for paper in papers) == 1
+    texts = {number: f"{item.title} {item.description or ''}" for number, item in items.items()}
+    dates = {number: _dates(text) for number, text in texts.items() if _MINUTES_OR_NOTES.search(text)}
+
+    def filed(paper: Paper) -> Paper:
+        if paper.kind != "minutes" or paper.agenda_item is not None:
+            return paper
+        own = _dates(" ".join(opening_texts(paper.pages[0])[:MINUTES_HEAD]))
+        numbers = on_minutes if single else [number for number, named in dates.items() if own & named]
+        return replace(paper, agenda_item=numbers[0]) if len(numbers) == 1 else paper
+
+    return revised(papers, filed)
+
+
+def _dates(text: str) -> set[date]:
+    return {found.date for found in find_dates(text)}
 
 
 def _announced(paper: Paper, paging: Paging, ranges: Mapping[str, tuple[int, int]]) -> str | None:

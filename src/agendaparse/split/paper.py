@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from dataclasses import dataclass, field
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Item, LaidPage
 from agendaparse.document.texts import blocks_in
@@ -53,3 +53,30 @@ class Paper:
     def blocks(self) -> Iterator[Block]:
         """Every block in reading order, those in table cells included."""
         return blocks_in(self.items)
+
+    def copy_as(self, kind: SectionKind) -> Paper:
+        """A copy of another kind. It has blocks of its own, so labelling it leaves this paper unchanged."""
+        copies: dict[int, Block] = {}
+
+        def copy_block(block: Block) -> Block:
+            return copies.setdefault(id(block), replace(block))
+
+        def copy_item(item: Item) -> Item:
+            if isinstance(item, Block):
+                return copy_block(item)
+            return replace(
+                item, cells=[replace(cell, blocks=list(map(copy_block, cell.blocks))) for cell in item.cells]
+            )
+
+        pages = [replace(page, items=list(map(copy_item, page.items))) for page in self.pages]
+        return replace(self, kind=kind, pages=pages, items=list(map(copy_item, self.items)))
+
+
+def revised(papers: Sequence[Paper], revise: Callable[[Paper], Paper]) -> list[Paper]:
+    """Apply a change to each paper, and point each appendix at the changed version of its report."""
+    changed: dict[int, Paper] = {}
+    for paper in papers:
+        new = revise(paper)
+        parent = changed.get(id(paper.parent), paper.parent)
+        changed[id(paper)] = new if parent is new.parent else replace(new, parent=parent)
+    return list(changed.values())

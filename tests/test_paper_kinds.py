@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.extractors.support import settle_kinds
+from agendaparse.pipeline.kinds import resolve_kinds
 from tests.extractors.front_sheets import context, paper_of
 
 
@@ -18,5 +18,7 @@ from tests.extractors.front_sheets import context, paper_of
 def test_a_poster_with_day_and_hour_calls_no_meeting(text: str, kind: str) -> None:
     paper = paper_of(text)
     paper.kind = "front_sheet"
-    settle_kinds([paper], context(), listed=False)
-    assert paper.kind == kind
+    (resolved,) = resolve_kinds([paper], context(), has_agenda=False)
+    assert resolved.kind == kind
+    assert paper.kind == "front_sheet"
+    assert all(block.role is None for block in paper.blocks)

@@ -1,0 +1,99 @@
+"""The extraction stage: from a labelled pack to the public models."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import replace
+
+from agendaparse import models
+from agendaparse.document import Box, Document
+from agendaparse.extractors import (
+    extract_blocks,
+    extract_meeting,
+    extract_membership,
+    extract_minutes,
+    extract_rag_tables,
+    extract_report,
+    extract_work_plans,
+)
+from agendaparse.extractors.context import Context
+from agendaparse.extractors.settle import settle_meeting, settle_minutes, settle_tables
+from agendaparse.models.common import number_key
+from agendaparse.models.pack import PartName
+from agendaparse.pipeline.agenda import AgendaReading
+from agendaparse.pipeline.label import LabelledPack, LabelledReport
+from agendaparse.split import Paper, revised
+
+
+def extract_pack(
+    document: Document, labelled: LabelledPack, agenda: AgendaReading, parts: Collection[PartName], ctx: Context
+) -> models.AgendaPack:
+    """Build the requested parts of the pack. Diagnostics go to `ctx`."""
+    meeting = settle_meeting(ctx.guarded(extract_meeting, labelled.front, ctx))
+    minutes = [ctx.guarded(extract_minutes, outline, paper, ctx) for paper, outline in labelled.minutes]
+    sourced_reports = list(_reports(labelled.reports, agenda, ctx))
+    reports = tuple(report for _, report in sourced_reports)
+    papers = _with_report_titles(labelled.papers, sourced_reports)
+    members = ctx.guarded(extract_membership, labelled.front, ctx) if "membership" in parts else None
+    rag_tables = ctx.guarded(extract_rag_tables, papers, ctx) if "rag_tables" in parts else None
+    work_plans = ctx.guarded(extract_work_plans, papers, ctx) if "work_plans" in parts else None
+    return models.AgendaPack(
+        source=_source(document),
+        meeting=meeting if "meeting" in parts else None,
+        membership=members or (),
+        agenda=agenda.items if "agenda" in parts else (),
+        minutes=settle_minutes([one for one in minutes if one is not None], meeting),
+        rag_tables=settle_tables(rag_tables or (), reports),
+        reports=reports if "reports" in parts else (),
+        work_plans=work_plans or (),
+        sections=tuple(_section(paper, ctx) for paper in papers if "sections" in parts),
+    )
+
+
+def _reports(
+    labelled: Sequence[LabelledReport], agenda: AgendaReading, ctx: Context
+) -> Iterator[tuple[LabelledReport, models.Report]]:
+    """Build each report, with the printed pages of its agenda item. The reports of one schedule share an item."""
+    pages = {number_key(number): item.pages for number, item in agenda.numbered}
+    items: dict[int, str | None] = {}
+    for source in labelled:
+        part = replace(source.part, agenda_item=source.part.agenda_item or items.get(id(source.paper)))
+        report = ctx.guarded(extract_report, source.structure, part, source.appendix_tables, ctx)
+        if report is not None:
+            items[id(source.paper)] = report.agenda_item
+            yield source, report.model_copy(update={"pages": pages.get(number_key(report.agenda_item or ""))})
+
+
+def _with_report_titles(
+    papers: Sequence[Paper], reports: Sequence[tuple[LabelledReport, models.Report]]
+) -> list[Paper]:
+    """A paper that is one report and has no bookmark is named by the report's title."""
+    named = ((source.paper, report.title) for source, report in reports if source.part is source.paper)
+    titles = {id(paper): title for paper, title in named if title and not paper.bookmarked}
+    return revised(papers, lambda paper: replace(paper, title=titles[id(paper)]) if id(paper) in titles else paper)
+
+
+def _source(document: Document) -> models.Source:
+    return models.Source(
+        name=document.name or None,
+        sha256=document.sha256,
+        media_type=document.media_type,
+        page_count=document.page_count or None,
+        title=document.properties.get("Title") or None,
+        producer=document.properties.get("Producer") or None,
+        text_layer=document.text_layer,
+        language=document.language.split("-")[0].lower() if document.language else None,
+    )
+
+
+def _section(paper: Paper, ctx: Context) -> models.Section:
+    boxes = ((page.number, Box(0.0, 0.0, page.width, page.height) if page.width else None) for page in paper.pages)
+    return models.Section(
+        kind=paper.kind,
+        title=paper.title,
+        agenda_item=paper.agenda_item,
+        first_page=paper.first_page if ctx.paged else None,
+        last_page=paper.last_page if ctx.paged else None,
+        blocks=ctx.guarded(extract_blocks, paper, ctx) or (),
+        where=tuple(dict.fromkeys(ctx.place(number, box) for number, box in boxes)),
+    )

@@ -1,0 +1,83 @@
+"""The labelling stage: the structure of every paper of a pack."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+
+from agendaparse.extractors.context import Context
+from agendaparse.models.pack import PartName
+from agendaparse.pipeline.parts import FRONT_PARTS
+from agendaparse.roles.agenda import Agenda
+from agendaparse.roles.front import FrontSheet, label_front_sheet
+from agendaparse.roles.minutes import Outline, label_minutes
+from agendaparse.roles.report import DataTable, ReportStructure, label_report, label_tables
+from agendaparse.split import Paper, cases_in
+
+
+@dataclass(frozen=True, slots=True)
+class LabelledReport:
+    """One report. A schedule of planning applications is one paper with a report for each application.
+
+    Attributes:
+        paper: The paper that holds it.
+        part: The part of the paper that is this report.
+        structure: Its title block, sections and tables.
+        appendix_tables: The data tables of the appendices that follow it.
+    """
+
+    paper: Paper
+    part: Paper
+    structure: ReportStructure
+    appendix_tables: Sequence[DataTable]
+
+
+@dataclass(frozen=True, slots=True)
+class LabelledPack:
+    """The papers of a pack with their structure. Papers that no requested part needs are not labelled."""
+
+    papers: Sequence[Paper]
+    front: FrontSheet
+    minutes: Sequence[tuple[Paper, Outline]]
+    reports: Sequence[LabelledReport]
+
+
+def label_pack(papers: Sequence[Paper], agenda: Agenda, parts: Collection[PartName], ctx: Context) -> LabelledPack:
+    """Label each paper according to its kind.
+
+    Args:
+        papers: The papers after the split.
+        agenda: The agenda, which was labelled before the split.
+        parts: The parts of the pack that are wanted.
+        ctx: Records a failure in one paper as a diagnostic.
+    """
+    needs_front = "minutes" in parts or not FRONT_PARTS.isdisjoint(parts)  # minutes inherit the meeting's names
+    needs_reports = not {"reports", "rag_tables", "sections"}.isdisjoint(parts)  # the others use a report's title
+    front = ctx.guarded(label_front_sheet, papers, ctx.properties, agenda) if needs_front else None
+    return LabelledPack(
+        papers,
+        front or FrontSheet(),
+        _minutes(papers, ctx) if "minutes" in parts else (),
+        _reports(papers, ctx) if needs_reports else (),
+    )
+
+
+def _minutes(papers: Sequence[Paper], ctx: Context) -> list[tuple[Paper, Outline]]:
+    labelled = ((paper, ctx.guarded(label_minutes, paper.items)) for paper in papers if paper.kind == "minutes")
+    return [(paper, outline) for paper, outline in labelled if outline is not None]
+
+
+def _reports(papers: Sequence[Paper], ctx: Context) -> list[LabelledReport]:
+    found: list[LabelledReport] = []
+    for paper in papers:
+        if paper.kind == "report":
+            appendices = [other for other in papers if other.parent is paper]
+            parts = cases_in(paper)
+            labelled = (ctx.guarded(_report, paper, part, appendices if part is parts[-1] else ()) for part in parts)
+            found.extend(filter(None, labelled))
+    return found
+
+
+def _report(paper: Paper, part: Paper, appendices: Sequence[Paper]) -> LabelledReport:
+    structure = label_report(part.items, part.running_heads, part.title if part.bookmarked else None)
+    return LabelledReport(paper, part, structure, [table for one in appendices for table in label_tables(one.items)])

@@ -1,0 +1,56 @@
+"""Parsing only some parts of a pack: checking the request, and reading no more pages than it needs."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from typing import get_args
+
+from agendaparse.document import LaidDocument
+from agendaparse.errors import UsageError
+from agendaparse.models.pack import AgendaPack, PartName
+from agendaparse.split import front_paper
+
+ALL_PARTS: tuple[PartName, ...] = get_args(PartName)
+FRONT_PARTS: frozenset[PartName] = frozenset({"agenda", "membership", "meeting"})
+FIRST_PAGES = 8  # most front sheets end well before this
+GROWTH = 4  # factor by which more pages are read while the front sheet has not ended
+PAGES_BEYOND = 2  # pages after the front sheet that must be read too, to tell stamps from running heads
+
+
+def checked_parts(parts: Iterable[str] | None) -> tuple[PartName, ...] | None:
+    """Return the requested parts in the order of the pack's fields, or None for a full parse.
+
+    Raises:
+        UsageError: No part is named, or one does not exist.
+    """
+    if parts is None:
+        return None
+    names = {parts} if isinstance(parts, str) else set(parts)
+    unknown = sorted(map(repr, names.difference(ALL_PARTS)))
+    if unknown or not names:
+        problem = f"There is no part {', '.join(unknown)}." if unknown else "No part was named."
+        raise UsageError(problem, remedy=f"Choose from: {', '.join(ALL_PARTS)}.")
+    return tuple(part for part in ALL_PARTS if part in names)
+
+
+def lay_out_front(lay_out_pages: Callable[[range], LaidDocument]) -> LaidDocument:
+    """Lay out more and more of the first pages, until they hold the whole front sheet or are the whole document."""
+    count = FIRST_PAGES
+    while True:
+        laid = lay_out_pages(range(1, count + 1))
+        if laid.source.page_count <= count:
+            return laid
+        front = front_paper(laid)
+        if front is not None and front.last_page + PAGES_BEYOND <= count:
+            return laid
+        count *= GROWTH
+
+
+def needs_later_pages(pack: AgendaPack) -> bool:
+    """Whether a part parsed from the first pages may differ in a full parse.
+
+    Later papers supply the council's name and the membership if the front sheet does not print them.
+    """
+    parts = pack.parts or ()
+    named = pack.meeting and pack.meeting.council and all(d.code != "council-from-text" for d in pack.diagnostics)
+    return ("meeting" in parts and not named) or ("membership" in parts and not pack.membership)
