@@ -1,4 +1,4 @@
-"""No pattern takes more than a moment over hostile text: each module-level pattern, in the ways its module asks it."""
+"""No module-level pattern backtracks badly on hostile text, with any of the methods that the code calls on it."""
 
 from __future__ import annotations
 
@@ -23,22 +23,34 @@ HOSTILE = [
 ]  # fmt: skip
 """What hostile text says again and again. Runs of white space are left out: readers leave one space between words."""
 WAYS = {"finditer": "search", "sub": "search", "split": "search", "findall": "search"}
+TRIED: set[tuple[str, str]] = set()
 ROOT = Path(agendaparse.__file__).parent
 
 
 def modules() -> list[str]:
-    """Every module of the library; what is compiled is none, though Python takes its file for one."""
+    """The modules that hold a pattern. The C library is skipped: Python takes its file for a module."""
     found = (one.name for one in pkgutil.walk_packages(agendaparse.__path__, "agendaparse."))
-    return [name for name in found if not name.endswith("__main__") and "-" not in name]
+    return [name for name in found if not name.endswith("__main__") and "-" not in name and holds_pattern(name)]
+
+
+def holds_pattern(module: str) -> bool:
+    return "regex" in source(module) and any(is_pattern(one) for _, one in module_values(module))
+
+
+def is_pattern(value: object) -> bool:
+    return isinstance(value, regex.Pattern | LazyPattern)
+
+
+def module_values(module: str) -> Iterator[tuple[str, object]]:
+    """The module's globals by name, and the members of its tuples and dictionaries."""
+    for name, value in vars(importlib.import_module(module)).items():
+        members = value.values() if isinstance(value, dict) else value if isinstance(value, tuple) else [value]
+        yield from ((name, one) for one in members)
 
 
 def patterns(module: str) -> Iterator[tuple[str, regex.Pattern[str]]]:
-    """The patterns that a module makes, those in its tuples and maps included."""
-    for name, value in vars(importlib.import_module(module)).items():
-        held = value.values() if isinstance(value, dict) else value if isinstance(value, tuple) else [value]
-        for one in held:
-            if isinstance(one, regex.Pattern | LazyPattern):
-                yield name, regex.compile(one.pattern, one.flags)  # `re` has no time limit
+    """The patterns of a module, by the name that holds them."""
+    return ((name, one) for name, one in module_values(module) if is_pattern(one))
 
 
 @cache
@@ -60,6 +72,9 @@ def ways(module: str, name: str) -> set[str]:
 def test_hostile_text_is_read_in_a_moment(module: str) -> None:
     for name, pattern in patterns(module):
         for way in ways(module, name):
+            if (pattern.pattern, way) in TRIED:  # many modules import the same pattern
+                continue
+            TRIED.add((pattern.pattern, way))
             for piece in HOSTILE:
                 text = piece * (LENGTH // len(piece)) + "!"
                 try:

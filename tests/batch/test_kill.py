@@ -43,7 +43,7 @@ def children_of(process):
 @pytest.mark.slow
 def test_kill_9_loses_nothing_and_doubles_nothing(heap, undisturbed, tmp_path):
     out = tmp_path / "archive"
-    chance = random.Random()
+    chance = random.Random(2031)
     killed = 0
     while killed < KILLS:
         process = start(heap, out)
