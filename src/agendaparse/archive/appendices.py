@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
 import pyarrow.compute as pc
 
+from agendaparse.archive.alone import folder_of
 from agendaparse.archive.collect import Row
 from agendaparse.archive.layout import Store
 from agendaparse.archive.manifest import Catalogue, load, new_chunk
@@ -54,32 +55,33 @@ def _appendix_files(store: Store, chunk: str) -> list[Row]:
 def _read_papers(catalogue: Catalogue) -> _Papers:
     papers = _Papers()
     folders: dict[str, set[str]] = defaultdict(set)
-    appendices = set()
-    for part in read_parts(catalogue, "files", ("pack", "source", "appendix", *_MEETING)):
-        for row in part.to_pylist():
-            folders[row["pack"]].add(_folder(row))
-            if row["appendix"] is not None:
-                appendices.add(row["pack"])
-            elif row["committee"] and row["meeting_date"]:
-                papers.meetings_by_folder[_folder(row)].append(row)
-    for part in read_parts(catalogue, "reports", ("id", "pack", "title", "agenda_item", "appendices", *_MEETING)):
-        for row in part.to_pylist():
-            if row["pack"] not in appendices:
-                papers.reports_by_council[row["council"]].append(row)
-                for folder in folders[row["pack"]]:
-                    papers.reports_by_folder[folder].append(row)
+    for file in _rows(catalogue, "files", "source", "appendix"):
+        if file["appendix"] is None:
+            folders[file["pack"]].add(folder_of(file))
+    for meeting in _rows(catalogue, "meetings", "source", *_MEETING):
+        for folder in folders[meeting["pack"]]:
+            papers.meetings_by_folder[folder].append(meeting)
+    for report in _rows(catalogue, "reports", "id", "title", "agenda_item", "appendices", *_MEETING):
+        for folder in folders[report["pack"]]:
+            papers.reports_by_folder[folder].append(report)
+        if folders[report["pack"]]:
+            papers.reports_by_council[report["council"]].append(report)
     return papers
+
+
+def _rows(catalogue: Catalogue, table: str, *columns: str) -> Iterator[Row]:
+    return (row for part in read_parts(catalogue, table, ("pack", *columns)) for row in part.to_pylist())
 
 
 def _attachment(appendix: Row, papers: _Papers) -> Row:
     """The columns of `files` that attach an appendix; empty if nothing fits, or more than one paper does."""
-    heading, folder = appendix["appendix"], _folder(appendix)
+    heading, folder = appendix["appendix"], folder_of(appendix)
     beside = [row for row in papers.reports_by_folder[folder] if _may_belong(appendix, row)]
     of_council = papers.reports_by_council[appendix["council"]] if appendix["council"] else []
     for reports in (beside, [row for row in of_council if _may_belong(appendix, row)]):
         if report := _only([reports[index] for index in report_by_words(heading, _listed(reports))]):
             return _to_report(appendix, report, "pack")
-    meetings = papers.meetings_by_folder[folder]
+    meetings = _meetings_served(papers.meetings_by_folder[folder])
     if len({tuple(row[name] for name in _MEETING) for row in meetings}) > 1:
         return {}  # a folder with the papers of several meetings says nothing
     if report := _only([beside[index] for index in report_by_number(heading, _listed(beside))]):
@@ -88,6 +90,12 @@ def _attachment(appendix: Row, papers: _Papers) -> Row:
         item = appendix["agenda_item"] or named_item(heading)
         return _to_meeting(appendix, meetings[0], "folder") | {"agenda_item": item}
     return {}
+
+
+def _meetings_served(meetings: Sequence[Row]) -> list[Row]:
+    """The meetings that a folder's papers are for. Minutes beside an agenda or report are of an earlier meeting."""
+    by_source = ([row for row in meetings if row["source"] == source] for source in ("agenda", "report", "minutes"))
+    return next(filter(None, by_source), [])
 
 
 def _to_report(appendix: Row, report: Row, evidence: str) -> Row:
@@ -118,9 +126,3 @@ def _only(reports: Sequence[Row]) -> Row | None:
 
 def _listed(reports: Sequence[Row]) -> list[ListedReport]:
     return [ListedReport(row["title"], row["agenda_item"], row["appendices"] or ()) for row in reports]
-
-
-def _folder(file: Row) -> str:
-    """The folder of a file. In a zip file ("zip://folder/a.pdf::old.zip") it includes the zip file's name."""
-    path, _, container = (file["source"] or "").replace("\\", "/").partition("::")
-    return f"{path.rpartition('/')[0]}::{container}"

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from itertools import groupby, pairwise
 from typing import Any, Final
 
-from agendaparse.archive.alone import settle
+from agendaparse.archive.alone import match_lone_papers
 from agendaparse.archive.appendices import attach_appendices
 from agendaparse.archive.collect import Row
 from agendaparse.archive.copies import find_copies, told_by_several
@@ -36,7 +36,7 @@ def update_links(store: Store, run: str | None = None) -> int:
     Returns:
         Number of links in the archive.
     """
-    settle(store, run)
+    match_lone_papers(store, run)
     attach_appendices(store, run)
     catalogue = load(store)
     links = list(find_links(catalogue))

@@ -111,7 +111,7 @@ def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
     if len(grid.pages) > 1:
         grid = join_cut_rows(grid)
     captions, header, header_rows = read_heading(grid)
-    header = _without_long_repeats(header, grid.rows[len(captions) : header_rows])
+    header = _without_needless_repeats(header, grid.rows[len(captions) : header_rows])
     rows: list[list[str]] = []
     pages: list[int] = []
     for cells in grid.rows[header_rows:]:
@@ -134,12 +134,13 @@ def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
     return models.SectionBlock(kind="table", table=table, row_pages=tuple(pages) if spans_pages else (), where=where)
 
 
-def _without_long_repeats(header: Sequence[str], header_rows: Sequence[Sequence[Cell]]) -> tuple[str, ...]:
-    """A header cell is repeated in the name of each column it spans. Keep a long one only in the first."""
+def _without_needless_repeats(header: Sequence[str], header_rows: Sequence[Sequence[Cell]]) -> tuple[str, ...]:
+    """Keep a header cell that spans columns only in the first, unless it is short and qualifies a header below it."""
     names = list(header)
-    for cell in (cell for row in header_rows for cell in row if len(cell.text) > MAX_REPEATED_CHARS):
+    for cell in (cell for row in header_rows for cell in row if cell.text):
         for column in range(cell.column + 1, cell.column + cell.colspan):
-            names[column] = names[column].replace(cell.text, "").strip()
+            if len(cell.text) > MAX_REPEATED_CHARS or names[column] == cell.text:
+                names[column] = names[column].replace(cell.text, "").strip()
     return tuple(names)
 
 
