@@ -1,14 +1,13 @@
 # ruff: noqa: E501  (one printed form a row)
 import pytest
 
+from agendaparse.grammar.decision_kinds import decision_kind, recommended_to
 from agendaparse.grammar.decisions import (
     decision_end,
-    decision_kind,
     find_formulas,
     opening_formula,
-    recommended_to,
-    sentence_end,
 )
+from agendaparse.grammar.sentences import sentence_end
 
 OPENINGS = [
     ("It was proposed, seconded and Resolved: That the hall be let.", "That the hall be let."),

@@ -8,7 +8,13 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbering import Label, follows, parse_label
 
 _INLINE_LABEL = regex.compile(
-    r"(?:(?<=^)|(?<=[\s:;,.–—-]))(?P<label>\((?:[a-z]|[ivx]{1,4}|\d{1,2}|[A-Z])\)|(?:[a-z]|[ivx]{1,4}|\d{1,2})\)|\d{1,2}\.(?=\s+\p{Lu}))\s+"
+    r"""
+    (?<=^|[\s:;,.–—-])
+    (?P<label> \((?:[a-z]|[ivx]{1,4}|\d{1,2}|[A-Z])\)   # (a)
+             | (?:[a-z]|[ivx]{1,4}|\d{1,2})\)           # a)
+             | \d{1,2}\.(?=\s+\p{Lu})                   # 1. That
+    )\s+""",
+    regex.VERBOSE,
 )
 
 
@@ -21,23 +27,28 @@ class ClauseText:
 
 
 def split_clauses(text: str) -> list[ClauseText]:
-    """Split a decision printed in one paragraph into its lettered or numbered clauses; [] where it has none.
-
-    The labels must run from the first of their series ("(a) ... (b) ...", "1) ... 2) ..."), two at least.
-    """
-    marks: list[tuple[Label, int, int]] = []
-    for match in _INLINE_LABEL.finditer(text):
-        label = parse_label(match["label"] + " X", marks[-1][0] if marks else None)
-        if label is None:
-            continue
-        if not marks:
-            if label.value.lower() in ("a", "i", "1"):
-                marks.append((label, match.start(), match.end()))
-        elif follows(marks[-1][0], label):
-            marks.append((label, match.start(), match.end()))
-    if len(marks) < 2:
+    """Split a decision printed in one paragraph into its lettered or numbered clauses; [] if it has fewer than two."""
+    series = _series(text)
+    if len(series) < 2:
         return []
-    ends = [start for _, start, _ in marks[1:]] + [len(text)]
+    ends = [match.start() for _, match in series[1:]] + [len(text)]
     return [
-        ClauseText(label.value, text[begin:end].strip()) for (label, _, begin), end in zip(marks, ends, strict=True)
+        ClauseText(label.value, text[match.end() : end].strip())
+        for (label, match), end in zip(series, ends, strict=True)
     ]
+
+
+def labels_in(text: str) -> list[Label]:
+    """Return the labels of the clauses in a paragraph."""
+    return [label for label, _ in _series(text)]
+
+
+def _series(text: str) -> list[tuple[Label, regex.Match[str]]]:
+    """Find the labels that count up from "a", "i" or "1"."""
+    series: list[tuple[Label, regex.Match[str]]] = []
+    for match in _INLINE_LABEL.finditer(text):
+        previous = series[-1][0] if series else None
+        label = parse_label(match["label"] + " X", previous)
+        if label is not None and (follows(previous, label) if previous else label.value.lower() in ("a", "i", "1")):
+            series.append((label, match))
+    return series

@@ -36,7 +36,9 @@ def test_what_a_vote_carried_is_listed_under_the_body() -> None:
         "1. Noted the sums.",
         "2. Authorised the Clerk to pay.",
     )
-    assert [r.text for r in minutes.items[0].resolutions] == ["1. Noted the sums. 2. Authorised the Clerk to pay."]
+    assert [r.text for r in minutes.items[0].resolutions] == [
+        "That the Committee for Works: 1. Noted the sums. 2. Authorised the Clerk to pay."
+    ]
 
 
 def test_what_the_story_noted_and_agreed_is_no_decision_beside_a_formal_one() -> None:

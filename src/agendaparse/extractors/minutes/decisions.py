@@ -10,10 +10,11 @@ from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.passages import cite
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.clauses import split_clauses
-from agendaparse.grammar.decisions import decision_kind, recommended_to
+from agendaparse.grammar.decision_kinds import decision_kind, recommended_to
 from agendaparse.grammar.naming import name_case
 from agendaparse.models import Clause, Resolution, ResolutionClause
-from agendaparse.roles.minutes.decisions import Decision, opens_series
+from agendaparse.roles.minutes.continuation import starts_list
+from agendaparse.roles.minutes.decisions import Decision
 from agendaparse.roles.minutes.passages import texts
 
 _LABEL_LAST = regex.compile(r"(?<!\S)[(\[]?[\p{L}\d]{1,4}[.)\]]?\s*$")
@@ -62,7 +63,7 @@ def _clauses(decision: Decision, ctx: Context) -> tuple[ResolutionClause, ...]:
 
 def _clause_texts(decision: Decision, ctx: Context) -> tuple[Clause, ...]:
     labelled = [p for p in decision.members if p.number is not None and p.label is not None]
-    inline = split_clauses(decision.text) if not labelled or not opens_series(labelled[0]) else []
+    inline = split_clauses(decision.text) if not labelled or not starts_list(labelled[0]) else []
     if inline or not labelled:  # in one paragraph, or "(a) ...; and / (b) ..."
         sources = sources_of([decision.first, *decision.members])
         return tuple(Clause(label=c.label, text=c.text, where=ctx.where(sources, text=c.text)) for c in inline)
@@ -74,7 +75,7 @@ def _clause_texts(decision: Decision, ctx: Context) -> tuple[Clause, ...]:
             groups.append([passage])
         elif groups:
             groups[-1].append(passage)
-    if len(groups) < 2 and not opens_series(labelled[0]):
+    if len(groups) < 2 and not starts_list(labelled[0]):
         return ()
     return tuple(
         Clause(

@@ -1,46 +1,53 @@
-"""Which lines of a minute are a decision: the formula that opens it, and the lists and pages it runs over."""
+"""Find the decisions of a minute: each cue, and the blocks that its text runs over."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Sequence, Set
 from dataclasses import dataclass, field
+from itertools import takewhile, zip_longest
 
 from agendaparse.document import Block, Role
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.actions import ACTION_BY
-from agendaparse.grammar.decisions import DECIDES, Formula, decision_end, opening_formula
+from agendaparse.grammar.decision_cues import VOTE_NOTE
+from agendaparse.grammar.decisions import Formula, decision_end, opening_formula, trailer_start
 from agendaparse.grammar.minutes_words import BODY, BODY_FOR
-from agendaparse.grammar.motions import find_moves
-from agendaparse.grammar.numbering import follows, parse_label
+from agendaparse.grammar.motions import find_moves, tells_move
+from agendaparse.grammar.narrative import is_operative, is_unfinished
 from agendaparse.grammar.results import find_results
+from agendaparse.grammar.votes import parse_side
+from agendaparse.roles.minutes.continuation import Continuation, starts_list
 from agendaparse.roles.minutes.lines import DECIDED
-from agendaparse.roles.minutes.paragraphs import Paragraph
+from agendaparse.roles.minutes.paragraphs import Paragraph, paragraph_starts
 from agendaparse.roles.minutes.passages import formulas_in, opening_of, texts
 from agendaparse.roles.minutes.quotations import inside_quotations
 
-_OPEN = regex.compile(r"(?:[:;,]|[-–—]|\b(?:that|to|and|the|as\s+follows|following))\s*$", regex.IGNORECASE)
-_LIST_MARKS = tuple(":;-–—")
-_BODY_LISTS = regex.compile(
-    rf"(?:that\s+)?(?:the\s+)?(?:{BODY_FOR}|Members)\s*(?:[:;]\s*[-–—]*|[-–—]+)", regex.IGNORECASE
+_LEAD_IN_ALONE = regex.compile(
+    rf"(?:(?i:that|to|as\s+follows|the\s+following)\W*)*(?:(?:[Tt]he\s+)?{BODY}\s*[:;–—-]+)?\W*"
 )
-_CLAUSE = regex.compile(r"that\s", regex.IGNORECASE)  # "RESOLVED:" / "6.1 that rents be raised;" / "6.2 that ..."
-_LED = regex.compile(rf"(?:[Tt]he\s+)?{BODY}")
-_STOPPED = regex.compile(r"[.!?][\"”’)]*$")
-_LINK_LAST = regex.compile(r"(?:\s+and)?(?:\s+it\s+was)?\s*$")
-MOST_WORDS_OF_A_CAPTION = 16
+_BARE_THAT = regex.compile(r"that\W*", regex.IGNORECASE)
+_BODY_BEFORE_LIST = regex.compile(
+    rf"(?P<that>that\s+)?(?:the\s+)?(?:{BODY_FOR}|Members)\s*(?:[:;]\s*[-–—]*|[-–—]+)", regex.IGNORECASE
+)
+_DECIDED_CLAUSE = regex.compile(
+    r"(?:(?:also|further|unanimously)\s+)?(?:agreed|approved|noted|resolved|recommended|endorsed|authorised|delegated|"
+    r"instructed|adopted|confirmed|welcomed|remitted|deferred|appointed|requested|accepted)\b",
+    regex.IGNORECASE,
+)
+_LINK_TO_NEXT_CUE = regex.compile(r"(?:\s+and)?(?:\s+it\s+was)?\s*$")
+MAX_BLOCKS_AFTER_NOTING = 2  # with more text after it, "The Committee noted the report" only introduces the item
 
 
 @dataclass(slots=True)
 class Decision:
-    """A decision found in the body of a minute.
+    """A decision in the body of a minute.
 
     Attributes:
-        formula: The words that open it.
-        first: The passage it opens in.
-        head: Its words in that passage.
-        members: The passages that carry it on.
-        start, end: Indexes into the body, `end` past the last member.
+        formula: Its cue.
+        first: The block with the cue.
+        head: Its text in that block.
+        start, end: Its range of indexes in the body.
+        members: The blocks that continue it.
     """
 
     formula: Formula
@@ -52,167 +59,131 @@ class Decision:
 
     @property
     def text(self) -> str:
-        """The whole decision."""
-        head = "" if self.head == "that" and not self.formula.opens else self.head  # "... and agreed that", words below
-        return " ".join(part for part in (head, texts(self.members)) if part).strip()
+        """The whole decision, without the cue and without a vote or reasons run into its last block."""
+        below = texts(self.members)
+        if self.members and self.members[-1].table is None and "eason" not in texts(self.members[:-1]):
+            below = below[: trailer_start(below, len(below) - len(self.members[-1].text) + 1)]
+        doubled = below[:5].lower() == "that " or not self.formula.opens  # "It was agreed that;" / "That ..."
+        head = "" if below and doubled and _BARE_THAT.fullmatch(self.head) else self.head
+        return f"{head} {below}".strip()
 
 
 def find_decisions(body: Sequence[Block], paragraphs: Sequence[Paragraph]) -> list[Decision]:
-    """Find the decisions of a minute in printed order."""
-    starts = {id(paragraph.passages[0]) for paragraph in paragraphs if paragraph.label is not None}
-    cited = inside_quotations(body)
+    """Return the decisions of a minute in printed order."""
+    starts = paragraph_starts(paragraphs)
+    quoted = inside_quotations(body)
     found: list[Decision] = []
     index = 0
     while index < len(body):
-        passage = body[index]
-        if passage.table is not None or _is_quoted(passage) or index in cited:
-            index += 1
-            continue
-        end = index + 1
-        if passage.role is DECIDED:
-            while end < len(body) and body[end].role is DECIDED:
-                end += 1
-            found.append(
-                Decision(Formula("resolved", 0, 0), passage, passage.whole, index, end, list(body[index + 1 : end]))
-            )
-            index = end
-            continue
-        listed = _listed_by_body(body, index)
-        if listed is not None:
-            found.append(listed)
-            index = listed.end
-            continue
-        formulas = formulas_in(passage)
-        for at, formula in enumerate(formulas):
-            following = formulas[at + 1] if at + 1 < len(formulas) else None
-            stop = decision_end(passage.text, formula, following)
-            head = passage.text[formula.end : stop].strip()
-            head = _LINK_LAST.sub("", head) if following else head
-            decision = Decision(formula, passage, head, index, index + 1)
-            complete = stop >= len(passage.text.rstrip()) or head.endswith(":")
-            if following is None and complete and not formula.whole:
-                _carry_on(decision, body, starts)
-                end = max(end, decision.end)
-            if any(c.isalpha() for c in decision.text):
-                found.append(decision)
-        index = end
-    if any(one.formula.shouted and one.formula.verb == "resolved" for one in found):  # "c) It was agreed ..." is a tale
-        found = [one for one in found if one.formula.shouted or one.formula.verb != "agreed" or one.first.label is None]
-    # "Cabinet noted the report" opens the story of an item that decides more.
-    last = max((one.start for one in found if not one.formula.whole), default=0)
-    found = [one for one in found if one.start >= last or not one.formula.whole]
-    _note_roles(body, found)
+        here = [] if index in quoted else _decisions_at(body, index, starts)
+        found += [decision for decision in here if not _LEAD_IN_ALONE.fullmatch(decision.text)]
+        index = here[-1].end if here else index + 1
+    found = _without_narrative(found, body)
+    _set_roles(body, found)
     return found
 
 
-def _note_roles(body: Sequence[Block], decisions: Sequence[Decision]) -> None:
-    """Note on the page which blocks carry a decision on, and which have its words and are none."""
-    held = {id(block) for one in decisions for block in sources_of([one.first, *one.members])}
+def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[Decision]:
+    """Return the decisions that start in one block."""
+    block = body[index]
+    if block.table is not None or _quotes_a_cue(block):
+        return []
+    if block.role is DECIDED:  # the "Decision" field of a notice
+        members = list(takewhile(lambda below: below.role is DECIDED, body[index + 1 :]))
+        return [Decision(Formula("resolved", 0, 0), block, block.whole, index, index + 1 + len(members), members)]
+    if (listed := _listed_under_body(body, index, starts)) is not None:
+        return [listed]
+    cues = [cue for cue in formulas_in(block) if not (cue.present_tense and _is_motion_text(body, index))]
+    found = []
+    for cue, following in zip_longest(cues, cues[1:]):
+        stop = decision_end(block.text, cue, following)
+        head = block.text[cue.end : stop].strip()
+        decision = Decision(cue, block, _LINK_TO_NEXT_CUE.sub("", head) if following else head, index, index + 1)
+        if following is None and not cue.whole and (stop >= len(block.text.rstrip()) or head.endswith(":")):
+            _continue_below(decision, body, starts)
+        found.append(decision)
+    return found
+
+
+def _continue_below(decision: Decision, body: Sequence[Block], starts: Set[int]) -> None:
+    at = decision.start + 1
+    if not decision.head and at < len(body) and _is_vote_note(body[at]):
+        at += 1
+    decision.members = Continuation(decision.first, decision.head, starts, _interrupts).read(body[at:])
+    if decision.members:
+        decision.end = at + len(decision.members)
+
+
+def _is_vote_note(block: Block) -> bool:
+    return VOTE_NOTE.fullmatch(block.text) is not None and not is_operative(block.text.lstrip("("))
+
+
+def _interrupts(block: Block) -> bool:
+    """Return whether a block starts another decision, or reports a motion or a vote."""
+    if block.table is not None:
+        return sum(parse_side(cell.text) is not None for cell in block.table.cells) > 1
+    if (cue := opening_of(block)) is not None and not cue.present_tense:
+        is_clause = block.label is not None and not cue.capitals and _DECIDED_CLAUSE.match(block.text)
+        return not (is_clause and not cue.punctuated) and not (cue.whole and block.label is not None)
+    if block.label is not None or block.bullet or is_operative(block.text):
+        return False
+    return bool(find_moves(block.text) or find_results(block.text) or parse_side(block.text))
+
+
+def _listed_under_body(body: Sequence[Block], index: int, starts: Set[int]) -> Decision | None:
+    """Read a list under "The Council:-" whose entries start with a verb: "i. NOTED ...", "ii. AGREED ..."."""
+    block = body[index]
+    if index + 1 == len(body) or not starts_list(body[index + 1]) or not is_unfinished(block.text):
+        return None
+    lead = _BODY_BEFORE_LIST.fullmatch(block.text)
+    if lead is None or not _DECIDED_CLAUSE.match(body[index + 1].text):
+        return None
+    members = Continuation(block, block.text, starts, lambda one: one.label is None and _interrupts(one)).read(
+        body[index + 1 :]
+    )
+    cue = Formula("resolved", 0, 0 if lead["that"] else len(block.text), punctuated=True)
+    return Decision(cue, block, block.text[cue.end :], index, index + 1 + len(members), members)
+
+
+def _is_motion_text(body: Sequence[Block], index: int) -> bool:
+    """Return whether "Council resolves to" is part of a motion: it follows a mover, or precedes a mover or a vote."""
+    for block in reversed(body[:index]):
+        if tells_move(block.text):
+            return True
+        if find_results(block.text):
+            return False
+    return any(tells_move(block.text) or find_results(block.text) for block in body[index + 1 :])
+
+
+def _quotes_a_cue(block: Block) -> bool:
+    return block.text[:1] in '“"' and opening_formula(block.text.lstrip('“"')) is not None
+
+
+def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list[Decision]:
+    """Drop informal cues that only report the discussion: those before the minute's formal decision, or in a list."""
+    formal = [one for one in decisions if one.formula.verb == "resolved" and _is_conspicuous(one)]
+    last_decided = max((one.start for one in decisions if not one.formula.whole), default=-1)
+
+    def is_narrative(one: Decision) -> bool:
+        if one.formula.whole:
+            introduces = len(body) - one.end > MAX_BLOCKS_AFTER_NOTING and " received " in one.head
+            return one.start < last_decided or introduces
+        if one.formula.formal or not formal or tells_move(one.first.text):
+            return False
+        return one.first.label is not None or one.start < formal[-1].start
+
+    return [one for one in decisions if not is_narrative(one)]
+
+
+def _is_conspicuous(decision: Decision) -> bool:
+    return decision.formula.capitals or (decision.formula.opens and (decision.formula.punctuated or not decision.head))
+
+
+def _set_roles(body: Sequence[Block], decisions: Sequence[Decision]) -> None:
+    """Record on the source blocks which of them belong to a decision, for `inspect --roles`."""
+    included = {id(block) for one in decisions for block in sources_of([one.first, *one.members])}
     for block in sources_of(body):
-        if id(block) in held and not block.is_a("decision", "item heading"):
-            block.role = Role("decision", "leads into a decision, or carries one on", "paragraph")
-        elif id(block) not in held and block.is_a("decision"):
-            block.role = Role("paragraph", "its words of decision are told or quoted", "decision")
-
-
-def _is_quoted(passage: Block) -> bool:
-    return passage.text[:1] in '“"' and opening_formula(passage.text.lstrip('“"')) is not None
-
-
-def _carry_on(decision: Decision, body: Sequence[Block], starts: set[int]) -> None:
-    """Follow a decision through the passages below: clauses, lists, and what an open sentence announces."""
-    weight: bool | None = None
-    for index in range(decision.start + 1, len(body)):
-        passage = body[index]
-        last = decision.members[-1] if decision.members else None
-        above = last.text if last is not None else decision.head
-        clause = _CLAUSE.match(passage.text) if not above or _OPEN.search(above) else None
-        led = _LED.fullmatch(above) is not None and passage.text[:1].islower()  # "The Committee" / "1. note ..."
-        own = clause is not None or led or _goes_on_counting(passage, last)
-        if passage.table is not None or (id(passage) in starts and not own):
-            break
-        if ACTION_BY.match(passage.text):
-            break
-        if last is None and passage.bullet and decision.first.bullet and not _OPEN.search(decision.head):
-            break  # the next point of the report that told it
-        if not _goes_on_counting(passage, last) and _begins_anew(passage):
-            break
-        tail = last.text if last is not None else decision.head
-        if passage.label is not None or passage.bullet:
-            if weight is not None and passage.bold != weight:
-                break
-            opens = passage.bullet or opens_series(passage) or _counts_on(decision.head, passage)
-            if last is None and _STOPPED.search(tail) and not opens:
-                break
-        elif not (
-            not tail
-            or (_OPEN.search(tail) and (last is None or not last.bullet))
-            or (
-                weight is not False
-                and decision.first.bold
-                and passage.bold
-                and not (passage.underlined or passage.capitals)
-            )
-            or (last is not None and _caption(passage, last, body, index))
-        ):
-            break
-        if weight is None:
-            weight = passage.bold
-        decision.members.append(passage)
-        decision.end = index + 1
-
-
-def _listed_by_body(body: Sequence[Block], index: int) -> Decision | None:
-    """The list under "The Council:-" whose entries open with a word of decision: "i. NOTED ...", "ii. AGREED ..."."""
-    passage = body[index]
-    if passage.text[-1:] not in _LIST_MARKS or _BODY_LISTS.fullmatch(passage.text) is None:
-        return None
-    members: list[Block] = []
-    for entry in body[index + 1 :]:
-        last = members[-1] if members else None
-        counted = opens_series(entry) if last is None else _counts_on(last.whole, entry)
-        if entry.table is not None or not counted or DECIDES.match(entry.text) is None:
-            break
-        members.append(entry)
-    if not members:
-        return None
-    return Decision(Formula("resolved", 0, len(passage.text)), passage, "", index, index + 1 + len(members), members)
-
-
-def _counts_on(head: str, passage: Block) -> bool:
-    """Whether a passage is the second clause of a decision whose first one opens it: "RESOLVED: (1) ..."."""
-    first = parse_label(head) if head else None
-    return first is not None and passage.number is not None and follows(first, passage.number)
-
-
-def _goes_on_counting(passage: Block, last: Block | None) -> bool:
-    """Whether a passage is the next clause of a decision, whatever its first word: "b) recommended that ..."."""
-    if last is None or last.number is None or passage.number is None or _STOPPED.search(last.text):
-        return False
-    return follows(last.number, passage.number)
-
-
-def _begins_anew(passage: Block) -> bool:
-    """Whether a passage is another decision, or tells what was moved or voted."""
-    if opening_of(passage) is not None:
-        return True
-    if passage.label is not None or passage.bullet:
-        return False
-    return bool(find_moves(passage.text)) or bool(find_results(passage.text))
-
-
-def _caption(passage: Block, last: Block, body: Sequence[Block], index: int) -> bool:
-    """Whether a passage is a caption inside the decision's list: no full stop before or in it, list below it."""
-    if (
-        _STOPPED.search(last.text)
-        or _STOPPED.search(passage.text)
-        or len(passage.text.split()) > MOST_WORDS_OF_A_CAPTION
-    ):
-        return False
-    below = body[index + 1] if index + 1 < len(body) else None
-    return below is not None and (below.bullet or below.label is not None)
-
-
-def opens_series(passage: Block) -> bool:
-    """Whether a passage is the first of a list."""
-    return passage.number is not None and passage.number.value.lower() in ("a", "i", "1")
+        if id(block) in included and not block.is_a("decision", "item heading"):
+            block.role = Role("decision", "introduces or continues a decision", "paragraph")
+        elif id(block) not in included and block.is_a("decision"):
+            block.role = Role("paragraph", "its cue is narrative or quoted", "decision")

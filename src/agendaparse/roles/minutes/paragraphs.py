@@ -56,6 +56,11 @@ def group_paragraphs(body: Sequence[Block], number: str | None) -> list[Paragrap
     return paragraphs
 
 
+def paragraph_starts(paragraphs: Sequence[Paragraph]) -> set[int]:
+    """Return the ids of the blocks that start a numbered paragraph."""
+    return {id(paragraph.passages[0]) for paragraph in paragraphs if paragraph.label is not None}
+
+
 def _is_numbered(body: Sequence[Block], number: str | None) -> bool:
     """Whether the paragraphs of a minute are numbered: the first number stands near its beginning."""
     texts = [p for p in body if p.table is None]

@@ -1,0 +1,117 @@
+"""Tell the wording of a decision or motion from the narrative around it.
+
+Decisions are written in the subjunctive, the imperative or the present tense ("That the fee be waived", "Approve the
+plan"). Narrative is in the past tense ("The Chair thanked officers").
+"""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+
+_OPERATIVE_VERB = r"""
+    (?: accept|acknowledge|adopt|agree|allocate|amend|appoint|approve|ask|authori[sz]e|award|believe|call|commend|commit
+      | confirm|consider|declare|defer|delegate|delete|direct|endorse|establish|grant|insert|instruct|invite|note|ratify
+      | receive|recogni[sz]e|recommend|refer|refuse|reject|remit|request|require|resolve|support|thank|urge|welcome )"""
+_OPERATIVE = regex.compile(
+    rf"""
+    [“"‘]? (?:(?:and|also|further(?:more)?|in\ addition|additionally|therefore),?\s+)*
+    (?: that\b                                          # That the fee be waived
+      | to\s+(?!the\b|date\b|this\b)\p{{L}}+            # To waive the fee
+      | subject\s+to\b
+      | {_OPERATIVE_VERB}s?\s+(?!of\b|was\b|were\b)     # Approves the plan
+      | (?:the\s+|this\s+|full\s+)?(?:\w+\s+){{0,3}}?(?:council|committee|cabinet|executive|board|panel|members|we)\s+
+        (?:(?:also|further|therefore|hereby)\s+)* {_OPERATIVE_VERB}s?\b   # This Council further notes
+    )""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_SUBJUNCTIVE = regex.compile(  # "the fee be waived", but not "would be waived"
+    r"(?<!\b(?:to|would|will|could|should|can|may|might|must|not|also|then)\s)\bbe\s+(?:\w+ly\s+)?"
+    r"(?:\w+ed|given|made|sent|set|paid|held|taken|drawn|kept|put|brought|sought|undertaken|withdrawn)\b",
+    regex.IGNORECASE,
+)
+_PAST_TENSE = regex.compile(
+    r"""
+    \b(?<!\b(?:that|which|who|as)\s)
+    (?: was|were|had|said|spoke|left|took|gave|felt|thanked|asked|advised|explained|stated|replied|responded|queried
+      | informed|reminded|commented|joined|withdrew|drew|heard|undertook|wished|arrived|adjourned|ended|abstained|voted
+      | (?<=\p{L}\s)(?<!\b(?:be|is|are|been|being|the|a|an|as|and|of|to|for)\s) \p{Ll}+ed
+        (?=\s+(?:that|the|a|an|his|her|their)\b)
+    )\b""",
+    regex.VERBOSE,
+)
+_SPEAKER = regex.compile(
+    r"""
+    [(\[]?
+    (?: (?:Councillors?|Cllrs?|Alderman|Mrs?|Ms|Miss|Dr|Members|Officers|He|She|They|It|There)\b
+      | (?:The|An?|One|Several|Some)\s+(?:\p{Lu}[\p{L}-]+\s+){0,2}
+        (?:Chair\w*|Mayor|Provost|Conven[eo]r|Leader|Speaker|Members?|Officer|Director|Head|Clerk|[Mm]otion|[Aa]mendment
+          |proposer|mover|debate|meeting|following\s+[Mm]embers)\b
+      | (?:Following|During|After|Speaking|Seconding|On\s+being|Upon|Arising|At\s+this|Thereafter)\b
+      | A\s+(?:\w+\s+)?(?:debate|vote)\b
+      | In\s+(?:response|reply|moving|seconding|proposing|presenting|accordance|summing|the\s+(?:debate|discussion))\b
+    )""",
+    regex.VERBOSE,
+)
+_AFTERWORD = regex.compile(
+    r"""
+    [(\[]?\s*
+    (?: (?: (?P<reason>reasons?(?:\s?\(s\))?) | rhes(?:wm|ymau)
+          | actions?(?:\s?\(s\))?(?:\s+(?:by|points?|required|arising))?
+          | notes? | n\.?b\.? | voting | votes? | implementation(?:\s+date)? | key\s+decision | call[\s-]in
+          | wards?\s+affected
+          | (?:lead|responsible|contact)\s+officers? | officers?\s+responsible(?:\s+for\s+[\w\s]{3,30})? | reference
+          | supporting\s+documents | background\s+papers | comments? | discussion | minutes )
+        \s*(?:[:–—]|-\s|\.?$)                                       # a label: "Reasons:", "Action by - Clerk"
+      | (?:the\s+)?reasons?(?:\s?\(s\))?\s+for\s+(?:the\s+|this\s+|these\s+)?(?:\w+['’]s\s+)?
+        (?:decision|recommendation|resolution|urgency|call)         # Reasons for the decision
+      | (?:details\s+of\s+)?(?:any\s+)?(?:alternatives?|other)(?:\s+options?|\s+courses?\s+of\s+action)?
+        \s+(?:\w+\s+)?considered
+      | (?:alternative|other)\s+options?\s*(?:[:–—-]|\.?$) | options?\s+(?:considered|rejected)
+      | (?:record\s+of\s+)?(?:any\s+)?(?:conflicts?\s+of\s+interests?|interests?\s+declared|dispensations?\s+granted)
+      | note\s+of\s+(?:any\s+)?dispensation | (?:post[\s-]meeting|clerk['’]s)\s+note | report\s+(?:by|of)\s.*\)\.?$
+    )""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_LEAD_IN_END = regex.compile(r"(?:[:;,–—-]|\b(?:that|to|and|or|the|as\s+follows|following))\s*$", regex.IGNORECASE)
+_FULL_STOP_END = regex.compile(r"[.!?][\"”’)]*$")
+ENDING = 16  # characters at the end of a text that these two patterns need
+MAIN_VERB_WINDOW = 160  # characters from the start of a paragraph in which its main verb is expected
+
+
+def is_operative(text: str) -> bool:
+    """Return whether a paragraph is worded as a decision: "That ...", "To note ...", "The fee be waived"."""
+    if _OPERATIVE.match(text):
+        return True
+    subjunctive = _SUBJUNCTIVE.search(text, 0, MAIN_VERB_WINDOW)
+    return subjunctive is not None and _PAST_TENSE.search(text, 0, subjunctive.start()) is None
+
+
+def is_narrative(text: str) -> bool:
+    """Return whether a paragraph reports what happened: "The Chair thanked officers"."""
+    return _PAST_TENSE.search(text, 0, MAIN_VERB_WINDOW) is not None and not is_operative(text)
+
+
+def is_proceedings(text: str) -> bool:
+    """Return whether a paragraph is narrative about the meeting itself, which the preamble of a motion is not."""
+    return _SPEAKER.match(text) is not None and is_narrative(text)
+
+
+def is_afterword(text: str) -> bool:
+    """Return whether a paragraph starts a section that follows a decision: reasons, other options, actions, notes."""
+    return _AFTERWORD.match(text) is not None
+
+
+def is_reason(text: str) -> bool:
+    """Return whether a paragraph is labelled "Reason:", as the one after each planning condition is."""
+    match = _AFTERWORD.match(text)
+    return match is not None and match["reason"] is not None
+
+
+def is_unfinished(text: str) -> bool:
+    """Return whether a text needs more to follow: it ends in a colon, a comma or a word such as "that"."""
+    return _LEAD_IN_END.search(text, max(0, len(text) - ENDING)) is not None
+
+
+def is_finished(text: str) -> bool:
+    """Return whether a text ends in a full stop."""
+    return _FULL_STOP_END.search(text, max(0, len(text) - ENDING)) is not None

@@ -1,0 +1,229 @@
+"""How far the text of a decision or a motion continues below the block that introduces it.
+
+Each block is judged by its wording, its label and its style. A block that gives no evidence by itself, such as a
+sub-heading or a table, is included when the text clearly continues after it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence, Set
+from dataclasses import dataclass, field
+from enum import Enum, auto
+
+from agendaparse.document import Block
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.actions import ACTION_BY
+from agendaparse.grammar.clauses import labels_in
+from agendaparse.grammar.minutes_words import BODY
+from agendaparse.grammar.narrative import (
+    is_afterword,
+    is_finished,
+    is_narrative,
+    is_operative,
+    is_reason,
+    is_unfinished,
+)
+from agendaparse.grammar.numbering import Label, follows
+
+MAX_GAP = 8  # blocks without evidence that may lie between two parts of one text
+MAX_CAPTION_WORDS = 16
+INDENT_TOLERANCE = 6.0  # points
+_SUBJECT_ALONE = regex.compile(rf"(?:[Tt]hat\s+)?(?:[Tt]he\s+)?{BODY}")  # "The Committee" above "1. notes ..."
+_REFERS_BELOW = regex.compile(r"\b(?:below|following|as\s+follows)\b", regex.IGNORECASE)
+
+
+class _Verdict(Enum):
+    INCLUDE = auto()
+    UNSURE = auto()
+    STOP = auto()
+
+
+@dataclass(slots=True)
+class Continuation:
+    """Reads the blocks that continue one text.
+
+    Attributes:
+        opener: The block with the cue or the mover.
+        head: The part of the text that is in the opener; empty if it all follows.
+        paragraph_starts: The ids of the blocks that start a numbered paragraph of the minute.
+        interrupts: Whether a block starts something else, such as another decision or a vote.
+        is_narrative: Whether a paragraph is narrative, and so no part of the text.
+    """
+
+    opener: Block
+    head: str
+    paragraph_starts: Set[int]
+    interrupts: Callable[[Block], bool]
+    is_narrative: Callable[[str], bool] = is_narrative
+    _blocks: list[Block] = field(default_factory=list)
+    _unsure: list[Block] = field(default_factory=list)
+    _labels: list[Label] = field(default_factory=list)  # the last label of each list that is open
+
+    def read(self, below: Sequence[Block]) -> list[Block]:
+        """Return the leading blocks of `below` that continue the text."""
+        self._labels = labels_in(self.head)
+        for block in below:
+            verdict = self._judge(block)
+            if verdict is _Verdict.STOP or len(self._unsure) > MAX_GAP:
+                break
+            self._unsure.append(block)
+            if verdict is _Verdict.INCLUDE:
+                self._blocks += self._unsure
+                self._unsure = []
+                if block.number is not None:
+                    self._labels = [label for label in self._labels if not follows(label, block.number)]
+                    self._labels.append(block.number)
+        return self._blocks
+
+    @property
+    def _last_text(self) -> str:
+        return self._blocks[-1].text if self._blocks else self.head
+
+    @property
+    def _is_displayed(self) -> bool:
+        """Whether the text is set out below its cue, and not run into the cue's paragraph."""
+        return not self.head or is_unfinished(self.head) or bool(self._labels)
+
+    @property
+    def _expects_more(self) -> bool:
+        last = self._last_text
+        return not self._unsure and (not last or is_unfinished(last) or _SUBJECT_ALONE.fullmatch(last) is not None)
+
+    def _judge(self, block: Block) -> _Verdict:
+        if block.table is not None:
+            return self._judge_table(block)
+        if not block.text:  # struck through, or a page number
+            return _Verdict.UNSURE
+        if ACTION_BY.match(block.text) or block.is_a("closing"):
+            return _Verdict.STOP
+        if is_afterword(block.text):
+            return self._judge_afterword(block)
+        if block.number is not None:
+            return self._judge_numbered(block, block.number)
+        if self.interrupts(block) and not (self._expects_more and is_operative(block.text)):
+            return _Verdict.STOP
+        return self._judge_bullet(block) if block.bullet or block.label else self._judge_paragraph(block)
+
+    def _judge_table(self, block: Block) -> _Verdict:
+        if self.interrupts(block):
+            return _Verdict.STOP
+        lead = self._unsure[-1].text if self._unsure else self._last_text
+        captioned = len(self._unsure) < 2 and not self.is_narrative(lead)
+        announced = self._expects_more or _REFERS_BELOW.search(self._last_text) is not None
+        return _Verdict.INCLUDE if announced and captioned else _Verdict.UNSURE
+
+    def _judge_afterword(self, block: Block) -> _Verdict:
+        """Reasons end a decision, except those that it announces and those between its planning conditions."""
+        if not is_reason(block.text):
+            return _Verdict.STOP
+        announced = self._expects_more and "reason" in self._last_text.lower()
+        if announced or any(is_reason(above.text) for above in self._blocks):
+            return _Verdict.INCLUDE
+        return _Verdict.UNSURE if self._labels and is_finished(block.text) else _Verdict.STOP
+
+    def _judge_numbered(self, block: Block, number: Label) -> _Verdict:
+        in_series = any(follows(label, number) for label in self._labels)
+        if id(block) in self.paragraph_starts and not self._is_numbered_clause(block, number, in_series=in_series):
+            return _Verdict.STOP
+        if self.interrupts(block) and not (self._expects_more or (in_series and not is_finished(self._last_text))):
+            return _Verdict.STOP
+        if in_series or self._expects_more:
+            return _Verdict.INCLUDE
+        if self._is_sibling(number):
+            return _Verdict.STOP
+        if self._unsure:
+            return _Verdict.INCLUDE if self._starts_next_part(block) else _Verdict.STOP
+        if starts_list(block) or self._blocks or not is_finished(self.head):
+            return _Verdict.STOP if self._is_plain_after_bold(block) else _Verdict.INCLUDE
+        return _Verdict.STOP
+
+    def _is_numbered_clause(self, block: Block, number: Label, *, in_series: bool) -> bool:
+        """Whether a block numbered like the paragraphs of the minute is a clause: "RESOLVED that:", "4.1 ..."."""
+        if self._is_sibling(number):
+            return self._expects_more and is_operative(block.text)
+        if self._expects_more:
+            return not self._blocks or in_series or not self.is_narrative(block.text)
+        child = self.opener.number is not None and number.value.startswith(f"{self.opener.number.value}.")
+        if child or ((in_series or (self._labels and starts_list(block))) and is_operative(block.text)):
+            return True
+        return in_series and block.bold and self._blocks[-1].bold if self._blocks else False
+
+    def _is_sibling(self, number: Label) -> bool:
+        """Whether a label is the next after the opener's own, at the same level."""
+        own = self.opener.number
+        return own is not None and own.style == number.style and number.depth <= own.depth and follows(own, number)
+
+    def _starts_next_part(self, block: Block) -> bool:
+        """Whether a new list after a sub-heading or a lead-in belongs to the text."""
+        if not self._is_displayed or any(self.is_narrative(one.text) for one in self._unsure if one.table is None):
+            return False
+        lead = self._unsure[-1]
+        if is_reason(lead.text):
+            return False
+        if is_operative(block.text):
+            return True
+        return _is_caption(lead) and not is_finished(self._last_text) and not self.is_narrative(block.text)
+
+    def _judge_bullet(self, block: Block) -> _Verdict:
+        if self._unsure and any(one.text for one in self._unsure):
+            lead = self._unsure[-1]
+            introduced = len(self._unsure) == 1 and _is_caption(lead) and not is_finished(self._last_text)
+            return _Verdict.INCLUDE if introduced else _Verdict.UNSURE
+        next_point = self.opener.bullet and not self._blocks and not self._expects_more
+        restyled = bool(self._blocks) and is_finished(self._last_text) and block.bold != self._blocks[-1].bold
+        return _Verdict.STOP if next_point or restyled else _Verdict.INCLUDE
+
+    def _judge_paragraph(self, block: Block) -> _Verdict:
+        text, last = block.text, self._blocks[-1] if self._blocks else None
+        if self._expects_more and not (last is not None and last.bullet):
+            return _Verdict.INCLUDE
+        if self._is_wrapped_line(block) or self._has_same_emphasis(block):
+            return _Verdict.INCLUDE
+        if self.is_narrative(text):
+            return _Verdict.STOP
+        if not self._is_displayed:
+            return _Verdict.INCLUDE if text.startswith("That ") and not self._unsure else _Verdict.UNSURE
+        if self._is_plain_after_bold(block) or (block.set_apart and _is_caption(block)):
+            return _Verdict.UNSURE
+        if is_operative(text) or (not self._unsure and self._is_indented(block)):
+            return _Verdict.INCLUDE
+        return _Verdict.UNSURE
+
+    def _is_wrapped_line(self, block: Block) -> bool:
+        """Whether a block is the rest of a sentence that a page break or a manual line break cut off."""
+        if any(one.text for one in self._unsure) or is_finished(self._last_text):
+            return False
+        hanging = bool(self._blocks) and self._blocks[-1].label is not None
+        return block.text[0].islower() or (hanging and block.left > self._blocks[-1].left + INDENT_TOLERANCE)
+
+    def _has_same_emphasis(self, block: Block) -> bool:
+        """Whether a block continues a text that is set in bold or italics."""
+        first = self._blocks[0] if self._blocks else self.opener
+        if self._unsure or block.underlined or block.capitals:
+            return False
+        if self._labels and is_finished(self._last_text) and self.is_narrative(block.text):
+            return False
+        return (self.opener.bold and first.bold and block.bold) or (
+            bool(self._blocks) and first.italic and block.italic
+        )
+
+    def _is_plain_after_bold(self, block: Block) -> bool:
+        return not block.bold and bool(self._blocks) and all(one.bold for one in self._blocks if one.text)
+
+    def _is_indented(self, block: Block) -> bool:
+        """Whether a block is in line with a text that is indented from its opener."""
+        if not self._blocks or not block.lines:
+            return False
+        margin = min(one.left for one in self._blocks if one.lines or one is self._blocks[0])
+        deepest = max(one.indent for one in self._blocks)
+        indented = block.left > self.opener.left + INDENT_TOLERANCE
+        return indented and margin - INDENT_TOLERANCE <= block.left <= deepest + INDENT_TOLERANCE
+
+
+def starts_list(block: Block) -> bool:
+    """Return whether a block has the first label of a list."""
+    return block.number is not None and block.number.value.lower() in ("a", "i", "1")
+
+
+def _is_caption(block: Block) -> bool:
+    return block.table is None and block.words <= MAX_CAPTION_WORDS and not is_finished(block.text)

@@ -1,0 +1,99 @@
+# ruff: noqa: E501  (one printed form a row)
+"""Where a resolution starts and ends. In each case the text between < and > is the resolution."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from tests.extractors.minutes.build import minutes_of, table
+
+CUES = [
+    "RESOLVED (unanimously)\n<That the pier be let.>",
+    "RESOLVED\n(by 6 votes to 2)\n<That the pier be let.>",
+    "RESOLVED: (unanimously) <That the pier be let.>",
+    "RESOLVED by 9 votes to 1: <That the pier be let.>",
+    "RESOLVED, with 7 votes in favour, 2 against and 1 abstention, <that the pier be let.>",
+    "RESOLVED (with Councillors Ash and Elm asking that their votes against be recorded):\n<That the pier be let.>",
+    "RESOLVED as follows:\n<1. That the pier be let.>",
+    "RESOLVED -:\n<That the pier be let.>",
+    "The Committee\nRESOLVED\n<That the pier be let.>",
+    "The Committee resolved:-\n<to let the pier.>",
+    "Officers answered questions. The Committee therefore resolved:-\n<(i) to let the pier; and\n(ii) to paint it.>",
+    "Officers answered questions. The Committee agreed:\n<(i) to let the pier; and\n(ii) to paint it.>",
+    "Agreed:\n<That the pier be let.>",
+    "AGREED <the lease of the pier.>",
+    "On being put to the vote it was\nRESOLVED – <That the pier be let.>",
+    "Upon a vote being taken, it was RESOLVED\n<That the pier be let.>",
+    "Having heard the ward members, Cabinet RESOLVED <to let the pier.>",
+    "Cllr Ash MOVED, Cllr Elm SECONDED and it was RESOLVED <to:\n1. Let the pier\n2. Paint it>",
+    "The Motion became the finding of the Meeting and the Committee agreed <that the pier be let.>",
+    "It was APPROVED that;\n<That the pier be let.>",
+    "**Decision**\n<The Committee approves the lease.>",
+    "Decision:\nRESOLVED <that the pier be let.>",
+    "The Council:-\n<i. NOTED the survey; and\nii. AGREED to let the pier.>",
+    "<That the Harbour Committee noted the report.>",
+]
+EXTENTS = [
+    "RESOLVED <that:\n7.1 the pier be let;\n7.2 the rent be £900.>",
+    "7.1 The officer spoke.\n7.2 RESOLVED <that:\n7.2.1 the pier be let.\n7.2.2 the rent be £900.>\n7.3 The Chair thanked her.",
+    "7.1 The officer spoke.\nRESOLVED:\n<7.2 That the pier be let.\n7.3 That the rent be £900.>\n7.4 The Chair thanked her.",
+    "7.1 RESOLVED: <That Cabinet:-\n(a) lets the pier.>\n7.2 Reasons for Decision\n7.2.1 To raise income.",
+    "RESOLVED:\n<1.1. That the pier be let.\n1.2. That the rent be £900.> Reason for decision – to raise income.",
+    "RESOLVED:\n<That the pier be let.\nThat the rent be £900.\nThe Director be authorised to sign.>\nThe Chair thanked her.",
+    "RESOLVED <that the pier be let.\nThat the rent be £900.>",
+    "RESOLVED:\n<That Cabinet:\nApproves the lease.\nDelegates its terms to the Director.>\nCouncillor Ash left the room.",
+    "RESOLVED <that:\n__Capital__\n(a) The pier be rebuilt.\n__Revenue__\n(b) The rent be £900.\nIn addition:\n(c) The risks be noted.>",
+    "RESOLVED:\n<1. That the pier be let.\nKiosks\n1. That the kiosks be sold.>",
+    "RESOLVED <that:\nThis Council believes that:\na) Piers matter.\nAnd;\nThis Council agrees to ask the Leader to:\na) Write to the owner.>",
+    "RESOLVED <to:\na) let the pier to the\nsailing club.\nb) paint it.>",
+    "RESOLVED:\n<That permission be granted subject to these conditions:\n1. Work begins in a year.\nReason: To comply with the Act.\n2. The roof is slate.\nReason: To match the street.>",
+    "RESOLVED <that permission be refused for the following reason:\nReason: The roof is too high.>",
+    *(
+        f"RESOLVED:\n<1. That the pier be let.>\n{after}\n1. To raise income."
+        for after in (
+            "Reasons for decision",
+            "REASON(S) FOR THE DECISION:",
+            "Reasons:",
+            "Alternative options considered and rejected",
+            "Details of any alternative options considered",
+            "Other options considered – none",
+            "Conflicts of interest / dispensations granted – none",
+            "Action: Harbour Master",
+            "(Action by: Harbour Master)",
+            "Note: this decision may be called in.",
+        )
+    ),
+    "RESOLVED:\n<That the pier be let.>\nReason: To raise income.",
+]
+NARRATIVE = [
+    "RESOLVED that:",
+    "It was agreed that officers would circulate the survey.\nRESOLVED <that the pier be let.>",
+    "At its meeting in May, the Council resolved to sell the pier.",
+    "The Committee received the report of the Director.\nShe spoke.\nMembers asked about rust.\nShe replied.",
+    "Councillor Ash moved, seconded by Councillor Elm:\nThis Council resolves to let the pier.\nThe motion was lost.",
+]
+
+
+def resolutions_of(*texts) -> list[str]:
+    minutes = minutes_of("**Present**\nCllr Ash\n**6. APOLOGIES**\nNone.\n**7. PIER**", *texts, "**8. ROADS**\nNone.")
+    return [resolution.text for resolution in minutes.decisions()]
+
+
+@pytest.mark.parametrize("marked", [*CUES, *EXTENTS, *NARRATIVE])
+def test_resolution(marked):
+    expected = [" ".join(text.replace("__", "").split()) for text in re.findall(r"<(.*?)>", marked, re.DOTALL)]
+    assert resolutions_of(re.sub("[<>]", "", marked)) == expected
+
+
+def test_a_resolution_runs_over_a_table():
+    fees = table(["Berth", "Fee"], ["Small", "£40"], ["Large", "£90"])
+    assert resolutions_of("RESOLVED:\n1. That the fees be raised.", fees, "2. That the pier be let.") == [
+        "1. That the fees be raised. Berth Fee Small £40 Large £90 2. That the pier be let."
+    ]
+
+
+def test_a_table_after_a_complete_resolution_is_not_part_of_it():
+    fees = table(["Berth", "Fee"], ["Small", "£40"], ["Large", "£90"])
+    assert resolutions_of("RESOLVED that the pier be let.", fees) == ["that the pier be let."]
