@@ -276,6 +276,13 @@ _ENTRIES: tuple[CatalogueEntry, ...] = (
         "Compare `ref` with `ref_raw`.",
     ),
     CatalogueEntry(
+        "plan-year-inferred",
+        "info",
+        "A work programme prints dates without a year. The year was taken from its title, from its other dates or "
+        "from the date of the meeting; `date_raw` keeps what is printed.",
+        "Compare `date` with `date_raw` if the programme spans more than one year.",
+    ),
+    CatalogueEntry(
         "status-from-wrong-column",
         "warning",
         "A row's status is printed in another column than the status column and was read from there.",

@@ -1,8 +1,9 @@
-"""What the columns and labels of forward plans and work programmes hold, by the words councils print."""
+"""The vocabulary of forward plans and work programmes: titles, column headers, dates and flags."""
 
 from __future__ import annotations
 
 import datetime
+from collections.abc import Iterable
 from functools import lru_cache
 from typing import Literal
 
@@ -21,6 +22,7 @@ _FORMS: tuple[tuple[PlanRole, str], ...] = (
         r"\b(?:reasons?|grounds?|why)\b.*\b(?:key|urgen)|\bpubli(?:sh|cation)|\bdeadline\b|\breports? due\b"
         r"|\bdate added\b|^lead (?:member|councillor)|\brequested by\b|\bother committees\b",
     ),
+    ("title", r"^(?:agenda )?(?:item|report|topic|title|subject)s?(?: title)? ?(?:and|&|/) ?(?!decision\b|date\b)\w"),
     ("key", r"\bkey\b.*\b(?:non|status|reason|y/n|yes)|\bkey decision$|^(?:is it )?key$|^kd$|^penderfyniad allweddol$"),
     (
         "exempt",
@@ -36,7 +38,8 @@ _FORMS: tuple[tuple[PlanRole, str], ...] = (
     (
         "date",
         r"\b(?:date|month) (?:of|for|when|on which)\b|^date\b|\bdates?$|^dyddiad\b|\bwhen\b.*\bdecision\b"
-        r"|\bdecision (?:due|expected|period|to be taken on)\b|^(?:meeting|month|cycle|when|timescale)$",
+        r"|\bdecision (?:due|expected|period|to be taken on)\b|^(?:meeting|month|cycle|when|timescale)s?$"
+        r"|^(?:committee|scrutiny|panel|board|commission) meeting$",
     ),
     (
         "lead_officer",
@@ -48,7 +51,9 @@ _FORMS: tuple[tuple[PlanRole, str], ...] = (
         "title",
         r"^(?:(?:agenda|work|report|review|planned|proposed|key|name of|what is the) )*"
         r"(?:(?:title|subject|matter|decision|item|topic|description of|teitl|eitem|pwnc|penderfyniad|policy/issue)s?\b"
-        r"|(?:issue|report|business|description)s?(?:$|/| name| for\b))",
+        r"|(?:issue|report|business|description)s?(?:$|/| name| for\b))"
+        r"|^agenda$|^(?!(?:lead|standing|portfolio|job) )\w+ (?:items?|topics?|title)$"
+        r"|^area (?:of|for) (?:scrutiny|review)$",
     ),
     (
         "summary",
@@ -82,6 +87,16 @@ _PLAN_TITLE = regex.compile(  # these may head a minute or a part of a report as
     r"|future (?:agenda items|meetings and items|work programme|business|items)"
     r"|executive decision notice|cynllun gwaith)\b",
     regex.IGNORECASE,
+)
+_ADMINISTRATIVE = regex.compile(
+    r"""^(?: audit\ trail | (?:document|version)\ (?:control|history) | version(?:\ (?:no|number))?
+           | background\ (?:papers|documents) | held\ at | (?:list\ of\ )?appendices
+           | (?:comments|advice)\ (?:sought|included) | date\ (?:final\ report\ )?sent\b.*
+           | (?:name\ of\ )?consultee | post\ held | cleared\ by | sign(?:ed)?[\ -]off\b.*
+           | (?:\w+\ )?(?:membership|distribution\ list)\b.* | (?:no|number)\ of\ copies
+           | (?:committee|reserve|substitute|co-opted)\ members | political\ (?:party|group) | party | attendance
+    )$""",
+    regex.VERBOSE,
 )
 _MONTH = r"(?:Jan|Feb|Mar|Apr|May|June?|July?|Aug|Sept?|Oct|Nov|Dec)[a-z]*\.?"
 _DAY = rf"(?:\d{{1,2}}(?:st|nd|rd|th)?\s+{_MONTH}\s+(?:20)?\d\d|\d{{1,2}}[./-]\d{{1,2}}[./-](?:20)?\d\d)"
@@ -124,6 +139,16 @@ def plan_role(header: str) -> PlanRole | None:
     bare = _SPACES.sub(" ", _BRACKETS.sub(" ", words)).strip(" -–/|") or words
     found = next((role for role, form in _KEYWORDS if form.search(bare)), None) if len(bare.split()) <= 12 else None
     return found or ("other" if column_role(bare) in ("ref", "group", "status") else None)
+
+
+def is_administrative(labels: Iterable[str]) -> bool:
+    """Whether headings or headers belong to an audit trail, a list of papers or a membership list.
+
+    "Background papers" alone does not count among headers, because forward plans have such a column too.
+    """
+    heading, *headers = (_SPACES.sub(" ", fold(label)).strip() if len(label) <= 60 else "" for label in labels)
+    headers = [text for n, text in enumerate(headers) if n == 0 or not text.startswith(("background", "appendices"))]
+    return any(_ADMINISTRATIVE.match(text) for text in (heading, *headers))
 
 
 def names_plan(text: str) -> bool:

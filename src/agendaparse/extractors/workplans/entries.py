@@ -1,30 +1,31 @@
-"""From the rows of a plan to its records: what each says of a decision, and what is planned for each day."""
+"""Turn the rows of a plan into register entries, and group their titles by meeting date."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
 
-from agendaparse.document import Block, Cell, Role
+from agendaparse.document import Block, Cell
 from agendaparse.document.flow import is_bullet
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.workplans.rows import PlanRow, parts_of
+from agendaparse.extractors.workplans.rows import PlanRow, cell_parts
 from agendaparse.grammar.bodies import is_committee
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.plan_columns import read_access, read_day, read_key
+from agendaparse.grammar.plan_columns import read_access, read_key
+from agendaparse.grammar.plan_dates import printed_date
 from agendaparse.grammar.text import fold
 from agendaparse.models.workplan import RegisterEntry, WorkPlanEntry
 
-PROMISES = ("summary", "description", "purpose")  # over titles, that more stands below them
+SUMMARY_WORDS = ("summary", "description", "purpose")  # in the header of titles that have a summary below them
 
 
-def entries_by_day(rows: Sequence[PlanRow], register: Sequence[RegisterEntry], ctx: Context) -> list[WorkPlanEntry]:
-    """What is planned for each day, in order of first appearance.
+def entries_by_date(rows: Sequence[PlanRow], register: Sequence[RegisterEntry], ctx: Context) -> list[WorkPlanEntry]:
+    """The titles planned for each date, in order of first appearance.
 
     Args:
         rows: The rows of a plan.
-        register: The record of each.
-        ctx: For citing.
+        register: The entry of each row.
+        ctx: Cites evidence.
     """
     days: dict[object, list[int]] = {}
     for number, entry in enumerate(register):
@@ -40,11 +41,8 @@ def entries_by_day(rows: Sequence[PlanRow], register: Sequence[RegisterEntry], c
     ]
 
 
-def entry_of(row: PlanRow, ctx: Context) -> RegisterEntry:
-    """The register's record of a row."""
-    for role, cell in row.cells.items():
-        for block in cell.blocks:
-            block.role = Role(role.replace("_", " "), "what it stands under, or beside, is called so")
+def register_entry(row: PlanRow, ctx: Context) -> RegisterEntry:
+    """The register entry of a row."""
     title, summary, marks = split_title(row.cells.get("title"), row.header)
     key = read_key(row.text("key")) if "key" in row.cells else None
     exempt = read_access(row.text("exempt"))[1] if "exempt" in row.cells else None
@@ -61,7 +59,7 @@ def entry_of(row: PlanRow, ctx: Context) -> RegisterEntry:
             date, taker = both[day.start : day.end], rest
     return RegisterEntry(
         title=title,
-        date=read_day(date),
+        date=printed_date(date),
         date_raw=date or None,
         decision_taker=taker or None,
         lead_officer=row.text("lead_officer") or None,
@@ -75,14 +73,14 @@ def entry_of(row: PlanRow, ctx: Context) -> RegisterEntry:
 
 
 def split_title(cell: Cell | None, header: str = "") -> tuple[str, str, list[str]]:
-    """Cut a cell into title, summary and marks ("Non Key", "Part exempt 3").
+    """Split a cell into title, summary and flags ("Non Key", "Part exempt 3").
 
-    The title is what is set bold at its head; without bold type it is the first paragraph where the header promises
-    a summary too, and else all of the cell.
+    The title is the bold text at the start. Without bold text it is the first paragraph if the header also names a
+    summary, and otherwise the whole cell.
     """
-    promised = any(word in fold(header) for word in PROMISES)
+    promised = any(word in fold(header) for word in SUMMARY_WORDS)
     if cell is not None and len(cell.blocks) == 1 and promised:
-        cell = replace(cell, blocks=[block for part in parts_of(cell) for block in part.blocks])
+        cell = replace(cell, blocks=[block for part in cell_parts(cell) for block in part.blocks])
     blocks = [block for block in cell.blocks if block.text or block.label] if cell is not None else []
     texts = list(map(_whole, blocks))
     marks: list[str] = []

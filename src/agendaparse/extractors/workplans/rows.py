@@ -1,37 +1,38 @@
-"""What is planned, an item a row, however it is printed: registers, forms, dates over columns or over lists."""
+"""Plans printed as a table with a row for each item or for each meeting."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
-from itertools import pairwise, zip_longest
+from itertools import pairwise
+from typing import NamedTuple
 
-from agendaparse.document import Block, Cell, Item, Table
-from agendaparse.extractors.printed_tables import heads_group, standing, written
+from agendaparse.document import Block, Cell, Table
+from agendaparse.extractors.printed_tables import heads_group, standing
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.people import is_person_name
-from agendaparse.grammar.plan_columns import PlanRole, is_meeting_date, is_month, plan_role
+from agendaparse.grammar.plan_columns import PlanRole, plan_role
+from agendaparse.grammar.plan_dates import is_planned_date, is_planned_time, is_unscheduled
 from agendaparse.grammar.status import has_words
 from agendaparse.grammar.text import fold, join_lines
 from agendaparse.layout.breaks import had_room
 from agendaparse.layout.tables import join_cut_rows
 
-MARK = regex.compile(r"[✓✔√☑✗✘☒●•⬤■◼▪◆★*]+|[xXyY]|yes|ü|\uf0fc|\uf0b7|\uf06c", regex.IGNORECASE)
-"""What is put in the square of a report and the meeting it goes to."""
-SEVERAL = regex.compile(r"\b(?:items|topics|reports|matters|issues|subjects)\b", regex.IGNORECASE)
-"""Heads a column whose cells list what is planned."""
-LEAST_SHADED = 3  # squares of one shade that make a column of it
+_SEVERAL = regex.compile(r"\b(?:items|topics|reports|matters|issues|subjects|agenda$)|\(s\)", regex.IGNORECASE)
+"""In the header of a column whose cells list several items."""
+HEADER_ROWS = 4  # at the top of a table, among which its header is
+KNOWN_HEADERS = 0.5  # share of the headers that must have a role
 
 
 @dataclass
 class PlanRow:
-    """One planned item, or a day for which nothing is planned: it has no title.
+    """One planned item, or a meeting with nothing planned, which has no title.
 
     Attributes:
         cells: The cell of each role.
-        named: All cells by the names of their columns.
-        group: The date it stands under.
-        header: What stands over its title.
+        named: The text of every cell, by its column's header.
+        group: The date that it is listed under.
+        header: The header of its title.
     """
 
     cells: dict[PlanRole, Cell] = field(default_factory=dict)
@@ -40,227 +41,207 @@ class PlanRow:
     header: str = ""
 
     def text(self, role: PlanRole) -> str:
-        """The words of a role's cell."""
+        """The text of a role's cell."""
         cell = self.cells.get(role)
         return cell.text if cell is not None else ""
 
     @property
     def date(self) -> str:
-        """The date as printed in its cell, or in the heading it stands under."""
+        """The date as printed in its cell, or in the heading that it is listed under."""
         return self.text("date") or self.group or ""
 
 
-def heading_of(table: Table) -> tuple[int, dict[int, PlanRole]] | None:
-    """The row that heads a register and the role of each column; None where the table is none.
+class Header(NamedTuple):
+    """The header of a register: its row (-1 if it has none), its width, and each column's role and name."""
 
-    It names a title, and beside it a date or what else only registers tell.
-    """
-    for number, row in enumerate(table.rows[:4]):
-        said = [cell for cell in row if cell.text]
-        if len(said) < 2:
+    row: int
+    width: int
+    roles: dict[int, PlanRole]
+    names: dict[int, str]
+
+    def is_continued_by(self, table: Table) -> bool:
+        """Whether a table without a header of its own has the same columns."""
+        first = [cell for cell in table.rows[0] if cell.text] if table.rows else []
+        emphasised = len(first) > 1 and all(cell.bold or cell.header for cell in first)
+        return table.width == self.width > 2 and not emphasised
+
+
+def find_header(table: Table) -> Header | None:
+    """The header of a register, which names a title column and at least one other; None if there is none."""
+    for number, row in enumerate(table.rows[:HEADER_ROWS]):
+        cells = [cell for cell in row if cell.text]
+        if len(cells) < 2:
             continue
-        named = [(cell.column, role) for cell in said if (role := plan_role(cell.text)) is not None]
-        second: list[tuple[int, PlanRole]] = [(column, "summary") for column, role in named if role == "title"]
-        roles: dict[int, PlanRole] = {}
-        for column, role in [*named, *second]:  # "Subject" beside "Decision to be taken"
-            if column not in roles and (role == "other" or role not in roles.values()):
-                roles[column] = role
-        known = len(roles) >= 0.6 * len(said) and "title" in roles.values() and len(set(roles.values())) > 1
-        return (number, roles) if known else None
+        if sum(is_planned_date(cell.text) for cell in cells) > 1:
+            return None  # a column for each meeting
+        roles = _roles(cells, table.rows[number + 1 :])
+        if len(roles) < KNOWN_HEADERS * len(cells) or "title" not in roles.values() or len({*roles.values()}) < 2:
+            return None
+        return Header(number, table.width, roles, {cell.column: cell.text for cell in cells})
     return None
 
 
-def register_rows(table: Table) -> list[PlanRow]:
-    """The rows of a register, or of a list of days with what is planned for each; none where a table is neither."""
+def _roles(headers: Sequence[Cell], body: Sequence[Sequence[Cell]]) -> dict[int, PlanRole]:
+    """The role of each column by its header. The cells decide which of several holds the dates or the titles."""
+    named = [(cell.column, role) for cell in headers if (role := plan_role(cell.text)) is not None]
+    if _is_dated_header(headers):
+        named = [(headers[0].column, "title"), *(pair for pair in named if pair[0] != headers[0].column)]
+    if not named:
+        return {}
+    texts = {cell.column: _texts(body, cell.column) for cell in headers}
+    dated = [column for column, found in texts.items() if 2 * sum(map(is_planned_time, found)) > len(found)]
+    if dated and not any(role == "date" and column in dated for column, role in named):
+        named += [(column, "date") for column in dated if column not in dict(named)][:1]
+    named.sort(key=lambda pair: pair[1] == "date" and pair[0] not in dated)  # "Meeting" may hold numbers
+    named = [
+        (c, "other" if role == "title" and texts[c] and not any(map(has_words, texts[c])) else role)
+        for c, role in named
+    ]
+    roles: dict[int, PlanRole] = {}
+    second_titles: list[tuple[int, PlanRole]] = [(column, "summary") for column, role in named if role == "title"]
+    for column, role in [*named, *second_titles]:  # "Subject" beside "Decision to be taken"
+        if column not in roles and (role == "other" or role not in roles.values()):
+            roles[column] = role
+    return roles
+
+
+def _texts(rows: Sequence[Sequence[Cell]], column: int) -> list[str]:
+    return [cell.text for row in rows[:12] if len(row) > 1 for cell in row if cell.column == column and cell.text]
+
+
+def _is_dated_header(cells: Sequence[Cell]) -> bool:
+    """Whether a row has a meeting's date above the titles and ordinary headers above the other columns."""
+    others = cells[1:]
+    if not others or not is_planned_date(cells[0].text) or not all(cell.bold or cell.header for cell in others):
+        return False
+    return all(plan_role(cell.text) not in (None, "title", "date") for cell in others)
+
+
+def register_rows(table: Table, header: Header | None, group: str | None = None) -> list[PlanRow]:
+    """The rows of a register, or of a list of dates with their items; empty if the table is neither.
+
+    Args:
+        table: The table.
+        header: Its header, or that of the table that it continues.
+        group: The date of the meeting whose items it continues.
+    """
     table = join_cut_rows(table)
-    top, roles = heading_of(table) or _days_first(table)
-    if not roles:
+    header = header or _dates_first(table)
+    if header is None:
         return []
-    headers = {cell.column: cell.text for cell in table.rows[top] if cell.text} if top >= 0 else {}
-    title = next(column for column, role in roles.items() if role == "title")
-    days = [cell.text for row in table.rows[: max(top, 0)] for cell in row if is_meeting_date(cell.text)]
-    group = days[-1] if days else None  # the first month stands over the names of columns
+    above = [cell.text for row in table.rows[: header.row + 1] for cell in row if is_planned_date(cell.text)]
+    group = above[-1] if above else group  # the first meeting's date may be above the header, or in it
     rows: list[PlanRow] = []
-    for own, cells in zip(table.rows[top + 1 :], standing(table)[top + 1 :], strict=True):
-        said = [cell for cell in own if cell.text]
-        dated = len(said) == 1 and is_meeting_date(said[0].text)
-        if dated and roles.get(said[0].column) == "date" and said[0].colspan == 1:
-            rows.append(PlanRow({"date": said[0]}))
-        elif dated or heads_group(own):
-            group = said[0].text if dated else None
-        elif said and not _repeats(said, headers):
-            row = PlanRow(group=group, header=headers.get(title, ""))
-            row.cells = {role: cells[column] for column, role in roles.items() if column in cells and role != "other"}
-            row.named = {headers.get(column) or f"column {column + 1}": cells[column].text for column in sorted(cells)}
-            if rows and not row.date and roles[min(roles)] == "date":  # printed once for the items under it
-                row.group = rows[-1].date
-            if row.text("title"):
-                rows.extend(_one_by_one(row))
+    for own, cells in zip(table.rows[header.row + 1 :], standing(table)[header.row + 1 :], strict=True):
+        full = [cell for cell in own if cell.text]
+        lone = full[0] if len(full) == 1 and len(own) == len(cells) else None
+        role = header.roles.get(lone.column) if lone is not None and lone.colspan == 1 else None
+        if lone is not None and role == "date" and is_planned_time(lone.text):
+            rows.append(PlanRow({"date": lone}))
+            group = lone.text
+        elif (lone is not None and is_planned_time(lone.text)) or _is_dated_header(full):
+            group = full[0].text
+        elif lone is not None and heads_group(own) and not (role == "title" and _titles_are_bold(rows)):
+            group = None if is_unscheduled(lone.text) else group  # "Pre-decision scrutiny" is within a meeting
+        elif full and not _repeats_header(full, header):
+            row = _row(cells, header, group)
+            if row.text("date") and _dates_lead(header):  # printed once for the items below it
+                group = row.date
+            rows.extend(_split_items(row) if row.text("title") else ())
     return rows
 
 
-def _days_first(table: Table) -> tuple[int, dict[int, PlanRole]]:
-    """The columns of a list without heading: a day at the head of each row, and beside it what is planned, in words."""
+def _row(cells: dict[int, Cell], header: Header, group: str | None) -> PlanRow:
+    title = next(column for column, role in header.roles.items() if role == "title")
+    return PlanRow(
+        cells={role: cells[column] for column, role in header.roles.items() if column in cells and role != "other"},
+        named={header.names.get(column) or f"column {column + 1}": cells[column].text for column in sorted(cells)},
+        group=group,
+        header=header.names.get(title, ""),
+    )
+
+
+def _dates_lead(header: Header) -> bool:
+    """Whether the date column is left of the title."""
+    return next(role for _, role in sorted(header.roles.items()) if role in ("date", "title")) == "date"
+
+
+def _titles_are_bold(rows: Sequence[PlanRow]) -> bool:
+    return bool(rows) and "title" in rows[-1].cells and rows[-1].cells["title"].bold
+
+
+def _dates_first(table: Table) -> Header | None:
+    """The columns of a table without a known header: a date starts each row, and the wordiest column is the title."""
     rows = [row for row in table.rows if any(cell.text for cell in row)]
-    top = -1 if rows and any(is_meeting_date(cell.text) for cell in rows[0]) else 0
-    heads = [row[0] for row in rows[top + 1 :] if row[0].column == 0 and row[0].text]
-    if table.width < 2 or not heads or not all(is_meeting_date(cell.text) for cell in heads):
-        return top, {}
-    if (len(heads) == 1 and len(table.rows) > 2) or (top == 0 and plan_role(rows[0][0].text) not in ("date", None)):
-        return top, {}
-    said = [cell for row in rows[top + 1 :] for cell in row if cell.column > 0 and not is_meeting_date(cell.text)]
-    words = {column: sum(len(cell.text) for cell in said if cell.column == column) for column in range(1, table.width)}
-    title = max(words, key=lambda column: words[column])
-    return top, {0: "date", title: "title"} if words[title] else {}
+    top = -1 if rows and any(is_planned_date(cell.text) for cell in rows[0]) else 0
+    firsts = [row[0] for row in rows[top + 1 :] if row[0].column == 0 and row[0].text]
+    dated = sum(is_planned_date(cell.text) for cell in firsts)
+    if table.width < 2 or not dated or dated + sum(is_unscheduled(cell.text) for cell in firsts) < len(firsts):
+        return None
+    if (dated == 1 and len(table.rows) > 2) or (top == 0 and plan_role(rows[0][0].text) not in ("date", None)):
+        return None
+    cells = [cell for row in rows[top + 1 :] for cell in row if cell.column > 0 and not is_planned_date(cell.text)]
+    lengths = {n: sum(len(cell.text) for cell in cells if cell.column == n) for n in range(1, table.width)}
+    title = max(lengths, key=lambda column: lengths[column])
+    names = {cell.column: cell.text for cell in table.rows[0] if cell.text} if top == 0 else {}
+    return Header(top, table.width, {0: "date", title: "title"}, names) if lengths[title] else None
 
 
-def _one_by_one(row: PlanRow) -> list[PlanRow]:
-    """A row for each item where one row has several for a meeting: a list, or each beside its officer."""
-    titles = parts_of(row.cells["title"])
-    officers = parts_of(row.cells["lead_officer"], len(titles)) if "lead_officer" in row.cells else []
-    beside = len(officers) == len(titles) and all(is_person_name(officer.text) for officer in officers)
+def _split_items(row: PlanRow) -> list[PlanRow]:
+    """One row for each item, if a meeting's row lists several or puts each beside its officer."""
+    titles = cell_parts(row.cells["title"])
+    officers = cell_parts(row.cells["lead_officer"], len(titles)) if "lead_officer" in row.cells else []
+    paired = len(officers) == len(titles) and all(is_person_name(officer.text) for officer in officers)
     blocks = row.cells["title"].blocks
     listed = len(blocks) > 1 and all(block.kind == "list_item" for block in blocks)
-    if len(titles) < 2 or not (beside or listed or len(row.named) == 2 or SEVERAL.search(row.header)):
+    per_meeting = (len(row.named) == 2 and "date" in row.cells) or _SEVERAL.search(row.header)
+    if len(titles) < 2 or not (paired or listed or per_meeting):
         return [row]
     rows = []
-    for number, title in enumerate(titles):
+    for number, title in enumerate(titles if paired else item_titles(titles)):
         cells: dict[PlanRole, Cell] = {**row.cells, "title": title}
-        if beside:
+        if paired:
             cells["lead_officer"] = officers[number]
-        said = {row.text(role): cell.text for role, cell in cells.items()}
-        rows.append(replace(row, cells=cells, named={name: said.get(text, text) for name, text in row.named.items()}))
+        texts = {row.text(role): cell.text for role, cell in cells.items()}
+        rows.append(replace(row, cells=cells, named={name: texts.get(text, text) for name, text in row.named.items()}))
     return rows
 
 
-def parts_of(cell: Cell, lines: int = 0) -> list[Cell]:
-    """A cell's paragraphs, each a cell of its own, parted where the author broke lines, or all its lines."""
+def item_titles(parts: Sequence[Cell]) -> Sequence[Cell]:
+    """The titles among the paragraphs listed for a meeting; the rest are descriptions, sub-points or labels."""
+    parts = [part for part in parts if not part.text.endswith(":")] or parts
+    listed = [part for part in parts if part.blocks[0].kind == "list_item"]
+    bold = [part for part in parts if part.bold]
+    if parts and parts[0].bold and (not listed or parts[0].blocks[0].kind == "list_item" or len(bold) > 1):
+        is_label = len(bold) == 1 and not any(part.text.endswith(".") for part in parts)
+        return parts if is_label else bold
+    if listed:
+        outermost = min(part.blocks[0].level for part in listed)
+        return [
+            part for part in parts if part.blocks[0].level <= outermost and (part in listed or not _is_sentence(part))
+        ]
+    return parts
+
+
+def _is_sentence(part: Cell) -> bool:
+    return part.text.endswith(".") or part.bold
+
+
+def cell_parts(cell: Cell, lines: int = 0) -> list[Cell]:
+    """A cell for each paragraph, split at deliberate line breaks, or at every line if it has `lines` of them."""
     parts: list[Block] = []
     for block in (block for block in cell.blocks if has_words(block.text)):
-        drawn = block.lines
-        broken = [cell.box is not None and had_room(*two, cell.box.x1) for two in pairwise(drawn)]
-        starts = [0, *(at for at, new in enumerate(broken, 1) if new or len(drawn) == lines)]
-        several = [drawn[low:high] for low, high in pairwise([*starts, len(drawn)])] if len(starts) > 1 else []
-        parts.extend(block.part(join_lines(line.text for line in few), few) for few in several)
-        parts.extend([] if several else [replace(block, label=None)])
+        printed = block.lines
+        broken = [cell.box is not None and had_room(*two, cell.box.x1) for two in pairwise(printed)]
+        starts = [0, *(n for n, is_break in enumerate(broken, 1) if is_break or len(printed) == lines)]
+        starts = [n for n in starts if n == 0 or not printed[n].text[:1].islower()]
+        if len(starts) == 1:
+            parts.append(replace(block, label=None))
+        else:
+            groups = (printed[start:end] for start, end in pairwise([*starts, len(printed)]))
+            parts.extend(block.part(join_lines(line.text for line in group), group) for group in groups)
     return [replace(cell, blocks=[part]) for part in parts]
 
 
-def _repeats(said: Sequence[Cell], headers: dict[int, str]) -> bool:
-    return len(said) > 1 and all(fold(cell.text) == fold(headers.get(cell.column, "")) for cell in said)
-
-
-def rows_across(table: Table) -> list[PlanRow]:
-    """What stands under days over the columns; none where these head no columns."""
-    rows: list[PlanRow] = []
-    days: dict[int, Cell] = {}
-    for own in table.rows:
-        said = [cell for cell in own if cell.text]
-        dated = [cell for cell in said if is_meeting_date(cell.text)]
-        if len(dated) >= max(1, len(said) - 1) and (len(dated) > 1 or table.width == 1):
-            days = {cell.column: cell for cell in dated}
-            rows.extend(PlanRow({"date": cell}) for cell in dated)
-        else:
-            under = ((part, days[cell.column].text) for cell in own if cell.column in days for part in parts_of(cell))
-            rows.extend(PlanRow({"title": part}, group=day) for part, day in under)
-    return rows
-
-
-def rows_marked(table: Table) -> list[PlanRow]:
-    """Titles at the row heads, under each day or month for which a sign marks them, or a shade; else none."""
-    for top, heads in enumerate(table.rows[:3] if table.width > 2 else ()):
-        days = {cell.column: cell for cell in heads if is_month(cell.text) or is_meeting_date(cell.text)}
-        if len(days) < 2 or any(cell.colspan > 1 for cell in days.values()):
-            continue
-        body = standing(table)[top + 1 :]
-        signs = {column: [row[column] for row in body if column in row] for column in days}
-        if any((said := written(cell)) and not MARK.fullmatch(said) for cells in signs.values() for cell in cells):
-            return []  # something is written there: no table of marks
-        left = [[row[column].text for row in body if column in row] for column in range(min(days))]
-        named = [cell.column for cell in heads if cell.column < len(left) and plan_role(cell.text) == "title"]
-        title = next(iter(named or [n for n, texts in enumerate(left) if sum(map(has_words, texts)) > 1]), -1)
-        rows = [PlanRow({"date": cell}) for cell in days.values()]
-        for column, cells in signs.items():
-            past = len(cells) >= LEAST_SHADED and len({cell.fill for cell in cells}) == 1  # one shade down to the foot
-            for row in (row for row in body if title in row and column in row):
-                sign, item = row[column], row[title]
-                if written(sign) or sign.drawings or (sign.fill not in (None, item.fill) and not past):
-                    rows.append(PlanRow({"title": item}, group=days[column].text))
-        return rows if len(rows) > len(days) + 1 else []
-    return []
-
-
-def rows_under_headings(items: Sequence[Item]) -> list[PlanRow]:
-    """What is listed under headings that are days."""
-    rows: list[PlanRow] = []
-    blocks = [item for item in items if isinstance(item, Block)]
-    for block, below in zip_longest(blocks, blocks[1:]):
-        marked = block.kind == "heading" or block.bold or block.underlined
-        if is_meeting_date(block.text) and (marked or (below is not None and below.kind == "list_item")):
-            rows.append(PlanRow({"date": Cell(0, 0, [block])}))
-        elif rows and block.kind == "heading":
-            break
-        elif rows and "title" in rows[-1].cells and _beside(rows[-1].cells["title"].blocks[0], block):
-            rows[-1].cells["lead_officer"] = Cell(0, 0, [block])
-        elif rows and has_words(block.text):
-            rows.append(PlanRow({"title": Cell(0, 0, [replace(block, label=None)])}, group=rows[-1].date))
-    return rows
-
-
-def rows_labelled(items: Sequence[Item]) -> list[PlanRow]:
-    """Decisions printed as lines with labels, each under its title; none unless there are several."""
-    cards: list[tuple[Block, list[Cell]]] = []
-    for block in (item for item in items if isinstance(item, Block)):
-        label, _, value = block.text.partition(":")
-        if block.kind == "heading" or block.bold:
-            cards.append((block, []))
-        elif cards and value.strip() and plan_role(label) is not None:
-            cells = cards[-1][1]
-            cells += [Cell(len(cells) // 2, n, [block.part(text.strip())]) for n, text in enumerate((label, value))]
-    rows = [row for title, cells in cards if cells for row in form_rows(Table(cells, "source"), title)]
-    return rows if len(rows) > 1 else []
-
-
-def _beside(left: Block, right: Block) -> bool:
-    """Whether a block begins on the line on which another does, at its right."""
-    if not left.lines or not right.lines or left.lines[0].page != right.lines[0].page:
-        return False
-    one, other = left.lines[0].box, right.lines[0].box
-    return other.x0 > one.x1 and abs(other.top - one.top) < one.height / 2
-
-
-def form_rows(table: Table, above: Block | None = None) -> list[PlanRow]:
-    """Decisions printed as forms: labels in the first column (and perhaps the third), values beside them.
-
-    Each says when, or who decides.
-
-    Args:
-        table: One form, or several under each other.
-        above: The heading over the table, which names the decision where the form itself does not.
-    """
-    rows: list[PlanRow] = []
-    known: list[bool] = []
-    for own in table.rows if table.width in (2, 3, 4) else ():
-        said = [cell for cell in own if cell.text]
-        if len(said) == 1 and said[0].colspan >= table.width:  # a title laid across the form
-            rows.append(PlanRow({"title": said[0]}))
-            continue
-        for label, value in zip(said[::2], said[1::2], strict=False):
-            role = plan_role(label.text)
-            known.append(role is not None)
-            if role is None:
-                continue
-            if (
-                role == "title" and rows and rows[-1].cells.keys() == {"title"}
-            ):  # what is to be decided, below its title
-                role = "summary"
-            if not rows or (role == "title" and "title" in rows[-1].cells):
-                rows.append(PlanRow(header=label.text))
-            if role != "other":
-                rows[-1].cells.setdefault(role, value)
-            rows[-1].named[label.text.rstrip(": ")] = value.text
-    if above is not None and len(rows) == 1:
-        rows[0].cells.setdefault("title", Cell(0, 0, [above]))
-    whole = [row for row in rows if row.text("title") and len(row.cells) >= 3]
-    told = any({"date", "decision_taker"} & row.cells.keys() for row in whole)
-    return whole if told and sum(known) >= 0.6 * len(known) else []
+def _repeats_header(cells: Sequence[Cell], header: Header) -> bool:
+    return len(cells) > 1 and all(fold(cell.text) == fold(header.names.get(cell.column, "")) for cell in cells)

@@ -1,0 +1,183 @@
+"""Find the work programmes and forward plans in a paper.
+
+A paper that is a plan is read whole. In any other paper a table is a plan under a heading that says so, if it has dated
+items in a report about the work programme, or if its columns are those of a register of decisions.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from itertools import islice
+
+from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.document.texts import blocks_in
+from agendaparse.extractors.workplans.layouts import (
+    form_rows,
+    labelled_rows,
+    marked_rows,
+    rows_under_columns,
+    rows_under_headings,
+)
+from agendaparse.extractors.workplans.rows import Header, PlanRow, find_header, register_rows
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.bodies import is_council_name
+from agendaparse.grammar.people import is_person_name
+from agendaparse.grammar.plan_columns import is_administrative, is_plan_title, strip_as_at
+from agendaparse.grammar.plan_dates import is_planned_date, is_planned_time, is_unscheduled
+from agendaparse.grammar.text import fold
+from agendaparse.split.paper import Paper
+
+MAX_TITLE_WORDS = 16
+TITLE_BLOCKS = 20  # at the start of a report, among which its title is printed
+
+_TAKEN = regex.compile(r"\bdelegated\b|(?<!\bbe )\b(?:taken|made)\b|\brecord of\b", regex.IGNORECASE)
+"""In the heading of a register of past decisions."""
+_BY_COUNCIL = regex.compile(r"^(?P<council>.{4,60}?)\s*[-–—:]\s*(?P<title>.+)$")
+_COUNCILLOR = regex.compile(r"(?:councillor|cllr|alderman)\b\.?\s*(?P<name>.+)", regex.IGNORECASE)
+
+
+@dataclass
+class Plan:
+    """A plan's heading, its rows, and the tables or blocks that they come from."""
+
+    heading: Block | None
+    rows: list[PlanRow] = field(default_factory=list)
+    sources: list[Item] = field(default_factory=list)
+
+
+def find_plans(paper: Paper) -> list[Plan]:
+    """The plans in a paper, in order."""
+    finder = _Finder(paper)
+    for item in paper.items:
+        if isinstance(item, Block):
+            finder.read_block(item)
+        else:
+            finder.read_table(item)
+    return finder.plans or finder.plan_without_tables()
+
+
+class _Finder:
+    """Reads a paper in order, keeping track of the headings above each table."""
+
+    def __init__(self, paper: Paper) -> None:
+        self.plans: list[Plan] = []
+        self._paper = paper
+        titled = bool(paper.title and is_plan_title(paper.title))
+        self._is_plan = paper.kind == "work_plan" or (titled and paper.kind != "report")
+        self._about_plan = titled or any(
+            block.kind != "heading" and _is_title_text(block) for block in islice(paper.blocks, TITLE_BLOCKS)
+        )
+        self._title: Block | None = None  # the last heading that names a plan
+        self._heading: Block | None = None  # the nearest heading
+        self._header: Header | None = None  # of the last register, for a continuation without one
+
+    def read_block(self, block: Block) -> None:
+        """Note a heading."""
+        if _is_plan_heading(block):
+            if self._title is None or fold(tidy_title(self._title.text)) != fold(tidy_title(block.text)):
+                self._title = block
+            self._heading = self._title
+        elif block.kind == "heading" or ((block.set_apart or block.words <= 6) and self._starts_group(block)):
+            self._heading = block
+
+    def _starts_group(self, block: Block) -> bool:
+        in_plan = self._is_plan or self._title is not None
+        return in_plan and (is_planned_date(block.text) or (block.set_apart and is_administrative([block.text])))
+
+    def read_table(self, table: Table) -> None:
+        """Add the rows of a table to the current plan, or start a new plan with them."""
+        if not table.ruled and (inside := next(filter(_is_title_text, blocks_in([table])), None)) is not None:
+            self._title = self._heading = inside
+        heading = self._heading.text if self._heading is not None and self._heading is not self._title else ""
+        dated = is_planned_time(heading)
+        under_title = self._title is not None and (not heading or dated or is_unscheduled(heading))
+        expected = self._is_plan or under_title
+        if not (expected or self._about_plan or self._is_decision_register(table, heading)):
+            return
+        if is_administrative([heading, *(cell.text for cell in _labels(table))]):
+            return
+        rows = self._rows(table, forms=expected, heading=self._heading if heading else None)
+        for row in rows if dated else ():
+            row.group = row.group or heading
+        if not self._are_planned_items(rows, expected=expected or self._is_decision_register(table, heading)):
+            return
+        if not self.plans or (self._title is not None and self.plans[-1].heading is not self._title):
+            self.plans.append(Plan(self._title))
+        self.plans[-1].rows.extend(rows)
+        self.plans[-1].sources.append(table)
+
+    def _rows(self, table: Table, *, forms: bool, heading: Block | None) -> list[PlanRow]:
+        if rows := marked_rows(table):
+            return rows
+        header = find_header(table)
+        if header is None and self._header is not None and self._header.is_continued_by(table):
+            last_date = self.plans[-1].rows[-1].date if self.plans and heading is None else None
+            return register_rows(table, self._header._replace(row=-1), last_date)
+        if rows := register_rows(table, header):
+            self._header = header
+            return rows
+        return rows_under_columns(table) or (form_rows(table, heading) if forms else [])
+
+    def _are_planned_items(self, rows: Sequence[PlanRow], *, expected: bool) -> bool:
+        """Whether rows are planned business, as opposed to people, a list of papers or a report's title block."""
+        titles = [title for row in rows if (title := row.text("title"))]
+        if not rows or 2 * sum(map(_is_councillor, titles)) > len(titles):
+            return False
+        if len(titles) == 1 and is_plan_title(titles[0]) and len(rows[0].cells) > 2:
+            return False  # the title block of the report that presents the plan
+        dates = {row.date for row in rows if is_planned_time(row.date)}
+        if not expected:
+            return len(dates) > 1
+        return bool(dates) or any(row.date or len(row.cells) > 1 for row in rows)
+
+    def _is_decision_register(self, table: Table, heading: str) -> bool:
+        """Whether the columns are those of a register of forthcoming decisions, whatever heading is above them."""
+        header = find_header(table) if table.width > 3 else None
+        roles = set(header.roles.values()) if header else set()
+        if not ({"title", "date", "decision_taker"} <= roles and roles & {"key", "exempt", "lead_officer", "kind"}):
+            return False
+        return not _TAKEN.search(" ".join([self._paper.title or "", heading, *(cell.text for cell in table.rows[0])]))
+
+    def plan_without_tables(self) -> list[Plan]:
+        """A plan printed as lists under the dates of meetings, or as labelled lines under each title."""
+        items = self._paper.items
+        if self._is_plan:
+            rows = rows_under_headings(items) or labelled_rows(items)
+        elif self._about_plan or self._title is not None:
+            rows = rows_under_headings(items, in_report=True)
+        else:
+            return []
+        blocks: list[Item] = [block for row in rows for cell in row.cells.values() for block in cell.blocks]
+        return [Plan(self._title, rows, blocks)] if rows else []
+
+
+def _labels(table: Table) -> list[Cell]:
+    """The cells that may be a table's headers or a form's labels."""
+    first_column = (row[0] for row in table.rows[1:12] if row and len(row) <= 2)
+    return [*(cell for row in table.rows[:1] for cell in row), *first_column]
+
+
+def _is_councillor(title: str) -> bool:
+    match = _COUNCILLOR.fullmatch(title.split("(")[0].strip())
+    return match is not None and is_person_name(match["name"])
+
+
+def _is_title_text(block: Block) -> bool:
+    return block.words <= 8 and not block.text.endswith(".") and is_plan_title(block.text)
+
+
+def _is_plan_heading(block: Block) -> bool:
+    return (
+        block.words <= MAX_TITLE_WORDS
+        and (block.kind == "heading" or block.bold or block.underlined or block.capitals)
+        and not block.text.rstrip().endswith((".", ";", ","))
+        and is_plan_title(block.text)
+    )
+
+
+def tidy_title(title: str) -> str:
+    """A title without its as-at note, and without the council's name before a dash."""
+    title = strip_as_at(title)
+    match = _BY_COUNCIL.match(title)
+    return match["title"] if match and is_council_name(match["council"]) else title

@@ -1,0 +1,188 @@
+"""Plans in other layouts: a column or a heading for each meeting, a grid of ticks, or a form for each decision."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import zip_longest
+
+from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.extractors.printed_tables import standing, written
+from agendaparse.extractors.workplans.rows import PlanRow, cell_parts, item_titles
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.plan_columns import is_administrative, plan_role
+from agendaparse.grammar.plan_dates import is_planned_date, is_planned_time, is_unscheduled
+from agendaparse.grammar.status import has_words
+
+_TICK = regex.compile(r"[✓✔√☑✗✘☒●•⬤■◼▪◆★*]+|[xXyY]|yes|ü|\uf0fc|\uf0b7|\uf06c", regex.IGNORECASE)
+MIN_SHADED = 3  # cells of one colour that make a shaded column, such as that of a past meeting
+MAX_NOTE_WORDS = 2  # of a note in place of a tick: "Update", "Final report"
+MAX_ITEM_WORDS = 30  # of an item listed in a report; a longer paragraph ends the list
+
+
+def rows_under_columns(table: Table) -> list[PlanRow]:
+    """The items in a column for each meeting; empty if no dates head the columns."""
+    rows: list[PlanRow] = []
+    dates: dict[int, Cell] = {}
+    for own in table.rows:
+        full = [cell for cell in own if cell.text]
+        dated = [
+            cell for cell in full if is_planned_time(cell.text) or (cell.column and _heads_unscheduled(cell, full))
+        ]
+        if len(dated) >= max(1, len(full) - 1) and (len(dated) > 1 or table.width == 1):
+            dates = {cell.column: cell for cell in dated}
+            rows.extend(PlanRow({"date": cell}) for cell in dated)
+        elif len(own) > 1 or table.width == 1:  # a row across the table is a heading
+            for cell in (cell for cell in own if cell.column in dates):
+                date = dates[cell.column].text
+                rows.extend(PlanRow({"title": title}, group=date) for title in item_titles(cell_parts(cell)))
+    return rows if any("title" in row.cells or is_planned_date(row.date) for row in rows) else []
+
+
+def _heads_unscheduled(cell: Cell, row: Sequence[Cell]) -> bool:
+    return cell is row[-1] and len(row) > 2 and is_unscheduled(cell.text)
+
+
+def marked_rows(table: Table) -> list[PlanRow]:
+    """The items of a grid with a row for each item, a column for each meeting and a tick or fill where they meet."""
+    for top, header in enumerate(table.rows[:3] if table.width > 2 else ()):
+        dates = {cell.column: cell for cell in header if is_planned_time(cell.text)}
+        if len(dates) > 1 and all(cell.colspan == 1 for cell in dates.values()):
+            return _marked_items(header, dates, standing(table)[top + 1 :])
+    return []
+
+
+def _marked_items(header: Sequence[Cell], dates: dict[int, Cell], body: Sequence[dict[int, Cell]]) -> list[PlanRow]:
+    named = [cell.column for cell in header if cell.column < min(dates) and plan_role(cell.text) == "title"]
+    wordy = [n for n in range(min(dates)) if sum(has_words(row[n].text) for row in body if n in row) > 1]
+    title = next((n for n in (*named, *wordy) if n in wordy), next(iter(named), None))
+    body = [row for row in body if title in row and row[title].text and row[title].colspan == 1]
+    notes = [
+        text for row in body for n in dates if n in row and (text := written(row[n])) and not _TICK.fullmatch(text)
+    ]
+    marks = [row[n] for row in body for n in dates if n in row and (written(row[n]) or row[n].fill is not None)]
+    if title is None or (notes and not _are_notes(notes, len(marks), titled=title in named)):
+        return []
+    rows = [PlanRow({"date": cell}) for cell in dates.values()]
+    for column, date in dates.items():
+        fills = [row[column].fill for row in body if column in row]
+        shaded = len(fills) >= MIN_SHADED and len({*fills}) == 1
+        for mark, item in ((row[column], row[title]) for row in body if column in row):
+            if written(mark) or mark.drawings or (mark.fill not in (None, item.fill) and not shaded):
+                rows.append(PlanRow({"title": item}, group=date.text))
+    return rows if len(rows) > len(dates) + 1 else []
+
+
+def _are_notes(texts: Sequence[str], marks: int, *, titled: bool) -> bool:
+    """Whether the words in a grid stand in for a few ticks, as opposed to being the items themselves."""
+    return (
+        titled and 2 * len(texts) <= marks > MIN_SHADED and all(len(text.split()) <= MAX_NOTE_WORDS for text in texts)
+    )
+
+
+def rows_under_headings(items: Sequence[Item], *, in_report: bool = False) -> list[PlanRow]:
+    """The items listed under a heading for each meeting.
+
+    Args:
+        items: The paper's blocks and tables.
+        in_report: Whether the lists are part of a report. There must be several, and running text ends each.
+    """
+    meetings: list[tuple[Block, list[Block]]] = []
+    listing = False
+    blocks = [item for item in items if isinstance(item, Block)]
+    for block, below in zip_longest(blocks, blocks[1:]):
+        emphasised = block.kind == "heading" or block.bold or block.underlined
+        if (emphasised or (below is not None and below.kind == "list_item")) and is_planned_date(block.text):
+            meetings.append((block, []))
+            listing = True
+        elif listing and _ends_list(block, meetings[-1][0], in_report=in_report):
+            listing = False
+        elif listing and has_words(block.text):
+            meetings[-1][1].append(block)
+    if in_report:
+        meetings = [(date, listed) for date, listed in meetings if listed and listed[0].kind == "list_item"]
+    if in_report and len(meetings) < 2:
+        return []
+    return [row for date, listed in meetings for row in _meeting_rows(date, listed)]
+
+
+def _ends_list(block: Block, date: Block, *, in_report: bool) -> bool:
+    """Whether a block follows a meeting's list. A heading that is less prominent than the date is an item."""
+    if block.set_apart and not block.label and (is_unscheduled(block.text) or is_administrative([block.text])):
+        return True
+    if block.kind == "heading" and not block.label:
+        return in_report or not 0 < date.level < block.level
+    return in_report and (block.words > MAX_ITEM_WORDS or "." in (block.numeral or ""))
+
+
+def _meeting_rows(date: Block, listed: Sequence[Block]) -> list[PlanRow]:
+    titles: list[Cell] = []
+    officers: dict[int, Cell] = {}
+    for block in listed:
+        if titles and _beside(titles[-1].blocks[0], block):
+            officers[id(titles[-1])] = Cell(0, 0, [block])
+        else:
+            titles.append(Cell(0, 0, [replace(block, label=None)]))
+    rows = [PlanRow({"date": Cell(0, 0, [date])})]
+    for title in item_titles(titles):
+        rows.append(PlanRow({"title": title}, group=date.text))
+        if id(title) in officers:
+            rows[-1].cells["lead_officer"] = officers[id(title)]
+    return rows
+
+
+def labelled_rows(items: Sequence[Item]) -> list[PlanRow]:
+    """Decisions printed as lines with labels, each under its title; none unless there are several."""
+    cards: list[tuple[Block, list[Cell]]] = []
+    for block in (item for item in items if isinstance(item, Block)):
+        label, _, value = block.text.partition(":")
+        if block.kind == "heading" or block.bold:
+            cards.append((block, []))
+        elif cards and value.strip() and plan_role(label) is not None:
+            cells = cards[-1][1]
+            cells += [Cell(len(cells) // 2, n, [block.part(text.strip())]) for n, text in enumerate((label, value))]
+    rows = [row for title, cells in cards if cells for row in form_rows(Table(cells, "source"), title)]
+    return rows if len(rows) > 1 else []
+
+
+def _beside(left: Block, right: Block) -> bool:
+    """Whether a block starts on the same line as another, to its right."""
+    if not left.lines or not right.lines or left.lines[0].page != right.lines[0].page:
+        return False
+    one, other = left.lines[0].box, right.lines[0].box
+    return other.x0 > one.x1 and abs(other.top - one.top) < one.height / 2
+
+
+def form_rows(table: Table, above: Block | None = None) -> list[PlanRow]:
+    """Decisions printed as forms: labels in the first column (and perhaps the third), values beside them.
+
+    Each must say when the decision is taken, or who takes it.
+
+    Args:
+        table: One form, or several one after another.
+        above: The heading over the table, which names the decision where the form itself does not.
+    """
+    rows: list[PlanRow] = []
+    known: list[bool] = []
+    for own in table.rows if table.width in (2, 3, 4) else ():
+        full = [cell for cell in own if cell.text]
+        if len(full) == 1 and full[0].colspan >= table.width:  # a title across the form
+            rows.append(PlanRow({"title": full[0]}))
+            continue
+        for label, value in zip(full[::2], full[1::2], strict=False):
+            role = plan_role(label.text)
+            known.append(role is not None)
+            if role is None:
+                continue
+            if role == "title" and rows and rows[-1].cells.keys() == {"title"}:
+                role = "summary"  # what is to be decided, below its title
+            if not rows or (role == "title" and "title" in rows[-1].cells):
+                rows.append(PlanRow(header=label.text))
+            if role != "other":
+                rows[-1].cells.setdefault(role, value)
+            rows[-1].named[label.text.rstrip(": ")] = value.text
+    if above is not None and len(rows) == 1:
+        rows[0].cells.setdefault("title", Cell(0, 0, [above]))
+    complete = [row for row in rows if row.text("title") and len(row.cells) >= 3]
+    dated = any({"date", "decision_taker"} & row.cells.keys() for row in complete)
+    return complete if dated and sum(known) >= 0.6 * len(known) else []
