@@ -93,6 +93,12 @@ def test_a_separate_appendix_is_attached_by_its_words_or_folder(tmp_path, path, 
     assert (chunk.metadata["date"], chunk.metadata["item_number"]) == (DAY.isoformat(), attached[0])
 
 
+def test_a_lone_report_gets_the_item_whose_title_contains_its_own(tmp_path):
+    papers = {"/a/agenda.md": AGENDA.replace("3. Mill", "3. 30/0042 - Mill"), "/b/report.md": REPORT}
+    with archive_of(tmp_path, papers, small.ELMBURY) as archive:
+        assert archive.search("cracked")[0].agenda_item == "3"
+
+
 def test_a_folder_of_several_meetings_attaches_nothing(tmp_path):
     papers = {"/all/june.md": AGENDA, "/all/july.md": OTHER_MEETING, "/all/x.md": APPENDIX}
     with archive_of(tmp_path, papers) as archive:

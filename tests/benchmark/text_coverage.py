@@ -9,11 +9,12 @@ The exit code is 1 if a paper has under 98 % of its words or has a passage twice
 from __future__ import annotations
 
 import argparse
+import html
 import re
 import subprocess
 import unicodedata
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -27,7 +28,12 @@ from tests.gate.papers import fixture_papers, papers
 
 MIN_COVERAGE = 0.98
 PASSAGE_WORDS = 12  # a run of this many words is a passage
-FRAGMENT_CHARS = 2  # Poppler gives letter-spaced and slanted text in pieces of up to this length
+FRAGMENT_CHARS = 2  # Poppler gives slanted text in pieces of up to this length
+HIDDEN_TEXT = {  # papers in which Poppler reads text that the parser leaves out on purpose
+    "53-white-words": "white text on a white page",
+    "57-line-numbers-in-the-margin": "line numbers",
+    "garelochhead-minutes-2020-06-16": "a table is drawn whole on each of three pages, and clipped to a third",
+}
 _WORD = re.compile(r"[^\W_]+")
 
 
@@ -59,8 +65,7 @@ def measure(path: Path) -> dict[str, Coverage] | None:
         return None
     laid = lay_out(document)
     pack = gather(laid)
-    printed = subprocess.run(["pdftotext", "-cropbox", str(path), "-"], capture_output=True, check=True).stdout.decode()
-    reference = Counter(words(printed))
+    reference = Counter(words(_poppler_text(path)))
     expected = reference - Counter(words(" ".join(_furniture_and_struck(laid))))
     watermarks = " ".join(one.text for page in laid.pages for one in page.furniture if one.kind == "watermark")
     for word in [word for word in expected if len(word) <= FRAGMENT_CHARS and word in watermarks.casefold()]:
@@ -68,6 +73,13 @@ def measure(path: Path) -> dict[str, Coverage] | None:
     headers = Counter(words(" ".join(_header_rows(laid))))
     outputs = {"markdown": pack.to_markdown(), "chunks": _chunk_text(pack)}
     return {name: compare(reference, expected, headers, words(text)) for name, text in outputs.items()}
+
+
+def _poppler_text(path: Path) -> str:
+    """The words inside the crop box of each page. Without `-bbox`, `pdftotext` also prints those outside it."""
+    command = ["pdftotext", "-cropbox", "-bbox", str(path), "-"]
+    markup = subprocess.run(command, capture_output=True, check=True).stdout.decode(errors="replace")
+    return html.unescape(" ".join(re.findall(r"<word [^>]*>([^<]*)</word>", markup)))
 
 
 def _furniture_and_struck(laid: LaidDocument) -> Iterator[str]:
@@ -100,35 +112,29 @@ def _chunk_text(pack: AgendaPack) -> str:
 
 def compare(reference: Counter[str], expected: Counter[str], headers: Counter[str], found: list[str]) -> Coverage:
     counts = Counter(found)
-    missing = _without_repairs(expected - counts - headers, counts - expected)
+    missing = _without_repairs(expected - counts - headers, counts - reference, found)
     return Coverage(expected.total(), missing, list(_repeated(found, counts - reference)))
 
 
-def _without_repairs(missing: Counter[str], extra: Counter[str]) -> Counter[str]:
-    """Leave out words that are only spaced differently: "commit" and "tee" for "committee", or the other way round."""
-    missing = missing.copy()
-    for word, count in extra.items():
-        for head, tail in _halves(word):
-            repairs = min(count, missing[head], missing[tail])
-            missing.subtract({head: repairs})
-            missing.subtract({tail: repairs})
-            count -= repairs
-    for word in missing:
-        missing[word] -= max((min(extra[head], extra[tail]) for head, tail in _halves(word)), default=0)
-    letters = Counter("".join(extra.elements()))
-    for fragment in [word for word in missing.elements() if len(word) <= FRAGMENT_CHARS]:
-        if Counter(fragment) <= letters:
-            letters -= Counter(fragment)
-            missing[fragment] -= 1
-    return +missing
+def _without_repairs(missing: Counter[str], surplus: Counter[str], found: list[str]) -> Counter[str]:
+    """Leave out words that the output has with other spacing, or with a ligature restored: "mee ng" as "meeting".
 
-
-def _halves(word: str) -> Iterable[tuple[str, str]]:
-    return ((word[:at], word[at:]) for at in range(1, len(word)))
+    Such a word is part of the words that only the output has. Each letter of these excuses one missing letter.
+    """
+    repaired = "".join(word for word in found if word in surplus)
+    letters = Counter("".join(surplus.elements()))
+    left: Counter[str] = Counter()
+    for word in sorted(missing.elements(), key=len, reverse=True):
+        if word in repaired and Counter(word) <= letters:
+            letters -= Counter(word)
+        else:
+            left[word] += 1
+    return left
 
 
 def _repeated(found: list[str], surplus: Counter[str]) -> Iterator[str]:
     """Passages that are in the output twice, although the page does not have their words that often."""
+    found = [word for word in found if len(word) > 1]  # the letters of a label that is set along a curve
     passages = Counter(zip(*(found[start:] for start in range(PASSAGE_WORDS)), strict=False))
     return (" ".join(passage) for passage, count in passages.items() if count > 1 and not Counter(passage) - surplus)
 
@@ -142,6 +148,9 @@ def main() -> int:
     chosen = [one for one in pdfs if not options.words or any(w in f"{one.suite} {one.name}" for w in options.words)]
     results: list[Coverage] = []
     for paper in chosen:
+        if reason := next((reason for name, reason in HIDDEN_TEXT.items() if name in paper.name), None):
+            print(f"left out ({reason}): {paper.name}")
+            continue
         outputs = measure(paper.path)
         if outputs is None:
             continue

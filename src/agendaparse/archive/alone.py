@@ -15,6 +15,8 @@ from agendaparse.archive.manifest import Catalogue, load, new_chunk
 from agendaparse.archive.migrations import read_part, read_parts
 from agendaparse.archive.names import levelled
 from agendaparse.archive.writer import write_chunk
+from agendaparse.merge.agendas import find_item
+from agendaparse.models import AgendaItem
 
 Meeting = tuple[str, dt.date]
 """Committee and date."""
@@ -51,9 +53,13 @@ class _Matcher:
         self._listed = _meetings_listing(catalogue, set(self._titles.values()))
         self._on_date = _meetings_on(catalogue, {row["meeting_date"] for row in papers})
         self._councils = _councils_by_folder(catalogue)
+        self._agendas: dict[str, list[AgendaItem]] = defaultdict(list)
+        meetings = {row["meeting"] for row in papers if row["meeting"]}
+        for row in _rows(catalogue, "agenda_items", ("meeting_key", "number", "title"), "meeting_key", meetings):
+            self._agendas[row["meeting_key"]].append(AgendaItem(number=row["number"], title=row["title"]))
 
     def match(self, paper: Row) -> Row:
-        """The columns of `files` that the one fitting meeting gives a paper; empty if none fits, or several do."""
+        """The columns of `files` that the one fitting meeting gives a paper; empty if nothing fits."""
         beside = self._councils[folder_of(paper)]
         council = paper["council"] or (next(iter(beside)) if len(beside) == 1 else None)
         items = self._listed.get((council or "", self._titles.get(paper["pack"], "")), {})
@@ -61,7 +67,7 @@ class _Matcher:
         candidates = self._on_date[paper["council"], paper["meeting_date"]] if by_folder else items
         fitting = [meeting for meeting in candidates if _fits(paper, *meeting)]
         if len(fitting) != 1:
-            return {}
+            return self._item_of_own_meeting(paper)
         columns = dict(items.get(fitting[0], {}))
         if paper["council"] is None:
             columns |= {"council": council, "council_from": "pack"}
@@ -69,6 +75,12 @@ class _Matcher:
             committee, date = fitting[0]
             columns |= {"committee": committee, "meeting_date": date, "meeting_from": "folder" if by_folder else "pack"}
         return columns
+
+    def _item_of_own_meeting(self, paper: Row) -> Row:
+        """The item of a report that names its meeting, where the agenda words its title a little differently."""
+        agenda = self._agendas[paper["meeting"]]
+        item = find_item(dict.fromkeys(agenda), self._titles.get(paper["pack"]))
+        return {"agenda_item": item.number, "item_title": item.title} if item else {}
 
 
 def _unmatched(catalogue: Catalogue, chunk: str) -> list[Row]:
