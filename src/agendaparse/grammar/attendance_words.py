@@ -35,13 +35,15 @@ _HERE: tuple[tuple[AttendanceKind, str], ...] = (
     ("virtual", "virtual virtually remote remotely online zoom teams video bell"),
     ("parties", "applicant applicants objector objectors parties speakers"),
     ("public", "public press residents parishioners"),
-    ("substitutes", "substitute substitutes substitutions subs eilyddion"),
+    ("substitutes", "substitute substitutes substitutions subs reserves reserve alternates eilyddion"),
     ("officer", "officer officers official officials staff employees clerk taker taken secretary swyddogion clerc"),
     ("also_present", "also others guest guests invitees visitors observer observers observing speaker hefyd"),
+    ("also_present", "witnesses contributors visiting external presenters invitation"),
     ("present", "member members councillor councillors cllrs representatives governors trustees aelodau cynghorwyr"),
+    ("present", "aldermen optees cooptees holders"),
     ("present", "present sederunt presennol bresennol attendees attended"),
     ("present", "chair chairman chairwoman chairperson convener convenor presiding presided cadeirydd gadair"),
-    ("attending", "attendance attending mynychu"),
+    ("attending", "attendance attending mynychu together"),
 )
 """Words of who was there, the more telling ones first."""
 
@@ -59,7 +61,8 @@ _JOINING = _VERBS | frozenset(
     co opted independent lay appointed statutory nominated registered interested invited other partner school schools
     committee council board panel cabinet forum authority commission sub trust parish town community county district
     borough city unitary ward responsible finance financial rfo minute minutes vice deputy via link ms microsoft gallery
-    yn am y o office bearers tenant tenants leaseholder leaseholders""".split()
+    yn am y o office bearers tenant tenants leaseholder leaseholders support supporting joining joined ex
+    officio executive portfolio expert advisory hybrid physically""".split()
 )
 """Words that a label may hold besides."""
 _POSTS = _CHAIRS | frozenset("member councillor clerk clerc officer official secretary".split())
@@ -68,11 +71,12 @@ _NEVER_FIRST = frozenset("of to for by from and with a as at on secretary was we
 _OF_OTHERS = regex.compile(  # "District & County Councillors", "Other members"
     r"\bother\b|\bnon\smembers?\b|\b(?:county|district|borough|city|unitary|ward)\s(?:(?:county|district|borough)\s)?(?:councillors?|cllrs|members?)"
 )
-_WORD = regex.compile(r"(?:[\s&/]*|-)(?P<word>\p{L}+)")
+_WORD = regex.compile(r"(?:[\s&/]*|-)(?P<word>\p{L}+)(?:\([sS]\))?")
 _MARK = regex.compile(
     r"(?:\s*\((?P<note>[^()]{1,40})\)(?=\s*(?:[:;–—-]|$)))?\s*(?P<mark>[:;]\s*[-–—]*|[-–—]+(?=\s|$)|\d{1,3}$|\.?$|)\s*"
 )
 _FORMS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
+    ("also_present", regex.compile(r"under\s+standing\s+orders?[\s\d.]*(?::[-–—]*|$)", regex.IGNORECASE)),
     (
         "present",  # a letter of it misread or mistyped
         regex.compile(r"(?!prevent)(?:present){e<=1}\s*:|(?:present){s<=1:[^\p{L}\s]}$", regex.IGNORECASE),
@@ -93,9 +97,17 @@ _FORMS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
     ),
 )
 """Labels that hold other words too."""
+MAX_LABEL_LENGTH = 90  # characters
+_OPEN_LABEL = regex.compile(r"(?P<label>\p{Lu}[\p{L}\d'’&/. \-]{8,80}?)\s*(?:(?P<colon>:)[-–—]*\s*|$)")
+_GROUPS = frozenset("members member councillors officers officer representatives advisers advisors persons".split())
+_NOT_IN_LABELS = frozenset(
+    "that agreed resolved noted voted voting asked all no cllr councillor mr mrs ms and allowances record".split()
+)
+_BY_RIGHT = regex.compile(r"standing\s+order|procedure\s+rule|to\s+speak|non-", regex.IGNORECASE)
 _POST_BEFORE = regex.compile(
     r"(?:clerk|secretary|councillor|chair\p{L}*)\s+(?=clerk|absent|apolog|also|present|in\s+attend)", regex.IGNORECASE
 )
+_QUALIFIED = regex.compile(r"(?P<label>[^:]{4,40}:)\s*\((?:Councillors|Members|Officers)\)")
 _COLON = regex.compile(r"\s*(?:\([^()]{1,40}\)\s*)?:")
 _ALONE = regex.compile(r"\p{L}+")
 _LIGHT = _POSTS | _JOINING
@@ -113,6 +125,8 @@ def attendance_label(text: str) -> tuple[AttendanceKind, int] | None:
         What is announced and where the names begin, or None. Without a colon a label must be the whole text or be
         printed in capitals.
     """
+    if (qualified := _QUALIFIED.fullmatch(text)) is not None and is_label(qualified["label"]):
+        return (attendance_label(qualified["label"]) or ("present", 0))[0], len(text)
     if text[:1] == "(" and text[-1:] == ")":  # "(Officials)", below "In attendance"
         inner = attendance_label(text[1:-1])
         return (inner[0], len(text)) if inner is not None and inner[1] == len(text) - 2 else None
@@ -120,7 +134,7 @@ def attendance_label(text: str) -> tuple[AttendanceKind, int] | None:
     kind = _kind([word for word, _ in words])
     mark = _MARK.match(text, words[-1][1]) if kind is not None else None
     if kind is not None and mark is not None:
-        heavy = any(word not in _LIGHT for word, _ in words)
+        heavy = any(word not in _LIGHT for word, _ in words) or "(s)" in text[: mark.end()].lower()
         if mark["mark"].strip(". ") or (heavy and mark.end() >= len(text)):
             far = mark["note"] is not None and _kind(mark["note"].lower().split()) == "virtual"
             return "virtual" if far else kind, mark.end()
@@ -128,7 +142,34 @@ def attendance_label(text: str) -> tuple[AttendanceKind, int] | None:
         if opening is not None and text[: opening[1]].isupper():
             return opening
     forms = ((kind, form.match(text)) for kind, form in _FORMS)
-    return next(((kind, match.end()) for kind, match in forms if match is not None), None)
+    return next(((kind, match.end()) for kind, match in forms if match is not None), None) or _open_label(text)
+
+
+def _open_label(text: str) -> tuple[AttendanceKind, int] | None:
+    """Read a label with words outside the vocabulary: "Members of the Parks Committee present:"."""
+    match = _OPEN_LABEL.match(text) if ":" in text[:MAX_LABEL_LENGTH] or len(text) < MAX_LABEL_LENGTH else None
+    if match is None:
+        return None
+    words = [word.lower() for word in _ALONE.findall(match["label"])]
+    if _GROUPS.isdisjoint(words) or not _NOT_IN_LABELS.isdisjoint(words) or words[0] in _NEVER_FIRST:
+        return None
+    if not match["colon"] and words[-1] not in ("present", "absent") and words[-2:] != ["in", "attendance"]:
+        return None
+    if _STATES.isdisjoint(words) or "public" in words:
+        return None
+    kind = "also_present" if _BY_RIGHT.search(match["label"]) else _kind([one for one in words if one in _VOCABULARY])
+    return (kind, match.end()) if kind is not None else None
+
+
+def is_label(text: str) -> bool:
+    """Whether a text is an attendance label and nothing else."""
+    label = attendance_label(text)
+    return label is not None and label[1] >= len(text.rstrip())
+
+
+def names_a_status(label: str) -> bool:
+    """Whether a label says that people were there or were not, and not only what they are."""
+    return _tells(label)
 
 
 def label_before_names(text: str) -> tuple[AttendanceKind, int] | None:

@@ -31,7 +31,24 @@ def _where(holds: Callable[[regex.Match[str]], bool], form: str) -> Callable[[re
     return lambda match: match.expand(form) if holds(match) else match.group()
 
 
+_INITIALS_AND_SURNAME = regex.compile(r"(?:\p{Lu}{2}[ ]|(?:\p{Lu}(?:\.[ ]?|[ ])){1,3}+)\p{Lu}[\p{L}'’\-]{2,}+")
 _SHORTENED: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], str]], ...] = (
+    (regex.compile(r"\b(Councillor|Cllr)\(s\)", regex.IGNORECASE), r"\1s"),
+    (  # "Councillors A Ash B Elm C Fir"
+        regex.compile(
+            rf"(?=\p{{Lu}}{{1,2}}[ .])(?<=(?:^|[,;:]|\s&|\b(?:and|Councillors|Cllrs\.?|M(?:r|rs|s|iss)\.?))[ ]*)"
+            rf"{_INITIALS_AND_SURNAME.pattern}(?:[ ]{_INITIALS_AND_SURNAME.pattern})+",
+            regex.MULTILINE,
+        ),
+        lambda names: ", ".join(_INITIALS_AND_SURNAME.findall(names.group())),
+    ),
+    (  # "Councillors A and B Ash"
+        regex.compile(
+            r"\b(?P<first>\p{Lu}\.?)\s(?:and|&)\s(?<=(?:^|,\s|(?:Councillors|Cllrs\.?):?\s)\S+\s\S+\s)"
+            r"(?=\p{Lu}\.?\s(?P<surname>\p{Lu}[\p{L}'’\-]+)(?:$|[,.;]|\sand\b))"
+        ),
+        r"\g<first> \g<surname>, ",
+    ),
     (  # "Cyng. / Cllrs. Ash a/and Elm (clerc / clerk)"
         regex.compile(
             r"\b(?:cyng\w*\.?(?:\s+sir)?|clerc|a|ac)\s*/\s*(?=(?:county\s+)?(?:councillors?|cllrs?|clerk|and)\b)",
@@ -87,17 +104,49 @@ _SHORTENED: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], s
 )
 """What lists print in short, and the form in which `people` reads it."""
 _FOUR_WORDS = regex.compile(r"(?P<first>\p{Lu}\p{Ll}+ \p{Lu}\p{L}+) (?P<second>\p{Lu}\p{Ll}+ \p{Lu}\p{L}+)")
+_DEPUTY = regex.compile(
+    r"\bDeputy (?P<name>\p{Lu}[\p{L}'’\-]+(?: \p{Lu}[\p{Ll}'’][\p{L}'’\-]+){1,2})(?=$|[,.;\n\t]| \(| and | \p{Lu}{2})"
+)
 LEAST_PAIRS = 3  # people of two words, from which on four words are two people
 
 
 def people_listed(text: str) -> list[PersonText]:
-    """The people of a list under its label; a tab parts a name from what stands beside it."""
+    """Read the people of a list under its label. A tab separates a name from the cell beside it."""
+    return list(_people_listed(text))
+
+
+@lru_cache(maxsize=1024)  # competing readings share most of their lines
+def _people_listed(text: str) -> list[PersonText]:
     for short, form in _SHORTENED:
         text = short.sub(form, text)
     people = parse_people("\n".join(map(post_apart, text.split("\n"))), listed=True)
+    if "Deputy " in text:
+        people = _with_deputies(text, people)
     if sum(len(person.name.split()) == 2 for person in people) >= LEAST_PAIRS:
-        return [one for person in people for one in _two_names(person)]
-    return people
+        people = [one for person in people for one in _two_names(person)]
+    return _with_shared_surnames(text, people)
+
+
+def _with_deputies(text: str, people: list[PersonText]) -> list[PersonText]:
+    """Read the list again if it has "Deputy Ann Ash", an office in the City of London and otherwise part of a post."""
+    names = {found["name"] for found in _DEPUTY.finditer(text) if name_shaped(found["name"])}
+    if not names:
+        return people
+    plain = _DEPUTY.sub(lambda found: found["name"] if found["name"] in names else found.group(), text)
+    again = parse_people(plain, listed=True)
+    return [replace(one, office="Deputy", raw=f"Deputy {one.raw}") if one.name in names else one for one in again]
+
+
+def _with_shared_surnames(text: str, people: list[PersonText]) -> list[PersonText]:
+    """Complete "Bo and Cy Elm" in a list that gives everybody else a first name and a surname."""
+    single = [at for at, person in enumerate(people) if " " not in person.name]
+    if len(single) != 1 or len(people) < LEAST_PAIRS or single[0] == len(people) - 1:
+        return people
+    first, second = people[single[0]], people[single[0] + 1]
+    given, _, shared = second.name.partition(" ")
+    if len(given) < 3 or second.honorific or not any(f"{first.name} {word} {given}" in text for word in ("and", "&")):
+        return people
+    return [replace(one, name=f"{one.name} {shared}") if one is first else one for one in people]
 
 
 def _two_names(person: PersonText) -> list[PersonText]:

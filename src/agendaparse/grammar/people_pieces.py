@@ -28,6 +28,7 @@ from agendaparse.grammar.person import (
     build_person,
     is_job_title,
     is_post_nominal,
+    name_shaped,
     parse_role,
     stands_for_many,
 )
@@ -270,7 +271,9 @@ def tell(person: PersonText, said: str, *, post: bool = False) -> tuple[PersonTe
     keyed = is_key(words, person.name.removeprefix(person.honorific or ""))  # "Moira Sim (MS)"
     if match := _SUBSTITUTION.match(words):
         return note_substitution(person, match["who"]), True
-    if words.startswith("for ") and STRONG.match(who := words.removeprefix("for ")):  # "Cllr Ash (for Cllr Elm)"
+    if words.startswith("for ") and (
+        STRONG.match(who := words.removeprefix("for ")) or name_shaped(who)
+    ):  # "Cllr Ash (for Cllr Elm)"
         return note_substitution(person, who), True
     if role := "vice_chair" if words == "VC" and not keyed else parse_role(words):  # no cross
         return replace(person, role=role), True

@@ -44,7 +44,7 @@ _POST_BEHIND = regex.compile(r"\s*,\s*\p{Lu}")
 _NEAR = 120  # letters within which what follows a separator is looked at
 _HOLDER = regex.compile(rf"\s*[,:]\s*(?:{OFFICE}|{HONORIFIC})\s+\p{{Lu}}")  # "Deputy Mayor, Councillor R Elm"
 _INITIALS_BEHIND = regex.compile(
-    r"(?<=\p{Ll}),\s*(?P<initials>\p{Lu}\.?(?:\s?\p{Lu}\.?){0,2})(?=\s*(?:[,;(\n]|$|\s(?:and|&)\s))"
+    r"(?<=\p{Ll}|\p{Lu}{3}),\s*(?P<initials>\p{Lu}\.?(?:\s?\p{Lu}\.?){0,2})(?=\s*(?:[,;(\n]|$|\s(?:and|&)\s))"
 )
 _GIVEN_BEFORE = regex.compile(r"(?<![\p{L}'’\-])(?P<given>\p{Lu}[\p{L}'’\-]*+\.?)\s+\p{Lu}[\p{L}'’\-]++$")
 _HONORIFIC = regex.compile(HONORIFIC)

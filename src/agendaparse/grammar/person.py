@@ -81,10 +81,16 @@ _CIVIC = r"(?!(?i:lord[ -](?:mayor|provost|lieutenant)))"  # no peer
 HONORIFIC = rf"{_PARISH}{_COUNTY}{_CIVIC}(?i:{regex.any_of(HONORIFICS)})(?:(?<!\.)\.(?=\s))?(?![\p{{L}}.'’\-])"
 _WORD = r"\p{Lu}[\p{L}\p{M}]*(?:['’\-‐][\p{L}\p{M}]+)*"
 _INITIAL = r"(?:Ll|Rh|Ch|Th|Dd|Ff|\p{Lu})\."
-_TOKEN = rf"(?:(?:{_INITIAL}){{1,4}}(?:\p{{Lu}}\b)?(?!\p{{L}})|{_WORD}(?:\.(?=\s+\p{{Lu}}))?)"
-_PARTICLE = r"(?:(?:de|van|der|den|von|da|di|du|la|le|ap|ab|ferch|bin|dos)\s+)"
+_PREFIXED = r"(?:van|von|de|di|da|du|le|la|[ae]l-|ul-|[dlo]['’])(?=\p{Lu})"  # "vanPoorten", "al-Amin", "d'Souza"
+_DOUBLE_F = r"ff\p{Ll}{3,}(?=\s*(?:$|[,;.(\n\t]|and\b|&))"  # "ffrench"; elsewhere it is a Welsh word
+_TOKEN = (
+    rf"(?:(?:{_INITIAL}){{1,4}}(?:\p{{Lu}}\b)?(?!\p{{L}})|(?:{_PREFIXED})?{_WORD}(?:\.(?=\s+\p{{Lu}}))?|{_DOUBLE_F})"
+)
+_SMALL = "de del della van der den ter von da di du dos das la le ap ab ferch bin bint binti ibn al el ul".split()
+PARTICLE = rf"(?:(?:{'|'.join(_SMALL)})\s+)"
+"""A lower-case part of a surname, with the space after it."""
 _NICKNAME = r"(?:\s+[\"“‘]\p{Lu}[\p{L}]+[\"”’])?"
-_NAME = rf"{_PARTICLE}{{0,2}}{_TOKEN}(?:\s+{_PARTICLE}{{0,2}}{_TOKEN}{_NICKNAME}){{0,9}}"
+_NAME = rf"{PARTICLE}{{0,2}}{_TOKEN}(?:\s+{PARTICLE}{{0,2}}{_TOKEN}{_NICKNAME}){{0,9}}"
 CORE = regex.compile(
     rf"(?:(?:[Yy]\s+)?(?P<office>{OFFICE})\s*[:\-–]?\s*)?(?P<name>(?P<honorific>(?:{HONORIFIC}\s+){{0,3}}){_NAME})"
 )
@@ -108,6 +114,7 @@ COUNCIL_LETTERS: regex.Pattern[str] = regex.compile(r"\p{Lu}{1,3}C")
 """The letters of a council, behind whoever is of it: "Ann Ash KCC"."""
 _STATUTE = regex.compile(r"\b(?:Section|s\.?)\s?151\b", regex.IGNORECASE)  # the officer it asks for
 _NAME_TOKEN = regex.compile(r"\S+")
+_NAME_START = regex.compile(rf"\p{{Lu}}|{_PREFIXED}|{_DOUBLE_F}")
 _JOB_PARTS = regex.compile(r"[/,]|(?<=\p{Ll})-(?=\p{Lu})")
 _APOSTROPHES = ("'", "’")
 _TITLES_ALONE = frozenset((*CIVIL_HONORIFICS, "dr", "sir", "dame", "rev"))
@@ -130,7 +137,6 @@ _ROLE_STEMS = (
 _OWNED = regex.compile(r"(\p{Lu}.*)['’]s")
 _INITIALS_CLOSED = regex.compile(r"(?:\p{Lu}\.)+")
 _COUNCILS = ("county", "district", "borough", "city")  # whose name stands before the word
-_SMALL = frozenset(("de", "van", "der", "den", "von", "da", "di", "du", "la", "le", "ap", "ab", "ferch", "bin", "dos"))
 
 
 @lru_cache(maxsize=1024)
@@ -183,7 +189,7 @@ def _people_in(text: str) -> tuple[PersonText, ...]:
 def name_shaped(text: str) -> bool:
     """Say whether words can be a person's full name: two to four with capitals, none of them of the everyday kind."""
     words = text.split()
-    if not 2 <= len(words) <= 4 or not all(word[0].isupper() or word in _SMALL for word in words):
+    if not 2 <= len(words) <= 4 or not all(word in _SMALL or _NAME_START.match(word) for word in words):
         return False
     bare = [word.strip(".,'’").lower() for word in words]
     if any((word in NEVER_NAMES or word in JOB_WORDS) and word not in SURNAMES_TOO for word in bare if len(word) > 1):

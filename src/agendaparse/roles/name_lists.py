@@ -13,7 +13,7 @@ from agendaparse.document import Block
 from agendaparse.document.printed import Piece, pieces_of, rows_of
 from agendaparse.document.seat import ASIDE
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import attendance_label, label_before_names
+from agendaparse.grammar.attendance_words import attendance_label, is_label, label_before_names
 from agendaparse.grammar.membership_words import COUNCILLOR, party_head, read_section
 from agendaparse.grammar.nothing import says_nobody
 from agendaparse.grammar.people import is_job_title, names_somebody, opens_with_person, parse_role
@@ -268,12 +268,6 @@ def _labelled(row: Sequence[Piece]) -> tuple[list[Piece], list[Piece]]:
     return rest[:at], rest[at:]
 
 
-def is_label(text: str) -> bool:
-    """Whether a text is nothing but a label of attendance."""
-    label = attendance_label(text)
-    return label is not None and label[1] >= len(text.rstrip())
-
-
 def _label_beside(text: str) -> int:
     """Where a label without a colon ends before a name: "Present Ann Ash"; 0 where there is none."""
     label = label_before_names(text)
@@ -370,16 +364,20 @@ def _people(entries: Sequence[_Entry], names: set[int], *, down: bool) -> Iterat
     """A passage for each person: down the columns where that gives the order of surnames, else row by row."""
     if len(names) > 1:
         columns = sorted(entries, key=lambda entry: entry.column)
-        in_order = _in_order(columns)
-        entries = columns if down or in_order > max(_in_order(entries), IN_ORDER * (len(columns) - 1)) else entries
+        texts = [[entry.name.text for entry in order] for order in (columns, entries)]
+        entries = columns if down or is_sorted_better(*texts) else entries
     for entry in entries:
         text = entry.name.text.strip(" -–").removesuffix(" )")
         yield _passage(f"{text.rstrip(',')}\t{entry.post.strip(' ,;')}" if entry.post else text, entry.name)
 
 
-def _in_order(entries: Sequence[_Entry]) -> int:
-    surnames = [fold(entry.name.text.partition("(")[0]).split()[-1:] for entry in entries]
-    return sum(a <= b for a, b in pairwise(surnames))
+def is_sorted_better(names: Sequence[str], other_order: Sequence[str]) -> bool:
+    """Whether names are mostly in alphabetical order of surname, and more so than in another order."""
+    return _sorted_pairs(names) > max(_sorted_pairs(other_order), IN_ORDER * (len(names) - 1))
+
+
+def _sorted_pairs(names: Sequence[str]) -> int:
+    return sum(a <= b for a, b in pairwise(surname(name.partition("(")[0]) for name in names))
 
 
 def _passage(text: str, piece: Piece) -> Block:

@@ -24,12 +24,20 @@ def moved(minutes):
     ("body", "people"),
     [
         (
+            "Parish Councillors: Cllrs Ann Ash & Tim Elm (Cllr Sue Fir attended via Zoom, but had no vote)\nCity & County Cllrs: City Cllr D Oak",
+            [("Ann Ash", "present"), ("Tim Elm", "present"), ("Sue Fir", "virtual"), ("D Oak", "also_present")],
+        ),
+        (
+            "Present: Councillors A Ash B Elm C Fir\n(Absent: Cllr D Oak)",
+            [("A Ash", "present"), ("B Elm", "present"), ("C Fir", "present"), ("D Oak", "absent")],
+        ),
+        (
             "PRESENT: Councillor D.E. Ash (Chair)\n**Councillors (In Person):**\nL.M. Elm, A. Fir\n**Councillors (Virtually):**\nP.M. Oak",
             [("D.E. Ash", "present"), ("L.M. Elm", "present"), ("A. Fir", "present"), ("P.M. Oak", "virtual")],
         ),
         (
             "Members:\n(*present)\n*Tim Elm (Chairman)\nKevin Fir\n*Ann Oak\nMembers in attendance:\nBob Yew, Group Leader",
-            [("Tim Elm", "present"), ("Ann Oak", "present"), ("Bob Yew", "also_present")],
+            [("Tim Elm", "present"), ("Kevin Fir", "absent"), ("Ann Oak", "present"), ("Bob Yew", "also_present")],
         ),
         (
             "Present:\nCouncillor C Ash (Chair)\nMembers of the Committee:\nCouncillors A Elm and B Fir",

@@ -163,8 +163,8 @@ def test_a_star_that_is_said_to_mean_attendance():
                          "**1. APOLOGIES**\nThese were received from Mr B Elm.\n**2. FINANCE**\nNothing.")  # fmt: skip
     assert attended(minutes) == [
         ("Mrs A Ash", "present", "chair"),
-        ("C Fir", "present", None),
         ("Mr B Elm", "apologies", None),
+        ("C Fir", "present", None),
     ]
 
 
@@ -178,7 +178,7 @@ def test_ticks_need_no_key():
     minutes = minutes_of(
         HEAD, "ATTENDANCES\n✓ Councillor Ash\nCouncillor Beech\n✓ Councillor Elm\n**1. FINANCE**\nNothing."
     )
-    assert [one[:2] for one in attended(minutes)] == [("Ash", "present"), ("Elm", "present")]
+    assert [one[:2] for one in attended(minutes)] == [("Ash", "present"), ("Beech", "absent"), ("Elm", "present")]
 
 
 def test_colons_in_a_column_of_their_own_end_labels():
@@ -406,7 +406,7 @@ def test_a_roll_that_marks_those_present():
     roll = "**PRESENT:**\n* Councillor Keith Fear\n* Graham Hinde\nThaya Iddon\n* Joyce Nickel\n"
     key = "* Denotes Member present\n(1) Denotes category of Reserve Members\n"
     minutes = minutes_of(HEAD, roll, key, "**1. FINANCE**\nNothing.\n**2. ROADS**\nNothing.")
-    assert [name for name, _, _ in attended(minutes)] == ["Keith Fear", "Graham Hinde", "Joyce Nickel"]
+    assert [status for _, status, _ in attended(minutes)] == ["present", "present", "absent", "present"]
 
 
 def test_the_public_behind_the_names():

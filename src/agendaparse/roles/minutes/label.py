@@ -22,7 +22,7 @@ def label_minutes(items: Sequence[Item]) -> Outline:
         Everything that `extract_minutes` needs to build the models.
     """
     outline = find_outline(items)
-    outline.attendance = label_attendance(outline)
+    outline.attendance = label_attendance(outline, items)
     names = outline.attendance.people
     for heading in outline.items:
         heading.declarations = label_declarations(heading.title, heading.body, names)

@@ -1,269 +1,215 @@
-"""Lists of people under the labels of attendance ("PRESENT:", "Apologies"), read into the roster.
+"""A state machine that reads the lists under attendance labels ("PRESENT:", "Apologies") into a roster.
 
-A list goes on while names follow; a label that is none of attendance ends it, for nobody is given a status that the
-page does not give. Sentences between the lists are read as such.
+A list continues while names follow. An unknown label ends it, because a wrong status is worse than a missing one.
+Sentences between the lists are passed to `sentences`.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 
-from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import AttendanceKind
-from agendaparse.grammar.people import parse_people
+from agendaparse.grammar.people import is_job_title, names_somebody, parse_people
 from agendaparse.grammar.people_listed import people_listed
-from agendaparse.roles.minutes.attendance.rolls import OFFICE_LABEL
-from agendaparse.roles.minutes.attendance.roster import Attendee, Roster, is_paid, status_of
-from agendaparse.roles.minutes.attendance.sentences import NONE, TELLS, take_sentences, take_stand_in
+from agendaparse.roles.minutes.attendance.name_list import NameList, add_list
+from agendaparse.roles.minutes.attendance.roster import Roster
+from agendaparse.roles.minutes.attendance.sentences import MENTIONS_ATTENDANCE, NOBODY, read_sentences
 from agendaparse.roles.minutes.attendance.statements import (
-    HEADING,
-    LEAST,
+    MIN_COUNCILLORS,
+    Statement,
+    heads_non_attendees,
     is_surname_alone,
     is_unknown_label,
-    names_beside,
     names_councillors,
-    tell_attendance,
 )
-from agendaparse.roles.minutes.passages import NAMES
+from agendaparse.roles.minutes.passages import VALUE
 
-OFFICED = 3  # one of so many at least bears an office where that tells the members
-HERE: regex.Pattern[str] = regex.compile(r"present|attend|sederunt|presennol|chair", regex.IGNORECASE)
-"""Words of a label that says who was there."""
-_CHAIR_LABEL = regex.compile(
-    r"(?:in\s+the\s+chair|yn\s+y\s+gadair|presid|(?P<vice>vice[\s-]*|is[\s-]*)?(?:chair|conven[eo]r|cadeirydd))",
+MAX_CONTINUATION = 80  # characters of a line that may continue a list of councillors without being a list itself
+_STATES_PRESENCE = regex.compile(r"present|attend|sederunt|presennol|chair", regex.IGNORECASE)
+_OFFICE_LABEL = regex.compile(
+    r"(?:(?:county|district|borough|city|unitary)\s+)?(?:councillors|cllrs\.?|councillor(?=\(s\)|\s*:)|cllr\.?(?=\s*:))"
+    r"|aldermen",
     regex.IGNORECASE,
 )
-_OF_ONE = regex.compile(r"\bclerk\b|\btake[rn]\b", regex.IGNORECASE)
+_CHAIR_LABEL = regex.compile(
+    r"in\s+the\s+chair|yn\s+y\s+gadair|presid|(?P<vice>(?:vice|is|deputy)[\s-]*)?(?:chair|conven[eo]r|cadeirydd)",
+    regex.IGNORECASE,
+)
+_ONE_OFFICER = regex.compile(r"\bclerk\b|\btake[rn]\b", regex.IGNORECASE)
 _OTHER_MEMBERS = regex.compile(r"other\s+(?:members|councillors)", regex.IGNORECASE)
 _MEMBERS = regex.compile(r"\bmembers\b", regex.IGNORECASE)
-_OPEN_END = regex.compile(r"(?:[,;&]|\band)\s*$")
-_OPEN_TEXT = regex.compile(r"(?:[,;&:]|\band)\s*$")
+_EXECUTIVE = regex.compile(r"cabinet|executive|portfolio", regex.IGNORECASE)
+_CO_OPTED = regex.compile(r"opt|independent|lay\b", regex.IGNORECASE)
 
 
-@dataclass(slots=True)
-class _List:
-    """The names under one label."""
+def read_lists(statements: Sequence[Statement], roster: Roster, kind: AttendanceKind | None = None) -> None:
+    """Add the people of an attendance block to a roster.
 
-    kind: AttendanceKind
-    role: str | None = None
-    office: str | None = None
-    members: bool = False
-    parted: bool = False  # by headings of its own
-    paused: bool = False  # by a sentence
-    parts: list[str] = field(default_factory=list)
-    passages: list[Block] = field(default_factory=list)
-
-    def add(self, text: str, passage: Block) -> None:
-        """Take in a passage with names."""
-        self.parts.append(text)
-        self.passages.append(passage)
-
-    @property
-    def open(self) -> bool:
-        """Whether the list breaks off in the middle: "... Rob Bryher,"."""
-        return bool(self.parts) and _OPEN_END.search(self.parts[-1]) is not None
-
-    @property
-    def text(self) -> str:
-        """The names in one text, a line for each passage."""
-        text = f"{self.office}:" if self.office else ""
-        for part in self.parts:
-            text += (" " if _OPEN_TEXT.search(text) else "\n" if text else "") + part
-        return text
+    Args:
+        statements: The lines of the block.
+        roster: Receives the people.
+        kind: The status of the names before the first label, if a heading gives it.
+    """
+    _ListReader(statements, roster, kind).read()
 
 
-class ListReader:
-    """Reads the lists of a stretch of passages, and the sentences between them."""
-
-    def __init__(self, roster: Roster) -> None:
-        """Begin without a list."""
+class _ListReader:
+    def __init__(self, statements: Sequence[Statement], roster: Roster, kind: AttendanceKind | None) -> None:
+        self._statements = statements
         self._roster = roster
-        self._list: _List | None = None
-        self._above: Block | None = None
-        self._present_follows = False
+        self._list = NameList(kind) if kind is not None else None
+        self._heading: AttendanceKind | None = kind  # of a label that has sub-labels and no names of its own
+        self._has_present_label = any(one.label is not None and one.label[0] == "present" for one in statements)
 
-    def read(self, passages: Sequence[Block], kind: AttendanceKind | None = None) -> None:
-        """Read a stretch.
-
-        Args:
-            passages: Those before the first item, or of an item.
-            kind: What the names before the first label are, where a heading tells it.
-        """
-        self._list = _List(kind) if kind is not None else None
-        statements = tell_attendance(passages)
-        self._present_follows = any(label is not None and label[0] == "present" for _, label in statements)
-        for passage, label in statements:
-            if label is not None and self._stands_aside(passage, label[1]):
-                above = self._list
-                self._pause()  # in printed order
-                self._list = None
-                self._begin(passage, *label)
+    def read(self) -> None:
+        for at, statement in enumerate(self._statements):
+            label = statement.label
+            if label is not None and self._interrupts_list(statement, label[1]):
+                self._flush()
+                interrupted, self._list = self._list, None
+                self._open(statement, *label)
                 self._close()
-                self._list = above
+                self._list = interrupted
             elif label is not None:
-                self._begin(passage, *label)
-            elif not self._ends_at(passage):
-                self._go_on(passage)
-            self._above = passage
+                self._open(statement, *label)
+            elif not self._ends_list(statement):
+                self._read_line(at)
         self._close()
 
-    def _stands_aside(self, passage: Block, begin: int) -> bool:
-        """Whether a label with its names stands beside a list or in it, which goes on below: "Clerk: Ann Ash"."""
-        if self._list is None or not passage.text[begin:].strip():
+    def _interrupts_list(self, statement: Statement, end: int) -> bool:
+        """Whether a label with its names is beside or inside a list that continues below: "Clerk: Ann Ash"."""
+        if self._list is None or not statement.text[end:].strip():
             return False
-        beside = passage.seat.aside and (self._list.parts or not OFFICE_LABEL.match(passage.text))
-        return bool(beside) or (self._list.kind == "present" and _OF_ONE.search(passage.text[:begin]) is not None)
+        if statement.block.seat.aside and (self._list.lines or not _OFFICE_LABEL.match(statement.text)):
+            return True
+        return self._list.kind == "present" and _ONE_OFFICER.search(statement.text[:end]) is not None
 
-    def _begin(self, passage: Block, kind: AttendanceKind, begin: int) -> None:
-        """Begin the list of a label."""
-        above, printed = self._list, passage.text[:begin]
+    def _open(self, statement: Statement, kind: AttendanceKind, end: int) -> None:
+        """Start the list of a label."""
+        label = statement.text[:end]
+        if self._list is not None and self._list.is_empty and self._list.kind != "attending":
+            self._heading = self._list.kind
         self._close()
-        headed = above is not None and above.kind != "attending" and not above.parts
-        if above is not None and headed and kind == "present" and not HERE.search(printed):
-            kind = above.kind  # "Apologies" / "Councillors: Ash and Elm"
-        elif self._presided() and _OTHER_MEMBERS.match(passage.text):
-            kind = "present"  # besides who presided
-        chair = _CHAIR_LABEL.match(printed)
+        kind = self._kind_in_context(kind, label)
+        chair = _CHAIR_LABEL.match(label)
         role = None if chair is None else "vice_chair" if chair["vice"] else "chair"
-        office = OFFICE_LABEL.match(printed)
-        self._list = _List(kind, role, office.group() if office else None, _MEMBERS.search(printed) is not None)
-        names = passage.text[begin:].strip()
-        if names:
-            self._list.add(names, passage)
+        office = _OFFICE_LABEL.match(label)
+        self._list = NameList(kind, label, role, office.group() if office else None, _MEMBERS.search(label) is not None)
+        if names := statement.text[end:].strip():
+            self._list.add(replace(statement, block=replace(statement.block, text=names)))
             if role is not None:
                 self._close()
 
-    def _ends_at(self, passage: Block) -> bool:
-        """Whether a label of another kind ends the list: whoever stands below it has another status, or none."""
-        if self._list is None or not is_unknown_label(passage.text):
+    def _kind_in_context(self, kind: AttendanceKind, label: str) -> AttendanceKind:
+        """The status that a label gives, in view of the labels and people above it."""
+        present = sum(one.status == "present" and one.role is None for one in self._roster.entries)
+        is_sub_label = kind == "present" and not _STATES_PRESENCE.search(label)
+        overrides = _CO_OPTED.search(label) and self._heading in ("officer", "also_present", "public")
+        if is_sub_label and self._heading is not None and not overrides:
+            return self._heading  # "Apologies" / "Councillors: Ash and Elm"
+        self._heading = None
+        if self._only_chairs_so_far() and _OTHER_MEMBERS.match(label):
+            return "present"
+        if kind == "also_present" and _OFFICE_LABEL.match(label) and not present and "other" not in label.lower():
+            return "present" if label.split()[0].lower() in ("county", "district", "borough", "city") else kind
+        if kind == "present" and present >= MIN_COUNCILLORS and _EXECUTIVE.search(label):
+            return "also_present"  # cabinet members at a committee
+        return kind
+
+    def _ends_list(self, statement: Statement) -> bool:
+        """Close the list at an unknown label, unless such labels divide the list from its start."""
+        if self._list is None or not is_unknown_label(statement.text):
             return False
-        if self._list.parts and not self._list.parted:
+        if heads_non_attendees(statement.text) or (self._list.lines and not self._list.has_subheadings):
             self._close()
             return True
-        self._list.parted = True  # "Present:" / "Hazelmoor: Mr Ash": the list itself is headed by places
+        self._list.has_subheadings = True  # "Present:" / "Hazelmoor: Mr Ash"
         return False
 
-    def _go_on(self, passage: Block) -> None:
-        """More of the list, a sentence, or neither."""
-        if NONE.match(passage.text):  # "None." under "Apologies"
+    def _read_line(self, at: int) -> None:
+        """Read a line without a label: more names, a sentence, or neither."""
+        line = self._statements[at]
+        if NOBODY.match(line.text) and not line.is_entry:  # "None." under "Apologies"
             self._close()
             return
-        listed = passage.is_a(NAMES)
-        if self._list is None:
-            if listed and self._is_unlabelled(passage):
-                self._list = _List("present")
-                self._list.add(passage.text, passage)
-                return
-        elif not listed and names_beside(passage):  # "Academies", beside those who sit for them
+        if self._list is None and line.is_names and self._starts_unlabelled_list(at):
+            self._list = NameList("present")
+            self._list.add(line)
             return
-        begins = self._list is not None and self._list.kind == "present" and not self._list.parts
-        substitutes = self._list is not None and self._list.kind == "substitutes"  # with whom they stand in for
-        if TELLS.search(passage.text) and not (
-            listed and (begins or substitutes)
-        ):  # "The Mayor, Cllr Ash, in the Chair"
-            self._pause()  # in printed order: who is listed above comes first
-            if take_sentences(passage, self._roster):
-                if self._list is not None:
-                    self._list.paused = True
-                return
-        if self._list is None or (self._list.kind == "public" and not listed):
+        if self._list is not None and not line.is_names and _has_names_beside(line):  # "Academies" | "Ann Ash"
             return
-        if self._list.paused and not self._list.parts and (passage.may_be(HEADING) or _is_bare(passage.text)):
-            # a heading that names somebody
-            self._close()
+        if self._read_sentences(line) or self._list is None or (self._list.kind == "public" and not line.is_names):
             return
-        parts = bool(self._list.parts)
-        if (
-            listed
-            or self._list.open
-            or (passage.seat.aside and (not parts or self._list.passages[-1] is self._above))
-            or (parts and self._list.office and len(passage.text) < 80 and not passage.may_be(HEADING))
-            or (not parts and is_surname_alone(passage.text))
-        ):
-            self._list.add(passage.text, passage)
-        elif parts and passage.may_be(HEADING) and not parse_people(passage.text):
+        if self._list.interrupted and not self._list.lines and (line.block.set_apart or _is_bare_name(line.text)):
+            self._close()  # a heading that names somebody
+        elif self._continues_list(self._list, at):
+            self._list.add(line)
+        elif self._list.lines and line.block.set_apart and not parse_people(line.text):
             self._close()
 
-    def _is_unlabelled(self, passage: Block) -> bool:
-        """Whether the Members stand under the title of the minutes, and no label tells that they were there."""
-        return (not self._roster.entries or self._presided()) and names_councillors(passage.text)
+    def _read_sentences(self, line: Statement) -> bool:
+        """Read a line as sentences on attendance, if it is one and not an entry of the open list."""
+        current = self._list
+        if not MENTIONS_ATTENDANCE.search(line.text):
+            return False
+        if current is not None and line.is_names:
+            is_first = current.kind == "present" and not current.lines  # "The Mayor, Cllr Ash, in the Chair"
+            is_described = line.is_entry and ("\t" in line.text or line.text.endswith(")") or line.status is not None)
+            if is_first or is_described or (current.kind == "substitutes" and not line.is_entry):
+                return False
+        self._flush()  # keeps the printed order
+        if not read_sentences(line.block, self._roster):
+            return False
+        if current is not None and not line.is_entry:
+            current.interrupted = True
+        return True
 
-    def _presided(self) -> bool:
-        """Whether nothing was told so far but who was in the chair."""
+    def _continues_list(self, current: NameList, at: int) -> bool:
+        line = self._statements[at]
+        if line.is_entry and " " not in line.text and current.lines and not current.is_unfinished:
+            above = current.lines[-1]  # one word is a surname only in a list of entries in the same style
+            return above.is_entry and (above.block.set_apart or not line.block.set_apart)
+        if line.is_names or current.is_unfinished:
+            return True
+        if not current.lines:
+            return line.block.seat.aside or is_surname_alone(line.text)
+        if line.block.seat.aside and current.lines[-1].block.sources == self._statements[at - 1].block.sources:
+            return True
+        if current.lines[-1].is_entry:
+            return is_job_title(line.text) and "\t" not in current.lines[-1].text and not line.block.set_apart
+        return bool(current.office) and len(line.text) < MAX_CONTINUATION and not line.block.set_apart
+
+    def _starts_unlabelled_list(self, at: int) -> bool:
+        """Whether councillors are listed below the title with no label, in one line or one to a line."""
+        if self._roster.entries and not self._only_chairs_so_far():
+            return False
+        lines = self._statements[at : at + MIN_COUNCILLORS]
+        one_to_a_line = all(one.is_entry for one in lines) and not self._has_present_label
+        return names_councillors(", ".join(one.text for one in lines) if one_to_a_line else lines[0].text)
+
+    def _only_chairs_so_far(self) -> bool:
         return bool(self._roster.entries) and all(entry.role is not None for entry in self._roster.entries)
 
-    def _anybody_present(self) -> bool:
-        return any(entry.status == "present" for entry in self._roster.entries)
-
-    def _pause(self) -> None:
-        """Read the names so far; the list may go on behind a sentence."""
-        if self._list is not None and self._list.parts:
-            one = self._list
-            self.take(one.text, one.kind, one.passages, role=one.role, members=one.members)
-            one.parts, one.passages = [], []
+    def _flush(self) -> None:
+        """Add the names collected so far to the roster, and leave the list open."""
+        if self._list is not None and self._list.lines:
+            add_list(self._list, self._roster, has_present_label=self._has_present_label)
+            self._list.lines = []
 
     def _close(self) -> None:
-        self._pause()
+        self._flush()
         self._list = None
 
-    def take(
-        self,
-        text: str,
-        kind: AttendanceKind,
-        passages: Sequence[Block],
-        *,
-        role: str | None = None,
-        members: bool = False,
-    ) -> None:
-        """Take in the people of one list.
 
-        Args:
-            text: Their names.
-            kind: What its label says.
-            passages: Where they stand.
-            role: The role of the first, where the label tells it.
-            members: Whether the label says that all are members.
-        """
-        people = people_listed(text)
-        if len(people) == 1 and kind == "officer" and people[0].position is None:
-            label = regex.match(r"(?:the\s+)?(?P<title>[\p{L} ]*clerk|clerc)\b", passages[0].text, regex.I)
-            if label:
-                people = [replace(people[0], position=" ".join(label["title"].split()))]
-        councillors = sum(person.office is not None for person in people)
-        if kind == "attending":
-            paid = sum(map(is_paid, people))
-            alone = not self._present_follows and paid < len(people)
-            if not self._anybody_present() and (councillors >= LEAST or alone):
-                kind = "present"  # no other list says who was
-            elif 2 * paid >= len(people) - councillors:
-                kind = "officer"
-        above = len(self._roster.entries)
-        by_office = OFFICED * councillors >= len(people) > 0  # where few bear one, they are the guests
-        members_end = False
-        for index, person in enumerate(people):
-            status = status_of(person, kind, by_office and not members)
-            if by_office and status == "officer" and all(one.office for one in people[:index]):
-                members_end = True
-            elif members_end and status == "present" and not (person.office or person.position or person.role):
-                status = "also_present"  # named behind the Members and their clerk
-            if status == "absent" and any(note.lower().startswith("apolog") for note in person.notes):
-                status = "apologies"
-            own = person.role if person.role in ("chair", "vice_chair") else None
-            if own and person.position and kind in ("officer", "also_present"):
-                own = None
-            sources = [s for p in passages if person.raw in p.text for s in p.sources]
-            sources = sources or [s for p in passages for s in p.sources]
-            if kind == "apologies":
-                take_stand_in(person, self._roster, sources)
-            own = own or (role if index == 0 else None)
-            starred = any(p.text.endswith("*") and person.raw in p.text for p in passages)
-            entry = Attendee(person, status, own, person.position, person.substituting_for, sources, starred=starred)
-            self._roster.add(entry, list_begins=above)
+def _has_names_beside(line: Statement) -> bool:
+    return any(parse_people(one.text) or names_somebody(one.text) for one in line.block.hung(VALUE))
 
 
-def _is_bare(text: str) -> bool:
-    """Whether a text is one name that nothing shows to be more of a list: no office, title or post."""
+def _is_bare_name(text: str) -> bool:
+    """Whether a text is at most one name, with no office, honorific or post to show that it belongs to a list."""
     people = people_listed(text)
+    if not people:
+        return " " not in text
     return len(people) == 1 and not (people[0].office or people[0].honorific or people[0].position or people[0].role)

@@ -1,6 +1,8 @@
-"""Sentences that tell attendance: "Apologies were received from ...", "Cllr Ash attended as substitute for ..."."""
+"""Sentences that record attendance: "Apologies were received from ...", "Cllr Ash attended as substitute for ..."."""
 
 from __future__ import annotations
+
+from collections.abc import Iterator
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
@@ -9,137 +11,188 @@ from agendaparse.grammar.decisions import sentence_end
 from agendaparse.grammar.known import find_known
 from agendaparse.grammar.people import PersonText, find_people, is_job_title, parse_people
 from agendaparse.grammar.people_listed import people_listed
-from agendaparse.roles.minutes.attendance.roster import Attendee, Roster, status_of
+from agendaparse.grammar.substitutions import MENTIONS_SUBSTITUTE, find_substitutions
+from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
+from agendaparse.roles.minutes.attendance.status import status_by_note, status_of
 
-TELLS = regex.compile(
-    r"apolog|ymddiheur|unable\s+to|virtual|remote|online|\bvia\b|video|telephone|\balso\b|attend|absent|substitut|place\s+of|deputi|behalf|"
-    r"replac|eilydd|chair|presid|gadair|observer|\b(?:was|were)\s+(?:not\s+)?present\b|\bjoined\s+the\s+meeting\b",
-    regex.IGNORECASE,
+MENTIONS_ATTENDANCE = regex.compile(
+    r"""(?ix) apolog | ymddiheur | unable\s+to | virtual | remote | online | \bvia\b | video | telephone | \balso\b
+    | attend | absent | substitut | \bplace\b | deputi | behalf | replac | eilydd | chair | presid | gadair | observer
+    | \breserve | \balternate | \b(?:was|were)\s+(?:not\s+)?present\b | \bjoined\s+the\s+meeting\b
+    | \sfor\s+(?:cllr|councillor)"""
 )
-NONE = regex.compile(r"\b(?:none|no\s+apologies|there\s+were\s+no|nil|dim)\b", regex.IGNORECASE)
+NOBODY = regex.compile(r"\b(?:none|no\s+apologies|there\s+were\s+no|nil|dim)\b", regex.IGNORECASE)
 _REMOTE = regex.compile(
-    r"\b(?:virtual(?:ly)?|remote(?:ly)?|online|(?:via|by|over|on)\s+(?:zoom|(?:ms\s+|microsoft\s+)?teams|video\s*(?:link|conference)?|telephone))\b",
-    regex.IGNORECASE,
+    r"""(?ix) \b (?: virtual(?:ly)? | remote(?:ly)? | online
+      | (?:via|by|over|on) \s+ (?:zoom|(?:ms\s+|microsoft\s+)?teams|video\s*(?:link|conference)?|telephone) ) \b"""
 )
-_ATTENDS = regex.compile(
-    r"\b(?:was|were|had)?\s*\b(?:attend\w*|present|join\w*|follow\w*|participat\w*)\b", regex.IGNORECASE
+_ATTENDED = regex.compile(
+    r"\b(?:was|were|had)?\s*\b(?:attend\w*|present|join\w*|follow(?!ing)\w*|participat\w*)\b", regex.IGNORECASE
 )
 _ABSENT = regex.compile(
-    r"\b(?:was|were)\s+(?:absent\b|not\s+(?:present|in\s+attendance)(?=\s*(?:[.,;]|$|at\s+the\s+meeting)))|"
-    r"\bdid\s+not\s+attend\b|\bno\s+apolog\w+\s+(?:was|were|had\s+been)\s+received\s+from\b",
-    regex.IGNORECASE,
+    r"""(?ix) \b (?:was|were) \s+ (?: absent\b
+                                 | not \s+ (?:present|in\s+attendance) (?=\s*(?:[.,;]|$|at\s+the\s+meeting)) )
+    | \b did \s+ not \s+ attend \b
+    | \b no \s+ apolog\w+ \s+ (?:was|were|had\s+been) \s+ received \s+ from \b"""
 )
 _APOLOGY = regex.compile(r"\bapolog(?:y|ies)\b|\bymddiheuriadau\b|\bunable\s+to\s+attend\b", regex.IGNORECASE)
-_NOT_ABSENCE = regex.compile(  # of who was there, of nobody, or of another meeting
-    r"apolog\w+\s+for\s+(?:late|arriv|leav|the\s+(?:error|delay|mistake))|apologi[sz]ed|\b(?:leav\w+|left)\s+(?:the\s+meeting\s+)?early\b|"
-    r"\b(?:latter|first|second|last)\s+(?:half|part)\b|\blate\s+arriv\w+|\barriv\w+\s+late\b|\b(?:be|running|for)\s+late(?:ness)?\b|"
-    r"\b(?:attend|for)\s+the\s+next\b",
-    regex.IGNORECASE,
+_NOT_ABSENCE = regex.compile(
+    r"""(?ix) apolog\w+ \s+ for \s+ (?:late|arriv|(?:(?:hav|need)ing\s+to\s+)?leav|(?:an\s+)?early|the\s+(?:error|delay|mistake))
+    | apologi[sz]ed
+    | \b (?:leav\w+|left) \s+ (?:the\s+meeting\s+)? early \b
+    | \b (?:latter|first|second|last) \s+ (?:half|part) \b             # "for the first part of the meeting"
+    | \b late \s+ arriv\w+ | \b arriv\w+ \s+ late \b | \b (?:be|running|for|of) \s+ late(?:ness)? \b
+    | \b (?:attend|for) \s+ the \s+ next \b                            # another meeting
+    """
+)
+_CLAUSE_BREAK = regex.compile(
+    r"""(?ix) ; (?! \s* (?:and\s+)? (?-i:\p{Lu}) )
+    | [,;]? \s+ (?:and|with|but|whilst|while) \s+ (?= (?:an\s+)?apolog | (?:\p{L}+\s+)? for \s+ (?:late|leaving|arriving|absence) )
+    | ,\s+ (?=apolog)"""
 )
 _FROM = regex.compile(
-    r"(?:apolog(?:y|ies)|ymddiheuriadau)\b[^.:]{0,80}?(?:\bfrom\b|\bby\b|\bon\s+behalf\s+of\b|\bfor\b(?!\s+(?:absence|non))|:|\bgan\b|\boddi\s+wrth\b)\s*",
-    regex.IGNORECASE,
+    r"""(?ix) (?: (?:apolog(?:y|ies)|ymddiheuriadau) \b [^.:]{0,80}? | ^ for \s+ absence \b [^.:]{0,30}? )
+    (?: \bfrom\b (?!\s+the\s+meeting) | \bby\b | \bon\s+behalf\s+of\b | \bin\s+respect\s+of\b
+      | \bfor\b (?!\s+(?:absence|non|inability|the\s+meeting|this\s+meeting)) | : | \bgan\b | \boddi\s+wrth\b
+    ) \s* (?:the\s+absence\s+of\s+)?"""
 )
-_LATE_TOO = regex.compile(
-    r",?\s+and\s+(?:\p{L}+\s+)?for\s+(?:late|leaving|arriving)"
-)  # "..., and for lateness from Cllr Ash"
 _REASON = regex.compile(
-    r"\s*,?\s+(?:who\s+(?:was|were|is|are|had|has)|due\s+to|because|owing\s+to|as\s+(?:he|she|they)\s)\b[^,;]*$",
+    r"\s*,?\s+(?:who\s+(?:was|were|is|are|had|has)|due\s+to|because|owing\s+to|as\s+(?:he|she|they)\s)\b"
+    r"[^,;()]*?(?=$|[,;]|\s+and\s+(?:from\s+)?(?:Councillors?|Cllrs?)\b)",
     regex.IGNORECASE,
 )
+_BRACKETS = regex.compile(r"\([^()]*\)")
 _VERB = regex.compile(r"\b(?:had|has|have|sent|gave|tendered|submitted|was|were)\b")
-_ALSO = regex.compile(
-    r"\b(?:was|were|is|are)?\s*also\s+(?:present|in\s+attendance|attended|attending)\b"
-    r"|(?P<bare>,?\s+(?:(?:was|were)\s+(?:in\s+attendance|present)|(?:(?-i:\p{Ll}+)\s+)?joined\s+the\s+meeting|attended(?=\s*(?:[.(]|$|until|from|for|the)))\b)",
+_ALSO_PRESENT = regex.compile(
+    r"""(?ix) \b (?:was|were|is|are)? \s* also \s+ (?:present|in\s+attendance|attended|attending) \b
+    | (?P<plain> ,? \s+ (?: (?:was|were) \s+ (?:in\s+attendance|present)
+                          | (?:(?-i:\p{Ll}+)\s+)? joined \s+ the \s+ meeting
+                          | attended (?=\s*(?:[.(]|$|until|from|for|the)) ) \b )"""
+)
+_SUBSTITUTE_NOTE = regex.compile(
+    r"(?:with\s+)?(?P<who>.+?)\s+(?:substitut(?:ing|ed)|(?:attend\w+\s+)?as\s+substitute)"
+    r"|(?:sub(?:stitute)?|(?:substituted|replaced|represented)\s+by)\b\s*[:–-]?\s*(?P<who>.+)",
     regex.IGNORECASE,
 )
-_SUBSTITUTES = regex.compile(
-    r"\bsubstitut\w*|\bin\s+(?:the\s+)?place\s+of\b|\bdeputi[sz]ing\b|\bon\s+behalf\s+of\b|\breplac(?:ed|ing)\b|\beilydd\w*",
-    regex.IGNORECASE,
-)
-_STAND_IN = regex.compile(r"(?:substitut(?:e|ed\s+by)|replaced\s+by)\s*[:–-]?\s*(?P<who>.+)", regex.IGNORECASE)
-_FOR = regex.compile(r"\b(?:for|of|replac(?:ed|ing)|dros)\s+$", regex.IGNORECASE)
 _CHAIRED = regex.compile(
-    r"\b(?P<by>(?:chaired|presided\s+over)\s+by\s+|cymerwyd\s+y\s+gadair\s+gan\s+(?:y\s+)?)|\bin\s+the\s+chair\b|\bpresid(?:ed|ing)\b|\btook\s+the\s+chair\b|"
-    r"\bchaired\s+the\s+meeting\b|yn\s+y\s+gadair",
-    regex.IGNORECASE,
+    r"""(?ix) \b (?P<by> (?:chaired|presided\s+over) \s+ by \s+ | cymerwyd \s+ y \s+ gadair \s+ gan \s+ (?:y\s+)? )
+    | \b in\s+the\s+chair \b | \b presid(?:ed|ing) \b | \b took\s+the\s+chair \b | \b chaired\s+the\s+meeting \b
+    | yn\s+y\s+gadair"""
 )
+_FOR_PART_OF_MEETING = regex.compile(r"\s+(?:for|until)\b(?!\s+(?:the|this)\s+meeting)")
+_BEFORE_VERB = regex.compile(r"\s*(?:,[^,.;]{3,40},)?\s*(?:then\s+)?")  # "Cllr Ash, Vice Chair, chaired the meeting"
 
-_FOR_A_PART = regex.compile(r"\s+(?:for|until)\b(?!\s+(?:the|this)\s+meeting)")
-_WHO_CHAIRED = regex.compile(r"\s*(?:,[^,.;]{3,40},)?\s*(?:then\s+)?")  # ", Vice Chair, chaired the meeting"
 
+def read_sentences(passage: Block, roster: Roster, *, substitutes_expected: bool = False) -> bool:
+    """Add what the sentences of a passage say about attendance to a roster.
 
-def take_sentences(passage: Block, roster: Roster) -> bool:
-    """Sentences that tell attendance; says whether the passage was one."""
-    text, start, told = passage.text, 0, False
-    absent: list[PersonText] = []
+    Args:
+        passage: A paragraph.
+        roster: Receives the people.
+        substitutes_expected: Whether the passage is under a heading on substitutes.
+
+    Returns:
+        Whether any sentence named somebody.
+    """
+    text, start, found = passage.text, 0, False
+    absent: list[PersonText] = []  # who sent apologies in this passage
+    sources = list(passage.sources)
     while start < len(text):
         end = sentence_end(text, start)
-        told = _take_sentence(text[start:end].strip(), list(passage.sources), absent, roster) or told
+        sentence = text[start:end].strip()
+        if _read_substitutions(sentence, sources, absent, roster, expected=substitutes_expected):
+            found = True
+        else:
+            found = _read_attendance(sentence, sources, absent, roster) or found
         start = end + 1
-    return told
+    return found
 
 
-def take_stand_in(absent: PersonText, roster: Roster, sources: list[Block]) -> None:
-    """Take who stands in brackets behind an absent Member: "Councillor Ash (substitute: Councillor Elm)"."""
+def read_substitute_note(absent: PersonText, roster: Roster, sources: list[Block]) -> None:
+    """Record a substitute named in brackets after an absent member: "Councillor Ash (substitute: Councillor Elm)"."""
     for note in absent.notes:
-        match = _STAND_IN.fullmatch(note)
-        people = parse_people(match["who"]) if match is not None else []
+        match = _SUBSTITUTE_NOTE.fullmatch(note)
+        people = people_listed(match["who"]) if match is not None else []
         if len(people) == 1:
-            roster.substitute(people[0], absent, sources)
+            roster.add_substitute(people[0], absent, sources)
 
 
-def _take_sentence(sentence: str, sources: list[Block], absent: list[PersonText], roster: Roster) -> bool:
-    if _SUBSTITUTES.search(sentence) and _take_substitution(sentence, sources, absent, roster):
-        return True
-    told = _told(sentence, roster)
-    if told is None:
-        return _take_chair(sentence, sources, roster)
-    kind, people = told
+def _read_substitutions(
+    sentence: str, sources: list[Block], absent: list[PersonText], roster: Roster, *, expected: bool
+) -> bool:
+    """Read a sentence that names substitutes. Those without a named member replace the absent members in order."""
+    if not expected and not MENTIONS_SUBSTITUTE.search(sentence):
+        return False
+    found = find_substitutions(sentence, expected=expected)
+    if not found.pairs:
+        return False
+    _add_people(found.apologies, "apologies", sources, absent, roster)
+    unpaired = [person for person, replaced in found.pairs if replaced is None]
+    in_order = iter(absent if len(absent) == len(unpaired) else ())
+    for person, replaced in found.pairs:
+        roster.add_substitute(person, replaced or next(in_order, None), sources)
+    return True
+
+
+def _read_attendance(sentence: str, sources: list[Block], absent: list[PersonText], roster: Roster) -> bool:
+    found = _find_attendance(sentence, roster)
+    if found is None:
+        return _read_chair(sentence, sources, roster)
+    _add_people(found[1], found[0], sources, absent, roster)
+    return bool(found[1])
+
+
+def _add_people(
+    people: list[PersonText], kind: AttendanceKind, sources: list[Block], absent: list[PersonText], roster: Roster
+) -> None:
     for person in people:
-        status = status_of(person, "also_present" if kind == "present" and not person.office else kind, True)
+        own_kind = "also_present" if kind == "present" and not person.office else kind
+        status = status_by_note(person, status_of(person, own_kind, among_councillors=True))
+        if status is None:
+            continue
         role = person.role if person.role in ("chair", "vice_chair") and status in ("present", "apologies") else None
         roster.add(Attendee(person, status, role, person.position, person.substituting_for, sources))
         if kind == "apologies":
             absent.append(person)
-            take_stand_in(person, roster, sources)
-    return bool(people)
+            read_substitute_note(person, roster, sources)
 
 
-def _told(sentence: str, roster: Roster) -> tuple[AttendanceKind, list[PersonText]] | None:
-    """What a sentence tells, and of whom: they stand before its verb, but for those from whom apologies came."""
-    attends = _ATTENDS.search(sentence) if _REMOTE.search(sentence) else None
-    verb = attends or _ABSENT.search(sentence)
-    kind: AttendanceKind = "virtual" if attends else "absent"
-    if verb is None and _APOLOGY.search(sentence):
-        return "apologies", _absent(sentence)
+def _find_attendance(sentence: str, roster: Roster) -> tuple[AttendanceKind, list[PersonText]] | None:
+    """The status that a sentence gives, and to whom. Except for apologies, the people are before the verb."""
+    apologises = _APOLOGY.search(sentence)
+    remotely = _ATTENDED.search(sentence) if _REMOTE.search(_BRACKETS.sub("", sentence)) else None
+    verb = remotely or _ABSENT.search(sentence)
+    kind: AttendanceKind = "virtual" if remotely else "absent"
+    if verb is None and apologises:
+        return "apologies", list(_apologies_from(sentence))
     if verb is None:
-        verb = _ALSO.search(sentence)
-        besides = verb is None or verb["bare"] is None or any(one.status == "present" for one in roster.entries)
-        kind = "also_present" if besides else "present"
+        verb = _ALSO_PRESENT.search(sentence)
+        members_known = any(one.status == "present" for one in roster.entries)
+        kind = "also_present" if verb is None or verb["plain"] is None or members_known else "present"
     return (kind, people_listed(sentence[: verb.start()]) or find_people(sentence)) if verb is not None else None
 
 
-def _absent(sentence: str) -> list[PersonText]:
-    """Who sent apologies for the whole of the meeting."""
-    sentence = _LATE_TOO.split(sentence)[0]
-    sentence = ";".join(clause for clause in sentence.split(";") if not _NOT_ABSENCE.search(clause))
-    begin = _FROM.search(sentence)
-    if begin is not None:
-        told = sentence[begin.end() :].lstrip(" /")
-        if (again := _FROM.match(told)) is not None:  # "Ymddiheuriadau gan / Apologies from Cllr Ash"
-            told = told[again.end() :]
-        return people_listed(_REASON.sub("", told))
-    if NONE.search(sentence):
-        return []
-    subject = _VERB.split(sentence)[0]
-    return parse_people(subject, listed=len(subject) < len(sentence)) or [
-        one for one in find_people(sentence) if not is_job_title(one.name)
-    ]
+def _apologies_from(sentence: str) -> Iterator[PersonText]:
+    """The people who sent apologies for the whole meeting."""
+    for clause in _CLAUSE_BREAK.split(sentence):
+        if _NOT_ABSENCE.search(_BRACKETS.sub("", clause)):
+            continue
+        start = _FROM.search(clause.strip())
+        if start is not None:
+            names = clause.strip()[start.end() :].lstrip(" /:-")
+            if (again := _FROM.match(names)) is not None:  # "Ymddiheuriadau gan / Apologies from Cllr Ash"
+                names = names[again.end() :]
+            if people := people_listed(_REASON.sub("", names)):
+                yield from people
+                continue
+        if not NOBODY.search(clause):
+            subject = _VERB.split(clause)[0]
+            named = (one for one in find_people(clause) if not is_job_title(one.name))
+            yield from parse_people(subject, listed=len(subject) < len(clause)) or named
 
 
-def _take_chair(sentence: str, sources: list[Block], roster: Roster) -> bool:
-    """Take "The meeting was chaired by Ann Ash", "Ann Ash in the Chair"."""
+def _read_chair(sentence: str, sources: list[Block], roster: Roster) -> bool:
+    """Read "The meeting was chaired by Ann Ash" or "Ann Ash in the Chair"."""
     chaired = _CHAIRED.search(sentence)
     if chaired is None or attendance_label(sentence) is not None:
         return False
@@ -147,22 +200,10 @@ def _take_chair(sentence: str, sources: list[Block], roster: Roster) -> bool:
     people = find_known(who, roster.people, find_people(who))
     if chaired["by"]:
         people = [one for one in people if one.start == 0] or parse_people(who, listed=True)[:1]
-    elif len(people) > 1 or len(parse_people(sentence)) > 1:  # a list, or who chaired stands right before the verb
-        near = [one for one in people if _WHO_CHAIRED.fullmatch(sentence, one.end, chaired.start())]
-        people = near if sentence[chaired.start() :][:2] != "in" else []
-    for_a_part = _FOR_A_PART.match(sentence, chaired.end()) is not None
+    elif len(people) > 1 or len(parse_people(sentence)) > 1:  # the chair is the one directly before the verb
+        subjects = [one for one in people if _BEFORE_VERB.fullmatch(sentence, one.end, chaired.start())]
+        people = subjects if sentence[chaired.start() :][:2] != "in" else []
+    role = None if _FOR_PART_OF_MEETING.match(sentence, chaired.end()) else "chair"
     for person in people[:1]:
-        roster.add(Attendee(person, "present", None if for_a_part else "chair", None, None, sources))
+        roster.add(Attendee(person, "present", role, sources=sources))
     return bool(people)
-
-
-def _take_substitution(sentence: str, sources: list[Block], absent: list[PersonText], roster: Roster) -> bool:
-    """Take "Cllr Ash would be substituting for Cllr Elm", or "Cllr Ash attended as substitute" after an apology."""
-    people = find_people(sentence)
-    if len(people) == 2 and _FOR.search(sentence[: people[1].start]):
-        roster.substitute(people[0], people[1], sources)
-        return True
-    if len(people) == 1 and len(absent) == 1 and not _FOR.search(sentence[: people[0].start]):
-        roster.substitute(people[0], absent[0], sources)
-        return True
-    return False

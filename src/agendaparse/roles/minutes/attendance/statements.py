@@ -1,139 +1,186 @@
-"""What each statement of an attendance block is: a label, a list of names, a heading or a sentence."""
+"""What each line of an attendance block is: a label, names, a heading or a sentence."""
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import dropwhile, zip_longest
 
 from agendaparse.document import Block, Role
 from agendaparse.document.seat import ASIDE
 from agendaparse.document.texts import note_role
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import AttendanceKind, attendance_label, label_before_names
+from agendaparse.grammar.attendance_words import AttendanceKind, attendance_label, label_before_names, split_at_labels
 from agendaparse.grammar.decisions import sentence_end
-from agendaparse.grammar.people import names_somebody, parse_people
+from agendaparse.grammar.people import parse_people
 from agendaparse.grammar.people_listed import INITIALLED, people_listed
 from agendaparse.grammar.people_titles import names_organisation, post_apart
 from agendaparse.grammar.people_words import PARTIES
 from agendaparse.grammar.person import is_job_title, parse_role
-from agendaparse.roles.minutes.attendance.rolls import roll_of
-from agendaparse.roles.minutes.passages import LABEL, NAMES, VALUE
+from agendaparse.roles.minutes.passages import NAMES
 
-HEADING = "heading"
-LEAST = 3  # councillors of a list that no label announces
+MIN_COUNCILLORS = 3  # in a list that has no label
+MIN_NAME_SHARE = 0.6  # of the characters of a line that is a list of names
+MAX_SURNAME_LINE = 60  # characters
 _BRACKETS = regex.compile(r"\([^()]*\)")
-_AND_PUBLIC = regex.compile(  # "Alan Ash, Lynn Elm plus three members of the public"
-    r"(?<=[^\s,]),?\s+(?:(?:plus|and|with|&)\s+(?:\d{1,3}|\p{Ll}+(?:-\p{Ll}+)?)|(?:\d{1,3}|one|two|three|four|five|six|seven|eight|nine|ten))\s+(?:other\s+)?members?\s+of\s+(?:the\s+)?public\b(?:\s*\((?P<who>[^()]*)\))?",
-    regex.IGNORECASE,
+_PUBLIC_COUNT = regex.compile(
+    r"""(?ix) (?<=[^\s,]) ,? \s+
+    (?: (?:plus|and|with|&) \s+ (?:\d{1,3}|\p{Ll}+(?:-\p{Ll}+)?)         # "Ann Ash plus several members of the public"
+      | \d{1,3}|one|two|three|four|five|six|seven|eight|nine|ten         # "Ann Ash, 3 members of the public"
+    ) \s+ (?:other\s+)? members? \s+ of \s+ (?:the\s+)? public \b (?:\s*\((?P<who>[^()]*)\))?"""
 )
-_REACHED = regex.compile(
+_CONTACT_DETAILS = regex.compile(
     r"\s*(?:\b(?:e\W?mail|tel(?:ephone)?|phone|mobile)\b\s*[:.]|[(<]?(?<![\w.+\-])[\w.+\-]++@).*$", regex.IGNORECASE
 )
-_TOLD_BEHIND = regex.compile(  # "PRESENT: Cllrs Ash and Elm. There were apologies from Cllr Fir."
+_SENTENCE_AFTER_LIST = regex.compile(  # "PRESENT: Cllrs Ash and Elm. There were apologies from Cllr Fir."
     r"\bapologies\b.{0,40}\bfrom\b|\b(?:was|were)\s+(?:also\s+)?(?:absent|present|in\s+attendance)\b|"
     r"\bsent\s+(?:\w+\s+)?apologies\b|\balso\s+(?:present|in\s+attendance)\b|\bjoined\s+the\s+meeting\b",
     regex.IGNORECASE,
 )
-_FIRST_WORD = regex.compile(r"\p{L}+\.?")
-_BEFORE_COLON = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\s|$)")
-_OF_MEMBERS = regex.compile(
-    r"member|councillor|cllr|representative|governor|\bward\b|group|party|mayor|clerk", regex.IGNORECASE
+_SENTENCE_IN_BRACKETS = regex.compile(
+    r"""(?x) \s* \( (?P<sentence>
+        (?:Cllrs?|Councillors?|Mr|Mrs|Ms|Miss|Dr)\b [^()]{3,80}? \s (?:attended|joined) \b [^()]*  # "(Cllr Fir attended by Zoom)"
+      | (?i:absent|apologies) \s* : [^()]+                                                        # "(Absent: Cllr Fir)"
+    ) \)"""
 )
-_SAYS = regex.compile(  # words of a sentence, and of no list
-    r"\b(?:apologi[sz]ed|asked|advised|agreed|confirmed|declared|explained|gave|had|has|is|are|may|noted|opened|proposed|reported|said|started|"
-    r"thanked|was|were|welcomed|will|would)\b|\b(?:Proposed|Seconded|Moved|Resolved|RESOLVED|Agreed|AGREED)\b"
-    r"|^\p{L}{4,}(?:odd|wyd)\s+(?:yr?|gan|i|[bf]od)\b"  # a Welsh sentence opens with its verb: "Croesawodd y Cyng. Ash"
+_FIRST_WORD = regex.compile(r"\p{L}+\.?")
+_BEFORE_COLON = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\s|$|-)")
+_MEMBER_WORDS = regex.compile(
+    r"member|councillor|cllr|alderm|representative|governor|\bward\b|group|party|mayor|clerk", regex.IGNORECASE
+)
+_NOT_ATTENDING = regex.compile(r"\b(?:contact|cop(?:y|ies)|circulat\w+|distribut\w+|late(?:ness)?)\b", regex.IGNORECASE)
+_VERB = regex.compile(
+    r"""(?x) \b (?: apologi[sz]ed|asked|advised|agreed|confirmed|declared|explained|gave|had|has|is|are|may|noted|opened
+                 | proposed|reported|said|started|thanked|was|were|welcomed|will|would
+                 | Proposed|Seconded|Moved|Resolved|RESOLVED|Agreed|AGREED ) \b
+    | ^ \p{L}{4,} (?:odd|wyd) \s+ (?:yr?|gan|i|[bf]od) \b      # Welsh starts with the verb: "Croesawodd y Cyng. Ash"
+    """
 )
 _COUNCILLORS = regex.compile(r"(?:cllrs?|councill?ors?|cynghorwyr)\b", regex.IGNORECASE)
 
-Labelled = tuple[AttendanceKind, int]
-"""What a label says of those under it, and where it ends."""
+Label = tuple[AttendanceKind, int]
+"""What a label announces, and the index at which it ends."""
 
 
-def tell_attendance(passages: Sequence[Block]) -> list[tuple[Block, Labelled | None]]:
-    """The statements of a stretch of minutes as they are read, each with its role and the label it opens with."""
-    statements = list(_statements(roll_of(passages)))
-    told: list[tuple[Block, Labelled | None]] = []
-    for one, below in zip_longest(statements, statements[1:]):
-        label = attendance_label(one.text) or _label_without_colon(one)
-        if label is None and one.set_apart and below is not None and not below.set_apart:
-            label = attendance_label(f"{one.text}:")  # "Clerk", over "Ann Ash"
-        second = HEADING if one.set_apart else None
-        name = LABEL if label is not None else NAMES if is_list(one.text) else second or "paragraph"
-        told.append((replace(one, role=Role(name, second=second)), label))
-    under = dropwhile(lambda one: not one.is_a(LABEL), (one for one, _ in told))
-    note_role((one for one in under if one.is_a(NAMES)), Role(NAMES, "names under a label of attendance"))
-    return told
+@dataclass(frozen=True, slots=True)
+class Statement:
+    """One line of an attendance block.
+
+    Attributes:
+        block: Its text, style and sources.
+        label: The label that it starts with, if any.
+        is_names: Whether it consists of names.
+        is_entry: Whether the layout shows it to be one person, so that it is read apart from its neighbours.
+        status: The status that a mark beside the name gives, if any.
+    """
+
+    block: Block
+    label: Label | None = None
+    is_names: bool = False
+    is_entry: bool = False
+    status: AttendanceKind | None = None
+
+    @property
+    def text(self) -> str:
+        """Its words. A tab separates a name from the cell beside it."""
+        return self.block.text
+
+
+def classify_lines(lines: Iterable[Statement]) -> list[Statement]:
+    """Split lines at labels and sentences, and find which start with a label and which are names."""
+    parts = [replace(line, block=block) for line in lines for block in _split_line(line.block)]
+    found: list[Statement] = []
+    for line, below in zip_longest(parts, parts[1:]):
+        label = attendance_label(line.text) or _label_without_colon(line.text)
+        if label is None and line.block.set_apart and below is not None and not below.block.set_apart:
+            label = attendance_label(f"{line.text}:")  # "Clerk" above "Ann Ash"
+        is_entry = line.is_entry and label is None and not is_unknown_label(line.text)
+        is_names = label is None and (is_entry or is_list(line.text))
+        found.append(replace(line, label=label, is_names=is_names, is_entry=is_entry))
+    return found
+
+
+def note_roles(statements: Sequence[Statement]) -> None:
+    """Record on the page's blocks which of them are names under a label, for `agendaparse inspect`."""
+    labelled = dropwhile(lambda one: one.label is None, statements)
+    note_role((one.block for one in labelled if one.is_names), Role(NAMES, "names under a label of attendance"))
 
 
 def names_councillors(text: str) -> bool:
-    """Whether a text opens with the office of Members, and names enough of them to need no label."""
-    return _COUNCILLORS.match(text) is not None and sum(one.office is not None for one in people_listed(text)) >= LEAST
+    """Whether a text starts with "Councillors" and names enough of them to need no label."""
+    if _COUNCILLORS.match(text) is None:
+        return False
+    return sum(one.office is not None for one in people_listed(text)) >= MIN_COUNCILLORS
 
 
 def is_surname_alone(text: str) -> bool:
-    """Whether a few words that are no sentence name somebody once an office stands before them."""
-    return len(text) < 60 and not _SAYS.search(text) and bool(parse_people(f"Councillors: {text}"))
-
-
-def _statements(passages: Iterable[Block]) -> Iterator[Block]:
-    """Passages with the sentences that follow a list in one paragraph put apart."""
-    for passage in passages:
-        public = list(_AND_PUBLIC.finditer(passage.text)) if "public" in passage.text.lower() else []
-        whole = passage
-        if public:
-            passage = replace(passage, text=_AND_PUBLIC.sub("", passage.text))
-        if "@" in passage.text:
-            passage = replace(passage, text=_REACHED.sub("", passage.text))
-            if not passage.text:
-                continue
-        while (cut := sentence_end(passage.text)) < len(passage.text) - 1 and (
-            is_list(passage.text[:cut])
-            or (_COUNCILLORS.match(rest := passage.text[cut:].strip()) and len(people_listed(rest)) >= LEAST)
-        ):
-            yield replace(passage, text=passage.text[:cut])
-            passage = replace(passage, text=passage.text[cut:].strip())
-        if _TOLD_BEHIND.search(passage.text, cut):
-            yield replace(passage, text=passage.text[:cut])
-            yield replace(passage, text=passage.text[cut:].strip())
-        else:
-            yield passage
-        yield from (replace(whole, text=f"Public: {one['who']}", seat=ASIDE) for one in public if one["who"])
-
-
-def _label_without_colon(passage: Block) -> Labelled | None:
-    """Read the label of a list that only its names tell: "Apologies Ann Ash, Cllr Elm"."""
-    body = _BEFORE_COLON.match(passage.text)
-    if body is not None and names_organisation(body["words"]):  # "Police Scotland: PC Ash"
-        return "also_present", body.end()
-    label = label_before_names(passage.text)
-    named = label is not None and is_list(passage.text[label[1] :].strip())
-    return label if named else None
-
-
-def names_beside(passage: Block) -> bool:
-    """Whether people stand beside a passage in its row: then it says who they are, and is no heading."""
-    return any(parse_people(one.text) or names_somebody(one.text) for one in passage.hung(VALUE))
+    """Whether a few words that are no sentence name somebody once an office is put before them."""
+    return len(text) < MAX_SURNAME_LINE and not _VERB.search(text) and bool(parse_people(f"Councillors: {text}"))
 
 
 def is_unknown_label(text: str) -> bool:
-    """Whether a text begins with a label that is neither of people ("Clerk:", "Labour:") nor of attendance."""
+    """Whether a text starts with a label that names neither a kind of person ("Clerk:", "Labour:") nor a status."""
     label = _BEFORE_COLON.match(text)
-    if label is None or _OF_MEMBERS.search(label["words"]) or label["words"].lower() in PARTIES:
+    if label is None:
         return False
-    return parse_role(label["words"]) is None and not is_job_title(label["words"])
+    words = label["words"]
+    if heads_non_attendees(text):
+        return True
+    if _MEMBER_WORDS.search(words) or words.lower() in PARTIES:
+        return False
+    return parse_role(words) is None and not is_job_title(words)
+
+
+def heads_non_attendees(text: str) -> bool:
+    """Whether a text starts with a label of people who are named for another reason: "Contact:", "Copies to:"."""
+    label = _BEFORE_COLON.match(text)
+    return label is not None and _NOT_ATTENDING.search(label["words"]) is not None
 
 
 def is_list(text: str) -> bool:
-    """Whether a text is nothing but names: most of its words belong to people."""
+    """Whether most of a text is the names of people."""
     if "\t" in post_apart(text) or INITIALLED.fullmatch(text):
         return True
-    if _SAYS.search(_BRACKETS.sub("", text)):
+    if _VERB.search(_BRACKETS.sub("", text)):
         return False
     people = people_listed(text)
     covered = sum(len(person.raw) + 2 for person in people)
     office = _FIRST_WORD.match(text)
     covered += len(office.group()) if office else 0
     headed = _COUNCILLORS.match(text) is not None and ": " in text[:16]
-    return bool(people) and (headed or covered >= 0.6 * len(text))
+    return bool(people) and (headed or covered >= MIN_NAME_SHARE * len(text))
+
+
+def _split_line(line: Block) -> Iterator[Block]:
+    """Split a line before each label and each sentence that follows a list, and drop contact details."""
+    for text in split_at_labels(line.text) if ":" in line.text else [line.text]:
+        public = list(_PUBLIC_COUNT.finditer(text)) if "public" in text.lower() else []
+        asides = list(_SENTENCE_IN_BRACKETS.finditer(text)) if "(" in text else []
+        rest = _PUBLIC_COUNT.sub("", text) if public else text
+        rest = _SENTENCE_IN_BRACKETS.sub("", rest) if asides else rest
+        rest = _CONTACT_DETAILS.sub("", rest) if "@" in rest else rest
+        texts = [*_split_sentences(rest), *(one["sentence"] for one in asides)]
+        yield from (line if part == line.text else replace(line, text=part) for part in texts if part)
+        yield from (replace(line, text=f"Public: {one['who']}", seat=ASIDE) for one in public if one["who"])
+
+
+def _split_sentences(text: str) -> Iterator[str]:
+    while (end := sentence_end(text)) < len(text) - 1:
+        rest = text[end:].strip()
+        if not is_list(text[:end]) and not (_COUNCILLORS.match(rest) and len(people_listed(rest)) >= MIN_COUNCILLORS):
+            break
+        yield text[:end]
+        text = rest
+    if _SENTENCE_AFTER_LIST.search(text, end):
+        yield from (text[:end], text[end:].strip())
+    else:
+        yield text
+
+
+def _label_without_colon(text: str) -> Label | None:
+    """Read a label that only the names after it show to be one: "Apologies Ann Ash, Cllr Elm"."""
+    body = _BEFORE_COLON.match(text)
+    if body is not None and names_organisation(body["words"]):  # "Police Scotland: PC Ash"
+        return "also_present", body.end()
+    label = label_before_names(text)
+    return label if label is not None and is_list(text[label[1] :].strip()) else None

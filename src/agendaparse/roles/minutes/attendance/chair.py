@@ -1,0 +1,74 @@
+"""Who chaired a meeting whose attendance list does not say so."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from agendaparse.document import Block
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.known import find_known
+from agendaparse.grammar.people import find_people
+from agendaparse.grammar.people_words import CHAIR
+from agendaparse.roles.minutes.attendance.elections import Election
+from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
+
+_WHO = r"(?P<who>[^,.;:()]{3,40}?)"
+_OPENED_MEETING = regex.compile(
+    rf"""(?ix) (?: (?<!vice[\s-]) \b {CHAIR} [\s,(:]+ {_WHO}                   # "The Chair, Cllr Ash, welcomed all"
+               | {_WHO} \s* [,(] \s* (?:as\s+)? (?:the\s+)? {CHAIR}           # "Cllr Ash, as Chair, opened"
+                 (?:\s+of\s+the\s+(?:council|committee|meeting))?
+    ) [,)]? \s+ (?:then\s+)? (?:\p{{Ll}}{{3,}}ed|spoke|began|said|gave|took) \b"""
+)
+_MAYOR = regex.compile(
+    r"""(?ix) (?:the\s+)? (?:(?:(?:his|her)\s+worship|right\s+\p{L}+|worshipful),?\s+)? (?:the\s+)?
+    (?:(?:town|lord|city|civic|madam|mr)\s+)? (?:mayor|provost) (?:\s+of\s.*)?"""
+)
+_COUNCIL_CHAIR = regex.compile(rf"(?:the\s+)?(?:speaker|{CHAIR}\s+of\s+(?:the\s+)?council)", regex.IGNORECASE)
+_COMMITTEE = regex.compile(r"(?:committee|panel|board|cabinet|executive|working|forum)(?!\s+room)", regex.IGNORECASE)
+
+
+def apply_elections(elections: Iterable[Election], roster: Roster) -> None:
+    """Give the chair and vice-chair to the people elected in the meeting, unless the list gave them to somebody."""
+    for election in elections:
+        if any(entry.role == election.role for entry in roster.entries):
+            continue
+        at = roster.find(election.person)
+        if at is not None and roster.entries[at].status in ("present", "virtual"):
+            roster.entries[at].role = election.role
+
+
+def apply_opening(passages: Iterable[Block], roster: Roster) -> None:
+    """Take the chair from a sentence such as "The Chairman, Cllr Ash, welcomed everybody"."""
+    if _has_chair(roster):
+        return
+    for passage in passages:
+        match = _OPENED_MEETING.search(passage.text)
+        people = find_known(match["who"], roster.people, find_people(match["who"])) if match is not None else []
+        if len(people) != 1:
+            continue
+        at = roster.find(people[0])
+        if at is None and roster.entries:  # the list names those present besides the chair
+            roster.entries.insert(0, Attendee(people[0], "present", "chair", sources=list(passage.sources)))
+            return
+        if at is not None and roster.entries[at].status == "present":
+            roster.entries[at].role = "chair"
+            return
+
+
+def apply_civic_office(title: Sequence[Block], roster: Roster) -> None:
+    """At a meeting of the full council, take the mayor or speaker who is listed first as the chair.
+
+    Args:
+        title: The passages above the attendance list.
+        roster: The people.
+    """
+    if not roster.entries or _has_chair(roster) or _COMMITTEE.search(" ".join(one.text for one in title)):
+        return
+    first = roster.entries[0]
+    offices = (first.position or "", first.person.office or "", *first.person.notes)
+    if first.status == "present" and any(_MAYOR.fullmatch(one) or _COUNCIL_CHAIR.fullmatch(one) for one in offices):
+        first.role = "chair"
+
+
+def _has_chair(roster: Roster) -> bool:
+    return any(entry.role == "chair" for entry in roster.entries)

@@ -1,0 +1,250 @@
+"""The rows under one label read as a grid: wrapped cells are joined, and each name gets the post printed beside it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.name_cells import (
+    continues,
+    is_column_header,
+    is_group_heading,
+    is_name_cell,
+    is_prose,
+    is_titled,
+    is_titled_as_chair,
+)
+from agendaparse.grammar.people_titles import name_after_title
+from agendaparse.grammar.person import STRONG
+from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, Row, Span
+from agendaparse.roles.minutes.attendance.statements import is_unknown_label
+from agendaparse.roles.name_lists import is_sorted_better
+
+MIN_STYLED_HEADINGS = 3  # bold or upper-case lines among plain names from which they are headings of groups
+DESCRIPTION_SHARE = 0.25  # share of cells that are no names from which a column after the names describes them
+_DITTOS = frozenset(('"', "“", "”", "''", "’’", ",,", "„", "-do-", "do.", "ditto"))
+_OFFICE_CELL = regex.compile(r"councillor|cllr\.?|alderman|mrs?\.?|ms|miss|dr\.?", regex.IGNORECASE)
+
+
+@dataclass(slots=True)
+class GridCell:
+    """A name or other text with its wrapped lines joined.
+
+    Attributes:
+        span: The text, at the position of its first line.
+        row: The row of its first line.
+        last_row: The row of its last line.
+        column: The index of its column.
+        posts: The cells that describe it, such as a job title or a ward.
+    """
+
+    span: Span
+    row: int
+    last_row: int
+    column: int
+    posts: list[GridCell] = field(default_factory=list)
+
+
+@dataclass(slots=True)
+class Grid:
+    """The cells of a section in reading order, and the headings of groups and columns that were left out."""
+
+    cells: list[GridCell]
+    headings: list[str]
+
+
+def read_grid(rows: Sequence[Row]) -> Grid:
+    """Read the rows of one section."""
+    rows = _with_offices(rows)
+    headers = [span for span in rows[0].spans if is_column_header(span.text)] if rows else []
+    rows, headings = _without_headings(rows)
+    columns = _columns(rows)
+    cells = _join_wrapped(rows, columns)
+    described = _description_columns(cells, columns, headers)
+    return Grid(_in_reading_order(_attach_posts(cells, described)), headings)
+
+
+def _with_offices(rows: Sequence[Row]) -> list[Row]:
+    """Join an office that has a cell of its own, or a ditto mark that repeats one, to the name after it."""
+    office = ""
+    found: list[Row] = []
+    for row in rows:
+        spans: list[Span] = []
+        for span in row.spans:
+            if spans and _OFFICE_CELL.fullmatch(spans[-1].text) and is_name_cell(span.text) and _leads(spans):
+                spans[-1] = replace(spans[-1].joined(span), right=span.right, mark=spans[-1].mark or span.mark)
+            elif span.text.startswith("(") and spans and len(row.spans) > 2 and span.text.endswith(")"):
+                spans[-1] = spans[-1].joined(span)
+            else:
+                spans.append(replace(span, text=office or "Councillor") if span.text in _DITTOS else span)
+            titled = STRONG.match(spans[-1].text)
+            office = titled["office"] if titled is not None and titled["office"] else office
+        found.append(Row(spans, row.spaced))
+    return found
+
+
+def _leads(spans: Sequence[Span]) -> bool:
+    """Whether the last span can precede a name: after an untitled name, "Councillor" is that person's post."""
+    return len(spans) == 1 or is_titled(spans[-2].text)
+
+
+def _without_headings(rows: Sequence[Row]) -> tuple[list[Row], list[str]]:
+    """Take out the headings of columns, wards and political groups."""
+    spans = [span for row in rows for span in row.spans]
+    plain = [span for span in spans if not span.bold and not span.text.isupper()]
+    styled = [span for span in spans if _is_styled_heading(span)] if 2 * len(plain) >= len(spans) else []
+    grouped = any(is_group_heading(row.spans[0].text) for row in rows) or len(styled) >= MIN_STYLED_HEADINGS
+    dropped = {id(span) for span in styled} if grouped else set()
+    found: list[Row] = []
+    headings: list[str] = []
+    for row in rows:
+        kept: list[Span] = []
+        is_header = len(row.spans) > 1 and all(is_column_header(span.text) for span in row.spans)
+        in_columns = not is_group_heading(row.spans[0].text) and len(row.spans) == 2
+        for span in row.spans:
+            is_heading = id(span) in dropped or is_group_heading(span.text) or is_column_header(span.text)
+            is_heading = is_heading or (not kept and span is not row.spans[0] and span.text.endswith(" Ward"))
+            if is_header or (is_heading and not (kept and in_columns and not span.bold)):
+                headings.append(span.text)
+            else:
+                kept.append(span)
+        if kept:
+            found.append(Row(kept, row.spaced or len(kept) < len(row.spans)))
+    return found, headings
+
+
+def _is_styled_heading(span: Span) -> bool:
+    set_apart = span.bold or (span.text.isupper() and len(span.text) > 4)
+    return set_apart and not (
+        is_titled(span.text) or is_prose(span.text.replace("&", "")) or is_titled_as_chair(span.text)
+    )
+
+
+def _columns(rows: Sequence[Row]) -> list[Span]:
+    """One span of each column, left to right. Only rows of several spans define columns."""
+    columns: list[Span] = []
+    for row in rows:
+        for span in row.spans if len(row.spans) > 1 else ():
+            if not any(span.aligned_with(column) for column in columns):
+                columns.append(span)
+    return sorted(columns, key=lambda column: column.left)
+
+
+def _column_of(span: Span, columns: Sequence[Span], *, alone: bool) -> int:
+    """The index of a span's column; -1 for a line outside the columns, such as one centred over them."""
+    if alone and all(abs(span.left - column.left) >= COLUMN_TOLERANCE for column in columns):
+        return -1
+    aligned = [at for at, column in enumerate(columns) if span.aligned_with(column)]
+    return min(aligned, key=lambda at: abs(columns[at].left - span.left), default=-1)
+
+
+def _join_wrapped(rows: Sequence[Row], columns: Sequence[Span]) -> list[GridCell]:
+    """Join each span to the cell above it if it is the next line of that cell."""
+    full_names = _uses_full_names(rows)
+    cells: list[GridCell] = []
+    above: list[GridCell] = []
+    for index, row in enumerate(rows):
+        current: list[GridCell] = []
+        for span in row.spans:
+            column = _column_of(span, columns, alone=len(row.spans) == 1)
+            alone = len(row.spans) == 1 and len(above) == 1
+            cell = next((one for one in above if alone or one.column == column >= 0), None)
+            if cell is not None and not row.spaced and _is_next_line(cell.span, span, full_names=full_names):
+                cell.span, cell.last_row = cell.span.joined(span), index
+            else:
+                cell = GridCell(span, index, index, column)
+                cells.append(cell)
+            current.append(cell)
+        above = current
+    return cells
+
+
+def _is_next_line(above: Span, below: Span, *, full_names: bool) -> bool:
+    if below.mark or (above.complete and not below.text.startswith("(")):
+        return False
+    return continues(above.text, below.text, full_names=full_names)
+
+
+def _uses_full_names(rows: Sequence[Row]) -> bool:
+    """Whether most names have several words, so that a single word is part of a wrapped name and not a surname."""
+    names = [_without_office(row.spans[0].text) for row in rows if is_name_cell(row.spans[0].text)]
+    return 2 * sum(" " in name for name in names) >= len(names) > 2
+
+
+def _without_office(text: str) -> str:
+    titled = STRONG.match(text)
+    return titled["name"] if titled is not None else text.partition(" (")[0]
+
+
+def _description_columns(cells: Sequence[GridCell], columns: Sequence[Span], headers: Sequence[Span]) -> set[int]:
+    """The columns that hold posts, organisations or wards rather than names."""
+    texts = [[cell.span.text for cell in cells if cell.column == at] for at in range(len(columns))]
+    titled = [2 * sum(map(is_titled, column)) > len(column) for column in texts]
+    described: set[int] = set()
+    for at, column in enumerate(texts):
+        if titled[at] or not column:
+            continue
+        others = sum(not is_name_cell(text) for text in column) / len(column)
+        after_names = any(before not in described and texts[before] for before in range(at))
+        if after_names:
+            repeats = len(set(column)) < len(column) and any(" " in text for text in column)
+            headed = any(header.aligned_with(columns[at]) and not _heads_names(header) for header in headers)
+            beside_titles = any(titled[before] and len(texts[before]) > 1 for before in range(at))
+            is_description = others >= DESCRIPTION_SHARE or repeats or headed or beside_titles
+        else:
+            untitled = not any(is_titled(text) or "(" in text for text in column)
+            is_description = others > 0.5 or (untitled and len(texts) == 2 and all(map(is_titled, texts[1])))
+        if is_description:
+            described.add(at)
+    return described
+
+
+def _heads_names(header: Span) -> bool:
+    return header.text.lower().startswith(("name", "councillor", "member", "officer"))
+
+
+def _attach_posts(cells: Sequence[GridCell], described: set[int]) -> Iterator[GridCell]:
+    """Give each description to the name before it in its row, or else to the name after it."""
+    names: list[GridCell] = []
+    pending: list[GridCell] = []  # descriptions at the start of a row
+    for cell in cells:
+        if pending and pending[0].row != cell.row:
+            _continue_post(names, pending)
+            pending = []
+        text = cell.span.text
+        stands_alone = is_titled(text) or name_after_title(text) > 0 or (text.endswith(":") and is_unknown_label(text))
+        beside = bool(names) and names[-1].last_row >= cell.row and names[-1].column < cell.column
+        if stands_alone or not (cell.column in described or (beside and not is_name_cell(text) and not is_prose(text))):
+            cell.posts, pending = pending, []
+            names.append(cell)
+        elif beside:
+            names[-1].posts.append(cell)
+        else:
+            pending.append(cell)
+    _continue_post(names, pending)
+    yield from names
+
+
+def _continue_post(names: list[GridCell], orphans: Sequence[GridCell]) -> None:
+    """Descriptions in a row without a name continue the post above them, or else are lines of their own."""
+    for cell in orphans:
+        posts = names[-1].posts if names else []
+        above = next((one for one in posts if one.column == cell.column and one.last_row + 1 == cell.row), None)
+        if above is None:
+            names.append(cell)
+        else:
+            above.span, above.last_row = above.span.joined(cell.span), cell.last_row
+
+
+def _in_reading_order(cells: Iterator[GridCell]) -> list[GridCell]:
+    """Cells down the columns if that puts the surnames in alphabetical order, and otherwise row by row."""
+    by_row = list(cells)
+    inside = [at for at, cell in enumerate(by_row) if cell.column >= 0 and is_name_cell(cell.span.text)]
+    if not inside:
+        return by_row
+    block = by_row[inside[0] : inside[-1] + 1]
+    by_column = sorted(block, key=lambda cell: cell.column)
+    if is_sorted_better([cell.span.text for cell in by_column], [cell.span.text for cell in block]):
+        by_row[inside[0] : inside[-1] + 1] = by_column
+    return by_row

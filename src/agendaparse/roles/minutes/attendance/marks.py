@@ -1,0 +1,165 @@
+"""Registers that list every member and mark who attended: "P Ann Ash", "Bo Elm*", "* Denotes Member present"."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from itertools import zip_longest
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance_words import AttendanceKind
+from agendaparse.roles.minutes.attendance.spans import Row, Span
+
+Key = Mapping[str, AttendanceKind]
+"""What each mark means."""
+
+MIN_MARKS = 3  # marked names from which a register needs no key
+MAX_KEY_LENGTH = 160  # characters
+TICKS = "✓✔√"
+_SYMBOL = rf"\*{{1,3}}|[†‡+\#^ø{TICKS}✗✘]"
+_USUAL: Key = {
+    **dict.fromkeys((*TICKS, "P", "p"), "present"),
+    **dict.fromkeys(("A", "a", "Ap", "AP"), "apologies"),
+    **dict.fromkeys("✗✘", "absent"),
+}
+_MEANING = r"""
+    (?: (?P<apologies> apolog(?:y|ies) (?:\s+(?:for\s+absence|received|submitted|given|sent))*
+                     | absent\s+with\s+apologies )
+      | (?P<absent> absent | absence | not\s+present | did\s+not\s+attend )
+      | (?P<virtual> (?:(?:present|attended|attending|in\s+attendance)\s+)? (?:virtual(?:ly)?|remote(?:ly)?|online) )
+      | (?P<present> present | attended | (?:in\s+)?attendance | substitute ) (?:\s+in\s+person)?
+    ) (?:\s+(?:at|from)\s+(?:the|this)\s+meeting)?
+"""
+_STATUS_CELL = regex.compile(rf"(?ix) {_MEANING} (?:\s*,?\s+as\s+(?:expected|substitute))?")
+_KEY_ENTRY = regex.compile(
+    rf"""(?ix) (?:^|(?<=[\s,;(]))
+    \(? (?P<mark> {_SYMBOL}                 # "* Absent"
+                | (?:\p{{L}}{{1,2}}|/) (?=\)?\s*(?:[:=–-]|denotes|indicates))     # "P = Present"
+    ) \)? \s* [:=–-]? \s* (?:(?:denotes|indicates)\s+)? (?:(?:the|an?|those)\s+)? (?:(?:members?|councillors?)\s+)?
+    {_MEANING} \s* (?= $ | [,;.)] | \(? (?:[*†‡+]|\p{{L}}{{1,2}}\)?\s*[:=–-]) )"""
+)
+_OTHER_KEY = regex.compile(r"(?:\W{1,3}|\(\d\).{0,20})?\s*(?:denotes|indicates)\b", regex.IGNORECASE)
+_MARK_BEFORE = regex.compile(
+    rf"(?P<mark>{_SYMBOL})\s*(?P<name>\p{{Lu}}.*)|(?P<mark>\p{{L}}{{1,2}})\s+(?P<name>\p{{Lu}}.*)"
+)
+_MARK_AFTER = regex.compile(  # "Bo Elm* (Chair)", "Bo Elm (P)"
+    rf"(?P<name>.*?[\p{{L}})])\s*(?:(?P<mark>{_SYMBOL})|\((?P<mark>\p{{L}}{{1,2}}|{_SYMBOL})\))(?P<rest>\s*\(.*|[.,;]?)"
+)
+_SYMBOL_ALONE = regex.compile(_SYMBOL)
+_LETTER_BEFORE_NAME = regex.compile(r"(?P<mark>[PApa])\s+\p{Lu}\p{Ll}+\.?\s+\p{Lu}")
+
+
+def take_key(rows: Sequence[Row]) -> tuple[Key, list[Row]]:
+    """Find what the marks of a register mean.
+
+    Returns:
+        The printed key, or the usual meanings if enough names are marked without one; and the rows without the key.
+    """
+    key: dict[str, AttendanceKind] = {}
+    others: list[Row] = []
+    for row in rows:
+        text = row.text
+        entries = list(_KEY_ENTRY.finditer(text)) if len(text) < MAX_KEY_LENGTH else []
+        key.update((entry["mark"], _meaning(entry)) for entry in entries)
+        is_key = bool(entries) and text[: entries[0].start()].strip(" (:").lower() in ("", "key", "note")
+        if not is_key and not _OTHER_KEY.match(text):
+            others.append(row)
+    return {**_usual_marks(others), **key}, others
+
+
+def _meaning(match: regex.Match[str]) -> AttendanceKind:
+    kinds: tuple[AttendanceKind, ...] = ("apologies", "absent", "virtual", "present")
+    return next(kind for kind in kinds if match[kind])
+
+
+def _usual_marks(rows: Sequence[Row]) -> Key:
+    """The marks that need no key: ticks, and P and A in cells of their own or before several full names."""
+    texts = [span.text for row in rows for span in row.spans]
+    letters = [text for text in texts if text in _USUAL]
+    letters += [found["mark"] for text in texts if (found := _LETTER_BEFORE_NAME.match(text))]
+    if sum(letter in "Pp" for letter in letters) >= MIN_MARKS:
+        return _USUAL
+    return dict.fromkeys(TICKS, "present") if sum(text[:1] in TICKS for text in texts) > 1 else {}
+
+
+def attach_marks(rows: Sequence[Row], key: Key) -> list[Row]:
+    """Give each mark that has a cell of its own to the name beside it.
+
+    A status in words ("Apologies") is such a mark too, and so is a tick in a column that is headed by one.
+    """
+    worded = [row for row in rows if any(_STATUS_CELL.fullmatch(span.text) for span in row.spans[1:])]
+    in_words = sum(not _STATUS_CELL.fullmatch(row.spans[0].text) for row in worded) >= MIN_MARKS
+    headers: list[Span] = []
+    found: list[Row] = []
+    for row, below in zip_longest(rows, rows[1:]):
+        statuses = [span for span in row.spans if _STATUS_CELL.fullmatch(span.text)]
+        if statuses and below is not None and _ticks_under(statuses, below):
+            headers = statuses
+            found.append(Row([replace(statuses[0], text="Present:", left=0.0, right=0.0)], row.spaced))
+        elif len(row.spans) == 1:
+            found.append(row)
+        else:
+            marks = [_mark_in(span, key, headers, in_words=in_words and at > 0) for at, span in enumerate(row.spans)]
+            found.append(Row(_with_marks(row.spans, marks), row.spaced))
+    return [row for row in found if row.spans]
+
+
+def _ticks_under(headers: Sequence[Span], row: Row) -> bool:
+    return any(_is_tick(span) and _header_of(span, headers) for span in row.spans[1:])
+
+
+def _is_tick(span: Span) -> bool:
+    return span.text in (*TICKS, "X", "x", "Y", "Yes")
+
+
+def _header_of(span: Span, headers: Iterable[Span]) -> Span | None:
+    return next((one for one in headers if one.aligned_with(span) or one.left <= span.middle <= one.right), None)
+
+
+def _mark_in(span: Span, key: Key, headers: Sequence[Span], *, in_words: bool) -> str:
+    """The mark that a span consists of, or "" if it is other text."""
+    if _is_tick(span) and (header := _header_of(span, headers)) is not None:
+        return header.text
+    is_mark = span.text in key or _SYMBOL_ALONE.fullmatch(span.text) or (in_words and _STATUS_CELL.fullmatch(span.text))
+    return span.text if is_mark else ""
+
+
+def _with_marks(spans: Sequence[Span], marks: Sequence[str]) -> list[Span]:
+    """The spans other than marks. Marks follow their names if the row ends with one, and otherwise precede them."""
+    found: list[Span] = []
+    pending = ""
+    for span, mark in zip(spans, marks, strict=True):
+        if not mark:
+            found.append(replace(span, mark=pending) if pending else span)
+            pending = ""
+        elif not marks[-1] or not found:
+            pending = mark
+        else:
+            name = 0 if sum(map(bool, marks)) == 1 and not found[0].text.endswith(":") else -1
+            found[name] = replace(found[name], mark=mark)
+    return found
+
+
+def split_mark(span: Span, key: Key) -> Span:
+    """Move a mark that is printed before or after a name from the text to `mark`."""
+    before = _MARK_BEFORE.fullmatch(span.text)
+    if before is not None and not span.mark:
+        mark = before["mark"]
+        is_initial = mark.isupper() and " " not in before["name"].partition(" (")[0]  # "P Ash"
+        if (mark in key and not is_initial) or not mark.isalpha():
+            return replace(span, text=before["name"], mark=mark)
+    after = _MARK_AFTER.fullmatch(span.text) if key else None
+    if after is not None and after["mark"] in key:
+        return replace(span, text=f"{after['name']}{after['rest']}", mark=after["mark"])
+    return span
+
+
+def marked_status(mark: str, key: Key) -> AttendanceKind | None:
+    """The status that a mark stands for; None if the key does not explain it."""
+    worded = _STATUS_CELL.fullmatch(mark)
+    return _meaning(worded) if worded is not None else key.get(mark)
+
+
+def has_symbol(text: str, key: Key) -> bool:
+    """Whether a text contains one of the key's marks other than letters."""
+    return any(mark in text for mark in key if not mark.isalpha())

@@ -1,0 +1,165 @@
+"""The names under one label, and the status that each person gets from it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance_words import AttendanceKind
+from agendaparse.grammar.name_cells import read_entry
+from agendaparse.grammar.people import PersonText
+from agendaparse.grammar.people_listed import people_listed
+from agendaparse.grammar.person import STRONG, singular_office, stands_for_many
+from agendaparse.models import AttendanceStatus
+from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
+from agendaparse.roles.minutes.attendance.sentences import read_substitute_note
+from agendaparse.roles.minutes.attendance.statements import MIN_COUNCILLORS, Statement
+from agendaparse.roles.minutes.attendance.status import is_employee, status_by_note, status_of
+
+MEMBERS_PER_OFFICE = 3  # if at least one in so many has an office, the office shows who the members are
+_ENDS_WITH_SEPARATOR = regex.compile(r"(?:[,;&]|\band)\s*$")
+_CLERK_LABEL = regex.compile(r"(?:the\s+)?(?P<title>[\p{L} ]*clerk|clerc)\b", regex.IGNORECASE)
+
+
+@dataclass(slots=True)
+class NameList:
+    """The lines under one label.
+
+    Attributes:
+        kind: What the label announces.
+        label: The label as printed.
+        role: The role of the first person, under a label such as "Chair:".
+        office: The office that the label gives to everybody: "Councillors".
+        all_members: Whether the label says that everybody in the list is a member.
+        has_subheadings: Whether labels of places or bodies divide the list.
+        interrupted: Whether a sentence came between its lines.
+        is_empty: Whether no line was ever added.
+        lines: The lines that are not yet in the roster.
+    """
+
+    kind: AttendanceKind
+    label: str = ""
+    role: str | None = None
+    office: str | None = None
+    all_members: bool = False
+    has_subheadings: bool = False
+    interrupted: bool = False
+    is_empty: bool = True
+    lines: list[Statement] = field(default_factory=list)
+
+    def add(self, line: Statement) -> None:
+        """Append a line of names."""
+        self.lines.append(line)
+        self.is_empty = False
+
+    @property
+    def is_unfinished(self) -> bool:
+        """Whether the last line ends with a comma or "and"."""
+        return bool(self.lines) and _ENDS_WITH_SEPARATOR.search(self.lines[-1].text) is not None
+
+
+def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> None:
+    """Add the people of a list to a roster.
+
+    Args:
+        names: The list.
+        roster: Receives the people.
+        has_present_label: Whether another label of the block says "Present", so that "In attendance" means others.
+    """
+    found = _without_stray_words(list(_people_in(names)))
+    people = [person for person, _ in found]
+    kind = _resolve_attending(people, roster, has_present_label) if names.kind == "attending" else names.kind
+    clerk = _CLERK_LABEL.match(names.label) if len(people) == 1 and kind == "officer" else None
+    list_start = len(roster.entries)
+    for (person, lines), status in zip(found, _statuses(found, kind, all_members=names.all_members), strict=True):
+        if status is None:
+            continue
+        role = person.role if person.role in ("chair", "vice_chair") else None
+        if person.position and kind in ("officer", "also_present"):
+            role = None  # the chair of another body
+        own = [line for line in lines if person.raw in line.text]
+        sources = [source for line in own or lines for source in line.block.sources]
+        if status in ("apologies", "absent"):
+            read_substitute_note(person, roster, sources)
+        position = person.position or (" ".join(clerk["title"].split()) if clerk else None)
+        attendee = Attendee(person, status, role or names.role, position, person.substituting_for, sources)
+        attendee.starred = any(line.text.endswith("*") for line in own)
+        roster.add(attendee, list_start=list_start)
+        names.role = None
+
+
+Listed = tuple[PersonText, Sequence[Statement]]
+"""A person and the lines they were read from."""
+
+
+def _people_in(names: NameList) -> Iterator[Listed]:
+    """Read each entry by itself and the other lines as running text. A plural office applies to the entries below."""
+    for lines in _groups(names.lines):
+        if not lines[0].is_entry:
+            yield from ((person, lines) for person in people_listed(_running_text(names.office, lines)))
+            continue
+        text = "\t".join(line.text for line in lines)
+        titled = STRONG.match(text)
+        if titled is not None and titled["office"] and stands_for_many(titled["office"]):
+            names.office = titled["office"]
+        for person in read_entry(text):
+            inherits = names.office and not person.office and not is_employee(person)
+            yield replace(person, office=singular_office(names.office or "")) if inherits else person, lines
+
+
+def _without_stray_words(found: list[Listed]) -> list[Listed]:
+    """Drop a single word on a line of its own, such as a column heading, from a list of full names."""
+    stray = [
+        (person, lines)
+        for person, lines in found
+        if lines[0].is_entry and " " not in person.raw and not (person.office or person.role or person.position)
+    ]
+    full_names = sum(" " in person.name for person, _ in found)
+    return [one for one in found if one not in stray] if full_names > 2 * len(stray) else found
+
+
+def _groups(lines: Sequence[Statement]) -> list[list[Statement]]:
+    """Group each entry with a post on the line below it, and consecutive lines of running text with each other."""
+    groups: list[list[Statement]] = []
+    for line in lines:
+        if groups and not line.is_entry and not (groups[-1][0].is_entry and line.is_names):
+            groups[-1].append(line)
+        else:
+            groups.append([line])
+    return groups
+
+
+def _running_text(office: str | None, lines: Sequence[Statement]) -> str:
+    text = f"{office}:" if office else ""
+    for line in lines:
+        is_open = text.endswith(":") or _ENDS_WITH_SEPARATOR.search(text[-6:])
+        text += (" " if is_open else "\n" if text else "") + line.text
+    return text
+
+
+def _resolve_attending(people: Sequence[PersonText], roster: Roster, has_present_label: bool) -> AttendanceKind:
+    """Decide whether "In attendance" heads the members, the officers or visitors."""
+    councillors = sum(person.office is not None for person in people)
+    employees = sum(map(is_employee, people))
+    is_only_list = not has_present_label and employees < len(people)
+    members_known = any(one.status == "present" and one.role is None for one in roster.entries)
+    anybody_present = any(one.status == "present" for one in roster.entries)
+    if (not members_known and councillors >= MIN_COUNCILLORS) or (not anybody_present and is_only_list):
+        return "present"
+    return "officer" if 2 * employees >= len(people) - councillors else "attending"
+
+
+def _statuses(found: Sequence[Listed], kind: AttendanceKind, *, all_members: bool) -> Iterator[AttendanceStatus | None]:
+    """The status of each person of a list; None for one who only apologised for lateness."""
+    councillors = sum(person.office is not None for person, _ in found)
+    by_office = MEMBERS_PER_OFFICE * councillors >= len(found) > 0
+    only_councillors, after_members = True, False
+    for person, lines in found:
+        status = status_of(person, lines[0].status or kind, among_councillors=by_office and not all_members)
+        if by_office and status == "officer" and only_councillors:
+            after_members = True
+        elif after_members and status == "present" and not (person.office or person.position or person.role):
+            status = "also_present"  # named after the members and their clerk
+        only_councillors = only_councillors and person.office is not None
+        yield status_by_note(person, status)

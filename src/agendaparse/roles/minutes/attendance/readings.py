@@ -1,0 +1,168 @@
+"""Competing readings of the attendance block, each scored as a whole.
+
+Three readings turn the block into lines for `ListReader`: by the paragraphs that layout found, by the printed rows and
+columns, and by table cells. The one that accounts best for the names wins.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+
+from agendaparse.document import Block, Table
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance_words import AttendanceKind, attendance_label
+from agendaparse.grammar.name_cells import is_one_person, is_prose, is_titled_as_chair
+from agendaparse.grammar.people import is_job_title, parse_role
+from agendaparse.grammar.people_listed import people_listed
+from agendaparse.roles.minutes.attendance.grid import GridCell, read_grid
+from agendaparse.roles.minutes.attendance.lists import read_lists
+from agendaparse.roles.minutes.attendance.marks import (
+    Key,
+    attach_marks,
+    has_symbol,
+    marked_status,
+    split_mark,
+    take_key,
+)
+from agendaparse.roles.minutes.attendance.paragraphs import paragraph_lines
+from agendaparse.roles.minutes.attendance.roster import Roster
+from agendaparse.roles.minutes.attendance.score import score_reading
+from agendaparse.roles.minutes.attendance.sections import Section, sections_of
+from agendaparse.roles.minutes.attendance.spans import Row, Span, cell_rows, printed_rows
+from agendaparse.roles.minutes.attendance.statements import Statement, classify_lines
+
+MAX_PASSAGES = 250  # a longer block is running text whose headings were not found; only its paragraphs are read
+_BETWEEN_NAMES = regex.compile(r"(?:[,;]\s*(?:and\s+)?|\s+(?:and|&)\s+)(?![^()]*\))")
+
+
+@dataclass(slots=True)
+class Reading:
+    """One interpretation of the attendance block.
+
+    Attributes:
+        name: "rows", "cells" or "paragraphs".
+        statements: The labels, names and sentences in reading order.
+        non_names: Texts that the layout shows to be headings or posts.
+        roster: The people that the statements give.
+        score: How well the roster accounts for the names; comparable only among readings of one block.
+    """
+
+    name: str
+    statements: list[Statement]
+    non_names: set[str] = field(default_factory=set)
+    roster: Roster = field(default_factory=Roster)
+    score: float = 0.0
+
+
+def all_readings(
+    passages: Sequence[Block], tables: Sequence[Table] = (), kind: AttendanceKind | None = None
+) -> list[Reading]:
+    """Read an attendance block in every way that applies, best first. Of equal readings the earlier one is preferred.
+
+    Args:
+        passages: The text before the first item, or the body of an item.
+        tables: The tables that the passages may come from.
+        kind: The status of the names before the first label, if a heading gives it.
+    """
+    readings: list[Reading] = []
+    if len(passages) <= MAX_PASSAGES:
+        printed = printed_rows(passages)
+        cells = cell_rows(passages, tables)
+        if not printed or any(len(row.spans) > 1 for row in cells):
+            readings.append(_grid_reading("cells", cells))
+        if printed:
+            readings.append(_grid_reading("rows", printed))
+    readings.append(Reading("paragraphs", classify_lines(paragraph_lines(passages))))
+    non_names = {text for reading in readings for text in reading.non_names}
+    for reading in readings:
+        read_lists(reading.statements, reading.roster, kind)
+        reading.score = score_reading(reading.statements, reading.roster, non_names)
+    return sorted(readings, key=lambda reading: -reading.score)
+
+
+def _grid_reading(name: str, rows: Sequence[Row]) -> Reading:
+    key, rows = take_key(rows)
+    reading = Reading(name, [])
+    lines: list[Statement] = []
+    for section in sections_of(attach_marks(rows, key)):
+        grid = read_grid(_with_marks_split(section, key))
+        reading.non_names.update(grid.headings)
+        reading.non_names.update(
+            post.span.text for cell in grid.cells for post in cell.posts if not is_prose(post.span.text)
+        )
+        lines.extend(_with_label(section, list(_section_lines(_with_civic_titles(grid.cells), key))))
+    reading.statements = classify_lines(lines)
+    return reading
+
+
+def _with_label(section: Section, lines: list[Statement]) -> list[Statement]:
+    """The lines of a section after its label. Running text that starts beside the label is one line with it."""
+    if section.label is None:
+        return lines
+    label = _statement(section.label)
+    if not section.starts_beside_label or not lines or lines[0].is_entry or attendance_label(lines[0].text):
+        return [label, *lines]
+    first = lines[0].block
+    colon = "" if label.text.rstrip("-–— ").endswith(":") or ":" in label.text else ":"
+    text = f"{label.text.rstrip('-–—; ')}{colon} {first.text}"
+    return [replace(lines[0], block=replace(first, text=text)), *lines[1:]]
+
+
+def _with_marks_split(section: Section, key: Key) -> list[Row]:
+    """The rows of a section with marks taken off the names. Running text keeps its marks until its lines are joined."""
+    return [
+        Row([span if _is_marked_prose(span, key) else split_mark(span, key) for span in row.spans], row.spaced)
+        for row in section.rows
+    ]
+
+
+def _is_marked_prose(span: Span, key: Key) -> bool:
+    return has_symbol(span.text, key) and is_prose(span.text.translate(dict.fromkeys(map(ord, "*†‡+#^"))))
+
+
+def _with_civic_titles(cells: Sequence[GridCell]) -> list[GridCell]:
+    """Give a title that has a line of its own to the one person below it: "The Mayor" / "Councillor Ann Ash"."""
+    found: list[GridCell] = []
+    for cell in cells:
+        above = found[-1] if found else None
+        title = above.span.text if above is not None and not above.posts else ""
+        is_title = is_titled_as_chair(title) and (is_job_title(title) or parse_role(title)) and not people_listed(title)
+        follows_name = len(found) > 1 and not found[-2].posts and not is_titled_as_chair(found[-2].span.text)
+        if above is not None and is_title and not follows_name and len(people_listed(cell.span.text)) == 1:
+            found[-1] = replace(cell, posts=[above, *cell.posts])
+        else:
+            found.append(cell)
+    return found
+
+
+def _section_lines(cells: Sequence[GridCell], key: Key) -> Iterator[Statement]:
+    """One statement for each cell, with the status that its mark, or the lack of one, stands for."""
+    cells = [part for cell in cells for part in _split_marked_prose(cell, key)]
+    marks = {cell.span.mark for cell in cells if key.get(cell.span.mark) == "present"}
+    for cell in cells:
+        span = cell.span
+        is_entry = is_one_person(span.text)
+        status = marked_status(span.mark, key) if span.mark else None
+        if is_entry and marks and not span.mark:
+            if any(mark.isalpha() for mark in marks):
+                continue  # a register of letters has one for absence too, so a blank says nothing
+            status = "absent"
+        for post in cell.posts:
+            bracketed = post.span.text.startswith("(") and "\t" not in span.text
+            span = replace(span, text=span.text.rstrip(", ")).joined(post.span, " " if bracketed else "\t")
+        yield replace(_statement(span), is_entry=is_entry, status=status)
+
+
+def _split_marked_prose(cell: GridCell, key: Key) -> Iterator[GridCell]:
+    """One cell for each name of a running list with marks: "Councillors *Ash, Elm and *Fir"."""
+    if not _is_marked_prose(cell.span, key):
+        yield cell
+        return
+    for text in _BETWEEN_NAMES.split(cell.span.text):
+        moved = regex.sub(r"^(\p{L}+\.?:?\s+)([*†‡+#^])\s*", r"\2\1", text)  # "Councillors *Ash"
+        yield replace(cell, span=split_mark(replace(cell.span, text=moved), key))
+
+
+def _statement(span: Span) -> Statement:
+    return Statement(Block(text=span.text, sources=span.sources, bold=span.bold, capitals=span.text.isupper()))

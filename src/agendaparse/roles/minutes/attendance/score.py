@@ -1,0 +1,82 @@
+"""How well a roster accounts for the names in an attendance block."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Set
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.name_cells import is_name_cell, is_titled
+from agendaparse.grammar.people import PersonText, find_people
+from agendaparse.grammar.people_words import HONORIFICS
+from agendaparse.grammar.person import name_shaped
+from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
+from agendaparse.roles.minutes.attendance.statements import Statement
+
+PERSON = 1.0
+NON_NAME = -0.5  # a person whose name another reading shows to be a heading or a post
+FRAGMENT = -0.25  # a single word in a list of full names: half of a name that was split
+RUN_TOGETHER = -0.5  # a name of four or more words: probably two names
+MARK = 1.0  # a mark beside a name was understood
+ROLE = 0.25  # the chair or vice-chair was found
+NAME_AS_POST = -0.25  # a job title that looks like another person's name
+FULL_NAME_SHARE = 0.75  # share of names with several words from which a list uses full names
+_PARTS = regex.compile(r"\s*(?:[,;\t\n]|\band\b|&)\s*")
+_BRACKETS = regex.compile(r"\([^()]*\)")
+
+
+def score_reading(statements: Iterable[Statement], roster: Roster, non_names: Set[str]) -> float:
+    """Score the people that a reading found.
+
+    Args:
+        statements: Its lines.
+        roster: The people.
+        non_names: Texts that some reading of the same block found to be headings of groups or posts.
+    """
+    names = [one.person.name for one in roster.entries]
+    full_names = sum(" " in name for name in names) >= FULL_NAME_SHARE * len(names)
+    marked = sum(one.status is not None for one in statements)
+    return MARK * marked + sum(_score(one, non_names, full_names=full_names) for one in roster.entries)
+
+
+def _score(attendee: Attendee, non_names: Set[str], *, full_names: bool) -> float:
+    person = attendee.person
+    if not is_titled(person.raw) and any(text.startswith(person.name) for text in non_names):
+        return NON_NAME
+    words = [word for word in person.name.split() if len(word.strip(".")) > 1 and word.lower() not in HONORIFICS]
+    if full_names and " " not in person.name and not is_titled(person.raw):
+        return FRAGMENT
+    return (
+        PERSON
+        + RUN_TOGETHER * (sum(word[0].isupper() for word in words) > 3)
+        + ROLE * (attendee.role is not None)
+        + NAME_AS_POST * bool(attendee.position and is_titled(attendee.position))
+    )
+
+
+def unaccounted_names(statements: Iterable[Statement], roster: Roster, non_names: Set[str]) -> list[str]:
+    """Find the name-like words below the first label that are no attendee's name, post or note."""
+    known = " ".join([*non_names, *(text for one in roster.entries for text in _texts_of(one))])
+    known_words = {word.strip("(),;.*") for word in known.split()}
+    found: list[str] = []
+    started = False
+    for statement in statements:
+        started = started or statement.label is not None
+        if started and (statement.label is not None or statement.is_names or len(statement.text) < 80):
+            names = _name_like(statement.text[statement.label[1] if statement.label else 0 :])
+            found.extend(name for name in names if any(word.strip(",;.*") not in known_words for word in name.split()))
+    return list(dict.fromkeys(found))
+
+
+def _texts_of(attendee: Attendee) -> Iterator[str]:
+    people: list[PersonText | None] = [attendee.person, attendee.substituting_for]
+    for person in filter(None, people):
+        yield from (person.name, person.raw, person.position or "", *person.notes)
+    yield attendee.position or ""
+
+
+def _name_like(text: str) -> Iterator[str]:
+    for part in _PARTS.split(_BRACKETS.sub("", text)):
+        if titled := find_people(part):
+            yield from (person.name for person in titled)
+        elif name_shaped(part) and is_name_cell(part):
+            yield part.strip(" .")

@@ -1,0 +1,187 @@
+"""The rows of an attendance block divided among its labels."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance_words import attendance_label, is_label, label_before_names, names_a_status
+from agendaparse.grammar.people import names_somebody, opens_with_person, parse_role
+from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, Row, Span
+from agendaparse.roles.name_lists import heads_aside
+
+MAX_LABEL_LINES = 4
+MAX_LABEL_LINE = 45  # characters in one line of a wrapped label
+_PERSONAL_LABEL = regex.compile(
+    r"(?:[\p{L}\-]+\s){0,3}(?:clerk|clerc|take[rn](?:\sby)?|(?:vice-)?chair\p{L}*|conven[eo]r)\s*[:–-]*",
+    regex.IGNORECASE,
+)
+_ENDS_UNFINISHED = regex.compile(r"\b(?:of|the|for|in|and|also|other)$", regex.IGNORECASE)
+_STATUS_ALONE = regex.compile(r"present|in\s+attendance|attendance|attending", regex.IGNORECASE)
+
+
+@dataclass(slots=True)
+class Section:
+    """A label and the rows of text that it governs.
+
+    Attributes:
+        label: The label; None for the text above the first one.
+        left: The left edge of its column in points.
+        rows: Its share of each row.
+        starts_beside_label: Whether its text starts in the label's own row.
+        last_row: The index of the last row that it has a share of.
+    """
+
+    label: Span | None
+    left: float = 0.0
+    rows: list[Row] = field(default_factory=list)
+    starts_beside_label: bool = False
+    last_row: int = 0
+
+
+def sections_of(rows: Sequence[Row]) -> list[Section]:
+    """Divide rows among their labels, in printed order.
+
+    A label at the start of a row ends the lists above it. A label further right, beside names or another label, starts
+    a list of its own in that column.
+    """
+    rows = _join_wrapped_labels(rows)
+    sections = [Section(None)]
+    open_sections = sections[:]  # left to right
+    for index, row in enumerate(rows):
+        spans = _labels_apart(row)
+        side_by_side = len(spans) > 1 and all(is_label(span.text) for span in spans)
+        shares: dict[int, Row] = {}
+        for at, span in enumerate(spans):
+            if side_by_side or _is_label_at(spans, at, open_sections):
+                section = Section(span, _column_edge(spans, at, rows[index + 1 : index + 3]), last_row=index)
+                left = _open_to_left(open_sections, spans, at, side_by_side=side_by_side)
+                right = [one for one in open_sections[1:] if one.left > span.right and one.last_row >= index - 1]
+                open_sections = [*left, section, *(() if row.spaced and len(spans) == 1 else right)]
+                sections.append(section)
+                continue
+            section = next((one for one in open_sections[:0:-1] if span.left > one.left), open_sections[0])
+            if id(section) not in shares:
+                shares[id(section)] = Row([], row.spaced)
+                section.rows.append(shares[id(section)])
+                section.starts_beside_label |= at > 0 and section.label is spans[at - 1]
+            shares[id(section)].spans.append(span)
+            section.last_row = index
+    return sections
+
+
+def _labels_apart(row: Row) -> list[Span]:
+    """The spans of a row with each label in a span of its own."""
+    spans = [part for span in _join_personal_labels(row.spans) for part in _split_label(span)]
+    is_repeated = len({span.text for span in spans}) == 1 and is_label(spans[0].text)  # "Councillors" over each column
+    return spans[:1] if is_repeated else spans
+
+
+def _column_edge(spans: Sequence[Span], at: int, below: Sequence[Row]) -> float:
+    """Where the column of a label starts. A label that is centred over its names is further right than they are."""
+    label = spans[at]
+    is_flush = any(abs(span.left - label.left) < COLUMN_TOLERANCE for row in below for span in row.spans)
+    if at == 0 or is_flush or at < len(spans) - 1 or not is_label(spans[at - 1].text):
+        return label.left - COLUMN_TOLERANCE
+    return (spans[at - 1].right + label.left) / 2
+
+
+def _join_personal_labels(spans: Sequence[Span]) -> list[Span]:
+    """Join a label of one person ("Clerk:", "Chair") to the name beside it, because it starts no list."""
+    found: list[Span] = []
+    for span in spans:
+        label = found[-1].text if found else ""
+        is_label_cell = label.endswith(":") or (len(found) == 1 and _is_chair(label))
+        if is_label_cell and _PERSONAL_LABEL.fullmatch(label) and _is_unmarked_name(span):
+            found[-1] = replace(found[-1], text=f"{label.rstrip(': ')}:").joined(span)
+        else:
+            found.append(span)
+    return found
+
+
+def _is_unmarked_name(span: Span) -> bool:
+    return len(span.text) > 2 and span.text[0].isalpha() and not span.mark and not is_label(span.text)
+
+
+def _is_chair(text: str) -> bool:
+    return parse_role(text) in ("chair", "vice_chair")
+
+
+def _is_label_at(spans: Sequence[Span], at: int, open_sections: Sequence[Section]) -> bool:
+    """Whether a span of a row is a label. Beside a name, "Clerk" or "Councillor" is that person's post."""
+    text = spans[at].text
+    if not is_label(text):
+        return False
+    if at == 0:
+        above = open_sections[-1].rows[-1].spans if open_sections[-1].rows else []
+        wrapped_post = len(above) > 1 and above[-1].aligned_with(spans[0]) and len(spans) == 1
+        return not wrapped_post or text.endswith(":") or names_a_status(text) or spans[0].bold
+    return heads_aside(text) or is_label(spans[at - 1].text)
+
+
+def _open_to_left(sections: Sequence[Section], spans: Sequence[Span], at: int, *, side_by_side: bool) -> list[Section]:
+    """The lists that continue to the left of a new label."""
+    if at == 0:
+        return []
+    if (
+        is_label(spans[at - 1].text) and not side_by_side and not names_a_status(spans[at].text)
+    ):  # "Present:   Councillors:   Ash, Elm"
+        return list(sections[:-1])
+    return [one for one in sections if one.label is None or one.label.left < spans[at].left - COLUMN_TOLERANCE]
+
+
+def _split_label(span: Span) -> Iterator[Span]:
+    """A label and the names after it as two spans, at their estimated positions."""
+    label = attendance_label(span.text)
+    if label is None and (label := label_before_names(span.text)) is not None:
+        names = span.text[label[1] :].strip()
+        label = label if opens_with_person(names) or names_somebody(names.partition(",")[0]) else None
+    rest = span.text[label[1] :].strip() if label is not None else ""
+    if label is None or not rest or _PERSONAL_LABEL.fullmatch(span.text[: label[1]].strip()):
+        yield span
+        return
+    text = span.text[: label[1]].strip()
+    boundary = span.left + (span.right - span.left) * label[1] / len(span.text)
+    yield replace(span, text=text if is_label(text) else f"{text}:", right=boundary, mark="")
+    yield from _split_label(replace(span, text=rest, left=boundary))
+
+
+def _join_wrapped_labels(rows: Sequence[Row]) -> list[Row]:
+    """Join a label that wraps in a narrow column, and put it in the row of its first line."""
+    rows = [Row(row.spans[:], row.spaced) for row in rows]
+    for at, row in enumerate(rows):
+        lines = _label_lines(rows[at : at + MAX_LABEL_LINES]) if row.spans else 1
+        for below in rows[at + 1 : at + lines]:
+            row.spans[0] = row.spans[0].joined(below.spans.pop(0))
+    return [row for row in rows if row.spans]
+
+
+def _label_lines(rows: Sequence[Row]) -> int:
+    """How many rows the label at the start of the first one takes; 1 if there is no wrapped label."""
+    first = rows[0].spans[0]
+    text, lines = first.text, 1
+    for count, row in enumerate(rows[1:], start=2):
+        span = row.spans[0]
+        if row.spaced or not span.aligned_with(first) or max(len(span.text), len(first.text)) > MAX_LABEL_LINE:
+            break
+        if span.text.startswith("(") and span.text.endswith((")", "):")) and len(rows[0].spans) > 1 and is_label(text):
+            return count if is_label(f"{text} {span.text}") else lines  # "In attendance:" / "(Councillors)"
+        if not _may_continue(text, span.text, in_margin=len(rows[0].spans) > 1):
+            break
+        text = f"{text} {span.text}"
+        lines = count if is_label(text) else lines
+    return lines
+
+
+def _may_continue(above: str, below: str, *, in_margin: bool) -> bool:
+    """Whether two lines can be parts of one label, and not two labels, or a name and a label."""
+    if above.endswith((":", ":-")) or _is_chair(above) or opens_with_person(above) or names_somebody(above):
+        return False
+    if not is_label(above):
+        return in_margin or label_before_names(f"{above} present") is not None or below[:1].islower()
+    if below[:1].islower() or not is_label(below) or _ENDS_UNFINISHED.search(above):
+        return True
+    if names_a_status(above):
+        return in_margin and not names_a_status(below) and (attendance_label(below) or ("",))[0] == "virtual"
+    return in_margin and (below.endswith(":") or _STATUS_ALONE.fullmatch(below) is not None)

@@ -1,0 +1,162 @@
+"""The attendance block as rows of spans, taken from the printed lines or from table cells.
+
+Layout joins lines into paragraphs and may join a column of names or labels wrongly. The rows here ignore paragraphs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import groupby, pairwise
+
+from agendaparse.document import Block, Cell, Table
+from agendaparse.document.printed import Piece, rows_of
+from agendaparse.document.texts import blocks_in, sources_of
+from agendaparse.grammar import lazy_regex as regex
+
+COLUMN_TOLERANCE = 14.0  # points by which the left edges of one column may differ
+CELL_WIDTH = 100.0  # points assumed for a table column that has no measured position
+PARAGRAPH_GAP = 0.7  # line heights of white space above a row that starts a new paragraph
+JUSTIFIED_TOLERANCE = 1.5  # points by which the word gaps of a justified line may differ
+_SEPARATOR_AT_END = regex.compile(r"(?:[,;&]|\band)$")
+_FILLER = regex.compile(r"[-–—_•·▪●○§()\[\]{}|.…\uf000-\uf8ff ]+|\(?\d{1,2}[.)]?")  # rules, bullets, row numbers
+
+
+@dataclass(frozen=True, slots=True)
+class Span:
+    """Text that a reader sees as one unit of a row.
+
+    Attributes:
+        text: Its words.
+        left: Its left edge in points.
+        right: Its right edge in points.
+        sources: The blocks it was printed in.
+        bold: Whether all of it is bold or underlined.
+        complete: Whether it is a whole paragraph, so that no later span continues it.
+        mark: The attendance mark printed in a cell beside it ("P", "✓"), if any.
+    """
+
+    text: str
+    left: float
+    right: float
+    sources: tuple[Block, ...]
+    bold: bool = False
+    complete: bool = False
+    mark: str = ""
+
+    @property
+    def middle(self) -> float:
+        """Its horizontal centre."""
+        return (self.left + self.right) / 2
+
+    def aligned_with(self, other: Span) -> bool:
+        """Whether two spans are in one column, flush left or centred."""
+        return abs(self.left - other.left) < COLUMN_TOLERANCE or abs(self.middle - other.middle) < COLUMN_TOLERANCE / 2
+
+    def joined(self, other: Span, separator: str = " ") -> Span:
+        """This span with the text of another appended; it keeps its own position."""
+        hyphenated = self.text.endswith("-") and self.text[-2:-1].isalpha() and separator == " "
+        sources = self.sources + tuple(one for one in other.sources if all(one is not own for own in self.sources))
+        return replace(self, text=f"{self.text}{'' if hyphenated else separator}{other.text}", sources=sources)
+
+
+@dataclass(slots=True)
+class Row:
+    """Spans at one height, left to right. `spaced` says that a paragraph gap is above them."""
+
+    spans: list[Span]
+    spaced: bool = False
+
+    @property
+    def text(self) -> str:
+        """The words of the row."""
+        return " ".join(span.text for span in self.spans)
+
+
+def printed_rows(passages: Sequence[Block]) -> list[Row]:
+    """The rows as they are printed; none if the source has no geometry."""
+    pieces: dict[int, tuple[Piece, bool]] = {}
+    for block in _page_blocks(passages):
+        for line in block.lines:
+            for segment in line.segments:
+                if segment.text:
+                    bold = block.underlined or all(run.style.bold for run in segment.runs if run.text.strip(" :-–"))
+                    pieces.setdefault(id(segment), (Piece(segment.text, line.page, segment.box, block), bold))
+    is_bold = {id(piece): bold for piece, bold in pieces.values()}
+    rows: list[Row] = []
+    above: Piece | None = None
+    for row in rows_of(piece for piece, _ in pieces.values()):
+        spans = [Span(one.text, one.box.x0, one.box.x1, (one.block,), is_bold[id(one)]) for one in row]
+        first = row[0]
+        same_page = above is not None and above.page == first.page
+        gap = first.box.top - above.box.bottom if above is not None and same_page else 0.0
+        rows.append(Row(_tidy(_unjustified(spans)), spaced=gap > PARAGRAPH_GAP * first.box.height))
+        above = first
+    return [row for row in rows if row.spans]
+
+
+def cell_rows(passages: Sequence[Block], tables: Iterable[Table]) -> list[Row]:
+    """The rows by table structure: the first paragraphs of a table row's cells, then the second ones, and so on.
+
+    Args:
+        passages: The attendance block.
+        tables: The tables of the paper. Passages outside them get a row each.
+    """
+    table_of = {id(block): table for table in tables for block in blocks_in([table])}
+    rows: list[Row] = []
+    for table, group in groupby(_page_blocks(passages), key=lambda block: table_of.get(id(block))):
+        if table is None:
+            rows.extend(Row([_whole(block, 0)], spaced=True) for block in group if block.text)
+        else:
+            wanted = {id(block) for block in group}
+            rows.extend(row for cells in table.rows for row in _rows_in_cells(cells, wanted))
+    return [Row(spans, row.spaced) for row in rows if (spans := _tidy(row.spans))]
+
+
+def _page_blocks(passages: Sequence[Block]) -> Iterator[Block]:
+    """The blocks of the page behind some passages, including those in data tables."""
+    for passage in passages:
+        yield from blocks_in([passage.table]) if passage.table is not None else sources_of([passage]) or [passage]
+
+
+def _rows_in_cells(cells: Sequence[Cell], wanted: set[int]) -> Iterator[Row]:
+    columns = [
+        [_whole(block, cell.column) for block in cell.blocks if block.text and id(block) in wanted] for cell in cells
+    ]
+    for index in range(max(map(len, columns), default=0)):
+        yield Row([column[index] for column in columns if index < len(column)], spaced=index == 0)
+
+
+def _whole(block: Block, column: int) -> Span:
+    """A paragraph as one span, with a star or tick that layout took for its bullet."""
+    text = f"{block.label} {block.text}" if block.label in ("*", "✓", "✔", "√", "†") else block.text
+    left = CELL_WIDTH * column
+    return Span(text, left, left + CELL_WIDTH / 2, (block,), block.bold or block.underlined, complete=True)
+
+
+def _unjustified(spans: list[Span]) -> list[Span]:
+    """Join the words of a justified line of a list, whose equal gaps are wide enough to look like columns."""
+    start = next((at for at, span in enumerate(spans) if not span.text.endswith(":")), 0)
+    words = spans[start:]
+    gaps = [after.left - before.right for before, after in pairwise(words)]
+    if len(gaps) < 2 or max(gaps) - min(gaps) > JUSTIFIED_TOLERANCE:
+        return spans
+    if not any(_SEPARATOR_AT_END.search(word.text) for word in words):
+        return spans
+    line = words[0]
+    for word in words[1:]:
+        line = line.joined(word)
+    return [*spans[:start], replace(line, right=words[-1].right)]
+
+
+def _tidy(spans: Iterable[Span]) -> list[Span]:
+    """Drop dashes, bullets and row numbers, and give a colon in a column of its own to the label before it."""
+    found: list[Span] = []
+    for span in spans:
+        if span.text.startswith(":") and found:
+            found[-1] = replace(found[-1], text=f"{found[-1].text}:")
+            if rest := span.text.lstrip(":- "):
+                found.append(replace(span, text=rest))
+        elif not _FILLER.fullmatch(span.text):
+            found.append(replace(span, text=span.text.lstrip("-–—•· ")))
+    return found

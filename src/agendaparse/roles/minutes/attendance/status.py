@@ -1,0 +1,88 @@
+"""A person's status: what the label says, corrected by their post and by notes beside their name."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance_words import AttendanceKind
+from agendaparse.grammar.people import PersonText
+from agendaparse.grammar.people_titles import names_organisation
+from agendaparse.grammar.people_words import POLICE
+from agendaparse.grammar.person import COUNCIL_LETTERS
+from agendaparse.models import AttendanceStatus
+
+_STATUS: dict[AttendanceKind, AttendanceStatus] = {
+    "present": "present", "apologies": "apologies", "also_present": "also_present", "officer": "officer",
+    "absent": "absent", "virtual": "virtual", "attending": "also_present", "substitutes": "present",
+    "parties": "also_present", "public": "also_present",
+}  # fmt: skip
+_UNPAID_POST = regex.compile(
+    r"""(?ix) \b (?: cabinet(?!\s+(?:officer|support|manager|office))
+      | portfolio | ward | member(?!s?['’]?\s+(?:services|support)) | councillor | leader\s+of\s+the
+      | mayor | chair(?:man|person)? | sheriff | observer | resident(?!\s+services) | representative | guest
+      | governor | police | trustee | co-?opt\w* | independent\s+person ) \b"""
+)
+_PAID_POST = regex.compile(
+    r"""(?ix) \b (?: clerk | officer | director | manager | head\s+of | solicitor | secretary | administrator
+      | assistant | executive | advis[eo]r | engineer | accountant | treasurer | planner | analyst | co-?ordinator
+      | counsel | commissioner | surveyor | lawyer | auditor | consultant | minute\s+taker | clerc | swyddog | rfo
+      | warden | caretaker | lead | team\s+leader | specialist | business\s+partner | service\s+head
+      | (?:democratic|legal|committee|governance|member)\s+(?:services|support|team) ) \b"""
+)
+_CLERK = regex.compile(r"\b(?:clerk|clerc|rfo|financ\w+\s+officer)\b", regex.IGNORECASE)  # never a member
+_HONORARY_POST = regex.compile(r"(?:(?:hon\w*\.?|acting)\s+)?(?:secretary|treasurer)\b.{0,12}", regex.IGNORECASE)
+_ELECTED_POST = regex.compile(r"\b(?:councillor|cabinet\s+member|portfolio\s+holder)\b", regex.IGNORECASE)
+_LATE = regex.compile(r"\blate(?:ness)?\b|\bleav\w+\s+early\b|\bearly\s+departure\b", regex.IGNORECASE)
+_ABSENCE_NOTE = regex.compile(r"(?P<apologies>apolog\w+(?:\s+(?:received|given|sent|for\s+absence))*)|absent", regex.I)
+
+
+def is_employee(person: PersonText) -> bool:
+    """Whether a person's post is a paid one: "Head of Parks", but not "Cabinet Member for Parks"."""
+    position = person.position or ""
+    return _PAID_POST.search(position) is not None and _UNPAID_POST.search(position) is None
+
+
+def status_of(person: PersonText, kind: AttendanceKind, *, among_councillors: bool) -> AttendanceStatus:
+    """The status that a label gives a person. A clerk who is listed as present is an officer.
+
+    Args:
+        person: The person.
+        kind: What the label announces.
+        among_councillors: Whether the members in the same list have an office, so that the others are not members.
+    """
+    position = person.position or ""
+    employee = is_employee(person)
+    if kind == "officer":
+        elected = person.office or (not employee and _ELECTED_POST.search(position))
+        outsider = _is_outsider(person) or (not employee and names_organisation(position))
+        return "also_present" if elected or outsider else "officer"
+    if person.office:
+        return _STATUS[kind]
+    if kind in ("also_present", "attending") and employee and not _is_outsider(person):
+        return "officer"
+    if kind == "present":
+        if among_councillors and any(map(COUNCIL_LETTERS.fullmatch, person.notes)):
+            return "also_present"  # "Councillors Ash and Elm" / "A Fir, HDC"
+        is_member = person.role is not None or not among_councillors or _HONORARY_POST.fullmatch(position)
+        if employee and (_CLERK.search(position) or not is_member):
+            return "officer"
+    return _STATUS[kind]
+
+
+def status_by_note(person: PersonText, status: AttendanceStatus) -> AttendanceStatus | None:
+    """Correct a status by a note such as "(apologies)". Apologies "(for lateness)" give no status."""
+    for note in person.notes:
+        if status == "apologies" and _LATE.search(note):
+            return None
+        if status == "absent" and note.lower().startswith("apolog"):
+            return "apologies"
+        if status == "present" and (absence := _ABSENCE_NOTE.fullmatch(note)) is not None:
+            return "apologies" if absence["apologies"] else "absent"
+    return status
+
+
+def _is_outsider(person: PersonText) -> bool:
+    """Whether a person belongs to an organisation other than a council, and so is not an officer."""
+    if (person.honorific or "").split(" ")[0].lower().rstrip(".") in POLICE:
+        return True
+    parts = (part.partition(" – ")[0].strip() for part in (person.position or "").split(",")[1:])
+    return any(names_organisation(text) and "council" not in text.lower() for text in (*person.notes, *parts))
