@@ -72,7 +72,16 @@ def is_name_cell(text: str) -> bool:
     if any((word in NEVER_NAMES or word in JOB_WORDS) and word not in SURNAMES_TOO for word in common):
         return False
     is_post = (bool(common) and common[0] in JOB_WORDS) or common[-1:] == ["clerk"]
-    return not is_post and bool(read_entry(name))
+    return not is_post and all(map(_is_name_word, words)) and bool(read_entry(name))
+
+
+def _is_name_word(word: str) -> bool:
+    return not word.islower() or word.startswith("ff") or regex.fullmatch(PARTICLE, f"{word} ") is not None
+
+
+def is_description(text: str) -> bool:
+    """Whether a text is no name, and so can be the post, organisation or ward of the person beside it."""
+    return not is_name_cell(text) and (is_job_title(text) or not parse_people(text, listed=True))
 
 
 @lru_cache(maxsize=1024)
@@ -122,7 +131,7 @@ def continues(above: str, below: str, *, full_names: bool) -> bool:
         return ")" in below or not is_name_cell(below)
     if below.startswith("("):
         return True
-    if _surname_first(above) is not None or (is_titled_as_chair(above) and is_titled(below)):
+    if _surname_first(above) is not None or (is_titled_as_chair(above) and is_titled(below) and not is_prose(above)):
         return above.endswith((" and", " &"))
     if _TITLE_AT_END.search(above) and (is_name_cell(below) or is_prose(above)):
         return is_prose(above) or not is_titled(below)

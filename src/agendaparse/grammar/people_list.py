@@ -14,6 +14,7 @@ from agendaparse.grammar.person import (
     CORE,
     PersonText,
     build_person,
+    is_job_title,
     name_shaped,
     parse_role,
     singular_office,
@@ -25,10 +26,12 @@ _INITIAL_FIRST = regex.compile(r"\p{Lu}\.?\s")
 _POST_WORD = regex.compile(r"\b(?:for|of|director|services?|officer|manager)\b", regex.IGNORECASE)
 _SENTENCE_END = regex.compile(r"\p{Ll}\.\s")
 _ELECTED_POST = regex.compile(r"\b(?:spokes\w+|leader|mayor|portfolio|cabinet\s+member|whip)\b", regex.IGNORECASE)
+_CIVIC_OFFICE = regex.compile(r"mayor|provost", regex.IGNORECASE)
 _PAID = regex.compile(r"\b(?:clerk|clerc|officer|solicitor)\b", regex.IGNORECASE)
 _BEHIND_WORDS = regex.compile(  # what somebody is called before the name
     r"(?:\p{L}[\p{L}&]*\s+){0,3}\p{Ll}{4,}(?<!\b(?:from|with|that|were|representing))\s+(?=(?:\p{Lu}[\p{L}.'’-]*\s*){2,4}\.?$)"
 )
+_SURNAME_AND_POST = regex.compile(r"\p{Lu}\p{Ll}[\p{L}'’\-]+ \([^()]+\)")
 _GOES_ON_SMALL = regex.compile(r"\s+\p{Ll}")
 _LONGEST_PART = 60  # letters of a part of a job title that stands behind a comma
 
@@ -105,6 +108,8 @@ class _List:
             titled = piece.person is not None and piece.person.office is None and not piece.weak
             if titled and not self._surnames_follow(piece):
                 self.office.title = None
+        if self.listed and piece.kind in ("other", "job") and _SURNAME_AND_POST.fullmatch(piece.value):
+            piece = _as_person(self.text, piece)
         if piece.kind in ("other", "job") and len(self.found) > self.clause:
             piece = self._without_role(piece)
         if piece.kind == "role":
@@ -149,7 +154,11 @@ class _List:
         title = singular_office(piece.value)
         plural = stands_for_many(piece.value)
         ends = not self._follows(index) or self.pieces[index + 1].separator in (",", "and", ";")
-        if len(self.found) > self.clause and self.found[-1].office is None and ends:
+        holder = self.pieces[index + 1].person if self._follows(index) else None
+        leads = len(self.found) == self.clause or self.text[piece.start :].lower().startswith("the ")
+        if holder is not None and holder.office is not None and leads and _CIVIC_OFFICE.search(title):
+            self.position = title  # "The Mayor, Councillor Ash"
+        elif len(self.found) > self.clause and self.found[-1].office is None and ends:
             for at in range(self.clause if plural else len(self.found) - 1, len(self.found)):
                 if self.found[at].office is None and self.found[at].position is None:
                     self.found[at] = replace(self.found[at], office=title)
@@ -312,6 +321,14 @@ def _surname(text: str, piece: Piece) -> PersonText | None:
         return None
     end = piece.start + used + consumed
     return replace(person, raw=text[piece.start : end], end=end)
+
+
+def _as_person(text: str, piece: Piece) -> Piece:
+    """Read a surname alone as a person if a job title follows it in brackets: "McAsh (Chief Accountant)"."""
+    person = _surname(text, piece)
+    if person is None or person.position is None or is_job_title(person.name):
+        return piece
+    return replace(piece, kind="person", person=person, evident=True)
 
 
 def _goes_on(last: PersonText, piece: Piece) -> bool:

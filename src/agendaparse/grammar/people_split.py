@@ -42,7 +42,7 @@ _TITLE_END = regex.compile(
 _FIELD = regex.compile(rf"(?P<field>\p{{Lu}}[\p{{L}}&'’ ]{{2,40}})\({HONORIFIC}\s")
 _POST_BEHIND = regex.compile(r"\s*,\s*\p{Lu}")
 _NEAR = 120  # letters within which what follows a separator is looked at
-_HOLDER = regex.compile(rf"\s*[,:]\s*(?:{OFFICE}|{HONORIFIC})\s+\p{{Lu}}")  # "Deputy Mayor, Councillor R Elm"
+_HOLDER = regex.compile(rf"\s*(?:[,:]|and\b)\s*(?:{OFFICE}|{HONORIFIC})\s+\p{{Lu}}")  # "Deputy Mayor, Councillor R Elm"
 _INITIALS_BEHIND = regex.compile(
     r"(?<=\p{Ll}|\p{Lu}{3}),\s*(?P<initials>\p{Lu}\.?(?:\s?\p{Lu}\.?){0,2})(?=\s*(?:[,;(\n]|$|\s(?:and|&)\s))"
 )

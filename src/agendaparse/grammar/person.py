@@ -103,7 +103,7 @@ _ROLE_PATTERNS = tuple(
     (
         role,
         regex.compile(
-            rf"(?:the\s+|y\s+)?(?:acting\s+)?{form}(?:\s+(?:of|for)\s+the\s+(?:meeting|committee|panel|council))?",
+            rf"(?:the\s+|y\s+)?(?:acting\s+)?{form}(?:\s+(?:of|for)\s+(?:the\s+|this\s+)?(?:meeting|committee|panel|council))?",
             regex.IGNORECASE,
         ),
     )

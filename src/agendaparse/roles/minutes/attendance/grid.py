@@ -9,6 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.name_cells import (
     continues,
     is_column_header,
+    is_description,
     is_group_heading,
     is_name_cell,
     is_prose,
@@ -77,6 +78,8 @@ def _with_offices(rows: Sequence[Row]) -> list[Row]:
             elif span.text.startswith("(") and spans and len(row.spans) > 2 and span.text.endswith(")"):
                 spans[-1] = spans[-1].joined(span)
             else:
+                if spans and not is_name_cell(span.text):  # "Ann Ash-" before her post
+                    spans[-1] = replace(spans[-1], text=spans[-1].text.rstrip(" -–"))
                 spans.append(replace(span, text=office or "Councillor") if span.text in _DITTOS else span)
             titled = STRONG.match(spans[-1].text)
             office = titled["office"] if titled is not None and titled["office"] else office
@@ -148,8 +151,10 @@ def _join_wrapped(rows: Sequence[Row], columns: Sequence[Span]) -> list[GridCell
         current: list[GridCell] = []
         for span in row.spans:
             column = _column_of(span, columns, alone=len(row.spans) == 1)
-            alone = len(row.spans) == 1 and len(above) == 1
-            cell = next((one for one in above if alone or one.column == column >= 0), None)
+            cell = _cell_above(above, column, first=not current, alone=len(row.spans) == 1)
+            starts_entry = bool(current) and current[-1].row == index and is_name_cell(current[-1].span.text)
+            if cell is not None and starts_entry and not is_name_cell(cell.span.text) and "(" not in cell.span.text:
+                cell = None  # the post of a new name does not continue the post of the last
             if cell is not None and not row.spaced and _is_next_line(cell.span, span, full_names=full_names):
                 cell.span, cell.last_row = cell.span.joined(span), index
             else:
@@ -158,6 +163,16 @@ def _join_wrapped(rows: Sequence[Row], columns: Sequence[Span]) -> list[GridCell
             current.append(cell)
         above = current
     return cells
+
+
+def _cell_above(above: Sequence[GridCell], column: int, *, first: bool, alone: bool) -> GridCell | None:
+    """The cell of the row above that a span could continue. Running text continues at the start of the next row."""
+    if above and ((alone and len(above) == 1) or (first and is_prose(above[-1].span.text) and len(above) == 1)):
+        return above[-1]
+    in_column = next((cell for cell in above if cell.column == column >= 0), None)
+    if in_column is None and alone and above and is_prose(above[-1].span.text):
+        return above[-1]
+    return in_column
 
 
 def _is_next_line(above: Span, below: Span, *, full_names: bool) -> bool:
@@ -185,17 +200,17 @@ def _description_columns(cells: Sequence[GridCell], columns: Sequence[Span], hea
     for at, column in enumerate(texts):
         if titled[at] or not column:
             continue
-        others = sum(not is_name_cell(text) for text in column) / len(column)
+        others = sum(map(is_description, column)) / len(column)
         after_names = any(before not in described and texts[before] for before in range(at))
         if after_names:
             repeats = len(set(column)) < len(column) and any(" " in text for text in column)
             headed = any(header.aligned_with(columns[at]) and not _heads_names(header) for header in headers)
             beside_titles = any(titled[before] and len(texts[before]) > 1 for before in range(at))
-            is_description = others >= DESCRIPTION_SHARE or repeats or headed or beside_titles
+            describes = others >= DESCRIPTION_SHARE or repeats or headed or beside_titles
         else:
             untitled = not any(is_titled(text) or "(" in text for text in column)
-            is_description = others > 0.5 or (untitled and len(texts) == 2 and all(map(is_titled, texts[1])))
-        if is_description:
+            describes = others > 0.5 or (untitled and len(texts) == 2 and all(map(is_titled, texts[1])))
+        if describes:
             described.add(at)
     return described
 
@@ -215,7 +230,7 @@ def _attach_posts(cells: Sequence[GridCell], described: set[int]) -> Iterator[Gr
         text = cell.span.text
         stands_alone = is_titled(text) or name_after_title(text) > 0 or (text.endswith(":") and is_unknown_label(text))
         beside = bool(names) and names[-1].last_row >= cell.row and names[-1].column < cell.column
-        if stands_alone or not (cell.column in described or (beside and not is_name_cell(text) and not is_prose(text))):
+        if stands_alone or not (cell.column in described or (beside and is_description(text) and not is_prose(text))):
             cell.posts, pending = pending, []
             names.append(cell)
         elif beside:

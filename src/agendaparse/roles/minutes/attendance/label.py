@@ -15,14 +15,13 @@ from agendaparse.grammar.decisions import sentence_end
 from agendaparse.grammar.minutes_words import APOLOGIES_TITLE
 from agendaparse.grammar.name_cells import is_name_cell, read_entry
 from agendaparse.grammar.people import find_people
-from agendaparse.grammar.people_listed import surname
+from agendaparse.grammar.people_listed import people_listed, surname
 from agendaparse.roles.minutes.attendance.chair import apply_civic_office, apply_elections, apply_opening
 from agendaparse.roles.minutes.attendance.elections import Election, elections_in
 from agendaparse.roles.minutes.attendance.lists import read_lists
 from agendaparse.roles.minutes.attendance.paragraphs import paragraph_lines
 from agendaparse.roles.minutes.attendance.readings import all_readings
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
-from agendaparse.roles.minutes.attendance.score import unaccounted_names
 from agendaparse.roles.minutes.attendance.sentences import read_sentences
 from agendaparse.roles.minutes.attendance.spans import cell_rows, printed_rows
 from agendaparse.roles.minutes.attendance.statements import classify_lines, note_roles
@@ -47,6 +46,10 @@ _ARRIVAL = regex.compile(
     r"(?P<who>[^.;:]{5,80}?)\s+(?:then\s+)?(?P<joined>joined\s+the\s+meeting)\b"
     r"|\bwelcomed\s+(?P<who>(?-i:\p{Lu})[^.;:]{5,120})",
     regex.IGNORECASE,
+)
+_VISITOR = regex.compile(  # "Ann Ash was attending the meeting as a former member"
+    r"(?P<who>(?:\p{Lu}[\p{L}.'’\-]*\s+){2,5})(?:was|were)\s+(?:attending|in\s+attendance\s+at|present\s+at)\s+"
+    r"(?:the|this)\s+meeting\b(?!\s+(?:of|on|held|with|when|where)\b)"
 )
 _SUBSTITUTE_HEADER = regex.compile(r"(?:reserve|substitute|alternate)s?(?:\s+(?:members?|councillors?))?:?", regex.I)
 
@@ -80,8 +83,7 @@ def _read_block(passages: Sequence[Block], tables: Sequence[Table]) -> Roster:
     note_roles(best.statements)
     roster = best.roster
     roster.reading = best.name
-    roster.margin = best.score - others[0].score if others else 0.0
-    roster.unaccounted = unaccounted_names(best.statements, roster, best.non_names)
+    roster.margin = best.score - others[0].score if others else None
     return roster
 
 
@@ -183,6 +185,10 @@ def _read_substitute_table(body: Sequence[Block], tables: Sequence[Table], roste
 def _read_arrivals(body: Sequence[Block], roster: Roster, *, is_opening: bool) -> None:
     """Add visitors who are in no list but joined the meeting or were welcomed at its opening."""
     for passage in body:
+        if " meeting" in passage.text[:MAX_TITLE_LENGTH] and (visitor := _VISITOR.match(passage.text)) is not None:
+            for person in people_listed(visitor["who"]):
+                status = status_of(person, "also_present", among_councillors=True)
+                roster.add(Attendee(person, status, position=person.position, sources=list(passage.sources)))
         if "joined" not in passage.text and not (is_opening and "welcomed" in passage.text):
             continue
         for match in _ARRIVAL.finditer(passage.text):

@@ -27,12 +27,14 @@ from agendaparse.roles.minutes.attendance.marks import (
 )
 from agendaparse.roles.minutes.attendance.paragraphs import paragraph_lines
 from agendaparse.roles.minutes.attendance.roster import Roster
-from agendaparse.roles.minutes.attendance.score import score_reading
+from agendaparse.roles.minutes.attendance.score import is_conclusive, score_reading, unaccounted_names
 from agendaparse.roles.minutes.attendance.sections import Section, sections_of
 from agendaparse.roles.minutes.attendance.spans import Row, Span, cell_rows, printed_rows
 from agendaparse.roles.minutes.attendance.statements import Statement, classify_lines
 
 MAX_PASSAGES = 250  # a longer block is running text whose headings were not found; only its paragraphs are read
+_TITLE_WORD = regex.compile(r"\b(?:council|committee|minutes?|meeting|held|\d{4})\b", regex.IGNORECASE)
+_ATTENDANCE_WORD = regex.compile(r"pres[ie]|attend|apolog|absen|chair|cllr|councillor|member|mayor|clerk|:\s", regex.I)
 _BETWEEN_NAMES = regex.compile(r"(?:[,;]\s*(?:and\s+)?|\s+(?:and|&)\s+)(?![^()]*\))")
 
 
@@ -58,7 +60,9 @@ class Reading:
 def all_readings(
     passages: Sequence[Block], tables: Sequence[Table] = (), kind: AttendanceKind | None = None
 ) -> list[Reading]:
-    """Read an attendance block in every way that applies, best first. Of equal readings the earlier one is preferred.
+    """Read an attendance block in competing ways, best first. Of equal readings the earlier one is preferred.
+
+    A reading that accounts for every name needs no competitor, so the later ones are not made.
 
     Args:
         passages: The text before the first item, or the body of an item.
@@ -66,26 +70,32 @@ def all_readings(
         kind: The status of the names before the first label, if a heading gives it.
     """
     readings: list[Reading] = []
-    if len(passages) <= MAX_PASSAGES:
-        printed = printed_rows(passages)
-        cells = cell_rows(passages, tables)
-        if not printed or any(len(row.spans) > 1 for row in cells):
-            readings.append(_grid_reading("cells", cells))
-        if printed:
-            readings.append(_grid_reading("rows", printed))
-    readings.append(Reading("paragraphs", classify_lines(paragraph_lines(passages))))
+    for reading in _candidates(passages, tables):
+        read_lists(reading.statements, reading.roster, kind)
+        reading.roster.unaccounted = unaccounted_names(reading.statements, reading.roster, reading.non_names)
+        readings.append(reading)
+        if is_conclusive(reading.roster):
+            break
     non_names = {text for reading in readings for text in reading.non_names}
     for reading in readings:
-        read_lists(reading.statements, reading.roster, kind)
         reading.score = score_reading(reading.statements, reading.roster, non_names)
     return sorted(readings, key=lambda reading: -reading.score)
+
+
+def _candidates(passages: Sequence[Block], tables: Sequence[Table]) -> Iterator[Reading]:
+    if len(passages) <= MAX_PASSAGES:
+        if printed := printed_rows(passages):
+            yield _grid_reading("rows", printed)
+        if tables or not printed:
+            yield _grid_reading("cells", cell_rows(passages, tables))
+    yield Reading("paragraphs", classify_lines(paragraph_lines(passages)))
 
 
 def _grid_reading(name: str, rows: Sequence[Row]) -> Reading:
     key, rows = take_key(rows)
     reading = Reading(name, [])
     lines: list[Statement] = []
-    for section in sections_of(attach_marks(rows, key)):
+    for section in sections_of(attach_marks(_without_title(rows), key)):
         grid = read_grid(_with_marks_split(section, key))
         reading.non_names.update(grid.headings)
         reading.non_names.update(
@@ -94,6 +104,15 @@ def _grid_reading(name: str, rows: Sequence[Row]) -> Reading:
         lines.extend(_with_label(section, list(_section_lines(_with_civic_titles(grid.cells), key))))
     reading.statements = classify_lines(lines)
     return reading
+
+
+def _without_title(rows: Sequence[Row]) -> Sequence[Row]:
+    """The rows from the first one that can concern attendance. Reading the title for names would only cost time."""
+    return rows[next((at for at, row in enumerate(rows) if not _is_title(row)), len(rows)) :]
+
+
+def _is_title(row: Row) -> bool:
+    return _TITLE_WORD.search(row.text) is not None and _ATTENDANCE_WORD.search(row.text) is None
 
 
 def _with_label(section: Section, lines: list[Statement]) -> list[Statement]:

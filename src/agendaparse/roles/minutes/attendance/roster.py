@@ -46,13 +46,13 @@ class Roster:
     Attributes:
         entries: The people in printed order. Contradictory statements about one person are two entries.
         reading: The reading of the attendance block that won: "rows", "cells" or "paragraphs".
-        margin: Its score less that of the runner-up; about 1 for each person more.
+        margin: Its score less that of the runner-up; about 1 for each person more. None if it was unopposed.
         unaccounted: Name-like words in the attendance block that are no attendee's name, post or note.
     """
 
     entries: list[Attendee] = field(default_factory=list)
     reading: str = ""
-    margin: float = 0.0
+    margin: float | None = None
     unaccounted: list[str] = field(default_factory=list)
 
     @property

@@ -19,6 +19,7 @@ RUN_TOGETHER = -0.5  # a name of four or more words: probably two names
 MARK = 1.0  # a mark beside a name was understood
 ROLE = 0.25  # the chair or vice-chair was found
 NAME_AS_POST = -0.25  # a job title that looks like another person's name
+MIN_PEOPLE = 3  # fewer may be the remains of a list that was misread
 FULL_NAME_SHARE = 0.75  # share of names with several words from which a list uses full names
 _PARTS = regex.compile(r"\s*(?:[,;\t\n]|\band\b|&)\s*")
 _BRACKETS = regex.compile(r"\([^()]*\)")
@@ -32,17 +33,24 @@ def score_reading(statements: Iterable[Statement], roster: Roster, non_names: Se
         roster: The people.
         non_names: Texts that some reading of the same block found to be headings of groups or posts.
     """
+    return MARK * sum(one.status is not None for one in statements) + sum(_scores(roster, non_names))
+
+
+def _scores(roster: Roster, non_names: Set[str]) -> Iterator[float]:
     names = [one.person.name for one in roster.entries]
     full_names = sum(" " in name for name in names) >= FULL_NAME_SHARE * len(names)
-    marked = sum(one.status is not None for one in statements)
-    return MARK * marked + sum(_score(one, non_names, full_names=full_names) for one in roster.entries)
+    return (_score(one, non_names, full_names=full_names) for one in roster.entries)
 
 
 def _score(attendee: Attendee, non_names: Set[str], *, full_names: bool) -> float:
     person = attendee.person
-    if not is_titled(person.raw) and any(text.startswith(person.name) for text in non_names):
+    if any(text.startswith(person.name) for text in non_names) and not is_titled(person.raw):
         return NON_NAME
-    words = [word for word in person.name.split() if len(word.strip(".")) > 1 and word.lower() not in HONORIFICS]
+    words = [
+        word
+        for word in person.name.replace("-", " ").split()
+        if len(word.strip(".")) > 1 and word.lower() not in HONORIFICS
+    ]
     if full_names and " " not in person.name and not is_titled(person.raw):
         return FRAGMENT
     return (
@@ -51,6 +59,16 @@ def _score(attendee: Attendee, non_names: Set[str], *, full_names: bool) -> floa
         + ROLE * (attendee.role is not None)
         + NAME_AS_POST * bool(attendee.position and is_titled(attendee.position))
     )
+
+
+def is_conclusive(roster: Roster) -> bool:
+    """Whether a reading found people, left no name over, and shows no sign of names that were split or merged."""
+    if len(roster.entries) < MIN_PEOPLE or roster.unaccounted:
+        return False
+    texts = [text for one in roster.entries for text in (*one.person.notes, *(one.position or "").split("\t"))]
+    if any(name_shaped(_BRACKETS.sub("", text).strip()) for text in texts):
+        return False
+    return all(score >= PERSON for score in _scores(roster, frozenset()))
 
 
 def unaccounted_names(statements: Iterable[Statement], roster: Roster, non_names: Set[str]) -> list[str]:

@@ -37,7 +37,8 @@ _ABSENT = regex.compile(
 )
 _APOLOGY = regex.compile(r"\bapolog(?:y|ies)\b|\bymddiheuriadau\b|\bunable\s+to\s+attend\b", regex.IGNORECASE)
 _NOT_ABSENCE = regex.compile(
-    r"""(?ix) apolog\w+ \s+ for \s+ (?:late|arriv|(?:(?:hav|need)ing\s+to\s+)?leav|(?:an\s+)?early|the\s+(?:error|delay|mistake))
+    r"""(?ix) apolog\w+ \s+ for \s+ (?: late | arriv | (?:(?:hav|need)ing\s+to\s+)? leav | (?:an\s+)? early
+                                   | the \s+ (?:error|delay|mistake) )
     | apologi[sz]ed
     | \b (?:leav\w+|left) \s+ (?:the\s+meeting\s+)? early \b
     | \b (?:latter|first|second|last) \s+ (?:half|part) \b             # "for the first part of the meeting"
@@ -47,7 +48,8 @@ _NOT_ABSENCE = regex.compile(
 )
 _CLAUSE_BREAK = regex.compile(
     r"""(?ix) ; (?! \s* (?:and\s+)? (?-i:\p{Lu}) )
-    | [,;]? \s+ (?:and|with|but|whilst|while) \s+ (?= (?:an\s+)?apolog | (?:\p{L}+\s+)? for \s+ (?:late|leaving|arriving|absence) )
+    | [,;]? \s+ (?:and|with|but|whilst|while) \s+
+      (?= (?:an\s+)?apolog | (?:\p{L}+\s+)? for \s+ (?:late|leaving|arriving|absence) )
     | ,\s+ (?=apolog)"""
 )
 _FROM = regex.compile(
@@ -61,6 +63,7 @@ _REASON = regex.compile(
     r"[^,;()]*?(?=$|[,;]|\s+and\s+(?:from\s+)?(?:Councillors?|Cllrs?)\b)",
     regex.IGNORECASE,
 )
+_SENT_APOLOGIES = regex.compile(r"\s(?:had\s+)?(?:sent|gave|tendered|submitted)\s+(?:his|her|their)\s+apologies\b")
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _VERB = regex.compile(r"\b(?:had|has|have|sent|gave|tendered|submitted|was|were)\b")
 _ALSO_PRESENT = regex.compile(
@@ -177,6 +180,8 @@ def _apologies_from(sentence: str) -> Iterator[PersonText]:
     for clause in _CLAUSE_BREAK.split(sentence):
         if _NOT_ABSENCE.search(_BRACKETS.sub("", clause)):
             continue
+        if (sent := _SENT_APOLOGIES.search(clause)) is not None:
+            yield from parse_people(clause[: sent.start()], listed=True)
         start = _FROM.search(clause.strip())
         if start is not None:
             names = clause.strip()[start.end() :].lstrip(" /:-")
@@ -185,7 +190,7 @@ def _apologies_from(sentence: str) -> Iterator[PersonText]:
             if people := people_listed(_REASON.sub("", names)):
                 yield from people
                 continue
-        if not NOBODY.search(clause):
+        if sent is None and not NOBODY.search(clause):
             subject = _VERB.split(clause)[0]
             named = (one for one in find_people(clause) if not is_job_title(one.name))
             yield from parse_people(subject, listed=len(subject) < len(clause)) or named

@@ -39,8 +39,9 @@ _SENTENCE_AFTER_LIST = regex.compile(  # "PRESENT: Cllrs Ash and Elm. There were
 )
 _SENTENCE_IN_BRACKETS = regex.compile(
     r"""(?x) \s* \( (?P<sentence>
-        (?:Cllrs?|Councillors?|Mr|Mrs|Ms|Miss|Dr)\b [^()]{3,80}? \s (?:attended|joined) \b [^()]*  # "(Cllr Fir attended by Zoom)"
-      | (?i:absent|apologies) \s* : [^()]+                                                        # "(Absent: Cllr Fir)"
+        (?:Cllrs?|Councillors?|Mr|Mrs|Ms|Miss|Dr)\b [^()]{3,80}?
+        \s (?:attended|joined) \b [^()]*              # "(Cllr Fir attended by Zoom)"
+      | (?i:absent|apologies) \s* : [^()]+            # "(Absent: Cllr Fir)"
     ) \)"""
 )
 _FIRST_WORD = regex.compile(r"\p{L}+\.?")
