@@ -13,12 +13,15 @@ AGENDA_HEADINGS: frozenset[str] = frozenset(
      "supplementaryagenda", "agendasupplement", "businesstobetransacted", "publicagenda", "agendarhaglen",
      "rhaglenagenda", "agendapublic", "supplementalagenda", "revisedagenda", "draftagenda", "listofbusiness",
      "orderpaper", "agendaforthemeeting", "themeetingagenda", "meetingagenda", "agendapart1", "agendaparti",
-     "agendaparta"]
+     "agendaparta", "listofcontents", "agendacontents", "itemsforconsideration", "summonsandagenda"]
 )  # fmt: skip
 """Headings of the list of items, letters only, in lower case."""
 
 COLUMNS: dict[str, frozenset[str]] = {
-    "number": frozenset(["item no", "item number", "no", "number", "agenda item no", "item nos", "nos", "#", "rhif"]),
+    "number": frozenset(
+        ["item no", "item number", "no", "number", "agenda item no", "item nos", "nos", "#", "rhif",
+         "agenda no", "agenda number", "agenda item number", "report no", "ref no"]
+    ),
     "pages": frozenset(
         ["page", "pages", "page no", "page nos", "page number", "page numbers", "page(s)", "pages no", "page no(s)",
          "page number(s)", "pg", "pg no", "page ref", "agenda page", "agenda pages", "pack page", "pack pages",
@@ -31,13 +34,17 @@ COLUMNS: dict[str, frozenset[str]] = {
     ),
     "title": frozenset(
         ["report", "reports", "subject", "title", "business", "item of business", "items of business", "topic",
-         "agenda", "agenda items", "items", "matter", "description", "report title", "eitem"]
+         "agenda", "agenda items", "items", "matter", "description", "report title", "eitem", "title of report",
+         "item title", "subject matter", "application", "site", "address", "location", "application number and address",
+         "application no and address", "site address"]
     ),
     "other": frozenset(
         ["ward", "wards", "ward(s)", "wards affected", "ward(s) affected", "time", "timing", "timings", "lead",
          "presenter", "purpose", "action", "type", "lead member", "portfolio holder", "portfolio", "cabinet member",
          "duration", "allotted time", "led by", "presented by", "division", "divisions", "item not open",
-         "ward/equal opportunities", "who", "owner", "speaker", "outcome", "format", "for", "notes"]
+         "ward/equal opportunities", "who", "owner", "speaker", "outcome", "format", "for", "notes",
+         "ward(s) concerned", "ward affected", "electoral division", "electoral division(s)", "approx time",
+         "indicative timings", "estimated time", "key decision", "recommendation"]
     ),
 }  # fmt: skip
 """Headings of an agenda's columns, folded and without full stop."""
@@ -91,11 +98,14 @@ LAST_TITLES: tuple[str, ...] = (
 _SUPPLEMENT = regex.compile(
     r"(?:\p{L}+[ ,–-]+){0,6}?"
     r"(?:agenda\s+supplement|supplement(?:ary|al)?(?:\s+(?:agenda|papers?|pack|reports?))?|addendum"
-    r"|(?:late|additional)\s+(?:papers?|reports?|items?))(?:\s*[-–:]?\s*(?:no\.?\s*)?\d{1,2})?",
+    r"|(?:late|additional|tabled|to[ -]follow)\s+(?:papers?|reports?|items?|documents?|information)"
+    r"|(?:second|third|2nd|3rd)\s+d[ei]spatch)(?:\s+(?:agenda|pack|information))?"
+    r"(?:\s*[-–:(]?\s*(?:no\.?\s*)?(?:\d{1,2}|one|two|three|[AB]))?",
     regex.IGNORECASE,
 )
 _NOTE = regex.compile("|".join(NOTE_OPENINGS), regex.IGNORECASE)
 _REPORT_OF = regex.compile(r"\b(?:reports?|updates?|presentation)\s+(?:of|by|from)\b|\badroddiad\b", regex.IGNORECASE)
+_INTERESTS = regex.compile(r"\b(?:declar|disclos)\p{L}+.{0,60}\binterests?\b", regex.IGNORECASE)
 _LAST = regex.compile("|".join(LAST_TITLES), regex.IGNORECASE)
 _STANDING = regex.compile("|".join(STANDING_TITLES), regex.IGNORECASE)
 
@@ -148,6 +158,11 @@ def is_column_heading(text: str) -> str | None:
 def is_supplement_heading(text: str) -> bool:
     """Whether a text is the heading of a supplement ("Agenda Supplement 2", "SUPPLEMENTARY AGENDA")."""
     return len(text) < 60 and _SUPPLEMENT.fullmatch(text.strip(" .:()*")) is not None
+
+
+def is_interests_title(text: str) -> bool:
+    """Whether a title is that of the item on members' interests, whose text is often a list of their kinds."""
+    return _INTERESTS.search(text) is not None
 
 
 def is_bracketed(text: str) -> bool:

@@ -183,6 +183,11 @@ def find_ground(text: str) -> Ground | None:
     return found
 
 
+def without_ground(text: str, ground: Ground) -> str:
+    """Remove from a text the ground that `find_ground` found in it."""
+    return " ".join(text.replace(ground.printed, " ").split()).strip(" -–—:")
+
+
 def resolves_exclusion(title: str) -> bool:
     """Whether an item is the resolution to exclude press and public, which is taken in public itself."""
     return _EXCLUSION.search(title) is not None

@@ -72,6 +72,11 @@ _SPANS = rf"(?P<spans>{_SPAN}(?:\s*(?:,|;|&|and|a)\s*{_SPAN})*){_ONWARDS}"
 _FOLLOW = "|".join(word.replace(" ", r"\s+") for word in sorted(TO_FOLLOW_WORDS, key=len, reverse=True))
 _BRACKETED = regex.compile(rf"[(\[]\s*{_WORD}\s*(?:no\.?\s*|:\s*)?{_SPANS}\s*[)\]]", regex.IGNORECASE)
 _BARE = regex.compile(rf"(?:^\s*|\n\s*|\s\s){_WORD}\s*(?:no\.?\s*|:\s*)?{_SPANS}\s*\.?$", regex.IGNORECASE)
+_ENDS_TITLE = regex.compile(  # "Minutes - pages 3 to 14", "Appeals, pp. 21-24", "Budget Pages 5 - 8"
+    rf"(?:\s[-–—]\s*|,\s+|(?<!\b(?:at|from|in|of|on|see|to))\s(?=(?-i:P)ages\s*\d+\s*[-–—]))"
+    rf"{_WORD}\s*{_SPANS}\s*\.?$",
+    regex.IGNORECASE,
+)
 _COLUMN = regex.compile(rf"[\s(\[]*(?:{_SPANS}|{'|'.join(ENCLOSED_WORDS)})[\s)\]]*", regex.IGNORECASE)
 _TO_FOLLOW = regex.compile(rf"[(\[]\s*(?:pages?\s+)?(?:{_FOLLOW})\s*[)\]]", regex.IGNORECASE)
 _TO_FOLLOW_BARE = regex.compile(rf"\s*(?:pages?\s+)?(?:{_FOLLOW})\.?\s*", regex.IGNORECASE)
@@ -110,15 +115,23 @@ def find_page_range(text: str) -> PageRange | None:
         text: The item's text, wrapped or not: "Minutes (Pages 1 - 14)", "Budget (Pages 61 - 110)".
 
     Returns:
-        The last range in brackets, else a range without brackets that ends the text and stands apart from
+        The last range in brackets, else a range without brackets that ends the text and is set off from
         it, else a mark that the papers are to follow; None where there is none of them.
     """
     lower = text.lower()
     if not holds_any(lower, _CUES) and _P_NUMBER.search(lower) is None:
         return None
     matches = list(_BRACKETED.finditer(text))
-    match = matches[-1] if matches else _BARE.search(text)
+    match = matches[-1] if matches else _BARE.search(text) or _ENDS_TITLE.search(text)
     return _range(match or _TO_FOLLOW.search(text) or _TO_FOLLOW_BARE.fullmatch(text))
+
+
+def without_page_range(text: str) -> str:
+    """Remove the page range from the text of an item. Words in place of one ("oral report") stay."""
+    found = find_page_range(text)
+    if found is None or found.first is None:
+        return text
+    return " ".join(f"{text[: found.start]} {text[found.end :]}".split())
 
 
 def parse_pages_cell(text: str) -> PageRange | None:

@@ -1,5 +1,6 @@
-"""The agenda: from the front sheet's pages to its items."""
+"""Build the agenda's items from a labelled front sheet."""
 
-from agendaparse.extractors.agenda.items import extract_agenda, full_numbers
+from agendaparse.extractors.agenda.items import extract_agenda
+from agendaparse.models.agenda import full_numbers
 
 __all__ = ["extract_agenda", "full_numbers"]

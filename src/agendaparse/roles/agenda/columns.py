@@ -26,9 +26,17 @@ _PAGES_PART = regex.compile(
     regex.IGNORECASE,
 )
 _PAGES_ALONE = regex.compile(r"\d{1,4}\s*[-–—]\s*\d{1,4}")
+_TIME_CELL = regex.compile(r"(?:\d{1,2}(?:[.:]\d\d)?\s*(?:[ap]\.?m\.?)?(?:\s*[-–]\s*)?){1,2}", regex.IGNORECASE)
 _BARE_PAGES = regex.compile(r"\d{1,4}(?:\s*[-–—]\s*\d{1,4})?")
 _NUMBER_CELL = regex.compile(
-    r"\*?\s*(?:item\s*)?\(?(?:\d{1,4}(?:\.\d{1,2})?\s?(?:[a-z]|\([a-z]{1,3}\)|\([ivx]+\))?|[A-Z]{1,2}\d{1,2}|(?<!\p{L})[a-z])\)?[.:)]?\s*\*?",
+    r"""(?x)
+    (?: \* | (?-i: E\d? \s ) )? \s* (?: item \s* )? \(?          # "* 3.", "E1 5." (exempt), "Item 4"
+    (?: \d{1,4} (?: \s? \.\d{1,2} ){0,2} \s?                     # "4", "4.1", "4 .1", "4.1.2"
+        (?: [a-z] | \( (?: [a-z]{1,3} | [ivx]+ | \d{1,2} ) \) )?   # "4a", "4(ii)", "4(1)"
+      | [A-Z]{1,2} \d{1,2}                                       # "A1"
+      | (?<! \p{L} ) [a-z]                                       # "b"
+    ) \)? [.:)]? \s* \*?
+    """,
     regex.IGNORECASE,
 )
 
@@ -52,7 +60,10 @@ def roles_of_columns(table: Table) -> tuple[dict[int, str], set[int]]:
         said = {cell.column: is_column_heading(cell.text) for cell in row if cell.text}
         known = set(said.values())
         told = known - {None, "other"}  # "Item | Title | Report Reference"
-        if not {"pages", "contact", "number", "either"} & known or (None in known and (len(told) < 2 or index)):
+        margin_only = index == 0 and known == {"other"} and 0 not in said  # "Wards" over the last column
+        if not margin_only and not {"pages", "contact", "number", "either"} & known:
+            continue
+        if None in known and (len(told) < 2 or index):
             continue
         head.add(index)
         if len(said) == table.width and not {"title", "either"} & known:  # "No", "Action", "Owner"
@@ -80,12 +91,24 @@ def role_of_cell(cell: Cell, place: int, cells: Sequence[Cell], roles: dict[int,
         roles: Roles of the headed columns.
     """
     role, text = roles.get(cell.column), cell.text
+    if place and is_column_heading(text) == "pages":  # repeated beside the heading of each part
+        return "other"
+    if role == "other" and _marks_pages(text):  # the pages share the margin with the wards
+        return "pages"
     if role is not None:
         return "title" if role == "number" and not is_item_number(text) else role
-    if place == 0:
-        return "number" if len(cells) > 1 and is_item_number(text) and cells[1].column > cell.column else "title"
+    timed = len(cells) > 2 and _is_time(cells[0].text) and is_item_number(cells[1].text)
+    if timed and place == 0:
+        return "other"
+    if place == timed:
+        return "number" if len(cells) > place + 1 and is_item_number(text) else "title"
     found = parse_pages_cell(text)  # "To follow" too; a title may end with pages
     return "pages" if found is not None and len(found.raw) >= len(text.strip()) - 4 else "title"
+
+
+def _is_time(text: str) -> bool:
+    """Whether a cell is the time at which an item is expected to start."""
+    return not text.isdecimal() and _TIME_CELL.fullmatch(text) is not None
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,6 +163,8 @@ class LooseColumns:
         """The column a segment stands in; what is no page number where these stand belongs to the title."""
         if segment.box.x0 < self.margin and _PAGES_ALONE.fullmatch(segment.text):
             return "pages"
+        if self.other is not None and segment.box.x0 > self.other - ASIDE and _marks_pages(segment.text):
+            return "pages"
         edges = {"pages": self.pages, "contact": self.contact, "other": self.other}
         if not _is_pages_part(segment.text) and is_column_heading(segment.text) != "pages":
             del edges["pages"]
@@ -187,7 +212,8 @@ def loose_columns(blocks: Sequence[Block], before: LooseColumns | None = None) -
         if s in over or (_BARE_PAGES.fullmatch(s.text) and any(s.box.overlap_x(o.box) > 0 for o in over))
     ]
     contact = [s.box.x0 for s in rows if is_column_heading(s.text) == "contact"]
-    other = [s.box.x0 for s in rows if is_column_heading(s.text) == "other"]
+    wards = [s for s in heads if s.text.lower().startswith("ward") and not s.text.endswith(":")]
+    other = [s.box.x0 for s in (*rows, *wards) if is_column_heading(s.text) == "other"]
     pages = pages or _figures_in_line(beyond, segments)
     if pages and not contact:
         contact = [

@@ -13,8 +13,10 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Box, Cell, Item, Seat, Table
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.agenda_words import is_column_heading
 from agendaparse.grammar.numbering import Label
 from agendaparse.grammar.pages import find_page_range
+from agendaparse.grammar.places import is_place
 from agendaparse.layout.make import make_block
 from agendaparse.roles.agenda.columns import LooseColumns, loose_columns, role_of_cell, roles_of_columns
 from agendaparse.roles.agenda.parts import (
@@ -28,6 +30,8 @@ from agendaparse.roles.agenda.parts import (
 _LETTERED_CASE = regex.compile(  # "c. 31/0044 Mill House", "c. 19 Mill Lane"
     r"[a-z][.)]\s+(?=(?:\p{Lu}{1,3}/)?\d{2,4}/\d{3}|\d{1,3}\s+\p{Lu})"
 )
+_LEADER = regex.compile(r"\s*(?:[.…]\s?){4,}+(?P<pages>\d{1,4}(?:\s*[-–]\s*\d{1,4})?)?$")
+_BARE_RANGE = regex.compile(r"([0-9]{1,3})\s*[-–—]\s*([0-9]{1,3})")
 SAME_ROW = 7.0  # points: tops that differ by less stand side by side
 
 
@@ -77,7 +81,36 @@ def entries_of(items: Iterable[Item]) -> list[Block]:
             roles = headed[1]  # a table that goes on under the heading of one before
         found.extend(_table_entries(item, roles, head))
     _add_loose(found, loose, columns)
-    return [part for entry, below in pairwise([*found, None]) if entry for part in _parts(entry, below)]
+    found = [_without_leader(entry) for entry in found]
+    parts = [part for entry, below in pairwise([*found, None]) if entry for part in _parts(entry, below)]
+    return _attach_loose_pages(parts)
+
+
+def _without_leader(entry: Block) -> Block:
+    """An entry without the dots that lead to its page number; a number after them becomes its pages."""
+    leader = _LEADER.search(entry.text) if ".." in entry.text or "…" in entry.text or ". ." in entry.text else None
+    if leader is None or not (leader["pages"] or entry.hung(PAGES)):
+        return entry
+    title = replace(entry, text=entry.text[: leader.start()], lead="", bold=entry.bold or bool(entry.lead))
+    if leader["pages"]:
+        title.hang(PAGES, entry.part(leader["pages"]))
+    return title
+
+
+def _attach_loose_pages(entries: Sequence[Block]) -> list[Block]:
+    """Move a paragraph that is only a range, such as "7 - 18" set flush right, beside the entry above it."""
+    kept: list[Block] = []
+    for entry in entries:
+        span = _BARE_RANGE.fullmatch(entry.whole)
+        if kept and not entry.whole and entry.hung(PAGES) and not entry.struck:  # all that a leader has left
+            kept[-1].hang(PAGES, *entry.hung(PAGES))
+            kept[-1].sources += entry.sources
+        elif kept and span and int(span[1]) <= int(span[2]) and not any(one.hung(PAGES) for one in (entry, kept[-1])):
+            kept[-1].hang(PAGES, entry)
+            kept[-1].sources += entry.sources
+        else:
+            kept.append(entry)
+    return kept
 
 
 def _in_order(items: Iterable[Item]) -> list[Item]:
@@ -125,7 +158,7 @@ def _row_entries(cells: Sequence[Cell], roles: dict[int, str], seat: Seat) -> li
         held[role] = cell.blocks[:1] if role == "number" else [*held[role], *cell.blocks]
     made = [block.copy(seat._replace(place=place)) for place, block in enumerate(held["title"])]
     for number in held["number"]:
-        if made and made[0].label is None:
+        if made and can_take_number(made[0]):
             made[0] = with_number(number.copy(), made[0])
             continue
         made.insert(0, replace(number.copy(seat._replace(wide=False)), label=_printed(number), text=""))
@@ -137,17 +170,27 @@ def _row_entries(cells: Sequence[Cell], roles: dict[int, str], seat: Seat) -> li
     return made
 
 
+def can_take_number(entry: Block) -> bool:
+    """Whether an entry has no label of its own; the house number in "20 Mill Lane" is none."""
+    return entry.label is None or (entry.label.isdecimal() and entry.label != "1") or _is_address(entry)
+
+
+def _is_address(entry: Block) -> bool:
+    return entry.label == "1" and is_place(entry.text)
+
+
 def with_number(number: Block, entry: Block) -> Block:
-    """An entry that opens with the number printed beside it."""
+    """An entry labelled with the number printed beside it."""
     return replace(
-        entry, kind="list_item", label=_printed(number), lines=[*number.lines, *entry.lines],
+        entry, kind="list_item", label=_printed(number), text=entry.whole,
+        lines=[*number.lines, *entry.lines],
         struck=number.struck + entry.struck, pages=tuple(dict.fromkeys(number.pages + entry.pages)),
         sources=entry.sources + number.sources, beside=number.beside + entry.beside,
     )  # fmt: skip
 
 
 def _printed(number: Block) -> str:
-    return f"{number.label or ''} {number.text}".strip()
+    return f"{number.label or ''} {number.text}".strip().replace(" .", ".")
 
 
 def _add_loose(entries: list[Block], blocks: Sequence[Block], columns: LooseColumns | None) -> LooseColumns | None:
@@ -166,7 +209,7 @@ def _add_loose(entries: list[Block], blocks: Sequence[Block], columns: LooseColu
                     column.append((role, replace(part, sources=(block,)) if len(parts) == 1 else part, block))
         for role, part, origin in column:
             owner = _owner(found, part)
-            if owner is not None and role != "other":
+            if owner is not None and role != "other" and is_column_heading(part.text) != "pages":
                 owner.hang(role, part)
                 owner.sources += (origin,)
     entries.extend(found)

@@ -19,10 +19,10 @@ from agendaparse.grammar.agenda_words import (
     is_standing_title,
     is_supplement_heading,
 )
-from agendaparse.grammar.bodies import is_council_name
+from agendaparse.grammar.bodies import is_committee, is_council_name
 from agendaparse.grammar.contact_labels import names_contact
 from agendaparse.grammar.contacts import find_emails, find_telephones
-from agendaparse.grammar.dates import LEAP_YEAR, find_dates
+from agendaparse.grammar.dates import LEAP_YEAR, find_dates, starts_with_date
 from agendaparse.grammar.exempt import closes_meeting, group_heading, is_always_open, resolves_exclusion
 from agendaparse.grammar.person import is_job_title
 from agendaparse.grammar.placed import name_in_place
@@ -40,10 +40,12 @@ from agendaparse.roles.agenda.entries import (
     is_paged,
     item_number,
 )
+from agendaparse.roles.agenda.listing import ListedItem, list_items
 from agendaparse.roles.agenda.looks import Looks
-from agendaparse.roles.agenda.numbers import number_items, read_number, with_running_numbers
+from agendaparse.roles.agenda.numbers import label_bare_numbers, read_number, with_running_numbers
+from agendaparse.roles.agenda.readings import choose_items
 from agendaparse.roles.agenda.subitems import mark_sub_items
-from agendaparse.roles.agenda.unnumbered import unnumbered_titles
+from agendaparse.roles.outlines import Choice
 from agendaparse.roles.series import Numbered, missing_between
 
 MASTHEAD = 15  # entries among which a supplement says that it is one
@@ -63,12 +65,21 @@ class Agenda:
         series: The numbers of its items.
         supplement: Whether it is a supplement, which holds some of the items only.
         printed: The blocks and tables it was read from.
+        outline: Its items, with the headings of parts and the motions to exclude the public between them.
+        choice: The chosen outline, its runner-up and the margin between them.
     """
 
     entries: Sequence[Block] = ()
     series: Sequence[Numbered] = ()
     supplement: bool = False
     printed: Sequence[Item] = ()
+    outline: Sequence[ListedItem | Block] = ()
+    choice: Choice | None = None
+
+    @property
+    def listed(self) -> list[ListedItem]:
+        """Its items and sub-items in printed order."""
+        return [one for one in self.outline if isinstance(one, ListedItem)]
 
     def is_read_from(self, items: Sequence[Item]) -> bool:
         """Whether it was read from exactly these blocks and tables."""
@@ -86,7 +97,7 @@ class Agenda:
         return {id(block) for entry in self.entries if entry.role for block in entry.sources}
 
     @property
-    def listed(self) -> list[Block]:
+    def item_blocks(self) -> list[Block]:
         """The blocks of its items, in printed order."""
         items = (entry for entry in self.entries if entry.is_a(ITEM, SUB_ITEM, DESCRIPTION))
         return [block for entry in items for block in entry.sources]
@@ -107,15 +118,13 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
     supplement = supplement or any(is_supplement_heading(entry.text) for entry in masthead)
     breaks = {at for at, entry in enumerate(entries) if names_part(entry) or _set_as_heading(entry)}
     breaks |= {at for at in range(len(entries)) if _letters_part(entries, at)}
-    series = number_items(entries, heading or 0, breaks, supplement=supplement)
-    if not _enough(entries, series, heading):
-        titles = unnumbered_titles(entries, 0 if heading is None else heading + 1, names_part)
-        series = [Numbered(at, "", "", 0.0, frozenset(), 0.0, 0.0, 0.0) for at in titles]
+    series, choice = choose_items(entries, heading, breaks, names_part, supplement=supplement)
+    label_bare_numbers(entries, series)
     if series:
         _Judge(entries, series, heading).mark()
         mark_sub_items(entries, some=supplement)
     _note_roles(entries)
-    return Agenda(entries, series, supplement, items)
+    return Agenda(entries, series, supplement, items, list_items(entries), choice)
 
 
 def _note_roles(entries: Sequence[Block]) -> None:
@@ -169,14 +178,6 @@ def _heading_in(entries: Sequence[Block]) -> int | None:
     return heading
 
 
-def _enough(entries: Sequence[Block], series: Sequence[Numbered], heading: int | None) -> bool:
-    """One number alone is an item only under the heading of an agenda or with pages beside it."""
-    if len(series) != 1:
-        return bool(series)
-    listed = heading is not None and heading < series[0].at and not series[0].form.startswith("(")
-    return listed or is_paged(entries[series[0].at])
-
-
 def names_part(entry: Block) -> bool:
     """Whether an entry is the heading of a part by its words, or by a cell across the whole table."""
     lettered = entry.label is not None and entry.capitals and not any(map(str.isdecimal, entry.label))
@@ -204,6 +205,25 @@ def _letters_part(entries: Sequence[Block], at: int) -> bool:
     return opens or entry.bold or entry.kind == "heading"
 
 
+def _list_start(entries: Sequence[Block], first: int, heading: int | None) -> int:
+    """Where the list may begin: after its heading, on the page of its first item, below the name of the meeting."""
+    start = heading + 1 if heading is not None and heading < first else 0
+    for at in range(start, first):
+        entry = entries[at]
+        if is_standing_title(entry.text) and entry.pages[0] == entries[first].pages[0]:
+            break
+        if (entry.pages[-1] != entries[first].pages[0] and not group_heading(entry.whole)) or _names_meeting(entry):
+            start = at + 1
+    return start
+
+
+def _names_meeting(entry: Block) -> bool:
+    """Whether an entry above the items repeats the committee or the date of the meeting."""
+    if entry.label is not None or is_paged(entry) or not entry.set_apart:
+        return False
+    return is_committee(entry.text.removesuffix(" Agenda").removesuffix(" AGENDA")) or starts_with_date(entry.text)
+
+
 class _Judge:
     """One pass over the entries of an agenda whose titles are known, by their numbers or by what every agenda has."""
 
@@ -212,13 +232,15 @@ class _Judge:
         self.series = series
         self.numbers = {one.at: one for one in series}
         self.first, self.last = series[0].at, series[-1].at
-        self.start = heading + 1 if heading is not None and heading < self.first else 0
+        self.start = _list_start(entries, self.first, heading)
         self.tabled = any(entries[one.at].seat.table is not None for one in series)
         self.looks = Looks(entries, [one.at for one in series])
         self.mastheads = set(self._mastheads())
         self.contacts = any(names_contact(entry.text) for entry in entries[self.first : self.last])  # stand under items
+        self.has_ranges = any(map(is_paged, entries))  # a publishing system numbers all items that have no papers
         self.item: Block | None = None  # the one that what follows belongs to
         self.pointed = False  # whether it has points with letters, which what follows belongs to
+        self.paged = False  # whether it has its page range
         self.headed = False  # whether a heading of a part or a column was met: front matter is over then
 
     def mark(self) -> None:
@@ -244,6 +266,7 @@ class _Judge:
             elif self.item is not None and (any(map(str.isalnum, entry.text)) or entry.struck):
                 entry.take(Role(DESCRIPTION, "stands under an item"))
             self.headed = self.headed or entry.is_a(PART, HEAD)
+            self.paged = is_paged(entry) or (self.paged and not entry.is_a(ITEM))
             lettered = entry.is_a(DESCRIPTION) and (entry.label or "").strip("().").isalpha()
             self.pointed = entry.is_a(DESCRIPTION) and (lettered or self.pointed)
             self.item = entry if entry.is_a(ITEM) else None if entry.is_a(PART, EXCLUSION) else self.item
@@ -299,7 +322,11 @@ class _Judge:
             return False
         following = next((i for i in range(at + 1, self.last + 1) if not is_bracketed(self.entries[i].text)), None)
         stands_out = entry.bold or entry.underlined or entry.capitals or entry.seat.wide
-        return following in self.numbers and stands_out and not self.looks.like(entry)
+        return following in self.numbers and stands_out and (not self.looks.like(entry) or self._is_group(at))
+
+    def _is_group(self, at: int) -> bool:
+        """Whether a heading in the style of the titles is no item, and so must head the items after it."""
+        return self.has_ranges and not self.entries[at].seat.aside and not self._is_unnumbered(at)
 
     def _is_unnumbered(self, at: int) -> bool:
         """Whether an entry without number heads an item of its own."""
@@ -321,10 +348,12 @@ class _Judge:
         if (runs_on or dated) and not (is_standing_title(text) or is_last_title(text)):
             return False
         alike = self.looks.strong and self.looks.like(entry)
+        if self.has_ranges and not (is_paged(entry) or is_standing_title(text) or is_last_title(text)):
+            return False
         if at > self.last and entry.seat.table is None:  # "Date of next meeting", set as the numbered titles are
             return alike and (is_last_title(text) or is_standing_title(text))
         if entry.seat.table is not None and not entry.seat.aside and self.tabled:
-            return bool(entry.hung(PAGES)) or alike
+            return alike or (bool(entry.hung(PAGES)) and (self.item is None or self.paged or not self.looks.strong))
         return entry.seat.table is None and alike and self.looks.aligned(entry) is True
 
     def _opens_list(self, entry: Block) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 from itertools import takewhile
-from operator import itemgetter
+from operator import attrgetter, itemgetter
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
@@ -13,9 +13,10 @@ from agendaparse.grammar.agenda_words import is_standing_title
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.minute_numbers import MINUTE_NUMBER, is_minute_number
 from agendaparse.grammar.numbering import Label, counts_on, parse_label, roman_value
+from agendaparse.grammar.values import whole
 from agendaparse.layout.make import make_block
 from agendaparse.roles.agenda.columns import is_item_number
-from agendaparse.roles.agenda.entries import in_place_of, is_paged, side_by_side, with_number
+from agendaparse.roles.agenda.entries import can_take_number, in_place_of, is_paged, side_by_side, with_number
 from agendaparse.roles.agenda.parts import text_left
 from agendaparse.roles.series import (
     FEWEST_ALONE,
@@ -35,7 +36,7 @@ SURE = 4.0  # what speaks for a list that is one, whatever stands behind it
 SENTENCE = -1.5  # what speaks against a note
 BESIDE = 8.0  # points between a number and its title that make a column of numbers
 
-_ITEM_WORD = regex.compile(r"^(?:agenda\s+)?(?:item|eitem)\s+", regex.IGNORECASE)
+_ITEM_WORD = regex.compile(r"^(?:agenda\s+)?(?:item|eitem)\s+|^E\d?\s+(?=\d)", regex.IGNORECASE)
 _BARE_FIGURE = regex.compile(
     r"(\d{1,4}(?:\([a-z]{1,4}\))?),?\s+(?:[-–]\s+)?(?=\d{2,4}/\d|\d{1,3}\p{L}?\s+\p{Lu}|\p{L}{2}|[\"“‘'(])"
 )
@@ -56,7 +57,7 @@ def read_number(raw: str) -> tuple[Label, str] | None:
     """
     text = _ITEM_WORD.sub("", raw.strip().strip("*").strip())
     if part := _BRACKETED_PART.fullmatch(text):
-        figure = roman_value(part[2])  # "3(ii)"; "(c)" is a letter, of which no list has a hundred
+        figure = whole(part[2]) or roman_value(part[2])  # "3(ii)"; "(c)" is a letter, of which no list has a hundred
         label = parse_label(f"{part[1]}.{figure}" if 0 < figure < 50 else f"{part[1]}{part[2]}")
         return (label, f"{part[1]}({part[2]})") if label else None
     if match := _LETTERED.fullmatch(text):
@@ -70,21 +71,25 @@ def read_number(raw: str) -> tuple[Label, str] | None:
     return label, label.value
 
 
-def number_items(
-    entries: Sequence[Block], start: int, breaks: Collection[int], *, supplement: bool = False
+def number_candidates(entries: Sequence[Block], start: int, breaks: Collection[int]) -> list[Numbered]:
+    """Every entry from `start` on that begins with a number, weighted by its words.
+
+    `breaks` are the positions of headings after which the numbers may restart.
+    """
+    return _weighed(entries, _numbered(entries, list(_figures(entries, start))), breaks)
+
+
+def item_series(
+    entries: Sequence[Block], start: int, candidates: Sequence[Numbered], *, supplement: bool = False
 ) -> list[Numbered]:
-    """Find the series of numbers that the agenda's items carry; of letters or roman figures where there are none.
+    """The strongest series of numbers; of letters or Roman numerals if there are no numbers.
 
     Args:
         entries: The entries of the agenda pages.
         start: Where the agenda may begin.
-        breaks: Entries that are group headings; a series may begin again behind one.
-        supplement: Whether the agenda is a supplement, which may leave out any number.
-
-    Returns:
-        The numbered entries of the series in printed order; empty where there is none.
+        candidates: The result of `number_candidates`.
+        supplement: Whether any number may be skipped.
     """
-    candidates = _weighed(entries, _numbered(entries, list(_figures(entries, start))), breaks)
     found, _ = find_series(candidates, sparse=supplement)
     while found:  # what is listed behind the items may be longer: letters received, notes
         before, worth = find_series([one for one in candidates if one.at < found[0].at], sparse=supplement)
@@ -97,30 +102,44 @@ def number_items(
         found = filled(*([one for one in lines if one.at < end] for lines in (found, candidates)))
         if private and found[-1].form != "A#" and private[0].value.endswith("1"):  # "P1" behind "7", in private
             found += find_series(private)[0]
-        return _labelled(entries, list(_without_lists(found)))
+        return list(_without_lists(found))
     found, _ = max(
         map(find_series, ways_to_count(_numbered(entries, list(_letters(entries, start))))), key=itemgetter(1)
     )
-    return _labelled(entries, found) if len(found) > 2 else []
+    return found if len(found) > 2 else []
+
+
+def other_series(candidates: Sequence[Numbered], series: Sequence[Numbered]) -> Iterator[list[Numbered]]:
+    """The strongest series before and after a given one, and all numbers that are set like its first."""
+    if series:
+        for outside in (
+            [one for one in candidates if one.at < series[0].at],
+            [one for one in candidates if one.at > series[-1].at],
+        ):
+            yield list(_without_lists(filled(find_series(outside)[0], outside)))
+        yield [one for one in candidates if (one.look, one.marks) == (series[0].look, series[0].marks)]
 
 
 def _without_lists(series: Sequence[Numbered]) -> Iterator[Numbered]:
-    """Leave out a list that is numbered in another way and set deeper than the item above it: "(1)" under "813."."""
+    """Leave out a list that is indented under an item and has its own numbering: "(1)" or "1." under "8."."""
     above: Numbered | None = None
+    nested = False
     for one in series:
-        if above is None or one.form == above.form or one.indent <= above.indent + INDENTED:
+        deeper = above is not None and one.indent > above.indent + INDENTED
+        restarts = above is not None and one.count < int(above.count)
+        nested = above is not None and deeper and (nested or restarts or one.form != above.form)
+        if not nested:
             above = one
             yield one
 
 
-def _labelled(entries: Sequence[Block], series: list[Numbered]) -> list[Numbered]:
-    """Make labels of the figures that only their series shows to be numbers."""
+def label_bare_numbers(entries: Sequence[Block], series: Sequence[Numbered]) -> None:
+    """Turn into labels the digits that only their series shows to be item numbers."""
     for one in series:
         entry = entries[one.at]
-        if entry.label is None:
+        if entry.label is None and one.value:
             entry.label, _, text = entry.text.partition(" ")
             entry.text = text.strip()
-    return series
 
 
 def _numbered(entries: Sequence[Block], read: Sequence[tuple[int, Label, str]]) -> list[Numbered]:
@@ -145,7 +164,10 @@ def _weighed(entries: Sequence[Block], numbered: Sequence[Numbered], breaks: Col
     """
     lists: list[list[Numbered]] = []
     for one in numbered:
-        if lists and one.count > lists[-1][-1].count:
+        resumed = (listed for listed in reversed(lists) if _resumes(listed[-1], one, lists[-1][-1]))
+        if listed := next(resumed, None):
+            listed.append(one)
+        elif lists and one.count > lists[-1][-1].count:
             lists[-1].append(one)
         else:
             lists.append([one])
@@ -160,7 +182,12 @@ def _weighed(entries: Sequence[Block], numbered: Sequence[Numbered], breaks: Col
         weight = one.weight + STANDING * (is_standing_title(entry.text) + is_paged(entry))
         weight += SENTENCE * (noted and not all(notes))
         found.append(replace(one, weight=weight, part=sum(at <= one.at for at in breaks)))
-    return found
+    return sorted(found, key=attrgetter("at"))
+
+
+def _resumes(last: Numbered, one: Numbered, previous: Numbered) -> bool:
+    """Whether a number continues an outer list after an indented one."""
+    return one.count == last.count + 1 and abs(one.indent - last.indent) <= INDENTED < previous.indent - one.indent
 
 
 def _is_sentence(text: str) -> bool:
@@ -239,7 +266,7 @@ def with_running_numbers(entries: Sequence[Block]) -> list[Block]:
     for entry in _without_first_points([part for one in entries for part in _counted_lines(one)]):
         above = joined[-1] if joined else None
         alone = above is not None and above.seat.table is None and not above.struck and is_item_number(above.whole)
-        if above is not None and alone and entry.label is None and side_by_side(above, entry):
+        if above is not None and alone and can_take_number(entry) and side_by_side(above, entry):
             joined[-1] = replace(with_number(above, entry), seat=above.seat)
         else:
             joined.append(entry)

@@ -69,21 +69,25 @@ def split_by_look(block: Block) -> list[Block]:
     if block.lead:
         said = next((run for line in block.lines for run in line.runs if any(map(str.isalpha, run.text))), None)
         bold, underlined = said is None or said.style.bold, said is not None and said.underlined
-    elif at := next((at for at, line in enumerate(block.lines) if at and _PURPOSE.match(line.text)), 0):
+    elif at := next((at for at, line in enumerate(block.lines) if at and _starts_text(line, block)), 0):
         end = len(make_block(block.lines[:at]).text)
     title, rest = block.text[:end].rstrip(" -–:"), block.text[end:].lstrip(" -–:")
     if not title.strip(" .") or not any(map(str.isalnum, rest)):
         return [block]
-    if [date.raw for date in find_dates(rest)] == [
-        block.text[end:].strip(" .,")
-    ]:  # plain behind strong words, it belongs to them
+    if [date.raw for date in find_dates(rest)] == [block.text[end:].strip(" .,")]:  # a plain date ends the title
         return [replace(block, bold=bold, underlined=underlined, lead="")]
     label, words = split_label(rest)
-    if label is None or (block.label is not None and not any(map(str.isalpha, label))):
+    if label is None or "/" in label or (block.label is not None and not any(map(str.isalpha, label))):
         label, words = None, rest
     first = replace(block.part(title), kind=block.kind, label=block.label, bold=bold, underlined=underlined)
     second = replace(block.part(words), label=label, bold=False, underlined=False)
     return [replace(one, capitals=in_capitals(one.text)) for one in (first, second)]
+
+
+def _starts_text(line: Line, block: Block) -> bool:
+    """Whether a line starts the text under a title: it states a purpose, or all of it is in italics."""
+    italic = all(run.style.italic for run in line.runs) and not any(run.style.italic for run in block.lines[0].runs)
+    return _PURPOSE.match(line.text) is not None or (italic and line.text[:1].isupper())
 
 
 def point_beside(block: Block) -> tuple[Block, Block | None]:

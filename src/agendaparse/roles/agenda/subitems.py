@@ -7,10 +7,11 @@ from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Block, Role
+from agendaparse.grammar.agenda_words import is_interests_title
 from agendaparse.grammar.numbering import Label, follows, parse_label
 from agendaparse.grammar.pages import find_page_range
 from agendaparse.grammar.references import find_reference
-from agendaparse.roles.agenda.entries import DESCRIPTION, ITEM, PAGES, SUB_ITEM, level_of
+from agendaparse.roles.agenda.entries import DESCRIPTION, ITEM, PAGES, SUB_ITEM, is_paged, item_number, level_of
 
 TITLE = 14  # most words of a title
 CLAUSE_ENDS = (";", ",", "; and", "; or", ", and", ", or", " and", " or")
@@ -39,6 +40,43 @@ def mark_sub_items(entries: Sequence[Block], *, some: bool = False) -> None:
             label = _label(item[at])
             item[at].take(Role(SUB_ITEM, "lettered, and could stand on the agenda alone", DESCRIPTION))
             item[at].number = replace(label, depth=level_of(item[0]) + 1) if label else None
+        _mark_by_number(item)
+        _mark_by_pages(item)
+
+
+def _mark_by_number(item: Sequence[Block]) -> None:
+    """Mark the short entries whose number extends the item's own: "3.2.1" under "3.2"."""
+    prefix = f"{item[0].numeral}."
+    for entry in item[1:]:
+        if "." in prefix[:-1] and (entry.numeral or "").startswith(prefix) and not _is_note(entry):
+            entry.take(Role(SUB_ITEM, "its number extends that of the item", DESCRIPTION))
+            entry.number = item_number(entry.numeral or "", level_of(item[0]) + 1)
+
+
+def _mark_by_pages(item: Sequence[Block]) -> None:
+    """Give each further page range under an item a sub-item, since one item has only one range.
+
+    The sub-item starts at the first emphasised paragraph after the previous range, or else at the range itself.
+    """
+    paged = False
+    title: Block | None = None
+    for entry in item:
+        if not entry.is_a(DESCRIPTION):
+            paged, title = False, None
+        elif title is None and entry.bold and not _is_only_pages(entry):
+            title = entry
+        if not is_paged(entry):
+            continue
+        title = title or entry
+        if paged and not _is_only_pages(title):
+            title.take(Role(SUB_ITEM, "has pages of its own", DESCRIPTION))
+            title.number = item_number(title.numeral, level_of(item[0]) + 1) if title.numeral else None
+        paged, title = True, None
+
+
+def _is_only_pages(entry: Block) -> bool:
+    found = find_page_range(entry.text)
+    return not entry.text or (found is not None and len(found.raw) >= len(entry.text.strip(" .")))
 
 
 def _label(entry: Block) -> Label | None:
@@ -69,6 +107,8 @@ def _are_items(entries: list[Block], series: list[int]) -> bool:
     points = [entries[at] for at in series]
     if any(entry.hung(PAGES) or find_page_range(entry.text) or find_reference(entry.text) for entry in points):
         return True
+    if series[0] > 1 and is_interests_title(entries[0].text):
+        return False
     texts = [entry.text.rstrip() for entry in points]
     clauses = sum(not text or text[0].islower() or text.endswith(CLAUSE_ENDS) for text in texts)
     if 2 * clauses >= len(texts):  # "Grants", "Trees", "other": one may run over into the next line

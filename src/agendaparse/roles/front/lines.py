@@ -177,7 +177,7 @@ def front_matter(pages: Sequence[LaidPage], items: Iterable[Item], agenda: Agend
     """
     blocks = list(_seated(items))
     order = {id(block): at for at, (block, _) in enumerate(blocks)}
-    listed, used = agenda.listed, agenda.used
+    listed, used = agenda.item_blocks, agenda.used
 
     def place(block: Block, line: int) -> tuple[int, float]:
         """Where a line of a block stands: on its page, or among the blocks of a source without places."""

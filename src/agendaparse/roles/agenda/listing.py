@@ -1,0 +1,112 @@
+"""Group the labelled entries of an agenda into items, each with its number, title and pages."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+
+from agendaparse.document import Block
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.exempt import Ground, find_ground, resolves_exclusion, without_ground
+from agendaparse.grammar.pages import PageRange, find_page_range, parse_pages_cell, without_page_range
+from agendaparse.roles.agenda.entries import DESCRIPTION, EXCLUSION, ITEM, PAGES, PART, SUB_ITEM, level_of
+
+_TRAILING_DASH = regex.compile(r"\s+[-–—]$")
+
+
+@dataclass(frozen=True, slots=True)
+class ListedItem:
+    """One item of an agenda.
+
+    Attributes:
+        entries: Its heading and the paragraphs under it.
+        number: Its number as printed, or None.
+        filing_number: The number by which papers refer to it; sub-item "b" of item 5 is "5b".
+        level: 0 for an item, 1 or more for a sub-item.
+        title: The heading without page range and exemption.
+        ground: The exemption that was printed in the heading, or None.
+        pages: The first and last printed page of its papers, or None.
+    """
+
+    entries: Sequence[Block]
+    number: str | None
+    filing_number: str | None
+    level: int
+    title: str
+    ground: Ground | None
+    pages: tuple[int, int] | None
+
+    @property
+    def blocks(self) -> list[Block]:
+        """Its entries and what is printed beside them."""
+        return [block for entry in self.entries for block in (entry, *entry.beside)]
+
+    @property
+    def last_page(self) -> int:
+        """The last PDF page on which it is printed; 0 for a source without pages."""
+        return max(entry.pages[-1] or 0 for entry in self.entries)
+
+
+def list_items(entries: Sequence[Block]) -> list[ListedItem | Block]:
+    """The items in printed order, with the headings of parts and the motions to exclude the public between them."""
+    groups = list(_groups(entries))
+    ranges = [_page_range(group) for group in groups]
+    starts = sorted(found.first for found in ranges if found is not None and found.first is not None)
+    listed: list[ListedItem | Block] = []
+    parent: str | None = None
+    for group, found in zip(groups, ranges, strict=True):
+        if group[0].is_a(PART, EXCLUSION):
+            listed.append(group[0])
+            continue
+        item = _item(group, _first_and_last(found, starts))
+        if item.level and item.number and not item.number[0].isdecimal():
+            if parent and parent[-1].isdecimal():
+                item = replace(item, filing_number=parent + item.number)
+        elif item.number or not item.level:
+            parent = item.number
+        listed.append(item)
+    return listed
+
+
+def _groups(entries: Sequence[Block]) -> Iterator[list[Block]]:
+    group: list[Block] = []
+    for entry in entries:
+        if entry.is_a(DESCRIPTION):
+            group.append(entry)
+        elif entry.is_a(ITEM, SUB_ITEM, PART, EXCLUSION):
+            if group:
+                yield group
+            group = [entry]
+    if group:
+        yield group
+
+
+def _item(group: Sequence[Block], pages: tuple[int, int] | None) -> ListedItem:
+    head = group[0]
+    title = without_page_range(head.text.lstrip("-–— ") or " ".join(head.struck))
+    ground = None if resolves_exclusion(title) else find_ground(title)
+    if ground is not None:
+        title = without_ground(title, ground) or title
+    number = head.number.value if head.number is not None else None
+    level = level_of(head) or int(head.is_a(SUB_ITEM))
+    return ListedItem(group, number, number, level, _TRAILING_DASH.sub("", title) or title, ground, pages)
+
+
+def _page_range(group: Sequence[Block]) -> PageRange | None:
+    """The first range in the heading, else beside the item, else in the text under it."""
+    head, *under = group
+    beside = [block.whole for entry in group for block in entry.hung(PAGES)]
+    found = (
+        find_page_range(head.text or " ".join(head.struck)),
+        *map(parse_pages_cell, [" ".join(beside), *beside]),  # a narrow column wraps "(Pages 5 -" / "24)"
+        *(find_page_range(entry.text) for entry in under),
+    )
+    return next((one for one in found if one is not None and one.first is not None), None)
+
+
+def _first_and_last(found: PageRange | None, starts: Sequence[int]) -> tuple[int, int] | None:
+    """The pages of a range. One printed as "5 onwards" ends before the papers of the next item, if there are any."""
+    if found is None or found.first is None or found.last is None:
+        return None
+    following = next((start for start in starts if start > found.last), None) if found.onwards else None
+    return found.first, found.last if following is None else following - 1

@@ -1,0 +1,137 @@
+"""Competing outlines of an agenda: propose several, score each as a whole and keep the best.
+
+A front sheet holds other lists than its items, such as guidance on interests and the clauses of a motion. The rules
+propose the strongest series of numbers. The other lists and the sheet's own styles challenge it.
+"""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections.abc import Callable, Collection, Iterator, Sequence
+from itertools import pairwise
+from math import sqrt
+from typing import NamedTuple
+
+from agendaparse.document import Block
+from agendaparse.grammar.agenda_words import is_agenda_heading, is_standing_title
+from agendaparse.roles.agenda.entries import is_paged
+from agendaparse.roles.agenda.numbers import item_series, number_candidates, other_series
+from agendaparse.roles.agenda.unnumbered import unnumbered_titles
+from agendaparse.roles.outlines import Choice, Proposal, describe_heading, propose_by_style, score_outline
+from agendaparse.roles.series import Numbered
+
+PAGE_RANGES = 2.0  # the weight of an item that has a page range
+MIN_LEAD = 1.5  # by which an outline must beat the rules
+MIN_LEAD_OF_SUPERSET = 0.25  # the same for one that keeps every item of the rules
+MIN_SIGNS = 2  # standing titles or page ranges that an unnumbered outline needs
+MAX_PARAGRAPHS_TO_RANGE = 12  # from a title to its page range
+
+
+class Reading(NamedTuple):
+    """One possible list of items, and what proposed it."""
+
+    source: str
+    series: Sequence[Numbered]
+
+    @property
+    def places(self) -> frozenset[int]:
+        """The positions of its titles."""
+        return frozenset(one.at for one in self.series)
+
+
+def choose_items(
+    entries: Sequence[Block],
+    heading: int | None,
+    breaks: Collection[int],
+    names_part: Callable[[Block], bool],
+    *,
+    supplement: bool,
+) -> tuple[Sequence[Numbered], Choice]:
+    """Choose the entries that are the titles of items.
+
+    Args:
+        entries: The entries of the agenda pages.
+        heading: The position of the agenda's heading, or None.
+        breaks: The positions of headings after which the numbers may restart.
+        names_part: Whether an entry is the heading of a part.
+        supplement: Whether any number may be skipped.
+
+    Returns:
+        The titles, and the outcome of the comparison with the runner-up and the margin.
+    """
+    start = 0 if heading is None else heading + 1
+    candidates = number_candidates(entries, heading or 0, breaks)
+    series = item_series(entries, heading or 0, candidates, supplement=supplement)
+    if not _is_enough(entries, series, heading, supplement=supplement):
+        series = _unnumbered(unnumbered_titles(entries, start, names_part))
+    rules = Reading("rules", series)
+    rivals = {one.places: one for one in _challengers(entries, start, rules, candidates, names_part)}
+    readings = [rules, *(one for one in rivals.values() if _is_rival(one, rules))]
+    paged = [at for at, entry in enumerate(entries) if is_paged(entry)]
+    proposals = [_scored(entries, reading, paged) for reading in readings]
+    ranked = sorted(range(len(readings)), key=lambda index: -proposals[index].score)
+    lead = MIN_LEAD_OF_SUPERSET if series and rules.places < readings[ranked[0]].places else MIN_LEAD
+    best = ranked[0] if proposals[ranked[0]].score >= proposals[0].score + lead else 0
+    runner_up = next((proposals[index] for index in ranked if index != best), None)
+    return readings[best].series, Choice(proposals[best], runner_up, proposals[0])
+
+
+def _is_enough(entries: Sequence[Block], series: Sequence[Numbered], heading: int | None, *, supplement: bool) -> bool:
+    """A single number is an item only under the agenda's heading, with pages, or emphasised in a supplement."""
+    if len(series) != 1:
+        return bool(series)
+    only = series[0]
+    under_heading = heading is not None and heading < only.at and not only.form.startswith("(")
+    return under_heading or is_paged(entries[only.at]) or (supplement and (bool(only.marks) or only.beside))
+
+
+def _unnumbered(places: Sequence[int]) -> list[Numbered]:
+    return [Numbered(at, "", "", 0.0, frozenset(), 0.0, 0.0, 0.0) for at in places]
+
+
+def _challengers(
+    entries: Sequence[Block],
+    start: int,
+    rules: Reading,
+    candidates: Sequence[Numbered],
+    names_part: Callable[[Block], bool],
+) -> Iterator[Reading]:
+    for series in other_series(candidates, rules.series):
+        yield Reading("another series of numbers", series)
+    by_place = {one.at: one for one in candidates}
+    for proposal in propose_by_style(entries):
+        places = [one.index for one in proposal.headings if one.index >= start]
+        if proposal.headings[0].number is not None:
+            series = [by_place[at] for at in places if at in by_place]
+            if not _joins_two_lists(series, candidates):
+                yield Reading(proposal.source, series)
+            continue
+        places = [at for at in places if not names_part(entries[at]) and not is_agenda_heading(entries[at].text)]
+        signs = [at for at in places if is_standing_title(entries[at].text) or is_paged(entries[at])]
+        if len(signs) >= MIN_SIGNS and 2 * len(signs) >= places.index(signs[-1]) - places.index(signs[0]):
+            yield Reading(proposal.source, _unnumbered([at for at in places if signs[0] <= at <= signs[-1]]))
+
+
+def _joins_two_lists(series: Sequence[Numbered], candidates: Sequence[Numbered]) -> bool:
+    """Whether a series passes over a number of its own style, as from "4" of one list to "5" of the next."""
+    styles = {(one.look, one.marks) for one in series}
+    within = (one for one in candidates if series and series[0].at < one.at < series[-1].at)
+    return any(one not in series and (one.look, one.marks) in styles for one in within)
+
+
+def _is_rival(reading: Reading, rules: Reading) -> bool:
+    """Whether a reading contradicts the rules. Part of their series, such as its bold titles, only confirms it."""
+    restarts = any(before.count > after.count for before, after in pairwise(reading.series))
+    return len(reading.series) > 1 and not restarts and not reading.places <= rules.places
+
+
+def _scored(entries: Sequence[Block], reading: Reading, paged: Sequence[int]) -> Proposal:
+    """Score a reading by its numbers, titles and style, and by the page ranges that it accounts for."""
+    headings = tuple(describe_heading(entries, one.at, numbered=bool(one.value)) for one in reading.series)
+    top_level = [head for head, one in zip(headings, reading.series, strict=True) if one.count.is_integer()]
+    score = score_outline(entries, top_level or headings, is_usual_title=is_standing_title)
+    places = sorted(reading.places)
+    owners = {(at, places[index - 1]) for at in paged if (index := bisect_right(places, at))}
+    with_pages = {owner for at, owner in owners if at - owner <= MAX_PARAGRAPHS_TO_RANGE}
+    score += PAGE_RANGES * len(with_pages) / sqrt(len(paged) or 1)
+    return Proposal(reading.source, headings, score)
