@@ -1,102 +1,43 @@
-"""The membership: who sits on the body that meets, as its front sheet or forward plan prints it."""
+"""Find the membership list on a front sheet or in a forward plan.
+
+The text is read row by row. A label ("Membership", "Substitutes", "Labour (3)") starts a section of the list. The
+section takes the names below the label and to its right, as far as the next label in the same row.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Block
-from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.contact_labels import names_contact
-from agendaparse.grammar.contacts import find_emails, find_telephones
-from agendaparse.grammar.membership_words import (
-    COUNCILLOR,
-    OF_ONE,
-    Listed,
-    office_in,
-    party_head,
-    read_section,
-    second_language,
+from agendaparse.document.printed import Piece
+from agendaparse.grammar.contact_labels import is_contact_line
+from agendaparse.grammar.member_names import (
+    ends_list,
+    has_initials,
+    is_certain_member,
+    is_column_title,
+    is_member_mark,
+    is_proper_officer,
+    is_vacancy,
+    members_in,
+    role_of,
 )
-from agendaparse.grammar.people import PersonText, opens_with_person, parse_people
-from agendaparse.grammar.people_words import CHAIR
+from agendaparse.grammar.membership_words import OF_ONE, Listed, ListLabel, read_list_label
+from agendaparse.grammar.people import PersonText, opens_with_person
 from agendaparse.grammar.text import fold
 from agendaparse.roles.front.lines import is_ahead, name_block
-from agendaparse.roles.front.member_lines import lines_listed, lines_under
+from agendaparse.roles.front.member_rows import SAME_EDGE, in_one_column, rows_of_lines
 
 if TYPE_CHECKING:
     from agendaparse.models.meeting import MemberRole
 
-COVERED = 0.6  # share of a line's letters that belongs to people where it is a list of them
-LEAST = 2  # members under a heading that announces them
-ENOUGH = 3  # members that show a list which no heading announces
-LONGEST = 14  # words of a stray line that does not end a list
-
-_HEADING = regex.compile(
-    r"(?:(?:current\s+|committee\s+|panel\s+|board\s+|cabinet\s+)?membership(?:\s+of\s+(?:the\s+)?[^:]{3,90})?"
-    r"|(?:committee|panel|board|cabinet|council|voting)\s+members"
-    r"|members(?:\s+of\s+(?:the\s+)?(?:committee|panel|board|cabinet|council|sub-committee|\p{Lu}[^:]{3,80}))?"
-    r"|members\s*\(\d+\)|to\s*:?\s*(?:(?:the\s+)?(?:all\s+)?(?:members\b[^:]{0,90}|councillors(?=[^\p{L}]*$|\s+(?:of|on)\b)[^:]{0,90}))?"
-    r"|the\s+(?:attendance|presence)\s+of\s+the\s+following\b[^:]{0,90}|(?:the\s+)?(?:committee|panel|board|council)\s+(?:comprises|consists\s+of)"
-    r"|aelodaeth|aelodau|councillors)"
-    r"\s*(?:\((?:quorum\W+)?\d+\)\s*)?(?P<colon>[:\-–]*)\s*(?:\(quorum\W+\d+\)\s*)?",
-    regex.IGNORECASE,
-)
-_OF_NAMES = regex.compile(r"\b(?:member(?:s|ship)|aelod\p{L}+|comprises|consists|following)\b", regex.IGNORECASE)
-_CO_OPTED = regex.compile(
-    r"\b(?:co-?\s?opt|(?:church|diocesan|parent\s+governor|parent|independent|lay)\s+(?:representative|member|person)\b)",
-    regex.IGNORECASE,
-)
-_ADVISES = regex.compile(r"\b(?:advis[eo]r|observer|officer|clerk|secretary)\b", regex.IGNORECASE)
-_BRACKETS = regex.compile(r"\([^()]{0,80}(?:\)|$)")
-_MARKS = regex.compile(rf"\b(?:vice|deputy|{CHAIR}|members?|and|cllrs?|councillors?|the)\b", regex.IGNORECASE)
-_NO_MEMBERS = regex.compile(
-    r"\b(?:quorum|despatch|agenda|contact|apolog|telephone|e-?mail|meeting|vacanc)", regex.IGNORECASE
-)
-
-
-@dataclass(slots=True)
-class Stretch:
-    """Lines of a list that share a section and a party; those who advise are listed and are no members.
-
-    Attributes:
-        role: What those of its section are.
-        party: The party whose name stands over them.
-        office: The office that all of them bear ("Councillors:").
-        listed: Whether a heading says that names follow: then a bare one is a person.
-        told: Its lines.
-    """
-
-    role: Listed
-    party: str | None = None
-    office: str | None = None
-    listed: bool = False
-    told: list[Block] = field(default_factory=list)
-
-    @property
-    def people(self) -> list[tuple[PersonText, Block]]:
-        """Its members in printed order, each with the line that names them."""
-        text = "\n".join(one.text for one in self.told)
-        return [
-            (replace(one, office=one.office or (self.office if one.honorific is None else None)), line)
-            for one in (parse_people(text, listed=True) if self.role != "advising" else ())
-            for line in [self.told[text.count("\n", 0, one.start)]]
-            if (one.office is not None or not _ADVISES.search(one.position or ""))
-            and (one.substituting_for is None or self.role != "member")
-        ]
-
-    def names(self, text: str) -> bool:
-        """Tell whether people, their marks and the words between them make up most of a line, as of those above it."""
-        ends = [opens_with_person(one.text) for one in (*self.told[:1], *self.told[-1:])]
-        bare = not all(ends) if ends else bool(self.listed or self.office or self.party)
-        text = text.partition("\t")[0]
-        people = parse_people(text, listed=bare or self.role in ("co_opted", "substitute"))
-        rest = text
-        for person in reversed(people):
-            rest = rest[: person.start] + " " + rest[person.end :]
-        rest = _MARKS.sub(" ", _BRACKETS.sub(" ", rest))
-        return bool(people) and sum(map(str.isalpha, rest)) <= (1 - COVERED) * sum(map(str.isalpha, text))
+MIN_UNDER_HEADING = 2  # members that make a list under a heading
+MIN_WITHOUT_HEADING = 3
+MAX_STRAY_ROWS = 1  # consecutive rows without a name that do not end a section
+MAX_GAP = 4.0  # line heights of empty space after which a name needs a title to belong to the list
 
 
 class ListedMember(NamedTuple):
@@ -108,106 +49,251 @@ class ListedMember(NamedTuple):
     line: Block
 
 
-def find_members(lines: Sequence[Block]) -> list[ListedMember]:
-    """Find the membership among the lines of a front sheet or a forward plan."""
-    return list(_members(_announced(lines) or _unannounced(lines)))
+@dataclass(slots=True, eq=False)
+class _Section:
+    """Names that share a role and a party.
 
-
-def _announced(lines: Sequence[Block]) -> list[Stretch]:
-    """The list under a heading such as "Membership:" or behind "To: Councillors ..."."""
-    for at, line in enumerate(lines):
-        head = _HEADING.match(line.text) or _HEADING.match(second_language(line.text))
-        if head is None or not head.group().strip():
-            continue
-        rest = head.string[head.end() :].strip()
-        if rest and not (head["colon"] or head.group().rstrip().endswith((":", "comprises", "of"))):
-            continue
-        rest = "" if COUNCILLOR.fullmatch(rest.strip(" :")) else rest  # "Members of the Committee - Councillors"
-        below = [one for one in lines_under(line, lines[at + 1 :], lines) if is_ahead(one) == is_ahead(line)]
-        if any(line.stands_before(one) or line.seat.beside(one.seat) for one in below):
-            below.insert(0, replace(line, text="Members:"))  # the first of several columns
-        if rest:
-            below.insert(0, replace(line, text=rest))
-        office = office_in(line.text[: len(line.text) - len(rest)])
-        listed = _OF_NAMES.search(head.group()) is not None and not head.group().lower().startswith("to")
-        stretches = _stretches(lines_listed(below), Stretch("member", office=office, listed=listed))
-        if sum(len(one.people) for one in stretches) >= LEAST:
-            return stretches
-    return []
-
-
-def _unannounced(lines: Sequence[Block]) -> list[Stretch]:
-    """A list that no heading announces: councillors one under the other, in a table, or in one paragraph."""
-    told = lines_listed(lines)
-    for at, one in enumerate(told):
-        section = read_section(one.text)
-        named = opens_with_person(one.text) or (section is not None and section[0] in OF_ONE)  # "Chairman: Cllr Ash"
-        if party_head(one.text) is not None or (named and COUNCILLOR.search(one.text)):
-            stretches = _stretches(told[at:], Stretch("member"), strays=0)
-            if sum(len(one.people) for one in stretches) >= ENOUGH:
-                return stretches
-    return []
-
-
-def _stretches(told: Sequence[Block], first: Stretch, *, strays: int = 1) -> list[Stretch]:
-    """A list from its beginning: lines of people, with the marks of sections and parties between them.
-
-    Args:
-        told: The lines.
-        first: What is known of the first ones.
-        strays: How many other lines in a row ("Vacancy", "(12)") do not end it.
+    Attributes:
+        left: Where its column begins, in points; 0 if it is the first.
+        office: The office that its label gives to every name ("Councillors:").
+        trusted: Whether a name without a title is believed.
+        rows: Its rows that name people.
+        strays: The number of rows since the last of those.
+        fallback: The section that resumes once this one has its one person, the chair or vice-chair.
+        order: Its place in reading order, which goes down each column.
     """
-    found = [first]
-    missed = 0
-    for one in told:
-        missed += 1
-        name = one.text.partition("\t")[0]
-        if names_contact(name) or find_telephones(name) or find_emails(name):
-            continue  # whom to ask, and no member
-        rest = _opens_stretch(found, one.text)
-        if rest is None and found[-1].names(one.text):
-            rest = one.text
-        if rest is not None:
-            missed = 0
-        elif _NO_MEMBERS.search(one.text) or len(one.text.split()) > LONGEST or missed > strays:
-            break
-        if rest:
-            if found[-1].role in OF_ONE and found[-1].told:
-                found.append(Stretch("member", found[-1].party, found[-1].office))
-            found[-1].told.append(replace(one, text=rest))
-    return [stretch for stretch in found if stretch.told]
+
+    role: Listed = "member"
+    party: str | None = None
+    office: str | None = None
+    trusted: bool = False
+    left: float = 0.0
+    rows: list[list[Piece]] = field(default_factory=list)
+    strays: int = 0
+    fallback: _Section | None = None
+    order: tuple[int, float] = (0, 0.0)
+
+    def people(self, piece: Piece) -> list[PersonText]:
+        return members_in(piece.text, office=self.office, trusted=self.trusted)
 
 
-def _opens_stretch(found: list[Stretch], text: str) -> str | None:
-    """Take in the mark of a section or a party that a line opens with; gives what stands behind it, or None."""
-    if (section := read_section(text)) is not None:
-        role, words, rest = section
-        office = office_in(words)
-        found.append(Stretch(role, None, office or (found[-1].office if not found[-1].told else None)))
-        return text if office and rest else rest  # "Councillors: Ash, Elm and Fir"
-    if (party := party_head(text)) is not None:
-        found.append(Stretch(found[-1].role, party[0], found[-1].office))
-        return party[1]
-    return None
+@dataclass(slots=True)
+class _List:
+    """A membership list while it is read; `active` holds the sections that can still take names, from the left."""
+
+    sections: list[_Section] = field(default_factory=list)
+    active: list[_Section] = field(default_factory=list)
+    headed: bool = False
+    page: int = 0
+
+    def section_at(self, piece: Piece) -> _Section | None:
+        return next((one for one in reversed(self.active) if one.left <= piece.box.mid_x), None)
 
 
-def _members(stretches: Sequence[Stretch]) -> Iterator[ListedMember]:
-    seen: set[tuple[str, str]] = set()
-    for stretch, person, line in ((one, *told) for one in stretches for told in one.people):
-        role = _role(person, stretch)
-        key = (fold(person.name), role)
-        if key in seen:
-            continue
-        seen.add(key)
-        name_block(line, "member")
-        yield ListedMember(person, role, person.party or stretch.party, line)
+def find_members(lines: Sequence[Block]) -> list[ListedMember]:
+    """Find the membership: the first list under a heading, or else the first run of councillors."""
+    lists = (one for _, part in groupby(lines, key=is_ahead) for one in _read_lists(rows_of_lines(list(part))))
+    for found in sorted(lists, key=lambda one: not one.headed):
+        members = _members(found)
+        if len(members) >= (MIN_UNDER_HEADING if found.headed else MIN_WITHOUT_HEADING):
+            for member in members:
+                name_block(member.line, "member")
+            return members
+    return []
 
 
-def _role(person: PersonText, stretch: Stretch) -> MemberRole:
-    if person.role in ("chair", "vice_chair", "substitute", "co_opted", "ex_officio"):
-        return person.role  # type: ignore[return-value]
-    assert stretch.role != "advising"  # nobody is read in a list of those who advise
-    told = (*person.notes, person.position or "")
-    if stretch.role == "member" and any(map(_CO_OPTED.search, told)):
-        return "co_opted"
-    return stretch.role
+def _read_lists(rows: Sequence[list[Piece]]) -> list[_List]:
+    lists = [_List()]
+    for index, row in enumerate(rows):
+        labels = _labels_in(row)
+        if not lists[-1].active:
+            if not _can_start(lists[-1], row, labels):
+                continue
+            if not _resumes(lists[-1], row, labels):
+                lists.append(_List())
+        _read_row(lists[-1], row, labels, rows[index + 1] if index + 1 < len(rows) else [])
+    return lists
+
+
+def _labels_in(row: Sequence[Piece]) -> dict[int, ListLabel]:
+    """The labels of a row by position. "Labour" or "Chair" after a name describes that person and is no label."""
+    labels: dict[int, ListLabel] = {}
+    for index, piece in enumerate(row):
+        label = read_list_label(piece.text)
+        follows_name = any(members_in(before.text, trusted=True) for before in row[:index])
+        if label is not None and not (follows_name and ":" not in piece.text and is_member_mark(piece.text)):
+            labels[index] = label
+    return labels
+
+
+def _can_start(current: _List, row: Sequence[Piece], labels: dict[int, ListLabel]) -> bool:
+    if any(label.starts_list for label in labels.values()) or _resumes(current, row, labels):
+        return True
+    return any(is_certain_member(piece.text) for piece in row)
+
+
+def _resumes(current: _List, row: Sequence[Piece], labels: dict[int, ListLabel]) -> bool:
+    """Whether a label continues a list that a note on the same page interrupted, as "Substitutes" after "Quorum"."""
+    return bool(labels) and row[0].page == current.page and any(section.rows for section in current.sections)
+
+
+def _read_row(found: _List, row: Sequence[Piece], labels: dict[int, ListLabel], below: Sequence[Piece]) -> None:
+    if not labels and not found.active:
+        first = next(piece for piece in row if is_certain_member(piece.text))
+        _activate(found, _Section(left=0.0 if first is row[0] else first.box.x0 - SAME_EDGE))
+    found.headed = found.headed or any(label.is_heading for label in labels.values())
+    started = [_new_section(found, label, row[index], row, len(labels)) for index, label in labels.items()]
+    if started:
+        found.active = [one for one in found.active if _runs_beside(one, started, row)]
+    for section in started:
+        _activate(found, section)
+    texts = (labels[index].rest if index in labels else piece.text for index, piece in enumerate(row))
+    cells = [replace(piece, text=text) for piece, text in zip(row, texts, strict=True) if text]
+    for section, group in groupby([(found.section_at(cell), cell) for cell in cells], key=lambda pair: pair[0]):
+        if section is not None:
+            _add_row(found, section, [cell for _, cell in group], below)
+
+
+def _new_section(found: _List, label: ListLabel, piece: Piece, row: Sequence[Piece], labels_in_row: int) -> _Section:
+    """The section of a label. It inherits what the label leaves open from the section above it."""
+    above = found.section_at(piece) or _Section()
+    above = above.fallback or above
+    inherits_role = label.role is None and (above.role == "substitute" or not label.party)
+    role: Listed = label.role or (above.role if inherits_role else "member")
+    keeps_office = not above.rows or label.party is not None
+    section = _Section(
+        role,
+        label.party or (above.party if label.role is None or role in OF_ONE else None),
+        label.office or (above.office if keeps_office and role in ("member", "substitute") else None),
+        trusted=label.names_follow or above.trusted,
+        left=_left_edge(found, piece, row, labels_in_row),
+    )
+    section.order = above.order if role in OF_ONE else (len(found.sections), section.left)
+    if role in OF_ONE:
+        section.fallback = replace(above, rows=[], strays=0, trusted=True, left=min(above.left, section.left))
+    return section
+
+
+def _runs_beside(section: _Section, started: Sequence[_Section], row: Sequence[Piece]) -> bool:
+    """Whether a section continues in its own column when new ones start in a row."""
+    if section.left < started[0].left:
+        return True
+    if len(started) > 1 or section.left <= started[0].left + SAME_EDGE:
+        return False
+    return started[0].role in OF_ONE or not section.rows or (len(row) > 1 and section.left > row[0].box.x1)
+
+
+def _left_edge(found: _List, label: Piece, row: Sequence[Piece], labels_in_row: int) -> float:
+    """Where the column of a label begins. The first label of a row takes all that is left of it too."""
+    edge = label.box.x0 - SAME_EDGE
+    in_later_column = labels_in_row == 1 and any(abs(one.left - edge) <= SAME_EDGE for one in found.active if one.left)
+    return edge if label is not row[0] or in_later_column else 0.0
+
+
+def _activate(found: _List, section: _Section) -> None:
+    found.active = sorted([*found.active, section], key=lambda one: one.left)
+    if section not in found.sections:
+        found.sections.append(section)
+
+
+def _add_row(found: _List, section: _Section, cells: list[Piece], below: Sequence[Piece]) -> None:
+    """Give a section its share of a row, or end the section if that names nobody."""
+    if not is_contact_line(cells[0].text) and any(_is_listed(section, cell, below) for cell in cells):
+        section.rows.append(cells)
+        section.strays, section.trusted, found.page = 0, True, cells[0].page
+        if section.fallback is not None:
+            found.active.remove(section)
+            if not any(one.left == section.fallback.left for one in found.active):
+                _activate(found, section.fallback)
+    elif not _is_neutral(section, cells):
+        section.strays += 1
+        if section.strays > MAX_STRAY_ROWS or ends_list(cells[0].text) or is_contact_line(cells[0].text):
+            found.active.remove(section)
+
+
+def _is_listed(section: _Section, cell: Piece, below: Sequence[Piece]) -> bool:
+    """Whether a cell names members. A name without a title must be set like the list and be no signature."""
+    if not section.people(cell):
+        return False
+    if is_certain_member(cell.text):
+        return True
+    if any(is_proper_officer(one.text) and in_one_column(one.box, cell.box) for one in below[:1]):
+        return False
+    if not section.rows:
+        return not section.strays or not cell.block.set_apart or opens_with_person(cell.text)
+    previous = section.rows[-1][0]
+    bottom = previous.block.lines[-1].box.bottom if previous.block.lines else cell.box.top
+    if cell.page != previous.page or cell.box.top - bottom > MAX_GAP * cell.box.height:
+        return opens_with_person(cell.text) or bool(previous.block.seat.table and previous.page == cell.page)
+    return not cell.block.set_apart or previous.block.set_apart
+
+
+def _is_neutral(section: _Section, cells: Sequence[Piece]) -> bool:
+    """Whether a row without names still belongs to the list: a vacancy, column titles, the rest of a portfolio."""
+    first = cells[0]
+    if is_vacancy(first.text) or is_column_title(first.text):
+        return True
+    return any(row[0].box.x1 < first.box.x0 for row in section.rows[-1:]) and not any(
+        in_one_column(first.box, cell.box) and section.people(cell) for row in section.rows for cell in row
+    )
+
+
+def _members(found: _List) -> list[ListedMember]:
+    members: dict[tuple[str, str], ListedMember] = {}
+    for section in sorted(found.sections, key=lambda one: one.order):
+        for cell in _name_cells(section) if section.role != "advising" else ():
+            for person in section.people(cell):
+                role = role_of(person, section.role)
+                if role is not None:
+                    member = ListedMember(person, role, person.party or section.party, cell.block)
+                    members.setdefault((fold(person.name), role), member)
+    return list(members.values())
+
+
+def _name_cells(section: _Section) -> Iterator[Piece]:
+    """The names of a section, column by column, each with the role or party printed beside it after a tab."""
+    columns = _columns(section.rows)
+    for column in (one for one in columns if _holds_names(section, one, columns)):
+        for cell in column:
+            row = next(row for row in section.rows if cell in row)
+            after = row[row.index(cell) + 1 :]
+            end = next((index for index, one in enumerate(after) if is_certain_member(one.text)), len(after))
+            marks = [one.text for one in after[:end] if is_member_mark(one.text)]
+            yield replace(cell, text="\t".join([cell.text, *marks]))
+
+
+def _columns(rows: Sequence[Sequence[Piece]]) -> list[list[Piece]]:
+    """Cluster cells by alignment. Cells that never share a row are one column, however they are aligned."""
+    if all(len(row) == 1 for row in rows):
+        return [[row[0] for row in rows]]
+    columns: list[list[Piece]] = []
+    for cell in (cell for row in rows for cell in row):
+        box = cell.box
+        column = next(
+            (one for one in columns if in_one_column(one[0].box, box) or abs(one[0].box.x1 - box.x1) < 1), None
+        )
+        if column is None:
+            columns.append([cell])
+        else:
+            column.append(cell)
+    return sorted(columns, key=lambda column: column[0].box.x0)
+
+
+def _holds_names(section: _Section, column: Sequence[Piece], columns: Sequence[Sequence[Piece]]) -> bool:
+    """Whether a column lists people. Wards and organisations can look like names, but are not written like them."""
+    if len(columns) == 1 or any(_is_titled(cell) for cell in column):
+        return True
+    if any(2 * sum(opens_with_person(cell.text) for cell in other) > len(other) for other in columns):
+        return all([cell] in section.rows for cell in column)
+    if column is columns[0]:
+        return True
+    named = [cell for cell in column if section.people(cell) and not is_member_mark(cell.text)]
+    return 4 * len(named) >= 3 * len(column) and _mostly_initials(column) == _mostly_initials(columns[0])
+
+
+def _is_titled(cell: Piece) -> bool:
+    return is_certain_member(cell.text) or (opens_with_person(cell.text) and bool(members_in(cell.text)))
+
+
+def _mostly_initials(column: Sequence[Piece]) -> bool:
+    return 2 * sum(has_initials(cell.text) for cell in column) > len(column)

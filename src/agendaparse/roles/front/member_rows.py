@@ -1,0 +1,122 @@
+"""Arrange the text around an agenda in rows, with the wrapped lines of a membership list joined.
+
+Only positions are used, so a list reads the same whether it is a tagged table, a ruled table or text set with tabs.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import groupby
+
+from agendaparse.document import Block, Box
+from agendaparse.document.printed import Piece, rows_of
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.membership_words import read_list_label
+from agendaparse.grammar.people import opens_with_person, parse_people
+from agendaparse.grammar.text import join_lines
+
+SAME_EDGE = 8.0  # points by which the edges or centres of one column may differ
+MAX_WRAP_STEP = 1.7  # line heights from the top of a line to the top of its continuation
+LOOK_BACK = 6  # pieces among which the line above is searched
+MAX_REMARK_CHARS = 120  # a bracket on a line of its own that describes the person above
+LINE_HEIGHT, COLUMN_WIDTH = 10.0, 200.0  # points, of the grid on which text without geometry is placed
+
+_LIST_NUMBER = regex.compile(r"^(?:[ :•]+|\d{1,2}[.)](?!\d)\s*)")
+_UNFINISHED = regex.compile(
+    r"""(?x)
+    (?: , | \p{L}-                               # "Ash," "Vice-"
+      | \s (?: and | & | [-–] | \p{Lu}\.? )      # "Ash and", "Cllrs A Ash, B"
+      | (?: [,;&] | \band ) \s (?: Councillors? | Cllrs?\.? | Mrs?\.? | Ms | Miss | Dr\.? )
+      | \( [^()]{0,80}                           # "(Liberal"
+    ) $
+    """
+)
+_SEPARATOR = regex.compile(r"[,;]\s|\s(?:and|&)\s")
+_BRACKETS = regex.compile(r"\([^()]*\)?")
+
+
+def rows_of_lines(lines: Sequence[Block]) -> list[list[Piece]]:
+    """The rows from top to bottom, each from left to right. Punctuation and numbers between columns are dropped."""
+    printed = [piece for row in rows_of(_pieces(lines)) for piece in row]
+    pieces = (replace(piece, text=_LIST_NUMBER.sub("", piece.text)) for piece in _join_wrapped(printed))
+    return rows_of(piece for piece in pieces if any(map(str.isalpha, piece.text)))
+
+
+def in_one_column(a: Box, b: Box) -> bool:
+    """Whether two boxes are aligned at the left or at the centre."""
+    return abs(a.x0 - b.x0) <= SAME_EDGE or abs(a.mid_x - b.mid_x) <= SAME_EDGE / 2
+
+
+def _pieces(lines: Sequence[Block]) -> Iterator[Piece]:
+    """Each line with its box. Lines without geometry are placed on a grid by their table row and column."""
+    top = 0.0
+    for _, row in groupby(lines, key=lambda one: (id(one.seat.table), one.seat.row) if one.seat.table else id(one)):
+        depth: Counter[int] = Counter()
+        for line in row:
+            x, y = COLUMN_WIDTH * line.seat.column, top + LINE_HEIGHT * depth[line.seat.column]
+            depth[line.seat.column] += 1
+            yield Piece(line.text, line.first_page or 0, line.top or Box(x, y, x + 1, y + LINE_HEIGHT), line)
+        top += LINE_HEIGHT * depth.most_common(1)[0][1]
+
+
+def _join_wrapped(pieces: Sequence[Piece]) -> list[Piece]:
+    """Join each line to the one it continues. The joined piece keeps the box of its first line."""
+    joined: list[Piece] = []
+    last_lines: list[Piece] = []
+    for piece in pieces:
+        recent = range(len(joined))[: -LOOK_BACK - 1 : -1]
+        index = next((index for index in recent if _is_below(piece, last_lines[index])), None)
+        if index is not None and _continues(joined[index], piece):
+            first = joined[index]
+            block = replace(first.block, lines=[*first.block.lines, *piece.block.lines])
+            joined[index] = replace(first, text=join_lines([first.text, piece.text]), block=block)
+            last_lines[index] = piece
+        else:
+            joined.append(piece)
+            last_lines.append(piece)
+    return joined
+
+
+def _is_below(piece: Piece, above: Piece) -> bool:
+    """Whether a piece is on the next line of the same column, allowing for a hanging indent."""
+    step = piece.box.top - above.box.top
+    if piece.page != above.page or not above.box.height / 2 < step <= MAX_WRAP_STEP * above.box.height:
+        return False
+    if not piece.block.lines:
+        return piece.block.seat == above.block.seat
+    hanging = above.box.x0 < piece.box.x0 < above.box.x1 or piece.block.sources[0] is above.block.sources[0]
+    return in_one_column(piece.box, above.box) or (hanging and piece.box.overlap_x(above.box) > 0)
+
+
+def _continues(above: Piece, piece: Piece) -> bool:
+    text = piece.text
+    if above.text.count("(") > above.text.count(")") or text.startswith(("and ", "& ")):
+        return True
+    if text.startswith("("):
+        return len(text) < MAX_REMARK_CHARS and "quorum" not in text.lower()
+    if not _UNFINISHED.search(above.text) and not _breaks_name(above, piece):
+        return False
+    return read_list_label(text) is None
+
+
+def _breaks_name(above: Piece, piece: Piece) -> bool:
+    """Whether a line ends in the middle of a name: "Ann Ash, Bo Elm and Ida" / "Yew"."""
+    if above.text.endswith((".", ":", ";", ")")) or opens_with_person(piece.text):
+        return False
+    if piece.block.set_apart and not above.block.set_apart:
+        return False
+    before, after = (_SEPARATOR.split(_BRACKETS.sub("", one.text).strip()) for one in (above, piece))
+    if len(before) == 1:
+        return _fills_cell(above, piece) and " " not in piece.text
+    has_fragment = " " not in before[-1].strip() or " " not in after[0].strip(" .,")
+    return has_fragment and bool(parse_people(above.text, listed=True)) and " " in before[-2].strip()
+
+
+def _fills_cell(above: Piece, piece: Piece) -> bool:
+    """Whether two lines are all that a table cell holds, and the first is no full name."""
+    seat = piece.block.seat
+    if seat.table is None or seat != above.block.seat or parse_people(above.text, listed=True):
+        return False
+    return any(cell.text == f"{above.text} {piece.text}" for cell in seat.table.rows[seat.row])
