@@ -11,6 +11,7 @@ from agendaparse.document.texts import OPENING, blocks_in
 from agendaparse.grammar.report_headings import heading_kind
 from agendaparse.layout.tables import stitch
 from agendaparse.models.section import SectionKind
+from agendaparse.roles.papers.agenda_pages import last_agenda_page
 from agendaparse.roles.papers.first_pages import (
     asks_as_report,
     has_report_title_block,
@@ -43,13 +44,17 @@ class Split:
     notes: list[Note] = field(default_factory=list)
 
 
-def _front_pages(laid: LaidDocument) -> list[LaidPage]:
-    """The pages before any item's papers begin: where an agenda stands if there is one."""
+def _front_pages(laid: LaidDocument, listed_to: int) -> list[LaidPage]:
+    """The pages before any item's papers begin: where an agenda is if there is one.
+
+    `listed_to` is the last page that is known to list items, or 0.
+    """
     if not laid.paged:
         ends = [start.page for start in _starts(laid, Paging(None, 0), {}, {}, 0) if start.page > 1]
         ends.extend(page.number for page in laid.pages if _has_notice(page) and page.number > 1)
         return [page for page in laid.pages if page.number < min(ends, default=page.number + 1)]
     cover = next((page.number for page in laid.pages if page.items), 1)  # a pack may open with a blank page
+    cover = max(cover, listed_to)
     outlined = list(outline_starts(laid))
     ends = [start.page for start in (*outlined, *stamp_starts(laid.pages)) if start.page > cover and start.item]
     if not ends:  # an outline of the files that were bound, without the numbers of items
@@ -59,6 +64,7 @@ def _front_pages(laid: LaidDocument) -> list[LaidPage]:
     else:
         if not ends:
             ends = [page.number for page in laid.pages if page.stamped_item or _has_notice(page)]
+            ends = [end for end in ends if end > listed_to]
         end = min(ends, default=len(laid.pages) + 1)
         within = [page for page in laid.pages if page.number < end]
         ends.extend(islice((start.page for start in title_starts(within) if start.page > cover), 1))
@@ -72,12 +78,23 @@ def front_paper(laid: LaidDocument, before: int | None = None) -> Paper | None:
         laid: The document after layout.
         before: A page known to be beyond it.
     """
-    pages = [page for page in _front_pages(laid) if before is None or page.number < before]
+    listed_to = _listed_to(laid)
+    pages = [page for page in _front_pages(laid, listed_to) if before is None or page.number < before]
     likely = likely_kinds(_to_judge(pages, laid.paged), first=True)
+    likely = _as_front_sheet(likely) if listed_to else likely
     if not {"front_sheet", "supplement_letter"} & set(likely):
         return None
     items = stitch([item for page in pages for item in page.items])
     return Paper(next(iter(likely)), None, None, pages, items, likely=likely)
+
+
+def _listed_to(laid: LaidDocument) -> int:
+    return (last_agenda_page(laid.pages) if laid.paged else None) or 0
+
+
+def _as_front_sheet(likely: dict[SectionKind, float]) -> dict[SectionKind, float]:
+    """The kinds of pages that lead up to a list of items. Only minutes can have such a list too."""
+    return likely if {"minutes", "supplement_letter"} & set(likely) else {"front_sheet": 1.0}
 
 
 def first_announced(laid: LaidDocument, ranges: Mapping[str, tuple[int, int]]) -> int | None:
@@ -107,9 +124,14 @@ def split(
     pages = laid.pages
     paging = read_paging(pages) if laid.paged else Paging(None, len(pages))
     starts = _starts(laid, paging, ranges, titles or {}, agenda_end)
+    listed_to = _listed_to(laid)
+    starts = [start for start in starts if start.page == 1 or start.page > listed_to]
     runs = _cut(pages, starts)
     cover = next((i for i, run in enumerate(runs) if any(page.items for page in run)), 0)
-    papers = [_paper(run, starts, first=i <= cover, paged=laid.paged) for i, run in enumerate(runs)]
+    papers = [
+        _paper(run, starts, first=i <= cover, paged=laid.paged, front=run[0].number <= listed_to)
+        for i, run in enumerate(runs)
+    ]
     file_papers(papers, paging, ranges, titles or {})
     _know_reports(papers)
     for paper in papers:
@@ -167,7 +189,7 @@ def _has_notice(page: LaidPage) -> bool:
     return page.blank and any(furniture.kind == "blank_notice" for furniture in page.furniture)
 
 
-def _paper(pages: list[LaidPage], starts: Sequence[Start], *, first: bool, paged: bool) -> Paper:
+def _paper(pages: list[LaidPage], starts: Sequence[Start], *, first: bool, paged: bool, front: bool) -> Paper:
     here = [start for start in starts if start.page == pages[0].number]
     outlined = next((start for start in here if start.source == "outline"), None)
     title = outlined.title if outlined else None
@@ -179,6 +201,7 @@ def _paper(pages: list[LaidPage], starts: Sequence[Start], *, first: bool, paged
     if not first and is_distribution_list(pages[0], title):
         return Paper("other", title or main_heading(judged, "other"), None, pages, bookmarked=title is not None)
     likely = (None if paged else _told_by_site(pages)) or likely_kinds(judged, first=first, title=title)
+    likely = _as_front_sheet(likely) if front else likely
     kind = _kind(next(iter(likely)), judged, title, first=first, child=bool(outlined and outlined.child))
     if first and kind in ("front_sheet", "supplement_letter"):
         item = None

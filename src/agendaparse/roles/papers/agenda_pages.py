@@ -1,0 +1,94 @@
+"""Find the pages of a front sheet by its list of items.
+
+A cover, a membership list and pages of guidance often come before the list. Judged one by one they look like reports
+or like nothing, so the list decides: everything up to it is one front sheet.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import islice, takewhile
+
+from agendaparse.document import LaidPage
+from agendaparse.document.texts import blocks_in, opening_texts
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.agenda_words import (
+    is_agenda_heading,
+    is_column_heading,
+    is_standing_title,
+    is_supplement_heading,
+)
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.pages import find_page_range
+from agendaparse.grammar.paper_words import says
+from agendaparse.roles.papers.first_pages import has_report_title_block, looks_like_minutes
+
+MAX_PAGES_BEFORE_LIST = 8
+MIN_STANDING_TITLES = 2  # that show a list without page ranges
+COVER_HEAD = 12  # blocks in which a cover says what it is
+
+_NUMBER = regex.compile(r"\d{1,3}(?:\s?\.\d{1,2})?[a-z]?[.)]?(?:\s+|$)")
+
+
+def last_agenda_page(pages: Sequence[LaidPage]) -> int | None:
+    """The last page known to hold the list of items, if the document starts with a front sheet."""
+    printed = (page for page in pages if page.items)
+    cover = next((page for page in pages if page.items), None)
+    if cover is None or not _is_cover(cover):
+        return None
+    announced = False
+    for page in islice(printed, MAX_PAGES_BEFORE_LIST):
+        if page.stamped_item or looks_like_minutes(page):
+            return None
+        announced = announced or any(is_agenda_heading(text) or says(text, "summons") for text in opening_texts(page))
+        if _starts_list(page, announced=announced, supplement=_is_supplement(cover)):
+            return _end_of_list(page, printed)
+        if page is not cover and has_report_title_block(page):
+            return None
+    return None
+
+
+def _is_cover(page: LaidPage) -> bool:
+    """Whether a first page can be that of a front sheet: it has a date and does not call itself minutes."""
+    texts = opening_texts(page)
+    head = takewhile(lambda text: not _NUMBER.match(text) or find_dates(text), texts[:COVER_HEAD])
+    if any(says(text, "minutes title") or says(text, "decisions title") for text in head):
+        return False
+    return any(map(find_dates, texts))
+
+
+def _is_supplement(cover: LaidPage) -> bool:
+    return any(map(is_supplement_heading, opening_texts(cover)[:COVER_HEAD]))
+
+
+def _starts_list(page: LaidPage, *, announced: bool, supplement: bool) -> bool:
+    titles = list(_numbered_titles(page))
+    if not titles or (supplement and not has_report_title_block(page)):
+        return bool(titles)
+    standing = sum(map(is_standing_title, titles))
+    paged = _has_page_range(page) or any(is_column_heading(text) == "pages" for text in opening_texts(page))
+    return (paged and standing > 0) or (announced and standing >= MIN_STANDING_TITLES)
+
+
+def _end_of_list(page: LaidPage, following: Iterator[LaidPage]) -> int:
+    for other in following:
+        if other.stamped_item or not _has_page_range(other) or looks_like_minutes(other):
+            break
+        page = other
+    return page.number
+
+
+def _numbered_titles(page: LaidPage) -> Iterator[str]:
+    """The text after each number, in the same block or in the next."""
+    after_number = False
+    for text in (block.whole for block in blocks_in(page.items)):
+        number = _NUMBER.match(text)
+        title = text[number.end() :] if number else text if after_number else ""
+        after_number = number is not None and not title
+        if title and not (number and find_dates(text[:30]) and not find_dates(title[:30])):
+            yield title
+
+
+def _has_page_range(page: LaidPage) -> bool:
+    ranges = (find_page_range(block.text) for block in blocks_in(page.items))
+    return any(found is not None and found.first is not None and found.raw.startswith("(") for found in ranges)
