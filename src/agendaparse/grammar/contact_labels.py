@@ -41,6 +41,14 @@ _TEAM_WORDS = regex.compile(
 )
 _POSTS = ("officer", "manager", "clerk", "administrator", "assistant", "advisor", "adviser")
 _LONGEST = 60  # letters of a team's name
+_OTHER_PEOPLE = regex.compile(
+    r"""
+    (?:financ\w+|legal)\s+(?:implications?\s+author|officer\s*:|comments?\s+by)     # Legal Implications Author
+    | comments\s+(?:for|of|from|on\s+behalf)\s                                    # Comments for ... prepared by
+    | (?:consultees?|reporting\s+to|contributors?|approved(?:\s+by)?|cleared\s+by)\s*(?::|$)
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _SLASH = regex.compile(r"\s*/\s*")
 
 
@@ -60,6 +68,11 @@ def names_contact(text: str) -> bool:
 def _opening(text: str) -> str | None:
     match = LABEL.match(text) or LABEL_ALONE.fullmatch(text)
     return kind_of_label(match["label"]) if match is not None else None
+
+
+def names_other_people(text: str) -> bool:
+    """Whether a line opens with the label of people who are not contacts, such as the report's legal adviser."""
+    return _OTHER_PEOPLE.match(text) is not None
 
 
 def kind_of_label(label: str) -> str:

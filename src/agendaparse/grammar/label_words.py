@@ -24,8 +24,8 @@ COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
     ("key_decision", "key", "decision non required y n yes report for reason", ""),
     ("reference", "no number reference ref", "report decision paper forward plan key item agenda executive cabinet"
      " of the notice our file application planning case", ""),
-    ("report_author", "author writer awdur", "report lead officer name job title contact details of the yr adroddiad",
-     ""),
+    ("report_author", "author writer awdur", "report lead officer name job title contact details number of the"
+     " yr adroddiad", ""),
     ("email", "email mail", "contact officer address telephone e", ""),
     ("telephone", "telephone tel phone", "contact number no officer", ""),
     ("contact", "contact enquiries queries officer cyswllt", "report lead name person details information info"

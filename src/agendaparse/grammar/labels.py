@@ -152,7 +152,8 @@ def read_label(text: str) -> LabelText | None:
     question = _QUESTION.match(text)
     if question is not None:
         field = label_field(question["label"])
-        answer = question["value"].lstrip(": ")
+        instruction = _IF_YES.match(question["value"])
+        answer = question["value"][instruction.end() if instruction else 0 :].lstrip(": ")
         if field is not None or answer[:3].casefold() in ("yes", "no", "no.", "n/a"):
             return LabelText(question["label"], field or "other", answer.strip(), known=field is not None)
     if (_words(text[:_LONGEST].split(" ", 1)[0]) or ("",))[0] not in _FIRST:
@@ -235,6 +236,11 @@ def is_generic_title(text: str) -> bool:
     return _GENERIC.fullmatch(text.strip(" .:-–—")) is not None
 
 
+def is_meeting_date_label(label: str) -> bool:
+    """Whether a label gives the date of the meeting or decision wherever it is printed; "Date" alone does not."""
+    return fold(label) in ("date of meeting", "meeting date", "date of decision", "decision date")
+
+
 def is_status(text: str) -> bool:
     """Whether the text after "Purpose" says what the report is for ("For decision") and not why it was written."""
     return len(text.split()) <= _MAX_STATUS_WORDS and not text.casefold().startswith("to ")
@@ -255,10 +261,12 @@ def read_key_decision(label: str, value: str) -> bool | None:
     if (
         field in ("status", "classification", "key_decision")
         or fold(label).endswith("key decision")
-        or (not label and len(value.split()) <= 3)
+        or (not label and value.casefold().endswith("key decision"))
     ):
         kinds = {match["non"] is None for match in _KEY_TYPE.finditer(ticked(value) or value)}
-        if len(kinds) == 1 and (label or kinds == {False}):  # "Key Decision" alone may be a label without its answer
+        if len(kinds) == 1 and (
+            label or kinds == {False} or len(value.split()) > 2
+        ):  # "Key Decision" alone may be a label without its answer
             return kinds.pop()
     return states_key_decision(value)
 
@@ -289,8 +297,9 @@ def parse_yes_no(text: str) -> bool | None:
 _KEY_NUMBER = regex.compile(  # "Key Decision No. REG/04/31", "Key Decision Number: KD 5712"
     r"key\s+decision\s+(?:no|number|ref|reference)\b\W*(?:(?-i:[A-Z]{2,4})\s)?[\p{L}/.-]*\d", regex.IGNORECASE
 )
+_IF_YES = regex.compile(r"^\s*if\s+(?:yes|so)\b[^:]{0,60}:-?", regex.IGNORECASE)  # an instruction before the answer
 _KEY_TYPE = regex.compile(
-    r"\b(?P<non>non[-–\s]*|not\s+(?:an?\s+)?)?key\b(?=\s+decision|\s*(?:$|[^\w\s]))", regex.IGNORECASE
+    r"\b(?P<non>non[-–\s]*|not\s+(?:an?\s+)?)?key\b(?!\s+(?!decision|executive|urgent|non)\w)", regex.IGNORECASE
 )
 _KEY_SENTENCE = regex.compile(
     r"""

@@ -55,7 +55,11 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
      " summary of the key overall formal report detailed director s head service chief executive planning reason"
      " decision resolution action and required sought that it is we therefore further also following this make to"
      " cabinet committee council member board panel are staff", "for"),
-    ("recommendations", "required requested sought proposed|decision resolution action motion", "", ""),
+    ("recommendations", "required requested sought proposed suggested|decision resolution action motion", "the", ""),
+    ("recommendations", "required requested sought|decision action", "the of by from committee cabinet council board"
+     " panel member", ""),
+    ("recommendations", "recommendation|conclusion consideration option what", "and matter for are is the", ""),
+    ("recommendations", "geisir", "y penderfyniad a", ""),
     ("recommendations", "taken made", "decision action to be", ""),
     ("recommendations", "asked invited requested", "the cabinet council committee executive member board panel is"
      " are to what being do decide approve", ""),
@@ -63,6 +67,8 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("summary", "summary synopsis precis abstract crynodeb", "executive management brief report short overall"
      " gweithredol of the this main key issue proposal", "( and"),
     ("summary", "brief short", "summary report in", "of"),
+    ("purpose", "issue|decision", "for", ""),
+    ("reason", "reason rheswm|need angen", "the for a decision y dros yr am benderfyniad", ""),
     ("purpose", "purpose", "the of this report paper item", "and or"),
     ("purpose", "aim reason why what about pwrpas", "the for of is this report paper yr adroddiad", "necessary"
      " needed being"),
@@ -246,6 +252,14 @@ def split_number(text: str) -> tuple[str | None, str]:
 def tidy_heading(text: str) -> str:
     """A heading without the stop, colon or dash at its end."""
     return _TAIL.sub("", text).strip()
+
+
+def combined_with_recommendations(heading: str) -> Literal["summary", "body"] | None:
+    """The other kind of text under a heading such as "Summary and Recommendations"; None for any other heading."""
+    words = words_of(heading)
+    if "and" not in words:
+        return None
+    return "summary" if "summary" in words else "body" if {"conclusion", "option", "matter"} & set(words) else None
 
 
 def opens_report_text(text: str) -> bool:

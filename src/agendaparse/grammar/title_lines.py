@@ -24,6 +24,7 @@ LineKind = Literal[
 """What a line is. "form" names the type of document ("Committee Report"); "subject" is anything else."""
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
+_NAMELESS_BODIES = ("committee", "committees", "sub-committee", "board", "panel", "forum", "authority", "pwyllgor")
 _MAX_LINE_CHARS = 300
 _MAX_BODY_WORDS = 10
 _MAX_DECISION_MAKER_WORDS = 20
@@ -40,6 +41,7 @@ _STATUS = regex.compile(
     (?:(?:matters?|items?|reports?)\s+)?for\s+(?:decision|information|monitoring|noting|discussion|approval|consideration)
     (?:\s+only)?                                                # Matter for Decision
     | (?:non[-\s]*)?(?:key|executive|urgent|ordinary)\s+decision    # Non-Key Decision
+    | matters?\s+for\s+(?:recommendation\s+to|decision\s+by|information\s+[-–]).{3,80}   # ... to Cabinet - Key Decision
     """,
     _FLAGS,
 )
@@ -81,7 +83,8 @@ _POST = regex.compile(
 )
 _PORTFOLIO_HOLDER = regex.compile(
     r"""
-    ^(?:Councillor|Cllr)\b[^,;:]{3,50}[,(–-]\s*(?:the\s+)?(?:(?:Deputy\s+)?Leader\b[^,]{0,20}\s(?:and|&)\s+)?
+    ^(?:County\s+)?(?:Councillor|Cllr)\b[^,;:]{3,50}[\s,(–-]\s?(?:the\s+)?
+    (?:(?:Deputy\s+)?Leader\b[^,]{0,20}\s(?:and|&)\s+)?
     (?:Cabinet|Executive|Lead|Portfolio)\s+(?:Portfolio\s+)?(?:Member|Holder)\b     # Cllr Ash, Cabinet Member for ...
     | \((?:Councillor|Cllr)\b[^()]{3,40}\)$                                        # Transport (Councillor Ash)
     """,
@@ -92,7 +95,7 @@ _BEFORE_BODY = regex.compile(
     ^(?: (?:(?:public|open)\s+)?(?:report\s+)?to\s*:?\s+(?:the\s+)?
          (?:(?:chair\p{L}*|convener|mayor|leader)\s+and\s+)?(?:members|councillors)\s+of\s+  # To the Members of
        | (?:(?:public|open)\s+)?report\s+(?:to|for)\s+                                    # Report to
-       | (?:an?\s+)?meeting\s+of\s+                                                       # Meeting of
+       | (?:an?\s+)?(?:meeting|record\s+of\s+decisions?)\s+of\s+                        # Meeting of
     )?(?:the\s+)?
     """,
     _FLAGS,
@@ -118,6 +121,15 @@ _DECIDES = regex.compile(
     r"""\b(?:\w*committee|cabinet|council|executive|panel|board|commission|forum|group|party|partnership|authority
     |assembly|body|meeting|scrutiny|planning|leader|mayor|member|councillor|holder|director|officer|head|trust\w*
     |pwyllgor|cyngor|bwrdd)s?\b""",
+    _FLAGS,
+)
+_DECIDING_MEMBER = regex.compile(
+    r"""
+    (?:decision\s+(?:session|day|meeting)\s*[-–:]\s*)?
+    (?:(?:cabinet|executive|lead)\s+member|portfolio\s+holder|(?:deputy\s+)?leader)
+    (?:\s+(?:for|of)\s[^:]{3,80}|\s+(?:signing|decisions?|delegated\s+decisions?).{0,40})?  # Cabinet Member for Roads
+    | (?:\p{L}+\s+){1,4}executive\s+members?                                         # Environment Executive Members
+    """,
     _FLAGS,
 )
 _CUT_OFF = regex.compile(r"(?:\b(?:and|of|the|for|to|on|in|with|at)|[&/–-]|\w,)$", regex.IGNORECASE)
@@ -183,7 +195,14 @@ def read_meeting_line(text: str) -> tuple[str | None, dt.date | None]:
     before, date = body_and_date(text)
     after = text[dates[0].end :].strip(EDGE) if dates else ""
     body = _body_name(before or after)
-    if not is_committee(as_name(body)) or is_council_name(body) or opens_with_person(body):
+    if date is not None and names_deciding_member(body):
+        return body, date
+    if (
+        fold(body) in _NAMELESS_BODIES
+        or not is_committee(as_name(body))
+        or is_council_name(body)
+        or opens_with_person(body)
+    ):
         return None, None
     if (
         _ABOUT_A_BODY.search(body)
@@ -192,6 +211,11 @@ def read_meeting_line(text: str) -> tuple[str | None, dt.date | None]:
     ):
         return None, None
     return body, date
+
+
+def names_deciding_member(text: str) -> bool:
+    """Whether a line is the post of a member who can take decisions alone, or the name of their decision meeting."""
+    return _DECIDING_MEMBER.fullmatch(text) is not None and not _ABOUT_A_BODY.search(text)
 
 
 def read_decision_maker(value: str) -> str | None:

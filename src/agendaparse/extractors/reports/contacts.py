@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from agendaparse.extractors.contacts import Said, gather, united
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.contact_labels import is_team
 from agendaparse.grammar.named_posts import named
 from agendaparse.grammar.people import find_people, parse_people
 from agendaparse.grammar.text import fold
@@ -22,7 +23,12 @@ def contact_officers(structure: ReportStructure, ctx: Context) -> tuple[Contact,
     if not any(one.reachable for one in found):
         in_sentences = gather(Said(*line) for line in structure.closing_lines)
         found.extend(one for one in in_sentences if one.name and one.reachable)
-    return tuple(one.made(ctx) for one in united(found) if one.reachable or not _COUNCILLOR.match(one.name or ""))
+    return tuple(one.made(ctx) for one in united(found) if one.reachable or _is_officer(one.name or "", len(found)))
+
+
+def _is_officer(name: str, count: int) -> bool:
+    """Whether a name without contact details is an officer's, and not a councillor's or another contact's team."""
+    return _COUNCILLOR.match(name) is None and not (count > 1 and is_team(name))
 
 
 def portfolio_holders(lines: Sequence[TextLine], ctx: Context) -> tuple[Person, ...]:

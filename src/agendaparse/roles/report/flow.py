@@ -147,6 +147,13 @@ def _open_labels(table: Table, row: int, flow: Flow) -> int:
     for cells in (part for row in table.rows for part in _by_label(row)):
         row += 1
         full = [[b for b in cell.blocks if b.text or b.label] for cell in cells]
+        filled = [blocks for blocks in full if blocks]
+        if len(filled) == 2 and len(filled[0]) == 1 and _labels(piece_of(filled[0][0]), filled[1][0]):
+            number, (first, *rest) = filled[0][0], filled[1]  # a numbered clause of the section in the row above
+            seat = Seat(row=row, column=1, place=1, grid="labels")
+            numbered = _labelled(piece_of(number, seat), piece_of(first, seat))
+            opened.append([[numbered, *(piece_of(block, seat) for block in rest)]])
+            continue
         opened.append(
             [
                 [piece_of(b, Seat(row=row, column=column, place=place, grid="labels")) for b in blocks]

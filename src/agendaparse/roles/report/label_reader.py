@@ -6,9 +6,11 @@ from collections.abc import Iterable, Sequence
 from itertools import takewhile
 
 from agendaparse.document import Block, Table
+from agendaparse.grammar.contact_labels import names_other_people
 from agendaparse.grammar.label_words import BACK_FIELDS, Field
 from agendaparse.grammar.labels import (
     LabelText,
+    is_meeting_date_label,
     is_release_status,
     label_field,
     read_answered,
@@ -22,7 +24,7 @@ from agendaparse.roles.report.sections import FRONT, Entry, Section, Segments
 from agendaparse.roles.report.title_block.extent import find_extent
 
 _SHORT = 5  # letters of a label that says too little behind the title block: "Name:", "Tel:"
-_AT_END: dict[Field, int] = {"wards": 30, "portfolio_holder": 30, "classification": 30, "key_decision": 6}
+_AT_END: dict[Field, int] = {"wards": 30, "portfolio_holder": 30, "classification": 30, "key_decision": 6, "date": 6}
 """Labels that may head their value at the end of a report, and how many words it has at most."""
 _MOST = 60  # words of a label with its value
 
@@ -46,8 +48,11 @@ class LabelReader:
             if entry is not None:
                 entry.add(piece, piece.whole)
             return entry is not None
-        if piece.tells is None or (self.section is not None and self.section.kind == "contacts" and not self.head):
+        if piece.tells is None:
             return False
+        section = None if self.head else self.section
+        if section is not None and (section.kind == "contacts" or names_other_people(section.words or "")):
+            return piece.tells.field == "key_decision" and self._enter(piece, piece.tells)
         return self._enter(piece, piece.tells)
 
     def _labels(self, index: int, piece: Block) -> bool:
@@ -62,7 +67,7 @@ class LabelReader:
             read = read_unknown_label(piece.text)
         if read is None or read.field == "purpose":
             return False
-        if is_heading(piece) and not self.head and not read.value and not beside:
+        if is_heading(piece) and not self.head and not read.value and not beside and read.field != "date":
             return self._over_value(piece, read, following)
         set_apart = read.marked or (piece.lead and label_field(piece.lead)) or not read.value
         if is_numbered(piece) or not set_apart or not (read.value or beside):
@@ -80,9 +85,16 @@ class LabelReader:
         if self.head and not asked:
             return self._enter(piece, read, beside)
         told = [one for item in self.flow if isinstance(item, Block) and (one := read_label(item.text)) is not None]
-        once = sum(one.field == read.field and one.marked for one in told) == 1  # several tell of sites, or of members
+        once = (
+            sum(
+                one.field == read.field and one.marked and (one.field != "date" or one.label == read.label)
+                for one in told
+            )
+            == 1
+        )  # several tell of sites, or of members
         said = read.value.count(" ") + 1 + sum(one.words for one in beside if isinstance(one, Block))
         local = read.field != "wards" or not opens_with_person(read.value)
+        local = local and (read.field != "date" or is_meeting_date_label(read.label))
         return local and once and said <= _AT_END.get(read.field, 0) and self._enter(piece, read, beside)
 
     def _over_value(self, piece: Block, read: LabelText, following: Sequence[Block | Table]) -> bool:

@@ -81,14 +81,20 @@ class _Grid:
         below = self.rows[index + 1] if index + 1 < len(self.rows) else []
         if len(below) > len(cells) or not below or (len(cells) == 1 and len(below[0][0].text) > 200):
             return {}
-        told = [self._whole(cell) for cell in cells]
-        if any(label is None or not label.known for label in told):
-            return {}
-        if any(label.known for cell in below if (label := self._whole(cell) or self._label(cell[0])) is not None):
+        told = [label for cell in cells if (label := self._whole(cell)) is not None]
+        if len(told) < len(cells) or not self._are_column_labels(cells, told, below):
             return {}
         for cell, label in zip(cells, told, strict=True):
             _mark(cell, label)
         return {cell[0].seat.column: cell[0] for cell in cells}
+
+    def _are_column_labels(self, cells: Cells, labels: Sequence[LabelText], below: Cells) -> bool:
+        """Whether a row of labels is answered by the row below it."""
+        if len(cells) > 1 and all(cell[0].bold for cell in cells) and not any(_strong(cell[0]) for cell in below):
+            return any(label.known for label in labels) and len(below) == len(cells)
+        if not all(label.known for label in labels) or (len(cells) == 2 and labels[0].marked > labels[1].marked):
+            return False
+        return not any(label.known for cell in below if (label := self._whole(cell) or self._label(cell[0])))
 
     def read_row(self, cells: Cells) -> None:
         """Read labels and values from left to right."""
@@ -105,7 +111,7 @@ class _Grid:
         open_label: Block | None = None
         filled = False
         for place, cell in enumerate(cells):
-            if open_label is not None and not self._opens(cell, open_label, filled):
+            if open_label is not None and not self._opens(cell, open_label, filled, last=cell is cells[-1]):
                 _answer(cell, open_label)
                 filled = True
                 continue
@@ -125,11 +131,11 @@ class _Grid:
                 for piece in cell:
                     piece.tells = piece.answers = None
 
-    def _opens(self, cell: Sequence[Block], before: Block, answered: bool) -> bool:
+    def _opens(self, cell: Sequence[Block], before: Block, answered: bool, *, last: bool) -> bool:
         """Whether a cell right of a label has a label itself and is not its value."""
         label = self._whole(cell) or self._label(cell[0])
-        if label is None:
-            return False
+        if label is None or (last and not label.marked and not label.value and len(cell) == 1):
+            return False  # "Decision type: | Key"
         assert before.tells is not None
         if not answered and label.value and (before.tells.field == "title" or label.field == "other"):
             return False  # a title may have a colon of its own: "Corporate Plan: Year 2"
@@ -171,7 +177,8 @@ class _Grid:
             return read
         apart = read is not None and read.label == lead
         head, rest = (lead, read.value) if read is not None and apart else run_in_heading(piece) or (text, "")
-        says = None if apart else read_heading(head)
+        of_author = read is not None and read.field == "author" and read.marked  # "Responsible Director: ..."
+        says = None if apart or of_author else read_heading(head)
         if says is not None:  # why the report was written is told in a part of its own, what it is for in a word
             meant = says.kind == "purpose" and rest and is_status(rest)
             field = "purpose" if meant else _BACK.get(says.kind)

@@ -4,16 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from agendaparse.document import Block
-from agendaparse.document.texts import sources_of
+from agendaparse.document import Block, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.addressed import NONE
+from agendaparse.grammar.contact_labels import names_other_people
 from agendaparse.grammar.contacts import find_emails, find_telephones
 from agendaparse.grammar.label_words import BACK_FIELDS
 from agendaparse.grammar.labels import label_field, read_label
 from agendaparse.grammar.named_posts import is_name, named
 from agendaparse.grammar.text import fold
-from agendaparse.roles.report.pieces import is_entire, rows_of
+from agendaparse.roles.report.lists import full_rows
+from agendaparse.roles.report.pieces import is_entire, piece_of, rows_of
 from agendaparse.roles.report.sections import Entry, Section, Segments
 from agendaparse.roles.report.structure import TextLine
 
@@ -27,6 +28,7 @@ _LINE_KINDS = {
 }
 _CONTACT_FIELDS = (*BACK_FIELDS, "author", "title")  # "Title" is the job title in a contact form
 _CLOSING_PARAGRAPHS = 4
+_JOB_LABEL = regex.compile(r"(?<!\S)(?:(?:Job|Post) [Tt]itle|Post|Position|Designation|Title) ?: ?")
 _SEPARATOR = regex.compile(r"\s*(?:;|\n|\s/\s)\s*")
 
 
@@ -47,17 +49,20 @@ def closing_lines(sections: Sequence[Section]) -> list[TextLine]:
 
 def _labelled_lines(labels: Sequence[Entry]) -> Iterator[TextLine]:
     """The values of the labels that name a contact, and of the job title, telephone and e-mail labels after them."""
-    in_contact = False
+    in_contact = about_others = False
     for entry in labels:
         kind = _LINE_KINDS.get(entry.kind)
-        if kind == "name":
-            in_contact = _names_contact(entry)
+        if names_other_people(entry.label):
+            in_contact, about_others = False, True
+        elif kind == "name" and not (about_others and fold(entry.label) == "name"):
+            in_contact, about_others = _names_contact(entry), False
         if kind is None or not in_contact:
             continue
         for piece, text in zip(entry.pieces, entry.texts, strict=True):
             for part in _value_parts(piece, text):
-                yield TextLine(part, sources_of([piece]), kind)
-                kind = None
+                for line in _split_fields(part, piece):
+                    yield line._replace(kind=kind)
+                    kind = None
 
 
 def _names_contact(entry: Entry) -> bool:
@@ -79,12 +84,44 @@ def _value_parts(piece: Block, text: str) -> Iterator[str]:
 
 def _section_columns(section: Section) -> Iterator[list[TextLine]]:
     """The lines under a heading: in reading order if each row is one person, otherwise column by column."""
-    rows = [values for row in rows_of(section.pieces) if (values := _without_label(row))]
+    rows = [values for row in _contact_rows(section) if (values := _without_label(row))]
     pieces = [piece for row in rows for piece in row]
     places = sorted({piece.seat.place for piece in pieces})
     columns = [[piece for piece in pieces if piece.seat.place == place] for place in places]
     for column in [pieces] if all(map(_is_one_person, rows)) else columns:
-        yield [TextLine(line, piece.sources) for piece in column for line in _printed_lines(piece)]
+        yield [part for piece in column for line in _printed_lines(piece) for part in _split_fields(line, piece)]
+
+
+def _contact_rows(section: Section) -> Iterator[list[Block]]:
+    """The rows of a section, without those about other people: advisers, consultees and whoever approved it."""
+    about_others = False
+    for row in (*rows_of(section.pieces), *_table_rows(section)):
+        text = row[0].text
+        label = read_label(text)
+        if names_other_people(text):
+            about_others = True
+        elif label is not None and label.field in ("contact", "report_author") and fold(label.label) != "name":
+            about_others = False
+        if not about_others and not (len(row) > 1 and all(label_field(piece.text) for piece in row)):
+            yield row
+
+
+def _table_rows(section: Section) -> Iterator[list[Block]]:
+    """The rows under a header such as "Name | Designation | Contact details"."""
+    for table in (item for item in section.items if isinstance(item, Table)):
+        header, *rows = full_rows(table) or [[]]
+        if header and fold(header[0].text) == "name":
+            yield from ([piece_of(block) for cell in row for block in cell.blocks if block.text] for row in rows)
+
+
+def _split_fields(line: str, piece: Block) -> Iterator[TextLine]:
+    """Split "Name: Ann Ash Post: Engineer" before the label of the job title."""
+    match = _JOB_LABEL.search(line)
+    if match is None:
+        yield TextLine(line, piece.sources)
+    else:
+        yield from [TextLine(line[: match.start()], piece.sources)] if match.start() else []
+        yield TextLine(line[match.end() :], piece.sources)
 
 
 def _printed_lines(piece: Block) -> list[str]:

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.addressed import is_date_line
 from agendaparse.grammar.numbering import Label, counts_on, parse_label
 from agendaparse.grammar.recommending import body_name, read_lead_in, split_lead_in
 from agendaparse.grammar.text import fold
@@ -42,7 +43,7 @@ def find_recommendations(sections: Sequence[Section], decision_maker: str | None
     for draft in drafts:
         parts = _without_paragraph_number([part for part in draft.parts if part.text])
         text = " ".join(part.whole for part in parts)
-        if text and not _NO_RECOMMENDATION.fullmatch(text):
+        if text and not (_NO_RECOMMENDATION.fullmatch(text) or is_date_line(text)):
             named = decision_maker is not None and _starts_with_name(draft.parts[0].text, decision_maker)
             to = draft.to or (decision_maker if named else None)
             found.append(RecommendationText(to, text, _clauses(parts), sources_of(draft.parts)))

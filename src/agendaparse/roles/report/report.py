@@ -10,6 +10,7 @@ from agendaparse.roles.report.captions import find_captions
 from agendaparse.roles.report.flow import flow_of
 from agendaparse.roles.report.grids import is_data_table, lists_implications
 from agendaparse.roles.report.implications import equality_rows, find_implications, is_equality_form
+from agendaparse.roles.report.outline import choose_main_headings
 from agendaparse.roles.report.paper_lists import find_appendices, find_background_papers
 from agendaparse.roles.report.paragraphs import text_of
 from agendaparse.roles.report.people import closing_lines, contact_lines
@@ -39,7 +40,9 @@ def label_report(
     captions = find_captions(flow)
     signatures = take_signatures(flow)
     explicit = {id(caption.title) for caption in captions.values() if caption.explicit}
-    segments = segment([item for item in flow if id(item) not in explicit])
+    text = [item for item in flow if id(item) not in explicit]
+    main_headings, outline_contest = choose_main_headings(text)
+    segments = segment(text, main_headings)
     sections = segments.sections
     title_block = read_fields(segments, running_heads, listed_title)
     appendices, not_appendices = find_appendices(segments.labels, sections)
@@ -49,6 +52,7 @@ def label_report(
     return ReportStructure(
         title_block=title_block,
         title_contest=title_contest,
+        outline_contest=outline_contest,
         summary=_first_text(sections, "summary"),
         supports=(_first_text(sections, "supports") or "").rstrip(". ") or None,
         purpose=_first_text(sections, "purpose") or title_block.purpose,

@@ -8,7 +8,7 @@ from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.addressed import is_date_line
 from agendaparse.grammar.contacts import find_emails, find_telephones
-from agendaparse.grammar.labels import label_field, read_label
+from agendaparse.grammar.labels import is_meeting_date_label, label_field, read_label
 from agendaparse.grammar.named_posts import has_job, is_name, named
 from agendaparse.grammar.people import is_job_title, opens_with_person
 from agendaparse.grammar.report_headings import heading_kind
@@ -96,6 +96,8 @@ def _signed(rows: Sequence[Sequence[Block]]) -> tuple[list[Signature], int]:
 
 def _may_stand_below(row: Sequence[Block]) -> bool:
     """Whether a row may be a day, or a line of the address, under a signature: a few capitalised words."""
+    if (label := read_label(row[0].text)) is not None and label.marked:
+        return label.field == "date" and not is_meeting_date_label(label.label)
     words = row[0].text.split() if len(row) == 1 and row[0].label is None else []
     return is_date_line(row[0].text) or (0 < len(words) <= 4 and all(word[0].isupper() for word in words))
 
@@ -109,7 +111,7 @@ def _says_author_again(piece: Block, flow: Flow) -> bool:
 def _opens_back_matter(first: Block) -> bool:
     """Whether a piece opens the list of appendices, the background papers or the contacts, or names the wards."""
     read = read_label(first.text)
-    if read is not None and read.field == "wards" and read.marked:
+    if read is not None and read.marked and (read.field == "wards" or is_meeting_date_label(read.label)):
         return True
     kind = kind_headed(first) or heading_kind(first.lead or first.text.partition(":")[0])
     return kind in ("appendices", "background_papers", "contacts")

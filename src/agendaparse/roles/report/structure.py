@@ -140,6 +140,7 @@ class ReportStructure:
 
     Attributes:
         title_contest: Which reading of the title block was chosen.
+        outline_contest: Which outline of the main headings was chosen.
         contacts: Groups of lines that name contact officers; each group is read on its own.
         closing_lines: The last paragraphs, which may say in a sentence whom to ask.
         tables: The data tables that no other field holds.
@@ -147,6 +148,7 @@ class ReportStructure:
 
     title_block: TitleBlock
     title_contest: Contest
+    outline_contest: Contest
     summary: str | None
     supports: str | None
     purpose: str | None

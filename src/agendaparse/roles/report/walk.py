@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from dataclasses import replace
 
 from agendaparse.document import Block, Role, Seat, Table
@@ -11,10 +11,11 @@ from agendaparse.grammar.contacts import find_emails, find_telephones
 from agendaparse.grammar.labels import is_generic_title, read_label
 from agendaparse.grammar.named_posts import opens_contact
 from agendaparse.grammar.numbering import counts_on
-from agendaparse.grammar.report_headings import opens_report_text, read_heading
+from agendaparse.grammar.recommending import read_lead_in, reads_as_recommendation
+from agendaparse.grammar.report_headings import combined_with_recommendations, opens_report_text, read_heading
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.title_lines import read_item_value
-from agendaparse.roles.report.clauses import closes_recommendations, last_clause, stays_in
+from agendaparse.roles.report.boundaries import closes_recommendations, last_clause, stays_in
 from agendaparse.roles.report.label_reader import LabelReader
 from agendaparse.roles.report.lists import entries_in, listed_in
 from agendaparse.roles.report.pieces import (
@@ -27,9 +28,11 @@ from agendaparse.roles.report.pieces import (
     piece_of,
     run_in_heading,
     same_text,
+    stem,
 )
 from agendaparse.roles.report.sections import FRONT, Section, SectionKind, Segments, set_levels
 from agendaparse.roles.report.title_block.unlabelled import is_likely_title, may_be_title
+from agendaparse.roles.series import figures_of
 
 _SUPPORTS = regex.compile(
     r"(?:this|the)\s+report\s+supports\s+(?:the\s+)?(?:council'?s?\s+)?(?:key\s+)?(?:aims?|priorit(?:y|ies)|objectives?|promises?)"
@@ -40,13 +43,14 @@ _DECIMAL = regex.compile(r"\d+\.\d*[1-9]")
 _WITH_FORMS = frozenset(("body", "implications", "implication", "contacts"))
 _LISTS = frozenset(("appendices", "background_papers"))
 _PARTED = frozenset(("body", "implications", "implication", "topic"))  # may have sub-headings in italics
+_LOOKAHEAD = 8  # items
 _TALLEST = 14  # pieces of a letterhead
 _FOOT = 16  # pieces at the end among which those to ask may stand
 
 
-def segment(flow: Flow) -> Segments:
+def segment(flow: Flow, main_headings: Collection[int] = ()) -> Segments:
     """Cut the flow of a report into labels, loose lines of the title block, and sections."""
-    walker = _Walker(flow)
+    walker = _Walker(flow, main_headings)
     page: int | None = None
     letterhead = _letterhead(flow)
     for piece in (item for item in flow[:letterhead] if isinstance(item, Block)):
@@ -66,8 +70,26 @@ def segment(flow: Flow) -> Segments:
             walker.found.footnotes.append(item)
         else:
             walker.piece(index, item)
+    walker.found.sections = [part for section in walker.found.sections for part in _without_narrative(section)]
     set_levels(walker.found.sections)
     return walker.found
+
+
+def _without_narrative(section: Section) -> list[Section]:
+    """Split "Summary and Recommendations" or "Conclusions and Recommendations" where the recommendations start."""
+    kind = combined_with_recommendations(section.words or "") if section.kind == "recommendations" else None
+    if kind is None:
+        return [section]
+    asks = (i for i, item in enumerate(section.items) if isinstance(item, Block) and _asks(item.text))
+    start = next(asks, 0)
+    if not start:
+        return [section]
+    narrative = replace(section, kind=kind, items=section.items[:start])
+    return [narrative, Section("recommendations", to=section.to, items=section.items[start:])]
+
+
+def _asks(text: str) -> bool:
+    return read_lead_in(text) is not None or reads_as_recommendation(text)
 
 
 def _letterhead(flow: Flow) -> int:
@@ -86,6 +108,13 @@ def _letterhead(flow: Flow) -> int:
 
 class _Walker(LabelReader):
     """Reads the flow piece by piece."""
+
+    def __init__(self, flow: Flow, main_headings: Collection[int]) -> None:
+        super().__init__(flow)
+        self.main_headings = main_headings
+
+    def following(self, index: int) -> Flow:
+        return self.flow[index + 1 : index + 1 + _LOOKAHEAD]
 
     def table(self, table: Table) -> None:
         listed = listed_in(table)
@@ -131,7 +160,7 @@ class _Walker(LabelReader):
         elif section is not None and (
             (piece.seat.grid == "form" and section.kind not in _WITH_FORMS)
             or _after_run_in(section, piece)
-            or closes_recommendations(section, piece)
+            or closes_recommendations(section, piece, self.following(index))
         ):
             self._open(Section("body"))
         return self._loose(piece, in_block=index < self.block_end) if self.section is None else self._take(piece)
@@ -192,9 +221,21 @@ class _Walker(LabelReader):
 
     def _stays(self, index: int, piece: Block) -> bool:
         """Keep a piece that looks like a heading in the section it belongs to."""
-        if self.section is None or not is_heading(piece) or not stays_in(self.section, piece, self.found.sections):
+        section = self.section
+        if section is None or not is_heading(piece) or self._is_next_main_heading(section, piece):
             return False
-        return self._take(piece)
+        return stays_in(section, piece, self.found.sections, self.following(index)) and self._take(piece)
+
+    def _is_next_main_heading(self, section: Section, piece: Block) -> bool:
+        """Whether the outline has both the open section and this block, with a higher number."""
+        if (
+            section.heading is None
+            or id(section.heading) not in self.main_headings
+            or id(piece) not in self.main_headings
+        ):
+            return False
+        same_punctuation = (section.heading.label or "").endswith(")") == (piece.label or "").endswith(")")
+        return same_punctuation and figures_of(stem(piece.numeral)) > figures_of(stem(section.number))
 
     def _heading(self, index: int, piece: Block) -> bool:
         says = known_heading(piece)
@@ -227,7 +268,12 @@ class _Walker(LabelReader):
         """Whether the number before a heading is that of the agenda's item: the report's begin with 1 below it."""
         below = next((one for one in self.flow[index + 1 :] if isinstance(one, Block) and is_numbered(one)), None)
         counts = piece.numeral != "1" if below is None else below.numeral == "1"
-        return not self.found.sections and counts
+        return not self.found.sections and (counts or (below is not None and self._heads_whole_report(index)))
+
+    def _heads_whole_report(self, index: int) -> bool:
+        """Whether a heading numbered 1 is the title, with every section numbered under it: 1.1, 1.2 and so on."""
+        numbers = [one.numeral or "" for one in self.flow[index + 1 :] if isinstance(one, Block) and is_heading(one)]
+        return not self._has_title() and "1.1" in numbers and not any(number.isdecimal() for number in numbers)
 
     def _maybe_title(self, piece: Block) -> bool:
         if not self.found.sections and not self.found.labels:

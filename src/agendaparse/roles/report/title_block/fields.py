@@ -6,13 +6,21 @@ import datetime as dt
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from agendaparse.document import Block, Role
+from agendaparse.document import Block, Role, Table
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.addressed import EDGE, NONE, addressed, body_and_date, is_date_line
 from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.label_words import Field
-from agendaparse.grammar.labels import is_release_status, is_status, read_key_decision, states_key_decision, ticked
+from agendaparse.grammar.labels import (
+    is_release_status,
+    is_status,
+    label_field,
+    parse_yes_no,
+    read_key_decision,
+    states_key_decision,
+    ticked,
+)
 from agendaparse.grammar.member_reports import read_member_heading
 from agendaparse.grammar.pages import item_stamp
 from agendaparse.grammar.people import opens_with_person
@@ -29,6 +37,7 @@ from agendaparse.grammar.title_lines import (
     split_item_prefix,
     split_subject,
 )
+from agendaparse.roles.report.lists import full_rows
 from agendaparse.roles.report.sections import Entry, Section, Segments
 from agendaparse.roles.report.structure import TextLine, TitleBlock
 from agendaparse.roles.report.title_block.unlabelled import choose_lines, full_title
@@ -70,7 +79,7 @@ def read_identity(segments: Segments, listed_title: str | None) -> Identity:
         title, title_blocks = full_title(choice.title, loose)
     if choice.meeting is not None:
         committee, line_date = read_meeting_line(choice.meeting.text)
-        date = date or line_date
+        committee, date = committee or choice.meeting.text, date or line_date
     date = date or _unlabelled_date(loose, committee)
     later_committee, later_date = _labelled_meeting(labels)
     committee, date = committee or later_committee, date or later_date or _writing_date(labels)
@@ -186,8 +195,9 @@ def _with_fallbacks(identity: Identity, segments: Segments, running_heads: Seque
 
 
 def _signing_date(sections: Sequence[Section]) -> dt.date | None:
-    """The date on a line of its own at the end, where a decision is signed."""
+    """The date on a line of its own at the end, where a decision is signed, or after "Decision made:"."""
     last = sections[-1].pieces[-_SIGNATURE_LINES:] if sections else []
+    last += [piece for section in sections[:1] if section.kind == "recommendations" for piece in section.pieces[:1]]
     dates = {parse_date(piece.text) for piece in last if is_date_line(piece.text)}
     return dates.pop() if len(dates) == 1 else None
 
@@ -274,7 +284,7 @@ def _classification(segments: Segments, release_in_status: str | None) -> str | 
 
 
 def _key_decision(segments: Segments) -> bool | None:
-    """The answer after a label; failing that, a line such as "Key Decision No. 7/24"; failing that, a sentence."""
+    """The answer after a label; failing that, a line such as "Key Decision No. 7/24"; failing that, the body."""
     entries = sorted(segments.labels, key=lambda entry: entry.kind != "key_decision")
     answers = (
         *(read_key_decision(entry.label, entry.value) for entry in entries),
@@ -283,8 +293,19 @@ def _key_decision(segments: Segments) -> bool | None:
     answer = next((answer for answer in answers if answer is not None), None)
     if answer is not None:
         return answer
-    stated = {states_key_decision(piece.text) for section in segments.sections for piece in section.pieces} - {None}
+    items = [item for section in segments.sections for item in section.items]
+    in_rows = [answer for item in items if isinstance(item, Table) for answer in _key_decision_rows(item)]
+    if len(in_rows) == 1:  # several rows are about several decisions
+        return in_rows[0]
+    stated = {states_key_decision(item.text) for item in items if isinstance(item, Block)} - {None}
     return stated.pop() if len(stated) == 1 else None
+
+
+def _key_decision_rows(table: Table) -> Iterator[bool]:
+    """The answers in rows such as "Key decision | Yes" of a table that is not all labels, such as an audit trail."""
+    for row in full_rows(table):
+        if len(row) == 2 and label_field(row[0].text) == "key_decision":
+            yield from [] if (answer := parse_yes_no(row[1].text)) is None else [answer]
 
 
 def _header(labels: Sequence[Entry]) -> dict[str, str]:
@@ -317,5 +338,5 @@ def _portfolio_holders(segments: Segments) -> Iterator[TextLine]:
     entries = [e for e in segments.labels if e.kind == "portfolio_holder" or _is_by_member(e)]
     lines = [TextLine(entry.value, sources_of(entry.pieces)) for entry in entries]
     lines += [TextLine(line.text, line.sources) for line in segments.loose if names_portfolio_holder(line.text)]
-    authors = (entry for entry in segments.head_labels if entry.kind == "author")
+    authors = (entry for entry in segments.head_labels if entry.kind in ("author", "report_author"))
     yield from lines or (TextLine(e.value, sources_of(e.pieces)) for e in authors if names_portfolio_holder(e.value))

@@ -229,15 +229,21 @@ def _continues_value(values: Sequence[Fragment], fragment: Fragment, reached: fl
 
 def _take_wrapped(pair: _Pair, free: Sequence[Fragment], labels: Sequence[Fragment]) -> None:
     """Take the lines that continue a value printed straight after its label."""
-    if not pair.label.value:
-        return
     last = pair.fragment
+    in_one_paragraph = bool(pair.values) and pair.values[-1].blocks[-1] is last.blocks[-1]
+    if not (pair.label.value or in_one_paragraph):
+        return
     for fragment in free:
-        if last.wraps_to(fragment) and last.ends_bold == fragment.starts_bold:
-            alone = line_kind(fragment.text) in _SELF_CONTAINED and not is_cut_off(last.text)
-            if alone or (last is pair.fragment and line_kind(pair.label.value) in ("meeting", "date")):
-                break
-            pair.values.append(last := fragment)
+        above = pair.values[-1] if pair.values else last
+        if not last.wraps_to(fragment) or above.ends_bold != fragment.starts_bold:
+            continue
+        if in_one_paragraph and fragment.blocks[0] is not last.blocks[-1]:
+            break
+        value = " ".join([pair.label.value, *(one.text for one in pair.values)]).strip()
+        complete = line_kind(value) in ("meeting", "date") or line_kind(fragment.text) in _SELF_CONTAINED
+        if complete and not is_cut_off(value):
+            break
+        pair.values.append(last := fragment)
 
 
 def _take_below(pair: _Pair, free: Sequence[Fragment], labels: Sequence[Fragment]) -> None:

@@ -89,10 +89,15 @@ def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> _R
         _UNEXPLAINED * (unexplained + len(repeated))
         + _UNKNOWN_LABEL * sum(entry.at.tells is not None and not entry.at.tells.known for entry in entries)
         + sum(_MISFIT if entry.value else _UNEXPLAINED for entry in misfits)
-        + _MISFIT * is_cut_off(identity.title or "")
+        + _MISFIT * (is_cut_off(identity.title or "") + sum(map(_starts_with_council, identity.lines)))
     )
     score = _MAIN_FIELD * sum(map(bool, main)) + _OTHER_FIELD * len(fields) - penalty
     return _Reading(name, head, score, flawless=all(main) and not penalty, values=main)
+
+
+def _starts_with_council(block: Block) -> bool:
+    """Whether layout joined the council's name to the line under it."""
+    return len(block.lines) > 1 and line_kind(block.lines[0].text) == "council"
 
 
 def _needs_no_label(item: object) -> bool:

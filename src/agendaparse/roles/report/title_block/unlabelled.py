@@ -6,7 +6,8 @@ is the committee only if nothing else is, and "Cabinet" is the title only if not
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from itertools import zip_longest
 from typing import NamedTuple
 
 from agendaparse.document import Block
@@ -14,7 +15,7 @@ from agendaparse.grammar.addressed import as_name
 from agendaparse.grammar.bodies import is_committee
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.text import fold, join_lines
-from agendaparse.grammar.title_lines import LineKind, line_kind, read_meeting_line
+from agendaparse.grammar.title_lines import LineKind, line_kind, names_deciding_member, read_meeting_line
 from agendaparse.roles.report.pieces import is_heading
 
 _TITLE_SCORES: dict[LineKind, float] = {
@@ -32,6 +33,7 @@ _MAX_SIZE_BONUS = 1.2
 _LISTED_BONUS = 4.0  # for a line with the same words as the bookmark or the agenda item
 _MIN_LISTED_OVERLAP = 0.6
 _COMMITTEE_SCORE = 3.0
+_MEMBER_SCORE = 2.0
 _WITH_DATE_BONUS = 1.0
 _MAX_TITLE_WORDS = 40
 _SITE_SCORE = 2.8  # what a line must beat if the site of an application can name the report
@@ -63,9 +65,7 @@ def choose_lines(
         (line, _title_score(line, smallest, listed_title)) for line in candidates
     ]
     titles.append((None, _SITE_SCORE if has_site else 0.0))
-    meetings: list[tuple[Block | None, float]] = [
-        (line, _meeting_score(line)) for line in lines if committee is None and line_kind(line.text) == "meeting"
-    ]
+    meetings: list[tuple[Block | None, float]] = list(_meeting_lines(lines)) if committee is None else []
     meetings.append((None, 0.0))
     pairs = (
         (Choice(title, meeting), title_score + meeting_score)
@@ -113,8 +113,13 @@ def _title_score(line: Block, smallest_size: int, listed_title: str | None) -> f
     return score + min(_PER_POINT * (line.size - smallest_size), _MAX_SIZE_BONUS)
 
 
-def _meeting_score(line: Block) -> float:
-    return _COMMITTEE_SCORE + _WITH_DATE_BONUS * (read_meeting_line(line.text)[1] is not None)
+def _meeting_lines(lines: Sequence[Block]) -> Iterator[tuple[Block, float]]:
+    """The lines that may say who the report goes to. A member's post does only if the date follows it."""
+    for line, below in zip_longest(lines, lines[1:]):
+        if line_kind(line.text) == "meeting":
+            yield line, _COMMITTEE_SCORE + _WITH_DATE_BONUS * (read_meeting_line(line.text)[1] is not None)
+        elif below is not None and line_kind(below.text) == "date" and names_deciding_member(line.text):
+            yield line, _MEMBER_SCORE
 
 
 def _overlap(one: str, other: str) -> float:

@@ -1,0 +1,68 @@
+"""Choose the main headings of a report from competing outlines."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+
+from agendaparse.document import Block
+from agendaparse.grammar.recommending import read_lead_in, reads_as_recommendation
+from agendaparse.grammar.report_headings import heading_kind, opens_report_text
+from agendaparse.roles.outlines import Candidate, Proposal, choose_outline, describe_heading, propose_by_style
+from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, stem
+from agendaparse.roles.report.structure import Contest
+from agendaparse.roles.report.title_block.extent import find_extent
+
+_MAX_TITLE_WORDS = 20
+
+
+def choose_main_headings(flow: Flow) -> tuple[set[int], Contest]:
+    """Compare the headings that the rules find with the outlines that the report's own styles propose.
+
+    Blocks of the best outline that the rules missed become headings.
+
+    Returns:
+        The identities of the numbered main headings, and the outcome of the comparison.
+    """
+    start, _ = find_extent(flow)
+    blocks = [item for item in flow[start:] if isinstance(item, Block) and item.text and not item.seat.aside]
+    by_rules = Proposal("rules", tuple(describe_heading(blocks, index) for index in _top_level(blocks)))
+    challengers = propose_by_style(blocks, lambda candidate: _is_not_heading(candidate, blocks[candidate.index]))
+    choice = choose_outline(blocks, by_rules, challengers, is_usual_title=_is_usual_title)
+    main = [blocks[candidate.index] for candidate in choice.best.headings]
+    for block in main:
+        if not is_heading(block):
+            block.kind = "heading"
+    contest = Contest(choice.best.source, choice.runner_up.source if choice.runner_up else None, choice.margin)
+    return {id(block) for block in main if is_numbered(block)}, contest
+
+
+def _top_level(blocks: Sequence[Block]) -> list[int]:
+    """The headings with a number of one level; if there are hardly any, those in the style of the usual headings."""
+    headings = [index for index, block in enumerate(blocks) if is_heading(block) and not _asks(block.text)]
+    numbered = [i for i in headings if _has_top_level_number(blocks[i])]
+    if len(numbered) > 1:
+        return numbered
+    looks = Counter(blocks[index].look for index in headings if _is_usual_title(blocks[index].text))
+    return [index for index in headings if not looks or blocks[index].look == looks.most_common(1)[0][0]]
+
+
+def _has_top_level_number(block: Block) -> bool:
+    return is_numbered(block) and "." not in stem(block.numeral)
+
+
+def _is_not_heading(candidate: Candidate, block: Block) -> bool:
+    """Whether an emphasised block is a clause, a sentence or part of a form."""
+    if block.seat.grid in ("form", "contacts", "labels") or block.bullet or block.words > _MAX_TITLE_WORDS:
+        return True
+    if block.label and not _has_top_level_number(block):
+        return True
+    return _asks(candidate.title) or (not is_heading(block) and (block.text[-1] in ".,;" or ":" in block.text))
+
+
+def _asks(text: str) -> bool:
+    return heading_kind(text) is None and (reads_as_recommendation(text) or read_lead_in(text) is not None)
+
+
+def _is_usual_title(title: str) -> bool:
+    return heading_kind(title) is not None or opens_report_text(title)
