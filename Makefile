@@ -4,7 +4,7 @@ VENV ?= .venv
 BIN = $(VENV)/bin
 BUILT_FROM = pyproject.toml hatch_build.py $(wildcard src/agendaparse/readers/pdf/*.[ch])
 
-.PHONY: demo test lint types tests wheel lowest accuracy floors schema bench tables
+.PHONY: demo docs test lint types tests wheel lowest accuracy floors schema bench tables
 
 demo: $(VENV)/installed
 	$(BIN)/agendaparse parse fixtures/packs/brackenshire-scrutiny/pack.pdf --format summary
@@ -20,6 +20,10 @@ types: $(VENV)/installed-dev
 
 tests: $(VENV)/installed-dev
 	$(BIN)/pytest -n auto
+
+# The documentation and the API reference, in build/site. A warning fails the build.
+docs: $(VENV)/installed-dev
+	$(BIN)/mkdocs build --strict
 
 # The wheel, installed alone in a clean environment, parses a fixture.
 wheel: $(VENV)/installed-dev

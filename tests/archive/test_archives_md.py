@@ -20,6 +20,7 @@ from agendaparse.cli import app
 from fixtures.archive import ashcombe, make
 from tests.archive.small import add
 from tests.conftest import FIXTURES, ROOT
+from tests.text.papers import MINUTES
 
 TEXT = (ROOT / "docs" / "archives.md").read_text(encoding="utf-8").partition("\n## Questions\n")[2]
 BLOCKS = re.findall(r"^```(\w+)\n(.*?)^```$", TEXT, re.MULTILINE | re.DOTALL)
@@ -38,6 +39,7 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     update_links(store)
     ashcombe.make(here / "ashcombe")
     shutil.copy(FIXTURES / "packs/wickmere-parish/agenda.pdf", here / "pack.pdf")
+    (here / "payments.md").write_text(MINUTES, encoding="utf-8")
     return here
 
 

@@ -32,10 +32,3 @@ def test_what_a_page_names_is_there(page: str) -> None:
     for name in [*files, *modules]:
         found = [place / (name + end) for place in places for end in ("", ".py") if (place / (name + end)).exists()]
         assert found, f"{page} names {name}"
-
-
-def test_python_of_the_readme_runs(monkeypatch) -> None:  # type: ignore[no-untyped-def]
-    readme = (ROOT / "README.md").read_text("utf8")
-    monkeypatch.chdir(ROOT)
-    for block in regex.findall(r"```python\n(.*?)```", readme, flags=regex.DOTALL):
-        exec(compile(block, "README.md", "exec"), {})

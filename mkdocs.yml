@@ -1,0 +1,39 @@
+# `make docs` builds the documentation into build/site. docs/site_hooks.py adds the home page and the API reference.
+site_name: agendaparse
+site_dir: build/site
+strict: true
+use_directory_urls: false # so that the site also works when it is opened from disk
+exclude_docs: |
+  *.py
+  __pycache__/
+hooks:
+  - docs/site_hooks.py
+theme:
+  name: readthedocs
+  highlightjs: false # it would be loaded from another site
+validation:
+  anchors: warn
+markdown_extensions:
+  - toc:
+      permalink: true
+plugins:
+  - search
+  - mkdocstrings:
+      handlers:
+        python:
+          paths: [src]
+          options:
+            docstring_options:
+              warn_missing_types: false
+              returns_multiple_items: false
+              returns_named_value: false
+            extensions:
+              - docs/field_docstrings.py
+            inherited_members: true
+            filters: ["!^_", "!^model_"]
+            members_order: source
+            show_if_no_docstring: true
+            show_root_heading: true
+            show_root_full_path: false
+            show_signature_annotations: true
+            show_source: false

@@ -1,0 +1,70 @@
+"""The Python examples of the README and the docs run, and pass `mypy --strict`."""
+
+from __future__ import annotations
+
+import doctest
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+
+import pytest
+from typer.testing import CliRunner
+
+from agendaparse.cli import app
+from tests.conftest import FIXTURES, ROOT
+
+BLOCK = re.compile(r"^```(python|pycon)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
+PAGES = {path.name: path.read_text("utf8") for path in (ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md")))}
+EXAMPLES = {name: blocks for name, text in PAGES.items() if (blocks := BLOCK.findall(text))}
+NEED_AN_ARCHIVE = {"archives.md"}  # run by tests/archive/test_archives_md.py and tests/batch/test_docs.py
+
+
+@pytest.fixture
+def _folder_with_a_pack(tmp_path, monkeypatch):
+    shutil.copy(FIXTURES / "packs/brackenshire-scrutiny/pack.pdf", tmp_path)
+    (tmp_path / "fixtures").symlink_to(FIXTURES)
+    monkeypatch.chdir(tmp_path)
+
+
+@pytest.mark.usefixtures("_folder_with_a_pack")
+@pytest.mark.parametrize("page", sorted(EXAMPLES.keys() - NEED_AN_ARCHIVE))
+def test_the_examples_of_a_page_run_in_order(page):
+    names = {}
+    for language, code in EXAMPLES[page]:
+        if language == "python":
+            exec(compile(code, page, "exec"), names)
+            continue
+        test = doctest.DocTestParser().get_doctest(code, names, page, page, 0)
+        failures = []
+        runner = doctest.DocTestRunner(optionflags=doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE)
+        runner.run(test, out=failures.append, clear_globs=False)
+        assert not failures, "".join(failures)
+        names = test.globs
+
+
+@pytest.mark.usefixtures("_folder_with_a_pack")
+@pytest.mark.parametrize("command", re.findall(r"^\$ agendaparse (.*)", PAGES["text.md"], re.MULTILINE))
+def test_the_commands_of_the_text_page_write_their_file(command, tmp_path):
+    arguments = shlex.split(command)
+    assert CliRunner().invoke(app, arguments).exit_code == 0
+    assert "Community Safety Plan" in (tmp_path / arguments[-1]).read_text("utf8")
+
+
+def source_of(language, code):
+    if language == "python":
+        return code
+    return "".join(example.source for example in doctest.DocTestParser().get_examples(code))
+
+
+@pytest.mark.slow
+def test_mypy_accepts_the_examples_and_rejects_a_misspelt_name(tmp_path):
+    for page, blocks in EXAMPLES.items():
+        module = "example_" + re.sub(r"\W", "_", page)
+        (tmp_path / f"{module}.py").write_text("\n".join(source_of(*block) for block in blocks), "utf8")
+    (tmp_path / "misspelt.py").write_text("import agendaparse\n\nagendaparse.prase('pack.pdf')\n")
+    command = [sys.executable, "-m", "mypy", "--strict", "--pretty", "src", *map(str, tmp_path.glob("*.py"))]
+    output = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False).stdout
+    assert re.findall(r"(\w+)\.py:\d+: error", output) == ["misspelt"], output
+    assert '"prase"' in output
