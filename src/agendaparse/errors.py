@@ -241,6 +241,27 @@ class DamagedError(AgendaParseError):
     exit_code = 6
 
 
+class TooLargeError(DamagedError):
+    """The input exceeds one of the limits in `agendaparse.limits`, all of which are far above real papers."""
+
+    @classmethod
+    def beyond(cls, name: str, limit: int, unit: str) -> TooLargeError:
+        """Say which limit was exceeded.
+
+        Args:
+            name: What to call the file.
+            limit: The limit.
+            unit: What it counts, in the plural.
+
+        Returns:
+            The error, ready to be raised.
+        """
+        return cls(
+            f"{name} is too large to read: it has more than {limit:,} {unit}.",
+            remedy="Check that it is the file you meant. If it is, split it and parse the parts as a list.",
+        )
+
+
 _SIGNATURES: tuple[tuple[bytes, str], ...] = (
     (b"PK\x03\x04", "is a ZIP archive or an Office document such as .docx"),
     (b"\xd0\xcf\x11\xe0", "is an old Office document such as .doc"),

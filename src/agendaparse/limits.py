@@ -1,4 +1,30 @@
-"""Limits on the size of the input. `docs/limits.md` lists them and says what happens beyond each."""
+"""Limits on the size of the input to `parse`, all far above what real papers need.
 
-MAX_OCR_PIXELS = 20_000_000
-"""Pixels in which a page is rendered for OCR: A3 at 300 dpi. A larger page is read at a lower resolution."""
+`docs/limits.md` lists them with what happens beyond each, and a test compares that table with this module.
+"""
+
+from typing import Final
+
+MB: Final = 2**20
+
+# PDF
+MAX_PAGES: Final = 20_000
+MAX_STREAM_BYTES: Final = 64 * MB  # inflated; the largest maps in real packs have a tenth of it
+MAX_PAGE_OBJECTS: Final = 60_000
+MAX_OCR_PIXELS: Final = 20_000_000  # A3 at 300 dpi
+
+# Text, Markdown, HTML and Word
+MAX_TEXT_BYTES: Final = 64 * MB  # with markup and embedded pictures
+MAX_CHARACTERS: Final = 16_000_000  # a pack of 1,000 pages has about 3 million
+MAX_PARAGRAPH_CHARACTERS: Final = 200_000
+MAX_MIME_PARTS: Final = 5_000
+MAX_MIME_DEPTH: Final = 20
+
+# Word
+MAX_UNPACKED_BYTES: Final = 128 * MB  # a pack of 1,000 pages has about 20 MB of XML
+MAX_XML_TAGS: Final = 4_000_000
+MAX_PARAGRAPHS: Final = 200_000  # a pack of 1,000 pages has about 20,000
+MAX_TABLE_DEPTH: Final = 12
+MAX_EMBEDDING_DEPTH: Final = 4
+MAX_HEADER_LINES: Final = 40
+MAX_CONVERSION_SECONDS: Final = 120  # LibreOffice takes 1 to 5

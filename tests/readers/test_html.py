@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from base64 import b64encode
 from html import unescape
 from pathlib import Path
 
@@ -271,3 +272,22 @@ def test_tables_of_labels_that_touch_are_one() -> None:
 def test_type_sizes_that_the_source_names() -> None:
     found = blocks("<p style='font-size:14pt'><b>Clock</b></p><p>It stopped.</p>")
     assert [block.style and block.style.size for block in found] == [14.0, 12.0]
+
+
+@pytest.mark.parametrize(
+    ("header", "meta", "encoding"),
+    [
+        ("; charset=iso-8859-14", "", "iso-8859-14"),
+        ("", '<meta charset="iso-8859-14">', "iso-8859-14"),
+        (None, '<meta http-equiv="Content-Type" content="text/html; charset=iso-8859-14">', "iso-8859-14"),
+        (None, '<meta charset="iso-8859-14">', "utf-8"),  # converted without changing the declaration
+        ("; charset=rot13", "", "utf-8"),
+        ("; charset=unicode", "", "utf-16"),  # as Word saves it
+    ],
+)
+def test_the_declared_character_set_is_used(header, meta, encoding):
+    data = f"<html><head>{meta}</head><body><p>Tŷ Glyndŵr</p></body></html>".encode(encoding)
+    if header is not None:
+        part = f"Content-Type: text/html{header}\nContent-Transfer-Encoding: base64\n\n{b64encode(data).decode()}"
+        data = f'Content-Type: multipart/related; boundary="b"\n\n--b\n{part}\n--b--\n'.encode()
+    assert [item.text for item in read(data).items] == ["Tŷ Glyndŵr"]

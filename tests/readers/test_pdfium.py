@@ -154,7 +154,7 @@ def test_a_page_of_thirty_thousand_objects_is_quick(words: bool) -> None:
 
 
 def test_objects_beyond_the_limit_are_left_unread_and_said_so(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("agendaparse.readers.pdf.pdfium.MAX_OBJECTS", 10)
+    monkeypatch.setattr("agendaparse.limits.MAX_PAGE_OBJECTS", 10)
     page = page_of("".join(text(f"word {i}", y=700 - 20 * i) for i in range(20)))
     assert len(page.runs) == 10
     assert "more than 10 objects" in (page.problem or "")

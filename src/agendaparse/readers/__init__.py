@@ -48,6 +48,8 @@ FORMS = {
 }
 """Forms a document comes in, and their media types."""
 
+_TEXTS = ("text/plain", "text/html", "text/csv", "application/xml")
+
 Engine = Literal["auto", "pdfium", "pdfplumber"]
 Ocr = Literal["auto"] | bool
 Tables = Literal["auto", "camelot"]
@@ -122,4 +124,4 @@ def _media_type(source: Source, form: str | None) -> str:
     if kind in ("application/zip", "application/msword"):
         return look_inside(source, kind)
     # The head of a text may be too short to tell what it is.
-    return identify(source.content()) if kind in ("text/plain", "text/html", "text/csv", "application/xml") else kind
+    return identify(source.text_content()) if kind in _TEXTS else kind

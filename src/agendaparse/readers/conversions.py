@@ -5,8 +5,7 @@ from __future__ import annotations
 from agendaparse.document import Document, Note
 from agendaparse.errors import NotAPdfError, UsageError
 from agendaparse.readers.server_messages import server_message
-from agendaparse.readers.source import Source, decode
-from agendaparse.readers.web_archive import is_web_archive, page_in
+from agendaparse.readers.source import Source, decode, decode_page
 
 
 def read_conversion(source: Source, kind: str, pages: range | None = None) -> Document:
@@ -24,10 +23,8 @@ def read_conversion(source: Source, kind: str, pages: range | None = None) -> Do
         NotAPdfError: It holds no text, or what a web server said in place of the file.
         UsageError: None of the pages wanted exists.
     """
-    data = source.content()
-    text = decode(data)
-    if text is not None and kind == "text/html" and is_web_archive(text):
-        text = decode(page_in(data))
+    data = source.text_content()
+    text = decode_page(data, source.called) if kind == "text/html" else decode(data)
     if text is not None and kind == "text/html" and (said := server_message(text)) is not None:
         raise NotAPdfError(
             f"{source.called} is no paper: a web server said {said!r} when it was fetched.",

@@ -14,12 +14,12 @@ import time
 from dataclasses import replace
 from pathlib import Path
 
+from agendaparse import limits
 from agendaparse.document import Document
 from agendaparse.errors import DamagedError, EncryptedError, NotAPdfError
 from agendaparse.readers.source import Source, open_source
 from agendaparse.readers.word import read_word
 
-SECONDS = 120.0  # a file takes one to five; one that takes this long is no paper
 INSTALL = (
     "Install LibreOffice (on Debian: apt-get install --no-install-recommends libreoffice-writer), or open the file in "
     "a word processor and save it as .docx."
@@ -72,7 +72,7 @@ def read_office(source: Source, kind: str) -> Document:
     command = find_libreoffice()
     if command is None:
         raise NotAPdfError(
-            f"{source.called} is {name}, which LibreOffice reads for us, and that is not installed.",
+            f"{source.called} is {name}, which needs LibreOffice, and LibreOffice is not installed.",
             remedy=INSTALL,
         )
     data = source.content()
@@ -107,7 +107,7 @@ def _convert(command: str, given: Path, made: Path) -> str:
         str(given),
     ]
     with _one_at_a_time:
-        deadline = time.monotonic() + SECONDS
+        deadline = time.monotonic() + limits.MAX_CONVERSION_SECONDS
         while True:
             left = deadline - time.monotonic()
             try:
@@ -115,11 +115,11 @@ def _convert(command: str, given: Path, made: Path) -> str:
                     arguments, capture_output=True, check=False, timeout=max(left, 0.1), stdin=subprocess.DEVNULL
                 )
             except subprocess.TimeoutExpired:
-                return f"LibreOffice did not finish it in {SECONDS:g} seconds"
+                return f"LibreOffice did not finish it in {limits.MAX_CONVERSION_SECONDS:g} seconds"
             except OSError as error:
                 return f"LibreOffice does not start ({error.strerror or error})"
             if done.returncode != _RESTART:
-                return "LibreOffice finds no text in it that it can read"
+                return "LibreOffice could not convert it"
 
 
 def _registry() -> str:

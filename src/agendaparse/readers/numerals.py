@@ -11,19 +11,25 @@ _ROMAN = (
     (9, "ix"), (5, "v"), (4, "iv"), (1, "i"),
 )  # fmt: skip
 _UNITS = (
-    "Zero One Two Three Four Five Six Seven Eight Nine Ten Eleven Twelve Thirteen Fourteen Fifteen Sixteen Seventeen "
-    "Eighteen Nineteen Twenty"
+    "zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen "
+    "eighteen nineteen"
 ).split()
-_ORDERS = (
-    "Zeroth First Second Third Fourth Fifth Sixth Seventh Eighth Ninth Tenth Eleventh Twelfth Thirteenth Fourteenth "
-    "Fifteenth Sixteenth Seventeenth Eighteenth Nineteenth Twentieth"
-).split()
+_TENS = "twenty thirty forty fifty sixty seventy eighty ninety".split()
+_IRREGULAR = {
+    "one": "first",
+    "two": "second",
+    "three": "third",
+    "ve": "fth",
+    "ght": "ghth",
+    "nine": "ninth",
+    "y": "ieth",
+}
 
 
 def written(count: int, way: str) -> str:
     """A number as a list writes it: "3", "c", "iii", "Third"."""
     make = _WAYS.get(way)
-    return make(count) if make is not None and count > 0 else str(count)
+    return make(count) if make is not None and (count > 0 or way == "decimalZero") else str(count)
 
 
 def _letters(count: int) -> str:
@@ -44,6 +50,22 @@ def _ordinal(count: int) -> str:
     return f"{count}{last}"
 
 
+def _cardinal_words(count: int) -> str:
+    if count < len(_UNITS):
+        return _UNITS[count]
+    if count < 100:
+        return _TENS[count // 10 - 2] + (f"-{_UNITS[count % 10]}" if count % 10 else "")
+    size, name = (100, "hundred") if count < 1000 else (1000, "thousand")
+    rest = f" {_cardinal_words(count % size)}" if count % size else ""
+    return f"{_cardinal_words(count // size)} {name}{rest}"
+
+
+def _ordinal_words(count: int) -> str:
+    words = _cardinal_words(count)
+    ending = next((ending for ending in _IRREGULAR if words.endswith(ending)), "")
+    return words.removesuffix(ending) + _IRREGULAR.get(ending, "th")
+
+
 _WAYS: dict[str, Callable[[int], str]] = {
     "lowerLetter": _letters,
     "upperLetter": lambda count: _letters(count).upper(),
@@ -51,6 +73,6 @@ _WAYS: dict[str, Callable[[int], str]] = {
     "upperRoman": lambda count: _roman(count).upper(),
     "decimalZero": lambda count: f"{count:02}",
     "ordinal": _ordinal,
-    "cardinalText": lambda count: _UNITS[count] if count < len(_UNITS) else str(count),
-    "ordinalText": lambda count: _ORDERS[count] if count < len(_ORDERS) else _ordinal(count),
+    "cardinalText": lambda count: _cardinal_words(count).capitalize(),
+    "ordinalText": lambda count: _ordinal_words(count).capitalize(),
 }

@@ -12,9 +12,10 @@ from pathlib import Path
 from typing import BinaryIO
 from unicodedata import category
 
-from agendaparse.errors import SourceError, UsageError
+from agendaparse import limits
+from agendaparse.errors import SourceError, TooLargeError, UsageError
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.readers.web_archive import is_web_archive
+from agendaparse.readers.web_archive import is_web_archive, page_in, to_utf8
 
 SourceLike = str | os.PathLike[str] | bytes | BinaryIO
 
@@ -101,6 +102,13 @@ def decode(data: bytes) -> str | None:
     if sum(category(c) == "Cc" and not c.isspace() for c in text if not c.isprintable()) > 0.02 * len(text):
         return None
     return _ENDED.sub("\n", text.replace("\0", ""))
+
+
+def decode_page(data: bytes, name: str) -> str | None:
+    """The markup of a web page or an MHTML file, in its declared character set; `name` is for messages."""
+    if is_web_archive(decode(data[:SAMPLE]) or ""):
+        return decode(to_utf8(*page_in(data, name)))
+    return decode(to_utf8(data))
 
 
 def _unmarked(data: bytes) -> str:
@@ -191,6 +199,17 @@ class Source:
         """All the bytes."""
         with self.stream() as stream:
             return stream.read()
+
+    def text_content(self) -> bytes:
+        """All the bytes of a file that is text.
+
+        Raises:
+            TooLargeError: There are too many.
+        """
+        with self.stream() as stream:
+            if stream.seek(0, os.SEEK_END) > limits.MAX_TEXT_BYTES:
+                raise TooLargeError.beyond(self.called, limits.MAX_TEXT_BYTES // limits.MB, "MB of text")
+        return self.content()
 
     def stream(self) -> BufferedReader | BytesIO:
         """A new binary stream over the content; the caller closes it."""

@@ -10,6 +10,11 @@ R = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
 MC = "http://schemas.openxmlformats.org/markup-compatibility/2006"
 _RELATIONS = "http://schemas.openxmlformats.org/package/2006/relationships"
 
+_TYPES = """<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types">
+<Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>
+<Default Extension="xml" ContentType="application/xml"/><Override PartName="/word/document.xml"
+ContentType="application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml"/></Types>"""
+
 Parts = dict[str, str]
 
 STYLES = """
@@ -26,13 +31,16 @@ def part(name: str, content: str) -> str:
     return f'<?xml version="1.0"?><w:{name} xmlns:w="{W}" xmlns:r="{R}" xmlns:mc="{MC}">{content}</w:{name}>'
 
 
-def docx(body: str, parts: Parts | None = None, *, links: Parts | None = None) -> bytes:
+def docx(
+    body: str, parts: Parts | None = None, *, links: Parts | None = None, files: dict[str, bytes] | None = None
+) -> bytes:
     """A Word file.
 
     Args:
         body: What stands in its body.
         parts: Content of other parts by kind: "styles", "numbering", "footnotes", "header", "footer".
         links: Addresses by the id that the body names them by.
+        files: Other parts, by their name, which is also the id that the body names them by.
     """
     held = {"styles": STYLES, **(parts or {})}
     roots = {"header": "hdr", "footer": "ftr"}
@@ -41,9 +49,11 @@ def docx(body: str, parts: Parts | None = None, *, links: Parts | None = None) -
         f'<Relationship Id="{name}" Type="{R}/hyperlink" Target="{address}" TargetMode="External"/>'
         for name, address in (links or {}).items()
     ]
+    relations += [f'<Relationship Id="{name}" Type="{R}/aFChunk" Target="{name}"/>' for name in files or {}]
     return packed(
         {
-            "[Content_Types].xml": "<Types/>",
+            **{f"word/{name}": content for name, content in (files or {}).items()},
+            "[Content_Types].xml": _TYPES,
             "_rels/.rels": relationships(
                 f'<Relationship Id="a" Type="{R}/officeDocument" Target="/word/document.xml"/>'
             ),

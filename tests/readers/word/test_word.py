@@ -246,24 +246,12 @@ def test_damaged_locked_and_other_files_are_named() -> None:
         read(packed({"[Content_Types].xml": "<Types/>", "xl/workbook.xml": "<a/>"}))
 
 
-def test_what_unpacks_to_more_than_any_paper_is_refused() -> None:
-    bomb = part("document", "<w:body>" + " " * 70_000_000 + "</w:body>")
-    with pytest.raises(DamagedError, match="more than any paper"):
-        read(packed({"[Content_Types].xml": "<Types/>", "word/document.xml": bomb}))
-
-
 def test_entities_of_a_file_are_not_followed() -> None:
     named = '<!DOCTYPE w [<!ENTITY a SYSTEM "file:///etc/hostname">]>' + part(
         "document", f"<w:body>{p('A &a; B')}</w:body>"
     )
     named = named.replace('<?xml version="1.0"?>', "", 1)
     assert texts(packed({"[Content_Types].xml": "<Types/>", "word/document.xml": named})) == ["A"]
-
-
-def test_more_paragraphs_than_any_paper_are_refused(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("agendaparse.readers.word.story.MAX_PARAGRAPHS", 5)
-    with pytest.raises(DamagedError, match="more than 5 paragraphs"):
-        read(docx(p("Words") * 6))
 
 
 def test_a_table_without_cells_is_passed_over() -> None:

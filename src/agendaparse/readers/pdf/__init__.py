@@ -18,6 +18,7 @@ import pypdfium2.raw as c
 from agendaparse.document import Box, Document, Note, Page, Tag
 from agendaparse.document.source import TextLayer
 from agendaparse.errors import DamagedError, EncryptedError, UsageError
+from agendaparse.limits import MAX_PAGES
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, Guard
 from agendaparse.readers.pdf.layers import layers_off
 from agendaparse.readers.pdf.lock import using_pdfium
@@ -35,7 +36,6 @@ from agendaparse.readers.source import Source
 
 __all__ = ["read_pdf"]
 
-MAX_PAGES = 20_000
 MOST_NAMED = 12
 A4 = (595.0, 842.0)
 

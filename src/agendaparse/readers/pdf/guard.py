@@ -14,9 +14,10 @@ from itertools import chain
 
 import pikepdf
 
-MAX_CONTENT = 64 << 20  # bytes of one inflated stream; the largest maps in real packs have a tenth of it
+from agendaparse.limits import MAX_STREAM_BYTES
+
 _MAX_RATIO = 1032  # deflate cannot do better, so a shorter stream needs no look
-_SUSPECT = MAX_CONTENT // _MAX_RATIO
+_SUSPECT = MAX_STREAM_BYTES // _MAX_RATIO
 _CHUNK = 1 << 20
 _MAX_STREAMS = 5_000  # of one page's resources
 _MAX_DEPTH = 12
@@ -90,7 +91,7 @@ class Guard:
         return self._known[key]
 
 
-BOMB = f"A stream of the page holds more than {MAX_CONTENT >> 20} MB; the page was not opened."
+BOMB = f"A stream of the page holds more than {MAX_STREAM_BYTES >> 20} MB; the page was not opened."
 _DAMAGED = "The content of the page is damaged; part of it is missing."
 
 
@@ -100,7 +101,7 @@ def _trouble(raw: pikepdf.Buffer, layers: int) -> str | None:
     data: bytes = memoryview(raw).tobytes()
     size = 0
     # Filters may be chained: what comes out of the first may be blown up again.
-    limit = MAX_CONTENT if layers == 1 else MAX_CONTENT // 16
+    limit = MAX_STREAM_BYTES if layers == 1 else MAX_STREAM_BYTES // 16
     try:
         while data and not inflater.eof:
             size += len(inflater.decompress(data, _CHUNK))

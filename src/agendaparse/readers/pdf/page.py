@@ -13,8 +13,9 @@ from typing import Any, Literal
 import pypdfium2.raw as c
 from pypdfium2 import PdfDocument
 
+from agendaparse import limits
 from agendaparse.document import Box, Run, Shape, Style
-from agendaparse.readers.pdf import native, pdfium
+from agendaparse.readers.pdf import native
 from agendaparse.readers.pdf.library import library
 from agendaparse.readers.pdf.pdfium import Font, Loose, PageScanner, Sheet
 from agendaparse.readers.pdf.pieces import Edge, stands_between, upright_edges
@@ -75,7 +76,7 @@ class CompiledScanner(PageScanner):
 
     def _drawn(self, sheet: Sheet) -> list[Loose]:
         result = self._asked(sheet)
-        if result.seen > pdfium.MAX_OBJECTS:
+        if result.seen > limits.MAX_PAGE_OBJECTS:
             sheet.leave_rest()
         letters, shapes = sheet.characters.letters, sheet.found.shapes
         containers = [(numbers[:6], numbers[6] or None) for numbers in _taken(_CONTAINER, result.containers)]
@@ -137,7 +138,7 @@ class CompiledScanner(PageScanner):
             letters.encode("utf-32-le", "surrogatepass"),
             len(letters),
             (ctypes.c_double * 8)(*sheet.upright, sheet.found.width, sheet.found.height),
-            pdfium.MAX_OBJECTS,
+            limits.MAX_PAGE_OBJECTS,
             ctypes.byref(result),
         ):
             raise MemoryError

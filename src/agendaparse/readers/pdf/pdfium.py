@@ -15,6 +15,7 @@ from math import hypot
 import pypdfium2.raw as c
 from pypdfium2 import PdfDocument
 
+from agendaparse import limits
 from agendaparse.document import Box, Image, Page, Run, Shape, Style
 from agendaparse.readers.pdf import native
 from agendaparse.readers.pdf.accents import join_accents
@@ -45,7 +46,6 @@ from agendaparse.readers.pdf.typed import put_typed
 from agendaparse.readers.pdf.visibility import WHITE, find_suspects, split_by_visibility
 
 MAX_FORM_DEPTH = 8
-MAX_OBJECTS = 60_000  # beyond this a page is a drawing; the rest is left unread and said so
 MAX_SEGMENTS = 4_000
 SAME, HAIR = 0.01, 0.15  # points, and type sizes, between two copies of a word that make it bold
 COPIES = 4  # pieces of text drawn one after the other, and then again
@@ -98,7 +98,7 @@ class Sheet:
 
     def leave_rest(self) -> None:
         """Say that there are more objects than are read."""
-        self.found.problem = f"The page has more than {MAX_OBJECTS} objects; the rest was not read."
+        self.found.problem = f"The page has more than {limits.MAX_PAGE_OBJECTS} objects; the rest was not read."
 
 
 class PageScanner:
@@ -164,7 +164,7 @@ class PageScanner:
         last: deque[_Drawn] = deque(maxlen=COPIES)
         after_space = False
         for count, (handle, kind, matrix, form) in enumerate(self._objects(sheet.page, sheet.upright)):
-            if count >= MAX_OBJECTS:
+            if count >= limits.MAX_PAGE_OBJECTS:
                 sheet.leave_rest()
                 break
             if kind != c.FPDF_PAGEOBJ_TEXT:

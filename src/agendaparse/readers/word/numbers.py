@@ -1,33 +1,55 @@
-"""Automatic numbers: what Word prints before a paragraph, which stands nowhere in its text."""
+"""Automatic numbering: the list numbers that Word prints but does not store in the text."""
 
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from agendaparse.readers.numerals import BULLET, written
-from agendaparse.readers.word.names import W, is_on, number, said, value
+from agendaparse.readers.word.names import W, is_on, number, said, unwrapped, value
 from agendaparse.readers.word.styles import Said, Styles, paragraph_said
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
-DEPTH = 9  # levels of a list
+LEVELS = 9
 
-_PLACE = re.compile(r"%([1-9])")
+_PLACEHOLDER = re.compile(r"%([1-9])")
+_ZERO_PADDED = re.compile(r"(0+1),")  # a custom format is given by example: "001, 002, 003, ..."
+_FIELD_FORMATS = {
+    "alphabetic": "lowerLetter",
+    "ALPHABETIC": "upperLetter",
+    "roman": "lowerRoman",
+    "ROMAN": "upperRoman",
+}
+_OUTLINE_FORMATS = ("upperRoman", "upperLetter", "decimal", "lowerLetter")
 
 
 @dataclass(frozen=True, slots=True)
 class Level:
-    """One level of a list: how its numbers are written and where they stand."""
+    """One level of a list.
 
-    written: str
-    text: str
+    Attributes:
+        format: Word's name for the number format, such as "lowerRoman".
+        digits: The least number of digits, for formats such as "001".
+        template: The label with placeholders for the numbers of the levels: "%1.%2".
+        start: The first number.
+        restart: The level (from 1) after which it starts again; 0 for never, None for any level above it.
+        suffix: What separates the label from the text.
+        legal: Whether the numbers of all levels are shown as decimals.
+        style: The paragraph style that is linked to this level.
+        setting: Its paragraph properties.
+        look: Its run properties.
+    """
+
+    format: str
+    digits: int
+    template: str
     start: int
-    after: int | None
-    behind: str
-    plain: bool
+    restart: int | None
+    suffix: str
+    legal: bool
     style: str | None
     setting: Said
     look: Element | None
@@ -35,128 +57,173 @@ class Level:
 
 @dataclass(frozen=True, slots=True)
 class Number:
-    """The number of a paragraph: its text, what parts it from the words, and the level it is of."""
+    """The label of a paragraph, with its depth (from 0) and level."""
 
     text: str
-    behind: str
     depth: int
     level: Level
 
 
+@dataclass(slots=True)
+class _List:
+    """A `w:num`. Lists with the same definition share their counters; `restarts` are each applied once."""
+
+    definition: str
+    levels: dict[int, Level] = field(default_factory=dict)
+    restarts: dict[int, int] = field(default_factory=dict)
+
+
 class Numbers:
-    """Counts the paragraphs of a file, each asked for once and in order."""
+    """Counts the paragraphs of a file, which must each be passed once and in order."""
 
     def __init__(self, root: Element | None, styles: Styles) -> None:
         """Read the lists.
 
         Args:
-            root: The part that tells how lists are numbered, if there is one.
-            styles: The styles of the file, which may bring their list with them.
+            root: The numbering part, if there is one.
+            styles: The styles of the file, which may refer to lists.
         """
         self._styles = styles
-        self._lists: dict[str, dict[int, Level]] = {}
-        self._linked: dict[str, str] = {}
-        self._of: dict[str, tuple[str, dict[int, Level], dict[int, int]]] = {}
-        self._counts: dict[str, dict[int, int]] = {}
-        self._begun: set[tuple[str, int]] = set()
-        for one in () if root is None else root.findall(f"{W}abstractNum"):
-            name = value(one, "abstractNumId") or ""
-            self._lists[name] = dict(map(_level, one.findall(f"{W}lvl")))
-            link = said(one, "numStyleLink")
-            if link:
-                self._linked[name] = link
-        for one in () if root is None else root.findall(f"{W}num"):
-            own: dict[int, Level] = {}
-            starts: dict[int, int] = {}
-            for change in one.findall(f"{W}lvlOverride"):
-                depth = number(value(change, "ilvl")) or 0
-                level = change.find(f"{W}lvl")
-                if level is not None:
-                    own[depth] = _level(level)[1]
-                start = number(said(change, "startOverride"))
-                if start is not None:
-                    starts[depth] = start
-            self._of[value(one, "numId") or ""] = (said(one, "abstractNumId") or "", own, starts)
+        self._counters: dict[str, dict[int, int]] = {}
+        self._field_counters: dict[str, list[int]] = {}
+        self._lists: dict[str, _List] = {}
+        if root is None:
+            return
+        definitions = {value(one, "abstractNumId") or "": one for one in root.findall(f"{W}abstractNum")}
+        instances = {value(one, "numId") or "": one for one in root.findall(f"{W}num")}
+        levels = {name: dict(map(_level, one.findall(f"{W}lvl"))) for name, one in definitions.items()}
+        by_style = {said(one, "styleLink"): name for name, one in definitions.items()}
+        for name, instance in instances.items():
+            definition = said(instance, "abstractNumId") or ""
+            # A definition may be empty and only name a list style, which has the real one.
+            if link := said(definitions.get(definition), "numStyleLink"):
+                linked = instances.get(self._list_of_style(link)[0] or "")
+                definition = by_style.get(link) or said(linked, "abstractNumId") or definition
+            self._lists[name] = _overridden(_List(definition, dict(levels.get(definition, {}))), instance)
 
     def place(self, properties: Element | None, style: str | None) -> tuple[str, int] | None:
-        """List and depth of a paragraph, by what it or its style says; None for one without a number."""
+        """The list and depth of a paragraph, from its properties or its style; None if it is not numbered."""
         own = None if properties is None else properties.find(f"{W}numPr")
         name, depth = said(own, "numId"), number(said(own, "ilvl"))
         if name is None:
-            for one in reversed(self._styles.chain(style)):
-                named = one.find(f"{W}pPr/{W}numPr")
-                if named is not None and (name := said(named, "numId")) is not None:
-                    levels = self._levels(name)
-                    linked = next((d for d, level in levels.items() if level.style == value(one, "styleId")), None)
-                    depth = next((d for d in (depth, linked, number(said(named, "ilvl"))) if d is not None), 0)
-                    break
-        if name is None or name == "0" or name not in self._of:
+            name, inherited = self._list_of_style(style)
+            depth = inherited if depth is None else depth
+        if name is None or name == "0" or name not in self._lists:
             return None
-        return name, min(max(depth or 0, 0), DEPTH - 1)
+        return name, min(max(depth or 0, 0), LEVELS - 1)
+
+    def _list_of_style(self, style: str | None) -> tuple[str | None, int | None]:
+        """The list and the depth that a style gives. Each may be inherited from another style."""
+        chain = self._styles.chain(style)[::-1]
+        lists = [one.find(f"{W}pPr/{W}numPr") for one in chain]
+        name = next((found for one in lists if (found := said(one, "numId")) is not None), None)
+        levels = self._lists[name].levels if name in self._lists else {}
+        linked = {level.style: depth for depth, level in levels.items()}
+        for one, numbering in zip(chain, lists, strict=True):
+            depth = linked.get(value(one, "styleId") or "", number(said(numbering, "ilvl")))
+            if depth is not None or said(numbering, "numId") is not None:
+                return name, depth
+        return name, None
 
     def level(self, place: tuple[str, int]) -> Level | None:
-        """The level of a list."""
-        return self._levels(place[0]).get(place[1])
+        """The definition of a level of a list."""
+        return self._lists[place[0]].levels.get(place[1])
 
     def next(self, place: tuple[str, int]) -> Number | None:
-        """Count a paragraph and tell its number; None where its level prints none."""
-        name, depth = place
-        levels = self._levels(name)
-        level = levels.get(depth)
+        """Count a paragraph and return its label; None if its level prints none."""
+        numbering, depth = self._lists[place[0]], place[1]
+        level = numbering.levels.get(depth)
         if level is None:
             return None
-        counts = self._counts.setdefault(self._of[name][0], {})
-        override = self._of[name][2].get(depth)
-        if override is not None and (name, depth) not in self._begun:
-            counts[depth] = override
-        else:
-            counts[depth] = counts[depth] + 1 if depth in counts else level.start
-        self._begun.add((name, depth))
-        for deeper in [d for d in counts if d > depth]:
-            after = levels[deeper].after if deeper in levels else None
-            if after is None or (after and depth < after):  # nought: never counted anew
-                del counts[deeper]
-        if level.written == "bullet":
-            return Number(_sign(level.text), level.behind, depth, level)
+        counters = self._count(numbering, depth)
+        if level.format == "bullet":
+            return Number(_bullet(level.template), depth, level)
 
-        def figure(match: re.Match[str]) -> str:
+        def formatted(match: re.Match[str]) -> str:
             at = int(match.group(1)) - 1
-            other = levels.get(at, level)
-            count = counts.get(at, other.start)
-            return written(count, "decimal" if level.plain else other.written)
+            other = numbering.levels.get(at, level)
+            if other.format in ("none", "bullet"):
+                return ""
+            as_decimal = level.legal and other.format != "decimalZero"
+            return written(counters.get(at, other.start), "decimal" if as_decimal else other.format).zfill(other.digits)
 
-        text = _PLACE.sub(figure, level.text) if level.written != "none" else _PLACE.sub("", level.text)
-        return Number(text, level.behind, depth, level) if text.strip() else None
+        text = _PLACEHOLDER.sub(formatted, level.template)
+        return Number(text, depth, level) if text.strip() else None
 
-    def _levels(self, name: str) -> dict[int, Level]:
-        listed, own, _ = self._of.get(name, ("", {}, {}))
-        for _ in range(DEPTH):  # a list may be that of a style, which names another
-            link = self._linked.get(listed)
-            style = next(iter(self._styles.chain(link)[-1:]), None)
-            named = None if style is None else said(style.find(f"{W}pPr/{W}numPr"), "numId")
-            if named is None or named not in self._of:
-                break
-            listed = self._of[named][0]
-        levels = self._lists.get(listed, {})
-        return {**levels, **own} if own else levels
+    def _count(self, numbering: _List, depth: int) -> dict[int, int]:
+        """Advance the counter of a level and restart those below it."""
+        levels = numbering.levels
+        counters = self._counters.setdefault(numbering.definition, {})
+        for above in range(depth):  # a level that was skipped has used its first number: "1.1" is followed by "2."
+            if above in levels:
+                counters.setdefault(above, levels[above].start)
+        following = counters[depth] + 1 if depth in counters else levels[depth].start
+        counters[depth] = numbering.restarts.pop(depth, following)
+        for below in [at for at in counters if at > depth]:
+            restart = levels[below].restart if below in levels else None
+            if restart is None or depth < restart:
+                del counters[below]
+        return counters
+
+    def of_field(self, instruction: str, heading: int | None) -> str:
+        """Count a numbering field, which stores no result, and return what it prints; "" for any other field.
+
+        Args:
+            instruction: The field code, such as "AUTONUM" or "SEQ minute".
+            heading: The heading level of its paragraph, from 1.
+        """
+        kind, *arguments = instruction.replace('"', " ").split() or [""]
+        kind = kind.upper()
+        if kind not in ("AUTONUM", "AUTONUMLGL", "AUTONUMOUT", "LISTNUM", "SEQ"):
+            return ""
+        switches = dict(zip(arguments, [*arguments[1:], ""], strict=False))
+        named = kind in ("SEQ", "LISTNUM")
+        depth = number(switches.get("\\l")) if named else heading
+        depth = min(max(depth or 1, 1), LEVELS)
+        counters = self._field_counters.setdefault(f"{kind} {arguments[:1]}" if kind == "SEQ" else kind[:4], [])
+        counters[:] = [*counters, *[1] * (depth - 1 - len(counters)), 0][:depth]
+        restart = number(switches.get("\\r" if kind == "SEQ" else "\\s")) if named else None
+        counters[-1] = counters[-1] + ("\\c" not in switches) if restart is None else restart
+        if kind == "AUTONUMLGL" or "LegalDefault" in switches:
+            return ".".join(map(str, counters)) + ("" if "\\e" in switches else ".")
+        usual = _OUTLINE_FORMATS[(depth - 1) % 4] if kind == "AUTONUMOUT" else "decimal"
+        if kind == "LISTNUM":
+            usual = ("decimal", "lowerLetter", "lowerRoman")[(depth - 1) % 3]
+        text = written(counters[-1], _FIELD_FORMATS.get(switches.get("\\*", ""), usual))
+        return "" if "\\h" in switches else text + {"SEQ": "", "LISTNUM": ")"}.get(kind, ".")
 
 
-def _sign(text: str) -> str:
-    """A bullet as it looks: symbol fonts draw most of them for letters at private places."""
+def _overridden(numbering: _List, instance: Element) -> _List:
+    """Apply the overrides of a `w:num` to the levels of its definition."""
+    for override in instance.findall(f"{W}lvlOverride"):
+        depth = number(value(override, "ilvl")) or 0
+        if (level := override.find(f"{W}lvl")) is not None:
+            numbering.levels[depth] = _level(level)[1]
+        start = number(said(override, "startOverride"))
+        if start is not None and depth in numbering.levels:
+            numbering.restarts[depth] = start
+            numbering.levels[depth] = replace(numbering.levels[depth], start=start)
+    return numbering
+
+
+def _bullet(text: str) -> str:
+    """A bullet as it looks; most are private-use characters of a symbol font."""
     text = text.strip()
     return text if text and not any("\ue000" <= c <= "\uf8ff" for c in text) and text != "§" else BULLET
 
 
 def _level(element: Element) -> tuple[int, Level]:
-    start = number(said(element, "start"))
+    number_format = next((child for child in unwrapped(element) if child.tag == f"{W}numFmt"), None)
+    padded = _ZERO_PADDED.match(value(number_format, "format") or "")
     return number(value(element, "ilvl")) or 0, Level(
-        said(element, "numFmt") or "decimal",
-        said(element, "lvlText") or "",
-        0 if start is None else start,
-        number(said(element, "lvlRestart")),
-        {"space": " ", "nothing": ""}.get(said(element, "suff") or "", "\t"),
-        is_on(element.find(f"{W}isLgl")),
-        said(element, "pStyle"),
-        paragraph_said(element.find(f"{W}pPr")),
-        element.find(f"{W}rPr"),
+        format=value(number_format) or "decimal",
+        digits=min(len(padded[1]), 10) if padded else 0,
+        template=said(element, "lvlText") or "",
+        start=number(said(element, "start")) or 0,
+        restart=number(said(element, "lvlRestart")),
+        suffix={"space": " ", "nothing": ""}.get(said(element, "suff") or "", "\t"),
+        legal=is_on(element.find(f"{W}isLgl")),
+        style=said(element, "pStyle"),
+        setting=paragraph_said(element.find(f"{W}pPr")),
+        look=element.find(f"{W}rPr"),
     )

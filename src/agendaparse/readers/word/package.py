@@ -1,22 +1,22 @@
-"""The parts of a Word file: a zip of XML files that name each other."""
+"""The parts of a Word file, which is a ZIP archive of XML files that refer to each other."""
 
 from __future__ import annotations
 
 import posixpath
 import zipfile
-from typing import TYPE_CHECKING
+from collections import Counter
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, BinaryIO
 
 from lxml import etree
 
-from agendaparse.errors import DamagedError
+from agendaparse import limits
+from agendaparse.errors import DamagedError, TooLargeError
 from agendaparse.readers.containers import BROKEN
-from agendaparse.readers.source import Source
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
-
-MAX_PART = 64 * 2**20  # bytes of one part, unpacked; a thousand pages take some twenty million
-MAX_MARKS = 4_000_000  # opening and closing tags of one part
 
 _RELATION = "{http://schemas.openxmlformats.org/package/2006/relationships}Relationship"
 # What "strict" files call the names of the markup, and what all others call them.
@@ -30,27 +30,52 @@ _STRICT = (
 )  # fmt: skip
 
 
-class Package:
-    """An open Word file. Parts are unpacked when they are asked for; pictures never are."""
+@dataclass
+class Tally:
+    """What a Word file and the files embedded in it have used of the limits, and what could not be read.
 
-    def __init__(self, source: Source) -> None:
-        """Open the file.
+    Attributes:
+        name: What to call the file in a message.
+        problems: A sentence for each thing that is missing from the result, without repetitions.
+    """
+
+    name: str
+    problems: dict[str, None] = field(default_factory=dict)
+    _used: Counter[str] = field(default_factory=Counter)
+
+    def spend(self, amount: int, limit: int, unit: str) -> None:
+        """Count something that is limited.
 
         Raises:
-            DamagedError: It is no zip, or its main part cannot be read.
+            TooLargeError: The total is beyond the limit.
         """
-        self._source = source
+        self._used[unit] += amount
+        if self._used[unit] > limit:
+            raise TooLargeError.beyond(self.name, limit, unit)
+
+    def report(self, problem: str) -> None:
+        """Record that something is missing from the result."""
+        self.problems[problem] = None
+
+
+class Package:
+    """An open Word file. Parts are unpacked on demand, and pictures never are."""
+
+    def __init__(self, stream: BinaryIO, tally: Tally) -> None:
+        """Open the file in a stream, which the caller closes.
+
+        Raises:
+            DamagedError: It is not a ZIP file.
+        """
+        self.tally = tally
         try:
-            self._zip = zipfile.ZipFile(source.stream())
+            self._zip = zipfile.ZipFile(stream)
         except BROKEN as error:
             raise self._damaged("its list of contents cannot be read") from error
         self._names = {name.lower(): name for name in self._zip.namelist()}
         self._relations: dict[str, dict[str, tuple[str, str]]] = {}
+        self._parts: dict[str, Element | None] = {}
         self.main = next(iter(self.related("", "officeDocument")), "word/document.xml")
-
-    def close(self) -> None:
-        """Let go of the file."""
-        self._zip.close()
 
     def body(self) -> Element:
         """The main part.
@@ -63,31 +88,52 @@ class Package:
             raise self._damaged("the part that holds its text cannot be read")
         return root
 
-    def part(self, name: str) -> Element | None:
-        """The tree of one part; None where it is missing or damaged.
+    def content(self, name: str) -> bytes | None:
+        """The bytes of one part; None if it is missing or cannot be unpacked.
 
         Raises:
-            DamagedError: It is larger than any paper.
+            TooLargeError: The file unpacks to too much.
         """
         stored = self._names.get(name.lower())
         if stored is None:
             return None
+        size = self._zip.getinfo(stored).file_size
+        self.tally.spend(size, limits.MAX_UNPACKED_BYTES, "bytes when unpacked")
         try:
             with self._zip.open(stored) as file:
-                data = file.read(MAX_PART + 1)
+                return file.read(size + 1)  # with a size, no more than that is inflated whatever the stream holds
         except BROKEN:
+            self.tally.report(f"The file is damaged: its part {name} cannot be unpacked.")
             return None
-        if len(data) > MAX_PART or data.count(b"<") > MAX_MARKS:
-            raise self._damaged("it unpacks to more than any paper holds")
+
+    def part(self, name: str) -> Element | None:
+        """The XML of one part, as much as can be recovered; None if it is missing or nothing can be.
+
+        Raises:
+            TooLargeError: The file unpacks to too much.
+        """
+        if name not in self._parts:
+            data = self.content(name)
+            self._parts[name] = None if data is None else self._parsed(data, name)
+        return self._parts[name]
+
+    def _parsed(self, data: bytes, name: str) -> Element | None:
+        self.tally.spend(data.count(b"<"), limits.MAX_XML_TAGS, "XML tags")
         for strict, common in _STRICT:
             data = data.replace(strict, common)
         parser = etree.XMLParser(
             resolve_entities=False, no_network=True, load_dtd=False, recover=True, remove_comments=True, remove_pis=True
         )
-        try:
-            root: Element | None = etree.fromstring(data, parser)
-        except (etree.XMLSyntaxError, ValueError):
-            return None
+        root: Element | None = None
+        with suppress(etree.XMLSyntaxError, ValueError):
+            root = etree.fromstring(data, parser)
+        errors = parser.error_log.filter_from_fatals()
+        if any("depth" in error.message for error in errors):
+            self.tally.report(f"The XML of {name} is nested more than 256 levels deep; the rest of it was not read.")
+        elif errors or root is None:
+            self.tally.report(
+                f"The file is damaged: the XML of {name} is cut short or malformed, so text may be missing."
+            )
         return root
 
     def related(self, part: str, kind: str) -> list[str]:
@@ -109,4 +155,4 @@ class Package:
         return self._relations[part]
 
     def _damaged(self, why: str) -> DamagedError:
-        return DamagedError(f"{self._source.called} cannot be read: {why}.")
+        return DamagedError(f"{self.tally.name} cannot be read: {why}.")

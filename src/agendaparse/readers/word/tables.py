@@ -111,6 +111,13 @@ class TableSetter:
         return self._edges[min(column, len(self._edges) - 1)]
 
 
+def only_cell(table: Element) -> Element | None:
+    """The cell of a table that has exactly one; else None."""
+    cells = (cell for row in unwrapped(table) if row.tag == f"{W}tr" for cell in unwrapped(row) if cell.tag == f"{W}tc")
+    first = next(cells, None)
+    return first if next(cells, None) is None else None
+
+
 def _drawn(box: Box, ruled: bool, fill: int | None) -> Iterator[Shape]:
     """Colour of a cell, and the lines around it."""
     if fill is not None and fill != WHITE:

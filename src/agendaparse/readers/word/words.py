@@ -3,26 +3,31 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
+from agendaparse.readers.word.foreign import DIAGRAM, from_diagram
 from agendaparse.readers.word.names import MC, R, W, is_on, number, said, unwrapped, value
+from agendaparse.readers.word.numbers import Numbers
+from agendaparse.readers.word.package import Package
 from agendaparse.readers.word.signs import Sign, sign_of
 from agendaparse.readers.word.styles import Look, Styles
+from agendaparse.readers.word.symbols import decode_symbol, is_symbol_font
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
 TAB, LINE, PAGE = "\t", "\n", "\f"
 SIGN = "\ufffc"  # stands for what is drawn
-MAX_NESTING = 40
+MAX_FIELD_DEPTH = 40
 
 _BOX = f"{W}txbxContent"
 _MATHS = "{http://schemas.openxmlformats.org/officeDocument/2006/math}"
 _ADDRESS = re.compile(r'HYPERLINK\s+(?:\\\w\s+)*"([^"]+)"')
-_SYMBOLS = ("symbol", "wingdings")  # fonts whose letters stand at private places of Unicode, code by code
-_BULLETS = {"\uf0b7": "•", "\uf0a7": "▪", "\uf0d8": "➢"}
+_OLE_OBJECT = "{urn:schemas-microsoft-com:office:office}OLEObject"
+_DOCUMENT_PROGRAMS = ("Excel.Sheet", "Word.Document", "Acro", "PowerPoint", "Package")
 
 
 class Piece(NamedTuple):
@@ -51,43 +56,55 @@ class Words:
 
     Attributes:
         styles: The styles of the file.
-        links: Where relations of the part lead to, by id.
+        numbers: Its counters, which numbering fields use.
+        package: The file.
+        part: The name of the part that is being read.
+        heading: The heading level of the paragraph that is being read.
         boxes: Text boxes met since they were last taken.
         notes: Marks of footnotes and endnotes met so far: the kind and id of each.
         note: Number of the note that is being read.
         deleted: Whether all that is being read was taken out, such as a row of a table.
+        invisible: The number of words that were left out because they are white on white.
     """
 
     styles: Styles
-    links: Mapping[str, tuple[str, str]]
+    numbers: Numbers
+    package: Package
+    part: str
+    heading: int | None = None
     boxes: list[Element] = field(default_factory=list)
     notes: list[tuple[str, str]] = field(default_factory=list)
     note: int = 0
     deleted: bool = False
+    invisible: int = 0
     _fields: list[_Field] = field(default_factory=list)
 
     def of(self, paragraph: Element, style: str | None, heavy: bool = False) -> list[Piece]:
         """The pieces of a paragraph, hidden ones left out."""
         return [
-            piece for piece in self._inside(paragraph, style, heavy, self.deleted, None, 0) if not piece.look.hidden
+            piece
+            for piece in self._inside(paragraph, style, heavy, self.deleted, None)
+            if piece.text and not piece.look.hidden
         ]
 
     def _inside(
-        self, element: Element, style: str | None, heavy: bool, struck: bool, link: str | None, depth: int
+        self, element: Element, style: str | None, heavy: bool, struck: bool, link: str | None
     ) -> Iterator[Piece]:
-        if depth > MAX_NESTING:
-            return
         for child in unwrapped(element):
             tag = child.tag
             if tag == f"{W}r":
                 yield from self._run(child, style, heavy, struck, link)
             elif tag in (f"{W}del", f"{W}moveFrom"):
-                yield from self._inside(child, style, heavy, True, link, depth + 1)
+                yield from self._inside(child, style, heavy, True, link)
             elif tag == f"{W}hyperlink":
-                target = self.links.get(child.get(R + "id") or "", ("", ""))[1]
-                yield from self._inside(child, style, heavy, struck, target or link, depth + 1)
-            elif tag in (f"{W}ins", f"{W}moveTo", f"{W}fldSimple", f"{W}dir", f"{W}bdo"):
-                yield from self._inside(child, style, heavy, struck, link, depth + 1)
+                target = self._target(child.get(R + "id"))
+                yield from self._inside(child, style, heavy, struck, target or link)
+            elif tag == f"{W}fldSimple":
+                result = list(self._inside(child, style, heavy, struck, link))
+                counted = self.numbers.of_field(value(child, "instr") or "", self.heading)
+                yield from result or [Piece(counted, self.styles.look(None, style, heavy), struck, link)]
+            elif tag in (f"{W}ins", f"{W}moveTo", f"{W}dir", f"{W}bdo"):
+                yield from self._inside(child, style, heavy, struck, link)
             elif tag.startswith(_MATHS):
                 text = "".join(child.itertext(f"{_MATHS}t"))
                 if text:
@@ -121,6 +138,8 @@ class Words:
             text = PAGE if value(child, "type") == "page" else LINE
         elif tag == f"{W}noBreakHyphen":
             text = "\u2011"
+        elif tag == f"{W}ruby":
+            text = "".join(base for part in child.iter(f"{W}rubyBase") for base in part.itertext(f"{W}t"))
         elif tag == f"{W}sym":
             text, look = _symbol(child, look)
         elif tag in (f"{W}footnoteReference", f"{W}endnoteReference"):
@@ -130,25 +149,58 @@ class Words:
         elif tag in (f"{W}footnoteRef", f"{W}endnoteRef") and self.note:
             text, look = str(self.note), look._replace(raised=True)
         elif tag in (f"{W}drawing", f"{W}pict", f"{W}object"):
-            boxes = list(_outermost(child))
+            boxes = [] if struck or look.hidden else [*_outermost(child), *self._diagrams(child)]
+            self._report_objects(child)
             self.boxes += boxes
             if not boxes and not struck and (sign := sign_of(child)) is not None:
                 yield Piece(SIGN, look, sign=sign)
         if text:
             yield Piece(text, look, struck, link)
 
+    def _target(self, relation: str | None) -> str:
+        return self.package.relations(self.part).get(relation or "", ("", ""))[1]
+
+    def _diagrams(self, drawing: Element) -> Iterator[Element]:
+        """The text of the SmartArt in a drawing, as text boxes."""
+        for diagram in drawing.iter(f"{DIAGRAM}relIds"):
+            data = self.package.part(self._target(diagram.get(R + "dm")))
+            if data is None:
+                self.package.tally.report("The text of a SmartArt diagram is missing from the file.")
+            else:
+                yield from_diagram(data)
+
+    def _report_objects(self, drawing: Element) -> None:
+        """Report embedded documents of other programs. Old files embed their logos in the same way."""
+        for embedded in drawing.iter(_OLE_OBJECT):
+            program = embedded.get("ProgID") or ""
+            if program.startswith(_DOCUMENT_PROGRAMS):
+                self.package.tally.report(f"An embedded object ({program[:40]}) was not read.")
+
+    @cached_property
+    def _unclosed(self) -> set[Element]:
+        """The beginnings of fields that never end. Taken as open, they would hide all text after them."""
+        root = self.package.part(self.part)
+        opened: list[Element] = []
+        for mark in () if root is None else root.iter(f"{W}fldChar"):
+            if value(mark, "fldCharType") == "begin":
+                opened.append(mark)
+            elif value(mark, "fldCharType") == "end" and opened:
+                opened.pop()
+        return set(opened)
+
     def _field_mark(self, mark: Element) -> str:
         """Take in where a field begins, shows its result or ends; what a form's field says that has no result."""
         kind = value(mark, "fldCharType")
         if kind == "begin":
-            if len(self._fields) < MAX_NESTING:
+            if len(self._fields) < MAX_FIELD_DEPTH and mark not in self._unclosed:
                 self._fields.append(_Field(form=mark.find(f"{W}ffData")))
         elif kind == "separate" and self._fields:
             self._fields[-1].shown = True
         elif kind == "end" and self._fields:
             done = self._fields.pop()
-            if done.form is not None and not done.filled:
-                return _chosen(done.form)
+            counted = self.numbers.of_field(done.said, self.heading)
+            if not done.filled and all(outer.shown for outer in self._fields):
+                return counted if done.form is None else _chosen(done.form)
         return ""
 
     def _address(self) -> str | None:
@@ -159,27 +211,21 @@ class Words:
 def _letters(text: str, look: Look) -> str:
     """Letters as they are printed: capitals where the look asks for them, signs where the font has no letters."""
     text = text.replace("\t", " ").replace("\n", " ").replace("\r", " ").replace("\xad", "")
-    font = look.style.font.lower()
-    if font.startswith(_SYMBOLS) and not font.endswith(("2", "3")):
-        return "".join(_sign(ord(c)) if "!" <= c <= "\xff" else _BULLETS.get(c, c) for c in text)
+    if is_symbol_font(look.style.font):
+        return "".join(decode_symbol(ord(letter), look.style.font) for letter in text)
     return text.upper() if look.capitals else text
-
-
-def _sign(code: int) -> str:
-    letter = chr(0xF000 | code & 0xFF)
-    return _BULLETS.get(letter, letter)
 
 
 def _symbol(element: Element, look: Look) -> tuple[str, Look]:
     """A sign chosen from a font: the letter for it, or its private place where the font has no letters."""
     font = value(element, "font") or look.style.font
     try:
-        code = int(value(element, "char") or "", 16)
+        code = abs(int(value(element, "char") or "", 16))
     except ValueError:
         return "", look
     look = look._replace(style=look.style._replace(font=font))
-    if font.lower().startswith(_SYMBOLS) and not font.lower().endswith(("2", "3")):
-        return _sign(code), look
+    if is_symbol_font(font):
+        return decode_symbol(code, font), look
     private = 0xF020 <= code <= 0xF0FF
     return chr(code & 0xFF if private else min(code, 0xFFFF)), look
 
