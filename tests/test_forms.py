@@ -20,9 +20,6 @@ SHARED_FACTS = 0.75  # of plain text, at least
 DRAWN = frozenset({"ashlow-plans", "dunmarsh-scorecard", "eastvale-kpi-boxes", "marshfold-plan"})
 """Packs of cards, boxes and headings of several levels, which plain text does not hold."""
 
-SPANNED = frozenset({"bexcombe-performance", "brackenshire-scrutiny", "marshfold-plan"})
-"""Packs with headings over several columns, which Markdown does not hold."""
-
 NOT_COMPARED = frozenset({"where", "source", "sections", "diagnostics"})
 
 
@@ -36,11 +33,7 @@ def pdf_of(name: str) -> Path:
 def test_every_form_gives_the_same(name: str, form: str) -> None:
     found = agendaparse.parse(write_form(pdf_of(name), form))
     whole = pdf_within_limits(pdf_of(name), form)
-    facts = [comparable(pack, form, NOT_COMPARED) for pack in (found, whole)]
-    if name in SPANNED and form != "html":
-        assert shared_facts(*facts) >= SHARED_FACTS
-    else:
-        assert facts[0] == facts[1]
+    assert comparable(found, form, NOT_COMPARED) == comparable(whole, form, NOT_COMPARED)
 
 
 @pytest.mark.parametrize("name", sorted({*names()} - DRAWN))

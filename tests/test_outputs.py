@@ -207,7 +207,7 @@ def test_a_disk_that_a_database_fills_is_named(
     ):
         ended = run(*command)
         assert ended.exit_code == 3
-        assert "no room on the disk" in ended.stderr
+        assert "no space on the disk" in ended.stderr
     assert [path.name for path in tmp_path.iterdir()] == ["archive"]
 
 
@@ -218,7 +218,7 @@ def test_a_full_disk_is_named(notes: list[Path], form: str) -> None:
         command = [sys.executable, "-m", "agendaparse", "parse", str(notes[0]), "-f", form]
         ended = subprocess.run(command, stdout=full, stderr=subprocess.PIPE, text=True, check=False)
     assert ended.returncode == 3
-    assert "no room on the disk for 'standard output'" in ended.stderr
+    assert "no space on the disk for 'standard output'" in ended.stderr
     assert "Traceback" not in ended.stderr
     assert "Exception ignored" not in ended.stderr
 

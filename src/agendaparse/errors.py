@@ -1,7 +1,7 @@
-"""The exceptions a caller may meet, each with an exit code and with what to do next.
+"""The exceptions a caller may meet, each with an exit code and a remedy.
 
-Everything derives from `AgendaParseError`, so one `except` catches all that the library refuses to do. A
-document that is merely odd is never an exception: doubt and repair become a `Diagnostic` in the result.
+Everything derives from `AgendaParseError`, so one `except` catches every error that the library raises on purpose. A
+document that is merely odd raises nothing: uncertain readings and repairs become a `Diagnostic` in the result.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ NOTHING_READ: Final = 7
 """Exit code of `batch` for a source that does not exist or in which nothing could be read."""
 
 EXIT_CODES: tuple[ExitCode, ...] = (
-    ExitCode(0, "success", "Every file was parsed.", "Read `diagnostics` in the output for what was doubtful."),
+    ExitCode(0, "success", "Every file was parsed.", "Read `diagnostics` in the output for warnings."),
     ExitCode(
         1,
         "AgendaParseError",
@@ -46,8 +46,8 @@ EXIT_CODES: tuple[ExitCode, ...] = (
     ExitCode(
         2,
         "UsageError",
-        "The command or function was called in a way that makes no sense.",
-        "Run the command with --help to see what it takes.",
+        "An argument or option is invalid.",
+        "Run the command with --help to see its options.",
     ),
     ExitCode(
         3,
@@ -58,20 +58,20 @@ EXIT_CODES: tuple[ExitCode, ...] = (
     ExitCode(
         4,
         "NotAPdfError",
-        "What was given is no paper: it is empty, a picture, a spreadsheet or something else that is not read.",
+        "The file is empty or in an unsupported format, such as a picture or a spreadsheet.",
         "Open the file to see what it is; a download may have saved a web page or an error in its place.",
     ),
     ExitCode(
         5,
         "EncryptedError",
-        "The PDF is locked and no password, or a wrong one, was given.",
+        "The file is encrypted and the password is missing or wrong.",
         "Give the password that opens the document: `parse(source, password=...)` in Python.",
     ),
     ExitCode(
         6,
         "DamagedError",
-        "The PDF is damaged beyond repair: not one page could be read.",
-        "Download the file again; if that does not help, ask the council for a sound copy.",
+        "The file is damaged beyond repair, or exceeds a size limit.",
+        "Download the file again; if that does not help, ask the council for another copy.",
     ),
     ExitCode(
         NOTHING_READ,
@@ -87,7 +87,7 @@ _BY_NAME = {entry.name: entry for entry in EXIT_CODES}
 
 
 class AgendaParseError(Exception):
-    """Base class of all that the library raises on purpose.
+    """Base class of the errors that the library raises on purpose.
 
     Attributes:
         exit_code: The number the command ends with; see `EXIT_CODES`.
@@ -110,7 +110,7 @@ class AgendaParseError(Exception):
 
 
 class UsageError(AgendaParseError):
-    """The library was called in a way that makes no sense, such as an unknown engine or page range."""
+    """An argument is invalid, such as an unknown engine or page range."""
 
     exit_code = 2
 
@@ -133,16 +133,14 @@ class SourceError(AgendaParseError):
         """
         name = os.fspath(path)
         if isinstance(reason, FileNotFoundError):
-            return cls(
-                f"There is no file or folder {name!r}.", remedy="Check the spelling and the folder you are working in."
-            )
+            return cls(f"{name!r} does not exist.", remedy="Check the spelling and the current folder.")
         if isinstance(reason, IsADirectoryError):
             return cls(
                 f"{name!r} is a folder, not a file.",
-                remedy="Name the files in it, or read it whole: agendaparse batch.",
+                remedy="Name the files in it, or parse them all with `agendaparse batch`.",
             )
         if isinstance(reason, PermissionError):
-            return cls(f"You may not read {name!r}.", remedy="Ask for permission to read it, or copy it.")
+            return cls(f"No permission to read {name!r}.", remedy="Ask for permission to read it, or copy it.")
         return cls(f"{name!r} could not be read: {reason.strerror or reason}.")
 
     @classmethod
@@ -160,24 +158,24 @@ class SourceError(AgendaParseError):
         number = getattr(reason, "errno", None)
         if number in (errno.ENOSPC, errno.EDQUOT, errno.EFBIG) or getattr(reason, "sqlite_errorcode", None) == _FULL:
             return cls(
-                f"There is no room on the disk for {name!r}.",
-                remedy="Make room or name a place on another disk, then run the same command again.",
+                f"There is no space on the disk for {name!r}.",
+                remedy="Free some space or choose a path on another disk, then run the same command again.",
             )
         if isinstance(reason, PermissionError) or number == errno.EROFS:
             return cls(
-                f"You may not write to {name!r}.",
-                remedy="Ask for permission to write there, or name a folder of your own.",
+                f"No permission to write to {name!r}.",
+                remedy="Ask for permission to write there, or choose another folder.",
             )
         if isinstance(reason, FileNotFoundError | NotADirectoryError):
-            return cls(f"There is no folder for {name!r}.", remedy="Make the folder, or check the spelling.")
+            return cls(f"The folder for {name!r} does not exist.", remedy="Create the folder, or check the spelling.")
         return cls(
             f"{name!r} could not be written: {getattr(reason, 'strerror', None) or reason}.",
-            remedy="Look at the disk, or name another.",
+            remedy="Check the disk, or choose another path.",
         )
 
 
 class NotAPdfError(AgendaParseError):
-    """What was given is no paper: empty, a format that is not read, or bytes of no known kind.
+    """The file is empty, or in a format that is unsupported or unknown.
 
     Attributes:
         kind: What it is where it cannot be a paper, such as "spreadsheet" or "picture"; else None.
@@ -198,7 +196,7 @@ class NotAPdfError(AgendaParseError):
         Returns:
             The error, ready to be raised.
         """
-        return cls(f"{repr(name) if name else 'The source'} is no paper: it {what or describe_bytes(head)}.")
+        return cls(f"{repr(name) if name else 'The source'} cannot be parsed: it {what or describe_bytes(head)}.")
 
 
 class EncryptedError(AgendaParseError):
@@ -277,7 +275,7 @@ _SIGNATURES: tuple[tuple[bytes, str], ...] = (
 
 
 def describe_bytes(head: bytes) -> str:
-    """Say in words what a file that is no paper seems to be.
+    """Say in words what a file that cannot be parsed seems to be.
 
     Args:
         head: The first bytes of the file.
@@ -291,7 +289,7 @@ def describe_bytes(head: bytes) -> str:
         if head.startswith(signature):
             return phrase
     if not head.strip(b"\x00"):
-        return "holds nothing but zero bytes"
+        return "contains only zero bytes"
     start = head.lstrip(b"\xef\xbb\xbf \t\r\n")[:256].lower()
     if start.startswith((b"<!doctype html", b"<html")):
         return "is a web page (HTML)"
@@ -301,7 +299,7 @@ def describe_bytes(head: bytes) -> str:
     printable = sum(char.isprintable() or char in "\t\r\n" for char in text)
     if text and len(text.encode()) >= len(head) - 3 and printable == len(text):
         return f"is plain text that begins {' '.join(text.split())[:40]!r}"
-    return f"begins with the bytes {head[:8].hex(' ')}, which belong to no format known here"
+    return f"begins with the bytes {head[:8].hex(' ')}, which match no known format"
 
 
 def explain_exit(code: int | str) -> str | None:

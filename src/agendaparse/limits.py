@@ -16,13 +16,15 @@ MAX_OCR_PIXELS: Final = 20_000_000  # A3 at 300 dpi
 # Text, Markdown, HTML and Word
 MAX_TEXT_BYTES: Final = 64 * MB  # with markup and embedded pictures
 MAX_CHARACTERS: Final = 16_000_000  # a pack of 1,000 pages has about 3 million
-MAX_PARAGRAPH_CHARACTERS: Final = 200_000
+MAX_LINES: Final = 500_000  # and about 60,000 lines
+MAX_TAGS: Final = 4_000_000
+MAX_TABLE_CELLS: Final = 200_000
 MAX_MIME_PARTS: Final = 5_000
 MAX_MIME_DEPTH: Final = 20
 
 # Word
 MAX_UNPACKED_BYTES: Final = 128 * MB  # a pack of 1,000 pages has about 20 MB of XML
-MAX_XML_TAGS: Final = 4_000_000
+MAX_PARAGRAPH_CHARACTERS: Final = 150_000  # some 50 pages
 MAX_PARAGRAPHS: Final = 200_000  # a pack of 1,000 pages has about 20,000
 MAX_TABLE_DEPTH: Final = 12
 MAX_EMBEDDING_DEPTH: Final = 4

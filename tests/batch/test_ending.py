@@ -41,7 +41,7 @@ def test_a_folder_of_broken_files(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("number", "words", "remedy"),
     [
-        (errno.ENOSPC, "no room on the disk", "another disk"),
+        (errno.ENOSPC, "no space on the disk", "another disk"),
         (errno.EACCES, "may not write", "permission"),
         (errno.EROFS, "may not write", "permission"),
         (errno.EIO, "Input/output error", "disk"),

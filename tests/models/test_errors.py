@@ -74,9 +74,9 @@ def test_errors_cross_processes(error: e.AgendaParseError) -> None:
 @pytest.mark.parametrize(
     ("reason", "message"),
     [
-        (FileNotFoundError(2, "No such file"), "There is no file or folder 'a.pdf'."),
+        (FileNotFoundError(2, "No such file"), "'a.pdf' does not exist."),
         (IsADirectoryError(21, "Is a directory"), "'a.pdf' is a folder, not a file."),
-        (PermissionError(13, "Permission denied"), "You may not read 'a.pdf'."),
+        (PermissionError(13, "Permission denied"), "No permission to read 'a.pdf'."),
         (OSError(5, "Input/output error"), "'a.pdf' could not be read: Input/output error."),
     ],
 )
@@ -88,7 +88,7 @@ def test_source_error_says_why(reason: OSError, message: str) -> None:
     ("head", "phrase"),
     [
         (b"", "is empty"),
-        (b"\x00" * 64, "holds nothing but zero bytes"),
+        (b"\x00" * 64, "contains only zero bytes"),
         (b"PK\x03\x04rest", "is a ZIP archive or an Office document such as .docx"),
         (b"\xff\xd8\xff\xe0", "is a JPEG picture"),
         (b"\xef\xbb\xbf \n<!DOCTYPE html><html>", "is a web page (HTML)"),
@@ -97,13 +97,13 @@ def test_source_error_says_why(reason: OSError, message: str) -> None:
         ("Caf\u00e9".encode()[:-1], "is plain text that begins 'Caf'"),
         (
             b"\x8f\x02\xe3\x91\x00\x01\x02\x03\x04",
-            "begins with the bytes 8f 02 e3 91 00 01 02 03, which belong to no format known here",
+            "begins with the bytes 8f 02 e3 91 00 01 02 03, which match no known format",
         ),
     ],
 )
 def test_not_a_pdf_says_what_was_found(head: bytes, phrase: str) -> None:
-    assert str(e.NotAPdfError.for_bytes(head, "a.pdf")) == f"'a.pdf' is no paper: it {phrase}."
-    assert str(e.NotAPdfError.for_bytes(head)) == f"The source is no paper: it {phrase}."
+    assert str(e.NotAPdfError.for_bytes(head, "a.pdf")) == f"'a.pdf' cannot be parsed: it {phrase}."
+    assert str(e.NotAPdfError.for_bytes(head)) == f"The source cannot be parsed: it {phrase}."
 
 
 @pytest.mark.parametrize("asked", [5, "5", "EncryptedError"])

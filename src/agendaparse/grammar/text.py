@@ -81,6 +81,7 @@ _MISNAMED = regex.compile(
 _SOFT_AT_BREAK = regex.compile("[" + "".join(SOFT_HYPHENS) + r"][ \t]*\r?\n[ \t]*")
 _DROPPED = regex.compile("[" + "".join(SOFT_HYPHENS + ZERO_WIDTH) + "]")
 _SPACES = regex.compile(r"[\s\p{Zs}\p{Zl}\p{Zp}\p{Cc}]+")
+_JOIN_CONTEXT = 400  # characters before a line break that decide how it is joined: enough for a web address
 _HARD_HYPHENS = ("-", "\u2010", "\u2011")
 _BROKEN_WORD = regex.compile(r"(?<![\p{L}\p{N}])(?P<head>\p{Ll}{2,}|\p{Lu}\p{Ll}+)[-\u2010\u2011]$")
 _CONTINUATION = regex.compile(r"\p{Ll}+")
@@ -166,6 +167,7 @@ def join_lines(lines: Iterable[str], *, known_words: Collection[str] = ()) -> st
     Returns:
         The paragraph, normalised, with words, web addresses and e-mail addresses made whole.
     """
+    finished: list[str] = []
     result = ""
     was_soft = False
     for line in lines:
@@ -175,7 +177,10 @@ def join_lines(lines: Iterable[str], *, known_words: Collection[str] = ()) -> st
             continue
         result = _join_two(result, tidy, was_soft, known_words) if result else tidy
         was_soft = soft
-    return result
+        if len(result) > 2 * _JOIN_CONTEXT:  # only the end matters to the next join; the rest would make it quadratic
+            finished.append(result[:-_JOIN_CONTEXT])
+            result = result[-_JOIN_CONTEXT:]
+    return "".join(finished) + result
 
 
 def _join_two(before: str, after: str, soft: bool, known_words: Collection[str]) -> str:

@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from itertools import islice, pairwise
 
 from agendaparse.document import Box, Furniture, Page, Run
 
 SIZE = 40.0  # points: lettering along the lines has to be huge
 CROSSED = 3  # pieces of text that it lies across, at least
+MAX_SAMPLE = 100  # runs of one lettering that are compared with the text; a map has thousands at an angle
 OUTLINED = "DRAFT"  # of the words that word processors offer, the one of five letters
 
 
@@ -59,9 +60,11 @@ def _is_short(run: Run) -> bool:
 
 
 def _crossed(runs: Sequence[Run], page: Page) -> int:
-    """How often some lettering touches other text."""
+    """How often some lettering touches other text, counted up to `CROSSED`."""
     others = [run for run in page.runs if not run.askew and run is not runs[0]]
-    return sum(other.box.overlap(run.box) > 0 for run in runs for other in others)
+    sample = runs[:: len(runs) // MAX_SAMPLE + 1]
+    touches = (run for run in sample for other in others if other.box.overlap(run.box) > 0)
+    return len(list(islice(touches, CROSSED)))
 
 
 def _copies(runs: Sequence[Run]) -> list[list[Run]]:

@@ -117,7 +117,7 @@ def is_pdf(source: Source, form: str | None = None) -> bool:
 
 def _media_type(source: Source, form: str | None) -> str:
     if form is not None and form not in FORMS:
-        raise UsageError(f"There is no form {form!r}.", remedy=f"The forms are: {', '.join(FORMS)}.")
+        raise UsageError(f"Unknown input format {form!r}.", remedy=f"Use one of: {', '.join(FORMS)}.")
     if form is not None:
         return FORMS[form]
     kind = identify(source.head)

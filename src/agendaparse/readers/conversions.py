@@ -1,11 +1,16 @@
-"""Texts that somebody made of a pack: the reader of each form, and what they have in common."""
+"""Formats that are text (HTML, Markdown, plain text, OCR output): decoding, limits and the choice of reader."""
 
 from __future__ import annotations
 
+import re
+
+from agendaparse import limits
 from agendaparse.document import Document, Note
-from agendaparse.errors import NotAPdfError, UsageError
+from agendaparse.errors import NotAPdfError, TooLargeError, UsageError
 from agendaparse.readers.server_messages import server_message
 from agendaparse.readers.source import Source, decode, decode_page
+
+_MARKUP = re.compile(r"<(?:script|style)[^<]*|<[^<>]*>|;base64,[\w+/]+")
 
 
 def read_conversion(source: Source, kind: str, pages: range | None = None) -> Document:
@@ -21,15 +26,17 @@ def read_conversion(source: Source, kind: str, pages: range | None = None) -> Do
 
     Raises:
         NotAPdfError: It holds no text, or what a web server said in place of the file.
+        TooLargeError: It exceeds one of the limits.
         UsageError: None of the pages wanted exists.
     """
     data = source.text_content()
     text = decode_page(data, source.called) if kind == "text/html" else decode(data)
     if text is not None and kind == "text/html" and (said := server_message(text)) is not None:
         raise NotAPdfError(
-            f"{source.called} is no paper: a web server said {said!r} when it was fetched.",
-            remedy="Fetch it again; its address may have changed.",
+            f"{source.called} is a web server's error page: {said!r}.",
+            remedy="Download it again; its address may have changed.",
         )
+    _check_size(text or "", kind, source.called)
     document = None if text is None else _read(text, kind)
     if document is None or not (document.items or document.pages):
         raise NotAPdfError.for_bytes(source.head, source.name or None)
@@ -40,8 +47,22 @@ def read_conversion(source: Source, kind: str, pages: range | None = None) -> Do
         document.pages = [page for page in document.pages if page.number in pages]
         document.items = [item for item in document.items if item.pages[0] is None or item.pages[0] in pages]
         if not document.pages and not document.items:
-            raise UsageError(f"None of the pages wanted exists: there are {document.page_count}.")
+            raise UsageError(f"None of the requested pages exists: the document has {document.page_count}.")
     return document
+
+
+def _check_size(text: str, kind: str, name: str) -> None:
+    """Refuse a text that exceeds a limit. Markup, scripts and embedded pictures do not count as characters."""
+    plain = kind in ("text/plain", "text/markdown")
+    counts = [(text.count("\f"), limits.MAX_PAGES, "pages"), (text.count("<"), limits.MAX_TAGS, "tags")]
+    if plain:
+        counts.append((text.count("\n"), limits.MAX_LINES, "lines"))
+    if len(text) > limits.MAX_CHARACTERS:
+        markup = sum(match.end() - match.start() for match in _MARKUP.finditer(text)) if kind != "text/plain" else 0
+        counts.append((len(text) - markup, limits.MAX_CHARACTERS, "characters"))
+    for count, limit, unit in counts:
+        if count > limit:
+            raise TooLargeError.beyond(name, limit, unit)
 
 
 def _read(text: str, kind: str) -> Document:

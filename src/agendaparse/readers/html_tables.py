@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING
 
+from agendaparse import limits
 from agendaparse.document import Block, Box, Cell, Shape, Spans, Table
+from agendaparse.errors import TooLargeError
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import whole
 from agendaparse.readers.html_styles import read_colour
@@ -14,7 +16,6 @@ if TYPE_CHECKING:
     from lxml.html import HtmlElement
 
 MAX_SPAN = 200
-MAX_CELLS = 200_000
 
 BlocksOf = Callable[["HtmlElement"], list[Block]]
 
@@ -52,14 +53,19 @@ def make_table(element: HtmlElement, blocks_of: BlocksOf, page: int | None) -> T
                 )
             )
         number += 1
-        if len(cells) > MAX_CELLS:
-            break
+        check_table_size(len(cells))
     if not any(cell.blocks or cell.drawings or cell.fill is not None for cell in cells):
         return None
     height = number
     for cell in cells:
         cell.rowspan = min(cell.rowspan, height - cell.row)
     return Table(cells, "source", _is_ruled(element), (page,))
+
+
+def check_table_size(cells: int) -> None:
+    """Raise `TooLargeError` for a table with too many cells."""
+    if cells > limits.MAX_TABLE_CELLS:
+        raise TooLargeError.beyond("The file", limits.MAX_TABLE_CELLS, "cells in one table")
 
 
 def goes_on(element: HtmlElement, above: Table, table: Table) -> bool:

@@ -20,6 +20,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.bare import is_bare
 from agendaparse.readers.html import read_html
 from agendaparse.readers.html_flow import PARTED, WRAPPED
+from agendaparse.readers.html_tables import check_table_size
 from agendaparse.readers.markdown_tables import (
     FENCE,
     drawn_end,
@@ -102,6 +103,7 @@ def _rendered(kind: str, lines: Sequence[str], by_line: bool) -> str:
         rows = whole_lines(rows, _WRAP)
     render = _parser().render if kind == "drawn" else _parser().renderInline
     width = max(map(len, rows), default=0)
+    check_table_size(width * len(rows))
     html = ""
     for place, row in enumerate(rows):
         tag = "th" if headed and not place else "td"

@@ -1,4 +1,4 @@
-"""Files that are no papers: what lies in a folder beside them, by kind."""
+"""Errors for files that are not papers, such as the spreadsheets and pictures in the same folder."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ _KINDS = {
     f"{OFFICE}spreadsheetml.sheet": ("spreadsheet", "is a spreadsheet (.xlsx)"),
     "application/vnd.ms-excel": ("spreadsheet", "is an old spreadsheet (.xls)"),
     f"{_OPEN}spreadsheet": ("spreadsheet", "is a spreadsheet (.ods)"),
-    "text/csv": ("spreadsheet", "is a table of values (.csv)"),
+    "text/csv": ("spreadsheet", "is a CSV file"),
     f"{OFFICE}presentationml.presentation": ("presentation", "is a presentation (.pptx)"),
     "application/vnd.ms-powerpoint": ("presentation", "is an old presentation (.ppt)"),
     f"{_OPEN}presentation": ("presentation", "is a presentation (.odp)"),
-    "application/vnd.ms-outlook": ("e-mail", "is an e-mail kept by Outlook (.msg)"),
-    "application/epub+zip": ("book", "is an electronic book (.epub)"),
-    "application/json": ("data file", "holds data (.json)"),
+    "application/vnd.ms-outlook": ("e-mail", "is an Outlook e-mail (.msg)"),
+    "application/epub+zip": ("book", "is an e-book (.epub)"),
+    "application/json": ("data file", "is a JSON file"),
     "application/vnd.sqlite3": ("data file", "is a database"),
     CODE: ("part of a web page", "is a script or a style sheet of a web page"),
-    "text/calendar": ("card", "is an entry of a calendar or an address book"),
-    "application/shortcut": ("shortcut", "is a shortcut to something else"),
+    "text/calendar": ("card", "is a calendar entry or a contact card"),
+    "application/shortcut": ("shortcut", "is a shortcut"),
     "application/zip": ("archive", None),
     "application/gzip": ("archive", None),
     "application/x-7z-compressed": ("archive", "is a 7-Zip archive"),

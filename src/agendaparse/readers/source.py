@@ -46,6 +46,7 @@ _SIGNATURES: tuple[tuple[bytes, str], ...] = (
 _BOXED = ((b"heic", "image/heic"), (b"mif1", "image/heif"), (b"avif", "image/avif"), (b"M4A ", "audio/mp4"))
 _MARKS = ((b"\xef\xbb\xbf", "utf-8"), (b"\xff\xfe", "utf-16"), (b"\xfe\xff", "utf-16"))
 _ENDED = regex.compile(r"\r\n?")  # how Windows, and Macs of old, end a line
+_CONTROLS = [letter for letter in map(chr, range(0xA0)) if category(letter) == "Cc" and not letter.isspace()]
 _JSON = regex.compile(r"\{\s*\"[^\"\n]{1,200}\"\s*:|\[\s*(?:\{\s*\"|\[\s*[\"\d\[])")
 _QUOTED = regex.compile(r"\"[^\"]*\"")
 SAMPLE = 20_000  # letters of a text that tell whether it is a table of values, or code
@@ -99,7 +100,7 @@ def decode(data: bytes) -> str | None:
         if data.startswith(mark):
             return data.decode(name, "ignore").removeprefix("\ufeff")
     text = data.decode(_unmarked(data), STRAYS)
-    if sum(category(c) == "Cc" and not c.isspace() for c in text if not c.isprintable()) > 0.02 * len(text):
+    if sum(map(text.count, _CONTROLS)) > 0.02 * len(text):
         return None
     return _ENDED.sub("\n", text.replace("\0", ""))
 

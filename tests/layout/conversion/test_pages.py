@@ -90,6 +90,23 @@ def test_a_watermark_is_no_text() -> None:
     assert furniture(f"DRAFT\n\n{SENTENCE}\n") == [("watermark", "DRAFT")]
 
 
+def test_spans_of_a_heading_of_several_levels() -> None:
+    found = table(
+        "| Project | Rating |  |  | Note |\n| --- | --- | --- | --- | --- |\n|  | Latest |  | Before |  |\n"
+        "|  | Time | Cost | Cost |  |\n| Bridge | Red | Green | Amber | Late |\n| Road | Red | Red | Red | Done |\n"
+    )
+    spans = [(cell.text, cell.row, cell.rowspan, cell.colspan) for cell in found.cells if cell.header]
+    assert spans == [
+        ("Project", 0, 3, 1), ("Rating", 0, 1, 3), ("Note", 0, 3, 1),
+        ("Latest", 1, 1, 2), ("Before", 1, 1, 1), ("Time", 2, 1, 1), ("Cost", 2, 1, 1), ("Cost", 2, 1, 1),
+    ]  # fmt: skip
+
+
+def test_a_heading_over_letters_heads_the_questions_beside_them() -> None:
+    found = table("| **Question** |  | **Answer** |\n| --- | --- | --- |\n| a. | Fair? | Yes |\n| b. | Cheap? | No |\n")
+    assert [(cell.text, cell.colspan) for cell in found.rows[0]] == [("Question", 2), ("Answer", 1)]
+
+
 def test_rows_with_gaps_are_no_heading_of_two_levels() -> None:
     found = table("| Ward | Cost | Note |\n| --- | --- | --- |\n| Mill | 4 |  |\n|  | 5 | late |\n| Weir | 6 |  |\n")
     assert {cell.rowspan for cell in found.cells} == {1}

@@ -84,7 +84,7 @@ def test_text_after_an_unclosed_field():
         docx(p(RESOLVED)),
         docx(CHUNK, files={"chunk": docx(p(RESOLVED))}),
         f"<html><body><p>{RESOLVED}</p></body></html>".encode(),
-        f'Content-Type: multipart/related; boundary=b\n\n--b\nContent-Type: text/html\n\n<p>{RESOLVED}\n--b--'.encode(),
+        f"Content-Type: multipart/related; boundary=b\n\n--b\nContent-Type: text/html\n\n<p>{RESOLVED}".encode(),
         RESOLVED.encode(),
     ],
     ids=["docx", "nested", "html", "mhtml", "text"],

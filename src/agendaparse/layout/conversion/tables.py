@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from agendaparse.document import Cell, Table
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.layout.conversion.table_headers import with_header_spans
 
 MAX_HEADING = 24  # words
 
@@ -28,7 +29,7 @@ def mend_table(table: Table) -> Table:
             cells.append(replace(said[0], row=number, colspan=table.width))
         else:
             cells.extend(replace(cell, row=number, rowspan=min(cell.rowspan, len(rows) - number)) for cell in row)
-    return replace(table, cells=cells)
+    return replace(table, cells=with_header_spans(cells, table.width))
 
 
 def _says(cell: Cell) -> bool:

@@ -54,9 +54,9 @@ def read_pdf(
 ) -> Document:
     """Read a PDF; see `agendaparse.readers.read`."""
     if engine not in ("auto", "pdfium", "pdfplumber"):
-        raise UsageError(f"There is no engine {engine!r}.", remedy="Choose one of: auto, pdfium, pdfplumber.")
+        raise UsageError(f"Unknown engine {engine!r}.", remedy="Choose one of: auto, pdfium, pdfplumber.")
     if ocr is True and (lacking := missing()):
-        raise UsageError(f"Pictures of text cannot be read here: {lacking} is not installed.", remedy=INSTALL)
+        raise UsageError(f"OCR is not available: {lacking} is not installed.", remedy=INSTALL)
     if password is not None:  # bytes from a terminal that are no text would fail deep inside the libraries
         password = password.encode("utf-8", "replace").decode("utf-8").replace("\0", "?")
     with using_pdfium(), ExitStack() as stack:
@@ -79,7 +79,7 @@ def read_pdf(
         if ocr:
             notes.extend(_recognised(document, read, garbled, anew=ocr is True))
         if all(page.problem and not page.runs for page in read):
-            raise DamagedError(f"Not one page of {source.called} could be read: {read[0].problem}")
+            raise DamagedError(f"{source.called} has no readable page: {read[0].problem}")
         notes.extend(_invisible_text(read))
         notes.extend(_enclosed(structure))
         tags = _tags(structure, source, pages and wanted, notes)
@@ -105,14 +105,14 @@ def _wanted(pages: range | None, count: int, name: str) -> range:
     if pages is None:
         if count > MAX_PAGES:
             raise UsageError(
-                f"{name} has {count} pages.", remedy=f"Read at most {MAX_PAGES} pages at a time (`pages`)."
+                f"{name} has {count:,} pages.", remedy=f"Read at most {MAX_PAGES:,} pages at a time (`pages`)."
             )
         return range(1, count + 1)
     inside = [number for number in range(1, count + 1) if number in pages]  # a range may end in the billions
     if not inside:
         raise UsageError(
-            f"{name} has {count} pages, none of them is among those asked for.",
-            remedy=f"Ask for physical pages from 1 to {count}.",
+            f"{name} has {count} pages; none of the requested pages exists.",
+            remedy=f"Request physical pages from 1 to {count}.",
         )
     return range(inside[0], inside[-1] + 1, abs(pages.step))
 
@@ -224,7 +224,7 @@ def _rebuilt(source: Source, structure: pikepdf.Pdf | None, reason: Exception) -
                 return pypdfium2.PdfDocument(buffer.getvalue())
         except (pypdfium2.PdfiumError, *STRUCTURE_ERRORS):
             pass
-    raise DamagedError(f"{source.called} begins as a PDF but cannot be opened: {reason}") from reason
+    raise DamagedError(f"{source.called} starts like a PDF but cannot be opened: {reason}") from reason
 
 
 def _short(warning: object) -> str:
@@ -249,7 +249,9 @@ def _enclosed(structure: pikepdf.Pdf | None) -> Iterator[Note]:
         return
     if names:
         more = f" and {len(names) - MOST_NAMED} more" if len(names) > MOST_NAMED else ""
-        yield Note("files-enclosed", f"The file holds others that are not read: {', '.join(names[:MOST_NAMED])}{more}")
+        yield Note(
+            "files-enclosed", f"The PDF has attachments, which are not parsed: {', '.join(names[:MOST_NAMED])}{more}"
+        )
 
 
 def _tags(structure: pikepdf.Pdf | None, source: Source, pages: range | None, notes: list[Note]) -> list[Tag]:

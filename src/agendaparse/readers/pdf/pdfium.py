@@ -98,7 +98,7 @@ class Sheet:
 
     def leave_rest(self) -> None:
         """Say that there are more objects than are read."""
-        self.found.problem = f"The page has more than {limits.MAX_PAGE_OBJECTS} objects; the rest was not read."
+        self.found.problem = f"The page has more than {limits.MAX_PAGE_OBJECTS:,} objects; the rest was not read."
 
 
 class PageScanner:

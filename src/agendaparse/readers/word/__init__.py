@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 MEDIA_TYPE = "application/vnd.openxmlformats-officedocument.wordprocessingml.document"
 
 MAX_PROBLEMS = 20  # diagnostics about one file
-CHUNK_COST = 20  # paragraphs that an embedded file counts as, so that empty ones are limited too
+CHUNK_COST = 50  # paragraphs that an embedded file counts as, so that empty ones are limited too
 
 _CORE = {"title": "Title", "creator": "Author", "subject": "Subject", "keywords": "Keywords"}
 

@@ -118,7 +118,7 @@ class Package:
         return self._parts[name]
 
     def _parsed(self, data: bytes, name: str) -> Element | None:
-        self.tally.spend(data.count(b"<"), limits.MAX_XML_TAGS, "XML tags")
+        self.tally.spend(data.count(b"<"), limits.MAX_TAGS, "XML tags")
         for strict, common in _STRICT:
             data = data.replace(strict, common)
         parser = etree.XMLParser(

@@ -40,6 +40,8 @@ class Story:
         self._drop_cap = ""
         root = words.package.part(words.part)
         self._paragraphs = 0 if root is None else sum(1 for _ in root.iter(f"{W}p"))
+        if self._paragraphs > limits.MAX_PARAGRAPHS:  # before any time is spent on them
+            raise TooLargeError.beyond(self._tally.name, limits.MAX_PARAGRAPHS, "paragraphs")
         self._on_white = root is not None and words.part == words.package.main and not _has(root, *_BACKGROUNDS)
 
     def strips(
