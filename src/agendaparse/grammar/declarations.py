@@ -3,24 +3,27 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import zip_longest
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decisions import sentences
 from agendaparse.grammar.known import find_known
-from agendaparse.grammar.people import PersonText, find_people, parse_people
+from agendaparse.grammar.people import PersonText, find_people, parse_people, parse_role
 
 _VERB = regex.compile(
-    r"\b(?:(?:also|further|both|each|all|then|voluntarily|had|has|have)\s+){0,3}(?:declar(?:ed|es|ing)|disclosed|advised|stated|announced|indicated|informed|"
-    r"expressed|registered|reported|explained|noted|confirmed|said|ddatgan|datganodd|datganwyd)\b",
-    regex.IGNORECASE,
+    r"""(?ix) \b (?:(?:also|further|both|each|all|then|voluntarily|had|has|have)\s+){0,3}
+    (?: declar(?:ed|es|ing) | disclosed | advised | stated | announced | indicated | informed | expressed | registered
+      | reported | explained | noted | confirmed | said | mentioned | highlighted | ddatgan | datganodd | datganwyd
+      | made (?=\s+an?\s+(?:[\p{L}-]+\s+){0,2}(?:declaration|disclosure|transparency\s+statement))
+      | (?:had|has) (?=\s+an?\s+(?:[\p{L}-]+\s+){0,3}interest\b)      # "Cllr Ash had a personal interest"
+    ) \b"""
 )
 _STRONG_VERB = regex.compile(
     r"\b(?:declar(?:ed|es|ing)|disclosed|registered|ddatgan|datganodd|datganwyd|datganiad)\b", regex.IGNORECASE
 )
 _INTEREST = regex.compile(
-    r"\binterests?\b|\b(?:was|is|were|are|been|being)\s+(?:also\s+)?(?:an?|the|one\s+of|appointed|members?|trustees?|governors?|employed|director|chair\w*|"
+    r"\binterests?\b|\btransparency\b|\b(?:was|is|were|are|been|being)\s+(?:also\s+)?(?:an?|the|one\s+of|appointed|members?|trustees?|governors?|employed|director|chair\w*|"
     r"owner|related|acquainted|known|married|friend\w*|in\s+receipt|neighbours?|patients?|tenants?|close)\b|\bpredetermin\w+|\b[bf]uddiant\w*|\bd?diddordeb\w*|"
     r"\b(?:lived|lives|worked|works|owned|owns|knew|knows|held|holds|sat|sits|rented|rents|had|has)\b",
     regex.IGNORECASE,
@@ -36,7 +39,7 @@ _ALREADY = regex.compile(r"\bhaving\s+(?:already\s+|previously\s+|earlier\s+)?de
 NAMED_INTEREST: regex.Pattern[str] = regex.compile(r"\binterests?\b|[bf]uddiant|diddordeb", regex.IGNORECASE)
 """The word itself."""
 _NONE = regex.compile(
-    r"\b(?:no|none|nil|not\s+any)\b.{0,60}\b(?:declar|interest|made|received|disclos)|^\s*(?:there\s+were\s+)?(?:none|nil)\b|\bno\s+(?:other\s+|further\s+)?(?:declarations|"
+    r"\b(?:no(?![.\s]*\d)|none|nil|not\s+any)\b.{0,60}\b(?:declar|interest|made|received|disclos)|^\s*(?:there\s+were\s+)?(?:none|nil)\b|\bno\s+(?:other\s+|further\s+)?(?:declarations|"
     r"interests)|^\s*(?:dim|ni\s+)\b|there\s+were\s+none",
     regex.IGNORECASE,
 )
@@ -82,6 +85,13 @@ _NEXT_MEMBER = regex.compile(
 _LISTED = regex.compile(
     r"(?P<who>.{3,80}?)\s*(?:[–—:]|-(?!\p{L})|(?<=\s)-|,(?=\s(?i:agenda\s+)?(?i:item|minute|personal|prejudicial|pecuniary|non-pecuniary|disclosable)\b)|(?P<of>\b(?:in\s+respect\s+of|regarding|(?<=\p{L}\.?\s)re|ynghylch|parthed)\b))\s*(?P<what>.{4,})$"
 )
+_DECLARED_INTEREST = regex.compile(r"(?:also\s+)?declared\s+an?\s+(?:[\p{L}-]+\s+){0,4}interest\b")
+_DISCLAIMER = regex.compile(  # "... and stated that he had no pecuniary interest"
+    r"(?<=\binterest\b.*),?\s+(?:and|but)\s+(?:\p{Ll}+\s+){0,6}no\s.*"
+)
+_OFFICE_BEFORE = regex.compile(r"(?:(?:Councillors?|Cllrs?):?\s*)?")
+_PREAMBLE = regex.compile(r"^(?:In|For|With|During)\s[^,]{3,80},\s*")  # "In the interest of openness, "
+_FOLLOWING = regex.compile(r"\bthe\s+following\b", regex.IGNORECASE)
 NAMED = 0.6  # share of the words before an interest that names who has it
 
 
@@ -131,6 +141,7 @@ def declares_nothing(text: str) -> bool:
 def _in_sentence(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[DeclarationText]:
     if (made := _made_by(sentence, names)) and not _NONE.search(sentence):
         return made
+    sentence = _DISCLAIMER.sub("", sentence) if _DECLARED_INTEREST.search(sentence) else sentence
     verbs = list(_VERB.finditer(sentence))
     if not verbs or _NONE.search(sentence) or _REQUEST.search(sentence):
         return _listed(sentence, strict, names)
@@ -141,8 +152,10 @@ def _in_sentence(sentence: str, strict: bool, names: Sequence[PersonText]) -> li
     people = find_known(sentence, names, find_people(sentence))
     listed = parse_people(sentence[: verbs[0].start()])
     before = [person for person in people if person.start < verbs[0].start()]
-    if before and len(listed) > len(before):
+    if (before or not strict) and len(listed) > len(before):
         people = [*listed, *people[len(before) :]]
+    elif not before:
+        people = [*_chair_as_subject(sentence, verbs[0].start(), names), *people]
     told: list[tuple[regex.Match[str], list[PersonText], int]] = []  # a verb, who declares, and where that begins
     for verb in verbs:
         start = told[-1][0].end() if told else 0
@@ -160,9 +173,35 @@ def _in_sentence(sentence: str, strict: bool, names: Sequence[PersonText]) -> li
         if _OF_OFFICE.search(words) or (strict and NAMED_INTEREST.search(words) is None):
             continue
         found += [DeclarationText(person, person.raw, words) for person in own]
-        if not own and not strict and _COLLECTIVE.match(sentence) is not None and not words.endswith("follows"):
-            found.append(DeclarationText(None, sentence[: verb.start()].strip(" ,"), words))
+        if not own and not strict:
+            found += _collective(sentence[: verb.start()], words)
     return found
+
+
+def _collective(subject: str, words: str) -> list[DeclarationText]:
+    """Read a declaration by a group: "All Members declared ...", "The following declared ...: Cllrs Ash and Elm"."""
+    subject = _PREAMBLE.sub("", subject).strip(" ,")
+    if _FOLLOWING.match(subject):
+        interest, _, names = words.rpartition(":")
+        return [DeclarationText(one, one.raw, interest) for one in only_people(names.strip(" -–"))]
+    is_group = _COLLECTIVE.match(subject) is not None and not words.endswith("follows")
+    return [DeclarationText(None, subject, words)] if is_group else []
+
+
+def _chair_as_subject(sentence: str, verb_start: int, names: Sequence[PersonText]) -> list[PersonText]:
+    """The person meant by "The Chair" in "The Chair declared ...", if the attendance list says who that is."""
+    subject = sentence[:verb_start].strip()
+    role = parse_role(subject) if _DECLARED_INTEREST.match(sentence, verb_start) else None
+    holders = [one for one in names if one.role == role] if role in ("chair", "vice_chair") else []
+    return [replace(holders[0], raw=subject, start=0, end=len(subject))] if len(holders) == 1 else []
+
+
+def introduces_declarers(text: str) -> str | None:
+    """The interest in a sentence whose declarers are listed below it: "The following Members declared ...:"."""
+    verb = _STRONG_VERB.search(text) if text.rstrip("-– ").endswith(":") else None
+    if verb is None or not (_FOLLOWING.search(text[: verb.start()]) or _MADE_BY.search(text)):
+        return None
+    return text[verb.end() :].strip(" :-–") or text.strip(" :-–")
 
 
 def _made_by(sentence: str, names: Sequence[PersonText]) -> list[DeclarationText]:
@@ -210,5 +249,5 @@ def _listed(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[De
 def only_people(text: str) -> list[PersonText]:
     """The people of a text that is nothing but a list of them."""
     people = parse_people(text)
-    whole = people and people[0].start == 0 and people[-1].end >= len(text.rstrip(" ."))
+    whole = people and _OFFICE_BEFORE.fullmatch(text, 0, people[0].start) and people[-1].end >= len(text.rstrip(" ."))
     return people if whole else []

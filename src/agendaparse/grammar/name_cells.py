@@ -9,7 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.people import PersonText, is_job_title, opens_with_person, parse_people
 from agendaparse.grammar.people_listed import people_listed
 from agendaparse.grammar.people_titles import names_organisation, post_apart
-from agendaparse.grammar.people_words import CHAIR, JOB_WORDS, NEVER_NAMES, PARTIES, SURNAMES_TOO
+from agendaparse.grammar.people_words import CHAIR, JOB_WORDS, NEVER_NAMES, PARTIES, RARE_SURNAMES, SURNAMES_TOO
 from agendaparse.grammar.person import HONORIFIC, OFFICE, PARTICLE, is_post_nominal
 
 MAX_NAME_WORDS = 5
@@ -69,6 +69,8 @@ def is_name_cell(text: str) -> bool:
     if len(words) == 1 and (len(name) < 2 or (name.isupper() and len(name) < 5)):  # "RFO"
         return False
     common = [word for word in (one.lower().strip(".") for one in words) if len(word) > 1]
+    if common[-1:] and common[-1] in RARE_SURNAMES and is_job_title(text[len(name) :].strip(" ,()–-")):
+        common.pop()  # "Ann England, Solicitor"
     if any((word in NEVER_NAMES or word in JOB_WORDS) and word not in SURNAMES_TOO for word in common):
         return False
     is_post = (bool(common) and common[0] in JOB_WORDS) or common[-1:] == ["clerk"]
@@ -119,13 +121,14 @@ def is_column_header(text: str) -> bool:
     return _COLUMN_HEADER.fullmatch(text) is not None
 
 
-def continues(above: str, below: str, *, full_names: bool) -> bool:
+def continues(above: str, below: str, *, full_names: bool, had_room: bool) -> bool:
     """Whether a line is the continuation of the line above it.
 
     Args:
         above: The upper line.
         below: The lower line.
         full_names: Whether the list gives first names, so that a single word cannot be a whole name.
+        had_room: Whether the upper line had room for the first word of the lower one.
     """
     if above.count("(") > above.count(")"):
         return ")" in below or not is_name_cell(below)
@@ -141,7 +144,7 @@ def continues(above: str, below: str, *, full_names: bool) -> bool:
         return True
     if _SENTENCE.search(_BRACKETS.sub("", above)) and not is_job_title(above) and not is_name_cell(above):
         return not above.endswith((".", ":", ":-"))
-    if above.endswith((".", ":", ";")) or is_titled(below) or below.endswith(":"):
+    if had_room or above.endswith((".", ":", ";")) or is_titled(below) or below.endswith(":"):
         return False
     if is_prose(above) and is_prose(below) and above.endswith(","):
         return True

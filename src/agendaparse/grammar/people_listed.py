@@ -33,6 +33,7 @@ def _where(holds: Callable[[regex.Match[str]], bool], form: str) -> Callable[[re
 
 _INITIALS_AND_SURNAME = regex.compile(r"(?:\p{Lu}{2}[ ]|(?:\p{Lu}(?:\.[ ]?|[ ])){1,3}+)\p{Lu}[\p{L}'’\-]{2,}+")
 _SHORTENED: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], str]], ...] = (
+    (regex.compile(r",\s*,"), ","),
     (regex.compile(r"\b(Councillor|Cllr)\(s\)", regex.IGNORECASE), r"\1s"),
     (  # "Councillors A Ash B Elm C Fir"
         regex.compile(
@@ -144,7 +145,11 @@ def _with_shared_surnames(text: str, people: list[PersonText]) -> list[PersonTex
         return people
     first, second = people[single[0]], people[single[0] + 1]
     given, _, shared = second.name.partition(" ")
-    if len(given) < 3 or second.honorific or not any(f"{first.name} {word} {given}" in text for word in ("and", "&")):
+    if (
+        not given[1:].islower()
+        or second.honorific
+        or not any(f"{first.name} {word} {given}" in text for word in ("and", "&"))
+    ):
         return people
     return [replace(one, name=f"{one.name} {shared}") if one is first else one for one in people]
 

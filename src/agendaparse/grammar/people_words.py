@@ -157,3 +157,8 @@ SURNAMES_TOO: frozenset[str] = frozenset(
     provost""".split()
 )
 """Everyday words that are surnames too: a name may hold one when something else shows that it is a name."""
+
+RARE_SURNAMES: frozenset[str] = frozenset(
+    "england ireland scotland wales south western land key press town home homes downs commons pay pack".split()
+)
+"""Words of `NEVER_NAMES` that are accepted as a surname after an office or honorific: "Councillor England"."""

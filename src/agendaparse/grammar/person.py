@@ -16,6 +16,7 @@ from agendaparse.grammar.people_words import (
     OFFICES,
     PLURAL_OFFICES,
     POST_NOMINALS,
+    RARE_SURNAMES,
     SHORTENED_NAMES,
     SURNAMES_TOO,
 )
@@ -23,6 +24,7 @@ from agendaparse.grammar.text import fold, holds_any
 from agendaparse.grammar.values import has_figures
 
 ROLES: tuple[tuple[str, str], ...] = (
+    ("chair", r"(?:vice|deputy)[\s\-]*chair\w*\s+in\s+the\s+chair|(?:co|joint)[\s\-]chair(?:man|person)?"),
     (
         "vice_chair",
         r"(?:vice|v[./]?|deputy|depute|is|dirprwy)[\s\-]*(?:(?:chairman|chairwoman|chairperson){e<=2}|chair|conven[eo]r|[gc]adeirydd)",
@@ -103,7 +105,7 @@ _ROLE_PATTERNS = tuple(
     (
         role,
         regex.compile(
-            rf"(?:the\s+|y\s+)?(?:acting\s+)?{form}(?:\s+(?:of|for)\s+(?:the\s+|this\s+)?(?:meeting|committee|panel|council))?",
+            rf"(?:the\s+|y\s+)?(?:acting\s+)?(?:{form})(?:\s+(?:of|for)\s+(?:the\s+|this\s+)?(?:meeting|committee|panel|council))?",
             regex.IGNORECASE,
         ),
     )
@@ -218,7 +220,8 @@ def build_person(match: regex.Match[str], start: int, *, strong: bool) -> tuple[
             break
         if index > 1 and COUNCIL_LETTERS.fullmatch(word) and not words[index - 1].isupper():
             break
-        if lower in NEVER_NAMES and lower not in SURNAMES_TOO and len(word.rstrip(".")) > 1:
+        is_surname = lower in SURNAMES_TOO or (strong and lower in RARE_SURNAMES and index == len(words) - 1 < 2)
+        if lower in NEVER_NAMES and not is_surname and len(word.rstrip(".")) > 1:
             initial = strong or len(words[0].rstrip(".")) == 1
             if index > 2 and initial and lower in _COUNCILS and "".join(words[index + 1 :][:1]) in ("", "Council"):
                 keep, last_end = index - 1, tokens[index - 2].end()  # "B Ash Hazelmoor District Council"

@@ -12,7 +12,7 @@ from agendaparse.grammar.person import PARTICLE
 
 MENTIONS_SUBSTITUTE = regex.compile(
     r"substitut|\bin\s+(?:\w+\s+)?place\b|deputi[sz]|\breplac|\breserve|\balternate|\bst(?:oo|an)d(?:ing)?\s+in\b|"
-    r"\brepresented\s+by\b|attend\w*\s+on\s+behalf|\beilydd",
+    r"\brepresent(?:ed\s+by|ative)\b|attend\w*\s+on\s+behalf|\beilydd",
     regex.IGNORECASE,
 )
 _WORD = rf"(?:{PARTICLE})*\p{{Lu}}[\p{{L}}\p{{M}}'’.\-]*"
@@ -43,6 +43,9 @@ _ACTED = regex.compile(
     ) \b"""
 )
 _APOLOGIES_FROM = regex.compile(r"apolog(?![^;]*\blate)", regex.IGNORECASE)
+_LASTING_CHANGE = regex.compile(  # of the membership of a body, rather than for this meeting
+    r"\bbe\s+appointed\b|\b(?:on|to)\s+the\s+(?:\p{Lu}\S*\s+(?:and\s+|&\s+)?)+(?:Committee|Board|Authority|Panel)\b"
+)
 _NOT_NAMES = regex.compile(r"(?:Reserve|Substitute|Alternate)(?:\s+Members?)?$")
 
 
@@ -76,6 +79,8 @@ def find_substitutions(sentence: str, *, expected: bool = False) -> Substitution
         expected: Whether the sentence is under a heading on substitutes, where "Cllr Ash for Cllr Elm" is one.
     """
     found = Substitutions()
+    if _LASTING_CHANGE.search(sentence):
+        return found
     runs = _runs(sentence)
     apologising = False
     for run, following in zip_longest(runs, runs[1:]):

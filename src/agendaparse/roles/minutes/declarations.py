@@ -1,4 +1,4 @@
-"""Declarations of interest of a minute: one per person and item."""
+"""Declarations of interest under one item of minutes."""
 
 from __future__ import annotations
 
@@ -13,18 +13,23 @@ from agendaparse.grammar.declarations import (
     DeclarationText,
     declares_nothing,
     find_declarations,
+    introduces_declarers,
     only_people,
 )
 from agendaparse.grammar.minutes_words import APOLOGIES_TITLE, DECLARATIONS_TITLE
 from agendaparse.grammar.people import PersonText, is_person_name, parse_people, same_person
 from agendaparse.roles.minutes.reading import passages_in
 
-_MEMBER_HEAD = regex.compile(
-    r"(?:name|(?:name\s+of\s+)?(?:the\s+)?(?:members?|councillors?|cllrs?)|y\s+cynghorydd|aelod)(?:['’]s\s+name|\(s\)|/officer|\s+name)?",
-    regex.IGNORECASE,
+_MEMBER_HEADER = regex.compile(
+    r"""(?ix) (?: name | (?:name\s+of\s+)? (?:the\s+)? (?:members?|councillors?|cllrs?) | y\s+cynghorydd | aelod )
+    (?: ['’]s\s+name | \(s\) | \s*/\s*officer | \s+name )? :?"""
 )
+_INTEREST_HEADER = regex.compile(r"interest|nature|reason|type|fuddiant|buddiant", regex.IGNORECASE)
 _DASH = regex.compile(r"[-–—]\s*")
-_INTEREST_HEAD = regex.compile(r"interest|nature|reason|type|fuddiant|buddiant", regex.IGNORECASE)
+_ITEM_REFERENCE = regex.compile(r"(?:agenda\s+)?(?:item|minute)\b", regex.IGNORECASE)
+
+Found = tuple[DeclarationText, Sequence[Block | Cell]]
+"""A declaration and what it was read from."""
 
 
 @dataclass(slots=True)
@@ -38,73 +43,99 @@ class DeclaredInterest:
 
 
 def label_declarations(title: str | None, body: Sequence[Block], names: Sequence[PersonText]) -> list[DeclaredInterest]:
-    """Read the declarations of a minute.
+    """Find the declarations in an item, one for each person.
 
     Args:
-        title: Its heading: in an item on declarations every sentence may declare, elsewhere only formal ones do.
+        title: Its heading. In an item on declarations any sentence may be one; elsewhere only formal ones count.
         body: Its passages.
-        names: People known to attend.
+        names: The people known to attend.
     """
-    strict = title is None or DECLARATIONS_TITLE.search(title) is None
-    drafts: list[DeclaredInterest] = []
-    if not strict and body and APOLOGIES_TITLE.search(title or "") is None:  # "Declarations: Cllrs Ash and Elm."
-        for person in only_people(body[0].text):
-            if not (person.role or person.position or person.notes):
-                _take(drafts, DeclarationText(person, person.raw, None), body[0].sources)
-    for passage in body if strict else _by_member(body):
-        if passage.table is None:
-            for found in find_declarations(passage.text, strict=strict, names=names):
-                _take(drafts, found, passage.sources)
-                note_role([passage], Role("declaration", "somebody declares an interest"))
-        elif not strict:
-            _read_table(passage.table, names, drafts)
-    return drafts
+    declared: list[DeclaredInterest] = []
+    if title is not None and DECLARATIONS_TITLE.search(title) is not None:
+        found = _in_declarations_item(body, names, bare_names=APOLOGIES_TITLE.search(title) is None)
+    else:
+        found = (one for passage in body if passage.table is None for one in _in_passage(passage, names, strict=True))
+    for declaration, sources in found:
+        _merge(declared, declaration, sources)
+    return declared
 
 
-def _by_member(body: Sequence[Block]) -> Iterator[Block]:
-    """The passages of an item on declarations; a Member in one line or column and the interest in the next are one."""
-    before: Block | None = None
+def _in_declarations_item(body: Sequence[Block], names: Sequence[PersonText], *, bare_names: bool) -> Iterator[Found]:
+    """Read sentences, tables, and names that are listed alone or below a sentence that gives their interest."""
+    shared: str | None = None  # the interest of the people listed below
+    for at, passage in enumerate(_with_members_joined(body)):
+        if passage.table is not None:
+            yield from _in_table(passage.table, names)
+            continue
+        listed = only_people(passage.text.removesuffix(" and").rstrip(";,")) if shared or at == 0 else []
+        if shared is None:
+            listed = [one for one in listed if bare_names and not (one.role or one.position or one.notes)]
+        yield from ((DeclarationText(one, one.raw, shared), passage.sources) for one in listed)
+        if not listed:
+            shared = introduces_declarers(passage.text) or shared
+            yield from _in_passage(passage, names, strict=False)
+
+
+def _in_passage(passage: Block, names: Sequence[PersonText], *, strict: bool) -> Iterator[Found]:
+    for declaration in find_declarations(passage.text, strict=strict, names=names):
+        note_role([passage], Role("declaration", "somebody declares an interest"))
+        yield declaration, passage.sources
+
+
+def _with_members_joined(body: Sequence[Block]) -> Iterator[Block]:
+    """The passages, with a member's name put before an interest that is in the next line or column."""
+    above: Block | None = None
     for passage in body:
         if passage.number is not None and passage.number.raw[:1].isalpha():  # "Item 6 - Councillor Ash"
             passage = replace(passage, text=f"{passage.label} - {passage.text}")
-        said = passage.bullet or _DASH.match(passage.text) or NAMED_INTEREST.search(passage.text)
-        if before is not None and is_person_name(before.text) and said:
-            text = f"{before.text} - {_DASH.sub('', passage.text, count=1)}"
-            sources = before.sources + passage.sources
-            yield replace(passage, text=text, sources=sources)
+        text = passage.text
+        is_interest = passage.bullet or _DASH.match(text) or _ITEM_REFERENCE.match(text) or NAMED_INTEREST.search(text)
+        if above is not None and is_interest and is_person_name(above.text) and not only_people(text):
+            joined = f"{above.text} - {_DASH.sub('', text, count=1) if _DASH.match(text) else text}"
+            yield replace(passage, text=joined, sources=above.sources + passage.sources)
         else:
             yield passage
-        before = passage
+        above = passage
 
 
-def _read_table(table: Table, names: Sequence[PersonText], drafts: list[DeclaredInterest]) -> None:
-    """A table of declarations: a row for each, under a heading that says where the Member stands; else its passages."""
-    heads = {cell.column: cell.text.strip() for cell in table.rows[0]} if table.rows else {}
-    member = next((column for column, text in heads.items() if _MEMBER_HEAD.fullmatch(text)), None)
+def _in_table(table: Table, names: Sequence[PersonText]) -> Iterator[Found]:
+    """Read one declaration from each row if a header names the members' column, and otherwise the table's text."""
+    headers = {cell.column: cell.text.strip() for cell in table.rows[0]} if table.rows else {}
+    member = next((column for column, text in headers.items() if _MEMBER_HEADER.fullmatch(text)), None)
     if member is None:
-        for part in passages_in(table):
-            for found in find_declarations(part.text, names=names):
-                _take(drafts, found, part.sources)
+        for part in _with_members_joined(passages_in(table)):
+            yield from ((found, part.sources) for found in find_declarations(part.text, names=names))
         return
-    telling = [column for column, text in heads.items() if _INTEREST_HEAD.search(text) and column != member]
+    others = [column for column in headers if column != member]
+    columns = [column for column in others if _INTEREST_HEADER.search(headers[column])] or others
     for row in table.rows[1:]:
         who = next((cell.text for cell in row if cell.column == member), "")
-        told = [cell.text for cell in row if cell.text and cell.column in (telling or heads) and cell.column != member]
-        if declares_nothing(who) or (told and all(map(declares_nothing, told))):
+        interests = [cell.text for cell in row if cell.text and cell.column in columns]
+        if declares_nothing(who) or (interests and all(map(declares_nothing, interests))):
             continue
-        people = parse_people(who) or parse_people(f"Councillor {who}")
-        for person in people:
-            if person.raw not in who:  # the title was ours
-                person = replace(person, office=None, raw=who.strip())
-            _take(drafts, DeclarationText(person, person.raw, " – ".join(told) or None), list(row))
+        for person in _members_in_cell(who):
+            yield DeclarationText(person, person.raw, " – ".join(interests) or None), list(row)
 
 
-def _take(drafts: list[DeclaredInterest], found: DeclarationText, sources: Sequence[Block | Cell]) -> None:
-    for draft in drafts:
-        same = found.person and draft.person and same_person(found.person, draft.person)
-        if same or (found.person is None and draft.person is None and found.who == draft.who):
-            if found.interest and found.interest not in draft.interests:
-                draft.interests.append(found.interest)
-            draft.sources.extend(s for s in sources if s not in draft.sources)
-            return
-    drafts.append(DeclaredInterest(found.person, found.who, [found.interest] if found.interest else [], list(sources)))
+def _members_in_cell(text: str) -> list[PersonText]:
+    """The people in a column of members, where a surname alone is a name."""
+    if people := parse_people(text):
+        return people
+    return [replace(person, office=None) for person in parse_people(f"Councillors: {text}")]
+
+
+def _merge(declared: list[DeclaredInterest], found: DeclarationText, sources: Sequence[Block | Cell]) -> None:
+    """Add a declaration to the earlier one by the same person or group, or else as a new one."""
+    own = next((one for one in declared if _is_same_declarer(one, found)), None)
+    if own is None:
+        own = DeclaredInterest(found.person, found.who)
+        declared.append(own)
+    if found.interest and found.interest not in own.interests:
+        own.interests.append(found.interest)
+    own.sources.extend([source for source in sources if source not in own.sources])
+
+
+def _is_same_declarer(known: DeclaredInterest, found: DeclarationText) -> bool:
+    if known.person is None or found.person is None:
+        return known.person is found.person and known.who == found.who
+    return same_person(found.person, known.person) is not None

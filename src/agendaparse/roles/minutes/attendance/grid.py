@@ -24,6 +24,7 @@ from agendaparse.roles.name_lists import is_sorted_better
 
 MIN_STYLED_HEADINGS = 3  # bold or upper-case lines among plain names from which they are headings of groups
 DESCRIPTION_SHARE = 0.25  # share of cells that are no names from which a column after the names describes them
+WORD_MARGIN = 4  # characters allowed for the space before a word and for the varying width of letters
 _DITTOS = frozenset(('"', "“", "”", "''", "’’", ",,", "„", "-do-", "do.", "ditto"))
 _OFFICE_CELL = regex.compile(r"councillor|cllr\.?|alderman|mrs?\.?|ms|miss|dr\.?", regex.IGNORECASE)
 
@@ -37,6 +38,7 @@ class GridCell:
         row: The row of its first line.
         last_row: The row of its last line.
         column: The index of its column.
+        last_right: The right edge of its last line. That of `span` is the right edge of its longest line.
         posts: The cells that describe it, such as a job title or a ward.
     """
 
@@ -44,7 +46,18 @@ class GridCell:
     row: int
     last_row: int
     column: int
+    last_right: float
     posts: list[GridCell] = field(default_factory=list)
+
+    def append(self, line: Span, row: int) -> None:
+        """Add the next line of the cell."""
+        self.span = replace(self.span.joined(line), right=max(self.span.right, line.right))
+        self.last_row, self.last_right = row, line.right
+
+    def had_room_for(self, line: Span) -> bool:
+        """Whether the first word of a line would have fitted on the cell's last line, so that the break was manual."""
+        word = (len(line.text.partition(" ")[0]) + WORD_MARGIN) * (line.right - line.left) / len(line.text)
+        return self.last_right + word < max(self.span.right, line.right)
 
 
 @dataclass(slots=True)
@@ -155,10 +168,10 @@ def _join_wrapped(rows: Sequence[Row], columns: Sequence[Span]) -> list[GridCell
             starts_entry = bool(current) and current[-1].row == index and is_name_cell(current[-1].span.text)
             if cell is not None and starts_entry and not is_name_cell(cell.span.text) and "(" not in cell.span.text:
                 cell = None  # the post of a new name does not continue the post of the last
-            if cell is not None and not row.spaced and _is_next_line(cell.span, span, full_names=full_names):
-                cell.span, cell.last_row = cell.span.joined(span), index
+            if cell is not None and not row.spaced and _is_next_line(cell, span, full_names=full_names):
+                cell.append(span, index)
             else:
-                cell = GridCell(span, index, index, column)
+                cell = GridCell(span, index, index, column, span.right)
                 cells.append(cell)
             current.append(cell)
         above = current
@@ -175,10 +188,10 @@ def _cell_above(above: Sequence[GridCell], column: int, *, first: bool, alone: b
     return in_column
 
 
-def _is_next_line(above: Span, below: Span, *, full_names: bool) -> bool:
-    if below.mark or (above.complete and not below.text.startswith("(")):
+def _is_next_line(above: GridCell, below: Span, *, full_names: bool) -> bool:
+    if below.mark or (above.span.complete and not below.text.startswith("(")):
         return False
-    return continues(above.text, below.text, full_names=full_names)
+    return continues(above.span.text, below.text, full_names=full_names, had_room=above.had_room_for(below))
 
 
 def _uses_full_names(rows: Sequence[Row]) -> bool:
@@ -249,7 +262,7 @@ def _continue_post(names: list[GridCell], orphans: Sequence[GridCell]) -> None:
         if above is None:
             names.append(cell)
         else:
-            above.span, above.last_row = above.span.joined(cell.span), cell.last_row
+            above.append(cell.span, cell.last_row)
 
 
 def _in_reading_order(cells: Iterator[GridCell]) -> list[GridCell]:

@@ -10,10 +10,17 @@ from typing import TYPE_CHECKING
 from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in, sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import AttendanceKind, attendance_label, label_before_names, split_at_labels
+from agendaparse.grammar.attendance_words import (
+    AttendanceKind,
+    attendance_label,
+    is_label,
+    label_before_names,
+    split_at_labels,
+    tells_present,
+)
 from agendaparse.grammar.decisions import sentence_end
 from agendaparse.grammar.minutes_words import APOLOGIES_TITLE
-from agendaparse.grammar.name_cells import is_name_cell, read_entry
+from agendaparse.grammar.name_cells import is_group_heading, is_name_cell, is_titled, read_entry
 from agendaparse.grammar.people import find_people
 from agendaparse.grammar.people_listed import people_listed, surname
 from agendaparse.roles.minutes.attendance.chair import apply_civic_office, apply_elections, apply_opening
@@ -24,7 +31,7 @@ from agendaparse.roles.minutes.attendance.readings import all_readings
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.sentences import read_sentences
 from agendaparse.roles.minutes.attendance.spans import cell_rows, printed_rows
-from agendaparse.roles.minutes.attendance.statements import classify_lines, note_roles
+from agendaparse.roles.minutes.attendance.statements import classify_lines, has_verb, note_roles
 from agendaparse.roles.minutes.attendance.status import status_of
 
 if TYPE_CHECKING:
@@ -62,19 +69,40 @@ def label_attendance(outline: Outline, items: Sequence[Item] = ()) -> Roster:
         items: The blocks and tables that the outline was made from.
     """
     tables = [item for item in items if isinstance(item, Table)]
-    roster = _read_block(_below_letterhead(outline.preamble), tables)
+    misread = list(takewhile(_is_part_of_block, outline.items))
+    block = [*_below_letterhead(outline.preamble), *(one for item in misread for one in (*item.sources, *item.body))]
+    roster = _read_block(block, tables)
     elections: list[Election] = []
-    for index, heading in enumerate(outline.items):
+    for index, heading in enumerate(outline.items[len(misread) :]):
         is_opening = _OPENING.search(heading.title) is not None if heading.title else index < OPENING_ITEMS
         _read_item(heading, tables, roster, is_opening=is_opening)
         _read_arrivals(heading.body, roster, is_opening=is_opening)
         elections.extend(elections_in(heading, roster.people))
+    if not any(one.status == "present" for one in roster.entries):
+        _read_list_at_end(outline, tables, roster)
     apply_elections(elections, roster)
     opening = [one for heading in outline.items[:OPENING_ITEMS] for one in (*heading.sources, *heading.body)]
     apply_opening([*outline.preamble, *opening], roster)
     title = takewhile(lambda one: not _starts_list(one), outline.preamble[:TITLE_PASSAGES])
     apply_civic_office(list(title), roster)
     return roster
+
+
+def _is_part_of_block(heading: Heading) -> bool:
+    """Whether an unnumbered first item is really a label of the attendance block with its names: "Officers"."""
+    if heading.number is not None or not heading.title or _ABSENCE.search(heading.title):
+        return False
+    is_own_line = [one.text.strip(" :") for one in heading.sources] == [heading.title]
+    is_heading = is_label(f"{heading.title}:") or is_group_heading(heading.title) or is_titled(heading.title)
+    return is_own_line and is_heading and not any(has_verb(one.text) for one in heading.body[:1])
+
+
+def _read_list_at_end(outline: Outline, tables: Sequence[Table], roster: Roster) -> None:
+    """Read an attendance list that is printed after the last item."""
+    ending = [*(outline.items[-1].body if outline.items else ()), *outline.closing]
+    start = next((at for at, one in enumerate(ending) if tells_present(one.text) and attendance_label(one.text)), None)
+    if start is not None:
+        read_lists(all_readings(ending[start:], _tables_of(ending[start:], tables))[0].statements, roster)
 
 
 def _read_block(passages: Sequence[Block], tables: Sequence[Table]) -> Roster:

@@ -8,6 +8,7 @@ from agendaparse.document import Block
 from agendaparse.grammar.known import find_known, find_same
 from agendaparse.grammar.people import PersonText, same_person
 from agendaparse.models import AttendanceStatus
+from agendaparse.roles.minutes.attendance.status import status_of
 
 _MORE_SPECIFIC = (("apologies", "virtual"), ("absent", "apologies"))  # the second status replaces the first
 _HERE = frozenset(("present", "also_present", "officer"))
@@ -107,7 +108,8 @@ class Roster:
         """Record that a person attended as a substitute, and for whom if that is known."""
         at = self.find(person)
         if at is None:
-            self.entries.append(Attendee(person, "present", substituting_for=absent, sources=sources))
+            status = status_of(person, "present", among_councillors=True)
+            self.entries.append(Attendee(person, status, None, person.position, absent, sources))
         elif absent is not None:
             self.entries[at].substituting_for, self.entries[at].absent_sources = absent, sources
 

@@ -6,11 +6,11 @@ from collections.abc import Iterable, Iterator, Set
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.name_cells import is_name_cell, is_titled
-from agendaparse.grammar.people import PersonText, find_people
+from agendaparse.grammar.people import PersonText, find_people, opens_with_person
 from agendaparse.grammar.people_words import HONORIFICS
 from agendaparse.grammar.person import name_shaped
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
-from agendaparse.roles.minutes.attendance.statements import Statement
+from agendaparse.roles.minutes.attendance.statements import Statement, has_verb
 
 PERSON = 1.0
 NON_NAME = -0.5  # a person whose name another reading shows to be a heading or a post
@@ -79,7 +79,7 @@ def unaccounted_names(statements: Iterable[Statement], roster: Roster, non_names
     started = False
     for statement in statements:
         started = started or statement.label is not None
-        if started and (statement.label is not None or statement.is_names or len(statement.text) < 80):
+        if started and (statement.label is not None or statement.is_names or not has_verb(statement.text)):
             names = _name_like(statement.text[statement.label[1] if statement.label else 0 :])
             found.extend(name for name in names if any(word.strip(",;.*") not in known_words for word in name.split()))
     return list(dict.fromkeys(found))
@@ -93,8 +93,7 @@ def _texts_of(attendee: Attendee) -> Iterator[str]:
 
 
 def _name_like(text: str) -> Iterator[str]:
+    yield from (person.name for person in find_people(text))
     for part in _PARTS.split(_BRACKETS.sub("", text)):
-        if titled := find_people(part):
-            yield from (person.name for person in titled)
-        elif name_shaped(part) and is_name_cell(part):
+        if name_shaped(part) and not opens_with_person(part) and is_name_cell(part):
             yield part.strip(" .")

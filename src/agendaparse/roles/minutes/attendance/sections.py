@@ -111,7 +111,7 @@ def _is_chair(text: str) -> bool:
 def _is_label_at(spans: Sequence[Span], at: int, open_sections: Sequence[Section]) -> bool:
     """Whether a span of a row is a label. Beside a name, "Clerk" or "Councillor" is that person's post."""
     text = spans[at].text
-    if not is_label(text):
+    if not is_label(text) or text[0].islower():
         return False
     if at == 0:
         above = open_sections[-1].rows[-1].spans if open_sections[-1].rows else []
@@ -138,7 +138,7 @@ def _split_label(span: Span) -> Iterator[Span]:
         names = span.text[label[1] :].strip()
         label = label if opens_with_person(names) or names_somebody(names.partition(",")[0]) else None
     rest = span.text[label[1] :].strip() if label is not None else ""
-    if label is None or not rest or _PERSONAL_LABEL.fullmatch(span.text[: label[1]].strip()):
+    if label is None or not rest or span.text[0].islower() or _PERSONAL_LABEL.fullmatch(span.text[: label[1]].strip()):
         yield span
         return
     text = span.text[: label[1]].strip()

@@ -52,6 +52,10 @@ _CLAUSE_BREAK = regex.compile(
       (?= (?:an\s+)?apolog | (?:\p{L}+\s+)? for \s+ (?:late|leaving|arriving|absence) )
     | ,\s+ (?=apolog)"""
 )
+_NEW_SUBJECT = regex.compile(  # "Apologies came from Cllr Ash, and Cllr Elm attended online"
+    r"(?:;|,\s+and)\s+(?<=(?i:apolog).*)"
+    r"(?=(?:Councillors?|Cllrs?)\b[^,;()]{3,60}\s(?:attended|joined|was|were)\b(?<!\bwho\s\w+))"
+)
 _FROM = regex.compile(
     r"""(?ix) (?: (?:apolog(?:y|ies)|ymddiheuriadau) \b [^.:]{0,80}? | ^ for \s+ absence \b [^.:]{0,30}? )
     (?: \bfrom\b (?!\s+the\s+meeting) | \bby\b | \bon\s+behalf\s+of\b | \bin\s+respect\s+of\b
@@ -106,7 +110,8 @@ def read_sentences(passage: Block, roster: Roster, *, substitutes_expected: bool
         if _read_substitutions(sentence, sources, absent, roster, expected=substitutes_expected):
             found = True
         else:
-            found = _read_attendance(sentence, sources, absent, roster) or found
+            for clause in _NEW_SUBJECT.split(sentence):
+                found = _read_attendance(clause, sources, absent, roster) or found
         start = end + 1
     return found
 

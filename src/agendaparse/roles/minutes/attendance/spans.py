@@ -110,6 +110,9 @@ def cell_rows(passages: Sequence[Block], tables: Iterable[Table]) -> list[Row]:
         else:
             wanted = {id(block) for block in group}
             rows.extend(row for cells in table.rows for row in _rows_in_cells(cells, wanted))
+    for above, row in pairwise(rows):
+        if row.text == ":":  # in a paragraph of its own
+            above.spans.append(row.spans.pop())
     return [Row(spans, row.spaced) for row in rows if (spans := _tidy(row.spans))]
 
 

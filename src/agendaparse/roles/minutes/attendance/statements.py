@@ -44,6 +44,9 @@ _SENTENCE_IN_BRACKETS = regex.compile(
       | (?i:absent|apologies) \s* : [^()]+            # "(Absent: Cllr Fir)"
     ) \)"""
 )
+_QUALIFIED_APOLOGY = regex.compile(
+    r"\b(?:late(?:ness)?|early|substitut\w+|deputis\w+|replac\w+|attend(?:ed|ing)|joined|in\s+place)\b"
+)
 _FIRST_WORD = regex.compile(r"\p{L}+\.?")
 _BEFORE_COLON = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\s|$|-)")
 _MEMBER_WORDS = regex.compile(
@@ -95,10 +98,22 @@ def classify_lines(lines: Iterable[Statement]) -> list[Statement]:
         label = attendance_label(line.text) or _label_without_colon(line.text)
         if label is None and line.block.set_apart and below is not None and not below.block.set_apart:
             label = attendance_label(f"{line.text}:")  # "Clerk" above "Ann Ash"
+        if label is not None and label[0] == "apologies" and _is_qualified(line.text[label[1] :]):
+            found.append(Statement(line.block))  # a sentence: not everybody it names is absent
+            continue
         is_entry = line.is_entry and label is None and not is_unknown_label(line.text)
         is_names = label is None and (is_entry or is_list(line.text))
         found.append(replace(line, label=label, is_names=is_names, is_entry=is_entry))
     return found
+
+
+def _is_qualified(names: str) -> bool:
+    return _QUALIFIED_APOLOGY.search(_BRACKETS.sub("", names)) is not None
+
+
+def has_verb(text: str) -> bool:
+    """Whether a text has a word, outside brackets, that shows it to be a sentence."""
+    return _VERB.search(_BRACKETS.sub("", text)) is not None
 
 
 def note_roles(statements: Sequence[Statement]) -> None:
@@ -142,7 +157,7 @@ def is_list(text: str) -> bool:
     """Whether most of a text is the names of people."""
     if "\t" in post_apart(text) or INITIALLED.fullmatch(text):
         return True
-    if _VERB.search(_BRACKETS.sub("", text)):
+    if has_verb(text):
         return False
     people = people_listed(text)
     covered = sum(len(person.raw) + 2 for person in people)

@@ -1,0 +1,68 @@
+# ruff: noqa: E501  (one printed form a row)
+"""Declarations of interest as principal councils word them."""
+
+import pytest
+
+from tests.extractors.minutes.build import minutes_of
+from tests.roles.attendance.build import minutes_drawn
+
+HEAD = "# Hazelmoor District Council\nMinutes of the meeting held on 3 March 2031\nPresent: Councillors Ann Ash (Chair), Bo Elm and Cy Fir\n"
+LAST = "**2. Minutes**\nResolved: That the minutes be signed."
+
+
+def declarers(item):
+    return [one.person.name if one.person else None for one in item.declarations]
+
+
+@pytest.mark.parametrize(
+    ("text", "people"),
+    [
+        ("Councillors Ash and Elm declared personal (but not prejudicial) interests in several items as County Councillors.", ["Ash", "Elm"]),
+        ("Councillors Ash, Elm, and Fir each declared a prejudicial interest in item 5. They left the room.", ["Ash", "Elm", "Fir"]),
+        ("Councillor Ash declared an interest in item 3, as she was married to Mr Hal Ash. The Mayor confirmed that Councillor Ash had a dispensation.", ["Ash"]),
+        ("The Chair, Councillor Ash, declared a personal interest in item 3.\nCouncillor Elm similarly declared a prejudicial interest.", ["Ash", "Elm"]),
+        ("During consideration of item 4 Councillor B Elm declared a personal interest as a member of the housing board.", ["B Elm"]),
+        ("In the interest of openness, all members declared that they knew the applicant.\nCllr Fir declared that he was well known to the objector.", [None, "Fir"]),
+        ("There were no declarations of interest.\nThe Solicitor advised that Councillor Fir had called in item 5.", []),
+        ("Councillor Fir advised that he had a connection to item 7 as a member of the Joint Board, but did not consider that he had an interest.", ["Fir"]),
+        ("Ida Moss (Co-optee) declared an interest in Item 5, as she is a member of a community council.", ["Ida Moss"]),
+        ("The following Members declared a personal interest in item 11 – Housing:-\nCouncillors: A. Ash, B.C. Elm and C. Fir.", ["A. Ash", "B.C. Elm", "C. Fir"]),
+        ("The following Members declared a personal interest as school governors:\n- Councillor Ash\n- Councillor Elm", ["Ash", "Elm"]),
+        ("The following councillors declared an interest as tenants: Councillors Ash and Elm.", ["Ash", "Elm"]),
+        ("The Council NOTED the following declarations of interest:-\nItem 4bi – Mr B Elm (Financial)\nItem 13 – Mr C Fir, Ms D Oak (all non-financial)", ["Mr B Elm", "Mr C Fir", "Ms D Oak"]),
+        ("Sir Tom Reed declared an interest as Chair of the care board.", ["Sir Tom Reed"]),
+        ("Councillor Elm declared a non-pecuniary interest in item 6 and stated that he had no disclosable pecuniary interest.", ["Elm"]),
+        ("Councillor Elm declared that he had no interest in item 6.", []),
+        ("Councillor Ash declared an interest in item 5 as Councillor Elm was her husband.", ["Ash"]),
+        ("Councillor Elm made a declaration of interest in item 5 as a trustee.", ["Elm"]),
+        ("Councillor Elm had a personal interest in item 5 as a trustee.", ["Elm"]),
+        ("For transparency, Councillor Elm wished it to be noted that he was a governor of the school.", ["Elm"]),
+        ("Councillor Elm made a transparency statement on item 5 as a board member.", ["Elm"]),
+        ("In respect of item 6, Councillor Elm declared that he had been lobbied by residents.", ["Elm"]),
+        ("A personal interest in item 5 was declared by Councillors Ash and Elm as trustees.", ["Ash", "Elm"]),
+        ("Councillor Elm - Agenda Item 5 - Other Registerable Interest - trustee of the hall", ["Elm"]),
+        ("Councillor Elm\nItem 5 - Personal interest as a trustee\nCouncillor Fir\nItem 6 - Lives nearby", ["Elm", "Fir"]),
+        ("The Monitoring Officer advised that a dispensation had been granted to all Members for the budget.", []),
+        ("Members confirmed that they had no interests to declare.", []),
+        ("The Chair asked Members to declare any interests. None were declared.", []),
+        ("The Chair declared a personal interest in item 5 as a trustee.", ["Ann Ash"]),
+        ("Councillor Ash reported that she had received emails about item 5.", ["Ash"]),
+    ],
+)  # fmt: skip
+def test_declarations(text, people):
+    assert declarers(minutes_of(HEAD + "**1. Declarations of Interest**\n" + text, LAST).items[0]) == people
+
+
+def test_declarations_in_columns_without_borders():
+    picture = """Present: Councillors A. Ash (Chair), B. Elm and C. Fir
+
+#0.    #DECLARATIONS OF PERSONAL INTEREST
+
+       #Councillor        #Minute Number            #Nature of Interest
+       B. Elm            4 – Empty Homes          His brother owns an
+                                                  empty house
+       C. Fir            5 – County Farms         Tenant of a farm
+"""
+    item = minutes_drawn(picture).items[0]
+    assert declarers(item) == ["B. Elm", "C. Fir"]
+    assert "His brother owns an empty house" in item.declarations[0].interest
