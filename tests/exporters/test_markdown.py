@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from markdown_it import MarkdownIt
 
 from agendaparse.exporters.markdown import report_to_markdown
-from agendaparse.models import Contact, Report
+from agendaparse.models import Contact, MinuteItem, Minutes, Report
 from agendaparse.models.common import Clause
 from agendaparse.models.report import BackgroundPaper, Implication, Part, Recommendation, ReportParagraph
 from agendaparse.models.table import Table
@@ -132,6 +132,13 @@ def test_a_section_keeps_headings_lists_and_tables() -> None:
         '<ol start="3"><li><p>North</p><ul><li>(a) by the mill</li></ul></li><li><p>South</p></li></ol>'
         "<table><thead><tr><th>Route</th></tr></thead><tbody><tr><td>A | B</td></tr></tbody></table>"
     )
+
+
+def test_the_title_of_a_minute_is_a_heading_even_in_plain_type() -> None:
+    minutes = Minutes(items=(MinuteItem(number="7", title="Gritting"),))
+    blocks = block("Gritting", "list_item", label="7."), block("Costs", "heading", level=1), block("Salt is dear.")
+    markdown = pack_of(*blocks, kind="minutes", minutes=(minutes,)).to_markdown()
+    assert markdown == "# Minutes\n\n## 7. Gritting\n\n### Costs\n\nSalt is dear.\n"
 
 
 def test_a_number_out_of_sequence_is_shown_as_printed() -> None:

@@ -1,4 +1,4 @@
-"""One meeting, and all that the documents of an archive tell of it."""
+"""Find a meeting and its papers in an archive."""
 
 from __future__ import annotations
 
@@ -19,12 +19,12 @@ from agendaparse.models import AgendaPack
 
 @dataclass(frozen=True, slots=True)
 class Telling:
-    """A document that tells of a meeting.
+    """A document about a meeting.
 
     Attributes:
         kind: "agenda", "supplement", "minutes", or "report" for one that was published alone.
         published: When its agenda was published.
-        citation: The document, and the page on which it begins to tell.
+        citation: The document, and the page on which its part about the meeting starts.
     """
 
     kind: str
@@ -34,7 +34,7 @@ class Telling:
 
 @dataclass(frozen=True)
 class ArchivedMeeting(Shown):
-    """A meeting, put together from all documents that tell of it.
+    """A meeting, combined from all documents about it.
 
     Attributes:
         council: Council, as the first of them prints it.
@@ -51,7 +51,7 @@ class ArchivedMeeting(Shown):
     tables: Tables = field(repr=False)
 
     def packs(self) -> Iterator[AgendaPack]:
-        """Read the documents whole, in the order of `tellings`."""
+        """Load the documents, in the order of `tellings`."""
         for pack in dict.fromkeys(telling.citation.pack for telling in self.tellings):
             yield whole_pack(self.tables.catalogue, pack)
 

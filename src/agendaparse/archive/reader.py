@@ -1,4 +1,4 @@
-"""Reading an archive: its tables in the form you work with, and the way to every kind of question."""
+"""Read an archive: its tables, SQL, search, meetings, people and RAG histories."""
 
 from __future__ import annotations
 
@@ -22,21 +22,21 @@ from agendaparse.archive.shown import Shown
 from agendaparse.archive.sources import fetch
 from agendaparse.archive.tables import Tables
 from agendaparse.archive.text_chunks import archive_chunks
+from agendaparse.deferred import deferred
 from agendaparse.errors import SourceError
 from agendaparse.models import AgendaPack, TextChunk
 from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.readers import Source, open_source
-from agendaparse.ways_out import way_out
 
 if TYPE_CHECKING:
     import duckdb
 
 
 class Archive(Shown):
-    """An archive as it was when it was opened; what is committed later is seen after `refresh`.
+    """A snapshot of an archive. Call `refresh` to see what was committed after it was opened.
 
     Attributes:
-        store: Where it is.
+        store: Its location.
         tables: Its tables by name.
     """
 
@@ -58,7 +58,7 @@ class Archive(Shown):
         self.close()
 
     def __repr__(self) -> str:
-        """Where it is, and how much it holds."""
+        """Its location and its row counts."""
         counts = ", ".join(
             f"{len(self.tables[name]):,} {name}" for name in ("files", "meetings", "minutes", "rag_rows")
         )
@@ -70,7 +70,7 @@ class Archive(Shown):
         return self._catalogue
 
     def refresh(self) -> Archive:
-        """See what was committed since it was opened.
+        """Load what was committed since the archive was opened.
 
         Returns:
             The archive itself.
@@ -81,7 +81,7 @@ class Archive(Shown):
         return self
 
     def close(self) -> None:
-        """Let go of the connections to DuckDB and to the index of words."""
+        """Close the connections to DuckDB and to the search index."""
         connections: Connections | None = self.__dict__.pop("_connections", None)
         if connections is not None:
             connections.close()
@@ -89,21 +89,21 @@ class Archive(Shown):
     def sql(
         self, query: str, params: Mapping[str, object] | None = None, *, since_run: bool = False
     ) -> duckdb.DuckDBPyRelation:
-        """Ask in SQL, through DuckDB over the Parquet files.
+        """Run a read-only SQL query with DuckDB.
 
         Nothing can be changed, no other file can be read, and nothing is fetched from the network.
 
         Args:
             query: One statement that reads: `select`, `from`, `with`, `describe`, `show tables`, `pivot`, `explain`.
             params: Values for `$name` in the statement.
-            since_run: Ask only what the last run of `batch` brought.
+            since_run: Query only the papers that the last run of `batch` added.
 
         Returns:
-            The answer, worked out when it is needed: print it, or take `.df()`, `.pl()`, `.to_arrow_table()`
+            A lazy DuckDB relation: print it, or call `.df()`, `.pl()`, `.to_arrow_table()`
             or `.fetchall()`.
 
         Raises:
-            UsageError: The statement cannot be understood or does not read, or DuckDB is not installed.
+            UsageError: The statement is invalid or is not read-only, or DuckDB is not installed.
         """
         from agendaparse.archive.questions import Questions  # DuckDB takes a moment to import
 
@@ -113,7 +113,7 @@ class Archive(Shown):
     def meeting(
         self, council: str | None = None, committee: str | None = None, date: dt.date | str | None = None
     ) -> ArchivedMeeting | None:
-        """Find one meeting and all that was published of it.
+        """Find one meeting and all its papers.
 
         Args:
             council: Council, or enough words of its name.
@@ -131,15 +131,15 @@ class Archive(Shown):
     def person(self, name: str, *, council: str | None = None) -> list[ArchivedPerson]:
         """Find people by name, across meetings and spellings.
 
-        Nobody is taken for another on a surname alone: spellings are put together within one council, and each
-        time the evidence is given.
+        A shared surname alone never merges two people. Spellings are merged only within one council, and each
+        result gives the evidence.
 
         Args:
             name: A surname or a whole name ("Pett", "Cllr. J. Pett").
             council: Look only in councils whose name has these words.
 
         Returns:
-            Everyone it may be, the most mentioned first.
+            Everyone who matches, the most mentioned first.
         """
         return find_people(self.tables, name, council)
 
@@ -162,15 +162,15 @@ class Archive(Shown):
         machine or cannot be written to); later ones add what is new.
 
         Args:
-            words: Words that must all occur, in any form ("centre" finds "centres"); where they stand together comes
-                first. "a phrase" in quotation marks must stand so, `leis*` finds beginnings, `-word` must not occur.
+            words: Words that must all occur, in any form ("centre" finds "centres"). Adjacent words rank
+                higher. Use quotation marks for a phrase, `leis*` for a prefix and `-word` to exclude a word.
             council: Only councils whose name has these words.
             committee: Only committees whose name has these words.
             since: First date of meetings.
             until: Last date of meetings.
             kind: Only this kind of text; see the table `paragraphs`.
             limit: How many hits at most.
-            since_run: Only what the last run of `batch` brought.
+            since_run: Only the papers that the last run of `batch` added.
             progress: Called while the index is made, with the number of chunks done and to do.
 
         Returns:
@@ -211,7 +211,7 @@ class Archive(Shown):
         return follow(self.tables, ref, title=title, council=council, committee=committee)
 
     def pack(self, sha256: str) -> AgendaPack:
-        """Read a pack whole, as `parse` gave it.
+        """Load a pack as `parse` returned it.
 
         Args:
             sha256: The column `pack` of any table.
@@ -225,7 +225,7 @@ class Archive(Shown):
         return whole_pack(self._catalogue, sha256)
 
     def packs(self) -> Iterator[AgendaPack]:
-        """Read every pack whole, one after the other."""
+        """Load every pack, one at a time."""
         seen: set[str] = set()
         for row in self.tables["files"].rows("json"):
             if row["json"] and row["json"] not in seen:
@@ -257,7 +257,7 @@ class Archive(Shown):
             KeyError: The archive holds no such pack.
             SourceError: Its file is no longer where it was read.
         """
-        page: str = way_out("review")(self, cited)
+        page: str = deferred("review")(self, cited)
         return page
 
     def source(self, sha256: str) -> Source:
@@ -285,7 +285,7 @@ class Archive(Shown):
         )
 
     def cite(self, row: Mapping[str, Any]) -> Citation:
-        """Say where a row of any table was read."""
+        """Return the file and page that a row of any table was read from."""
         return citation(row, self.file_names([row["pack"]]))
 
     def file_names(self, packs: Collection[str]) -> dict[str, str]:

@@ -53,21 +53,21 @@ _WORD = regex.compile(r"[\p{L}\p{N}\p{M}]+")
 
 @dataclass(frozen=True, slots=True)
 class Hit(Shown):
-    """A piece of text that was found.
+    """A search result.
 
     Attributes:
         kind: What it is: `minute`, `resolution`, `report`, `rag` and so on.
-        title: Title of the item, report or row it stands in.
+        title: Title of its item, report or row.
         number: Number of the item or paragraph, as printed.
-        text: The whole piece, verbatim.
+        text: The paragraph, or the rows of a table on one page.
         council: Council of the meeting.
         committee: Body that met.
         date: Date of the meeting.
         citation: The page.
         record_table: Table of the record it belongs to.
         record: `id` of that record.
-        score: How well it fits; only good for comparing hits of one search.
-        words: The words found, for marking them.
+        score: Relevance; comparable only within one search.
+        words: The words searched for, for highlighting.
         agenda_item: Number of its agenda item. In minutes, the item that the minute names, if any.
         item_title: Title of its agenda item or minute.
     """

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TypeVar
 
-from agendaparse.ways_out import way_out
+from agendaparse.deferred import deferred
 
 T = TypeVar("T")
 
@@ -15,7 +15,7 @@ class Shown:
     __slots__ = ()
 
     def _repr_html_(self) -> str:
-        html: str = way_out("archived")(self)
+        html: str = deferred("archived")(self)
         return html
 
 

@@ -1,4 +1,4 @@
-"""Nothing printed is lost in silence: text of the document that no part of the result holds."""
+"""Report text that is in no typed record. Such text is still in `Section.blocks`, which does not count here."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ _FORMULAS = frozenset(("closing", "heading of the agenda", "column heading"))  #
 
 
 def check_coverage(pack: AgendaPack, papers: Iterable[Paper], ctx: Context) -> None:
-    """Note `unclaimed-text`, once for each paper, where blocks of it stand nowhere in the result.
+    """Note `unclaimed-text`, once for each paper, if some of its blocks are in no typed record.
 
     Pairs of neighbouring words are compared, so that text that was joined, cut at its label or freed of struck-through
     words still counts as held.

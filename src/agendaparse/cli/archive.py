@@ -1,4 +1,4 @@
-"""The commands that ask an archive, and take it to other programs: `query`, `search`, `export`."""
+"""The commands that read an archive: `query`, `search`, `export`."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ _HIT: Final = (
 )  # fmt: skip
 """Columns of what was found."""
 
-SinceRunOption = Annotated[bool, typer.Option("--since-run", help="Only what the last run of `batch` brought.")]
+SinceRunOption = Annotated[bool, typer.Option("--since-run", help="Only papers that the last `batch` run added.")]
 ArchiveArgument = Annotated[str, typer.Argument(metavar="ARCHIVE", help="Folder or URL that `batch` wrote to.")]
 
 
@@ -64,14 +64,14 @@ def query(
     output: OutputOption = None,
     since_run: SinceRunOption = False,
     _: Annotated[
-        bool, typer.Option("--tables", callback=_describe_tables, is_eager=True, help="Describe all tables and end.")
+        bool, typer.Option("--tables", callback=_describe_tables, is_eager=True, help="Describe all tables and exit.")
     ] = False,
 ) -> None:
-    """Ask an archive in SQL. Nothing can be changed.
+    """Query an archive with read-only SQL.
 
     \b
     Examples:
-      agendaparse query --tables                                        what can be asked for
+      agendaparse query --tables                                        list the tables and columns
       agendaparse query archive "show tables"
       agendaparse query archive "select committee, count(*) from resolutions group by all"
       agendaparse query archive "from rag_rows where status = 'red'" -o red.csv
@@ -164,7 +164,7 @@ def export(
     ocr: OcrOption = None,
     as_form: FormOption = None,
 ) -> None:
-    """Take an archive, or packs, to another program.
+    """Export an archive or packs as SQLite, CSV, Excel, JSON Lines or text chunks.
 
     \b
     Examples:

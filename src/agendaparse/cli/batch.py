@@ -44,7 +44,7 @@ def batch(
         str | None, typer.Option("--cluster", metavar="ADDRESS", help="A running Dask or Ray cluster.")
     ] = None,
 ) -> None:
-    """Parse many packs into an archive that can be asked.
+    """Parse many packs into an archive that you can query.
 
     A file that cannot be parsed is recorded in the archive with its reason and stops nothing. Ctrl-C, a crash or
     a power cut lose nothing that was finished: run the same command again and it goes on where it stopped.

@@ -1,7 +1,7 @@
-"""What every part of a pack is made of: the base classes, evidence, people and contacts.
+"""Base classes, and the models that several parts of a pack share: evidence, people and contacts.
 
-The JSON form of each value is the one the data model names: dates are ISO `YYYY-MM-DD`, times `HH:MM`, lists
-are tuples in Python and arrays in JSON. A value that was not found is `None`, a list that was not found `()`.
+In JSON, dates are `YYYY-MM-DD` and times `HH:MM`. Lists are tuples in Python and arrays in JSON.
+A value that was not found is `None`, and a list that was not found `()`.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from pydantic import (
     model_validator,
 )
 
-from agendaparse.ways_out import way_out
+from agendaparse.deferred import deferred
 
 REPR_FIELDS = 4  # fields that a repr shows
 REPR_CHARS = 40  # characters of a text that a repr shows
@@ -40,7 +40,7 @@ class FrozenMap(dict[K, V]):
         return hash(frozenset(self.items()))
 
     def __reduce__(self) -> tuple[type[FrozenMap[K, V]], tuple[dict[K, V]]]:
-        """Pickle and copy by making anew, because items cannot be set."""
+        """Pickle and copy through the constructor, because items cannot be set."""
         return type(self), (dict(self),)
 
     def _refuse(self, *_: object, **__: object) -> Never:
@@ -114,8 +114,8 @@ class Model(BaseModel):
     __str__ = __repr__
 
     def _repr_html_(self) -> str | None:
-        """Return what a notebook shows of a pack, or None for a part so small that its `repr` will do."""
-        html: str | None = way_out("notebook")(self)
+        """Return HTML for a notebook, or None for a small model whose `repr` is enough."""
+        html: str | None = deferred("notebook")(self)
         return html
 
 
@@ -135,9 +135,7 @@ class Where(Model):
             "read; null where the source has no geometry."
         ),
     )
-    file: str | None = Field(
-        default=None, description="File it is from, in a pack merged of several; null where there is only one."
-    )
+    file: str | None = Field(default=None, description="In a merged pack, the file it is from; else null.")
 
 
 Evidence = Annotated[
@@ -158,7 +156,7 @@ class Record(Model):
 
     @classmethod
     def __pydantic_init_subclass__(cls, **kwargs: Any) -> None:
-        """Refuse a record class without evidence."""
+        """Reject a record class that has no `where` field."""
         super().__pydantic_init_subclass__(**kwargs)
         if "where" not in cls.model_fields:
             raise TypeError(f"{cls.__name__} is a record and must declare `where: Evidence = ()`")
@@ -175,7 +173,7 @@ class MarkdownMixin:
         Packs and sections are written from their full text, other models from their fields. Text from the document is
         escaped, so it never becomes markup.
         """
-        text: str = way_out("markdown")(self)
+        text: str = deferred("markdown")(self)
         return text
 
 
@@ -192,7 +190,7 @@ class PageRange(Model):
         return self
 
     def __contains__(self, page: object) -> bool:
-        """Tell whether a printed page number lies in the range."""
+        """Return whether a printed page number is in the range."""
         return isinstance(page, int) and self.first <= page <= self.last
 
     def __len__(self) -> int:
@@ -222,12 +220,10 @@ class Person(Record):
 
 
 class Contact(Record):
-    """Somebody to ask, with the ways to reach them. Any field may be null."""
+    """A contact officer and their contact details. Any field may be null."""
 
     name: str | None = Field(default=None, description="Name as printed, or null.")
-    role: str | None = Field(
-        default=None, description="Job title or part played ('Democratic Services Officer'), or null."
-    )
+    role: str | None = Field(default=None, description="Job title or role ('Democratic Services Officer'), or null.")
     telephone: str | None = Field(default=None, description="Telephone number or extension as printed, or null.")
     email: str | None = Field(default=None, description="E-mail address, joined when broken over lines, or null.")
     where: Evidence = ()
@@ -255,25 +251,25 @@ def _quoted(text: str) -> str:
 
 
 def number_key(number: str) -> str:
-    """Give a printed number in the form by which two are compared: "5(b)", "5 b" and "05B." → "5b".
+    """Normalise a printed number for comparison: "5(b)", "5 b" and "05B." → "5b".
 
-    Brackets, spaces, stops at the end, noughts in front and case do not matter; what parts two figures does ("1/12").
+    Brackets, spaces, final full stops, leading zeros and case are ignored. A separator between digits is kept ("1/12").
     """
     text = number.casefold()
     key = ""
     for at, char in enumerate(text):
         before, after = key[-1:], text[at + 1 : at + 2]
         if char.isdecimal() and before == "0" and not (key[-2:-1].isdecimal() or key[-2:-1] == "."):
-            key = key[:-1]  # a nought in front of another figure
-        parts = char == "." and before.isalnum() and after.isalnum()
-        parts = parts or (char in "/-" and before.isdecimal() and after.isdecimal())
-        if char.isalnum() or parts:
+            key = key[:-1]  # a leading zero
+        separates = char == "." and before.isalnum() and after.isalnum()
+        separates = separates or (char in "/-" and before.isdecimal() and after.isdecimal())
+        if char.isalnum() or separates:
             key += char
     return key
 
 
 def same_number(number: str | None, asked: str | int) -> bool:
-    """Tell whether a printed number is the one asked for, as `number_key` compares them.
+    """Return whether a printed number equals the given one, as `number_key` compares them.
 
     Args:
         number: A number as the models hold it ("5a"), or None.
@@ -286,7 +282,7 @@ def same_number(number: str | None, asked: str | int) -> bool:
 
 
 def best_match(names: list[str | None], asked: str) -> int | None:
-    """Find the heading somebody means: the same words, else one that begins so, else one that holds them.
+    """Find the heading that equals a text, else one that starts with it, else one that contains it.
 
     Args:
         names: Headings in printed order; None never matches.

@@ -1,4 +1,4 @@
-"""The whole of a parsed document."""
+"""The result of parsing a document."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Annotated, Final, Literal
 
 from pydantic import BeforeValidator, Field
 
+from agendaparse.deferred import deferred
 from agendaparse.models import navigation
 from agendaparse.models.agenda import AgendaItem, full_numbers
 from agendaparse.models.chunk import MAX_CHARS, TextChunk
@@ -18,24 +19,23 @@ from agendaparse.models.rag import RagTable
 from agendaparse.models.report import Report
 from agendaparse.models.section import Section
 from agendaparse.models.workplan import WorkPlan
-from agendaparse.ways_out import way_out
 
 if TYPE_CHECKING:
     import pandas as pd
 
 SCHEMA_VERSION: Final = "1.2"
-"""Version of the data model. JSON of every version `1.x` is read; what a later one added is passed over."""
+"""Version of the data model. JSON of any version `1.x` can be read; fields that a later one added are ignored."""
 
 
-def _as_of_today(version: object) -> object:
-    """A pack that was read has the fields of this version, whichever wrote it."""
+def _current_version(version: object) -> object:
+    """A loaded pack has the fields of this version, whichever version wrote it."""
     return SCHEMA_VERSION if isinstance(version, str) and version.partition(".")[0] == "1" else version
 
 
-SchemaVersion = Annotated[str, BeforeValidator(_as_of_today), Field(pattern=r"^1\.\d+$")]
+SchemaVersion = Annotated[str, BeforeValidator(_current_version), Field(pattern=r"^1\.\d+$")]
 
 TextLayer = Literal["native", "ocr", "mixed", "none"]
-"""Where the document's text comes from: typeset, recognised from pictures, both, or there is none."""
+"""Where the document's text comes from: a text layer, OCR, both, or there is none."""
 
 PartName = Literal["meeting", "membership", "agenda", "minutes", "reports", "rag_tables", "work_plans", "sections"]
 """A part of a pack that `parse` can be asked for, named like its field in `AgendaPack`."""
@@ -55,12 +55,12 @@ class Source(Model):
     text_layer: TextLayer = Field(default="native", description="Where the text comes from.")
     language: str | None = Field(default=None, description="Language of the text ('en', 'cy'), or null.")
     files: tuple[Source, ...] = Field(
-        default=(), description="The files of a pack merged of several, the leading one first; else empty."
+        default=(), description="For a merged pack, its files with the front sheet first; else empty."
     )
 
 
 class AgendaPack(MarkdownMixin, Model):
-    """A parsed document: an agenda pack or any part of one. Parts it does not hold are empty."""
+    """A parsed document: an agenda pack or any part of one. Parts that it does not contain are empty."""
 
     schema_version: SchemaVersion = Field(default=SCHEMA_VERSION, description="Version of this data model.")
     source: Source = Field(description="The document that was parsed.")
@@ -81,10 +81,10 @@ class AgendaPack(MarkdownMixin, Model):
         default=(), description="How the document was split: every page in exactly one section."
     )
     diagnostics: tuple[Diagnostic, ...] = Field(
-        default=(), description="All that was doubtful, repaired or inconsistent."
+        default=(), description="Everything that was uncertain, repaired or inconsistent."
     )
     corrections: tuple[Correction, ...] = Field(
-        default=(), description="What a person corrected, with what had been read; empty unless corrections were given."
+        default=(), description="The corrections that were applied, each with the value it replaced."
     )
     parts: tuple[PartName, ...] | None = Field(
         default=None,
@@ -147,19 +147,19 @@ class AgendaPack(MarkdownMixin, Model):
         Raises:
             UsageError: `max_chars` is not positive.
         """
-        chunks: list[TextChunk] = way_out("chunks")(self, max_chars)
+        chunks: list[TextChunk] = deferred("chunks")(self, max_chars)
         return chunks
 
     def rag_frame(self) -> pd.DataFrame:
-        """Put the rows of all rated tables into one pandas data frame.
+        """Return the rows of all RAG tables as one pandas data frame.
 
         Returns:
-            One line per row, with the meeting, the agenda item and the table in front of the row's own fields.
+            A frame with columns for the meeting, agenda item and table, followed by the fields of `RagRow`.
 
         Raises:
             ImportError: pandas is not installed.
         """
-        frame: pd.DataFrame = way_out("frame")(self)
+        frame: pd.DataFrame = deferred("frame")(self)
         return frame
 
     def to_json(self, *, indent: int | None = None) -> str:
@@ -178,12 +178,12 @@ class AgendaPack(MarkdownMixin, Model):
         """Read a pack from its JSON form.
 
         Args:
-            text: What `to_json` wrote.
+            text: The output of `to_json`.
 
         Returns:
             The pack.
 
         Raises:
-            pydantic.ValidationError: The text is no pack, or one that only a later version can read.
+            pydantic.ValidationError: The text is not a pack, or only a later version can read it.
         """
         return cls.model_validate_json(text)

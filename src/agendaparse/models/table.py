@@ -1,4 +1,4 @@
-"""A printed table that has no more particular form."""
+"""A printed table that is not a RAG table or a work plan."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ class Table(MarkdownMixin, Record):
     def to_records(self) -> list[dict[str, str]]:
         """Turn each row into a dictionary.
 
-        A column without header is called "column 2" by its place; a header printed again gets its place too
+        A column without header is called "column 2" after its position. A repeated header gets its position too
         ("Budget", "Budget (column 4)"), so that no cell is lost.
 
         Returns:
@@ -39,14 +39,14 @@ class Table(MarkdownMixin, Record):
         return [dict(zip(names, row, strict=False)) for row in self.rows]
 
     def to_frame(self) -> pd.DataFrame:
-        """Turn the rows into a pandas data frame, columns of figures into numbers.
+        """Turn the rows into a pandas data frame, with numeric columns as numbers.
 
-        A column is one of figures where every cell is a figure, empty or a dash: brackets are a minus, and an empty
-        cell or a dash is not a number (NaN). All other columns keep their text.
+        A column is numeric if every cell is a number, empty or a dash. Brackets mean a negative number, and an empty
+        cell or a dash is NaN. All other columns keep their text.
 
         Returns:
-            One line per row under the names of `to_records`. `frame.attrs["units"]` says what the figures of a column
-            count, where that is printed: "£", "£000", "£m" or "%". They are not multiplied out.
+            A frame with the column names of `to_records`. `frame.attrs["units"]` has the unit of each column for which
+            one is known: "£", "£000", "£m" or "%". The numbers are not multiplied by it.
 
         Raises:
             ImportError: pandas is not installed.
@@ -65,14 +65,14 @@ class Table(MarkdownMixin, Record):
             figures = column_of_figures(list(frame[name].fillna("")), default_unit)
             if figures is not None:
                 frame[name] = pd.Series([one.number if one else None for one in figures], dtype="float64")
-                told = {one.unit for one in figures if one}
-                if len(told) == 1 and (unit := told.pop()) is not None:
+                found = {one.unit for one in figures if one}
+                if len(found) == 1 and (unit := found.pop()) is not None:
                     units[name] = unit
         frame.attrs["units"] = units
         return frame
 
     def _names(self) -> list[str]:
-        """A name for each column, none of them twice."""
+        """A unique name for each column."""
         names: list[str] = []
         for place in range(1, max([len(self.columns), *map(len, self.rows)]) + 1):
             header = self.columns[place - 1] if place <= len(self.columns) else ""

@@ -8,7 +8,7 @@ from typing import Any
 from agendaparse import models
 from agendaparse.exporters.markdown import records, syntax
 from agendaparse.exporters.markdown.reports import report_blocks
-from agendaparse.exporters.markdown.sections import section_blocks
+from agendaparse.exporters.markdown.sections import section_blocks, with_minute_headings
 
 __all__ = ["report_to_markdown", "to_markdown"]
 
@@ -27,7 +27,7 @@ def report_to_markdown(report: models.Report) -> str:
 def _pack_blocks(pack: models.AgendaPack) -> Iterator[str]:
     """The text of every section. A pack that was stored without its text is written from its records."""
     if any(section.blocks for section in pack.sections):
-        for section in pack.sections:
+        for section in with_minute_headings(pack):
             yield from section_blocks(section)
         return
     if pack.agenda:

@@ -9,7 +9,8 @@ from typing import NamedTuple
 
 from agendaparse.document.flow import is_bullet
 from agendaparse.exporters.markdown import syntax as md
-from agendaparse.models import Section, SectionBlock
+from agendaparse.models import AgendaPack, Section, SectionBlock
+from agendaparse.text.passages import passages_of
 
 _ORDINAL = re.compile(r"([1-9][0-9]{0,8})([.)])")  # a label that Markdown has a list syntax for: "1.", "2)"
 _PARAGRAPH_NUMBER = re.compile(r"[0-9]+(?:\.[0-9]+)*\.?")  # "4", "4.2.1"
@@ -36,6 +37,36 @@ def section_blocks(section: Section, depth: int = 1) -> Iterator[str]:
     title = first.text if starts_with_title else section.kind.replace("_", " ").capitalize()
     yield md.heading(f"Item {section.agenda_item}: {title}" if section.agenda_item else title, depth)
     yield from _body(section.blocks[starts_with_title:], depth)
+
+
+def with_minute_headings(pack: AgendaPack) -> Iterator[Section]:
+    """Yield the sections of a pack with the title of each minute as a top-level heading, whatever its style."""
+    titles = {
+        id(block)
+        for passage in passages_of(pack)
+        if passage.section.kind == "minutes" and passage.item_title
+        for block in passage.blocks[:2]  # the heading of a group of items may come first
+        if _is_title(block, passage.item_number, passage.item_title)
+    }
+    for section in pack.sections:
+        if not any(id(block) in titles for block in section.blocks):
+            yield section
+            continue
+        blocks = (_as_heading(block, 1) if id(block) in titles else _demoted(block) for block in section.blocks)
+        yield section.model_copy(update={"blocks": tuple(blocks)})
+
+
+def _is_title(block: SectionBlock, number: str | None, title: str) -> bool:
+    wanted = (md.comparable(title), md.comparable(f"{number or ''}{title}"))
+    return block.table is None and (md.comparable(block.text) in wanted or md.comparable(block.full_text) in wanted)
+
+
+def _as_heading(block: SectionBlock, level: int) -> SectionBlock:
+    return block.model_copy(update={"kind": "heading", "level": level})
+
+
+def _demoted(block: SectionBlock) -> SectionBlock:
+    return _as_heading(block, (block.level or 1) + 1) if block.kind == "heading" else block
 
 
 def _body(blocks: Sequence[SectionBlock], depth: int) -> Iterator[str]:

@@ -1,6 +1,7 @@
-"""The ways out that results offer by methods of their own.
+"""Deferred imports of the functions behind methods such as `to_markdown`.
 
-A way is found by its name when somebody goes it, so that results import no room to their right.
+Exporters import the models, so the models cannot import the exporters. They look the function up here when the method
+is called, which also keeps `import agendaparse.models` quick.
 """
 
 from __future__ import annotations
@@ -9,7 +10,7 @@ from collections.abc import Callable
 from importlib import import_module
 from typing import Any, Final
 
-_WAYS: Final = {
+_FUNCTIONS: Final = {
     "notebook": ("agendaparse.display.notebook", "to_html"),
     "archived": ("agendaparse.display.archived", "to_html"),
     "review": ("agendaparse.display.review.cited", "review_cited"),
@@ -19,8 +20,8 @@ _WAYS: Final = {
 }
 
 
-def way_out(name: str) -> Callable[..., Any]:
-    """The function that takes a result out that way."""
-    room, function = _WAYS[name]
-    found: Callable[..., Any] = getattr(import_module(room), function)
+def deferred(name: str) -> Callable[..., Any]:
+    """Import and return the function that is registered under a name."""
+    module, function = _FUNCTIONS[name]
+    found: Callable[..., Any] = getattr(import_module(module), function)
     return found
