@@ -1,0 +1,1 @@
+"""The wording of planning and licensing applications: references, sites and proposals, labels and outcomes."""

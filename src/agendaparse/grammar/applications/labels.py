@@ -1,0 +1,79 @@
+"""The labels of an application's details, and the titles of meetings and items that deal with applications."""
+
+from __future__ import annotations
+
+from typing import Literal
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.references import LEAD_IN
+
+Field = Literal["reference", "site", "proposal", "recommendation", "decision", "other"]
+"""What a label introduces; "other" is a known detail that the model has no field for, such as the applicant."""
+
+_FLAGS = regex.IGNORECASE | regex.VERBOSE
+_LABELS: dict[Field, str] = {
+    "site": r"""(?:(?:application|development)\ )?(?:site(?:\ (?:address|location))?|location|address)
+                (?:\ of\ (?:the\ )?(?:site|development|premises))? | premises(?:\ (?:name|address))? | lleoliad""",
+    "proposal": r"""proposals? | (?:proposed\ )?development | (?:nature|description|details)\ of\ (?:the\ )?
+                (?:development|proposal|works|application) | description | proposed\ works | bwriad""",
+    "recommendation": r"(?:(?:officers?['’]?s?|summary\ of|summary)\ )?recommendations?(?:\(s\))? | argymhelliad",
+    "decision": r"""(?:committee(?:['’]s)?\ )?decision | outcome | resolution | penderfyniad
+                | (?:(?:parish\ |town\ )?council(?:['’]s)?\ |pc\ )?(?:comments?|response|observations?)""",
+    "reference": LEAD_IN,
+    "other": r"""applicants?(?:\ name)? | agent | wards?(?:\(s\))? | parish | (?:case|planning)\ officer
+                | application\ type | (?:date\ (?:valid|received)|(?:valid|expiry|target)\ date)""",
+}
+_ANY_LABEL = "|".join(f"(?P<{field}>{pattern})" for field, pattern in _LABELS.items())
+_WHOLE_LABEL = regex.compile(rf"(?:the\ )?(?:{_ANY_LABEL})(?:\ \([^()]*\))?[\s:.–-]*", _FLAGS)
+_INLINE_LABEL = regex.compile(
+    rf"(?:^(?:{_ANY_LABEL})\s*(?::|\s[-–]\s)|(?<=\s)(?=(?-i:\p{{Lu}}))(?:{_ANY_LABEL}):)-?", _FLAGS
+)
+MAX_LABEL = 45  # characters
+
+REGULATORY_BODY = regex.compile(
+    r"""\b(?: planning | plans | licensing | regulatory | development\ (?:control|management|committee)
+            | public\ protection | review\ body | applications | cynllunio | trwyddedu )\b""",
+    _FLAGS,
+)
+"""In the name of a committee that decides applications."""
+CONSULTEE = regex.compile(r"\b(?:(?:parish|town|community) council|parish meeting|cyngor (?:cymuned|tref))\b", regex.I)
+"""In the name of a council that is consulted on applications but does not decide them."""
+SUBJECT_MATTER = regex.compile(
+    r"""\b(?: planning\ (?:permission|app|consent) | (?:listed\ building|advertisement)\ consent | reserved\ matters
+            | (?:premises|personal|drivers?['’]?s?|vehicle|operator['’]?s?)\ licen[cs]e | licensing\ act
+            | temporary\ event\ notice | street\ trading\ (?:consent|licen[cs]e) | ceisiadau\ cynllunio )""",
+    _FLAGS,
+)
+"""In a text about a planning or licensing application, as opposed to one for a grant or a job."""
+OTHER_BUSINESS = regex.compile(
+    r"""^\W*(?:to\ \w+\ (?:the\ |any\ )?)?(?:
+          apolog | declarations? | disclosures? | (?:\w+\ ){0,3}(?:minutes|interests?|lobbying)\b
+        | public\ (?:speaking|participation|questions) | (?:\w+\ )?site\ (?:visits?|inspections?)$
+        | (?:planning\ |summary\ of\ )?(?:appeals?|enforcement)\b | exclusion | late\ information
+        | .*\b(?:delegated\ (?:powers|decisions|authority)|performance|policy|procedures?|fees|accounts|payments)\b\W*$
+    )""",
+    _FLAGS,
+)
+"""The title of an item that mentions applications without deciding them."""
+
+
+def field_of(label: str) -> Field | None:
+    """The field that a label or column header introduces, or None."""
+    match = _WHOLE_LABEL.fullmatch(label) if len(label) <= MAX_LABEL else None
+    return _field(match) if match else None
+
+
+def split_labelled(text: str) -> list[tuple[Field | None, str]]:
+    """Split a line at its labels: "Site: 4 Mill Lane Proposal: Porch". Text before the first has no field."""
+    if (field := field_of(text)) is not None:
+        return [(field, "")]
+    matches = list(_INLINE_LABEL.finditer(text)) if ":" in text or " - " in text or " – " in text else []
+    ends = [*(match.start() for match in matches), len(text)]
+    parts: list[tuple[Field | None, str]] = [(None, text[: ends[0]].strip())] if ends[0] else []
+    return parts + [
+        (_field(match), text[match.end() : end].strip()) for match, end in zip(matches, ends[1:], strict=True)
+    ]
+
+
+def _field(match: regex.Match[str]) -> Field:
+    return next(field for field in _LABELS if match[field])

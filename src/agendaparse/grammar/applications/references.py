@@ -1,0 +1,99 @@
+"""Application numbers. Every planning authority has its own format, so they are recognised by shape and position."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+
+_TOKEN = regex.compile(
+    r"""(?<![\w/.£$-])(?:
+          [A-Z\d]{1,10}(?:[/_](?:[A-Z\d]{1,10}|[a-z]{1,4}\b)|\.\d{1,5}(?=/)|-[A-Z]{1,4}\b(?!\ [A-Z]{2})){1,6}  # 31/00412/FUL
+        | [A-Z]{0,4}\d{2,4}(?:-[A-Z\d]{1,6}){1,3}                                   # 31-AP-0412
+        | [A-Z]{1,3}\d{4}\.\d\d                                                     # P0412.31
+        | [A-Z]{0,4}\d{1,2}[A-Z]{1,2}\d{2,5}[A-Z]{0,2}                              # 31C412B
+        | [A-Z]{0,4}\d{5,9}[A-Z]{0,4}                                               # 310412, P310412F
+    )(?![\d/]|[.,]\d|\p{Lu}\p{Ll})""",
+    regex.VERBOSE,
+)
+_NOT_A_REFERENCE = regex.compile(
+    r"""  \d{1,2}[/-](?:\d{1,2}|[A-Z]{3})[/-](?:19|20)?\d\d     # a date
+        | (?:19|20)\d\d[/-](?:(?:19|20)[0-4]\d|\d\d)            # a financial year
+        | \d{1,3}[A-Z]?[/-]\d{1,3}[A-Z]?                        # house numbers
+        | \d+-\d+ | \d+(?:M|SQM|KV|KW|MW)\d? | 0\d{4,}          # a range, a measurement, a dialling code
+        | APP/[A-Z]\d{4}/.* | .*/(?:ENF\w?|TPO\d+)              # an appeal, an enforcement case""",
+    regex.VERBOSE,
+)
+_TYPED = regex.compile(
+    r"""(?:^|[/\d-])(?: FUL[LM]?|MFUL|F|OUT[LM]?|O|HOUS?E?|HH|HSE|LBC?|LBA|ADV|COU|REM|RES|RM|VAR|VOC|TPO|TCA|PPP?|AP
+                      | FLL|LDC|CLE|CLP|NMA|DISC|PIP|REG3|S73|MAJ|DC|DM|LL )(?:$|[/\d-])""",
+    regex.VERBOSE,
+)
+_LISTED_BUILDING = regex.compile(r"(?:^|/)(?:LBC?|LBA|LIS|L)(?:$|/)")
+LEAD_IN = r"""(?:
+    (?:(?:planning|licensing|listed\ building|full|outline|major|the)\ )*
+    (?:applications?|app\b\.?|case|cais|ref(?:erence)?s?\b\.?)
+    (?:\ (?:ref(?:erence)?s?|numbers?|nos?|rhif)\b\.?){0,2}
+)"""
+"""The words that introduce a reference, for a verbose pattern: "Planning Application No."."""
+_INTRODUCED = regex.compile(rf"\b{LEAD_IN}[\s:.–—(-]*$", regex.IGNORECASE | regex.VERBOSE)
+_OTHER_NUMBER = regex.compile(
+    r"\b(?:reports?|minutes?|drawings?|dwg|polic(?:y|ies)|appeal|cheque|invoice|plans?)(?: (?:nos?|numbers?|ref))?[\s.:]*$",
+    regex.IGNORECASE,
+)
+_LINK = regex.compile(r"(?:\s*\(\w+\))?\s*(?:,|&|\+|;|/|and|, and)?\s*", regex.IGNORECASE)
+CONTEXT = 50  # characters before a reference in which its label is looked for
+
+
+class Reference(NamedTuple):
+    """An application number in a text.
+
+    Attributes:
+        text: The number as printed.
+        start: Where it starts, including the words that introduce it.
+        end: Where it ends.
+        certain: Whether its label or its shape shows it to be an application number wherever it occurs.
+    """
+
+    text: str
+    start: int
+    end: int
+    certain: bool
+
+    @property
+    def is_planning(self) -> bool:
+        """Whether it has the code of a type of planning application, such as FUL or LBC."""
+        return self.certain and _TYPED.search(self.text) is not None
+
+    @property
+    def is_listed_building(self) -> bool:
+        """Whether it has the code for listed building consent."""
+        return _LISTED_BUILDING.search(self.text) is not None
+
+
+def find_references(text: str) -> list[Reference]:
+    """Every possible application number in a text; dates, financial years, report and minute numbers are left out."""
+    found: list[Reference] = []
+    for match in _TOKEN.finditer(text) if any(map(str.isdecimal, text)) else ():
+        token = match.group()
+        numbers = regex.findall(r"\d+", token)
+        if sum(map(len, numbers)) < 4 or _NOT_A_REFERENCE.fullmatch(token):
+            continue
+        start = max(match.start() - CONTEXT, 0)
+        label = _INTRODUCED.search(text, start, match.start())
+        if _OTHER_NUMBER.search(text, start, label.start() if label else match.start()):
+            continue
+        serial = max(map(len, numbers)) >= 4 and (len(numbers) > 1 or _TYPED.search(token) is not None)
+        certain = label is not None or (serial and ("/" in token or _TYPED.search(token) is not None))
+        found.append(Reference(token, label.start() if label else match.start(), match.end(), certain))
+    return found
+
+
+def linked_references(text: str, references: list[Reference]) -> list[Reference]:
+    """The first reference with those that directly follow it: "31/0412/FUL and 31/0413/LBC"."""
+    linked = references[:1]
+    for reference in references[1:]:
+        if not _LINK.fullmatch(text, linked[-1].end, reference.start):
+            break
+        linked.append(reference)
+    return linked

@@ -1,0 +1,134 @@
+"""The site and the proposal in the heading of an application, which may print them in either order."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+
+_FLAGS = regex.IGNORECASE | regex.VERBOSE
+_POSTCODE = regex.compile(r"\b[A-Z]{1,2}\d[A-Z\d]? ?\d[A-Z]{2}\b|\b(?:[NS][EW]?|[EW]C?)\d{1,2}$")
+_PLACE_WORD = regex.compile(
+    r"""\b(?=\p{Lu})(?i:
+        road|rd|street|st|lane|avenue|close|drive|way|gardens|crescent|place|terrace|square|hill|grove|court|park|row
+      | walk|mews|parade|wharf|quay|green|end|view|rise|drove|gate|broadway|estate|farm|cottages?|house|hall|lodge
+      | barns?|mill|school|college|church|inn|arms|hotel|centre|works|yard|manor|meadows?|fields?|quarry|station
+      | ffordd|heol|stryd|lôn|brae|wynd|croft
+    )\b""",
+    regex.VERBOSE,
+)
+_LOCATION = r"""(?:
+      (?:garden\ |vacant\ )?(?:lands?|site|plot|field|tir)\b,?\ (?:at|to|off|adj\w*|on|of|in|between|bounded|opposite
+          |rear|r/o|behind|near|known|lying|formerly|approx\w*|north|south|east|west|[NSEW]{1,2}\b|\d)
+    | (?:former|rear\ of|r/o|unit|flat\ \w{1,2}\b|site\ \d)\b
+)"""
+_STARTS_LOCATION = regex.compile(_LOCATION, _FLAGS)
+_STARTS_SITE = regex.compile(
+    rf"""{_LOCATION} | \d{{1,4}}[a-z]?(?:\ ?(?:[-–/,&]|to|and)\ ?\d{{1,4}}[a-z]?)*,?\ (?!no\b|x\b)(?-i:\p{{Lu}})""",
+    _FLAGS,
+)
+_PROPOSAL_WORD = r"""(?:
+      (?:re-?)?(?:erect|construct|develop(?:ment\ (?:of|for|to))|build\b(?=\ an?\b)|instat)\w* | redevelop\w*
+    | (?:part(?:ial)?\ )?demoli\w+ | change\ of\ use | conver[st]\w+ | propos(?:ed|al) | alterations? | extensions?
+    | install\w* | retention | retrospective | replace\w* | removal | variation | vary | discharge | formation | siting
+    | creation | provision | display | sub-?division | refurbish\w+ | renewal | use\ of | fell(?:ing)? | tree\ ?works?
+    | (?:full|outline|hybrid|householder|major|local|section\ 73)\ (?:planning\ )?(?:application|permission)
+    | outline | reserved\ matters | approval\ of | listed\ building\ consent | (?:planning\ )?permission\ (?:in|for)
+    | (?:single|two|three|one|first|second|ground|\d)[\ -](?:stor(?:e?y|ies)|floor) | (?:loft|garage|barn)\ conversion
+    | (?:rear|side|front|roof)\ (?:extension|dormer) | (?:residential|mixed[\ -]use)\ development
+    | (?:new|detached)\ (?:\w+\ ){0,2}(?:dwelling|house|garage|access|premises|building)\w*
+    | (?:determination\ of\ an?\ )?applications?\ (?:for|to) | (?:review|grant|transfer)\ of
+    | (?:club\ )?premises\ (?:licence|certificate) | temporary\ event\ notices?
+)\b"""
+_STARTS_PROPOSAL = regex.compile(rf"(?:an?\ |the\ |to\ )?{_PROPOSAL_WORD}", _FLAGS)
+_MENTIONS_WORKS = regex.compile(
+    r"\b(?:dwelling\w*|extensions?|conversion|storey|flats|homes|licen[cs]e|consent|signs?|signage|panels|windows"
+    r"|dormers?|parking|turbines?|conservatory|porch|bungalows?)\b",
+    regex.IGNORECASE,
+)
+_PROPOSAL_AFTER_SITE = regex.compile(rf"(?:,\ |\ for\ (?:the\ )?|\ (?=(?-i:\p{{Lu}})))(?={_PROPOSAL_WORD})", _FLAGS)
+_SITE_AFTER_PROPOSAL = regex.compile(
+    rf"""(?:,?\ (?:located\ |situated\ )?(?:at|on)\ (?:an?\ |the\ )?|,\ )(?={_LOCATION})    # dwellings on land east of
+       | ,?\ (?:at|for\ premises\ known\ as|in\ respect\ of)\ (?=(?-i:[\p{{Lu}}\d]))        # a porch at 4 Mill Lane""",
+    _FLAGS,
+)
+_AFTER_LICENCE = regex.compile(r"(?<=\b(?:licen[cs]e|consent|certificate|notice))(?:,| for) (?=[\p{L}\d])", regex.I)
+_SEPARATOR = regex.compile(r"(?<!\d)\s+[-–—]+\s*|\s*[-–—]+\s+(?!\d)|(?<=\D)[-–—]\s+|\s*[:;|]\s+|(?<=[\p{Ll})]{3})\.\s+")
+_ASIDE = regex.compile(
+    r"""\s*[(\[](?:(?:report|pages?|item|agenda|application|ward|ref)\b[^()]*|[^()]*\bwards?|[\s:.]*)[)\]]
+      | \ for\ (?:Mr|Mrs|Ms|Miss|Dr|Messrs)\b.* | \ for\ (?:[\w&]+\ ){1,4}(?:Ltd|Limited|plc|LLP|Homes)\b\.?$""",
+    _FLAGS,
+)
+_NOT_A_SITE = regex.compile(
+    r"\b(?:acts?|applica(?:nt|tion)s?|ward|report|item|committee|planning|licensing|hearing|major|minor)\b", regex.I
+)
+_TRIM = " ,;:.–—-"
+MAX_NAME_WORDS = 8  # of a site that is only a name, with no word that marks an address
+
+
+class Subject(NamedTuple):
+    """Where an application is, and what it is for."""
+
+    site: str | None = None
+    proposal: str | None = None
+
+
+def address_score(text: str) -> int:
+    """How many signs of an address a text has: its first words, a postcode, words such as "Road"."""
+    start = 2 * (_STARTS_SITE.match(text) is not None)
+    return start + 2 * (_POSTCODE.search(text) is not None) + min(len(_PLACE_WORD.findall(text)), 2)
+
+
+def starts_proposal(text: str) -> bool:
+    """Whether a text begins as a description of development or of a licence does."""
+    return _STARTS_PROPOSAL.match(text) is not None
+
+
+def clean(text: str) -> str | None:
+    """A site or proposal without notes such as "(Castle Ward)" and without surrounding punctuation."""
+    return _ASIDE.sub("", text).strip(_TRIM) or None
+
+
+def split_subject(text: str, *, named: bool = False) -> Subject:
+    """Split a heading, without its reference, into site and proposal.
+
+    Args:
+        text: "4 Mill Lane - Rear extension", "Erection of a barn at Hill Farm".
+        named: Whether the text followed a reference, so that a bare name ("Fernlea, Overton") is the site.
+    """
+    sites: list[str] = []
+    proposals: list[str] = []
+    for segment in filter(None, map(clean, _SEPARATOR.split(_ASIDE.sub("", text)))):
+        site, proposal = _split_segment(segment)
+        sites += [site] if site else []
+        proposals += [proposal] if proposal else []
+    site = max(sites, key=address_score, default=None)
+    if site is not None and not address_score(site):
+        names = [one for one in sites if len(one.split()) <= MAX_NAME_WORDS and not _NOT_A_SITE.search(one)]
+        site = max(names, key=len) if names and (named or proposals) else None
+    return Subject(site, max(proposals, key=len, default=None))
+
+
+def _split_segment(text: str) -> Subject:
+    """Split a text that has no dash or colon between its site and its proposal; it may be only one of the two."""
+    if not starts_proposal(text):
+        split = _PROPOSAL_AFTER_SITE.search(text)
+        if split is not None and _is_name(text[: split.start()]):
+            return Subject(clean(text[: split.start()]), clean(text[split.end() :]))
+        if _is_name(text):
+            return Subject(text)
+    for split in (*_SITE_AFTER_PROPOSAL.finditer(text), *_AFTER_LICENCE.finditer(text)):
+        site = text[split.end() :]
+        if _is_name(site) and (address_score(site) or len(site.split()) <= MAX_NAME_WORDS):
+            return Subject(clean(site), clean(text[: split.start()]))
+    return Subject(None, text) if starts_proposal(text) or _MENTIONS_WORKS.search(text) else Subject()
+
+
+def _is_name(text: str) -> bool:
+    """Whether a text is made like the name of a place: most words are capitalised, and none describes works."""
+    if _STARTS_LOCATION.match(text):
+        return True
+    words = [word for word in text.split() if word[0].isalpha() and len(word) > 3]
+    capitalised = sum(word[0].isupper() for word in words)
+    describes = _MENTIONS_WORKS.search(text) is not None and not (_POSTCODE.search(text) or _STARTS_SITE.match(text))
+    return bool(words) and 3 * capitalised >= 2 * len(words) and not describes

@@ -1,0 +1,92 @@
+"""Paragraphs, forms and schedules flattened into one sequence of lines, each with the field that its label names."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import NamedTuple
+
+from agendaparse.document import Block, Cell, Table
+from agendaparse.grammar.applications.labels import Field, field_of, split_labelled
+from agendaparse.grammar.applications.references import find_references
+
+
+class Line(NamedTuple):
+    """A paragraph, a cell, or the part of one that follows a label.
+
+    Attributes:
+        text: Its words, without the label.
+        field: The field that its label or column header names, or None.
+        source: What to cite.
+        emphasised: Whether it is styled as a heading, or starts a row of a table.
+        decision: The index of the resolution that it belongs to, or None.
+    """
+
+    text: str
+    field: Field | None
+    source: Block | Cell
+    emphasised: bool = False
+    decision: int | None = None
+
+
+def block_lines(block: Block, text: str | None = None) -> Iterator[Line]:
+    """The lines of a paragraph, or of the table that a block stands for."""
+    if block.table is not None:
+        yield from table_lines(block.table)
+        return
+    for field, value in split_labelled(block.text if text is None else text):
+        yield Line(value, field, block, block.set_apart)
+
+
+def table_lines(table: Table) -> Iterator[Line]:
+    """The lines of a schedule with a row for each application, or of a form with a label beside each value."""
+    columns = schedule_columns(table)
+    for row in table.rows[1:] if columns else table.rows:
+        cells = [cell for cell in row if cell.text]
+        first = next((cell for cell in cells if _reference_in(cell)), None)
+        if first is not None and (columns or not any(field_of(cell.text) for cell in cells)):
+            yield Line(_reference_in(first) or "", "reference", first, emphasised=True)
+            cells.remove(first)
+        for cell in cells:
+            if cell.column in columns:
+                yield Line(cell.text, columns[cell.column], cell)
+            else:
+                yield from (line for block in cell.blocks for line in block_lines(block))
+
+
+def schedule_columns(table: Table) -> dict[int, Field]:
+    """The field of each column of a schedule of applications; empty for any other table."""
+    header = [cell for cell in table.rows[0] if cell.text] if len(table.rows) > 1 else []
+    columns = {cell.column: field for cell in header if (field := field_of(cell.text)) is not None}
+    is_header = len(columns) > 1 and 2 * len(columns) > len(header) and not any(map(_reference_in, header))
+    return columns if is_header and {"site", "proposal", "reference"} & {*columns.values()} else {}
+
+
+def _reference_in(cell: Cell) -> str | None:
+    """The text of a cell that holds only references; one that a narrow column wrapped is joined."""
+    if len(cell.text) > 60:
+        return None
+    for text in (cell.text, cell.text.replace(" ", "")):
+        found = find_references(text)
+        if found and len(text) - sum(one.end - one.start for one in found) <= 5 * (len(found) - 1):
+            return text
+    return None
+
+
+def with_values(lines: Iterable[Line]) -> list[Line]:
+    """Join each label that is alone on its line to the line after it."""
+    joined: list[Line] = []
+    for line in lines:
+        if joined and joined[-1].field and not joined[-1].text and line.field is None:
+            joined[-1] = line._replace(field=joined[-1].field)
+        else:
+            joined.append(line)
+    return [line for line in joined if line.text]
+
+
+def text_of(lines: Sequence[Line]) -> str:
+    """The lines as running text, in which each ends a sentence unless the next one continues it."""
+    text = ""
+    for line in lines:
+        continues = not text or text[-1] in ".;:," or line.text[0].islower() or text.lower().endswith(("that", " be"))
+        text += (" " if continues else ". ") + line.text
+    return text.strip()

@@ -1,0 +1,221 @@
+"""The applications decided, or commented on, under one minute."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby
+from typing import NamedTuple
+
+from agendaparse.document import Block
+from agendaparse.grammar.applications.labels import CONSULTEE, OTHER_BUSINESS, REGULATORY_BODY, SUBJECT_MATTER
+from agendaparse.grammar.applications.outcomes import (
+    Verdict,
+    follows_officers,
+    is_about_application,
+    read_comment,
+    read_decision,
+    read_narrative,
+    read_outcome,
+    recommended_outcome,
+    sentences,
+)
+from agendaparse.grammar.applications.references import Reference, find_references
+from agendaparse.grammar.applications.subjects import address_score
+from agendaparse.grammar.text import holds_any
+from agendaparse.roles.applications.drafts import ApplicationText, Draft, heading_references
+from agendaparse.roles.applications.lines import Line, block_lines, text_of, with_values
+
+HEADING_BLOCKS = 6  # at the start of minutes, which name the body that met
+_KEYWORDS = ("plann", "licen", "applica", "cynllunio")
+
+
+class Body(NamedTuple):
+    """The body that met: whether it is a planning or licensing committee, and whether its council only comments."""
+
+    regulatory: bool
+    consultee: bool
+
+
+class Resolution(NamedTuple):
+    """A resolution's range of indexes in the body of its minute, and its text."""
+
+    start: int
+    end: int
+    text: str
+
+
+def body_of(preamble: Sequence[Block]) -> Body:
+    """Classify the body from the lines before the first minute."""
+    heading = " ".join(
+        block.text for block in preamble[:HEADING_BLOCKS] if not block.text.lower().startswith("present")
+    )
+    clerk = any(holds_any(block.text.lower(), ("parish clerk", "town clerk", "(clerk)")) for block in preamble)
+    regulatory = REGULATORY_BODY.search(heading) is not None
+    return Body(regulatory, CONSULTEE.search(heading) is not None or (clerk and not regulatory))
+
+
+def label_applications(
+    heading: Block | None, title: str, blocks: Sequence[Block], resolutions: Sequence[tuple[int, int, str]], body: Body
+) -> list[ApplicationText]:
+    """Find the applications of one minute.
+
+    Args:
+        heading: The block of its heading, or None.
+        title: Its title.
+        blocks: The blocks under the heading.
+        resolutions: The start, end and text of each resolution among the blocks.
+        body: The body that met.
+    """
+    text = " ".join([title, *(block.table.text if block.table else block.text for block in blocks)])
+    if not (body.regulatory or "/" in title or holds_any(text.lower(), _KEYWORDS)) or OTHER_BUSINESS.match(title):
+        return []
+    decided = [Resolution(*one) for one in resolutions]
+    lines = with_values(_lines(blocks, decided))
+    drafts = _split(with_values(block_lines(heading, title)) if heading and title else [], lines)
+    on_topic = body.regulatory or bool(REGULATORY_BODY.search(title) or SUBJECT_MATTER.search(text))
+    found: list[ApplicationText] = []
+    for draft in drafts:
+        decisions = _decisions(draft, decided, whole=len(drafts) == 1)
+        verdict = _comment(draft, decisions) if body.consultee else _verdict(draft, decisions)
+        draft.references = draft.references or _mentioned_reference(draft, verdict)
+        if _is_application(draft, verdict, body, on_topic=on_topic):
+            applications = draft.applications(verdict, " ".join(decisions))
+            only_comments = body.consultee and not (verdict and verdict.outcome)
+            found += [one._replace(outcome=None) if only_comments else one for one in applications]
+    return _once_each(found)
+
+
+def _lines(blocks: Sequence[Block], resolutions: Sequence[Resolution]) -> Iterator[Line]:
+    inside = {
+        n: number for number, one in enumerate(resolutions) for n in range(one.start, max(one.end, one.start + 1))
+    }
+    for n, block in enumerate(blocks):
+        for part in (block, *block.beside):
+            yield from (line._replace(decision=inside.get(n)) for line in block_lines(part))
+
+
+def _split(title: Sequence[Line], lines: Sequence[Line]) -> list[Draft]:
+    """Divide the lines of a minute among its applications. The title starts the first."""
+    drafts = [Draft()]
+    for line in title:
+        drafts[0].add(line, heading_references(line, is_title=True), is_title=True)
+    titled = bool(drafts[0].references)
+    for line in lines:
+        draft = drafts[-1]
+        references = _introduced(line, draft, titled=titled)
+        if _starts_another(line, references, draft):
+            drafts.append(draft := Draft())
+        draft.add(line, references)
+    return drafts
+
+
+def _introduced(line: Line, draft: Draft, *, titled: bool) -> list[Reference]:
+    """The references that a line introduces. Under a title with its own, the rest are mostly the site's history."""
+    references = heading_references(line)
+    if not references or {one.text for one in references} <= {one.text for one in draft.references}:
+        return references
+    if titled and not (_is_decided(draft) and line.decision is None and (line.emphasised or line.field == "reference")):
+        return []
+    is_condition = line.decision is not None and not references[0].certain
+    return [] if is_condition else references
+
+
+def _starts_another(line: Line, references: Sequence[Reference], draft: Draft) -> bool:
+    if references:
+        if {one.text for one in references} <= {one.text for one in draft.references}:
+            return False
+        only_references = draft.subject == (None, None) and not draft.remarks  # linked ones, each on its own line
+        return not only_references if draft.references else _is_decided(draft) or len(draft.remarks) > 1
+    if line.decision is not None or not _is_decided(draft):
+        return False
+    is_address = line.emphasised and line.field is None and address_score(line.text) > 1
+    return is_address or line.field in ("site", "proposal", "other")
+
+
+def _is_decided(draft: Draft) -> bool:
+    return any(line.decision is not None or line.field == "decision" for line in draft.lines)
+
+
+def _decisions(draft: Draft, resolutions: Sequence[Resolution], *, whole: bool) -> list[str]:
+    """The text of each decision on an application. With several applications, one resolution may cover them all."""
+    decisions = []
+    for number, group in groupby(draft.remarks, key=lambda line: line.decision):
+        lines = list(group)
+        if number is None:
+            decisions += [line.text for line in lines if line.field == "decision"]
+        else:
+            decisions.append(resolutions[number].text if whole else _without_cue(lines, resolutions[number]))
+    return decisions
+
+
+def _without_cue(lines: Sequence[Line], resolution: Resolution) -> str:
+    """The part of a resolution that some lines hold, from where the resolution's own text starts."""
+    text = text_of(lines)
+    return text[max(text.find(resolution.text[:20]), 0) :]
+
+
+def _verdict(draft: Draft, decisions: Sequence[str]) -> Verdict | None:
+    """The last decision with an outcome; else the recommendation if it was accepted; else what the narrative says."""
+    verdicts = [verdict for text in decisions if (verdict := read_decision(text)) is not None]
+    if verdicts:
+        return next((one for one in reversed(verdicts) if one.outcome), verdicts[-1])
+    narrative = text_of([line for line in draft.remarks if line.decision is None and line.field is None])
+    accepted = next((text for text in decisions if follows_officers(text)), None)
+    if accepted is not None:
+        advised = (read_outcome(line.text) for line in draft.remarks if line.field == "recommendation")
+        return Verdict(next(filter(None, advised), None) or recommended_outcome(narrative), _first_sentence(accepted))
+    return read_narrative(narrative) or (Verdict(None, _first_sentence(decisions[-1])) if decisions else None)
+
+
+def _comment(draft: Draft, decisions: Sequence[str]) -> Verdict | None:
+    """A consultee's comment. Some boroughs call an area committee a community council; that grants permission."""
+    for text in decisions:
+        verdict = read_decision(text)
+        if verdict is not None and verdict.raw.lower().startswith("planning permission be "):
+            return verdict
+    comment = next(filter(None, map(read_comment, (*decisions, text_of(draft.remarks)))), None)
+    comment = comment or (_first_sentence(decisions[0]) if decisions else None)
+    return Verdict(None, comment) if comment else None
+
+
+def _first_sentence(text: str) -> str:
+    return next(sentences(text), text)
+
+
+def _mentioned_reference(draft: Draft, verdict: Verdict | None) -> list[Reference]:
+    """For an application headed without its number, the only one in its decision or, failing that, its narrative."""
+    if verdict is None:
+        return []
+    mentioned = [one for line in draft.remarks for one in find_references(line.text) if one.certain]
+    candidates = [one for one in mentioned if one.text in verdict.raw] or (mentioned if draft.subject.site else [])
+    return candidates[:1] if len({one.text for one in candidates}) == 1 else []
+
+
+def _is_application(draft: Draft, verdict: Verdict | None, body: Body, *, on_topic: bool) -> bool:
+    """Whether a draft is an application. One without a reference needs a decision about an application or a site."""
+    site, proposal = draft.subject
+    if draft.references:
+        first = draft.references[0]
+        described = bool(site or proposal or verdict) if first.certain else bool(site and (proposal or verdict))
+        return described and (on_topic or first.is_planning)
+    if verdict is None or not on_topic:
+        return False
+    if body.consultee:
+        return bool(site and proposal and address_score(site))
+    about_one = is_about_application(verdict.raw) and (body.regulatory or bool(SUBJECT_MATTER.search(verdict.raw)))
+    if verdict.outcome is None:
+        return about_one and bool(site and address_score(site))
+    return about_one or (body.regulatory and bool(site and address_score(site) > 1))
+
+
+def _once_each(applications: Sequence[ApplicationText]) -> list[ApplicationText]:
+    """Merge an application that is listed first and decided later in the same minute."""
+    merged: dict[object, ApplicationText] = {}
+    for number, one in enumerate(applications):
+        key = one.reference or number
+        if (first := merged.get(key)) is not None:
+            decided = one if one.outcome_raw else first
+            site, proposal = first.site or one.site, first.proposal or one.proposal
+            one = decided._replace(site=site, proposal=proposal, sources=[*first.sources, *one.sources])
+        merged[key] = one
+    return list(merged.values())
