@@ -8,11 +8,12 @@ from dataclasses import replace
 import pyarrow as pa
 
 from agendaparse import models
+from agendaparse.archive.applications import add_applications
 from agendaparse.archive.collect import Entry, Row
 from agendaparse.archive.full_text import add_full_text
+from agendaparse.archive.ratings import add_rag_rows
 from agendaparse.archive.schema import TABLES
 from agendaparse.archive.settings import Setting, setting_of
-from agendaparse.grammar.periods import last_day
 from agendaparse.models.agenda import full_numbers
 
 
@@ -39,8 +40,7 @@ def rows_of(pack: models.AgendaPack, setting: Setting | None = None) -> dict[str
         _minutes(paper, minutes, f"minutes/{index}")
     for index, report in enumerate(pack.reports):
         _report(_filed(paper, pack, report), report, f"reports/{index}")
-    for index, table in enumerate(pack.rag_tables):
-        _rag(_filed(paper, pack, table), table, f"rag_tables/{index}")
+    add_rag_rows([_filed(paper, pack, table) for table in pack.rag_tables], pack)
     for index, plan in enumerate(pack.work_plans):
         _plan(_filed(paper, pack, pack.section_of(plan)), plan, f"work_plans/{index}")
     for index, section in enumerate(pack.sections):
@@ -155,6 +155,7 @@ def _minute(sitting: Entry, item: models.MinuteItem, position: int) -> None:
     for index, resolution in enumerate(item.resolutions):
         decided = minute.add("resolutions", f"resolutions/{index}", resolution, addressed_to=resolution.to)
         decided.say("resolution", resolution.text)
+    add_applications(minute, item.applications)
     for index, action in enumerate(item.actions):
         minute.add("actions", f"actions/{index}", action).say("action", action.text)
     minute.tables(item.tables)
@@ -192,6 +193,7 @@ def _report(paper: Entry, report: models.Report, step: str) -> None:
     for name in ("executive_summary", "reason_for_recommendation"):
         if text := getattr(report, name):
             made.say("report", text, name)
+    add_applications(made, report.applications)
     for index, asked in enumerate(report.recommendations):
         entry = made.add("recommendations", f"recommendations/{index}", asked, addressed_to=asked.to)
         entry.say("recommendation", asked.text)
@@ -210,17 +212,6 @@ def _report(paper: Entry, report: models.Report, step: str) -> None:
         made.name(person, "portfolio_holder", f"portfolio_holders/{index}")
     made.contacts(report.contact_officers, "contact", "contact_officers")
     made.contacts(report.signatories, "signatory", "signatories")
-
-
-def _rag(paper: Entry, table: models.RagTable, step: str) -> None:
-    as_at = (last_day(table.period) if table.period else None) or paper.setting.date
-    for index, row in enumerate(table.rows):
-        entry = paper.add(
-            "rag_rows", f"{step}/rows/{index}", row, where=row.where or table.where,
-            rag_table=f"{paper.id}/{step}", table_title=table.title, period=table.period, as_at=as_at,
-            agenda_item=paper.agenda_item, report_title=table.report, position=index, group_heading=row.group,
-        )  # fmt: skip
-        entry.say("rag", row.commentary, title=row.title or table.title, number=row.ref)
 
 
 def _plan(paper: Entry, plan: models.WorkPlan, step: str) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 
+from agendaparse.extractors.applications import extract_applications
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.rag import holds_status
 from agendaparse.extractors.reports.contacts import contact_officers, portfolio_holders
@@ -61,6 +62,7 @@ def extract_report(
         supports=structure.supports,
         purpose=structure.purpose,
         recommendations=_recommendations(structure.recommendations, ctx),
+        applications=extract_applications(structure.applications, ctx),
         reason_for_recommendation=structure.reason,
         content=tuple(_part(part, ctx) for part in structure.parts),
         implications=tuple(

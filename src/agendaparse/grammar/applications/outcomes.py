@@ -11,7 +11,8 @@ Outcome = Literal["granted", "refused", "deferred", "withdrawn"]
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _SENTENCE_END = regex.compile(
-    r"(?<!\b(?:No|Nos|Mr|Mrs|St|Ref|\p{Lu}|\d))[.;]\s+(?=[\p{Lu}\d(]|\p{Ll}\))|:-?\s+(?=\(?\w{1,3}[.)] )"
+    r"(?<!\b(?:No|Nos|Mr|Mrs|St|Ref|\p{Lu}|\d))[.;]\s+(?=[\p{Lu}\d(]|\p{Ll}\))"
+    r"|:-?\s+(?=\(?\w{1,3}[.)] )"
 )
 _OPENING = regex.compile(r"^(?:\(?\w{1,3}[.)]\s+|that\b[\s,:]*)+", regex.IGNORECASE)
 _RECOMMENDATION = r"(?:the\ )?(?:[\w'’]+\ ){0,3}recommendations?"
@@ -20,15 +21,16 @@ _VERDICT = r"(?:refus|approv|grant|permit)\w*"
 # Wording that uses the same verbs for something else. It is blanked before the outcome is looked for.
 _NOT_THE_OUTCOME = regex.compile(
     rf"""  \b(?:contrary\ to|against|notwithstanding|despite|reject\w*|overturn\w*|not\ (?:to\ )?accept\w*)
-           \ {_RECOMMENDATION}(?:\ (?:to|of|for|that\ .{{0,40}}?\bbe)\ {_VERDICT})?     # contrary to the advice to refuse
+           \ {_RECOMMENDATION}(?:\ (?:to|of|for|that\ .{{0,40}}?\bbe)\ {_VERDICT})?  # against advice to refuse
          | \b(?:authority|powers?|delegation|dispensation)\ (?:be|is|was)\ (?:granted|approved)
-         | \b(?:be\ )?grant(?:ed)?\ (?:delegated\ )?(?:authority|powers?)               # be granted delegated authority
+         | \b(?:be\ )?grant(?:ed)?\ (?:delegated\ )?(?:authority|powers?)       # be granted delegated authority
          | \b(?:recommendations?|minutes|report|request)\ (?:\w+\ ){{0,6}}?(?:be|was|were)\ approved
+         | \b(?:grant|approve)\w*,?\ (?:\w+\ ){{0,6}}or\ (?:to\ )?(?:refuse|reject)\b.*        # options left open
          | \bapproved\ (?:plans?|drawings?|details|scheme) | \bpermitted\ (?:development|hours)
          | \breasons?\ for\ (?:refusal|approval) | \bprior\ approval | \bfor\ (?:the\ )?(?:grant|approval)\ of
-         | \bdefer\w*(?=\ (?:and\ (?:be\ )?)?delegat|\ (?:to\ [^.;]{{0,60}}\ )?for\ approval)  # defer and delegate to grant
+         | \bdefer\w*(?=\ (?:and\ (?:be\ )?)?delegat|\ (?:to\ [^.;]{{0,60}}\ )?for\ approval)  # defer and delegate
          | \b(?:objections?|representations?|motion|amendment)\ (?:\w+\ ){{0,3}}withdrawn
-         | \b(?:if|unless|in\ the\ event|should\ the|failing|otherwise)\b.*             # refuse if no deed is signed""",
+         | \b(?:if|unless|whether|in\ the\ event|should\ the|failing|otherwise)\b.*  # refuse if no deed is signed""",
     _FLAGS,
 )
 _OUTCOMES = regex.compile(
@@ -71,7 +73,7 @@ _REPORTS_DECISION = regex.compile(
         | \bit\ was\ (?:\w+ly\ )?(?:agreed|resolved|decided)\b                                  # It was agreed to defer
         | \b(?:application|item|permission|consent|licen[cs]e)\b(?:\ \S*\d\S*)?
           \ (?:was|(?:has|had)\ been(?=\ withdrawn|\ deferred)|is|be(?=\ \w+ed\b))\ (?:\w+ly\ |therefore\ |now\ )?
-          (?:granted|approved|refused|deferred|withdrawn|permitted)\b                           # The item was withdrawn
+          (?:granted|approved|refused|deferred|withdrawn|permitted)\b                   # The item was withdrawn
         | ^\W*(?:application\ |permission\ )?(?:granted|approved|refused|deferred|withdrawn|permitted)\b""",
     _FLAGS,
 )

@@ -8,7 +8,7 @@ from agendaparse.grammar import lazy_regex as regex
 
 _TOKEN = regex.compile(
     r"""(?<![\w/.£$-])(?:
-          [A-Z\d]{1,10}(?:[/_](?:[A-Z\d]{1,10}|[a-z]{1,4}\b)|\.\d{1,5}(?=/)|-[A-Z]{1,4}\b(?!\ [A-Z]{2})){1,6}  # 31/00412/FUL
+          [A-Z\d]{1,10}(?:[/_](?:[A-Z\d]{1,10}|[a-z]{1,4}\b)|\.\d{1,5}(?=/)){1,6}     # 31/00412/FUL
         | [A-Z]{0,4}\d{2,4}(?:-[A-Z\d]{1,6}){1,3}                                   # 31-AP-0412
         | [A-Z]{1,3}\d{4}\.\d\d                                                     # P0412.31
         | [A-Z]{0,4}\d{1,2}[A-Z]{1,2}\d{2,5}[A-Z]{0,2}                              # 31C412B
@@ -38,7 +38,8 @@ LEAD_IN = r"""(?:
 """The words that introduce a reference, for a verbose pattern: "Planning Application No."."""
 _INTRODUCED = regex.compile(rf"\b{LEAD_IN}[\s:.–—(-]*$", regex.IGNORECASE | regex.VERBOSE)
 _OTHER_NUMBER = regex.compile(
-    r"\b(?:reports?|minutes?|drawings?|dwg|polic(?:y|ies)|appeal|cheque|invoice|plans?)(?: (?:nos?|numbers?|ref))?[\s.:]*$",
+    r"\b(?:reports?|minutes?|drawings?|dwg|polic(?:y|ies)|appeal|cheque|invoice|plans?)"
+    r"(?: (?:nos?|numbers?|ref))?[\s.:]*$",
     regex.IGNORECASE,
 )
 _LINK = regex.compile(r"(?:\s*\(\w+\))?\s*(?:,|&|\+|;|/|and|, and)?\s*", regex.IGNORECASE)

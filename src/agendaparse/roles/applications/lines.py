@@ -8,6 +8,9 @@ from typing import NamedTuple
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar.applications.labels import Field, field_of, split_labelled
 from agendaparse.grammar.applications.references import find_references
+from agendaparse.grammar.applications.subjects import address_score
+
+MAX_STREET = 25  # characters after a house number, which layout takes for the number of a paragraph
 
 
 class Line(NamedTuple):
@@ -33,7 +36,10 @@ def block_lines(block: Block, text: str | None = None) -> Iterator[Line]:
     if block.table is not None:
         yield from table_lines(block.table)
         return
-    for field, value in split_labelled(block.text if text is None else text):
+    if text is None:
+        is_house_number = (block.label or "").isdecimal() and address_score(block.text[:MAX_STREET]) > 0
+        text = block.whole if is_house_number else block.text
+    for field, value in split_labelled(text):
         yield Line(value, field, block, block.set_apart)
 
 

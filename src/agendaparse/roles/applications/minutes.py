@@ -203,6 +203,7 @@ def _is_application(draft: Draft, verdict: Verdict | None, body: Body, *, on_top
     if body.consultee:
         return bool(site and proposal and address_score(site))
     about_one = is_about_application(verdict.raw) and (body.regulatory or bool(SUBJECT_MATTER.search(verdict.raw)))
+    about_one = about_one or (body.regulatory and site is not None and proposal is not None)
     if verdict.outcome is None:
         return about_one and bool(site and address_score(site))
     return about_one or (body.regulatory and bool(site and address_score(site) > 1))

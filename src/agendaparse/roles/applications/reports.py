@@ -16,7 +16,8 @@ from agendaparse.roles.applications.lines import Line, block_lines, schedule_col
 
 HEAD_LINES = 40  # at the start of a report, among which an application's details are printed
 _BODY_HEADING = regex.compile(
-    r"(?:relevant |planning |site )*(?:history|background|introduction|(?:executive )?summary|consultations?|purpose)\b.{0,30}",
+    r"(?:relevant |planning |site )*"
+    r"(?:history|background|introduction|(?:executive )?summary|consultations?|purpose)\b.{0,30}",
     regex.IGNORECASE,
 )
 _LICENSING = regex.compile(r"\b(?:licen[cs](?:e|ing act)|temporary event notice|street trading consent)\b", regex.I)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Item, Table
+from agendaparse.roles.applications import label_report_applications
 from agendaparse.roles.report.body import body_parts
 from agendaparse.roles.report.captions import find_captions
 from agendaparse.roles.report.flow import flow_of
@@ -49,6 +50,8 @@ def label_report(
     background_papers, not_papers = find_background_papers(segments.labels, sections)
     tables = _data_tables(flow, sections, captions)
     table_notes = [note for _, caption in tables if caption for note in caption.notes]
+    recommendations = find_recommendations(sections, title_block.committee)
+    advice = [one.text for one in recommendations]
     return ReportStructure(
         title_block=title_block,
         title_contest=title_contest,
@@ -57,7 +60,7 @@ def label_report(
         supports=(_first_text(sections, "supports") or "").rstrip(". ") or None,
         purpose=_first_text(sections, "purpose") or title_block.purpose,
         reason=_first_text(sections, "reason"),
-        recommendations=find_recommendations(sections, title_block.committee),
+        recommendations=recommendations,
         parts=body_parts(segments, unused_lines(segments, title_block), [*not_appendices, *not_papers], table_notes),
         implications=find_implications(sections),
         equality=equality_rows(flow),
@@ -67,6 +70,7 @@ def label_report(
         closing_lines=closing_lines(sections),
         signatures=signatures,
         tables=tables,
+        applications=label_report_applications(items, title_block.title or listed_title, title_block.header, advice),
     )
 
 

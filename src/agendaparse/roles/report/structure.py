@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from agendaparse.document import Block, Cell, Table
+from agendaparse.roles.applications import ApplicationText
 
 _FEW = 2  # labels or headings that are evidence of a report
 
@@ -163,6 +164,7 @@ class ReportStructure:
     closing_lines: Sequence[TextLine]
     signatures: Sequence[Signature]
     tables: Sequence[DataTable]
+    applications: Sequence[ApplicationText]
 
     @property
     def evidence(self) -> float:

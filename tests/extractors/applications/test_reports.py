@@ -1,0 +1,69 @@
+"""Planning and licensing applications in officers' reports."""
+
+from __future__ import annotations
+
+from tests.extractors.reports.build import report
+
+
+def summary(text):
+    return [(one.reference, one.site, one.proposal, one.outcome) for one in report(text).applications]
+
+
+def test_a_form_with_a_recommendation():
+    text = """
+    | Application No: | 31/00412/FUL |
+    | Site: | 4 Mill Lane, Overton |
+    | Proposal: | Erection of a porch |
+    | Applicant: | Ms A Roe |
+    | Recommendation: | Refuse |
+    # Relevant history
+    29/00100/FUL - Erection of a garage - Approved
+    """
+    assert summary(text) == [("31/00412/FUL", "4 Mill Lane, Overton", "Erection of a porch", "refused")]
+
+
+def test_two_applications_for_one_site():
+    text = """
+    Address: 4 Mill Lane, Overton
+    31/AP/0412 Demolition of the mill
+    31/AP/0413 Erection of nine flats
+    # Recommendation
+    That planning permission be granted, subject to conditions.
+    """
+    assert summary(text) == [
+        ("31/AP/0412", "4 Mill Lane, Overton", "Demolition of the mill", "granted"),
+        ("31/AP/0413", "4 Mill Lane, Overton", "Erection of nine flats", "granted"),
+    ]
+
+
+def test_a_schedule():
+    text = """
+    # Applications for decision
+    | Reference | Location | Proposal | Recommendation |
+    | 31/0412/F | 4 Mill Lane | Porch | Approve |
+    | 31/0500/F | 9 Ash Road | Garage | Refuse |
+    """
+    assert summary(text) == [
+        ("31/0412/F", "4 Mill Lane", "Porch", "granted"),
+        ("31/0500/F", "9 Ash Road", "Garage", "refused"),
+    ]
+
+
+def test_a_licensing_report_that_leaves_the_decision_open():
+    text = """
+    Subject: Licensing Act 2003: The Ash Tree, 4 Mill Lane, N99 1AB
+    Report of: Head of Licensing
+    # Recommendation
+    That the sub-committee considers whether to grant or refuse the application.
+    """
+    assert summary(text) == [(None, "The Ash Tree, 4 Mill Lane, N99 1AB", None, None)]
+
+
+def test_a_key_decision_is_not_an_application():
+    text = """
+    Subject: Sale of 4 Mill Lane
+    Reference: 31/00108
+    # Recommendation
+    That the sale be approved.
+    """
+    assert summary(text) == []
