@@ -15,7 +15,7 @@ GRANTED = "RESOLVED that planning permission be granted."
 
 
 def applications(title, *body, meeting=PLANNING):
-    opening = f"{meeting}\nMinutes of the meeting held on 4 March 2031\n**1. Apologies for absence**\nThere were none."
+    opening = f"{meeting}\nPresent: Councillors Roe and Lee\n**1. Apologies for absence**\nThere were none."
     outline = label_minutes(paper_of(opening, f"**2. {title}**", *body, "**3. Urgent business**\nNone.").items)
     return [
         a
@@ -135,9 +135,9 @@ SEVERAL = {
     "sites before numbers": f"Site: 4 Mill Lane\nReference: 31/0412/F\n{GRANTED}\n"
     "Site: 9 Ash Road\nReference: 31/0500/F\nDecision: Refused",
     "a schedule": table(
-        ["Location", "Application No.", "Proposal", "Decision"],
-        ["4 Mill Lane", "31/0412/F", "Porch", "Approved"],
-        ["9 Ash Road", "31/05 00/F", "Garage", "Refused"],
+        ["Proposal", "Location", "Application No.", "Decision"],
+        ["Porch", "4 Mill Lane", "31/0412/F", "Approved"],
+        ["Garage", "9 Ash Road", "31/05 00/F", "Refused"],
     ),
 }  # fmt: skip
 
