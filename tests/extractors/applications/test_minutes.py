@@ -68,15 +68,15 @@ def test_headings(title, reference, site, proposal):
 
 
 DETAILS = {
-    "labels": "Application Number: 31/AP/0412\nLocation: 4 Mill Lane\nProposal: Erection of a porch",
-    "a label above its value": "**4 Mill Lane**\nPlanning application reference 31/AP/0412\n"
+    "labels": "Application Number: 31/AP/0412\nLocation: 94 Mill Lane\nProposal: Erection of a porch",
+    "a label above its value": "**94 Mill Lane**\nPlanning application reference 31/AP/0412\n"
     "PROPOSAL:\nErection of a porch",
-    "a line each": "Application No. 31/AP/0412\n4 Mill Lane\nErection of a porch\nThe officer described the site.",
+    "a line each": "Application No. 31/AP/0412\n94 Mill Lane\nErection of a porch\nThe officer described the site.",
     "the number after the applicant": "Applicant: Ms A Roe (31/AP/0412) (PLS/027/31)\n"
-    "Location: 4 Mill Lane (Ward 12)\nNature of Development: Erection of a porch.",
-    "the site above the number": "**(1) 4 Mill Lane (Application 1/01)**\nReference: 31/AP/0412 – (Ms A Roe). "
+    "Location: 94 Mill Lane (Ward 12)\nNature of Development: Erection of a porch.",
+    "the site above the number": "**(1) 94 Mill Lane (Application 1/01)**\nReference: 31/AP/0412 – (Ms A Roe). "
     "Erection of a porch.",
-    "a form": table(["Reference", "31/AP/0412"], ["Site", "4 Mill Lane"], ["Proposal", "Erection of a porch"],
+    "a form": table(["Reference", "31/AP/0412"], ["Site", "94 Mill Lane"], ["Proposal", "Erection of a porch"],
                     ruled=False),
 }  # fmt: skip
 
@@ -84,7 +84,7 @@ DETAILS = {
 @pytest.mark.parametrize("details", DETAILS.values(), ids=DETAILS)
 def test_details_under_a_general_heading(details):
     (found,) = applications("Planning applications", details, GRANTED)
-    assert (found.reference, found.site, found.proposal) == ("31/AP/0412", "4 Mill Lane", "Erection of a porch")
+    assert (found.reference, found.site, found.proposal) == ("31/AP/0412", "94 Mill Lane", "Erection of a porch")
 
 
 OUTCOMES = [

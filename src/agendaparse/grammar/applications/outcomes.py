@@ -51,7 +51,8 @@ _OUTCOMES = regex.compile(
     _FLAGS,
 )
 _ADVISORY = regex.compile(
-    r"""\b(?: (?:no|raises?\ (?:an|no))\ objections? | objects?\b | objected | objections?\b(?=\W*$|\ on\b|\ to\b|\ [-–])
+    r"""\b(?: (?:no|raises?\ (?:an|no))\ objections? | objects?\b | objected
+            | objections?\b(?=\W*$|\ on\b|\ to\b|\ [-–])
             | (?:no|without)\ (?:adverse\ )?(?:comments?|observations?) | support(?:s|ed)?\b | neutral\b
             | recommend(?:s|ed)?\ (?:\w+\ ){0,6}?(?:refus|approv|grant|permit)\w* | would\ have\ (?:been\ )?\w+ed\b
             | dim\ gwrthwynebiad )""",
@@ -78,7 +79,8 @@ _REPORTS_DECISION = regex.compile(
     _FLAGS,
 )
 _NOT_DECIDED_HERE = regex.compile(
-    r"""\b(?: previous(?:ly)? | earlier | last\ meeting | at\ (?:its|the)\ (?:\w+\ )?meetings? | (?:in|on)\ [\w\ ]{0,16}\d{4}
+    r"""\b(?: previous(?:ly)? | earlier | last\ meeting | at\ (?:its|the)\ (?:\w+\ )?meetings?
+            | (?:in|on)\ [\w\ ]{0,16}\d{4}
             | on\ appeal | recommend(?:ed|ing) | moved | proposed\ (?:by|that) | urged | asked | requested | said
             | stated | felt | considered\ that | if )\b""",
     _FLAGS,

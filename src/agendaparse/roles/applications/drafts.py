@@ -113,8 +113,10 @@ class Draft:
         subject = split_subject(heading, named=named)
         if subject.site and len(subject.site.split()) > MAX_ADDRESS_WORDS + 5 * address_score(subject.site):
             subject = Subject(None, subject.proposal)
-        self.site = self.site or subject.site
-        self.proposal = self.proposal or subject.proposal
+        if subject.site and not (self.site and address_score(self.site)):  # an address replaces a parish's name
+            self.site = subject.site if address_score(subject.site) else self.site or subject.site
+        if subject.proposal and (self.proposal is None or self.proposal.lower().endswith("application")):
+            self.proposal = subject.proposal  # it replaces a type, such as "Full application"
         if remark:
             self.remarks.append(line._replace(text=remark))
         return bool(remark) or subject != Subject()
