@@ -13,7 +13,7 @@ from agendaparse.grammar.people import opens_with_person
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout.breaks import JOINS, had_room
 from agendaparse.layout.grid import grid_had_room, is_on_grid
-from agendaparse.layout.labels import is_label, is_range, split_label
+from agendaparse.layout.labels import is_label, is_range, is_reference_number, split_label
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.make import make_block
 from agendaparse.layout.reach import ALIGNED, Reach, ends_with_space, size_of
@@ -219,6 +219,8 @@ def _joins(segment: Segment, beside: float | None, draft: _Draft, reach: Reach) 
         return False
     if draft.beside is not None and last.text.endswith(":"):  # a label with its value beside it
         return False
+    if _is_margin_number(draft) and segment.box.x1 > (draft.beside or 0.0):  # the text beside it wraps under it
+        return False
     label, rest = split_label(segment.text)
     if label is not None and not _mid_sentence(label, rest, draft):
         return False
@@ -266,6 +268,12 @@ def _opens_row(text: str, beside: float | None, draft: _Draft) -> bool:
 def _is_row_label(draft: _Draft) -> bool:
     """Whether the paragraph may be the label of a row: a few words with something beside them, not an item."""
     return draft.beside is not None and draft.label is None and draft.segments[-1].text.count(" ") < LABEL_WORDS
+
+
+def _is_margin_number(draft: _Draft) -> bool:
+    """Whether the paragraph is only a number in a council's own form, such as "CAB12" or "99/23", with text beside it."""
+    alone = draft.beside is not None and draft.label is None and len(draft.segments) == 1
+    return alone and is_reference_number(draft.segments[0].text)
 
 
 def _is_side_heading(draft: _Draft, segment: Segment) -> bool:
@@ -358,6 +366,10 @@ def _baseline(segment: Segment) -> float:
     return runs[0].baseline if len(runs) == 1 else max(runs, key=lambda r: r.style.size).baseline
 
 
+def _first_x(draft: _Draft) -> float:
+    return draft.segments[0].box.x0
+
+
 def _in_reading_order(drafts: list[_Draft]) -> list[_Draft]:
     """Top to bottom; drafts that begin on one line, left to right."""
     drafts.sort(key=lambda d: d.top)
@@ -365,8 +377,8 @@ def _in_reading_order(drafts: list[_Draft]) -> list[_Draft]:
     row: list[_Draft] = []
     for draft in drafts:
         if row and draft.top - row[0].top > 0.4 * row[0].size:
-            ordered.extend(sorted(row, key=lambda d: d.left))
+            ordered.extend(sorted(row, key=_first_x))
             row = []
         row.append(draft)
-    ordered.extend(sorted(row, key=lambda d: d.left))
+    ordered.extend(sorted(row, key=_first_x))
     return ordered

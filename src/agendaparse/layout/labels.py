@@ -5,8 +5,10 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-from agendaparse.grammar.numbering import parse_label
+from agendaparse.grammar.numbering import parse_label, roman_value
 from agendaparse.grammar.values import whole
+
+MAX_NUMBER_CHARS = 12
 
 _LAST_NUMBER = re.compile(r"(?<!\d)\d{1,4}$")
 _FIRST_NUMBER = re.compile(r"\d{1,4}\b")
@@ -45,6 +47,15 @@ def is_label(text: str) -> bool:
         return False
     label, rest = _split(text)
     return label is not None and not rest
+
+
+def is_reference_number(text: str) -> bool:
+    """Whether a text may be a number in a council's own form, which `is_label` does not know: "CAB12", "99/23", "XIV"."""
+    return (
+        len(text) <= MAX_NUMBER_CHARS
+        and text[:1].isalnum()
+        and (any(map(str.isdecimal, text)) or roman_value(text) > 0)
+    )
 
 
 def is_range(above: str, below: str) -> bool:

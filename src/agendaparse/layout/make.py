@@ -7,7 +7,7 @@ from itertools import accumulate
 
 from agendaparse.document import Block, BlockKind, Line, Run, Style
 from agendaparse.grammar.text import in_capitals, join_lines, normalise
-from agendaparse.layout.labels import is_label, split_label
+from agendaparse.layout.labels import is_label, is_reference_number, split_label
 
 LINE_END_MARKS = ("-", "\u2010", "\u2011", "\u00ad", "/")  # at a line's end: the word may go on in the next
 
@@ -44,6 +44,8 @@ def make_block(
     said = [run for run in runs if not run.struck and any(map(str.isalnum, run.text))] or runs
     if label is not None and len(said) > 1:
         said = [run for run in said if run.text.strip() != label] or said
+    elif len(said) > 1 and _is_plain_number(said[0], said[1]):
+        said = said[1:]
     style, bold, italic = _main_style(said)
     underlined = not [run for run in said if not run.underlined]
     mixed = not (bold or underlined) and bool([run for run in said if run.style.bold or run.underlined])
@@ -66,6 +68,13 @@ def make_block(
         tag=tag,
         links=tuple(dict.fromkeys([run.link for run in runs if run.link])),
     )
+
+
+def _is_plain_number(first: Run, second: Run) -> bool:
+    """Whether a block starts with a plain number in a council's own form, such as "CAB12", before an emphasised title."""
+    if first.style.bold or first.underlined or not (second.style.bold or second.underlined):
+        return False
+    return is_reference_number(first.text.strip())
 
 
 def _joined(texts: Sequence[str]) -> str:

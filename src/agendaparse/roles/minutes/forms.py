@@ -1,69 +1,201 @@
-"""Decision notices: a form for each item, with its subject, the decision taken and the reasons in labelled rows."""
+"""Decision notices set as tables: a form of labelled rows for each item, or one table with a row for each item."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Table
+from agendaparse.document.seat import HANGING
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.minute_numbers import cell_number
 from agendaparse.grammar.nothing import says_nothing
+from agendaparse.grammar.numbering import Label
 from agendaparse.roles.minutes.lines import DECIDED, SUBJECT
 from agendaparse.roles.minutes.passages import passage_of
+from agendaparse.roles.outlines import parse_heading_number
 
-_SUBJECT = regex.compile(r"(?:subject|(?:report\s+|item\s+|decision\s+)?title|item|matter)\s*:?", regex.IGNORECASE)
-_ITEM = regex.compile(r"(?:agenda\s+|report\s+)?(?:items?|title|subject|matter|no\b)", regex.IGNORECASE)
+MAX_CAPTION_CHARS = 60
+
+_SUBJECT = regex.compile(
+    r"""
+    (?: subject(?:\s+matter)? | topic | matter(?:\s+considered)? | issue | report
+      | (?:(?:report|item|decision)\s+)?title(?:\s+of\s+(?:the\s+)?(?:report|decision))?
+      | (?:agenda\s+)?item(?:\s+(?:and\s+)?(?:title|subject))?
+    )\s*:?
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_NUMBER = regex.compile(
+    r"(?:(?:agenda\s+)?item|agenda|minute|min\.?)(?:\s+(?:no|number|ref))?[.:]?|(?:no|number)[.:]?", regex.IGNORECASE
+)
 _DECISION = regex.compile(
-    r"(?:the\s+)?(?:decisions?|resolutions?)(?:\s+(?:taken|made|reached))?\s*:?|resolved\s*:?", regex.IGNORECASE
+    r"(?:the\s+|summary\s+of\s+)?(?:decision|resolution)(?:s|\(s\))?(?:\s+(?:taken|made|reached))?\s*:?|resolved\s*:?",
+    regex.IGNORECASE,
 )
 _ROW_LETTER = regex.compile(r"\(?\p{L}\)|\(?\d{1,2}[.)]|\d{1,2}\.?")
 
+_Row = list[Block]
 
-def read_form(table: Table) -> list[Block] | None:
-    """Read a form: the subject as a heading, what was decided, and the other rows as text.
+
+def has_forms(tables: Sequence[Table]) -> bool:
+    """Whether some rows of the tables are labelled as a subject and others as a decision."""
+    rows = [_blocks_of(row) for table in tables for row in table.rows]
+    return any(_has_label(row, _DECISION) for row in rows) and any(_is_subject(row) for row in rows)
+
+
+def read_form(table: Table, *, among_forms: bool = False) -> list[Block] | None:
+    """Read a table of labelled rows: each subject as a heading, what was decided, and the other rows as text.
 
     Args:
-        table: A table of a paper.
+        table: A table, which may hold several forms that were joined over page breaks.
+        among_forms: Whether the paper has forms; the table may then be the part of one before or after a page break.
 
     Returns:
-        Its passages; None where it is no such form.
+        Its blocks; None if it is not such a form.
     """
     rows = [blocks for row in table.rows if (blocks := _blocks_of(row))]
-    named = (blocks[1:] for blocks in rows if _SUBJECT.fullmatch(blocks[0].text.strip()) and blocks[1:])
-    titled = rows[:1] if rows and len(rows[0]) == 1 and rows[0][0].label else []  # "22. Approval of Minutes"
-    subject = next(iter([*named, *titled]), None)
-    if subject is None or not any(_DECISION.fullmatch(blocks[0].text.strip()) and blocks[1:] for blocks in rows):
+    decides = any(_has_label(row, _DECISION) for row in rows)
+    subjects = [index for index, row in enumerate(rows) if _is_subject(row)]
+    if decides and not subjects and _is_numbered_title(rows[0]):
+        subjects = [0]
+    if not (decides and subjects) and not (among_forms and (decides or subjects)):
         return None
-    title = " ".join(block.text for block in subject)
-    found = [Block("heading", title, sources=tuple(subject), bold=True)]
-    if subject in titled:
-        found[0].label, found[0].number = subject[0].label, passage_of(subject[0]).number
-    found[0].take(SUBJECT)
-    for blocks in rows:
-        if blocks is subject or blocks[1:] == subject:
-            continue
-        label = blocks[0].text.strip()
-        passages = [passage_of(block) for block in blocks[1:] or blocks]
-        decided = _DECISION.fullmatch(label) is not None
-        for passage in passages:
-            passage.kind, passage.bold = "paragraph", False
-            if decided and not says_nothing(passage.text):
-                passage.take(DECIDED)
-        if blocks[1:] and not decided:
-            passages[0].text = f"{label} {passages[0].whole}"
-            passages[0].label = passages[0].number = None
-        found.extend(passages)
-    return found
+    starts = [index - (index > 0 and _number_in(rows[index - 1]) is not None) for index in subjects]
+    if len(starts) == 1 and all(not _has_label(row, _DECISION) for row in rows[: starts[0]]):
+        starts = [0]  # the rows above the subject belong to its form
+    blocks = [block for row in rows[: starts[0] if starts else None] for block in _field(row)]
+    for subject, (start, end) in zip(subjects, pairwise([*starts, len(rows)]), strict=True):
+        blocks += _read_one_form(rows[start:end], rows[subject])
+    return blocks
 
 
-def decisions_column(row: Sequence[Cell]) -> int | None:
-    """The column headed "Decision", in a notice that has a row for each item."""
-    heads = len(row) > 1 and _ITEM.match(row[0].text.strip()) is not None
-    return next((cell.column for cell in row[1:] if _DECISION.fullmatch(cell.text.strip())), None) if heads else None
+def _is_subject(row: _Row) -> bool:
+    return _has_label(row, _SUBJECT) and _number_in(row) is None and not _DECISION.fullmatch(row[-1].text)
 
 
-def _blocks_of(row: Sequence[Cell]) -> list[Block]:
-    """The label of a row, its letter left out, and what stands behind or below it."""
+def _field(row: _Row) -> list[Block]:
+    return _values(row[1:], row[0].text.strip()) if row[1:] else _values(row, None)
+
+
+def _read_one_form(rows: Sequence[_Row], subject: _Row) -> list[Block]:
+    number_row = next((row for row in rows if _number_in(row) is not None), None)
+    if _has_label(subject, _SUBJECT):
+        blocks = [_heading(subject[1:], _number_in(number_row) if number_row else None)]
+    else:  # "22. Approval of Minutes", or "Item 5" beside the title
+        blocks = [_heading(subject)]
+    for row in rows:
+        if row is number_row:
+            blocks[0].sources += tuple(row)
+        elif row is not subject:
+            blocks += _field(row)
+    return blocks
+
+
+def _blocks_of(row: Sequence[Cell]) -> _Row:
+    """The label of a row, without a letter before it, and the blocks beside or below it."""
     blocks = [block for cell in row for block in cell.blocks if block.text.strip() or block.label]
     while blocks[1:] and _ROW_LETTER.fullmatch((blocks[0].text or blocks[0].label or "").strip()):
+        if blocks[0].whole[0].isdecimal() and len(blocks) == 2:  # the number of an item, beside its title
+            break
         blocks = blocks[1:]
     return blocks
+
+
+def _has_label(row: _Row, label: regex.Pattern[str]) -> bool:
+    return len(row) > 1 and label.fullmatch(row[0].text.strip()) is not None
+
+
+def _number_in(row: _Row) -> Label | None:
+    """The number in a row such as "Agenda item | 5"."""
+    return _number(row[1].whole) if len(row) == 2 and _has_label(row, _NUMBER) else None
+
+
+def _number(text: str) -> Label | None:
+    """Parse a text that is only a number."""
+    number = parse_heading_number(text)
+    if number is None or number.end < len(text):
+        return None
+    return cell_number(text) or Label("reference", number.value, text, number.end, 0)
+
+
+def _is_numbered_title(row: _Row) -> bool:
+    return bool(row[0].label and row[0].text) if len(row) == 1 else len(row) == 2 and _number(row[0].whole) is not None
+
+
+def _heading(blocks: Sequence[Block], number: Label | None = None) -> Block:
+    """The heading that some blocks make; without `number`, a number that they start with is used."""
+    texts = [block.whole for block in blocks]
+    if number is None and len(texts) > 1 and (number := _number(texts[0])) is not None:
+        del texts[0]
+    elif number is None and (blocks[0].label or "").endswith("."):
+        number, texts[0] = passage_of(blocks[0]).number, blocks[0].text
+    heading = Block("heading", " ".join(texts).strip(), sources=tuple(blocks), bold=True, seat=HANGING)
+    heading.label, heading.number = number.raw if number else None, number
+    heading.take(SUBJECT)
+    return heading
+
+
+def _values(blocks: Sequence[Block], label: str | None) -> list[Block]:
+    """The value of one field as plain text: marked if it is the decision, otherwise starting with its label."""
+    passages = [passage_of(block) for block in blocks]
+    is_decision = label is not None and _DECISION.fullmatch(label) is not None
+    for passage in passages:
+        passage.kind, passage.bold = "paragraph", False
+        if is_decision and not says_nothing(passage.text):
+            passage.take(DECIDED)
+    if label and passages and not is_decision:
+        passages[0].text = f"{label} {passages[0].whole}"
+        passages[0].label = passages[0].number = None
+    return passages
+
+
+@dataclass(frozen=True, slots=True)
+class NoticeColumns:
+    """The columns of a decision notice that has a row for each item.
+
+    Attributes:
+        captions: The caption of each column.
+        subject: The column of titles; a column before it holds the numbers.
+    """
+
+    captions: tuple[str, ...]
+    subject: int
+
+    @classmethod
+    def of(cls, table: Table) -> NoticeColumns | None:
+        """Read a header such as "Item | Topic | Decision"; None if the table has no such header."""
+        row = table.rows[0] if table.rows else []
+        if len(row) != table.width or any(len(cell.text) > MAX_CAPTION_CHARS for cell in row):
+            return None
+        captions = tuple(cell.text.strip() for cell in row)
+        decision = next((column for column, text in enumerate(captions) if _DECISION.fullmatch(text)), 0)
+        subjects = [column for column, text in enumerate(captions[:decision]) if _SUBJECT.fullmatch(text)]
+        if not subjects or subjects[-1] > 1:
+            return None
+        numbered = subjects[-1] == 1 and (not captions[0] or _NUMBER.fullmatch(captions[0]) is not None)
+        return cls(captions, subjects[-1]) if numbered or subjects[-1] == 0 else None
+
+    def read(self, table: Table) -> list[Block]:
+        """Read the rows of the notice, or of a later table that continues it."""
+        blocks: list[Block] = []
+        for row in table.rows:
+            cells = {cell.column: cell for cell in row if cell.text}
+            if all(cell.text.strip() == self.captions[column] for column, cell in cells.items()):
+                continue
+            if len(cells) == 1 and row[0].colspan > 1:  # "Part A - Items considered in public"
+                blocks += map(passage_of, row[0].blocks)
+            else:
+                blocks += self._read_row(cells)
+        return blocks
+
+    def _read_row(self, cells: dict[int, Cell]) -> list[Block]:
+        blocks: list[Block] = []
+        if self.subject in cells:  # otherwise the row continues the one above
+            title = [block for column in range(self.subject + 1) if column in cells for block in cells[column].blocks]
+            blocks.append(_heading(title))
+        for column, cell in cells.items():
+            if column > self.subject or self.subject not in cells:
+                blocks += _values(cell.blocks, self.captions[column])
+        return blocks

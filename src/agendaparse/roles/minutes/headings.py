@@ -18,7 +18,7 @@ from agendaparse.grammar.decisions import opening_formula
 from agendaparse.grammar.minutes_words import NEXT_MEETING, STANDING_ITEMS
 from agendaparse.grammar.references import find_reference
 from agendaparse.roles.minutes.passages import LABEL
-from agendaparse.roles.minutes.subheadings import labels_decision, numbered_paragraphs, states_decision
+from agendaparse.roles.minutes.subheadings import blocks_within_items, labels_decision, states_decision
 from agendaparse.roles.minutes.titles import SENTENCE_WORD, SHORT, Look, look_of
 from agendaparse.roles.series import (
     INDENTED,
@@ -64,8 +64,8 @@ def mark_headings(lines: Sequence[Block], first: int, known: Set[int]) -> None:
         known: Lines that are told to be headings by what stands beside them.
     """
     looks = {i: look_of(line) for i, line in enumerate(lines) if line.role is None and line.text}
-    paragraphs = numbered_paragraphs(lines)
-    printed = [t for i in looks if i not in paragraphs and (t := _numbered(lines, i, looks[i], known)) is not None]
+    within_items = blocks_within_items(lines)
+    printed = [t for i in looks if i not in within_items and (t := _numbered(lines, i, looks[i], known)) is not None]
     numbered = without_parts(printed)
     bare = [t for i in looks if i >= first and (t := _bare(lines, i, looks, known)) is not None]
     lettered = [title for title in numbered if title.form in LETTERS]

@@ -5,16 +5,29 @@ Each council writes them its own way; what they share is that one figure counts 
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.decisions import opening_formula
 from agendaparse.grammar.minute_numbers import MINUTE_NUMBER
 from agendaparse.grammar.numbering import Label, follows, parse_label
+from agendaparse.roles.minutes.passages import unlabel_title
+from agendaparse.roles.minutes.subheadings import states_decision
+from agendaparse.roles.outlines import (
+    Candidate,
+    HeadingNumber,
+    TextStyle,
+    best_sequence,
+    continuity,
+    parse_heading_number,
+    style_of,
+)
 from agendaparse.roles.series import FEWEST_ALONE, Running, figures_of, running_series
+
+MIN_CONSECUTIVE = 0.8  # share of the numbers under titles that must follow the one before
 
 _NUMBER = regex.compile(  # "Item 4 – Trees", "19.09.01 Trees", "2/19 Trees", "1999. Trees"
     r"(?:[#*†]|(?P<word>(?i:(?:agenda\s+)?item|minute|min|no)\b\.?\s*(?i:(?:no|number)\.?\s*)?))?"
@@ -49,21 +62,45 @@ def number_by_series(passages: Sequence[Block]) -> None:
 
 
 def number_titles(passages: Sequence[Block]) -> None:
-    """Give titles the numbers that stand before the first words under them and count one by one."""
-    under = {
-        at: below.number.value
-        for at, (title, below) in enumerate(pairwise(passages))
-        if title.set_apart and title.label is None and title.table is None
-        if below.number is not None and below.number.kind in ("number", "reference")
-        if not below.set_apart or opening_formula(below.text) is not None  # which is no title either
-    }
-    for series in running_series(under):
-        first, *_, last = series.counts.values()
-        if len(series.counts) < FEWEST_ALONE or last - first != len(series.counts) - 1:
+    """Give titles the numbers of the paragraphs under them, as many Scottish councils print them.
+
+    The titles must share a style and the numbers must count up one by one.
+    """
+    by_style: dict[TextStyle, list[Candidate]] = defaultdict(list)
+    for index, (title, below) in enumerate(pairwise(passages)):
+        if not title.set_apart or title.table is not None or below.table is not None or title.seat.hanging:
             continue
-        for at in series.counts:
-            title, below = passages[at], passages[at + 1]
-            title.label, title.number, below.label, below.number = below.label, below.number, None, None
+        number = parse_heading_number(below.whole)
+        if number is None or (title.label or "0")[-1] in ".):" or states_decision(title.text):
+            continue
+        if not _is_subdivision(below) and (not below.set_apart or states_decision(below.text)):
+            by_style[style_of(title)].append(Candidate(index, number, title.text, style_of(title), title.indent))
+    for sequence in map(best_sequence, by_style.values()):
+        steps = [continuity(before.number, after.number) for before, after in pairwise(sequence)]
+        if (
+            len(sequence) >= FEWEST_ALONE
+            and steps.count(1) >= MIN_CONSECUTIVE * len(steps)
+            and _are_unnumbered(sequence, passages)
+        ):
+            for one in sequence:
+                _move_number_up(passages[one.index], passages[one.index + 1], one.number)
+
+
+def _is_subdivision(passage: Block) -> bool:
+    return passage.number is not None and passage.number.kind not in ("number", "reference")
+
+
+def _are_unnumbered(titles: Sequence[Candidate], passages: Sequence[Block]) -> bool:
+    """Whether most of some titles have no number of their own; "14 Orchard Way" only seems to have one."""
+    return 2 * sum(passages[one.index].label is None for one in titles) > len(titles)
+
+
+def _move_number_up(title: Block, paragraph: Block, number: HeadingNumber | None) -> None:
+    if paragraph.number is None and number is not None:
+        end = 0 if paragraph.label else number.end
+        _take_off(paragraph, number.value, end, "reference", number.parts[-1] if len(number.parts) == 1 else None)
+    unlabel_title(title)
+    title.label, title.number, paragraph.label, paragraph.number = paragraph.label, paragraph.number, None, None
 
 
 def _letter_like_initials(passages: Sequence[Block]) -> None:

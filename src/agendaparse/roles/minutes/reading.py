@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.seat import HANGING
@@ -11,7 +11,7 @@ from agendaparse.grammar.minute_numbers import cell_number, is_minute_number
 from agendaparse.grammar.numbering import parse_label
 from agendaparse.layout.headings import LARGER
 from agendaparse.roles.looks import forget_plain_marks
-from agendaparse.roles.minutes.forms import decisions_column, read_form
+from agendaparse.roles.minutes.forms import NoticeColumns, has_forms, read_form
 from agendaparse.roles.minutes.grids import (
     LEVEL,
     Grid,
@@ -26,40 +26,61 @@ from agendaparse.roles.minutes.grids import (
     separate_lines,
 )
 from agendaparse.roles.minutes.joins import join_passages, without_heads
-from agendaparse.roles.minutes.lines import DECIDED
 from agendaparse.roles.minutes.numbers import number_by_series, number_titles
 from agendaparse.roles.minutes.passages import ACTION, pair, passage_of, table_passage, unlabel_title
 from agendaparse.roles.minutes.subheadings import is_label_within_item
 from agendaparse.roles.minutes.titles import ignore_reference_style
-from agendaparse.roles.outlines import attach_numbers, body_style, join_wrapped_numbers, join_wrapped_titles
+from agendaparse.roles.outlines import TextStyle, attach_numbers, body_style, join_wrapped_numbers, join_wrapped_titles
 
 MAX_NUMBER_CHARS = 12
+NOTICE_SHARE = 0.6  # of a paper's characters that the table of a decision notice holds, at least
 
 
 def read_passages(items: Sequence[Item]) -> list[Block]:
-    """Give the passages of a paper; layout tables are read cell by cell, data tables stay one passage each."""
+    """Flatten a paper into one list of blocks, in which each heading is one block with its number.
+
+    Layout tables are read cell by cell; a table of data stays one block.
+    """
     body = body_style(blocks_in(items))
+    blocks = list(_flattened(items, body))
+    forget_plain_marks(blocks)
+    blocks = join_wrapped_numbers(without_heads(blocks))
+    number_by_series(blocks)
+    blocks = attach_numbers(join_passages(blocks))
+    _mark_titles(blocks, body.size)
+    blocks = join_wrapped_titles(blocks, lambda block: block.role is not None or is_label_within_item(block.text))
+    number_titles(blocks)
+    return blocks
+
+
+def _flattened(items: Sequence[Item], body: TextStyle) -> Iterator[Block]:
+    tables = [item for item in items if isinstance(item, Table)]
     total = sum(len(block.text) for block in blocks_in(items)) or 1
-    grids = minutes_grids([item for item in items if isinstance(item, Table) and item.ruled], total)
-    boxes = heading_boxes([item for item in items if isinstance(item, Table)], body)
-    found: list[Block] = []
+    grids = minutes_grids([table for table in tables if table.ruled], total)
+    boxes = heading_boxes(tables, body)
+    is_notice = _is_notice(tables, total)
+    among_forms = has_forms(tables)
+    columns: NoticeColumns | None = None
     for item in items:
         if isinstance(item, Block):
-            found.append(passage_of(item))
-        elif (form := read_form(item)) is not None:
-            found.extend(form)
-        elif (not item.ruled and item.method != "aligned") or item.width == 1 or id(item) in grids or id(item) in boxes:
-            found.extend(passages_in(item, grids.get(id(item))))
+            yield passage_of(item)
+            continue
+        columns = (NoticeColumns.of(item) or columns) if is_notice else None
+        borderless = not item.ruled and item.method != "aligned"
+        if columns is not None and len(columns.captions) == item.width:
+            yield from columns.read(item)
+        elif (form := read_form(item, among_forms=among_forms)) is not None:
+            yield from form
+        elif borderless or item.width == 1 or id(item) in grids or id(item) in boxes:
+            yield from passages_in(item, grids.get(id(item)))
         else:
-            found.append(table_passage(item))
-    forget_plain_marks(found)
-    found = join_wrapped_numbers(without_heads(found))
-    number_by_series(found)
-    found = attach_numbers(join_passages(found))
-    _mark_titles(found, body.size)
-    found = join_wrapped_titles(found, lambda block: block.role is not None or is_label_within_item(block.text))
-    number_titles(found)
-    return found
+            yield table_passage(item)
+
+
+def _is_notice(tables: Sequence[Table], total: int) -> bool:
+    """Whether tables with a column of decisions are the paper itself, rather than a list within one item."""
+    widths = {table.width for table in tables if NoticeColumns.of(table) is not None}
+    return sum(len(table.text) for table in tables if table.width in widths) >= NOTICE_SHARE * total
 
 
 def _mark_titles(passages: Sequence[Block], body_size: int) -> None:
@@ -80,10 +101,9 @@ def passages_in(table: Table, grid: Grid | None = None) -> list[Block]:
     rows = seen_rows(table)
     grid = grid or Grid(action_column(table), names_items(rows))
     actions = grid.actions
-    decisions = decisions_column(rows[0]) if rows else None
     found: list[Block] = []
     for row in rows:
-        if (actions is not None and heads_columns(row)) or (decisions is not None and row is rows[0]):
+        if actions is not None and heads_columns(row):
             continue
         label: Cell | None = None
         first: Block | None = None
@@ -109,8 +129,6 @@ def passages_in(table: Table, grid: Grid | None = None) -> list[Block]:
                     first = passage
                     if passage.number is not None and table.width > 1:
                         passage.seat = HANGING
-                if cell.column == decisions:
-                    passage.take(DECIDED)
                 found.append(passage)
         if grid.titled and first is not None and first.number is None and len(found) > first_at + 1:
             first.kind, first.seat, first.label = "heading", HANGING, None

@@ -14,7 +14,7 @@ from agendaparse.grammar.numbering import Label
 from agendaparse.grammar.people import opens_with_person
 from agendaparse.roles.minutes.lines import ACTION_LINE, ITEM_HEADING, is_closing
 from agendaparse.roles.minutes.passages import LABEL, only_decides
-from agendaparse.roles.minutes.subheadings import is_label_within_item, numbered_paragraphs
+from agendaparse.roles.minutes.subheadings import blocks_within_items, labels_decision, states_decision
 from agendaparse.roles.minutes.titles import SENTENCE_WORD, look_of
 from agendaparse.roles.outlines import (
     Candidate,
@@ -69,11 +69,11 @@ def _proposal_of(labelled: Sequence[Block]) -> Proposal:
 def _challengers(blocks: Sequence[Block], labelled: Sequence[Block]) -> list[Proposal]:
     """The outlines that the styles propose; `labelled` shows where the title block and the attendance are."""
     attendance = next((index for index, block in enumerate(labelled) if block.is_a(LABEL)), -1)
-    paragraphs = numbered_paragraphs(blocks)
+    within_items = blocks_within_items(blocks)
 
     def is_excluded(candidate: Candidate) -> bool:
         index = candidate.index
-        if blocks[index].role is not None or index in paragraphs or is_label_within_item(candidate.title):
+        if blocks[index].role is not None or index in within_items or states_decision(candidate.title):
             return True
         follows_cue = index > 0 and blocks[index - 1].table is None and only_decides(blocks[index - 1])
         if candidate.number is not None:
@@ -93,6 +93,7 @@ def _needs_number(title: str) -> bool:
     return (
         (title[-1] in ".;," and not title.lower().startswith("to "))  # "To approve the minutes."
         or opening_formula(title, set_apart=True) is not None
+        or labels_decision(title)
         or is_closing(title)
         or ACTION_LINE.match(title) is not None
         or opens_with_person(title)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Sequence
 
 from agendaparse.document import Block
@@ -10,6 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decisions import opening_formula
 from agendaparse.grammar.labels import label_field
 from agendaparse.roles.outlines import parse_heading_number
+from agendaparse.roles.series import figures_of
 
 _DECISION_FIELDS = ("committee", "reference", "date", "wards", "key_decision", "contact", "portfolio_holder")
 _DECISION_LABEL = regex.compile(
@@ -55,28 +56,29 @@ def is_label_within_item(text: str) -> bool:
     return states_decision(text) or labels_decision(text)
 
 
-def numbered_paragraphs(blocks: Sequence[Block]) -> set[int]:
+def blocks_within_items(blocks: Sequence[Block]) -> set[int]:
+    """The positions of the numbered blocks that the paper as a whole shows to be parts of items."""
+    labels = Counter(block.text for block in blocks if block.label and block.set_apart)
+    recurring = {text for text, count in labels.items() if count > 1 and labels_decision(text)}
+    return _numbered_paragraphs(blocks) | {index for index, block in enumerate(blocks) if block.text in recurring}
+
+
+def _numbered_paragraphs(blocks: Sequence[Block]) -> set[int]:
     """Find the blocks whose numbers, such as "6.1" and "6.2.1", count the paragraphs of an item with a heading.
 
     Sibling numbers are judged together. If most of them have emphasised titles they are items in their own right, as
     planning applications often are. Otherwise they are all paragraphs, including a subheading among them.
-
-    Returns:
-        The positions of the blocks.
     """
     headings: set[int] = set()
     siblings: dict[tuple[int, ...], list[int]] = defaultdict(list)
     for index, block in enumerate(blocks):
-        dotted = block.number is not None and block.number.kind == "decimal" and not block.number.value.endswith(".0")
-        number = (
-            parse_heading_number(f"{block.label}" if dotted else block.whole) if dotted or block.set_apart else None
-        )
-        if number is None:
-            continue
-        if not dotted:
+        label = block.number
+        if label is not None and label.kind == "decimal" and not label.value.endswith(".0"):
+            parts = tuple(figures_of(label.value))
+            if parts[0] in headings:
+                siblings[parts[:-1]].append(index)
+        elif block.set_apart and (number := parse_heading_number(block.whole)) is not None:
             headings.update(number.parts)
-        elif number.parts[0] in headings:
-            siblings[number.parts[:-1]].append(index)
     return {
         index
         for group in siblings.values()

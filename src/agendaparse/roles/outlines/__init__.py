@@ -12,7 +12,14 @@ layout left in several blocks, `proposals` groups headings by style, and `scorin
 """
 
 from agendaparse.roles.outlines.numbers import HeadingNumber, parse_heading_number, step_between
-from agendaparse.roles.outlines.proposals import Candidate, Proposal, describe_heading, propose_by_style
+from agendaparse.roles.outlines.proposals import (
+    Candidate,
+    Proposal,
+    best_sequence,
+    continuity,
+    describe_heading,
+    propose_by_style,
+)
 from agendaparse.roles.outlines.scoring import Choice, choose_outline, score_outline
 from agendaparse.roles.outlines.styles import TextStyle, body_style, style_of
 from agendaparse.roles.outlines.wrapping import attach_numbers, join_wrapped_numbers, join_wrapped_titles
@@ -24,8 +31,10 @@ __all__ = [
     "Proposal",
     "TextStyle",
     "attach_numbers",
+    "best_sequence",
     "body_style",
     "choose_outline",
+    "continuity",
     "describe_heading",
     "join_wrapped_numbers",
     "join_wrapped_titles",

@@ -6,7 +6,7 @@ from bisect import bisect
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
-from itertools import islice
+from itertools import islice, pairwise
 
 from agendaparse.document import Block
 from agendaparse.roles.outlines.numbers import HeadingNumber, parse_heading_number, step_between
@@ -17,6 +17,7 @@ MAX_TITLE_CHARS = 600  # the title of a planning application includes its whole 
 MAX_UNNUMBERED_CHARS = 200
 MAX_SMALL_STEP = 3  # a sequence that advances further has lost several headings, or is two sequences
 MAX_STEP = 25
+REPEATED_NUMBER = -0.25  # the continuity of a number printed twice, which is a common misprint
 LOOK_BACK = 40  # candidates that may lie between two headings of a sequence
 EDGE_TOLERANCE = 14.0  # points by which the left edges of headings of one level may differ
 
@@ -82,7 +83,7 @@ def propose_by_style(blocks: Sequence[Block], exclude: Callable[[Candidate], boo
     emphasised = (
         describe_heading(blocks, index)
         for index, block in enumerate(blocks)
-        if block.table is None and block.text and style_of(block).stands_out_from(body)
+        if block.table is None and block.text and style_of(block).stands_out_from(body) and not _runs_on(block)
     )
     candidates = [one for one in emphasised if _can_be_title(one.title) and not exclude(one)]
     distinct: dict[tuple[Candidate, ...], Proposal] = {}
@@ -90,6 +91,11 @@ def propose_by_style(blocks: Sequence[Block], exclude: Callable[[Candidate], boo
         if len(proposal.headings) >= MIN_HEADINGS:
             distinct.setdefault(proposal.headings, proposal)
     return list(distinct.values())
+
+
+def _runs_on(block: Block) -> bool:
+    """Whether the emphasised opening of a block is only the first word of its sentence: "**Note** that ..."."""
+    return block.lead[-1:].isalpha() and block.text[len(block.lead) :].lstrip()[:2].islower()
 
 
 def _can_be_title(title: str) -> bool:
@@ -105,7 +111,7 @@ def _numbered_outlines(candidates: Sequence[Candidate]) -> Iterator[Proposal]:
             groups[one.number.shape, one.style, True].append(one)
             groups[one.number.shape, one.style.ignoring_case(), False].append(one)
     edges = (group for members in groups.values() for group in (*_by_left_edge(members), tuple(members)))
-    for sequence in dict.fromkeys(map(_best_sequence, dict.fromkeys(edges))):
+    for sequence in dict.fromkeys(map(best_sequence, dict.fromkeys(edges))):
         if len(sequence) >= MIN_HEADINGS:
             yield Proposal("numbered headings of one style", _with_gaps_filled(sequence, numbered))
 
@@ -134,7 +140,8 @@ def _unnumbered_outlines(candidates: Sequence[Candidate], blocks: Sequence[Block
             groups[one.style].append(describe_heading(blocks, one.index, numbered=False))
     for members in groups.values():
         for group in _by_left_edge(members):
-            if 2 * sum(parse_heading_number(one.title) is not None for one in group) < len(group):
+            numbers = [number for one in group if (number := parse_heading_number(one.title)) is not None]
+            if sum(continuity(before, after) == 1 for before, after in pairwise(numbers)) < MIN_HEADINGS:
                 yield Proposal("unnumbered headings of one style", group)
 
 
@@ -148,16 +155,16 @@ def _by_left_edge(candidates: Sequence[Candidate]) -> list[tuple[Candidate, ...]
     return [tuple(sorted(cluster, key=lambda one: one.index)) for cluster in clusters]
 
 
-def _best_sequence(candidates: Sequence[Candidate]) -> tuple[Candidate, ...]:
-    """The subsequence whose numbers count up best, by dynamic programming."""
+def best_sequence(candidates: Sequence[Candidate]) -> tuple[Candidate, ...]:
+    """The subsequence whose numbers count up best and never go back, by dynamic programming."""
     totals: list[float] = []
     previous: list[int | None] = []
     for position, one in enumerate(candidates):
         best, link = 0.0, None
         for earlier in range(max(0, position - LOOK_BACK), position):
-            total = totals[earlier] + continuity(candidates[earlier].number, one.number)
-            if total > best:
-                best, link = total, earlier
+            gain = continuity(candidates[earlier].number, one.number)
+            if gain >= REPEATED_NUMBER and totals[earlier] + gain > best:
+                best, link = totals[earlier] + gain, earlier
         totals.append(best)
         previous.append(link)
     sequence: list[Candidate] = []
@@ -174,5 +181,5 @@ def continuity(before: HeadingNumber | None, after: HeadingNumber | None) -> flo
     if step is None or step > MAX_STEP:
         return -1.5
     if step <= 0:
-        return -2.0 if step else -0.25  # typists repeat a number more often than they go back
+        return -2.0 if step else REPEATED_NUMBER
     return 1.0 if step == 1 else 0.5 if step <= MAX_SMALL_STEP else 0.1

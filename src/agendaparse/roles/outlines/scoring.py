@@ -17,10 +17,11 @@ from agendaparse.roles.outlines.styles import TextStyle, body_style
 
 # The evidence that one heading adds to its outline.
 IN_SEQUENCE = 1.5  # times the continuity of its number
-EMPHASISED = 0.5
+EMPHASISED = 0.75
 USUAL_TITLE = 0.75
 SENTENCE = -1.0
 REPEATED_TITLE = -1.0  # a label such as "Reasons" recurs, a title does not
+NOTHING_UNDER = -1.0  # an unnumbered heading directly above the next is an entry in a list
 ODD_ONE_OUT = -0.5  # for each of style, left edge and numbering in which it differs from most headings
 
 MIN_SCORE = 1.0  # below this an outline from styles is too weak to be used
@@ -104,15 +105,19 @@ def _mostly_agree(challenger: Proposal, by_rules: Proposal) -> bool:
 
 def _lead_needed(challenger: Proposal, by_rules: Proposal, min_margin: float) -> float:
     """A challenger that keeps every heading of the rules risks little, so any lead is enough."""
-    keeps_all = {one.index for one in by_rules.headings} <= {one.index for one in challenger.headings}
+    keeps_all = set(_key(by_rules)) <= set(_key(challenger))
     return 0.0 if keeps_all else min_margin
 
 
 def _is_nested(challenger: Proposal, by_rules: Proposal) -> bool:
-    """Whether a challenger is a list within one section of a credible outline, with sections before and after it."""
+    """Whether a challenger is a list within one section of a credible outline.
+
+    The last section only counts if the outline is numbered: unnumbered headings above a list may be a title block.
+    """
     before = sum(one.index < challenger.headings[0].index for one in by_rules.headings)
     after = sum(one.index > challenger.headings[-1].index for one in by_rules.headings)
-    return by_rules.score >= MIN_SCORE and before > 1 and after > 0 and before + after == len(by_rules.headings)
+    enclosed = before > 1 and before + after == len(by_rules.headings)
+    return enclosed and by_rules.score >= MIN_SCORE and (after > 0 or by_rules.headings[-1].number is not None)
 
 
 def _completed(challenger: Proposal, by_rules: Proposal) -> Proposal:
@@ -133,7 +138,7 @@ def _completed(challenger: Proposal, by_rules: Proposal) -> Proposal:
     for one in others:
         position = bisect(indices, one.index)
         before, after = own[position - 1] if position else None, own[position] if position < len(own) else None
-        if own[0].number is None or (few and one.number is not None) or _fits(before, one, after):
+        if (few and (one.number is None) == (own[0].number is None)) or _fits(before, one, after):
             added.append(one)
     return replace(challenger, headings=tuple(sorted([*own, *added], key=lambda one: one.index)))
 
@@ -162,6 +167,7 @@ class _Scorer:
         if not headings:
             return 0.0
         evidence = _sequence_evidence(headings) + self._title_evidence(headings) + self._style_evidence(headings)
+        evidence += NOTHING_UNDER * sum(not a.number and b.index == a.index + 1 for a, b in pairwise(headings))
         return evidence / math.sqrt(len(headings)) * (1 + self._span(headings)) / 2
 
     def _title_evidence(self, headings: Sequence[Candidate]) -> float:
@@ -205,5 +211,7 @@ def _without_misprints(numbers: Sequence[HeadingNumber]) -> list[HeadingNumber]:
 
 
 def _is_sentence(title: str) -> bool:
+    if title.startswith("To "):  # "To approve the minutes of the last meeting."
+        return False
     stopped = title[-1] in ";," or (title[-1] == "." and len(title) > MAX_PHRASE_CHARS and not title.isupper())
     return stopped or _FINITE_VERB.search(title) is not None

@@ -15,7 +15,7 @@ from agendaparse.grammar.text import join_lines
 from agendaparse.layout.breaks import had_room
 from agendaparse.roles.outlines.numbers import parse_heading_number, step_between
 from agendaparse.roles.outlines.proposals import MAX_SMALL_STEP
-from agendaparse.roles.outlines.styles import style_of
+from agendaparse.roles.outlines.styles import TextStyle, body_style, style_of
 
 ALIGNMENT = 4.0  # points by which two left edges may differ
 MAX_HANGING_INDENT = 75.0  # points from the left edge of a number to the further lines of its title
@@ -136,11 +136,12 @@ def attach_numbers(blocks: Sequence[Block]) -> list[Block]:
 
     At least two numbers must have the same shape. The blocks passed in are not changed.
     """
+    body = body_style(blocks)
     shapes = {
         index: number.shape
         for index, (block, title) in enumerate(pairwise(blocks))
         if len(block.whole) <= MAX_LABEL_CHARS and (number := parse_heading_number(block.whole)) is not None
-        if number.end == len(block.whole) and _is_title_for(block, title)
+        if number.end == len(block.whole) and _is_title_for(block, title, body)
     }
     counts = Counter(shapes.values())
     result: list[Block] = []
@@ -152,12 +153,21 @@ def attach_numbers(blocks: Sequence[Block]) -> list[Block]:
     return result
 
 
-def _is_title_for(number: Block, title: Block) -> bool:
-    if number.table is not None or title.table is not None or not (title.text and (title.set_apart or title.lead)):
+def _is_title_for(number: Block, title: Block, body: TextStyle) -> bool:
+    if (
+        number.table is not None
+        or title.table is not None
+        or not (title.text and style_of(title).stands_out_from(body))
+    ):
         return False
     if title.seat.hanging and title.label is not None:  # it has a number in the margin already
         return False
-    return number.stands_before(title) or (title.label is None and (number.set_apart or not number.lines))
+    if number.stands_before(title):
+        return True
+    may_be_page_number = number.whole.isdecimal() and bool(number.lines) and not number.set_apart
+    return not may_be_page_number and (
+        title.label is None or (title.label.isdecimal() and not number.whole.isdecimal())
+    )
 
 
 def _with_number(title: Block, text: str, number: str, fragments: Sequence[Block]) -> Block:
