@@ -271,7 +271,7 @@ def _is_row_label(draft: _Draft) -> bool:
 
 
 def _is_margin_number(draft: _Draft) -> bool:
-    """Whether the paragraph is only a number in a council's own form, such as "CAB12" or "99/23", with text beside it."""
+    """Whether the paragraph is only a number such as "CAB12" or "99/23", with text beside it."""
     alone = draft.beside is not None and draft.label is None and len(draft.segments) == 1
     return alone and is_reference_number(draft.segments[0].text)
 

@@ -50,7 +50,7 @@ def is_label(text: str) -> bool:
 
 
 def is_reference_number(text: str) -> bool:
-    """Whether a text may be a number in a council's own form, which `is_label` does not know: "CAB12", "99/23", "XIV"."""
+    """Whether a text may be a number of a form that `is_label` does not know: "CAB12", "99/23", "XIV"."""
     return (
         len(text) <= MAX_NUMBER_CHARS
         and text[:1].isalnum()

@@ -71,7 +71,7 @@ def make_block(
 
 
 def _is_plain_number(first: Run, second: Run) -> bool:
-    """Whether a block starts with a plain number in a council's own form, such as "CAB12", before an emphasised title."""
+    """Whether a block starts with a plain number such as "CAB12" before an emphasised title."""
     if first.style.bold or first.underlined or not (second.style.bold or second.underlined):
         return False
     return is_reference_number(first.text.strip())

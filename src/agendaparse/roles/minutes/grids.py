@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from itertools import pairwise
 from operator import itemgetter
 
-from agendaparse.document import Cell, Table
+from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.minute_numbers import cell_number, is_minute_number
 from agendaparse.grammar.minutes_words import STANDING_ITEMS
@@ -18,6 +18,7 @@ from agendaparse.roles.series import running_figures
 
 MINUTES_GRID = 0.4  # share of a paper's words that a ruled table must hold to be the minutes themselves
 MOST_COLUMNS = 4
+MAX_NUMBER_CHARS = 12
 FEWEST_ITEMS = 3  # rows of standing business that make a table of minutes
 LONGEST_HEAD = 80  # letters
 FEWEST_WORDS = 3  # beside the head of an item: a figure tells a table of sums
@@ -90,6 +91,30 @@ def heading_boxes(tables: Sequence[Table], body: TextStyle) -> set[int]:
     shapes = {id(table): number.shape for table in tables if (number := _boxed_number(table, body)) is not None}
     counts = Counter(shapes.values())
     return {identity for identity, shape in shapes.items() if counts[shape] > 1}
+
+
+def tables_in_sequence(items: Sequence[Item]) -> set[int]:
+    """Find the tables whose first column continues the minute numbers of the text around them.
+
+    This happens where only some pages were recognised as a table. Plain numbers do not count: any list has them.
+
+    Returns:
+        The identities of the tables.
+    """
+    numbers: list[tuple[HeadingNumber, Item]] = []
+    for item in items:
+        if isinstance(item, Block):
+            texts = [item.label or item.text] if item.label or len(item.text) <= MAX_NUMBER_CHARS else []
+        else:
+            texts = [row[0].text for row in item.rows if row and item.width <= MOST_COLUMNS]
+        numbers += [(number, item) for text in texts if (number := _whole_number(text)) and len(number.shape) > 2]
+    return {
+        id(table)
+        for (before, first), (after, second) in pairwise(numbers)
+        if isinstance(first, Table) != isinstance(second, Table) and step_between(before, after) == 1
+        for table in (first, second)
+        if isinstance(table, Table)
+    }
 
 
 def _boxed_number(table: Table, body: TextStyle) -> HeadingNumber | None:

@@ -184,6 +184,7 @@ def _with_bare(
     # "MINUTES" right over item 1 heads them all.
     over = first.at if first.at and lines[first.at - 1].lead else first.at - 1
     ahead = [t for t in known if labelled < t.at < over and t.marks >= first.marks]
+    ahead = [t for t in ahead if lines[t.at].text.lower().rstrip(":") != "apologies"]  # still the attendance
     if first.count > SECOND:  # "Staff reports" over "2031-77", or the first numbers are lost
         above, _ = find_series([t for t in bare if t.at < first.at and t.marks])
         ahead = above if len(above) >= SURE else ahead

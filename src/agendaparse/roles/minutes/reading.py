@@ -14,6 +14,7 @@ from agendaparse.roles.looks import forget_plain_marks
 from agendaparse.roles.minutes.forms import NoticeColumns, has_forms, read_form
 from agendaparse.roles.minutes.grids import (
     LEVEL,
+    MAX_NUMBER_CHARS,
     Grid,
     action_column,
     heading_boxes,
@@ -24,6 +25,7 @@ from agendaparse.roles.minutes.grids import (
     owners_at,
     seen_rows,
     separate_lines,
+    tables_in_sequence,
 )
 from agendaparse.roles.minutes.joins import join_passages, without_heads
 from agendaparse.roles.minutes.numbers import number_by_series, number_titles
@@ -32,7 +34,6 @@ from agendaparse.roles.minutes.subheadings import is_label_within_item
 from agendaparse.roles.minutes.titles import ignore_reference_style
 from agendaparse.roles.outlines import TextStyle, attach_numbers, body_style, join_wrapped_numbers, join_wrapped_titles
 
-MAX_NUMBER_CHARS = 12
 NOTICE_SHARE = 0.6  # of a paper's characters that the table of a decision notice holds, at least
 
 
@@ -57,7 +58,7 @@ def _flattened(items: Sequence[Item], body: TextStyle) -> Iterator[Block]:
     tables = [item for item in items if isinstance(item, Table)]
     total = sum(len(block.text) for block in blocks_in(items)) or 1
     grids = minutes_grids([table for table in tables if table.ruled], total)
-    boxes = heading_boxes(tables, body)
+    frames = heading_boxes(tables, body) | (tables_in_sequence(items) if tables else set())
     is_notice = _is_notice(tables, total)
     among_forms = has_forms(tables)
     columns: NoticeColumns | None = None
@@ -71,7 +72,7 @@ def _flattened(items: Sequence[Item], body: TextStyle) -> Iterator[Block]:
             yield from columns.read(item)
         elif (form := read_form(item, among_forms=among_forms)) is not None:
             yield from form
-        elif borderless or item.width == 1 or id(item) in grids or id(item) in boxes:
+        elif borderless or item.width == 1 or id(item) in grids or id(item) in frames:
             yield from passages_in(item, grids.get(id(item)))
         else:
             yield table_passage(item)
