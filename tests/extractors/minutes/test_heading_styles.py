@@ -76,7 +76,7 @@ def test_titles(printed, title):
 @pytest.mark.parametrize(
     "inside",
     [
-        f"42.1 {TEXT}\n**42.2 Next steps**\n42.2.1 {TEXT}\n**42.3 RESOLVED**\n**42.4 Reasons for Decision**\n42.5 {TEXT}",
+        f"42.1 {TEXT}\n**42.2 Next steps**\n42.2.1 {TEXT}\n**42.3 RESOLVED**\n**42.4 Reasons**\n42.5 {TEXT}",
         "**RESOLVED:**\n**1. That the plan be adopted**\n**2. That the report be noted**",
         f"42.1 {TEXT}\n**DECISION**\n**NOTED.**",
         f"E.42/31\n{TEXT}",
@@ -86,6 +86,13 @@ def test_titles(printed, title):
 def test_what_is_inside_an_item_is_not_an_item(inside):
     text = f"**41. Minutes**\n{TEXT}\n**42. Roads**\n{inside}\n**43. Parks**\n{TEXT}\n**44. Halls**\n{TEXT}"
     assert headings(text) == [("41", "Minutes"), ("42", "Roads"), ("43", "Parks"), ("44", "Halls")]
+
+
+def test_the_title_block_is_not_an_outline():
+    title = "LA12/2031/0412/O – Local Application – Proposed dwelling on lands north of 19 Ash Road"
+    text = f"**1. Apologies for absence**\nNone.\n**2. {title}**\n{TEXT}\n**3. Urgent business**\nNone."
+    items = minutes_of("# Elmby Planning Committee\n# Minutes of the meeting held on 4 May 2031", text).items
+    assert [item.title for item in items] == ["Apologies for absence", title, "Urgent business"]
 
 
 def test_sub_items_with_titles_of_their_own():
@@ -111,14 +118,17 @@ def test_each_heading_in_a_table_of_its_own(ruled):
 @pytest.mark.parametrize(
     "tables",
     [
-        [table(["Agenda Item No", "Topic", "Decision"], ["5", "Mill", "That it be let."], ["6", "Pond", "To fill it."])],
+        [table(["Item No", "Topic", "Decision"], ["5", "Mill", "That it be let."], ["6", "Pond", "To fill it."])],
         [table(["No.", "Item", "Decision"]), table(["5", "Mill", "That it be let."], ["6", "Pond", "To fill it."])],
         [
             table(["Agenda item", "5"], ["Title", "Mill"], ["Decision", "That it be let."]),
             table(["Agenda item", "6"], ["Title", "Pond"]),
             table(["Decision", "To fill it."], ["Reasons", "It is dry."]),
         ],
-        [table(["Item 5", "Mill"], ["Decision", "That it be let."]), table(["Item 6", "Pond"], ["Decision", "To fill it."])],
+        [
+            table(["Item 5", "Mill"], ["Decision", "That it be let."]),
+            table(["Item 6", "Pond"], ["Decision", "To fill it."]),
+        ],
     ],
 )  # fmt: skip
 def test_decision_notices(tables):
