@@ -24,7 +24,7 @@ _OPEN_END = regex.compile(
     r"""(?x) (?: [&(/] | [-–—]
       | \b (?i: and | of | the | for | at | in | on | to | by | from | with )
       | \b (?: County | District | Borough | Vice | Deputy )
-      | (?<=[,;]\s|\band\s) \p{Lu} \.?          # "Cllrs B Ash, C" / "Elm"
+      | (?<=[,;]\s|\band\s|\b(?:Mrs?|Ms|Cllr|Councillor)\s) \p{Lu} \.? # "Cllrs B Ash, C" / "Elm"
     ) $"""
 )
 _TITLE_AT_END = regex.compile(rf"\b(?:{OFFICE}|{HONORIFIC}|Flt|Wg|Sqn|Lt|Rt)$")
@@ -113,7 +113,12 @@ def is_group_heading(text: str) -> bool:
     if _GROUP.fullmatch(text) is None or is_titled(text) or ("," in text and is_name_cell(text)):
         return False
     words = name.split()
-    return words[-1] != "ward" or text == "WARD" or len(words) > 2 or words[0] in NEVER_NAMES - {"a"}
+    return words[-1] != "ward" or text == "WARD" or (len(words) > 1 and not is_name_cell(text))
+
+
+def may_be_ward(text: str) -> bool:
+    """Whether a text can be either a ward or a person: "Alder Holt Ward", "Mary Jane Ward"."""
+    return text.lower().endswith(" ward") and not is_titled(text) and len(text.split()[0].strip(".")) > 1
 
 
 def is_column_header(text: str) -> bool:

@@ -214,6 +214,8 @@ class _List:
             self._take_words(piece)
         elif self.sentence and piece.weak:
             return
+        elif piece.weak and not piece.evident and self._continues_portfolio(piece):
+            self._take_words(replace(piece, kind="other", value=self.text[piece.start : piece.end]))
         elif piece.weak and not evident and self._says_whose(piece):
             self._extend_last(piece, self.found[-1])
         else:
@@ -235,6 +237,13 @@ class _List:
             return
         if names_organisation(piece.value):
             self._extend_last(piece, replace(last, notes=(*last.notes, " ".join(piece.value.split()))))
+
+    def _continues_portfolio(self, piece: Piece) -> bool:
+        """Whether name-like words continue a portfolio: "Councillor Ash, Cabinet Member for Parks, Clean Air"."""
+        last = self.found[-1] if len(self.found) > self.clause else None
+        if last is None or last.office is None or self.office.title is not None or last.raw.endswith(")"):
+            return False
+        return " for " in (last.position or "") and piece.separator in (",", "and")
 
     def _says_whose(self, piece: Piece) -> bool:
         """Whether a doubtful name is what the person before is of: "Jane Roe, Sport Alder; Tom Reed, Clerk"."""

@@ -34,6 +34,7 @@ def _where(holds: Callable[[regex.Match[str]], bool], form: str) -> Callable[[re
 _INITIALS_AND_SURNAME = regex.compile(r"(?:\p{Lu}{2}[ ]|(?:\p{Lu}(?:\.[ ]?|[ ])){1,3}+)\p{Lu}[\p{L}'’\-]{2,}+")
 _SHORTENED: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], str]], ...] = (
     (regex.compile(r",\s*,"), ","),
+    (regex.compile(r"[*†‡]+"), ""),  # refers to a footnote
     (regex.compile(r"\b(Councillor|Cllr)\(s\)", regex.IGNORECASE), r"\1s"),
     (  # "Councillors A Ash B Elm C Fir"
         regex.compile(

@@ -1,10 +1,13 @@
 """Attendance blocks in the layouts that principal councils use. The cases are in layouts.txt."""
 
+import random
+import re
 from pathlib import Path
 
 import pytest
 
-from tests.roles.attendance.build import expected, minutes_drawn, summary
+from agendaparse.roles.minutes import label_minutes
+from tests.roles.attendance.build import expected, minutes_drawn, paper_drawn, summary
 
 TEXT = Path(__file__).with_name("layouts.txt").read_text(encoding="utf-8")
 CASES = dict(case.split("\n", 1) for case in TEXT.split("=== ")[1:])
@@ -14,3 +17,25 @@ CASES = dict(case.split("\n", 1) for case in TEXT.split("=== ")[1:])
 def test_layout(name):
     picture, people = CASES[name].split("--> ")
     assert summary(minutes_drawn(picture)) == expected(people)
+
+
+@pytest.mark.parametrize("seed", range(40))
+def test_lines_in_any_order_give_only_printed_names(seed):
+    chance = random.Random(seed)
+    lines = [line for case in CASES.values() for line in case.split("--> ")[0].splitlines()]
+    picture = "\n".join(chance.sample(lines, 25))
+    printed = set(re.findall(r"\w+", picture))
+    for one in minutes_drawn(picture).attendance:
+        assert set(re.findall(r"\w+", one.person.name)) <= printed
+
+
+def test_names_without_a_status_are_kept_as_unaccounted():
+    picture = "Present: Councillors Ann Ash (Chair), Bo Elm and Cy Fir\n\nFootpath walkers: Ida Moss, Mr K Lowe\n"
+    roster = label_minutes(paper_drawn(picture).items).attendance
+    assert [one.person.name for one in roster.entries] == ["Ann Ash", "Bo Elm", "Cy Fir"]
+    assert sorted(roster.unaccounted) == ["Ida Moss", "Mr K Lowe"]
+
+
+def test_a_reading_that_accounts_for_every_name_is_unopposed():
+    roster = label_minutes(paper_drawn(CASES["lists side by side"].split("--> ")[0]).items).attendance
+    assert (roster.reading, roster.margin, roster.unaccounted) == ("rows", None, [])

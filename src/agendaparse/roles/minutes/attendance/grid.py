@@ -12,9 +12,11 @@ from agendaparse.grammar.name_cells import (
     is_description,
     is_group_heading,
     is_name_cell,
+    is_one_person,
     is_prose,
     is_titled,
     is_titled_as_chair,
+    may_be_ward,
 )
 from agendaparse.grammar.people_titles import name_after_title
 from agendaparse.grammar.person import STRONG
@@ -26,6 +28,8 @@ MIN_STYLED_HEADINGS = 3  # bold or upper-case lines among plain names from which
 DESCRIPTION_SHARE = 0.25  # share of cells that are no names from which a column after the names describes them
 WORD_MARGIN = 4  # characters allowed for the space before a word and for the varying width of letters
 _DITTOS = frozenset(('"', "“", "”", "''", "’’", ",,", "„", "-do-", "do.", "ditto"))
+_POST_SEPARATOR = regex.compile(r",\s\p{Lu}\p{Ll}|\s[-–—]\s")
+_MORE_PEOPLE = regex.compile(r"[;(]|\b(?:Councillors?|Cllrs?|Mrs?|Ms|Dr)\b")
 _OFFICE_CELL = regex.compile(r"councillor|cllr\.?|alderman|mrs?\.?|ms|miss|dr\.?", regex.IGNORECASE)
 
 
@@ -76,7 +80,7 @@ def read_grid(rows: Sequence[Row]) -> Grid:
     columns = _columns(rows)
     cells = _join_wrapped(rows, columns)
     described = _description_columns(cells, columns, headers)
-    return Grid(_in_reading_order(_attach_posts(cells, described)), headings)
+    return Grid(_with_posts_after_commas(_in_reading_order(_attach_posts(cells, described))), headings)
 
 
 def _with_offices(rows: Sequence[Row]) -> list[Row]:
@@ -107,27 +111,35 @@ def _leads(spans: Sequence[Span]) -> bool:
 
 def _without_headings(rows: Sequence[Row]) -> tuple[list[Row], list[str]]:
     """Take out the headings of columns, wards and political groups."""
-    spans = [span for row in rows for span in row.spans]
-    plain = [span for span in spans if not span.bold and not span.text.isupper()]
-    styled = [span for span in spans if _is_styled_heading(span)] if 2 * len(plain) >= len(spans) else []
-    grouped = any(is_group_heading(row.spans[0].text) for row in rows) or len(styled) >= MIN_STYLED_HEADINGS
-    dropped = {id(span) for span in styled} if grouped else set()
+    group_headings = _group_headings(rows)
     found: list[Row] = []
     headings: list[str] = []
     for row in rows:
         kept: list[Span] = []
-        is_header = len(row.spans) > 1 and all(is_column_header(span.text) for span in row.spans)
-        in_columns = not is_group_heading(row.spans[0].text) and len(row.spans) == 2
+        is_header = all(is_column_header(span.text) for span in row.spans) and (len(row.spans) > 1 or row is rows[0])
         for span in row.spans:
-            is_heading = id(span) in dropped or is_group_heading(span.text) or is_column_header(span.text)
-            is_heading = is_heading or (not kept and span is not row.spans[0] and span.text.endswith(" Ward"))
-            if is_header or (is_heading and not (kept and in_columns and not span.bold)):
+            describes_name = bool(kept) and len(row.spans) == 2 and not span.bold  # "Ann Ash" | "Labour Group"
+            is_heading = id(span) in group_headings or (span.bold and is_column_header(span.text))
+            if is_header or (is_heading and not describes_name):
                 headings.append(span.text)
             else:
                 kept.append(span)
         if kept:
             found.append(Row(kept, row.spaced or len(kept) < len(row.spans)))
     return found, headings
+
+
+def _group_headings(rows: Sequence[Row]) -> set[int]:
+    """The ids of the spans that name a ward or a political group, by their words or by their style."""
+    spans = [span for row in rows for span in row.spans]
+    worded = [span for span in spans if is_group_heading(span.text)]
+    wards = [span for span in spans if may_be_ward(span.text)]
+    if sum(span.bold or span.text.count(" ") > 1 for span in wards) > 1:
+        worded += wards
+    plain = [span for span in spans if not span.bold and not span.text.isupper()]
+    styled = [span for span in spans if _is_styled_heading(span)] if 2 * len(plain) >= len(spans) else []
+    starts_row = any(row.spans[0] is span for row in rows for span in worded)
+    return set(map(id, [*worded, *styled] if starts_row or len(styled) >= MIN_STYLED_HEADINGS else worded))
 
 
 def _is_styled_heading(span: Span) -> bool:
@@ -263,6 +275,20 @@ def _continue_post(names: list[GridCell], orphans: Sequence[GridCell]) -> None:
             names.append(cell)
         else:
             above.append(cell.span, cell.last_row)
+
+
+def _with_posts_after_commas(cells: list[GridCell]) -> list[GridCell]:
+    """Where most lines are "Name, Post", read the other lines so too, even if their post looks like a name."""
+    texts = [cell.span.text for cell in cells]
+    with_posts = sum(is_one_person(text) and _POST_SEPARATOR.search(text) is not None for text in texts)
+    if 2 * with_posts < len(cells) or with_posts < 2:
+        return cells
+    for cell in cells:
+        name, _, post = cell.span.text.partition(", ")
+        if " " in name and is_one_person(name) and is_prose(cell.span.text) and not _MORE_PEOPLE.search(post):
+            cell.posts.insert(0, replace(cell, span=replace(cell.span, text=post), posts=[]))
+            cell.span = replace(cell.span, text=name)
+    return cells
 
 
 def _in_reading_order(cells: Iterator[GridCell]) -> list[GridCell]:

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import AttendanceKind
-from agendaparse.grammar.people import is_job_title, names_somebody, parse_people
+from agendaparse.grammar.people import is_job_title, names_somebody, parse_people, parse_role
 from agendaparse.grammar.people_listed import people_listed
 from agendaparse.roles.minutes.attendance.name_list import NameList, add_list
 from agendaparse.roles.minutes.attendance.roster import Roster
@@ -89,8 +89,11 @@ class _ListReader:
     def _open(self, statement: Statement, kind: AttendanceKind, end: int) -> None:
         """Start the list of a label."""
         label = statement.text[:end]
-        if self._list is not None and self._list.is_empty and self._list.kind != "attending":
-            self._heading = self._list.kind
+        if self._list is not None and self._list.is_empty:
+            if self._list.kind != "attending":
+                self._heading = self._list.kind
+            elif self._members_present() >= MIN_COUNCILLORS - 1:
+                self._heading = "also_present"
         self._close()
         kind = self._kind_in_context(kind, label)
         chair = _CHAIR_LABEL.match(label)
@@ -104,7 +107,7 @@ class _ListReader:
 
     def _kind_in_context(self, kind: AttendanceKind, label: str) -> AttendanceKind:
         """The status that a label gives, in view of the labels and people above it."""
-        present = sum(one.status == "present" and one.role is None for one in self._roster.entries)
+        present = self._members_present()
         is_sub_label = kind == "present" and not _STATES_PRESENCE.search(label)
         overrides = _CO_OPTED.search(label) and self._heading in ("officer", "also_present", "public")
         if is_sub_label and self._heading is not None and not overrides:
@@ -152,7 +155,7 @@ class _ListReader:
     def _read_sentences(self, line: Statement) -> bool:
         """Read a line as sentences on attendance, if it is one and not an entry of the open list."""
         current = self._list
-        if not MENTIONS_ATTENDANCE.search(line.text):
+        if not MENTIONS_ATTENDANCE.search(line.text) or parse_role(line.text):
             return False
         if current is not None and line.is_names:
             is_first = current.kind == "present" and not current.lines  # "The Mayor, Cllr Ash, in the Chair"
@@ -178,7 +181,8 @@ class _ListReader:
         if line.block.seat.aside and current.lines[-1].block.sources == self._statements[at - 1].block.sources:
             return True
         if current.lines[-1].is_entry:
-            return is_job_title(line.text) and "\t" not in current.lines[-1].text and not line.block.set_apart
+            is_post = is_job_title(line.text) or parse_role(line.text) is not None
+            return is_post and "\t" not in current.lines[-1].text and not line.block.set_apart
         return bool(current.office) and len(line.text) < MAX_CONTINUATION and not line.block.set_apart
 
     def _starts_unlabelled_list(self, at: int) -> bool:
@@ -188,6 +192,9 @@ class _ListReader:
         lines = self._statements[at : at + MIN_COUNCILLORS]
         one_to_a_line = all(one.is_entry for one in lines) and not self._has_present_label
         return names_councillors(", ".join(one.text for one in lines) if one_to_a_line else lines[0].text)
+
+    def _members_present(self) -> int:
+        return sum(one.status == "present" and one.role is None for one in self._roster.entries)
 
     def _only_chairs_so_far(self) -> bool:
         return bool(self._roster.entries) and all(entry.role is not None for entry in self._roster.entries)

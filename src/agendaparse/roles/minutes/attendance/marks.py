@@ -62,8 +62,9 @@ def take_key(rows: Sequence[Row]) -> tuple[Key, list[Row]]:
         entries = list(_KEY_ENTRY.finditer(text)) if len(text) < MAX_KEY_LENGTH else []
         key.update((entry["mark"], _meaning(entry)) for entry in entries)
         is_key = bool(entries) and text[: entries[0].start()].strip(" (:").lower() in ("", "key", "note")
-        if not is_key and not _OTHER_KEY.match(text):
-            others.append(row)
+        spans = [span for span in row.spans if not _OTHER_KEY.match(span.text)]
+        if spans and not is_key and not _OTHER_KEY.match(text):
+            others.append(Row(spans, row.spaced))
     return {**_usual_marks(others), **key}, others
 
 
@@ -157,7 +158,9 @@ def split_mark(span: Span, key: Key) -> Span:
 def marked_status(mark: str, key: Key) -> AttendanceKind | None:
     """The status that a mark stands for; None if the key does not explain it."""
     worded = _STATUS_CELL.fullmatch(mark)
-    return _meaning(worded) if worded is not None else key.get(mark)
+    if worded is not None:
+        return _meaning(worded)
+    return None if key.get(mark) == "virtual" else key.get(mark)  # who is listed as present stays so
 
 
 def has_symbol(text: str, key: Key) -> bool:

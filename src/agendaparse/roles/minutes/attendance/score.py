@@ -21,7 +21,7 @@ ROLE = 0.25  # the chair or vice-chair was found
 NAME_AS_POST = -0.25  # a job title that looks like another person's name
 MIN_PEOPLE = 3  # fewer may be the remains of a list that was misread
 FULL_NAME_SHARE = 0.75  # share of names with several words from which a list uses full names
-_PARTS = regex.compile(r"\s*(?:[,;\t\n]|\band\b|&)\s*")
+_PARTS = regex.compile(r"\s*(?:[,;:\t\n]|\band\b|&)\s*")
 _BRACKETS = regex.compile(r"\([^()]*\)")
 
 

@@ -162,8 +162,10 @@ def _label_lines(rows: Sequence[Row]) -> int:
     first = rows[0].spans[0]
     text, lines = first.text, 1
     for count, row in enumerate(rows[1:], start=2):
-        span = row.spans[0]
-        if row.spaced or not span.aligned_with(first) or max(len(span.text), len(first.text)) > MAX_LABEL_LINE:
+        span = row.spans[0] if row.spans else None
+        if span is None or row.spaced or not span.aligned_with(first):
+            break
+        if max(len(span.text), len(first.text)) > MAX_LABEL_LINE:
             break
         if span.text.startswith("(") and span.text.endswith((")", "):")) and len(rows[0].spans) > 1 and is_label(text):
             return count if is_label(f"{text} {span.text}") else lines  # "In attendance:" / "(Councillors)"

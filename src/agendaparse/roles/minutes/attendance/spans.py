@@ -19,7 +19,11 @@ CELL_WIDTH = 100.0  # points assumed for a table column that has no measured pos
 PARAGRAPH_GAP = 0.7  # line heights of white space above a row that starts a new paragraph
 JUSTIFIED_TOLERANCE = 1.5  # points by which the word gaps of a justified line may differ
 _SEPARATOR_AT_END = regex.compile(r"(?:[,;&]|\band)$")
-_FILLER = regex.compile(r"[-–—_•·▪●○§()\[\]{}|.…\uf000-\uf8ff ]+|\(?\d{1,2}[.)]?")  # rules, bullets, row numbers
+_FILLER = regex.compile(
+    r"""(?x) [-–—_•·▪●○§()\[\]{}|.…\uf000-\uf8ff ]+     # rules, bullets and braces
+    | \(? \d{1,2} [.)]?                                # row numbers
+    | \(? (?i:vacan(?:t|cy)) \)?"""
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -153,7 +157,7 @@ def _unjustified(spans: list[Span]) -> list[Span]:
 
 
 def _tidy(spans: Iterable[Span]) -> list[Span]:
-    """Drop dashes, bullets and row numbers, and give a colon in a column of its own to the label before it."""
+    """Drop fillers, and give a colon in a column of its own to the label before it."""
     found: list[Span] = []
     for span in spans:
         if span.text.startswith(":") and found:

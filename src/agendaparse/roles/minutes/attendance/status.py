@@ -28,6 +28,7 @@ _PAID_POST = regex.compile(
       | warden | caretaker | lead | team\s+leader | specialist | business\s+partner | service\s+head
       | (?:democratic|legal|committee|governance|member)\s+(?:services|support|team) ) \b"""
 )
+_DEPARTMENT = regex.compile(r"(?:\p{L}+\s(?:(?:and|&)\s)?){1,2}(?:Services|Support)")
 _CLERK = regex.compile(r"\b(?:clerk|clerc|rfo|financ\w+\s+officer)\b", regex.IGNORECASE)  # never a member
 _HONORARY_POST = regex.compile(r"(?:(?:hon\w*\.?|acting)\s+)?(?:secretary|treasurer)\b.{0,12}", regex.IGNORECASE)
 _ELECTED_POST = regex.compile(r"\b(?:councillor|cabinet\s+member|portfolio\s+holder)\b", regex.IGNORECASE)
@@ -37,7 +38,7 @@ _ABSENCE_NOTE = regex.compile(r"(?P<apologies>apolog\w+(?:\s+(?:received|given|s
 
 def is_employee(person: PersonText) -> bool:
     """Whether a person's post is a paid one: "Head of Parks", but not "Cabinet Member for Parks"."""
-    position = person.position or ""
+    position = person.position or next(filter(_DEPARTMENT.fullmatch, person.notes), "")
     return _PAID_POST.search(position) is not None and _UNPAID_POST.search(position) is None
 
 
