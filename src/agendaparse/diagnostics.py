@@ -262,6 +262,24 @@ _ENTRIES: tuple[CatalogueEntry, ...] = (
         "The number of names printed for a side of a vote differs from its printed count; both are kept.",
         "Count the names on the page named in `where`.",
     ),
+    CatalogueEntry(
+        "vote-outcome-mismatch",
+        "warning",
+        "The outcome of a motion is not the one that a simple majority of its votes gives; both are kept.",
+        "Read the vote on the page named in `where`. The motion may have needed more than a simple majority.",
+    ),
+    CatalogueEntry(
+        "voter-on-two-sides",
+        "warning",
+        "One name is printed on more than one side of a recorded vote; it is kept on each.",
+        "Check the names on the page named in `where`. Two members may share the name.",
+    ),
+    CatalogueEntry(
+        "motion-outcome-conflict",
+        "warning",
+        "The minutes declare an outcome for a motion that was already decided otherwise; the first is kept.",
+        "Read the debate on the page named in `where`. The moving of another motion may not have been recognised.",
+    ),
     # Tables of red, amber and green
     CatalogueEntry(
         "rag-summary-mismatch",

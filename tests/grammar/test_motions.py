@@ -50,7 +50,7 @@ def test_an_amendment_seconded_later():
     (move,) = find_moves("Councillor Ash moved an amendment to the report as follows:")
     assert (move.kind, move.seconder, move.follows, move.formal) == ("amendment", None, True, True)
     (seconding,) = find_moves("The amendment was seconded by Councillor Elm.")
-    assert (seconding.proposer, seconding.seconder.name, seconding.subject) == (None, "Elm", "amendment")
+    assert (seconding.proposer, seconding.seconder.name, seconding.kind) == (None, "Elm", "amendment")
 
 
 def test_a_known_name_without_title():

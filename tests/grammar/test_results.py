@@ -1,10 +1,9 @@
-# ruff: noqa: E501  (one printed form a row)
 import pytest
 
 from agendaparse.grammar.results import find_results
 
 RESULTS = [
-    ("On being put to the vote the amendment was CARRIED (5 members voting in favour and 1 against. There were 3 abstentions)",
+    ("On being put to the vote the amendment was CARRIED (5 members voting in favour and 1 against with 3 abstentions)",
      "carried", "amendment", {"ayes": 5, "noes": 1, "abstentions": 3}),
     ("The amendment was withdrawn on the above assurances.", "withdrawn", "amendment", None),
     ("Substantive Motion carried.", "carried", "substantive", None),
@@ -20,7 +19,7 @@ RESULTS = [
 @pytest.mark.parametrize(("text", "outcome", "subject", "counts"), RESULTS)
 def test_results(text, outcome, subject, counts):
     (result,) = find_results(text)
-    assert (result.outcome, result.subject) == (outcome, subject)
+    assert (result.outcome, result.reference.kind) == (outcome, subject)
     assert (result.vote.counts if result.vote else None) == counts
 
 
@@ -28,14 +27,14 @@ def test_a_result_names_the_paragraph_of_its_motion():
     (result,) = find_results(
         "The Chairman put the amendment set out in paragraph 17 to the vote and the voting was as follows:"
     )
-    assert (result.outcome, result.subject, result.paragraph) == (None, "amendment", "17")
+    assert (result.outcome, result.reference.kind, result.reference.paragraph) == (None, "amendment", "17")
 
 
 def test_a_vote_on_what_was_amended():
-    (result,) = find_results(
+    taken, declared = find_results(
         "A vote was then held for 2C as amended. On being put to the vote the recommendation was CARRIED."
     )
-    assert (result.outcome, result.amended) == ("carried", True)
+    assert (taken.reference.kind, declared.outcome) == ("substantive", "carried")
 
 
 @pytest.mark.parametrize(

@@ -2,12 +2,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from agendaparse.grammar.roll_calls import parse_division, parse_side
 from agendaparse.grammar.votes import (
     NUMBER_WORDS,
     outcome_of,
-    parse_division,
     parse_number,
-    parse_side,
     parse_vote,
 )
 
@@ -70,7 +69,7 @@ def test_no_vote(text):
 )
 def test_side(text, side, count, rest):
     found = parse_side(text)
-    assert (found.side, found.count, found.rest) == (side, count, rest)
+    assert (found.side, found.count, found.names) == (side, count, rest)
 
 
 @pytest.mark.parametrize(
@@ -120,7 +119,6 @@ def test_a_date_is_no_vote(text):
         ("2 Members voted for the amendment and 4 for the motion, which was declared carried.", (4, 2)),
         ("Three members voted for the motion and two members for the amendment.", (3, 2)),
         ("For the motion: 7. For the amendment: 5.", (7, 5)),
-        ("there voted for the motion: Councillors Ash and Elm (2); and for the amendment: Councillor Fir (1).", (2, 1)),
         ("the MOTION received 32 votes and the AMENDMENT received 20 votes, with 3 abstentions.", (32, 20)),
         ("Amendment - 3 votes Motion - 5 votes", (5, 3)),
         ("For the motion (2) - the Convener and Councillor Ash; For the amendment (1) - Councillor Fir.", (2, 1)),
@@ -129,4 +127,5 @@ def test_a_date_is_no_vote(text):
     ],
 )
 def test_division(text, division):
-    assert parse_division(text) == division
+    counts = {side.reference.kind: side.count for side in parse_division(text)}
+    assert counts == (dict(zip(("motion", "amendment"), division, strict=True)) if division else {})

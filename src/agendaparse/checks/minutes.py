@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
+from agendaparse.checks.votes import check_votes
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.people import same_person
 from agendaparse.grammar.values import whole
-from agendaparse.models import Attendance, Diagnostic, MinuteItem, Minutes, VoteSide
+from agendaparse.models import Attendance, Diagnostic, MinuteItem, Minutes
 
 _PRESENT = frozenset({"present", "also_present", "officer"})
 _AWAY = frozenset({"apologies", "absent"})
@@ -22,12 +23,12 @@ def check_minutes(minutes: Iterable[Minutes]) -> list[Diagnostic]:
         minutes: The minutes as extracted.
 
     Returns:
-        `minute-number-gap`, `attendance-conflict` and `vote-count-mismatch`, in printed order.
+        `minute-number-gap`, `attendance-conflict` and those of `check_votes`, in printed order.
     """
     return [
         diagnostic
         for one in minutes
-        for diagnostic in (*number_gaps(one), *attendance_conflicts(one), *vote_mismatches(one))
+        for diagnostic in (*number_gaps(one), *attendance_conflicts(one), *check_votes(one))
     ]
 
 
@@ -60,25 +61,6 @@ def attendance_conflicts(minutes: Minutes) -> Iterator[Diagnostic]:
                     ),
                     where=(*entry.where, *other.where),
                 )
-
-
-def vote_mismatches(minutes: Minutes) -> Iterator[Diagnostic]:
-    """Tell where the names of one side of a vote are not as many as its count."""
-    for item in minutes.items:
-        for motion in item.motions:
-            if motion.vote is None:
-                continue
-            sides = (("for", motion.vote.ayes), ("against", motion.vote.noes), ("abstaining", motion.vote.abstentions))
-            for name, side in sides:
-                if _mismatch(side):
-                    yield Diagnostic(
-                        code="vote-count-mismatch",
-                        message=(
-                            f"Minute {item.number or item.title or '?'}: {side.count} are counted {name}, "
-                            f"{len(side.people)} are named."
-                        ),
-                        where=side.where or motion.where,
-                    )
 
 
 def _counter(number: str | None) -> tuple[str, int] | None:
@@ -124,7 +106,3 @@ def _status(entry: Attendance) -> str:
     return {"also_present": "also present", "officer": "an officer present", "apologies": "having sent apologies"}.get(
         entry.status, entry.status
     )
-
-
-def _mismatch(side: VoteSide) -> bool:
-    return side.count is not None and bool(side.people) and len(side.people) != side.count

@@ -1,109 +1,95 @@
-"""The forms in which clerks say who moved and who seconded, names masked by their number between two marks."""
+"""The ways in which minutes say who moved and who seconded.
+
+The patterns run on a text in which each name is replaced by a placeholder (see `placeholder`).
+"""
 
 from __future__ import annotations
 
+from typing import Literal
+
 from agendaparse.grammar import lazy_regex as regex
 
-_P = r"\x00(?P<{}>\d+)\x01"
-_BETWEEN = (
-    r"(?:\s*[,;.]?\s*(?:and|&|and\s+it\s+was|it\s+was|was|which\s+was|who\s+was)?\s*(?:then\s+|duly\s+|formally\s+)?)"
-)
-HOW = r"(?:(?:then|also|formally|duly|further|subsequently|accordingly|had|therefore)\s+){0,2}"
-THING = (
-    r"(?:an?\s+|the\s+|this\s+|following\s+|further\s+|second\s+|third\s+|substantive\s+|original\s+|above\s+|procedural\s+|"
-    r"alternative\s+|friendly\s+|officers?['’]?s?\s+|her\s+|his\s+|their\s+){0,4}"
-    r"(?:amendment|motion|recommendations?|proposal|proposition|resolution|closure|(?:approval|refusal|deferral|acceptance)\b)"
-)
-_ASIDE = r"(?:\s*,\s*(?:the\s+)?[\p{L} ]{3,60}?,)?"
-MOVES: tuple[tuple[str, regex.Pattern[str]], ...] = tuple(
-    (name, regex.compile(pattern, regex.IGNORECASE))
-    for name, pattern in (
-        # Mr A proposed, and Mr B seconded ...; Cllr A moved, seconded by Cllr B
-        (
-            "active",
-            _P.format("a")
-            + _ASIDE
-            + rf"\s*,?\s*(?:[^\x00.;]{{3,90}}?\band\s+)?{HOW}(?:proposed|moved|nominated)\b(?!\s+by\b)"
-            rf"(?P<thing>\s*\x00\d+\x01(?:\s+(?:as|for|to)\b[^\x00.]{{0,60}}?)?|[^\x00.]{{0,160}}?)"
-            rf"{_BETWEEN}(?:(?:and|which|which\s+was|was)\s+)?(?:seconded\s+(?:by\s+)?"
-            + _P.format("b")
-            + "|"
-            + _P.format("c")
-            + rf"\s*,?\s*{HOW}seconded\b)",
-        ),
-        # Councillor A, seconded by Councillor B, moved that ...
-        (
-            "seconded_first",
-            _P.format("a") + r"\s*,?\s*seconded\s+by\s+" + _P.format("b") + rf"\s*,?\s*{HOW}(?:proposed|moved)\b",
-        ),
-        # it was moved by Cllr A that ..., seconded by Cllr B
-        (
-            "around",
-            r"\b(?:proposed|moved)\s+by\s+"
-            + _P.format("a")
-            + rf"\s*,?\s+(?P<thing>that\b[^\x00.]{{3,400}}?)\s*[,;.]\s*{_BETWEEN}seconded\s+(?:by\s+)?"
-            + _P.format("b"),
-        ),
-        # was moved by Cllr A and seconded by Cllr B; Proposed: Cllr A Seconded: Cllr B
-        (
-            "passive",
-            r"(?P<subject>(?:the\s+)?(?:report\s+and\s+)?(?:recommendations?(?:\s+\w{1,4})?|motion|amendment|proposal|report|item|resolution)\s+"
-            r"(?:was|were)\s+)?\b(?:proposed|proposer|prop\.?|moved|mover|approved|nominated|cynigiwyd|cynigydd)\s*(?:[:\-–]\s*|(?:as|for)\s+[^\x00.;:]{2,50}?\s+(?=by\b))?(?:by\b\s*:?\s*|gan\s+)?(?:y\s+)?\(?"
-            + _P.format("a")
-            + _ASIDE
-            + rf"\s*[;,.)(\]/\-–]*{_BETWEEN}[(\[]?\s*(?:ac\s+)?(?:second(?:ed|er)?|sec\.?|2nd(?:ed)?|eiliwyd|eilydd)"
-            + r"\s*(?:[:\-–]\s*)?(?:by\b\s*:?\s*|gan\s+)?(?:y\s+)?\(?"
-            + _P.format("b"),
-        ),
-        # Proposed and seconded by Cllr A and Cllr B
-        (
-            "both",
-            rf"\b(?:proposed|moved)\s+and\s+seconded\s*(?:by\b|[:–-])\s*:?\s*{_P.format('a')}\s*(?:,|and|&)\s*{_P.format('b')}",
-        ),
-        # on the motion of Cllr A, seconded by Cllr B
-        (
-            "motion_of",
-            r"\b(?:on|upon)\s+(?:the\s+|a\s+)?(?:motion|proposition|proposal)\s+(?:of|by|from)\s+"
-            + _P.format("a")
-            + _ASIDE
-            + rf"\s*,?{_BETWEEN}seconded\s+by\s+"
-            + _P.format("b"),
-        ),
-        # the motion of Cllr A, seconded by Cllr B, to let the hall was lost
-        (
-            "noun",
-            rf"(?P<subject>{THING})\s+(?:of|by|from)\s+"
-            + _P.format("a")
-            + r"\s*,?\s*(?:and\s+)?seconded\s+by\s+"
-            + _P.format("b"),
-        ),
-        # Cllr A moved an amendment [which was seconded later]
-        (
-            "mover",
-            _P.format("a")
-            + _ASIDE
-            + rf"\s*,?\s*(?:[^\x00.;]{{3,60}}?(?:,|\band)\s+)?{HOW}"
-            + r"(?P<how>proposed|moved|(?:presented|introduced)(?=\s+\p{L}{1,5}\s+(?:motion|amendment)\b))"
-            + rf"\s+(?P<thing>(?:{THING}|that\b))",
-        ),
-        # Cllr A proposed spending £400: a motion if somebody seconds it
-        (
-            "informal",
-            _P.format("a")
-            + rf"\s*,?\s*{HOW}proposed\s+(?=\p{{Ll}}+ing\b|to\s|an?\s|the\s|\x00\d+\x01\s+(?:as|for|to\s+be)\s)",
-        ),
-        (
-            "by",
-            rf"(?P<subject>{THING}\b[^\x00.]{{0,60}}?)\s+(?:was|were)\s+{HOW}(?:proposed|moved)\s+by\s+"
-            + _P.format("a"),
-        ),
-        # The amendment was seconded by Cllr B; seconded by Cllr B
-        (
-            "seconding",
-            rf"(?:(?P<subject>{THING}|it|this|which)\s+(?:was|were)\s+{HOW})?\b(?:seconded|seconder)\s*(?:[:\-–]\s*)?(?:by\s+)?"
-            + _P.format("b"),
-        ),
-        ("seconds", _P.format("b") + rf"\s*,?\s*{HOW}seconded\s+(?P<subject>{THING}|it|this|the\s+\w+)"),
-    )
-)
-"""Names of the forms and their patterns; group `a` is the mover, `b` or `c` the seconder."""
+Form = Literal[
+    "active", "seconder_first", "around", "passive", "both", "motion_of", "noun", "mover", "informal", "by",
+    "seconded_by", "seconds",
+]  # fmt: skip
+
+_MOVER = r"\x00(?P<mover>\d+)\x01"
+_SECONDER = r"\x00(?P<seconder>\d+)\x01"
+_SOMEBODY = r"\x00\d+\x01"
+_LINK = r"\s*[,;.]?\s*(?:and|&|and\s+it\s+was|it\s+was|was|which\s+was|who\s+was)?\s*(?:then\s+|duly\s+|formally\s+)?"
+_ADVERBS = r"(?:(?:then|also|formally|duly|further|subsequently|accordingly|had|therefore|thereafter)\s+){0,2}"
+_QUESTION = r"""
+    (?: (?: an? | the | this | following | further | second | third | substantive | original | above | procedural
+          | alternative | friendly | closure | counter | budget | report
+          | officers?['’]?s? | her | his | their )\s+ ){0,4}
+    (?: amendment | motion | recommendations? | proposal | proposition | resolution | closure | adoption
+      | approval | refusal | deferral | acceptance | report(?=\s*[.,;]|\s+and\b|$) )\b"""
+_APPOSITION = r"(?:\s*,\s*(?:the\s+)?[\p{L}&’'\ -]{3,70}?,|\s*\([^()\x00]{2,80}\))?"  # ", Leader of the Council,"
+_SECONDED = r"(?:duly\s+|formally\s+)?(?:seconded|supported(?=\s+by))"
+
+_PATTERNS: dict[Form, str] = {
+    # Mr A proposed, and Mr B seconded ...; Cllr A moved the report, seconded by Cllr B
+    "active": rf"""
+        {_MOVER}{_APPOSITION}\s*,?\s*(?:[^\x00.;]{{3,90}}?\band\s+)?{_ADVERBS}(?:proposed|moved|nominated)\b(?!\s+by\b)
+        (?P<object> \s*{_SOMEBODY}(?:\s+(?:as|for|to)\b[^\x00.]{{0,60}}?)? | (?:[^\x00.]|\.(?=\d)){{0,240}}? )
+        {_LINK}(?:(?:and|which|which\s+was|was)\s+)?
+        (?: seconded\s+(?:by\s+)?{_SECONDER} | {_SECONDER}{_APPOSITION}\s*,?\s*{_ADVERBS}seconded\b )""",
+    # Councillor A, seconded by Councillor B, moved that ...
+    "seconder_first": rf"""
+        {_MOVER}{_APPOSITION}\s*[,(]?\s*{_SECONDED}\s+by,?\s+{_SECONDER}{_APPOSITION}\s*[,)]?\s*
+        {_ADVERBS}(?:proposed|moved|nominated)\b""",
+    # it was moved by Cllr A that ..., seconded by Cllr B
+    "around": rf"""
+        \b(?:proposed|moved)\s+by\s+{_MOVER}\s*,?\s+(?P<object>that\b[^\x00.]{{3,400}}?)
+        \s*(?:[,;.]|(?=\sand\s))\s*{_LINK}seconded\s+(?:by\s+)?{_SECONDER}""",
+    # The motion was moved by Cllr A and seconded by Cllr B; Proposed: Cllr A Seconded: Cllr B
+    "passive": rf"""
+        (?P<subject> (?:the\s+)?(?:report\s+and\s+)?
+            (?:recommendations?(?:\s+\w{{1,4}})?|motion|amendment|proposal|report|item|resolution)\s+(?:was|were)\s+ )?
+        \b(?:proposed|proposer|prop\.?|moved|mover|approved|nominated|cynigiwyd|cynigydd)\s*
+        (?: [:\-–]\s* | (?P<object>(?:as|for)\s+[^\x00.;:]{{2,50}}?)\s+(?=by\b) )?
+        (?:by\b\s*:?\s*|gan\s+)?(?:y\s+)?\(?{_MOVER}{_APPOSITION}
+        \s*[;,.)(\]/\-–]*{_LINK}[(\[]?\s*(?:ac\s+)?(?:second(?:ed|er)?|sec\.?|2nd(?:ed)?|eiliwyd|eilydd)
+        \s*(?:[:\-–]\s*)?(?:by\b\s*:?\s*|gan\s+)?(?:y\s+)?\(?{_SECONDER}""",
+    # Proposed and seconded by Cllr A and Cllr B
+    "both": rf"\b(?:proposed|moved)\s+and\s+seconded\s*(?:by\b|[:–-])\s*:?\s*{_MOVER}\s*(?:,|and|&)\s*{_SECONDER}",
+    # on the motion of Cllr A, seconded by Cllr B
+    "motion_of": rf"""
+        \b(?:on|upon)\s+(?:the\s+|a\s+)?(?:motion|proposition|proposal)\s+(?:of|by|from)\s+{_MOVER}{_APPOSITION}
+        \s*,?{_LINK}seconded\s+by\s+{_SECONDER}""",
+    # the motion of Cllr A, seconded by Cllr B, to let the hall was lost
+    "noun": rf"(?P<subject>{_QUESTION})\s+(?:of|by|from)\s+{_MOVER}\s*,?\s*(?:and\s+)?seconded\s+by\s+{_SECONDER}",
+    # Cllr A moved an amendment
+    "mover": rf"""
+        {_MOVER}{_APPOSITION}\s*,?\s*(?:[^\x00.;]{{3,60}}?(?:,|\band)\s+)?{_ADVERBS}
+        (?P<verb>proposed|moved|(?:presented|introduced)(?=\s+\p{{L}}{{1,5}}\s+(?:motion|amendment)\b))
+        (?: ,?\s+(?:as\s+)?(?P<object>{_QUESTION}|that\b) | (?<=moved)(?=\s*:|\s+the\s+following\s*:) )""",
+    # Cllr A proposed spending £400: a motion only if somebody seconds it
+    "informal": rf"""
+        {_MOVER}{_APPOSITION}\s*,?\s*{_ADVERBS}(?:proposed|moved(?!\s+(?:on\s+)?to\s+(?:the|item)))\s+
+        (?=\p{{Ll}}+ing\b|to\s|an?\s|the\s|{_SOMEBODY}\s+(?:as|for|to\s+be)\s)""",
+    # An amendment was moved by Cllr A; It was moved by Cllr A; Moved by Cllr A
+    "by": rf"""
+        (?: (?P<subject>{_QUESTION}[^\x00.]{{0,60}}?|\bit)\s+(?:was|were)\s+{_ADVERBS} | ^[-–\s]* )
+        (?P<verb>proposed|moved)\s+by:?\s+{_MOVER}""",
+    # The amendment was seconded by Cllr B
+    "seconded_by": rf"""
+        (?:(?P<subject>{_QUESTION}|it|this|which)\s+(?:was|were)\s+{_ADVERBS})?
+        \b(?:seconded|seconder)\s*(?:[:\-–]\s*)?(?:by:?\s+)?{_SECONDER}""",
+    # Cllr B seconded the motion; In seconding the motion, Cllr B said
+    "seconds": rf"""
+          {_SECONDER}{_APPOSITION}\s*,?\s*{_ADVERBS}seconded\b(?!\s+by)(?:\s+(?P<subject>{_QUESTION}|it|this|the\s+\w+))?
+        | \bseconding\s+(?P<subject>{_QUESTION})\s*,?\s*{_SECONDER}
+        | {_SECONDER}\s*,?\s*(?:in\s+)?seconding\s+(?P<subject>{_QUESTION})""",
+}
+
+MOVES: dict[Form, regex.Pattern[str]] = {
+    form: regex.compile(pattern, regex.IGNORECASE | regex.VERBOSE) for form, pattern in _PATTERNS.items()
+}
+"""The pattern of each form, in order of precedence. Groups `mover` and `seconder` hold the index of a person."""
+
+
+def placeholder(index: int) -> str:
+    """Return what the patterns expect in place of the name of the person with this index."""
+    return f"\x00{index}\x01"

@@ -1,181 +1,265 @@
-"""Results: sentences that say what came of a motion, or that it was put to the vote.
+"""Find the clauses that put a question to the vote, count the votes or declare the outcome.
 
-A story is no result: "the plan that had been agreed last year" tells of another meeting.
+Reports of other decisions ("the plan had been agreed last year") and the wording of motions ("that it be deferred")
+are not results.
 """
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from collections.abc import Iterator
+from dataclasses import dataclass, field, replace
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.decisions import sentences
+from agendaparse.grammar.questions import Aim, Reference, aim_of, part_in, reference_in
+from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import holds_any
 from agendaparse.grammar.votes import Outcome, VoteText, outcome_of, parse_vote
 
-# The noun nearest before the outcome says what was decided, where both motion and amendment are named.
-_DECIDED = regex.compile(
-    r"\b(amendment|motion|recommendations?|proposal|proposition)\s+(?:(?:was|were|is|then|accordingly|therefore|duly|declared)\s+){1,3}(?:carried|lost|"
-    r"agreed|approved|defeated|withdrawn|adopted)\b",
-    regex.IGNORECASE,
-)
-_VOTE_WORD = regex.compile(r"vot|favour|abst|against", regex.IGNORECASE)
-_RESULT = regex.compile(
-    r"\b(?:carried|lost|fell|not\s+supported|(?:motion|amendment|proposal|vote)\s+failed|defeated|withdrawn|withdrew|deferred|negatived|passed|put\s+to\s+(?:the\s+|a\s+)?(?:vote|meeting)|"
-    r"(?:motion|amendment)\s+was\s+(?:then\s+)?put\b|taken\s+to\s+(?:the\s+|a\s+)vote|(?:a|the|recorded)\s+vote\s+(?:was|were)|vot(?:es|ing)\s+(?:was|were|being|result)|on\s+a\s+show\s+of\s+hands|all\s+in\s+favou?r|"
-    r"(?:motion|amendment|recommendations?|proposal)\b[^.]{0,60}?\b(?:was|were|is)\s+(?:\w+ly\s+)?(?:agreed|approved|accepted|adopted|rejected)|"
-    r"(?:it|this)\s+was\s+(?:unanimously\s+)?(?:agreed|carried|lost)|^agreed\s+unanimously|^unanimously\s+agreed|^agreed\.?$|^agreed\s+nem|"
-    r"vot(?:ed|ing|es)\s+(?:in\s+favou?r|for|against)|\d+\s+(?:votes?\s+)?(?:for|in\s+favou?r)\b|\bfor\s*[:–-]\s*\d|derbyniwyd\s+y\s+(?:cynnig|gwelliant)|"
-    r"\ball\s+(?:members\s+|councillors\s+)?(?:present\s+)?(?:were\s+)?(?:agreed|in\s+favou?r)|\bvoting\s*:|\bfor\b.{1,24}\bagainst\b|"
-    r"\bvot(?:e|es|ing)\b[^.\d]{0,20}\d{1,3}\s*/\s*\d{1,3}\s*/|gwrthodwyd\s+y\s+(?:cynnig|gwelliant)|pleidleis\w+|ph?awb\s+(?:arall\s+)?yn\s+gyt[uû]n|yn\s+unfrydol|unanimous(?:ly)?|becomes?\s+the\s+substantive)",
-    regex.IGNORECASE,
-)
-AMENDMENT = regex.compile(
-    r"(?<!\b(?:following|after|with)\s(?:one|an?)\s(?:\w+\s)?)\bamendment\b|\bgwelliant\b", regex.IGNORECASE
-)
-SUBSTANTIVE = regex.compile(r"\bsubstantive\b", regex.IGNORECASE)
-_AMENDED = regex.compile(r"\bas\s+(?:\w+\s+)?amended\b|\bamended\s+(?:motion|recommendation)", regex.IGNORECASE)
-MOTION = regex.compile(r"\b(?:motion|recommendations?|proposal|proposition|resolution|cynnig)\b", regex.IGNORECASE)
-_PARAGRAPH = regex.compile(
-    r"\b(?:set\s+out\s+)?(?:in|at|under)\s+paragraph\s+\(?(?P<n>\d{1,3}(?:\.\d+)?)", regex.IGNORECASE
-)
-_RESULT_STEMS = (
-    "carried", "lost", "fell", "failed", "supported", "defeated", "withdr", "deferred", "negatived", "passed", "vot",
-    "favour", "unanim", "substantive", "was put", "then put", "against", "agreed", "approved", "adopted", "accepted",
-    "rejected", "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol",
+MAX_BARE_OUTCOME_WORDS = 4  # of a clause that states an outcome without naming a question: "This was carried."
+
+_FLAGS = regex.IGNORECASE | regex.VERBOSE
+_STEMS = (
+    "carr", "lost", "fell", "fall", "failed", "supported", "defeated", "withdr", "deferred", "negatived", "passed",
+    "vot", "favour", "unanim", "substantive", " put", "against", "agreed", "approved", "adopted", "accepted",
+    "rejected", "abst", "successful", "finding", "referred", "show of hands", "division", "incorporat",
+    "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol",
 )  # fmt: skip
-# The pluperfect tells what was done elsewhere: "the proposal had been approved within the budget".
-_TOLD = regex.compile(r"\b(?:had|has|have|having|would|could|should|may|might|if)\b|\bto\s+be\b", regex.IGNORECASE)
-# The mover's own sentence says what came of it: "Proposed by Cllr Ash, seconded by Cllr Elm and carried."
-_MOVED_AND = regex.compile(
-    r"\b(?:approved|agreed|carried|adopted|accepted|confirmed)\b.{0,120}\bon\s+the\s+(?:motion|proposition)\s+of\b|second\w*\b.*(?:\band|\bbut|[;,(–-])\s*(?:(?:(?:it|this)\s+)?was\s+)?(?:unanimously\s+)?"
-    r"(?:carried|lost|agreed|approved|defeated|withdrawn|not\s+(?:carried|supported))\b",
-    regex.IGNORECASE,
+_QUESTION = r"(?:motion|amendment|recommendations?|proposal|proposition|resolution)"
+_NOT_ASSERTED = regex.compile(
+    r"""
+      “[^“”]*” | "[^"]*"                                                # a quotation
+    | (?<!\b(?:declared|found|deemed)\s(?:\w+\s){0,2}to\s)\bbe\s+(?:now\s+|\w+ly\s+)?\w+(?:\s+and\s+\w+ed\b)?
+                                                                        # "be deferred", not "declared to be lost"
+    | \bas\s+(?:previously\s+)?(?:agreed|approved)\b
+    | \b(?:said|stated|advised|explained|reminded|informed|reported|noted|commented|felt|hoped|asked|indicated|warned
+         |clarified|confirmed|recalled|added|pointed\s+out)\s+(?:\w+\s+){0,2}?(?:that|whether|if|why)\b[^;]*
+    """,
+    _FLAGS,
+)
+_CLAUSE_BREAK = regex.compile(
+    rf"""
+      (?:[,;]|\b(?:and|but|whereupon|so))\s+(?:(?:then|so|therefore|accordingly),?\s+)?
+      (?=the\s+(?:\w+\s+)?{_QUESTION}\b | (?:up)?on\s+(?:\w+\s+){{0,3}}?being\s+put | the\s+\w+\s+(?:then\s+)?put\b)
+    | (?<=substantive\smotion),?\s+(?:which|and)\s+(?=(?:this\s+|it\s+)?was\s)
+    """,
+    _FLAGS,
+)
+_BACKGROUND = regex.compile(  # "Following debate on the amendment, ..."
+    r"(?:following|after)\s+(?![^,]*\bvote\b)[^,]{3,90},\s*|as\s+[^,]*\bhad\b[^,]*,\s*", regex.IGNORECASE
 )
 _PUT = regex.compile(
-    r"put\s+to\s+(?:the\s+|a\s+)?(?:vote|meeting)|(?:motion|amendment)\s+was\s+(?:then\s+)?put\b|\bput\s+the\b.*\bto\s+(?:the\s+|a\s+)?vote|voting\s+was|vote\s+was",
+    rf"""
+      \b(?:put|taken|went|moved|proceeded)\s+(?:straight\s+)?to\s+(?:the\s+|a\s+)?(?:\w+\s+)?vote
+    | \bput\s+to\s+(?:the\s+)?(?:meeting|council|committee|members)\b(?!\s+that)
+    | \b(?:{_QUESTION}|amended),?\s+(?:was|were|being)\s+(?:then\s+)?(?:put\b(?!\s+forward)|voted\s+(?:up)?on)
+    | \bput\s+the\s+(?:\w+\s+)?{_QUESTION} | \bput\s+(?:the|part)\b.*\bto\s+(?:the\s+|a\s+)?vote
+    | \bon\s+being\s+put\b
+    """,
+    _FLAGS,
+)
+_VOTE_TAKEN = regex.compile(
+    rf"""
+      \bvot(?:e|es|ing)\s+(?:was|were|being|having\s+been|results?|took\s+place)\b(?!\s+(?:not|requested|called))
+    | \b(?:vote|voting|voted)\s+(?:up)?on\s+(?:\w+\s+){{0,2}}{_QUESTION}
+    | \b(?:on|following|after|by)\s+an?\s+(?:\w+\s+)?(?:vote|division|show\s+of\s+hands)\b(?!\s+of\s+thanks)
+    | \bthere\s+voted\b | \bvoted\s+as\s+follows | \bcasting\s+vote
+    """,
+    _FLAGS,
+)
+_DECLARED = regex.compile(  # outcomes stated so plainly that no vote needs to be mentioned
+    rf"""
+      \b(?:carried|lost|fell|fallen|defeated|withdrawn|withdrew|to\s+withdraw|deferred|negatived|passed)\b
+    | \bnot\s+(?:supported|agreed)\b
+    | \b{_QUESTION}\s+(?:\w+\s+)?(?:failed|falls|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)
+    | \b{_QUESTION}\b[^.]{{0,60}}?\b(?:was|were|is)\s+(?:\w+\s+){{0,2}}?
+      (?:agreed|approved|accepted|adopted|rejected|(?:un)?successful)
+    | \b(?:council|committee|members|cabinet)\s+(?:\w+ly\s+)?(?:agreed|approved|adopted|rejected)\s+the\s+
+      (?:\w+\s+)?(?:motion|amendment)
+    | \b(?:it|this)\s+was\s+(?:unanimously\s+)?agreed | ^agreed\.?$ | \b(?:derbyniwyd|gwrthodwyd)\s+y\b
+    """,
+    _FLAGS,
+)
+_HYPOTHETICAL = regex.compile(r"\b(?:had|has|have|would|could|should|may(?!\s+\d)|might|if|will)\b", regex.IGNORECASE)
+_AFTER_SECONDER = regex.compile(  # "Proposed by Cllr Ash, seconded by Cllr Elm and carried."
+    r"""
+      \b(?:approved|agreed|carried|adopted|accepted|confirmed)\b.{0,120}\bon\s+the\s+(?:motion|proposition)\s+of\b
+    | second(?:ed|er)\b.*(?:\band|\bbut|[;,(–-])\s*
+      (?:(?:(?:it|this|which)\s+)?was\s+|(?:members|the\s+council|the\s+committee)\s+)?(?:\w+ly\s+)?
+      (?:carried|lost|agreed|approved|defeated|withdrawn|not\s+(?:carried|supported))\b
+    """,
+    _FLAGS,
+)
+_ACCEPTED = regex.compile(
+    r"""
+      \b(?:proposer|mover|seconder|councillors?|cllrs?|mrs?|ms|dr|leader|she|he)\b[^;]{0,120}?
+      (?<!not\s)\b(?:accepted|agreed\s+to(?:\s+(?:accept|incorporate|include))?)\s+(?:the|this|that)\s+(?:\w+\s+)?amendment
+    | \bamendment\b[^;]{0,60}?\bwas\s+(?:\w+ly\s+)?(?:accepted|agreed(?:\s+to)?)\s+
+      (?:by\s+(?:the\s+)?(?:original\s+)?(?:proposer|mover|councillors?|cllrs?|leader)|as\s+(?:a\s+)?friendly)\b
+    | \bamendment\b[^;]{0,60}?\bwas\s+(?:accepted\s+and\s+)?incorporated\b
+    """,
+    _FLAGS,
+)
+_DECLINED = regex.compile(r"\bnot\s+accepted\s+(?:by\s+(?!(?:the\s+)?(?:council|committee)\b)|as\b)", regex.IGNORECASE)
+_BECAME_SUBSTANTIVE = regex.compile(r"\b(?:became|becomes)\s+(?:part\s+of\s+)?the\s+substantive", regex.IGNORECASE)
+_CASTING_VOTE = regex.compile(
+    r"\b(?:casting|deciding)\s+vote\b[^.;]{0,40}?\b(?:(?P<lost>against|to\s+reject)|in\s+(?:favou?r|support)|for)\b",
     regex.IGNORECASE,
 )
-_COUNTS = regex.compile(r"vote|voting|abst\w+|favou?r|against", regex.IGNORECASE)
-# "Proposed: Cllr Ash Seconded: Cllr Elm CARRIED", "(approved: Cllr Ash, Cllr Elm)"
-_BEHIND = regex.compile(
-    r"[\s,;.:()\[\]–—-]*(?:and\s+)?(?:(?:it|this)\s+)?(?:(?:was|were)\s+)?(?:(?:duly|unanimously|all)\s+)?"
-    r"(?P<outcome>not\s+carried|carried|lost|agreed|approved|accepted|adopted|defeated|rejected|withdrawn)\b(?!\s+(?:that|to|by)\b)",
+_APPLICATION_DECIDED = regex.compile(
+    r"\b(?:application|permission|licence|item|matter)\s+was\s+(?:\w+\s+)?"
+    r"(?P<verb>approved|granted|refused|rejected|deferred)\b",
     regex.IGNORECASE,
 )
-_APPROVED = (
-    r"(?:(?:the|these)\s+)?(?:[^.;:]{1,120}?\b(?:was|were)\s+(?:(?:duly|unanimously|then)\s+)?)?"
-    r"(?:approved|agreed|accepted|adopted|confirmed)\b|[^.;:]{1,120}?\b(?:was|were)\s+(?:(?:duly|unanimously|then)\s+)?"
-    r"(?:(?:re-?)?elected|(?:re-?)?appointed|co-?opted)\b"
-)
-_AGREES = (
-    r"(?:the\s+)?(?:council|committee|PC|members|councillors|all|it\s+was)\s+(?:\w+ly\s+)?(?:agreed|approved|resolved)"
-)
-_BEFORE = regex.compile(
-    rf"(?:^|[.;:]\s)(?:(?:{_APPROVED})[^.]{{0,160}}(?:\.\s*[(\[]?|\s[(\[]|[,;]\s*|\s[-–—]\s*)|{_AGREES}\s+)$"
-    r"|^(?:it\s+was\s+)?(?:\w+ly\s+)?(?:approved|agreed|accepted|adopted|carried|resolved)[\s.:–(-]+$",
+_BARE_VERDICT = regex.compile(  # "The change was not agreed and the business continued"
+    r"(?:this|it|the\s+(?:vote|change|request))\s+was\s+(?:\w+\s+){0,4}?(?:carried|lost|defeated|not\s+agreed)\b",
     regex.IGNORECASE,
+)
+_PLAIN_OUTCOME = regex.compile(r"\b(?:carried|lost|fell|defeated)\b", regex.IGNORECASE)
+_VOTE_WORD = regex.compile(r"vot|favour|abst|against", regex.IGNORECASE)
+_WITHDREW_FROM = regex.compile(r"\bwithdr\w+\s+(?:from|during|for|whil)", regex.IGNORECASE)
+_OUTCOME_NEXT = regex.compile(
+    r"""
+    [\s,;.:()\[\]–—-]* (?:and\s+)? (?:(?:it|this)\s+)? (?:(?:was|were)\s+)? (?:(?:duly|unanimously|all)\s+)?
+    (?P<outcome>not\s+carried|carried|lost|agreed|approved|accepted|adopted|defeated|rejected|withdrawn)\b
+    (?!\s+(?:that|to|by)\b)""",
+    _FLAGS,
+)
+_APPROVAL_BEFORE = regex.compile(
+    r"""
+      (?:^|[.;:]\s)
+      (?: (?: (?:(?:the|these)\s+)?(?:[^.;:]{1,120}?\b(?:was|were)\s+(?:(?:duly|unanimously|then)\s+)?)?
+              (?:approved|agreed|accepted|adopted|confirmed)\b          # The minutes were approved
+            | [^.;:]{1,120}?\b(?:was|were)\s+(?:(?:duly|unanimously|then)\s+)?
+              (?:(?:re-?)?elected|(?:re-?)?appointed|co-?opted)\b       # Cllr Ash was elected
+          ) [^.]{0,160} (?:\.\s*[(\[]?|\s[(\[]|[,;]\s*|\s[-–—]\s*)
+        | (?:the\s+)?(?:council|committee|PC|members|councillors|all|it\s+was)\s+(?:\w+ly\s+)?
+          (?:agreed|approved|resolved)\s+                               # Members agreed
+      )$
+    | ^(?:it\s+was\s+)?(?:\w+ly\s+)?(?:approved|agreed|accepted|adopted|carried|resolved)[\s.:–(-]+$
+    """,
+    _FLAGS,
 )
 
 
 @dataclass(frozen=True, slots=True)
 class Result:
-    """A sentence that says what came of a motion, or that it was put to the vote.
+    """A clause about the vote on a question.
 
     Attributes:
-        start, end: Where it stands.
-        outcome: What came of it; None where the count or a list of names follows.
-        vote: The counts printed in it, or None.
-        subject: "amendment", "substantive", "motion", "procedural", or None where it does not say.
-        amended: Whether it says "as amended".
-        paragraph: The paragraph in which it was moved ("17"), or None.
+        start, end: Its offsets in the paragraph.
+        reference: The question that it is about.
+        outcome: The outcome that it declares, or None.
+        vote: The counts in it, or None.
+        put: Whether it says that the question was put to the vote.
+        accepted: Whether it says that the mover of the motion accepted an amendment, so that no vote was needed.
+        decided: What was done with an application, where the clause says that instead of "carried" or "lost".
     """
 
     start: int
     end: int
-    outcome: Outcome | None
-    vote: VoteText | None
-    subject: str | None
-    amended: bool = False
-    paragraph: str | None = None
+    reference: Reference = field(default_factory=Reference)
+    outcome: Outcome | None = None
+    vote: VoteText | None = None
+    put: bool = False
+    accepted: bool = False
+    decided: Aim | None = None
 
 
-@lru_cache(maxsize=512)
+@lru_cache(maxsize=2048)  # the outline, the decisions and the debate all ask for the same text
 def find_results(text: str) -> tuple[Result, ...]:
-    """Find the sentences of a paragraph that say what came of a motion or give the votes on it."""
-    if not holds_any(text.lower(), _RESULT_STEMS):  # most do not, and need no more reading
+    """Return the clauses of a paragraph that put a question, count its votes or declare its outcome."""
+    if not holds_any(text.lower(), _STEMS):
         return ()
-    found: list[Result] = []
-    for start, sentence in sentences(text):
-        end = start + len(sentence)
-        before = found[-1] if found else None
-        if _RESULT.search(sentence) or _MOVED_AND.search(sentence):
-            result = _result(sentence, start, end)
-            if result is not None and before is not None and _continues(before, result):
-                found[-1] = _joined(before, result, text)
-            elif result is not None:
-                found.append(result)
-        elif before is not None and before.end >= start - 1 and before.outcome and _COUNTS.search(sentence):
-            more = parse_vote(text[before.start : end])
-            if more is not None and more.counts:
-                found[-1] = replace(before, vote=more, end=end)
-    return tuple(found)
+    results = (
+        _result(clause, start + offset)
+        for start, sentence in sentences(text)
+        if holds_any(sentence.lower(), _STEMS)
+        for offset, clause in _clauses(_NOT_ASSERTED.sub(lambda match: "~" * len(match.group()), sentence))
+    )
+    return tuple(_with_quoted_part(result, text) for result in results if result is not None)
 
 
-def outcome_behind(text: str, end: int) -> Outcome | None:
-    """What the words right behind the movers say came of it: "seconded Cllr Elm, carried"."""
-    behind = _BEHIND.match(text, end)
-    return outcome_of(behind["outcome"]) if behind is not None else None
+def outcome_after(text: str, end: int) -> Outcome | None:
+    """Return the outcome stated directly after the movers, who end at `end`: "seconded Cllr Elm, carried"."""
+    match = _OUTCOME_NEXT.match(text, end)
+    return outcome_of(match["outcome"]) if match is not None else None
 
 
 def approved_before(text: str, start: int) -> bool:
-    """Whether the sentence before the movers says that something was approved: "Approved (proposed Cllr Ash ..."."""
-    return _BEFORE.search(text, 0, start) is not None
+    """Return whether the text before the movers reports an approval: "Approved (proposed Cllr Ash ..."."""
+    return _APPROVAL_BEFORE.search(text, 0, start) is not None
 
 
-def _result(sentence: str, start: int, end: int) -> Result | None:
-    words = sentence.strip()
-    outcome = outcome_of(words)
-    decided = _DECIDED.findall(words)
-    vote = parse_vote(words)
-    if vote is not None and len(vote.counts) == 1 and not _VOTE_WORD.search(words):
-        vote = VoteText({}, vote.unanimous) if vote.unanimous else None
-    subject: str | None = None
-    if SUBSTANTIVE.search(words):
-        subject = "substantive"
-    elif decided and not AMENDMENT.search(decided[-1]):
-        subject = "motion"
-    elif AMENDMENT.search(words):
-        subject = "amendment"
-    elif MOTION.search(words):
-        subject = "motion"
-    put = _PUT.search(words) or (outcome is not None and _MOVED_AND.search(words))
-    if not put and (vote is None or not (vote.unanimous or len(vote.counts) > 1)):
-        if outcome is None and (vote is None or subject is None):
+def _clauses(sentence: str) -> Iterator[tuple[int, str]]:
+    """Split a sentence that reports on two questions: "The amendment was lost and the motion was carried"."""
+    background = _BACKGROUND.match(sentence)
+    start = background.end() if background else 0
+    for match in _CLAUSE_BREAK.finditer(sentence, start):
+        left = sentence[start : match.start()]
+        if outcome_of(left) is not None or _BECAME_SUBSTANTIVE.search(left):
+            yield start, left
+            start = match.end()
+    yield start, sentence[start:]
+
+
+def _result(clause: str, start: int) -> Result | None:
+    end = start + len(clause)
+    if "amendment" in clause.lower():
+        if _ACCEPTED.search(clause):
+            return Result(start, end, Reference("amendment"), accepted=True)
+        if _DECLINED.search(clause):
             return None
-        if outcome is not None and ((subject is None and len(words.split()) > 4) or _TOLD.search(words)):
-            return None  # "the contract that was agreed last year": a story, not a result
-    if outcome is None and vote is not None and vote.unanimous:
-        outcome = "carried"
-    paragraph = _PARAGRAPH.search(words)
-    amended = _AMENDED.search(words) is not None
-    return Result(start, end, outcome, vote, subject, amended, paragraph["n"] if paragraph else None)
+    vote, put = _vote_in(clause), _PUT.search(clause) is not None
+    voted = put or _VOTE_TAKEN.search(clause) is not None
+    counted = vote is not None and (vote.unanimous or len(vote.counts) > 1)
+    if not (voted or vote or _DECLARED.search(clause) or _AFTER_SECONDER.search(clause) or "ubstantive" in clause):
+        return None
+    result = _with_outcome(Result(start, end, reference_in(clause), vote=vote, put=put), clause)
+    if counted or (result.outcome is not None and _AFTER_SECONDER.search(clause)):
+        return result
+    if _HYPOTHETICAL.search(clause) and not (voted and (put or result.outcome)):
+        return None
+    return result if voted or _stands_without_vote(result, clause) else None
 
 
-def _continues(before: Result, after: Result) -> bool:
-    """Whether a sentence goes on about the motion of the sentence before it."""
-    if before.outcome is not None and after.outcome is not None and before.outcome != after.outcome:
+def _with_quoted_part(result: Result, text: str) -> Result:
+    """Read the name of a part again from the text with its quotations."""
+    if result.reference.part is None:
+        return result
+    return replace(result, reference=replace(result.reference, part=part_in(text[result.start : result.end])))
+
+
+def _vote_in(clause: str) -> VoteText | None:
+    """Read the counts, but not a single one that may be anything: "a grant for 3 years"."""
+    vote = parse_vote(clause)
+    if vote is not None and len(vote.counts) == 1 and not _VOTE_WORD.search(clause):
+        return VoteText({}, unanimous=True) if vote.unanimous else None
+    return vote
+
+
+def _with_outcome(result: Result, clause: str) -> Result:
+    if not _PLAIN_OUTCOME.search(clause):
+        if (casting := _CASTING_VOTE.search(clause)) is not None:
+            reference = reference_in(clause[casting.end() :]) if not result.vote else result.reference
+            return replace(result, outcome="lost" if casting["lost"] else "carried", reference=reference)
+        if result.reference.kind is None and (decided := _APPLICATION_DECIDED.search(clause)) is not None:
+            return replace(result, decided=aim_of(decided["verb"]))
+    outcome = outcome_of(_WITHDREW_FROM.sub("", clause))
+    if outcome is None and _BECAME_SUBSTANTIVE.search(clause) and not result.put:
+        return replace(result, outcome="carried" if result.reference.kind == "amendment" else None)
+    if outcome is None and result.vote is not None and result.vote.unanimous:
+        outcome = "lost" if "against" in clause and not result.vote.counts else "carried"
+    return replace(result, outcome=outcome)
+
+
+def _stands_without_vote(result: Result, clause: str) -> bool:
+    """Return whether a clause that mentions no vote is a result: it names its question, or is very short."""
+    if result.outcome is None:
+        abstained = result.vote is not None and "abstentions" in result.vote.counts
+        return abstained or (result.vote is not None and result.reference.kind is not None)
+    if not (_DECLARED.search(clause) or _BECAME_SUBSTANTIVE.search(clause) or result.vote):
         return False
-    return before.subject is None or after.subject is None or before.subject == after.subject or before.amended
-
-
-def _joined(before: Result, after: Result, text: str) -> Result:
-    return replace(
-        before,
-        end=after.end,
-        outcome=before.outcome or after.outcome,
-        vote=parse_vote(text[before.start : after.end]),
-        subject=before.subject or after.subject,
-        amended=before.amended or after.amended,
-        paragraph=before.paragraph or after.paragraph,
-    )
+    if result.reference.kind is not None or len(clause.split()) <= MAX_BARE_OUTCOME_WORDS:
+        return True
+    return result.vote is not None or _BARE_VERDICT.match(clause) is not None

@@ -1,7 +1,8 @@
-"""Votes: counts in figures and words, the heading of one side of a recorded vote, and what came of a vote."""
+"""Vote counts in digits and words, and the words for the outcome of a vote."""
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Literal
 
@@ -15,31 +16,11 @@ Outcome = Literal["carried", "lost", "withdrawn", "deferred"]
 """What becomes of a motion."""
 
 SIDES: dict[Side, str] = {
-    "ayes": r"(?:in\s+favou?r|for|ayes?|yes|yea|o\s+blaid|supporting|supported)",
+    "ayes": r"(?:in\s+favou?r|in\s+support|for|ayes?|yes|yea|o\s+blaid|supporting|supported)",
     "noes": r"(?:against|noes?|nays?|opposed|opposing|yn\s+erbyn|dissenting|dissent)",
-    "abstentions": r"(?:abst(?:ain(?:ed|ing|s)?|entions?|\.)|wedi\s+ymatal|ymatal\w*|not\s+voting)",
+    "abstentions": r"(?:abst(?:ain(?:ed|ing|s)?|en[ts]ions?(?:\(s\))?|\.)|wedi\s+ymatal|ymatal\w*|not\s+voting)",
 }
 """The words for each side of a vote."""
-
-OUTCOMES: tuple[tuple[Outcome, str], ...] = (
-    (
-        "lost",
-        r"lost|fell|falls|failed|defeated|not\s+(?:carried|agreed|approved|passed|supported)|rejected|negatived|voted\s+down|"
-        r"disagreed|gwrthodwyd|collwyd",
-    ),
-    ("withdrawn", r"withdrawn|withdrew|tynnwyd\s+yn\s+ôl"),
-    (
-        "deferred",
-        r"deferred|adjourned|postponed|left\s+on\s+the\s+table|laid\s+on\s+the\s+table|stood\s+(?:over|referred)|"
-        r"gohiriwyd",
-    ),
-    (
-        "carried",
-        r"carried|agreed|passed|approved|adopted|accepted|won|derbyniwyd|cariwyd|ch?ytunwyd|ch?ymeradwywyd|resolved|(?:became|becomes)\s+the\s+"
-        r"substantive\s+motion",
-    ),
-)
-"""The words for what came of a motion."""
 
 _ONES = [
     "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven", "twelve",
@@ -60,74 +41,77 @@ NUMBER_WORDS: dict[str, int] = {
 }  # fmt: skip
 """Numbers written out, English and Welsh."""
 
-# Tens and ones apart: patterns with each of a hundred numbers in them take a tenth of a second to compile.
-_NUMBER_ALT = "|".join(
+# Tens and ones are separate alternatives: a pattern that lists all hundred numbers is slow to compile.
+_NUMBER_WORD = "|".join(
     [
         rf"(?:{'|'.join(_TENS)})(?:[\s-](?:{'|'.join(_ONES[1:10])}))?",
         *sorted((word for word in NUMBER_WORDS if "-" not in word and word not in _TENS), key=len, reverse=True),
     ]
 )
-_NUMBER = rf"(?:\d{{1,3}}|\b(?:{_NUMBER_ALT}))\b"
-_FILLER = (
-    r"(?:\s*\(?(?:members?|councillors?|cllrs?\.?|votes?|voting|voted|were|was|people|persons|in|of|the|them|who|had|cast|"
-    r"aelodau?|pleidlais|recorded|with)\b\)?)*"
-)
-_BEFORE: dict[Side, regex.Pattern[str]] = {
-    side: regex.compile(rf"(?<n>{_NUMBER}){_FILLER}\s*\(?{words}\b", regex.IGNORECASE) for side, words in SIDES.items()
-}
-_AFTER: dict[Side, regex.Pattern[str]] = {
+NUMBER: str = rf"(?:(?<![\d£/]|\d[.,:])\d{{1,3}}(?![.,/:]\d)|\b(?:{_NUMBER_WORD}))\b"
+"""A number of votes in digits or words, as a pattern."""
+
+_FILLER = r"""
+    (?: \s*\(? (?: members? | councillors? | cllrs?\.? | votes? | voting | voted | were | was | people | persons
+                 | in | of | the | them | who | had | having | being | cast
+                 | aelodau? | pleidlais | recorded | with ) \b\)? )*"""
+_COUNT_FIRST: dict[Side, regex.Pattern[str]] = {  # "7 members voting for"
     side: regex.compile(
-        rf"\b{words}(?:\s+the\s+\w+(?:\s+\w+)?)?\s*(?:(?P<mark>[:=–—(-]+)\s*|\s)(?<n>\d{{1,3}}|(?:{_NUMBER_ALT}))\b",
+        rf"(?!a\s+vote\s+(?:for|in|was))(?P<n>{NUMBER}){_FILLER}\s*[(–-]?\s*{words}(?!\w)",
+        regex.IGNORECASE | regex.VERBOSE,
+    )
+    for side, words in SIDES.items()
+}
+_SIDE_FIRST: dict[Side, regex.Pattern[str]] = {  # "For the motion: 7"
+    side: regex.compile(
+        rf"\b{words}(?:\s+(?:of\s+)?the\s+\w+(?:\s+\w+)??)?\s*(?:(?P<mark>[:=–—(-]+)\s*|\s)(?!a\b)(?P<n>{NUMBER})",
         regex.IGNORECASE,
     )
     for side, words in SIDES.items()
 }
-_HINTS: dict[Side, tuple[str, ...]] = {
+_SIDE_STEMS: dict[Side, tuple[str, ...]] = {
     "ayes": ("for", "favour", "favor", "aye", "yes", "yea", "blaid", "support"),
     "noes": ("against", "noe", "nay", "oppos", "erbyn", "dissent"),
     "abstentions": ("abst", "ymatal", "not voting"),
 }
-_ANY_NUMBER = regex.compile(rf"\d|\b(?:{_NUMBER_ALT})\b")
-_TO = regex.compile(
-    rf"\b(?:by|on\s+a\s+vote\s+of|with)\s+(?P<first>{_NUMBER})(?:\s+votes?)?(?:\s+for)?\s+to\s+(?P<second>{_NUMBER})\b"
-    rf"|(?P<first>{_NUMBER})\s+votes?\s+to\s+(?P<second>{_NUMBER})\b|\b(?:carried|lost|agreed|defeated|passed)\s+(?P<first>\d{{1,3}})\s*[-–]\s*(?P<second>\d{{1,3}})\b|\(\s*(?P<first>\d{{1,3}})\s*[-–]\s*(?P<second>\d{{1,3}})\s*\)"
-    r"|\bvot(?:e|es|ed|ing)\s*:?\s*(?P<first>\d{1,3})\s*[-–]\s*(?P<second>\d{1,3})\b",
-    regex.IGNORECASE,
-)
-# Each side of a division is for something: a count of those against tells of two votes.
-_AGAINST = regex.compile(r"\bagainst\b", regex.IGNORECASE)
-_FOR_THE = r"\b(?:for|in\s+favou?r\s+of|supported)\s+the\s+"
-_VOTES = rf"(?!a\b){_NUMBER}"  # "on a show of hands" counts nobody
-_DIVISION = regex.compile(
-    rf"(?P<first>{_VOTES})[^.;:\d]{{0,40}}?{_FOR_THE}(?P<one>motion|amendment)\b[^.;:]{{0,60}}?"
-    rf"(?P<second>{_VOTES})[^.;:\d]{{0,40}}?{_FOR_THE}(?P<two>motion|amendment)\b"
-    rf"|{_FOR_THE}(?P<one>motion|amendment)\s*\((?P<first>\d{{1,3}})\).{{0,1500}}?"
-    rf"{_FOR_THE}(?P<two>motion|amendment)\s*\((?P<second>\d{{1,3}})\)"
-    rf"|\b(?P<one>motion|amendment)\s*(?:received|[-–:])\s*(?P<first>{_VOTES})\s+votes?\b.{{0,30}}?"
-    rf"\b(?P<two>motion|amendment)\s*(?:received|[-–:])\s*(?P<second>{_VOTES})\s+votes?\b"
-    rf"|{_FOR_THE}(?P<one>motion|amendment)\b[^;]{{0,240}}?[\s(](?P<first>\d{{1,3}})\b.{{0,30}}?"
-    rf"{_FOR_THE}(?P<two>motion|amendment)\b[^;]{{0,240}}?[\s(](?P<second>\d{{1,3}})\b",
-    regex.IGNORECASE,
-)
-_SUPPORTERS = (
-    regex.compile(  # "For the motion by the Convener (2) - Councillors Ash and Elm; for the amendment (1) - ..."
-        rf"{_FOR_THE}(?P<thing>motion|amendment)\b[^:;(–-]{{0,60}}(?:\(\d{{1,3}}\))?\s*[:–-]+\s*(?P<names>[^:\d]+?)"
-        rf"(?=[;.]?\s*(?:{_FOR_THE}|the\s+following|\bdeclin|\babst|\bno\s+vote|\babsent|\(?\d|$))",
-        regex.IGNORECASE,
-    )
+_SCORE = regex.compile(
+    rf"""
+      \b(?:by|vote\s+of|with|voted)\s+(?P<first>{NUMBER})(?:\s+votes?)?(?:\s+for)?\s+to\s+(?P<second>{NUMBER})
+    | (?P<first>{NUMBER})\s+votes?\s+to\s+(?P<second>{NUMBER})                          # 31 votes to 29
+    | \b(?:carried|lost|agreed|defeated|passed|vot(?:e|es|ed|ing)\s*:?)\s*(?:by\s+)?
+      (?P<first>\d{{1,3}})\s*(?:[-–:]|to)\s*(?P<second>\d{{1,3}})\b(?![-/]\d|\s*[ap]\.?m)   # carried 5-2
+    | \(\s*(?P<first>\d{{1,3}})\s*[-–]\s*(?P<second>\d{{1,3}})\s*\)                     # (5-2)
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _UNANIMOUS = regex.compile(
-    r"\bunanimous(?:ly)?\b|\bnem\.?\s*(?:con|diss)\b|\ball\s+(?:members\s+|councillors\s+)?(?:(?:were|voted|voting|present)\s+)*"
-    r"(?:in\s+favou?r|agreed|for)\b|\bwithout\s+(?:dissent|division)\b|\bunfrydol\b|\bph?awb\s+(?:arall\s+)?yn\s+gyt[uû]n\b",
-    regex.IGNORECASE,
+    r"""
+    \b(?: unanimous(?:ly)? | nem\.?\s*(?:con|diss) | without\s+(?:dissent|division)
+        | all\s+(?:members\s+|councillors\s+)?(?:(?:were|voted|voting|present)\s+)*(?:in\s+favou?r|agreed|for)
+        | unfrydol | ph?awb\s+(?:arall\s+)?yn\s+gyt[uû]n )\b""",
+    regex.IGNORECASE | regex.VERBOSE,
 )
-_SIDE_HEADING = regex.compile(
-    r"(?:(?:(?:the\s+following\s+)?(?:there|those|members?|councillors?|cllrs?|votes?)\s+)?(?:(?:who\s+)?(?:voting|voted|votes?|cast|recorded)\s+)?(?:"
-    rf"(?P<ayes>{SIDES['ayes']})|(?P<noes>{SIDES['noes']}|no)|(?P<abstentions>{SIDES['abstentions']}))\b"
-    r"(?:\s+(?:from\s+voting|(?:of\s+)?(?:the\s+)?(?:motion|amendment|recommendations?|proposal|substantive\s+motion|application)))?"
-    r"(?:\s+(?:was|were))?(?:\s*:?\s*[-–—]*\s*(?P<open>\()?\s*(?P<n>\d{1,3}|(?P<word>[a-z]+(?:[\s-][a-z]+)?)(?=\s*(?:[):.]|$)))\s*(?:members?|votes?|councillors?)?"
-    r"\s*(?(open)\)))?)(?P<tail>\s*(?:[:.]?\s*[-–—]*|(?=$)))\s*(?P<rest>.*)",
-    regex.IGNORECASE | regex.DOTALL,
+_OUTCOMES: tuple[Outcome, ...] = ("lost", "carried", "withdrawn", "deferred")
+_OUTCOME_WORDS = (  # in order of precedence: "the motion was approved" is weaker evidence than "... was lost"
+    regex.compile(
+        r"""
+        \b(?: (?P<lost> lost | fell | falls | fallen | failed | defeated | negatived | unsuccessful | voted\s+down
+                | (?:not|n['’]t)\s+(?:\w+ly\s+|therefore\s+)?
+                  (?:carr(?:y|ied)|agreed|approved|pass(?:ed)?|supported|adopted|accepted|successful)
+                | gwrthodwyd | collwyd | syrthiodd )
+            | (?P<carried> carried(?!\s+(?:out|forward|over)) | cariwyd ) )\b""",
+        regex.IGNORECASE | regex.VERBOSE,
+    ),
+    regex.compile(
+        r"""
+        \b(?: (?P<lost> rejected | disagreed )
+            | (?P<withdrawn> withdrawn | withdrew | (?:agreed|leave)\s+to\s+withdraw | tynnwyd\s+yn\s+ôl )
+            | (?P<deferred> deferred | adjourned | postponed | (?:left|laid)\s+on\s+the\s+table
+                | stood\s+(?:over|referred) | gohiriwyd )
+            | (?P<carried> agreed | passed | approved | adopted | accepted | won | (?<=was\s)successful
+                | became\s+the\s+(?:finding|decision) | derbyniwyd | ch?ytunwyd | ch?ymeradwywyd ) )\b""",
+        regex.IGNORECASE | regex.VERBOSE,
+    ),
 )
 
 
@@ -136,126 +120,77 @@ class VoteText:
     """The counts of a vote.
 
     Attributes:
-        counts: The sides printed and their counts.
-        unanimous: Whether the text calls it unanimous.
+        counts: The count of each side that is printed.
+        unanimous: Whether the text calls the vote unanimous.
     """
 
     counts: dict[Side, int] = field(default_factory=dict)
     unanimous: bool = False
 
 
-@dataclass(frozen=True, slots=True)
-class SideText:
-    """The heading of one side of a recorded vote: "For (14)", "Against: 9".
-
-    Attributes:
-        side: Which side.
-        count: The number printed, or None.
-        rest: What follows in the same paragraph, such as the names.
-    """
-
-    side: Side
-    count: int | None
-    rest: str
-
-
 def parse_number(text: str) -> int | None:
-    """Give the value of a number in figures or words ("14", "fourteen", "thirty-one", "none")."""
+    """Return the value of a number in digits or words ("14", "fourteen", "thirty-one", "none")."""
     words = "-".join(text.lower().split()).strip("()-:.")
     value = whole(words)
     return value if value is not None else NUMBER_WORDS.get(words)
 
 
-def parse_division(text: str) -> tuple[int, int] | None:
-    """Read a division in which members vote for the motion or for the amendment, as in Scotland.
-
-    Args:
-        text: A sentence: "2 Members voted for the amendment and 4 for the motion".
+def parse_vote(text: str) -> VoteText | None:
+    """Read the counts in a sentence such as "CARRIED (6 voting in favour, none against with 3 abstentions)".
 
     Returns:
-        The votes for the motion and those for the amendment; None where it tells no division.
+        The counts, or None if there is none and the vote is not called unanimous.
     """
-    match = _DIVISION.search(text)
-    if match is None or match["one"].lower() == match["two"].lower() or _AGAINST.search(match.group()):
+    counts = _counts_by_side(text)
+    if ("ayes" not in counts or "noes" not in counts) and (score := _score(text)) is not None:
+        counts |= score
+    unanimous = _UNANIMOUS.search(text) is not None
+    if not counts and not unanimous:
+        return None
+    return VoteText({side: counts[side] for side in SIDES if side in counts}, unanimous)
+
+
+def outcome_of(text: str) -> Outcome | None:
+    """Return the outcome that a clause states, if any."""
+    for pattern in _OUTCOME_WORDS:
+        if (match := pattern.search(text)) is not None:
+            return next(outcome for outcome in _OUTCOMES if match.groupdict().get(outcome))
+    return None
+
+
+def outcome_by_majority(counts: Mapping[Side, int]) -> Outcome | None:
+    """Return the outcome that a simple majority gives; None for a tie or if a side is missing."""
+    if "ayes" not in counts or "noes" not in counts or counts["ayes"] == counts["noes"]:
+        return None
+    return "carried" if counts["ayes"] > counts["noes"] else "lost"
+
+
+def _score(text: str) -> dict[Side, int] | None:
+    """Read "by 10 votes to 3". The score does not say which side is which, so the outcome decides."""
+    match = _SCORE.search(text)
+    if match is None:
         return None
     first, second = parse_number(match["first"]), parse_number(match["second"])
     if first is None or second is None:
         return None
-    return (first, second) if match["one"].lower() == "motion" else (second, first)
+    if first > second and (outcome_of(text) == "lost" or text[match.end() :].lstrip().startswith("against")):
+        first, second = second, first
+    return {"ayes": first, "noes": second}
 
 
-def find_supporters(text: str) -> dict[str, str]:
-    """The names of those who voted for the "motion" and for the "amendment", as far as a text tells them."""
-    return {match["thing"].lower(): match["names"] for match in _SUPPORTERS.finditer(text)}
-
-
-def parse_vote(text: str) -> VoteText | None:
-    """Read the counts a sentence gives.
-
-    Args:
-        text: A sentence or two about a vote: "CARRIED (6 members voting in favour, none against with 3 abstentions)".
-
-    Returns:
-        The counts, or None where no count is given and nothing says that the vote was unanimous.
-    """
-    counts: dict[Side, int] = {}
-    for side, match in _side_matches(text).items():
-        number = parse_number(match["n"])
-        if number is not None:
-            counts[side] = number
-    if "ayes" not in counts and "noes" not in counts:
-        tally = _TO.search(text)
-        if tally is not None:
-            first, second = parse_number(tally["first"]), parse_number(tally["second"])
-            if first is not None and second is not None:
-                lost = outcome_of(text) == "lost"
-                counts["ayes"], counts["noes"] = (min(first, second), max(first, second)) if lost else (first, second)
-    unanimous = _UNANIMOUS.search(text) is not None
-    if not counts and not unanimous:
-        return None
-    return VoteText(dict(sorted(counts.items(), key=lambda item: tuple(SIDES).index(item[0]))), unanimous)
-
-
-def parse_side(text: str) -> SideText | None:
-    """Read the heading of one side of a recorded vote, with the names that may follow in the same paragraph."""
-    match = _SIDE_HEADING.fullmatch(text.strip())
-    if match is None:
-        return None
-    side: Side = "ayes" if match["ayes"] else "noes" if match["noes"] else "abstentions"
-    count = parse_number(match["n"]) if match["n"] else None
-    rest = match["rest"].strip()
-    if match["n"] and count is None:
-        return None
-    marked = any(c in match["tail"] for c in ":-–—") or match["open"] or match["n"]
-    if rest and not marked:
-        return None
-    return SideText(side, count, rest)
-
-
-def outcome_of(text: str) -> Outcome | None:
-    """Give what came of a motion by the words of a sentence; None where it does not say."""
+def _counts_by_side(text: str) -> dict[Side, int]:
+    """Read a text both as "7 for, 2 against" and as "For 7, against 2", and keep the reading that explains more."""
     lower = text.lower()
-    for outcome, pattern in _OUTCOME_PATTERNS:
-        if pattern.search(lower):
-            return outcome
-    return None
+    sides = [side for side, stems in _SIDE_STEMS.items() if holds_any(lower, stems)]
+    readings = [
+        {side: match for side in sides if (match := patterns[side].search(text))}
+        for patterns in (_COUNT_FIRST, _SIDE_FIRST)
+    ]
+    best = max(readings, key=_plausibility)
+    return {side: count for side, match in best.items() if (count := parse_number(match["n"])) is not None}
 
 
-_OUTCOME_PATTERNS = tuple(
-    (outcome, regex.compile(rf"\b(?:{words})\b", regex.IGNORECASE)) for outcome, words in OUTCOMES
-)
-
-
-def _side_matches(text: str) -> dict[Side, regex.Match[str]]:
-    """The words for each side with their counts, read "For: 7 Against: 2" or "7 for, 2 against", not both."""
-    lower = text.lower()
-    sides = [side for side, hints in _HINTS.items() if holds_any(lower, hints)]
-    if not sides or not _ANY_NUMBER.search(lower):
-        return {}
-    before = {side: match for side in sides if (match := _BEFORE[side].search(text))}
-    after = {side: match for side in sides if (match := _AFTER[side].search(text))}
-    if not after or not before:
-        return after or before
-    if any(m["mark"] and m["mark"][0] in ":=(" for m in after.values()):
-        return after
-    return after if min(m.start() for m in after.values()) < min(m.start() for m in before.values()) else before
+def _plausibility(reading: Mapping[Side, regex.Match[str]]) -> tuple[int, bool, int]:
+    """Rank a reading by its number of sides, then by a colon or bracket before a count, then by its start."""
+    labelled = any((match.groupdict().get("mark") or " ")[0] in ":=(" for match in reading.values())
+    return len(reading), labelled, -min((match.start() for match in reading.values()), default=0)

@@ -75,7 +75,7 @@ def test_a_decision_against_the_votes_is_of_another_motion() -> None:
     assert told(
         "Moved by Councillor Ash, seconded by Councillor Elm, that the licence be refused.\nFor (1): Councillor Ash\n"
         "Against (3): Councillors Elm, Fir and Oak\nRESOLVED: That the licence be granted."
-    ) == [("original", "that the licence be refused.", None)]
+    ) == [("original", "that the licence be refused.", "lost")]
 
 
 def test_an_approval_does_not_carry_the_motion_to_refuse() -> None:
@@ -104,10 +104,9 @@ def test_a_vote_on_what_nobody_is_told_to_have_moved() -> None:
         f"{HEAD}Councillor Ash proposed that the meeting go on and it was agreed unanimously.\n"
         "The recommendation was put.\nFor (1): Councillor Ash\nAgainst (3): Councillors Elm, Fir and Oak\n"
     )
-    (motion,) = minutes.items[0].motions
-    assert motion.outcome == "carried"
-    assert motion.vote is not None
-    assert not motion.vote.noes.people
+    motion, recommendation = minutes.items[0].motions
+    assert (motion.outcome, motion.vote.noes.people) == ("carried", ())
+    assert (recommendation.proposer, recommendation.outcome, recommendation.vote.noes.count) == (None, "lost", 3)
 
 
 def test_minutes_that_are_motions_headed_by_their_movers() -> None:
@@ -155,7 +154,8 @@ def test_names_of_those_for_the_motion_and_for_the_amendment() -> None:
         .items[0]
         .motions
     )
-    assert (motion.outcome, amendment.outcome, amendment.vote) == ("carried", "lost", None)
+    assert (motion.outcome, amendment.outcome) == ("carried", "lost")
+    assert [len(side.people) for side in (amendment.vote.ayes, amendment.vote.noes)] == [1, 2]
     assert motion.vote is not None
     assert [len(side.people) for side in (motion.vote.ayes, motion.vote.noes)] == [2, 1]
 

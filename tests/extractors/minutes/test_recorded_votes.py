@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.extractors.minutes.voting import read_recorded_vote
 from agendaparse.grammar.people import parse_people
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.models import Motion
+from agendaparse.roles.minutes.debate.vote_tables import read_vote_table
 from agendaparse.roles.minutes.passages import passage_of
 from tests.extractors.minutes.build import minutes_of, table
 from tests.layout.build import run
@@ -68,9 +68,9 @@ def test_marks_under_the_sides_without_lines() -> None:
         rows.append([run(name, y=100 + 20 * at), *([run("X", x=x, y=102 + 20 * at)] if x else [])])
     rows.append([run("The motion was carried.", y=220)])
     passages = [passage_of(block) for row in rows for piece in row for block in blocks_of([piece], 1)]
-    found = read_recorded_vote(passages, 0, parse_people("Councillors Ann Ash, Ben Oak, Cy Elm and Di Fir"))
+    found = read_vote_table(passages, 0, parse_people("Councillors Ann Ash, Ben Oak, Cy Elm and Di Fir"))
     assert found is not None
-    vote, end = found
+    vote, end = found.event.tally, found.end
     assert {side: [voter.name for voter, _ in told.voters] for side, told in vote.sides.items()} == {
         "ayes": ["Ann Ash"],
         "noes": ["Ben Oak"],

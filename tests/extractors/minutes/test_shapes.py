@@ -286,7 +286,8 @@ def test_votes_on_motion_and_amendment_are_two():
         "For the amendment (1): Councillor Oak\nAgainst the amendment (2): Councillors Ash and Elm\n"
         "For the motion (2): Councillors Ash and Elm\nAgainst the motion (1): Councillor Oak\n**2. ROADS**\nNothing.",
     )
-    assert [p.name for p in minutes.items[0].motions[0].vote.ayes.people] == ["Oak"]
+    ayes = [(one.kind, [p.name for p in one.vote.ayes.people]) for one in minutes.items[0].motions]
+    assert ayes == [("original", ["Ash", "Elm"]), ("amendment", ["Oak"])]
 
 
 def test_a_list_of_decisions_under_the_body():

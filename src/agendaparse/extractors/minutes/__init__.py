@@ -8,12 +8,11 @@ from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.attendance import extract_attendance, extract_declarations
 from agendaparse.extractors.minutes.decisions import resolution_records
 from agendaparse.extractors.minutes.heading import HeadingBlock, read_heading
-from agendaparse.extractors.minutes.motion_drafts import motion_records
-from agendaparse.extractors.minutes.motion_words import movers_alone
-from agendaparse.extractors.minutes.motions import MotionReader
+from agendaparse.extractors.minutes.motions import extract_motions
 from agendaparse.extractors.minutes.passages import cite
 from agendaparse.extractors.minutes.tables import read_actions, read_tables
 from agendaparse.grammar.minutes_words import EXCLUSION, EXEMPT, READMITTED
+from agendaparse.grammar.movers import movers_alone
 from agendaparse.grammar.people import PersonText
 from agendaparse.models import MinuteItem, MinuteParagraph, Minutes, Where
 from agendaparse.roles.minutes.outline import Heading, Outline
@@ -90,7 +89,6 @@ def _items(outline: Outline, names: list[PersonText], ctx: Context) -> tuple[Min
 def minute_item(heading: Heading, names: list[PersonText], excluded: bool, ctx: Context) -> MinuteItem:
     """Read one item: its paragraphs, motions and decisions."""
     body, paragraphs, decisions = heading.body, heading.paragraphs, heading.decisions
-    motions = MotionReader(body, paragraphs, decisions, names, heading.sources[0] if heading.sources else None).read()
     group = heading.group or ""
     return MinuteItem(
         number=heading.number,
@@ -104,7 +102,7 @@ def minute_item(heading: Heading, names: list[PersonText], excluded: bool, ctx: 
             if one.text or one.label
         ),
         declarations=extract_declarations(heading.declarations, ctx),
-        motions=motion_records(motions, ctx),
+        motions=extract_motions(heading.motions, ctx),
         resolutions=resolution_records(decisions, ctx),
         actions=read_actions(body, ctx),
         tables=read_tables(body, ctx),

@@ -181,6 +181,8 @@ class Continuation:
             return _Verdict.INCLUDE
         if self.is_narrative(text):
             return _Verdict.STOP
+        if self._unsure and self._unsure[-1].text.endswith(":") and text.startswith("“"):  # a labelled field
+            return _Verdict.INCLUDE
         if not self._is_displayed:
             return _Verdict.INCLUDE if text.startswith("That ") and not self._unsure else _Verdict.UNSURE
         if self._is_plain_after_bold(block) or (block.set_apart and _is_caption(block)):

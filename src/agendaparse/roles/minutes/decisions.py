@@ -15,7 +15,7 @@ from agendaparse.grammar.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.motions import find_moves, tells_move
 from agendaparse.grammar.narrative import is_operative, is_unfinished
 from agendaparse.grammar.results import find_results
-from agendaparse.grammar.votes import parse_side
+from agendaparse.grammar.roll_calls import parse_side
 from agendaparse.roles.minutes.continuation import Continuation, starts_list
 from agendaparse.roles.minutes.lines import DECIDED
 from agendaparse.roles.minutes.paragraphs import Paragraph, paragraph_starts

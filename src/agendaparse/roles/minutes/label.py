@@ -6,6 +6,7 @@ from collections.abc import Sequence
 
 from agendaparse.document import Item
 from agendaparse.roles.minutes.attendance import label_attendance
+from agendaparse.roles.minutes.debate import label_debate
 from agendaparse.roles.minutes.decisions import find_decisions
 from agendaparse.roles.minutes.declarations import label_declarations
 from agendaparse.roles.minutes.outline import Outline, find_outline
@@ -28,4 +29,6 @@ def label_minutes(items: Sequence[Item]) -> Outline:
         heading.declarations = label_declarations(heading.title, heading.body, names)
         heading.paragraphs = group_paragraphs(heading.body, heading.number)
         heading.decisions = find_decisions(heading.body, heading.paragraphs)
+        title = heading.sources[0] if heading.sources else None
+        heading.motions = label_debate(title, heading.body, heading.paragraphs, heading.decisions, names)
     return outline

@@ -24,7 +24,7 @@ from agendaparse.grammar.motions import tells_move
 from agendaparse.grammar.nothing import says_nobody
 from agendaparse.grammar.people import opens_with_person
 from agendaparse.grammar.results import find_results
-from agendaparse.grammar.votes import parse_side
+from agendaparse.grammar.roll_calls import parse_side
 from agendaparse.roles.minutes.headings import mark_headings
 from agendaparse.roles.minutes.passages import ACTION, LABEL, NAMES, VALUE, formulas_in, only_decides
 from agendaparse.roles.minutes.titles import SENTENCE_WORD

@@ -12,6 +12,7 @@ from agendaparse.grammar.labels import label_field
 from agendaparse.grammar.minutes_words import ITEM_REFERENCE, NEXT_MEETING, PAGE_REFERENCE, item_reference
 from agendaparse.roles.minutes.attendance import Roster
 from agendaparse.roles.minutes.broken_lines import margins_of, note_rows, split_lines
+from agendaparse.roles.minutes.debate import Question
 from agendaparse.roles.minutes.decisions import Decision
 from agendaparse.roles.minutes.declarations import DeclaredInterest
 from agendaparse.roles.minutes.lines import business_role, tell_roles
@@ -43,6 +44,7 @@ class Heading:
     body: list[Block] = field(default_factory=list)
     paragraphs: list[Paragraph] = field(default_factory=list)
     decisions: list[Decision] = field(default_factory=list)
+    motions: list[Question] = field(default_factory=list)
     declarations: list[DeclaredInterest] = field(default_factory=list)
 
 

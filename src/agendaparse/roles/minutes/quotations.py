@@ -1,45 +1,53 @@
-"""Quotations that run over several passages: what stands in them is moved or cited, and decided by nobody."""
+"""Quotations that run over several blocks. Their text is moved or cited, so nothing in it is a decision."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
 from agendaparse.document import Block
-from agendaparse.grammar.motions import find_moves
-from agendaparse.grammar.person import PersonText
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.motions import find_moves, tells_move
 from agendaparse.grammar.results import find_results
 
-LONGEST = 60  # passages
+MAX_QUOTATION_BLOCKS = 60
+
+_CLOSING_QUOTE = regex.compile(r"[”\"“’']\s*[.;]?$")
+
+
+def opens_quotation(block: Block) -> bool:
+    """Return whether a block starts with a quotation mark."""
+    return block.text.startswith(("“", '"', "‘"))
+
+
+def is_quotation(block: Block) -> bool:
+    """Return whether a block is one complete quotation."""
+    return opens_quotation(block) and _CLOSING_QUOTE.search(block.text, 1) is not None
 
 
 def quotation_end(body: Sequence[Block], at: int) -> int:
-    """Give the passage in which a quotation closes that another leaves open.
+    """Return the index of the block that closes a quotation left open by the block at `at`.
 
-    Args:
-        body: The passages of a minute.
-        at: Where it may open.
-
-    Returns:
-        The index of the passage with the closing mark, or where it was forgotten, of the last before the debate goes
-        on; `at` itself where none is left open.
+    If the closing mark was forgotten, a motion ends where the debate resumes. Otherwise the result is `at` itself.
     """
-    if not _left_open(body[at].text):
+    opening = body[at].text
+    straight = opening.startswith('"') and opening.count('"') % 2 == 1
+    if not straight and opening.count("“") <= opening.count("”"):
         return at
-    told: int | None = None  # where the debate may go on
-    for index in range(at + 1, min(len(body), at + LONGEST)):
+    resumes: int | None = None
+    for index in range(at + 1, min(len(body), at + MAX_QUOTATION_BLOCKS)):
         text = body[index].text
-        if told is None and find_results(text):
-            told = index
+        if resumes is None and find_results(text):
+            resumes = index
         if find_moves(text):
-            return (told or index) - 1
-        if text.count("”") > text.count("“") or (text[:1] == "“" and text.count("”") == 1 == text.count("“")):
+            return (resumes or index) - 1
+        if _closes(text) or (straight and text.count('"') % 2 == 1):
             return index
-    moved = any(find_moves(passage.text) for passage in body[max(0, at - 1) : at + 1])
-    return told - 1 if told is not None and moved else at
+    moved = any(tells_move(block.text) for block in body[max(0, at - 1) : at + 1])
+    return resumes - 1 if resumes is not None and moved else at
 
 
 def inside_quotations(body: Sequence[Block]) -> set[int]:
-    """The passages that stand in a quotation opened above them."""
+    """Return the indexes of the blocks that are inside a quotation opened above them."""
     found: set[int] = set()
     index = 0
     while index < len(body):
@@ -49,15 +57,6 @@ def inside_quotations(body: Sequence[Block]) -> set[int]:
     return found
 
 
-def _left_open(text: str) -> bool:
-    return text.count("“") > text.count("”")
-
-
-def motion_goes_on(passage: Block, taken: Sequence[Block], names: Sequence[PersonText]) -> bool:
-    """Whether the words of a motion run on: the same italics, or the list that it opens."""
-    if find_moves(passage.text, names) or (find_results(passage.text) and not passage.label):
-        return False
-    first = taken[0]
-    if first.italic or first.bold:
-        return (passage.italic, passage.bold) == (first.italic, first.bold)
-    return passage.label is not None or passage.bullet or taken[-1].text.endswith((":", ";", ","))
+def _closes(text: str) -> bool:
+    opened, closed = text.count("“"), text.count("”")
+    return closed > opened or (text.startswith("“") and closed == opened == 1) or (not opened and text.endswith('"'))

@@ -1,0 +1,136 @@
+"""How minutes refer to the question that is voted on: "the amendment in paragraph 7", "Councillor Ash's motion"."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Literal
+
+from agendaparse.grammar import lazy_regex as regex
+
+QuestionKind = Literal["motion", "original", "amendment", "substantive", "procedural"]
+"""What the minutes call a question. A plain "motion" may be of any kind."""
+
+Aim = Literal["grant", "refuse", "defer"]
+"""What a motion or a decision does with an application."""
+
+_QUESTION = regex.compile(
+    r"""
+    \b(?: (?P<amendment> (?<!\b(?:following|after|with|without)\s(?:one|an?|any)\s(?:\w+\s)?)(?<!without\s)
+              (?:amendment|gwelliant|addendum|counter[\s-]?(?:motion|proposal)) )
+        | (?P<substantive> substantive(?!\s+recommendation) )
+        | (?P<procedural> (?:procedur(?:al|e)|closure)\s+motion | motion\s+(?:of|for)\s+closure | the\s+closure )
+        | (?P<original> (?:original|main|initial|substantive)\s+(?:motion|recommendations?|propos(?:al|ition)) )
+        | (?P<motion> motion | recommendations? | proposal | proposition | resolution | cynnig )
+    )\b""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_KINDS: tuple[QuestionKind, ...] = ("amendment", "substantive", "procedural", "original", "motion")
+_PUT_AS_SUBSTANTIVE = regex.compile(
+    r"\b(?:as|being|now)\s+the\s+substantive\b",
+    regex.IGNORECASE,
+)
+_AS_AMENDED = regex.compile(
+    r"\bas\s+(?:\w+\s+)?amended\b|\bamended\s+(?:motion|recommendation|proposal)", regex.IGNORECASE
+)
+_PARAGRAPH = regex.compile(r"\b(?:in|at|under)\s+para(?:graph|\.)?\s+\(?(?P<label>\d{1,3}(?:\.\d+)*)", regex.IGNORECASE)
+_PART = regex.compile(
+    r"""
+    \b(?: (?:parts?|paragraphs?|points?|clauses?|sections?)\s+\(?\w{1,4}\)?(?:(?:,|\s+and|\s+to)\s+\(?\w{1,4}\)?)*
+        | (?:first|second|third|fourth|last|final|remaining)\s+(?:part|paragraph)s? | remainder
+    )\s+of\s+the\s+(?:\w+\s+)?(?:motion|amendment|recommendations?|proposal)\b
+    (?:[^“”.]{0,40}“[^“”]+”)?                                           # the wording of the part, if it is quoted
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_ORDINALS = ("first", "second", "third", "fourth", "fifth", "sixth")
+_NUMBERED = regex.compile(
+    rf"\b(?i:(?P<word>{'|'.join(_ORDINALS)})\s+amendment)\b"
+    r"|\b(?i:amendment\s+(?:no\.?\s*)?)(?P<label>[1-9]|[A-H])\b(?!\s*(?i:votes?|members?|for\b|to\s+\d))"
+)
+_MOVER = regex.compile(
+    r"""
+      (?i:(?:motion|amendment|proposal),?\s+(?:(?:as\s+)?(?:moved|proposed|standing)\s+)?(?:by|of|from|in\s+the\s+name\s+of))
+      \s+(?P<name>(?:\p{Lu}[\p{L}'’.-]*\s?){1,4})                       # the amendment by Councillor Ash
+    | (?P<name>\p{Lu}[\p{L}'’-]+?)['’]s?\s+(?i:motion|amendment|proposal)   # Councillor Ash's motion
+    """,
+    regex.VERBOSE,
+)
+_PURPOSE = regex.compile(r"\b(?:motion|proposal|recommendation)\s+(?:to|for|of)\s+(?P<aim>\w+)", regex.IGNORECASE)
+_AIM = regex.compile(
+    r"""
+    \b(?: (?P<grant> no\s+objection | approv | grant | permit | support )
+        | (?P<refuse> not\s+(?:be\s+|to\s+)?(?:approv|grant|support) | refus | reject | object(?!ive|or) )
+        | (?P<defer> defer ) )""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_CONTRARY = regex.compile(r"\b(?:contrary\s+to|notwithstanding|against)\s+[^,]{0,60}recommendation[^,]{0,30},?")
+
+
+@dataclass(frozen=True, slots=True)
+class Reference:
+    """What a sentence says about the question that it reports on. Every field is None if it does not say.
+
+    Attributes:
+        kind: What it calls the question.
+        paragraph: The number of the paragraph in which the question was moved.
+        mover: The printed name of the mover.
+        ordinal: Which amendment it is, counted from 1.
+        part: The words that name a part of a motion which is voted on separately.
+        aim: What the question would do: "the motion to refuse".
+    """
+
+    kind: QuestionKind | None = None
+    paragraph: str | None = None
+    mover: str | None = None
+    ordinal: int | None = None
+    part: str | None = None
+    aim: Aim | None = None
+
+
+def reference_in(text: str) -> Reference:
+    """Read which question a clause is about. The first one named counts: "the amendment to the motion"."""
+    paragraph, mover, purpose = (pattern.search(text) for pattern in (_PARAGRAPH, _MOVER, _PURPOSE))
+    return Reference(
+        kind=_kind(text),
+        paragraph=paragraph["label"] if paragraph else None,
+        mover=mover["name"].strip(" .") if mover else None,
+        ordinal=_ordinal(text),
+        part=part_in(text),
+        aim=aim_of(purpose["aim"]) if purpose else None,
+    )
+
+
+def part_in(text: str) -> str | None:
+    """Return the words that name a part of a motion: "part 2 of the motion"."""
+    match = _PART.search(text)
+    return match.group() if match is not None else None
+
+
+def question_named(text: str) -> QuestionKind | None:
+    """Return the kind of the first question that a text names."""
+    match = _QUESTION.search(text)
+    return next(kind for kind in _KINDS if match[kind]) if match is not None else None
+
+
+def aim_of(text: str) -> Aim | None:
+    """Return whether a motion or a decision grants, refuses or defers, by the first word that says so."""
+    match = _AIM.search(_CONTRARY.sub("", text))
+    if match is None:
+        return None
+    return "grant" if match["grant"] else "refuse" if match["refuse"] else "defer"
+
+
+def _kind(text: str) -> QuestionKind | None:
+    kind = question_named(text)
+    if _PUT_AS_SUBSTANTIVE.search(text) or (kind != "amendment" and _AS_AMENDED.search(text)):
+        return "substantive"
+    return kind
+
+
+def _ordinal(text: str) -> int | None:
+    match = _NUMBERED.search(text)
+    if match is None:
+        return None
+    if match["word"]:
+        return _ORDINALS.index(match["word"].lower()) + 1
+    return int(match["label"]) if match["label"].isdecimal() else ord(match["label"]) - ord("A") + 1

@@ -1,0 +1,45 @@
+"""The debate of one minute: its motions, and what became of each.
+
+    blocks -> `reader` -> events -> `ballots` -> events with whole votes -> `machine` -> motions
+
+`events` and `tally` define the values that are passed along. `wording`, `roll_calls` and `vote_tables` help the reader
+with the parts that take several blocks.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.document import Block
+from agendaparse.grammar.people import PersonText
+from agendaparse.roles.minutes.debate.ballots import join_ballots
+from agendaparse.roles.minutes.debate.events import Question
+from agendaparse.roles.minutes.debate.machine import Debate
+from agendaparse.roles.minutes.debate.reader import EventReader
+from agendaparse.roles.minutes.debate.tally import Tally, TallySide
+from agendaparse.roles.minutes.decisions import Decision
+from agendaparse.roles.minutes.paragraphs import Paragraph
+
+__all__ = ["Question", "Tally", "TallySide", "label_debate"]
+
+
+def label_debate(
+    heading: Block | None,
+    body: Sequence[Block],
+    paragraphs: Sequence[Paragraph],
+    decisions: Sequence[Decision],
+    attending: Sequence[PersonText],
+) -> list[Question]:
+    """Return the motions of one minute, in the order in which they were moved.
+
+    Args:
+        heading: The heading of the minute, which may name the movers.
+        body: The blocks under the heading.
+        paragraphs: The same blocks grouped into paragraphs, to which a vote may refer by number.
+        decisions: The decisions found in the blocks.
+        attending: The people known to attend, who may be named without a title or by their office.
+    """
+    debate = Debate()
+    for event in join_ballots(EventReader(body, paragraphs, decisions, attending).read(heading)):
+        debate.apply(event)
+    return debate.motions

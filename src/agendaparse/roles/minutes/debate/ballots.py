@@ -1,0 +1,82 @@
+"""Join the statements about one vote: "The amendment was put", "For (6) ...", "Amendment lost" are one ballot."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from agendaparse.grammar.questions import Reference
+from agendaparse.roles.minutes.debate.events import Ballot, Event
+
+
+def join_ballots(events: Iterable[Event]) -> list[Event]:
+    """Return the events with each run of ballots that describe the same vote joined into one."""
+    joined: list[Event] = []
+    for event in events:
+        last = joined[-1] if joined else None
+        if isinstance(last, Ballot) and isinstance(event, Ballot) and _is_same_vote(last, event):
+            _absorb(last, event)
+        else:
+            joined.append(event)
+    return joined
+
+
+def _is_same_vote(first: Ballot, second: Ballot) -> bool:
+    """Return whether the second ballot can continue the first.
+
+    A tally and an outcome that contradict each other stay apart, so that the machine can try another question.
+    """
+    if first.tally.contradicts(second.outcome) or second.tally.contradicts(first.outcome):
+        return False
+    if first.outcome and second.outcome and first.outcome != second.outcome:
+        return False
+    if second.with_movers or (second.put and first.outcome) or not first.tally.is_completed_by(second.tally):
+        return False
+    return not _is_another_count(first, second) and _is_same_question(first, second)
+
+
+def _is_another_count(first: Ballot, second: Ballot) -> bool:
+    """Return whether the second ballot starts a new vote after one that was counted, even with the same numbers."""
+    if not first.tally.is_counted:
+        return False
+    if second.put:
+        return second.tally.is_counted or second.outcome is None
+    return second.tally.is_counted and first.outcome is not None and second.outcome is not None
+
+
+def _is_same_question(first: Ballot, second: Ballot) -> bool:
+    a, b = first.reference, second.reference
+    details = ((a.paragraph, b.paragraph), (a.mover, b.mover), (a.ordinal, b.ordinal), (a.part, b.part))
+    if any(x is not None and y is not None and x != y for x, y in details):
+        return False
+    if a.part is not None and b.part is None and second.put:
+        return False
+    if b.kind is None or a.kind == b.kind:
+        return True
+    if a.kind is None:
+        return first.outcome is None or b.kind == "motion"
+    if a.kind == "motion":  # "The motion was put" is said of any question
+        return not first.tally or b.kind != "amendment"
+    if b.kind == "motion" and a.kind in ("amendment", "procedural"):
+        return first.outcome is None and not second.put
+    return b.kind == "motion"
+
+
+def _absorb(first: Ballot, second: Ballot) -> None:
+    first.reference = _most_specific(first.reference, second.reference)
+    first.put = first.put or second.put
+    first.tally.update(second.tally)
+    first.outcome = first.outcome or second.outcome
+    first.decided = first.decided or second.decided
+    first.sources += second.sources
+
+
+def _most_specific(a: Reference, b: Reference) -> Reference:
+    return replace(
+        a,
+        kind=b.kind or a.kind if a.kind in (None, "motion") else a.kind,
+        paragraph=a.paragraph or b.paragraph,
+        mover=a.mover or b.mover,
+        ordinal=a.ordinal or b.ordinal,
+        part=a.part or b.part,
+    )

@@ -1,0 +1,110 @@
+"""The events of a debate, and the question that they are about."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+
+from agendaparse.document import Block
+from agendaparse.grammar.motions import MotionKind
+from agendaparse.grammar.people import PersonText
+from agendaparse.grammar.questions import Aim, Reference
+from agendaparse.grammar.votes import Outcome
+from agendaparse.roles.minutes.debate.tally import Tally, TallySide
+
+
+@dataclass(slots=True, eq=False)
+class Question:
+    """A motion or an amendment before the meeting. The first fields are those of the `Motion` model.
+
+    Attributes:
+        formal: Whether it is certainly a motion, and not a suggestion in the discussion.
+        amended: Whether an amendment to it was carried or accepted.
+        inferred: Whether its outcome follows from its tally, and is not declared.
+        conflicts: The blocks that declare another outcome for it after it was decided.
+    """
+
+    kind: MotionKind
+    proposer: PersonText | None = None
+    seconder: PersonText | None = None
+    text: str | None = None
+    struck: list[str] = field(default_factory=list)
+    outcome: Outcome | None = None
+    tally: Tally = field(default_factory=Tally)
+    label: str | None = None
+    sources: list[Block] = field(default_factory=list)
+    formal: bool = True
+    amended: bool = False
+    inferred: bool = False
+    conflicts: list[Block] = field(default_factory=list)
+
+
+@dataclass(slots=True)
+class Moved:
+    """A question was moved.
+
+    Attributes:
+        recalled: Whether the words may only refer to a question that was moved earlier.
+        after_decision: Whether the movers are printed after the decision and its vote.
+    """
+
+    question: Question
+    recalled: bool = False
+    after_decision: bool = False
+
+
+@dataclass(slots=True)
+class Seconded:
+    """A question was seconded in a sentence of its own, which the wording may follow."""
+
+    seconder: PersonText | None
+    sources: list[Block]
+    text: str | None = None
+
+
+@dataclass(slots=True)
+class Accepted:
+    """The mover of the motion accepted an amendment, so that it needs no vote."""
+
+    sources: list[Block]
+
+
+@dataclass(slots=True)
+class Ballot:
+    """A question was put, its votes were counted, its outcome was declared, or any of these. A withdrawal is one too.
+
+    Attributes:
+        reference: What the minutes call the question.
+        put: Whether they say that it was put to the vote.
+        decided: What was done with an application, if they say that instead of the outcome.
+        with_movers: Whether it is in the sentence that names the movers, and so about their question.
+        label: The number of the paragraph that it starts in.
+    """
+
+    reference: Reference = field(default_factory=Reference)
+    put: bool = False
+    tally: Tally = field(default_factory=Tally)
+    outcome: Outcome | None = None
+    decided: Aim | None = None
+    with_movers: bool = False
+    label: str | None = None
+    sources: list[Block] = field(default_factory=list)
+
+
+@dataclass(slots=True)
+class Division:
+    """Members voted for the motion or for an amendment in a single vote, as in Scotland."""
+
+    supporters: list[tuple[Reference, TallySide]]
+    abstentions: TallySide | None
+    sources: list[Block]
+
+
+@dataclass(slots=True)
+class Resolved:
+    """The minutes record a decision. If `with_movers`, it completes the sentence that names the movers."""
+
+    text: str
+    with_movers: bool = False
+
+
+Event = Moved | Seconded | Accepted | Ballot | Division | Resolved

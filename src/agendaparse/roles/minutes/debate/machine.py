@@ -1,0 +1,308 @@
+"""The state machine that follows a debate.
+
+The state is a stack of pending questions: the main motion at the bottom, amendments and procedural motions above it.
+A vote is on the question that the minutes name, or else on the topmost one that fits their words. Minutes omit events,
+so no event requires an earlier one.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import reduce
+from operator import add
+
+from agendaparse.grammar.motions import is_closure, is_deferral, is_procedural, rejects_motion
+from agendaparse.grammar.people import PersonText, same_person
+from agendaparse.grammar.questions import Aim, Reference, aim_of
+from agendaparse.grammar.votes import Outcome
+from agendaparse.roles.minutes.debate.events import (
+    Accepted,
+    Ballot,
+    Division,
+    Event,
+    Moved,
+    Question,
+    Resolved,
+    Seconded,
+)
+from agendaparse.roles.minutes.debate.tally import Tally
+
+_MAIN = ("original", "substantive")
+
+
+class Debate:
+    """Applies the events of one minute in order."""
+
+    def __init__(self) -> None:
+        """Start with no question before the meeting."""
+        self._questions: list[Question] = []
+        self._pending: list[Question] = []
+        self._last_moved: Question | None = None
+        self._last_put: Question | None = None
+        self._tied: list[Question] = []  # the questions of a division that awaits a casting vote
+
+    @property
+    def motions(self) -> list[Question]:
+        """The questions so far, without suggestions that nobody seconded or voted on."""
+        return [question for question in self._questions if question.formal]
+
+    def apply(self, event: Event) -> None:
+        """Advance the debate by one event."""
+        match event:
+            case Moved():
+                self._on_moved(event)
+            case Seconded():
+                self._on_seconded(event)
+            case Accepted():
+                self._on_accepted(event)
+            case Ballot():
+                self._on_ballot(event)
+            case Division():
+                self._on_division(event)
+            case Resolved():
+                self._on_resolved(event)
+
+    # Transitions
+
+    def _on_moved(self, event: Moved) -> None:
+        question = event.question
+        if (earlier := self._moved_before(event)) is not None:
+            earlier.proposer = earlier.proposer or question.proposer
+            earlier.seconder, earlier.text = earlier.seconder or question.seconder, earlier.text or question.text
+            earlier.formal = earlier.formal or question.formal
+            earlier.sources += question.sources
+            return
+        if question.kind == "substantive":
+            self._pending.clear()
+        self._push(question)
+        self._last_moved, self._last_put = None if event.recalled else question, None
+
+    def _on_seconded(self, event: Seconded) -> None:
+        question = next((one for one in reversed(self._pending) if one.proposer and one.seconder is None), None)
+        if question is not None and not _is_same(question.proposer, event.seconder):
+            question.seconder, question.formal, question.text = event.seconder, True, question.text or event.text
+            question.sources += event.sources
+
+    def _on_accepted(self, event: Accepted) -> None:
+        amendment = next((one for one in reversed(self._pending) if one.kind == "amendment"), None)
+        if amendment is not None:
+            amendment.sources += event.sources
+            self._amend_main_motion(amendment)
+            self._pending.remove(amendment)
+
+    def _on_ballot(self, ballot: Ballot) -> None:
+        question = self._question_put(ballot)
+        if question is None:
+            return
+        self._last_put = question
+        self._end_debate_on(question)
+        question.sources += ballot.sources
+        question.tally.update(ballot.tally)
+        question.formal = question.formal or ballot.reference.kind is not None or bool(ballot.tally) or ballot.put
+        outcome = ballot.outcome or _outcome_of_decision(question, ballot.decided)
+        if outcome is not None and question.outcome not in (None, outcome) and not question.inferred:
+            question.conflicts += ballot.sources
+        elif outcome is not None:
+            self._decide(question, outcome)
+        elif question.outcome is None and question.tally.majority is not None:
+            self._decide(question, question.tally.majority, inferred=True)
+
+    def _on_division(self, event: Division) -> None:
+        """Record a division on each of its questions: the ayes are its own supporters, the noes all the others."""
+        rivals: list[Question] = []
+        for reference, _ in event.supporters:
+            rivals.append(self._question_in_division(reference, rivals))
+        sides = [side for _, side in event.supporters]
+        most = max(side.size for side in sides)
+        leaders = [question for question, side in zip(rivals, sides, strict=True) if side.size == most]
+        for question, side in zip(rivals, sides, strict=True):
+            question.tally = Tally({"ayes": side, "noes": reduce(add, (one for one in sides if one is not side))})
+            if event.abstentions is not None:
+                question.tally.sides["abstentions"] = event.abstentions
+            question.sources += event.sources
+            question.formal = True
+            question.outcome = "lost" if question not in leaders else "carried" if len(leaders) == 1 else None
+        self._pending = [one for one in self._pending if one not in rivals or one.outcome is None]
+        self._tied, self._last_put = leaders if len(leaders) > 1 else [], leaders[0]
+
+    def _on_resolved(self, event: Resolved) -> None:
+        """A resolution shows that the pending motion was carried, unless it decides the opposite."""
+        moved = self._questions[-1] if self._questions else None
+        if event.with_movers and moved and moved.kind != "amendment" and event.text.startswith(moved.text or ""):
+            moved.text = event.text
+            moved.kind = "procedural" if moved.kind == "original" and is_procedural(event.text) else moved.kind
+        question = next((one for one in reversed(self._pending) if not _is_closure(one)), None)
+        if question is None or question.kind == "amendment" or question.amended:
+            return
+        if question.kind != "procedural" and self._last_put is moved is not question and is_procedural(event.text):
+            return  # the resolution of the procedural motion just carried
+        self._end_debate_on(question)
+        if rejects_motion(event.text):
+            self._decide(question, "lost")
+        elif not _differ(aim_of(question.text or ""), aim_of(event.text)):
+            self._decide(question, "carried")
+
+    # Changes of state
+
+    def _push(self, question: Question) -> Question:
+        self._questions.append(question)
+        self._pending.append(question)
+        return question
+
+    def _decide(self, question: Question, outcome: Outcome, *, inferred: bool = False) -> None:
+        """Give a question its outcome, apply that to the questions below it, and take it off the stack."""
+        question.outcome, question.inferred = outcome, inferred
+        if question in self._tied:  # the casting vote decides both sides of the division
+            for rival in self._tied:
+                rival.outcome = rival.outcome or ("lost" if outcome == "carried" else "carried")
+            self._tied, self._pending = [], []
+        if question not in self._pending:
+            return
+        below = self._pending[: self._pending.index(question)]
+        if outcome == "carried" and question.kind == "amendment":
+            self._amend_main_motion(question)
+        self._pending.remove(question)
+        if outcome == "carried" and question.kind in _MAIN and question.formal:  # rival motions are now moot
+            self._pending = [one for one in self._pending if one not in below]
+        elif outcome == "carried" and below and question.kind == "procedural" and is_deferral(question.text or ""):
+            self._decide(below[-1], "deferred")
+
+    def _amend_main_motion(self, amendment: Question) -> None:
+        below = self._pending[: self._pending.index(amendment)]
+        if (main := next((one for one in reversed(below) if one.kind == "original"), None)) is not None:
+            main.amended = True
+
+    def _end_debate_on(self, question: Question) -> None:
+        """A vote on a question shows that a closure motion still pending above it was carried."""
+        for closure in [one for one in self._pending if one is not question and _is_closure(one)]:
+            self._decide(closure, "carried")
+
+    def _substantive(self, ballot: Ballot) -> Question:
+        """Return the substantive motion, which replaces the original one on the stack."""
+        main = next((one for one in reversed(self._pending) if one.kind in _MAIN), None)
+        if main is not None and main.kind == "substantive":
+            return main
+        self._pending = [one for one in self._pending if one.kind == "procedural"]
+        return self._push(Question("substantive", label=ballot.label))
+
+    # Which question is meant
+
+    def _question_put(self, ballot: Ballot) -> Question | None:
+        """Return the question that a ballot is about, and create it if the minutes did not report its moving."""
+        reference, last = ballot.reference, self._last_put
+        if reference.part is not None and (ballot.tally or ballot.outcome):
+            return self._push(Question("substantive", text=reference.part, label=ballot.label))
+        question = next((one for one in self._candidates(ballot) if _can_take(one, ballot)), None)
+        under_debate = self._pending or (self._questions and (last is None or last.kind != "original"))
+        if reference.kind == "substantive" and question is None and under_debate:
+            return self._substantive(ballot) if ballot.put or ballot.tally or ballot.outcome else None
+        if question is not None:
+            amended = question.amended and ballot.outcome not in ("withdrawn", "deferred")
+            return self._substantive(ballot) if amended else question
+        if last is not None and _fits(last, reference) and _restates(last, ballot):
+            return last
+        if ballot.tally.is_counted:
+            kind = reference.kind if reference.kind in ("amendment", "substantive", "procedural") else "original"
+            return self._push(Question(kind, label=ballot.label))
+        return None
+
+    def _candidates(self, ballot: Ballot) -> Iterator[Question]:
+        """Yield the questions that a ballot can be about, the most likely first."""
+        reference, last = ballot.reference, self._last_put
+        if ballot.with_movers and self._questions:
+            yield self._questions[-1]
+        yield from self._named(reference)
+        if last is not None and last.inferred and not ballot.put and reference.kind in (None, last.kind):
+            yield last  # the outcome that follows a tally
+        stack = sorted(self._pending, key=lambda one: one.formal)[::-1]
+        fitting = [one for one in stack if _fits(one, reference)]
+        yield from sorted(fitting, key=lambda one: reference.aim not in (None, aim_of(one.text or "")))
+        rivals = [one for one in stack if one.kind == "original"]
+        if reference.kind == "amendment" and not fitting and len(rivals) > 1:
+            rivals[0].kind = "amendment"  # a second motion that only the vote calls an amendment
+            yield rivals[0]
+
+    def _named(self, reference: Reference) -> list[Question]:
+        """Return the questions that a reference identifies by paragraph, mover or number, the latest first."""
+        questions = [one for one in reversed(self._questions) if _fits(one, reference) or reference.kind == "motion"]
+        if reference.paragraph is not None:
+            return [one for one in questions if one.label == reference.paragraph and one.proposer is not None]
+        if reference.mover is not None:
+            mover = reference.mover.split()[-1]
+            named = [one for one in questions if one.proposer and one.proposer.name.split()[-1] == mover]
+            return sorted(named, key=lambda one: one not in self._pending)
+        if reference.ordinal is not None:
+            numbered = questions[::-1][reference.ordinal - 1 : reference.ordinal]
+            return [one for one in numbered if one in self._pending or one is self._last_put]
+        return []
+
+    def _question_in_division(self, reference: Reference, taken: list[Question]) -> Question:
+        """Return one question of a division. The winner of one division goes on to the next."""
+        standing = [*self._pending, *([self._last_put] if self._last_put else [])]
+        if reference.kind == "amendment":
+            fitting = [one for one in standing if one.kind == "amendment"] or self._pending[:0:-1]
+        else:
+            mains = [one for one in standing if one.kind in _MAIN]
+            fitting = mains[:1] if not any(one.kind == "amendment" for one in standing) else mains[::-1]
+            fitting += standing[::-1]
+        question = next((one for one in [*self._named(reference), *fitting] if one not in taken), None)
+        question = question or self._push(Question("original"))
+        question.kind = "amendment" if reference.kind == "amendment" else question.kind
+        return question
+
+    def _moved_before(self, event: Moved) -> Question | None:
+        """Return the earlier question whose movers are only named again."""
+        new = event.question
+        if event.after_decision and self._questions and self._questions[-1].proposer is None:
+            return self._questions[-1]
+        for old in reversed(self._questions if event.recalled else self._pending[-1:]):
+            if not _is_same(old.proposer, new.proposer):
+                continue
+            same_wording = not old.text or not new.text or old.text == new.text
+            if old.seconder is None and old.kind == new.kind and old in self._pending and same_wording:
+                return old
+            same_pair = new.seconder is None or _is_same(old.seconder, new.seconder)
+            in_summary = old is self._last_moved and old.outcome == "carried"  # "On the proposal of ..., it was agreed"
+            if event.recalled and same_pair and ((old in self._pending and same_wording) or in_summary):
+                return old
+        return None
+
+
+def _fits(question: Question, reference: Reference) -> bool:
+    """Return whether the minutes can call a question what the reference calls it."""
+    if reference.kind == "motion":
+        return question.kind != "amendment"
+    return reference.kind in (None, question.kind)
+
+
+def _can_take(question: Question, ballot: Ballot) -> bool:
+    """Return whether a ballot is consistent with what is already known about a question."""
+    if ballot.decided is not None and not ballot.tally and _outcome_of_decision(question, ballot.decided) is None:
+        return False
+    return question.tally.is_completed_by(ballot.tally)
+
+
+def _restates(question: Question, ballot: Ballot) -> bool:
+    """Return whether a ballot for which no question is pending can be more about the question put last."""
+    if not question.tally.is_completed_by(ballot.tally):
+        return False
+    if ballot.outcome is None or question.outcome in (None, ballot.outcome) or question.inferred:
+        return not (ballot.put and ballot.tally.contradicts(question.outcome))
+    return not ballot.tally and ballot.reference.kind is not None
+
+
+def _outcome_of_decision(question: Question, decided: Aim | None) -> Outcome | None:
+    """Return "carried" if what was decided about an application is what the question proposed, or may be."""
+    return "carried" if decided is not None and not _differ(aim_of(question.text or ""), decided) else None
+
+
+def _differ(a: Aim | None, b: Aim | None) -> bool:
+    return a is not None and b is not None and a != b
+
+
+def _is_closure(question: Question) -> bool:
+    return question.kind == "procedural" and is_closure(question.text or "")
+
+
+def _is_same(a: PersonText | None, b: PersonText | None) -> bool:
+    return a is not None and b is not None and (a.name == b.name or same_person(a, b) is not None)

@@ -1,0 +1,264 @@
+"""Turn the blocks of a minute into the events of its debate. Nothing here decides which question a vote is on."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import zip_longest
+
+from agendaparse.document import Block
+from agendaparse.document.texts import sources_of
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.motions import Move, find_moves, is_procedural, strip_quotes
+from agendaparse.grammar.movers import movers_alone
+from agendaparse.grammar.narrative import is_operative
+from agendaparse.grammar.people import PersonText
+from agendaparse.grammar.questions import Reference
+from agendaparse.grammar.results import Result, approved_before, find_results, outcome_after
+from agendaparse.grammar.roll_calls import parse_division
+from agendaparse.grammar.votes import Outcome, outcome_of
+from agendaparse.roles.minutes.debate.events import (
+    Accepted,
+    Ballot,
+    Division,
+    Event,
+    Moved,
+    Question,
+    Resolved,
+    Seconded,
+)
+from agendaparse.roles.minutes.debate.roll_calls import read_roll_call
+from agendaparse.roles.minutes.debate.tally import Tally, TallySide
+from agendaparse.roles.minutes.debate.vote_tables import read_vote_table
+from agendaparse.roles.minutes.debate.wording import caption_above, wording_below
+from agendaparse.roles.minutes.decisions import Decision
+from agendaparse.roles.minutes.paragraphs import Paragraph, paragraph_starts
+from agendaparse.roles.minutes.passages import texts
+from agendaparse.roles.minutes.quotations import opens_quotation, quotation_end
+
+MAX_BLOCKS_BEFORE_QUOTATION = 8  # under a heading that names the movers
+
+_STARTS_WITH_MOVER = regex.compile(r"[(\[]?\s*(?:proposed|moved|proposer|mover|prop)\b", regex.IGNORECASE)
+_RUNS_INTO_DECISION = regex.compile(  # "Moved by Alderman Ash, seconded by Councillor Elm and"
+    r"\bsecond\w+\b.{0,160}?\band(?:\s+it\s+was)?(?:\s+(?:\w+ly|then))?\s*[,:–—-]*$", regex.IGNORECASE
+)
+_ENDS_IN_OUTCOME = regex.compile(  # "... be adopted as published. Carried."
+    r"(?:(?<=[.;:!?”\"\d])\s+|^|\s+(?-i:(?=CARRIED|Carried|LOST|Lost|DEFEATED|Defeated)))(?:motion\s+)?"
+    r"(?P<outcome>carried(?:\s+unanimously)?|lost|defeated|withdrawn|deferred|tabled)\s*[.!]?$",
+    regex.IGNORECASE,
+)
+
+
+class EventReader:
+    """Reads the events of one minute; see `label_debate` for the arguments."""
+
+    def __init__(
+        self,
+        body: Sequence[Block],
+        paragraphs: Sequence[Paragraph],
+        decisions: Sequence[Decision],
+        attending: Sequence[PersonText],
+    ) -> None:
+        """Index the paragraphs and decisions by block."""
+        self._body = body
+        self._attending = attending
+        self._starts = paragraph_starts(paragraphs)
+        self._labels = {id(block): paragraph.label for paragraph in paragraphs for block in paragraph.passages}
+        self._decision_at = {decision.start: decision for decision in decisions}
+        self._decision_before = {decision.end: decision for decision in decisions}
+        self._in_decision = {id(block) for decision in decisions for block in decision.members}
+        self._events: list[Event] = []
+        self._last_event = -1  # the index of the last block with a move or a vote
+        self._last_move: int | None = None
+        self._moved_in_heading = False
+
+    def read(self, heading: Block | None) -> list[Event]:
+        """Return the events in printed order."""
+        index = self._read_heading(heading) if heading is not None else 0
+        while index < len(self._body):
+            index = self._read_recorded_vote(index) or self._read_block(index)
+        return self._events
+
+    def _read_heading(self, heading: Block) -> int:
+        """Read a motion whose movers are in the heading, and return the index after its wording."""
+        if (movers := movers_alone(heading.text, self._attending)) is not None:
+            return self._read_minute_as_motion(Question("original", *movers, sources=list(heading.sources)))
+        moves = find_moves(heading.text, self._attending)
+        if len(moves) != 1 or moves[0].proposer is None or moves[0].seconder is None:
+            return 0
+        question = self._question(moves[0], heading)
+        self._events.append(Moved(question))
+        self._moved_in_heading = True
+        if question.text is not None:
+            return 0
+        nearby = self._body[:MAX_BLOCKS_BEFORE_QUOTATION]
+        start = next((at for at, block in enumerate(nearby) if opens_quotation(block)), 0)
+        wording = wording_below(self._body, start - 1, self._starts, announced=moves[0].follows)
+        _add_wording(question, wording)
+        return start + len(wording)
+
+    def _read_minute_as_motion(self, question: Question) -> int:
+        """Read a minute headed only by its movers ("S. Ash, J. Elm:"): its text is the motion, up to the outcome."""
+        endings = ((at + 1, _ENDS_IN_OUTCOME.search(block.text)) for at, block in enumerate(self._body))
+        end, ending = next(((at, match) for at, match in endings if match), (len(self._body), None))
+        _add_wording(question, [block for block in self._body[:end] if block.table is None])
+        self._events.append(Moved(question))
+        if ending is not None:
+            question.text = (question.text or "").removesuffix(ending.group()).strip() or None
+            self._events.append(Ballot(outcome=outcome_of(ending["outcome"]), with_movers=True))
+        return end
+
+    def _read_recorded_vote(self, index: int) -> int | None:
+        """Read a recorded vote that starts at a block, and return the index after it."""
+        block = self._body[index]
+        if block.table is not None and id(block) in self._in_decision:
+            return None
+        roll = read_vote_table(self._body, index, self._attending) or read_roll_call(self._body, index, self._attending)
+        if roll is None:
+            return None
+        self._read_text(roll.before, index)
+        self._events.append(roll.event)
+        self._read_text(roll.after, roll.end - 1)
+        self._last_event = roll.end - 1
+        for at in range(index, roll.end):
+            self._read_decision(at, with_movers=False)
+        return roll.end
+
+    def _read_block(self, index: int) -> int:
+        """Read one block with the wording of a motion below it, and return the index of the next block to read."""
+        block = self._body[index]
+        if block.table is not None:
+            return index + 1
+        count = len(self._events)
+        end = self._read_text(block.text, index)
+        moved = any(isinstance(event, Moved) for event in self._events[count:])
+        if len(self._events) > count:
+            self._last_event = end - 1
+        self._last_move = end - 1 if moved else self._last_move
+        self._read_decision(index, with_movers=moved)
+        return end
+
+    def _read_decision(self, index: int, *, with_movers: bool) -> None:
+        if (decision := self._decision_at.get(index)) is not None:
+            runs_in = with_movers or (index > 0 and _RUNS_INTO_DECISION.search(self._body[index - 1].text) is not None)
+            self._events.append(Resolved(decision.text, runs_in and not decision.formula.whole))
+
+    def _read_text(self, text: str, index: int) -> int:
+        """Read the moves and results in a text from a block, and return the index after any wording below it."""
+        block, end = self._body[index], index + 1
+        moves = find_moves(text, self._attending)
+        is_clause = block.bullet or (id(block) in self._in_decision and is_operative(text))
+        results = (
+            [] if is_clause and not moves else [one for one in find_results(text) if not _is_wording(one, moves, text)]
+        )
+        self._add_results([one for one in results if not moves or one.end <= moves[0].start], text, block)
+        for move, following in zip_longest(moves, moves[1:]):
+            own = [one for one in results if move.start < one.end <= (following.start if following else len(text))]
+            end = max(end, self._add_move(move, index, is_last=following is None, voted=bool(own)))
+            self._add_results(own, text, block, move)
+            if not any(one.outcome for one in own) and (outcome := self._implied_outcome(move, text, index)):
+                self._events.append(Ballot(outcome=outcome, with_movers=True))
+        return end
+
+    def _add_move(self, move: Move, index: int, *, is_last: bool, voted: bool) -> int:
+        """Add the event for a move, and return the index after its wording."""
+        block = self._body[index]
+        question = self._question(move, block)
+        wording: Sequence[Block] = ()
+        if is_last and move.text is not None:  # the mover's own block may open a long quotation
+            wording = self._body[index + 1 : quotation_end(self._body, index) + 1]
+        elif is_last and not voted:
+            wording = wording_below(self._body, index, self._starts, announced=move.follows)
+        _add_wording(question, wording)
+        if move.proposer is None:
+            self._events.append(Seconded(move.seconder, question.sources, question.text))
+        else:
+            after_decision = self._decision_above(index) is not None
+            self._add_wording_above(question, index)
+            if question.kind == "original" and wording and len(wording) < 3 and is_procedural(question.text or ""):
+                question.kind = "procedural"
+            self._events.append(Moved(question, move.recalled or self._moved_in_heading, after_decision))
+        return index + 1 + len(wording)
+
+    def _question(self, move: Move, block: Block) -> Question:
+        return Question(
+            move.kind,
+            move.proposer,
+            move.seconder,
+            move.text,
+            struck=list(block.struck) if move.text is not None else [],
+            label=self._labels.get(id(block)),
+            sources=list(block.sources),
+            formal=move.formal,
+        )
+
+    def _add_wording_above(self, question: Question, index: int) -> None:
+        """Take the wording from above the movers: the decision that they moved, or what a caption introduces."""
+        if question.text is None and (decision := self._decision_above(index)) is not None:
+            question.text = decision.text
+            question.sources[:0] = sources_of([decision.first, *decision.members])
+        elif (caption := caption_above(self._body, index, self._last_event + 1)) is not None:
+            kind, blocks = caption
+            question.kind = kind if kind == "amendment" else question.kind
+            _add_wording(question, blocks if question.text is None else ())
+
+    def _decision_above(self, index: int) -> Decision | None:
+        """Return the decision whose movers a block names: "Resolved to pay." above "Proposed Cllr Ash ..."."""
+        decision = self._decision_before.get(index)
+        if decision is None or index in self._decision_at or decision.start - 1 == self._last_move:
+            return None
+        own_movers = find_moves(decision.first.text, self._attending)
+        return decision if _STARTS_WITH_MOVER.match(self._body[index].text) and not own_movers else None
+
+    def _implied_outcome(self, move: Move, text: str, index: int) -> Outcome | None:
+        """Return an outcome that is a bare word after the movers, or an approval reported before them."""
+        if (outcome := outcome_after(text, move.end)) is not None:
+            return outcome
+        if approved_before(text, move.start) or text[move.start :].lower().startswith("approved"):
+            return "carried"
+        if self._decision_above(index) is not None:
+            return "carried"
+        if move.start or text[move.end :].strip(" .)") or index == 0:
+            return None
+        above = self._body[index - 1]  # the movers have a line of their own
+        about_another = self._last_move is not None and self._last_event == index - 1
+        approved = above.table is None and approved_before(f"{above.text} ", len(above.text) + 1)
+        return "carried" if approved and not about_another else None
+
+    def _add_results(self, results: Sequence[Result], text: str, block: Block, move: Move | None = None) -> None:
+        sources = list(block.sources)
+        if move is None and (division := parse_division(text)) and (results or "vot" in text.lower()):
+            self._events.append(Division([(one.reference, TallySide(one.count)) for one in division], None, sources))
+            results = [one for one in results if "casting" in text[one.start : one.end] and not one.vote]
+        for result in results:
+            if result.accepted:
+                self._events.append(Accepted(sources))
+                continue
+            with_movers = move is not None and result.start < move.end
+            self._events.append(
+                Ballot(
+                    Reference() if with_movers else result.reference,
+                    put=result.put,
+                    tally=Tally.from_text(result.vote, sources),
+                    outcome=result.outcome,
+                    decided=result.decided,
+                    with_movers=with_movers,
+                    label=self._labels.get(id(block)),
+                    sources=list(sources),
+                )
+            )
+
+
+def _add_wording(question: Question, blocks: Sequence[Block]) -> None:
+    if blocks:
+        question.text = strip_quotes(f"{question.text or ''} {texts(blocks)}") or None
+        question.struck += [text for block in blocks for text in block.struck]
+        question.sources += sources_of(blocks)
+
+
+def _is_wording(result: Result, moves: Sequence[Move], text: str) -> bool:
+    """Return whether a result is only part of what is moved: "moved that the plan is adopted"."""
+    if result.vote is not None:
+        return False
+    clause = text[result.start : result.end]
+    rests = (clause.replace(move.text, " ") for move in moves if move.text and move.text in clause)
+    return any(outcome_of(rest) is None for rest in rests)

@@ -1,0 +1,172 @@
+"""Recorded votes and divisions: the sides, with their names in the same line, in the lines below or in columns."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+
+from agendaparse.document import Block, Box, Table
+from agendaparse.document.texts import sources_of
+from agendaparse.grammar.people import PersonText
+from agendaparse.grammar.questions import Reference
+from agendaparse.grammar.roll_calls import SideText, find_roll, parse_division_column
+from agendaparse.grammar.voters import find_voters, is_known, split_count
+from agendaparse.roles.minutes.debate.events import Ballot, Division
+from agendaparse.roles.minutes.debate.tally import Source, Tally, TallySide
+
+SAME_ROW = 4.0  # points between the tops of two headings that are side by side
+COLUMN_TOLERANCE = 40.0  # points by which a name may start to the left of its heading
+
+
+@dataclass(slots=True)
+class RollSide:
+    """The heading of one side and the voters found for it so far."""
+
+    heading: SideText
+    votes: TallySide = field(default_factory=TallySide)
+    box: Box | None = None
+
+
+@dataclass(slots=True)
+class Roll:
+    """The sides of a recorded vote, before it is known whether they make a ballot or a division."""
+
+    sides: list[RollSide] = field(default_factory=list)
+
+    def side(self, heading: SideText) -> RollSide:
+        """Return the side with this heading, and add it if it is new."""
+        found = self.find(heading)
+        if found is None:
+            self.sides.append(found := RollSide(heading))
+        return found
+
+    def find(self, heading: SideText) -> RollSide | None:
+        """Return the side that has the same heading, if any."""
+        same = (one for one in self.sides if one.heading.side == heading.side)
+        if heading.side == "ayes" and not any(one.heading.side == "noes" for one in self.sides):
+            same = (one for one in same if not _are_rivals(one.heading.reference, heading.reference))
+        return next(same, None)
+
+    def to_event(self, blocks: Sequence[Block]) -> Ballot | Division | None:
+        """Return the roll as an event; None if it has too little to be a vote."""
+        sources = list(sources_of(blocks))
+        known = [one for one in self.sides if one.votes.voters or one.votes.count is not None]
+        sides = {one.heading.side: one.votes for one in known if one.heading.side is not None}
+        supporters = [(one.heading.reference, one.votes) for one in known if one.heading.side == "ayes"]
+        if len(supporters) > 1:
+            return Division(supporters, sides.get("abstentions"), sources)
+        if len(sides) < 2 and not any(side.voters for side in sides.values()):
+            return None
+        kind = next((one.heading.reference.kind for one in known if one.heading.reference.kind), None)
+        return Ballot(Reference(kind), tally=Tally(sides, sources=list(sources)), sources=sources)
+
+
+@dataclass(frozen=True, slots=True)
+class RollCall:
+    """A recorded vote in the body of a minute.
+
+    Attributes:
+        event: The vote.
+        end: The index after its last block.
+        before: The text of its first block before the first side.
+        after: The text of its last block after the last side.
+    """
+
+    event: Ballot | Division
+    end: int
+    before: str = ""
+    after: str = ""
+
+
+def read_roll_call(body: Sequence[Block], start: int, attending: Sequence[PersonText]) -> RollCall | None:
+    """Read a recorded vote whose first side is headed in the block at `start`."""
+    roll, before, after, end = Roll(), "", "", start
+    current: RollSide | None = None
+    for index in range(start, len(body)):
+        block = body[index]
+        if current is not None and not block.text:  # a page number
+            continue
+        lead, headings, tail = _headings_in(block)
+        if headings and (current is None or (not lead and _are_new(roll, headings))):
+            before, after = before or lead, tail
+            for heading in headings:
+                current = _add_side(roll, heading, block, attending)
+        elif current is None or headings or not _add_names(_side_above(roll, current, block), block, attending):
+            break
+        end = index + 1
+        if after:
+            break
+    named = any(side.votes.voters for side in roll.sides)
+    event = roll.to_event(body[start:end]) if named or end > start + 1 else None
+    return RollCall(event, end, before, after) if event is not None else None
+
+
+def add_voters(side: TallySide, text: str, sources: Sequence[Source], attending: Sequence[PersonText]) -> bool:
+    """Add the names in a text to a side, and return whether there were any."""
+    voters = find_voters(text, None if side.voters else side.count, attending) if text else []
+    if voters:
+        side.add(sources, split_count(text)[1], voters)
+    return bool(voters)
+
+
+def _headings_in(block: Block) -> tuple[str, Sequence[SideText], str]:
+    """Return the text before the headings of sides in a block, the headings, and the text after their names."""
+    if block.table is not None:
+        return "", (), ""
+    text = block.whole if block.label is not None and block.label.isdecimal() else block.text  # "1 Member abstained"
+    if (found := find_roll(text)) is not None:
+        return text[: found.start].strip(), found.sides, text[found.end :].strip()
+    column = parse_division_column(text)
+    return "", (column,) if column is not None and column.count is not None else (), ""
+
+
+def _are_rivals(a: Reference, b: Reference) -> bool:
+    return a != b and a.kind is not None and b.kind is not None and "amendment" in (a.kind, b.kind)
+
+
+def _are_new(roll: Roll, headings: Sequence[SideText]) -> bool:
+    """Return whether headings continue a roll. A side may be headed twice: first with its count, then its names."""
+    earlier = ((roll.find(heading), heading) for heading in headings if heading.side is not None)
+    return all(
+        side is None or (not side.votes.voters and heading.count in (None, side.votes.count))
+        for side, heading in earlier
+    )
+
+
+def _add_side(roll: Roll, heading: SideText, block: Block, attending: Sequence[PersonText]) -> RollSide:
+    side = roll.side(heading)
+    side.box = block.top
+    side.votes.add(block.sources, heading.count)
+    add_voters(side.votes, heading.names, block.sources, attending)
+    return side
+
+
+def _side_above(roll: Roll, current: RollSide, block: Block) -> RollSide:
+    """Return the side that a block of names belongs to: the last one headed, or of several in a row the one above."""
+    box = current.box
+    if box is None or not block.lines:
+        return current
+    row = [(one.box.x0, one) for one in roll.sides if one.box is not None and abs(one.box.top - box.top) <= SAME_ROW]
+    if len({left for left, _ in row}) < 2:
+        return current
+    return min(row, key=lambda entry: (entry[0] > block.left + COLUMN_TOLERANCE, abs(entry[0] - block.left)))[1]
+
+
+def _add_names(side: RollSide, block: Block, attending: Sequence[PersonText]) -> bool:
+    """Add a block or a table of names to a side that still lacks some, and return whether that was possible."""
+    votes = side.votes
+    text = _names_in(block.table) if block.table is not None else block.text
+    if not votes.voters and text.strip(" .").lower() in ("none", "nil", "0"):
+        votes.add(block.sources, 0)
+        return True
+    if votes.count is not None:
+        lacks_names = len(votes.voters) < votes.count
+    else:
+        lacks_names = not votes.voters or is_known(text.split(",")[0], attending)
+    if block.number is not None and block.number.kind == "letter" and block.number.value.isupper():
+        text = block.whole  # an initial
+    return lacks_names and add_voters(votes, text, block.sources, attending)
+
+
+def _names_in(table: Table) -> str:
+    return "; ".join(block.whole for cell in table.cells for block in cell.blocks if block.text)

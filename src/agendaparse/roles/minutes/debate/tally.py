@@ -1,0 +1,88 @@
+"""The votes on one question: the count and the names of each side, with the blocks or cells that they come from."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+
+from agendaparse.document import Block, Cell, Table
+from agendaparse.grammar.people import PersonText
+from agendaparse.grammar.votes import Outcome, Side, VoteText, outcome_by_majority
+
+Source = Block | Cell | Table
+
+
+@dataclass(slots=True)
+class TallySide:
+    """One side of a vote: the printed count, and each voter with the place of the name."""
+
+    count: int | None = None
+    voters: list[tuple[PersonText, Sequence[Source]]] = field(default_factory=list)
+    sources: list[Source] = field(default_factory=list)
+
+    @property
+    def size(self) -> int:
+        """The printed count, or else the number of names."""
+        return self.count if self.count is not None else len(self.voters)
+
+    def add(self, sources: Sequence[Source], count: int | None = None, voters: Iterable[PersonText] = ()) -> None:
+        """Add names, and a count unless one is known already."""
+        self.count = count if self.count is None else self.count
+        self.voters += [(voter, sources) for voter in voters]
+        self.sources += sources
+
+    def __add__(self, other: TallySide) -> TallySide:
+        """Return the two groups of voters as one."""
+        count = None if self.count is None and other.count is None else self.size + other.size
+        return TallySide(count, self.voters + other.voters, self.sources + other.sources)
+
+
+@dataclass(slots=True)
+class Tally:
+    """The sides of a vote that are printed; empty if the minutes give no votes."""
+
+    sides: dict[Side, TallySide] = field(default_factory=dict)
+    unanimous: bool = False
+    sources: list[Source] = field(default_factory=list)
+
+    @classmethod
+    def from_text(cls, vote: VoteText | None, sources: Sequence[Source]) -> Tally:
+        """Return the tally for the counts in a sentence."""
+        if vote is None:
+            return cls()
+        return cls({side: TallySide(count) for side, count in vote.counts.items()}, vote.unanimous, list(sources))
+
+    def __bool__(self) -> bool:
+        """Return whether anything is known about the votes."""
+        return bool(self.sides) or self.unanimous
+
+    @property
+    def is_counted(self) -> bool:
+        """Whether it gives the votes in favour and at least one other side."""
+        return "ayes" in self.sides and len(self.sides) > 1
+
+    @property
+    def majority(self) -> Outcome | None:
+        """The outcome by simple majority; None for a tie or an incomplete tally."""
+        return outcome_by_majority({name: side.size for name, side in self.sides.items()})
+
+    def contradicts(self, outcome: Outcome | None) -> bool:
+        """Return whether a declared outcome is the opposite of the majority."""
+        return outcome in ("carried", "lost") and self.majority not in (None, outcome)
+
+    def is_completed_by(self, other: Tally) -> bool:
+        """Return whether another tally can be more of the same vote: other sides, or the names for these counts."""
+        if any(a.unanimous and "noes" in b.sides and b.sides["noes"].size for a, b in ((self, other), (other, self))):
+            return False
+        shared = [(side, other.sides[name]) for name, side in self.sides.items() if name in other.sides]
+        named_twice = any(a.voters and b.voters for a, b in shared)
+        return not named_twice and all(a.count == b.count or None in (a.count, b.count) for a, b in shared)
+
+    def update(self, other: Tally) -> None:
+        """Add what another tally says about the same vote."""
+        for name, addition in other.sides.items():
+            side = self.sides.setdefault(name, TallySide())
+            side.add(addition.sources, addition.count)
+            side.voters = side.voters or addition.voters
+        self.unanimous = self.unanimous or other.unanimous
+        self.sources += other.sources

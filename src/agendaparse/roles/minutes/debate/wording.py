@@ -1,0 +1,78 @@
+"""The wording of a motion, where it is printed in blocks of its own below or above the movers."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence, Set
+
+from agendaparse.document import Block
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.motions import MotionKind, find_moves, tells_move
+from agendaparse.grammar.narrative import is_finished, is_operative, is_proceedings
+from agendaparse.grammar.results import find_results
+from agendaparse.grammar.roll_calls import parse_side
+from agendaparse.roles.minutes.continuation import Continuation, starts_list
+from agendaparse.roles.minutes.passages import opening_of
+from agendaparse.roles.minutes.quotations import is_quotation, opens_quotation, quotation_end
+
+MAX_BLOCKS_ABOVE = 40  # between a "Motion" or "Amendment" caption and the movers below its wording
+
+_CAPTION = regex.compile(
+    r"(?:the\s+)?(?:motion|proposal|(?P<amendment>(?:\w+\s+){0,2}amendment))(?:\s+(?:no\.?\s*)?(?:\d\d?|[A-H]))?\s*:?",
+    regex.IGNORECASE,
+)
+
+
+def wording_below(body: Sequence[Block], index: int, starts: Set[int], *, announced: bool) -> list[Block]:
+    """Return the blocks below the movers that hold the wording of their motion.
+
+    Args:
+        body: The blocks of the minute.
+        index: The index of the block with the movers.
+        starts: The ids of the blocks that start a numbered paragraph.
+        announced: Whether the movers' sentence says that the wording follows.
+    """
+    if index + 1 >= len(body):
+        return []
+    opener, first = body[index] if index >= 0 else Block(), body[index + 1]
+    if not opens_quotation(first) and (_interrupts(first) or not _starts_wording(opener, first, announced=announced)):
+        return []
+    if (end := quotation_end(body, index + 1)) > index + 1:
+        return list(body[index + 1 : end + 1])
+    if is_quotation(first):
+        return [first]
+    return Continuation(opener, "", starts, _interrupts, is_proceedings).read(body[index + 1 :])
+
+
+def caption_above(body: Sequence[Block], index: int, stop: int) -> tuple[MotionKind, Sequence[Block]] | None:
+    """Find a caption such as "Amendment" between `stop` and the movers at `index`.
+
+    Returns:
+        The kind of motion that it announces and the blocks between it and the movers; None if there is none.
+    """
+    for at in range(index - 1, max(stop, index - MAX_BLOCKS_ABOVE) - 1, -1):
+        if (caption := _CAPTION.fullmatch(body[at].text)) is not None:
+            return "amendment" if caption["amendment"] else "original", body[at + 1 : index]
+    return None
+
+
+def _starts_wording(opener: Block, first: Block, *, announced: bool) -> bool:
+    if announced or (opener.text.endswith(":") and not find_results(opener.text)):
+        return not is_proceedings(first.text)
+    if first.bullet:
+        return not opener.bullet
+    if first.label is not None and not (starts_list(first) and not is_finished(opener.text)):
+        return first.text.startswith("That ")
+    return is_operative(first.text)
+
+
+def _interrupts(block: Block) -> bool:
+    """Return whether a block is a decision, or reports a motion or a vote."""
+    if block.table is not None:
+        return sum(parse_side(cell.text) is not None for cell in block.table.cells) > 1
+    if (cue := opening_of(block)) is not None and not cue.present_tense:
+        return True
+    if tells_move(block.text) and find_moves(block.text):
+        return True
+    if block.bullet or is_operative(block.text):
+        return False
+    return bool(find_results(block.text) or parse_side(block.whole) or _CAPTION.fullmatch(block.text))

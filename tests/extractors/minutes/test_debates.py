@@ -1,0 +1,151 @@
+# ruff: noqa: E501  (one printed form a row)
+"""Whole debates: which question each vote lands on, recorded votes in many layouts, and contradictions."""
+
+from __future__ import annotations
+
+import pytest
+
+from agendaparse.checks.votes import check_votes
+from agendaparse.extractors.context import Context
+from agendaparse.models import Motion
+from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table
+
+HEAD = "**PRESENT: Councillors Ann Ash (Chair), Ben Elm, Cy Fir, Di Oak and Eve Yew**\n**1. PIER**\n"
+MOTION = "Councillor Ash moved, seconded by Councillor Elm, that the pier be let.\n"
+AMENDMENT = "Councillor Fir moved as an amendment, seconded by Councillor Oak, that the pier be sold.\n"
+SECOND_AMENDMENT = "Councillor Yew moved a further amendment, seconded by Councillor Oak, that it be painted.\n"
+CLOSURE = "Councillor Yew moved, seconded by Councillor Elm, that the question be now put.\n"
+
+
+def motions_of(*texts) -> tuple[Motion, ...]:
+    return minutes_of(HEAD, *texts, "**2. ROADS**\nNothing.").items[0].motions
+
+
+def summary(motion: Motion) -> str:
+    """For example "amendment Fir lost 2-3"."""
+    sides = (motion.vote.ayes, motion.vote.noes, motion.vote.abstentions) if motion.vote else ()
+    counts = "-".join(str(side.count) for side in sides if side.count is not None)
+    mover = motion.proposer.name.split()[-1] if motion.proposer else None
+    return " ".join(part for part in (motion.kind, mover, motion.outcome, counts) if part)
+
+
+DEBATES = [
+    # Amendments and the substantive motion
+    (MOTION + AMENDMENT + "The amendment was lost and the motion was carried.", "original Ash carried; amendment Fir lost"),
+    (MOTION + AMENDMENT + "The amendment was carried and became the substantive motion, which was put to the vote and carried.", "original Ash; amendment Fir carried; substantive carried"),
+    (MOTION + AMENDMENT + "The amendment was carried and upon being put to the vote it was\nRESOLVED that it be sold.", "original Ash; amendment Fir carried; substantive carried"),
+    (MOTION + AMENDMENT + "The amendment to the substantive motion fell.\nThe substantive motion was carried by 3 votes to 2.", "original Ash; amendment Fir lost; substantive carried 3-2"),
+    (MOTION + AMENDMENT + "On a vote, three Members voted for the amendment and two against and it was declared carried.\nThe amendment was then put to the Council as the substantive motion and agreed.", "original Ash; amendment Fir carried 3-2; substantive carried"),
+    (MOTION + AMENDMENT + "Councillor Ash accepted the amendment.\nThe motion was put to the vote and declared to be carried.", "original Ash; amendment Fir; substantive carried"),
+    (MOTION + AMENDMENT + "The amendment was not accepted by the mover.\nOn being put to the vote it was carried.", "original Ash; amendment Fir carried"),
+    (MOTION + AMENDMENT + "Councillor Fir withdrew his amendment.\nRESOLVED that the pier be let.", "original Ash carried; amendment Fir withdrawn"),
+    (MOTION + AMENDMENT + "The amendment was lost.\nAs every amendment had been decided or withdrawn, the Chair put the motion to the vote.\nFor (4)\nAgainst (1)", "original Ash carried 4-1; amendment Fir lost"),
+    (MOTION + AMENDMENT + "The amendment having been lost, the original motion was put to the vote and carried.", "original Ash carried; amendment Fir lost"),
+    (MOTION + "Moved by Councillor Fir, seconded by Councillor Oak;\n“That the pier be sold.”\nOn a vote the amendment was lost.", "original Ash; amendment Fir lost"),
+    # References
+    (MOTION + AMENDMENT + SECOND_AMENDMENT + "The amendment in the name of Councillor Fir was lost.\nCouncillor Yew’s amendment was carried.", "original Ash; amendment Fir lost; amendment Yew carried"),
+    (MOTION + AMENDMENT + SECOND_AMENDMENT + "Amendment A was put to the vote and declared to be lost.\nAmendment B was put to the vote and declared to be carried.", "original Ash; amendment Fir lost; amendment Yew carried"),
+    (MOTION + "The motion, as proposed by Councillor Ash and seconded by Councillor Elm, was put to the vote and carried.", "original Ash carried"),
+    (f"1) {MOTION}2) {CLOSURE}3) The Chair put the motion in paragraph 1 to the vote.\nFor (2)\nAgainst (3)\nMotion lost.", "original Ash lost 2-3; procedural Yew carried"),
+    (MOTION + "Part 1 of the motion was put to the vote and carried.\nPart 2 of the motion was put to the vote and lost.", "original Ash; substantive carried; substantive lost"),
+    # Procedural motions
+    (MOTION + AMENDMENT + CLOSURE + "The closure motion was lost.\nThe amendment was lost.\nThe motion was carried.", "original Ash carried; amendment Fir lost; procedural Yew lost"),
+    (MOTION + "Councillor Yew moved, seconded by Councillor Oak, that the debate be adjourned.\nThis was carried.\nRESOLVED that the debate be adjourned.", "original Ash deferred; procedural Yew carried"),
+    (MOTION + "Councillor Yew moved, seconded by Councillor Oak, that standing orders be suspended.\nThe procedure motion was lost.\nThe motion was carried.", "original Ash carried; procedural Yew lost"),
+    # Divisions
+    (MOTION + AMENDMENT + "On a vote being taken, 3 Members voted for the Amendment and 2 Members voted for the Motion. The Amendment was accordingly declared carried.", "original Ash lost 2-3; amendment Fir carried 3-2"),
+    (MOTION + AMENDMENT + "On a division there voted:-\nFor the Motion (3)\nCouncillors Ash, Elm and Yew\nFor the Amendment (2)\nCouncillors Fir and Oak\nAbstentions (0)", "original Ash carried 3-2-0; amendment Fir lost 2-3-0"),
+    (MOTION + AMENDMENT + "On a division, there voted:- For the motion by the Convener (2) - the Convener; and Councillor Elm; For the amendment by Councillor Fir (1) - Councillor Fir; Declined to vote (2) Councillors Oak and Yew.", "original Ash carried 2-1-2; amendment Fir lost 1-2-2"),
+    (MOTION + AMENDMENT + "Voting\nMotion - 2 votes\nAmendment - 3 votes", "original Ash lost 2-3; amendment Fir carried 3-2"),
+    (MOTION + AMENDMENT + SECOND_AMENDMENT + "For the motion - 7 votes\nFor Amendment 1 - 4 votes\nFor Amendment 2 - 1 vote", "original Ash carried 7-5; amendment Fir lost 4-8; amendment Yew lost 1-11"),
+    (MOTION + AMENDMENT + "On a vote, 2 voted for the motion and 2 for the amendment.\nThe Convener gave her casting vote for the amendment.", "original Ash lost 2-2; amendment Fir carried 2-2"),
+    ("Motion\nTo let the pier.\nMoved by Councillor Ash, seconded by Councillor Elm.\nAmendment\nTo sell the pier.\nMoved Councillor Fir, seconded Councillor Oak.\nThe Motion received 3 votes and the Amendment 2 votes.", "original Ash carried 3-2; amendment Fir lost 2-3"),
+    # Casting votes
+    (MOTION + "There were 2 votes for and 2 against. The Chair used her casting vote in favour of the motion.", "original Ash carried 2-2"),
+    (MOTION + "On being put to the vote there was an equality of votes and the Chair used her casting vote to vote against.", "original Ash lost"),
+    # Planning committees
+    ("It was MOVED by Councillor Fir and SECONDED by Councillor Oak that the application be DEFERRED.\nOn being put to the vote 2 VOTES were cast IN FAVOUR OF DEFERRAL and 3 VOTES were cast AGAINST with 0 ABSTENTIONS.", "original Fir lost 2-3-0"),
+    ("Councillor Ash moved approval, seconded by Councillor Elm.\nCouncillor Fir proposed that it be refused, seconded by Councillor Oak.\nThe motion to refuse was lost.\nOn being put to the vote the application was approved.", "original Ash carried; original Fir lost"),
+    ("Councillor Ash proposed the recommendation.\nCouncillor Elm seconded the proposal.\nThe vote on the recommendation was then taken, and carried by 22 votes to one, with two abstentions.", "original Ash carried 22-1-2"),
+    ("The Chair put the officer recommendation to the vote, with the following result:\nFor: 4\nAgainst: 1\nAbstentions: 0", "original carried 4-1-0"),
+    # Movers
+    ("Moved by the Lord Mayor (Councillor Ash),\nSeconded by Councillor Elm and\nResolved - That the pier be let.", "original Ash carried"),
+    ("Moved by Councillor Ash,\nSeconded by Councillor Elm,\nThat the pier be let.\nThe Council proceeded to vote, with two Members for and three against and it was declared lost.", "original Ash lost 2-3"),
+    ("7.48 pm – Councillor Ash moved, seconded by Councillor Elm, the special motion standing in their names:\n“This Council loves its pier.”\nThe motion was put to the vote:\nFOR 3\nAGAINST 1\nNOT VOTING 1\nThe motion was declared CARRIED.", "original Ash carried 3-1-1"),
+    ("Councillor Ash proposed the following, supported by Councillor Elm:\nThat the pier be let.\nOn being put to the vote, the motion was lost.", "original Ash lost"),
+    ("It was moved by the Leader of the Council, Councillor Ash, and seconded by Councillor Elm that the pier be let. Carried.", "original Ash carried"),
+    ("Councillor Ash (Cabinet Member for Ports) moved the report. In seconding the motion, Councillor Elm praised the pier.\nRESOLVED that it be let.", "original Ash carried"),
+    # Words that are no result
+    (MOTION + "Councillor Oak said that a similar motion was lost in 2019.\nCouncillor Fir withdrew from the meeting.", "original Ash"),
+    (MOTION + "The Chair explained the effect if the motion was carried.", "original Ash"),
+]  # fmt: skip
+
+
+@pytest.mark.parametrize(("text", "expected"), DEBATES)
+def test_debate(text, expected):
+    assert "; ".join(map(summary, motions_of(text))) == expected
+
+
+def test_the_wording_of_an_amendment_is_all_its_fields():
+    fields = "Purpose:\n“Paint the pier.”\nAmount:\n“£900”"
+    _, amendment = motions_of(f"{MOTION}Councillor Fir moved and Councillor Oak seconded this amendment:\n{fields}")
+    assert amendment.text == "Purpose: “Paint the pier.” Amount: “£900”"
+
+
+MARKS = [("✓", ""), ("X", ""), ("✔", "✗"), ("ü", ""), ("\uf0fc", ""), ("√", "-"), ("/", "")]
+RECORDED = [
+    ["For: Councillors Ash, Elm and Yew\nAgainst: Councillor Fir\nAbstained: Councillor Oak"],
+    ["YES - 3\nAsh, Elm and Yew\nNO - 1\nFir\nABSTAIN - 1\nOak"],
+    ["FOR: 3 as follows:-", table(["Ash, A.\nElm, B.", "Yew, E."]), "AGAINST: 1 as follows:-\nFir, C.\nABSTENTIONS: 1 as follows:-\nOak, D."],
+    ["3 Councillors voted in favour of the motion.\nCouncillors Ash, Elm and Yew.\n1 Councillor voted against the motion.\nCouncillor Fir.\n1 Councillor abstained.\nCouncillor Oak."],
+    ["Those voting for the motion were Councillors Ash, Elm and Yew (3). Those voting against were Councillor Fir (1). Those abstaining: Councillor Oak (1)."],
+    ["Councillors Ash, Elm and Yew voted in favour. Councillor Fir voted against. Councillor Oak abstained."],
+    ["For 3\nAgainst 1\nAbstain 1\nVotes for the motion: (3 votes)\nCllr Ash\nCllr Elm\nCllr Yew\nVotes against the motion (votes 1)\nCllr Fir\nAbstentions\nCllr Oak"],
+    ["For (3): Ann Ash Ben Elm Eve Yew\nAgainst (1): Cy Fir\nAbsent (1): Gil Box\nAbstain (1): Di Oak"],
+    [table(["For (3)", "Against (1)", "Abstain (1)", "Absent"], ["Ann Ash\nBen Elm", "Cy Fir", "Di Oak", "Gil Box"], ["Eve Yew", "", "", ""])],
+    [table(["For", "A Ash, B Elm and E Yew", "3"], ["Against", "C Fir", "1"], ["Abstain", "D Oak", "1"], ["Conflict Of Interests", "None", "0"])],
+    [table(["Ann Ash", "For", "Di Oak", "Abstain"], ["Ben Elm", "For", "Eve Yew", "For"], ["Cy Fir", "Against", "Gil Box", "Absent"])],
+    *(
+        [table(["Ward", "Councillor", "For", "Against", "Abstain"], *(["Quay Side", name, *(mark if at == side else blank for at in range(3))] for name, side in (("Ann Ash", 0), ("Ben Elm", 0), ("Cy Fir", 1), ("Di Oak", 2), ("Eve Yew", 0))), ["", "Total", "3", "1", "1"])]
+        for mark, blank in MARKS
+    ),
+]  # fmt: skip
+
+
+@pytest.mark.parametrize("layout", RECORDED)
+def test_recorded_vote(layout):
+    (motion,) = motions_of(MOTION, "A recorded vote was taken.", *layout, "The motion was carried.")
+    sides = (motion.vote.ayes, motion.vote.noes, motion.vote.abstentions)
+    surnames = [sorted(max(one.name.replace(",", "").split()[::-1], key=len) for one in side.people) for side in sides]
+    assert surnames == [["Ash", "Elm", "Yew"], ["Fir"], ["Oak"]]
+    assert all(side.count in (None, len(side.people)) for side in sides)
+    assert motion.outcome == "carried"
+
+
+def test_a_roll_call_in_columns_for_motion_and_amendment():
+    roll = table(["Motion", "Amendment"], ["Councillor Ash\nCouncillor Elm\nCouncillor Yew", "Councillor Fir"])
+    motion, amendment = motions_of(MOTION + AMENDMENT, roll)
+    assert (motion.outcome, len(motion.vote.ayes.people), len(motion.vote.noes.people)) == ("carried", 3, 1)
+    assert (amendment.outcome, len(amendment.vote.ayes.people)) == ("lost", 1)
+
+
+def test_a_tally_that_contradicts_an_outcome_goes_to_the_next_question():
+    found = motions_of(MOTION + AMENDMENT + "The amendment was lost.\nFor: 4\nAgainst: 1")
+    assert [summary(motion) for motion in found] == ["original Ash carried 4-1", "amendment Fir lost"]
+
+
+@pytest.mark.parametrize(
+    ("text", "kept", "code"),
+    [
+        ("For: 1\nAgainst: 4\nThe motion was carried.", "original Ash carried 1-4", "vote-outcome-mismatch"),
+        ("The motion was lost.\nFor: 4\nAgainst: 1", "original Ash lost 4-1", "vote-outcome-mismatch"),
+        ("For (3): Councillors Ash and Elm\nAgainst (1): Councillor Fir", "original Ash carried 3-1", "vote-count-mismatch"),
+        ("For (2): Councillors Ash and Elm\nAgainst (1): Councillor Elm", "original Ash carried 2-1", "voter-on-two-sides"),
+        ("The motion was carried.\nThe motion was lost.", "original Ash carried", "motion-outcome-conflict"),
+    ],
+)  # fmt: skip
+def test_an_inconsistent_page_is_kept_and_reported(text, kept, code):
+    ctx = Context()
+    minutes = read_minutes(paper_of(HEAD, MOTION, text, "**2. ROADS**\nNothing."), ctx)
+    assert [summary(motion) for motion in minutes.items[0].motions] == [kept]
+    assert [diagnostic.code for diagnostic in (*ctx.diagnostics, *check_votes(minutes))] == [code]
