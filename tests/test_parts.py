@@ -19,7 +19,8 @@ PACK = FIXTURES / "packs" / "brackenshire-scrutiny" / "pack.pdf"
 @pytest.mark.parametrize("part", ALL_PARTS)
 def test_a_part_has_the_values_of_a_full_parse_and_the_others_are_empty(part):
     pack, full = agendaparse.parse(PACK, parts=[part]), parsed(PACK)
-    assert getattr(pack, part) == getattr(full, part)
+    values = [one.model_dump(include={part}, exclude={"sections": {"__all__": {"quality"}}}) for one in (pack, full)]
+    assert values[0] == values[1]  # coverage is not measured in a partial parse
     assert getattr(pack, part)
     assert [other for other in ALL_PARTS if getattr(pack, other)] == [part]
     assert (pack.parts, full.parts, pack.source) == ((part,), None, full.source)

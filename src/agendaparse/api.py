@@ -8,7 +8,6 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import cast
 
-from agendaparse.checks import check_pack
 from agendaparse.corrections import Corrections, with_corrections
 from agendaparse.document import Document, LaidDocument, Note
 from agendaparse.errors import UsageError
@@ -16,7 +15,8 @@ from agendaparse.extractors.context import Context
 from agendaparse.layout import TableReader, lay_out, reread
 from agendaparse.merge import merge_packs
 from agendaparse.models import AgendaPack, Diagnostic, PartName
-from agendaparse.pipeline.agenda import read_agenda_first
+from agendaparse.pipeline.agenda import index_agenda
+from agendaparse.pipeline.check import checked
 from agendaparse.pipeline.extract import extract_pack
 from agendaparse.pipeline.kinds import resolve_kinds
 from agendaparse.pipeline.label import label_pack
@@ -108,16 +108,15 @@ def gather(laid: LaidDocument, parts: tuple[PartName, ...] | None = None) -> Age
     label_pages(laid.pages)
     document, ctx = laid.source, _context(laid)
 
-    agenda = read_agenda_first(laid, ctx)
-    cut = split(laid, agenda.ranges, agenda.titles, agenda.last_page)
-    papers = file_minutes(resolve_kinds(cut.papers, ctx, has_agenda=bool(agenda.items)), dict(agenda.numbered))
-    labelled = label_pack(papers, agenda.labelled, parts or ALL_PARTS, ctx)
-    pack = extract_pack(document, labelled, agenda, parts or ALL_PARTS, ctx).model_copy(update={"parts": parts})
-    check_pack(pack, papers, ctx)
+    index = index_agenda(laid, ctx)
+    cut = split(laid, index.ranges, index.titles, index.last_page)
+    papers = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed))
+    papers = file_minutes(papers, index.titles, index.texts)
+    labelled = label_pack(papers, index.agenda, parts or ALL_PARTS, ctx)
+    pack = extract_pack(document, labelled, parts or ALL_PARTS, ctx).model_copy(update={"parts": parts})
 
-    split_notes = cut.notes if parts is None or "sections" in parts else ()
-    noted = (_diagnostic(note, ctx) for note in (*document.notes, *laid.notes, *split_notes))
-    return pack.model_copy(update={"diagnostics": (*noted, *agenda.diagnostics, *ctx.diagnostics)})
+    notes = (*document.notes, *laid.notes, *(cut.notes if "sections" in (parts or ALL_PARTS) else ()))
+    return checked(pack, labelled, [_diagnostic(note, ctx) for note in notes], ctx)
 
 
 def _laid_out(document: Document, table_reader: TableReader | None) -> LaidDocument:

@@ -24,7 +24,7 @@ def said(*feet: str) -> list[str]:
     ctx = Context()
     check_counted_pages([Paper("report", None, None, pages)], ctx)
     assert all(d.code == "pages-out-of-count" for d in ctx.diagnostics)
-    return [d.message.partition("themselves ")[2] for d in ctx.diagnostics]
+    return [d.message.partition(", but ")[2] for d in ctx.diagnostics]
 
 
 @pytest.mark.parametrize(
@@ -39,6 +39,8 @@ def said(*feet: str) -> list[str]:
         (["1 of 2", "2 of 2", "1 of 2/b", "2 of 2/b"], []),  # two documents as long as each other
         (["1 of 3", "", "3 of 3"], []),  # a page without a foot
         (["1 of 3", "2 of 3", ""], []),
+        (["", "2 of 3", "3 of 3"], []),  # an unnumbered first page
+        (["2 of 3", "3 of 3"], ["page 1 is missing"]),
         (["5 of 60", "6 of 60"], []),  # an extract
         (["1 of 3/a", "1 of 3/b", "1 of 3/c"], []),  # a foot that does not count
         (["1 of 1/a", "1 of 1/b"], []),

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from agendaparse.document import Block, Box, Line, Run, Segment, Style
-from agendaparse.extractors.agenda import full_numbers
 from agendaparse.models import AgendaItem
+from agendaparse.models.agenda import full_numbers
 from agendaparse.roles.agenda.entries import entries_of
 from agendaparse.roles.agenda.numbers import read_number
 from tests.corpus import parsed

@@ -301,13 +301,23 @@ def pack() -> m.AgendaPack:
         ),
         sections=(
             m.Section(
-                kind="report", title="Budget", agenda_item="7", first_page=9, last_page=38, blocks=BLOCKS, where=HERE
+                kind="report",
+                title="Budget",
+                agenda_item="7",
+                first_page=9,
+                last_page=38,
+                blocks=BLOCKS,
+                quality=m.Quality(needs_review=False, coverage=1.0),
+                where=HERE,
             ),
         ),
         diagnostics=(
             m.Diagnostic(code="ref-repaired", message="P 1. was read as P 1.", where=HERE),
-            m.Diagnostic(code="unclaimed-text", severity="error", message="A line is lost.", where=HERE),
+            m.Diagnostic(
+                code="unclaimed-text", severity="error", message="A line is lost.", counts={"words": 4}, where=HERE
+            ),
         ),
         corrections=(m.Correction(action="correct", path="agenda[0].title", read="Budgct", where=HERE),),
+        quality=m.Quality(needs_review=True, reasons=("unclaimed-text",), coverage=0.9),
         parts=get_args(m.PartName),
     )

@@ -241,6 +241,7 @@ class TestReconciling:
         [
             pytest.param({"1": (1, 2), "5": (3, 6)}, [], id="agree"),
             pytest.param({"1": (1, 2), "5": (3, 5)}, [], id="a blank verso counts or not"),
+            pytest.param({"1": (1, 1), "5": (3, 3)}, [], id="only start pages are printed"),
             pytest.param({"1": (1, 2), "5": (3, 9)}, ["ends before page 9"], id="beyond the document"),
             pytest.param({"1": (1, 2), "5": (4, 6)}, ["its papers stand on pages 3 to"], id="begins later"),
             pytest.param({"1": (1, 2)}, ["item 5 has papers here"], id="an item without pages"),
@@ -330,3 +331,53 @@ def test_every_page_is_in_exactly_one_paper(
     assert [p.number for paper in cut.papers for p in paper.pages] == [p.number for p in made]
     assert all(paper.pages for paper in cut.papers)
     assert all(paper.parent is None or paper.parent in cut.papers for paper in cut.papers)
+
+
+class TestFalseStarts:
+    """Pages inside a paper that resemble the first of another."""
+
+    def test_an_audit_trail_ends_its_report(self) -> None:
+        trail = (
+            "AUDIT TRAIL",
+            "Report Author",
+            "Ann Vale",
+            "Dated",
+            "Date final report sent",
+            "Key Decision?",
+            "Status",
+        )
+        assert shape(split(document(page(1, *REPORT), page(2, *trail)), {}).papers) == [("report", None, 1, 2)]
+
+    def test_an_application_in_minutes_is_no_report(self) -> None:
+        case = ("Application No: 31/00418/FUL", "Applicant: Ann Vale", "Proposal: A porch", "Location: 3 Mill Lane")
+        assert shape(split(document(page(1, *MINUTES), page(2, *case)), {}).papers) == [("minutes", None, 1, 2)]
+
+    def test_an_appendix_may_repeat_its_label_on_every_page(self) -> None:
+        pages = [page(1, *REPORT), *(page(n, f"Appendix {label}", f"Table {n}") for n, label in enumerate("AAB", 2))]
+        assert [p.first_page for p in split(document(*pages), {}).papers] == [1, 2, 4]
+
+
+def test_a_distribution_list_belongs_to_no_item() -> None:
+    pages = [*pack(), page(9, "Councillor Ash 1", heading="Distribution list")]
+    papers = split(document(*pages, outline=[*OUTLINE, ("Open distribution list", 0, 9)]), RANGES).papers
+    assert shape(papers)[-1] == ("other", None, 9, 9)
+
+
+def test_the_cover_report_of_a_work_programme_is_a_report() -> None:
+    cover = ("Committee: Parks", "Date: 4 May 2032", "Subject: Work Programme", "Report of: Scrutiny", "Recommendation")
+    pages = [page(1, *AGENDA), page(2, *cover, stamp=1, item="6")]
+    papers = split(document(*pages, outline=[("Agenda", 0, 1), ("6 Forward Work Programme", 0, 2)]), {}).papers
+    assert papers[1].kind == "report"
+
+
+def test_minutes_bound_into_the_front_sheets_file_are_a_paper() -> None:
+    pages = [page(1, *AGENDA), page(2, *MINUTES), page(3, *REPORT, stamp=1, item="5")]
+    papers = split(document(*pages, outline=[("Agenda", 0, 1), ("5 Flood Relief", 0, 3)]), {}).papers
+    assert [paper.kind for paper in papers] == ["front_sheet", "minutes", "report"]
+
+
+def test_a_head_without_a_title_block_needs_a_break_in_the_page_numbers() -> None:
+    head = ("4 June 2031", "Minutes of a meeting of the Drains Committee")
+    for own, starts in ((1, [1, 2]), (None, [1])):
+        pages = [page(1, *REPORT), page(2, *head[1:], heading=head[0], own=own)]
+        assert [p.first_page for p in split(document(*pages), {}).papers] == starts

@@ -1,4 +1,4 @@
-"""Pages that say how many there are, "2 of 3": one that is missing, bound twice or out of its place shows."""
+"""Finds missing, repeated and misplaced pages in papers whose pages are numbered like "2 of 3"."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from agendaparse.grammar.pages import counted_page
 from agendaparse.models import Diagnostic
 from agendaparse.split import Paper
 
-NAMED = 6  # pages told by number in one message
+NAMED = 6  # pages listed by number in one message
 
 
 class _Counted(NamedTuple):
@@ -28,14 +28,18 @@ def check_counted_pages(papers: Iterable[Paper], ctx: Context) -> None:
     """Note `pages-out-of-count` once for each document whose pages do not count from the first to the last."""
     pages = sorted((page for paper in papers for page in paper.pages), key=lambda page: page.number)
     last = pages[-1].number if pages else 0
+    start = pages[0].number if pages else 1
     documents = list(_documents(pages))
     for (total, counted), (_, following) in pairwise([*documents, (0, [])]):
         end = following[0].physical if following else last + 1
-        found = _faults(total, counted, end)
+        found = _faults(total, counted, range(start, end))
+        start = counted[-1].physical + 1
         if found:
-            message = f"Of {total} pages that count themselves {' and '.join(found)}"
+            message = f"The page numbers run to {total}, but {' and '.join(found)}"
             where = (ctx.place(counted[0].physical),)
-            ctx.diagnostics.append(Diagnostic(code="pages-out-of-count", message=message, where=where))
+            ctx.diagnostics.append(
+                Diagnostic(code="pages-out-of-count", message=message, where=where, counts={"pages": total})
+            )
 
 
 def _documents(pages: Sequence[LaidPage]) -> Iterator[tuple[int, list[_Counted]]]:
@@ -56,15 +60,19 @@ def _documents(pages: Sequence[LaidPage]) -> Iterator[tuple[int, list[_Counted]]
         yield total, counted
 
 
-def _faults(total: int, counted: Sequence[_Counted], end: int) -> list[str]:
+def _faults(total: int, counted: Sequence[_Counted], room: range) -> list[str]:
+    """Describe what is wrong with the numbers. `room` is the PDF pages between the documents before and after."""
     numbers = [one.number for one in counted]
-    told = set(numbers)
-    if 2 * len(told) <= total or (len(told) == 1 and total > 1):  # part of a document, or a foot that does not count
+    printed = set(numbers)
+    if 2 * len(printed) <= total or (
+        len(printed) == 1 and total > 1
+    ):  # part of a document, or a foot that does not count
         return []
     found: list[str] = []
-    # Pages without a foot, such as blank ones, may be those that seem to be missing.
-    silent = end - counted[0].physical - len(counted)
-    missing = sorted(set(range(1, total + 1)) - told)
+    # Pages without a number, such as a cover or a blank page, may be those that seem to be missing.
+    unnumbered_first = min(counted[0].number - 1, counted[0].physical - room.start)
+    silent = unnumbered_first + room.stop - counted[0].physical - len(counted)
+    missing = sorted(set(range(1, total + 1)) - printed)
     if len(missing) > silent:
         found.append(f"{_named(missing)} missing")
     twice = sorted({a.number for a, b in pairwise(sorted(counted, key=lambda one: one.number)) if a[1:] == b[1:]})

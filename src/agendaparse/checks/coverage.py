@@ -1,4 +1,4 @@
-"""Report text that is in no typed record. Such text is still in `Section.blocks`, which does not count here."""
+"""Coverage: how much of the printed text the typed records hold. `Section.blocks` does not count."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from collections.abc import Set as AbstractSet
 from functools import lru_cache
 from itertools import pairwise
+from typing import NamedTuple
 
 from agendaparse.document import Block
 from agendaparse.extractors.context import Context
@@ -36,26 +37,41 @@ _IN_DATES = frozenset(
 _FORMULAS = frozenset(("closing", "heading of the agenda", "column heading"))  # roles whose words hold no fact
 
 
-def check_coverage(pack: AgendaPack, papers: Iterable[Paper], ctx: Context) -> None:
-    """Note `unclaimed-text`, once for each paper, if some of its blocks are in no typed record.
+class Coverage(NamedTuple):
+    """The number of words in a paper that should have records, and how many of them no record holds."""
 
-    Pairs of neighbouring words are compared, so that text that was joined, cut at its label or freed of struck-through
-    words still counts as held.
+    words: int = 0
+    unclaimed: int = 0
+
+    @property
+    def share(self) -> float | None:
+        """The share of the words that records hold; None if there are no words."""
+        return round(1 - self.unclaimed / self.words, 3) if self.words else None
+
+
+def check_coverage(pack: AgendaPack, papers: Iterable[Paper], ctx: Context) -> list[Coverage]:
+    """Return the coverage of each paper, and note `unclaimed-text` for those with blocks that no record holds.
+
+    Pairs of neighbouring words are compared, so text still counts as held after it was joined, split at its label or
+    cleared of struck-through words.
     """
     result = Result(pack)
-    for paper in papers:
-        if paper.kind == "appendix":  # only its tables become records; its text is in `Section.blocks`
-            continue
-        blocks = [block for block in paper.blocks if block.text and not _is_formula(block)]
-        gone = {text: len(_WORD.findall(text)) for text in result.lacks({block.text for block in blocks})}
-        if gone:
-            lost = [block for block in blocks if block.text in gone]
-            count = sum(gone[block.text] for block in lost)
-            longest = max(lost, key=lambda block: gone[block.text])
-            start = " ".join(longest.text.split()[:8])
-            name = f"{paper.kind.replace('_', ' ')}{f' {paper.title!r}' if paper.title else ''}"
-            message = f"{count} words of the {name} are in no typed record: “{start} …”"
-            ctx.note("unclaimed-text", message, lost)
+    return [_check_paper(paper, result, ctx) for paper in papers]
+
+
+def _check_paper(paper: Paper, result: Result, ctx: Context) -> Coverage:
+    if paper.kind == "appendix":  # only its tables become records
+        return Coverage()
+    blocks = [block for block in paper.blocks if block.text and not _is_formula(block)]
+    missing = result.lacks({block.text for block in blocks})
+    lost = [block for block in blocks if block.text in missing]
+    words, unclaimed = sum(block.words for block in blocks), sum(block.words for block in lost)
+    if lost:
+        start = " ".join(max(lost, key=lambda block: block.words).text.split()[:8])
+        name = f"{paper.kind.replace('_', ' ')}{f' {paper.title!r}' if paper.title else ''}"
+        message = f"{unclaimed} words of the {name} are in no typed record: “{start} …”"
+        ctx.note("unclaimed-text", message, lost, counts={"unclaimed": unclaimed, "words": words})
+    return Coverage() if paper.kind == "other" else Coverage(words, unclaimed)
 
 
 def _is_formula(block: Block) -> bool:

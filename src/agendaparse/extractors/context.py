@@ -113,12 +113,14 @@ class Context:
             self._known[page, box] = known
         return known
 
-    def note(self, code: str, message: str, *things: Citable | Iterable[Citable]) -> None:
-        """Say a doubt, with the place it concerns."""
+    def note(
+        self, code: str, message: str, *things: Citable | Iterable[Citable], counts: Mapping[str, int] | None = None
+    ) -> None:
+        """Add a diagnostic that cites the given things, with the numbers that its message mentions."""
         places: list[Place] = []
         for thing in _flat(things):  # often half a paper, of which nothing else is told: its places are not kept
             _gather(thing, None, places)
-        self.diagnostics.append(Diagnostic(code=code, message=message, where=self._cited(places)))
+        self.diagnostics.append(Diagnostic(code=code, message=message, where=self._cited(places), counts=counts or {}))
 
 
 def _by_page(places: list[Place]) -> list[Place]:

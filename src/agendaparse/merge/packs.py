@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import TypeVar
 
+from agendaparse.checks.quality import merged_quality
 from agendaparse.extractors.settle import settle_minutes
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
@@ -73,7 +74,8 @@ def merge_packs(packs: Sequence[AgendaPack]) -> AgendaPack:
         parts=lead.parts,
     )
     said = (diagnostic for pack in ordered for diagnostic in pack.diagnostics)
-    return merged.model_copy(update={"diagnostics": (*doubts, *said)})
+    merged = merged.model_copy(update={"diagnostics": (*doubts, *said)})
+    return merged.model_copy(update={"quality": merged_quality(merged)}) if all(p.quality for p in once) else merged
 
 
 def _source(packs: Sequence[AgendaPack]) -> Source:

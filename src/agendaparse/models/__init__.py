@@ -48,6 +48,7 @@ from agendaparse.models.minutes import (
 )
 from agendaparse.models.navigation import ItemPapers
 from agendaparse.models.pack import SCHEMA_VERSION, AgendaPack, PartName, Source, TextLayer
+from agendaparse.models.quality import Quality
 from agendaparse.models.rag import Direction, RagPeriod, RagRow, RagStatus, RagTable, StatusSource
 from agendaparse.models.report import (
     BackgroundPaper,
@@ -105,6 +106,7 @@ __all__ = [
     "Part",
     "PartName",
     "Person",
+    "Quality",
     "RagPeriod",
     "RagRow",
     "RagStatus",

@@ -7,7 +7,7 @@ from typing import Annotated, Any
 from pydantic import Field, model_validator
 
 from agendaparse.diagnostics import CATALOGUE, Severity, explain
-from agendaparse.models.common import Evidence, Record
+from agendaparse.models.common import CountMap, Evidence, FrozenMap, Record
 
 
 def _usual_severity(data: dict[str, Any]) -> Severity:
@@ -27,6 +27,9 @@ class Diagnostic(Record):
         description="`info`, `warning` or `error`; the catalogue's unless its maker says otherwise.",
     )
     message: str = Field(description="What was found here, in a sentence.")
+    counts: CountMap = Field(
+        default_factory=FrozenMap, description="The numbers that the message mentions, by name; may be empty."
+    )
     where: Evidence = ()
 
     @model_validator(mode="before")

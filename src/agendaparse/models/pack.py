@@ -15,6 +15,7 @@ from agendaparse.models.correction import Correction
 from agendaparse.models.diagnostic import Diagnostic
 from agendaparse.models.meeting import Meeting, Member
 from agendaparse.models.minutes import Minutes
+from agendaparse.models.quality import Quality
 from agendaparse.models.rag import RagTable
 from agendaparse.models.report import Report
 from agendaparse.models.section import Section
@@ -82,6 +83,10 @@ class AgendaPack(MarkdownMixin, Model):
     )
     diagnostics: tuple[Diagnostic, ...] = Field(
         default=(), description="Everything that was uncertain, repaired or inconsistent."
+    )
+    quality: Quality | None = Field(
+        default=None,
+        description="Whether a person should check it. Null in results stored before version 1.2: not assessed.",
     )
     corrections: tuple[Correction, ...] = Field(
         default=(), description="The corrections that were applied, each with the value it replaced."

@@ -7,6 +7,7 @@ from typing import Literal
 from pydantic import Field, model_validator
 
 from agendaparse.models.common import Evidence, MarkdownMixin, PhysicalPage, Record
+from agendaparse.models.quality import Quality
 from agendaparse.models.table import Table
 
 SectionKind = Literal[
@@ -70,6 +71,10 @@ class Section(MarkdownMixin, Record):
             "All text of the section in reading order, without headers, footers and stamps. "
             "Empty in results stored before version 1.2."
         ),
+    )
+    quality: Quality | None = Field(
+        default=None,
+        description="Whether a person should check it. Null in results stored before version 1.2: not assessed.",
     )
     where: Evidence = ()
 

@@ -1,72 +1,63 @@
-"""The agenda, read before the split because the split needs its titles and page ranges."""
+"""The agenda, labelled before the split because the split needs its titles and page ranges."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from agendaparse.document import LaidDocument
-from agendaparse.extractors import extract_agenda
-from agendaparse.extractors.agenda import full_numbers
 from agendaparse.extractors.context import Context
-from agendaparse.models import AgendaItem, Diagnostic
 from agendaparse.pipeline.kinds import likeliest_kind
-from agendaparse.roles.agenda import Agenda
+from agendaparse.roles.agenda import Agenda, ListedItem
 from agendaparse.roles.front import label_agenda
 from agendaparse.split import Paper, first_announced, front_paper
 
 
 @dataclass(frozen=True, slots=True)
-class AgendaReading:
-    """One reading of the agenda.
+class AgendaIndex:
+    """A labelled agenda, with its items by filing number: "5b" for sub-item (b) of item 5."""
 
-    Attributes:
-        labelled: Its structure.
-        items: Its items.
-        diagnostics: What was uncertain in this reading.
-    """
-
-    labelled: Agenda = field(default_factory=Agenda)
-    items: tuple[AgendaItem, ...] = ()
-    diagnostics: Sequence[Diagnostic] = ()
+    agenda: Agenda = field(default_factory=Agenda)
 
     @property
-    def numbered(self) -> list[tuple[str, AgendaItem]]:
-        """Each numbered item with the number that papers are filed under: "5b" for sub-item (b) of item 5."""
-        return [(number, item) for number, item in zip(full_numbers(self.items), self.items, strict=True) if number]
+    def numbered(self) -> dict[str, ListedItem]:
+        """The items that have a number."""
+        return {item.filing_number: item for item in self.agenda.listed if item.filing_number}
 
     @property
     def titles(self) -> dict[str, str]:
-        """The title of each numbered item."""
-        return {number: item.title for number, item in self.numbered if item.title}
+        """The title of each item."""
+        return {number: item.title for number, item in self.numbered.items() if item.title}
+
+    @property
+    def texts(self) -> dict[str, str]:
+        """The title and description of each item."""
+        return {number: " ".join(entry.text for entry in item.entries) for number, item in self.numbered.items()}
 
     @property
     def ranges(self) -> dict[str, tuple[int, int]]:
-        """The first and last printed page of each numbered item that has papers."""
-        return {number: (item.pages.first, item.pages.last) for number, item in self.numbered if item.pages}
+        """The first and last printed page of each item that has papers."""
+        return {item.filing_number: item.pages for item in self.agenda.listed if item.filing_number and item.pages}
 
     @property
     def last_page(self) -> int:
         """The last PDF page on which an item is printed; 0 if there is none."""
-        return max((place.page or 0 for item in self.items for place in item.where), default=0)
+        return max((item.last_page for item in self.agenda.listed), default=0)
 
 
-def read_agenda_first(laid: LaidDocument, ctx: Context) -> AgendaReading:
-    """Read the agenda from the pages before the first paper.
+def index_agenda(laid: LaidDocument, ctx: Context) -> AgendaIndex:
+    """Label the agenda on the pages before the first paper.
 
-    If its page ranges show that a paper starts within those pages, a reading of the pages before that paper is used.
+    If its page ranges show that a paper starts within those pages, only the pages before that paper are used.
     """
     front = front_paper(laid)
-    reading = _read(front, ctx.fresh())
-    first = first_announced(laid, reading.ranges) if laid.paged else None
+    index = _index(front, ctx)
+    first = first_announced(laid, index.ranges) if laid.paged else None
     if front is not None and first is not None and first <= front.last_page:
-        return _read(front_paper(laid, first), ctx.fresh())
-    return reading
+        return _index(front_paper(laid, first), ctx)
+    return index
 
 
-def _read(front: Paper | None, ctx: Context) -> AgendaReading:
+def _index(front: Paper | None, ctx: Context) -> AgendaIndex:
     if front is None or likeliest_kind(front, ctx) not in ("front_sheet", "supplement_letter"):
-        return AgendaReading()
-    labelled = ctx.guarded(label_agenda, [front]) or Agenda()
-    items = ctx.guarded(extract_agenda, labelled, ctx) or ()
-    return AgendaReading(labelled, items, ctx.diagnostics)
+        return AgendaIndex()
+    return AgendaIndex(ctx.guarded(label_agenda, [front]) or Agenda())

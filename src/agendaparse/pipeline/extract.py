@@ -8,6 +8,7 @@ from dataclasses import replace
 from agendaparse import models
 from agendaparse.document import Box, Document
 from agendaparse.extractors import (
+    extract_agenda,
     extract_blocks,
     extract_meeting,
     extract_membership,
@@ -18,17 +19,19 @@ from agendaparse.extractors import (
 )
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.settle import settle_meeting, settle_minutes, settle_tables
+from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
 from agendaparse.models.pack import PartName
-from agendaparse.pipeline.agenda import AgendaReading
 from agendaparse.pipeline.label import LabelledPack, LabelledReport
 from agendaparse.split import Paper, revised
 
 
 def extract_pack(
-    document: Document, labelled: LabelledPack, agenda: AgendaReading, parts: Collection[PartName], ctx: Context
+    document: Document, labelled: LabelledPack, parts: Collection[PartName], ctx: Context
 ) -> models.AgendaPack:
     """Build the requested parts of the pack. Diagnostics go to `ctx`."""
+    needs_agenda = "agenda" in parts or "reports" in parts  # a report has the pages of its item
+    agenda = (ctx.guarded(extract_agenda, labelled.agenda, ctx) if needs_agenda else None) or ()
     meeting = settle_meeting(ctx.guarded(extract_meeting, labelled.front, ctx))
     minutes = [ctx.guarded(extract_minutes, outline, paper, ctx) for paper, outline in labelled.minutes]
     sourced_reports = list(_reports(labelled.reports, agenda, ctx))
@@ -41,7 +44,7 @@ def extract_pack(
         source=_source(document),
         meeting=meeting if "meeting" in parts else None,
         membership=members or (),
-        agenda=agenda.items if "agenda" in parts else (),
+        agenda=agenda if "agenda" in parts else (),
         minutes=settle_minutes([one for one in minutes if one is not None], meeting),
         rag_tables=settle_tables(rag_tables or (), reports),
         reports=reports if "reports" in parts else (),
@@ -51,10 +54,12 @@ def extract_pack(
 
 
 def _reports(
-    labelled: Sequence[LabelledReport], agenda: AgendaReading, ctx: Context
+    labelled: Sequence[LabelledReport], agenda: Sequence[models.AgendaItem], ctx: Context
 ) -> Iterator[tuple[LabelledReport, models.Report]]:
     """Build each report, with the printed pages of its agenda item. The reports of one schedule share an item."""
-    pages = {number_key(number): item.pages for number, item in agenda.numbered}
+    pages = {
+        number_key(number): item.pages for number, item in zip(full_numbers(agenda), agenda, strict=True) if number
+    }
     items: dict[int, str | None] = {}
     for source in labelled:
         part = replace(source.part, agenda_item=source.part.agenda_item or items.get(id(source.paper)))

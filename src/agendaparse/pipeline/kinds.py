@@ -53,6 +53,8 @@ def _is_uncertain(paper: Paper) -> bool:
 
 
 def _resolved(paper: Paper, ctx: Context) -> Paper:
+    if _is_unrecognised_report(paper, ctx):
+        return replace(paper, kind="report", likely={"report": 1.0})
     if not _is_uncertain(paper):
         return paper
     best = likeliest_kind(paper, ctx)
@@ -60,6 +62,19 @@ def _resolved(paper: Paper, ctx: Context) -> Paper:
     message = f"Read as {best}, but it may be {other}.".replace("_", " ")
     ctx.note("section-uncertain", message, list(paper.blocks)[:1])
     return replace(paper, kind=best, likely={best: 1.0})
+
+
+def _is_unrecognised_report(paper: Paper, ctx: Context) -> bool:
+    """Whether a paper has the structure of a report although the classifier took it for something else.
+
+    The record of a decision has the labels of a forward plan, and inside a pack a report without labels looks like any
+    other enclosure.
+    """
+    if paper.kind == "work_plan":
+        candidate = not is_plan_title(paper.title or "") and not _has_plan(paper, ctx)
+    else:
+        candidate = paper.kind == "other" and paper.first_page > 1 and not _is_uncertain(paper)
+    return candidate and _support(paper, "report", ctx) >= UNLABELLED_SUPPORT
 
 
 def _standalone_kind(paper: Paper, ctx: Context, has_agenda: bool) -> SectionKind:

@@ -37,6 +37,7 @@ class LabelledPack:
     """The papers of a pack with their structure. Papers that no requested part needs are not labelled."""
 
     papers: Sequence[Paper]
+    agenda: Agenda
     front: FrontSheet
     minutes: Sequence[tuple[Paper, Outline]]
     reports: Sequence[LabelledReport]
@@ -56,6 +57,7 @@ def label_pack(papers: Sequence[Paper], agenda: Agenda, parts: Collection[PartNa
     front = ctx.guarded(label_front_sheet, papers, ctx.properties, agenda) if needs_front else None
     return LabelledPack(
         papers,
+        agenda,
         front or FrontSheet(),
         _minutes(papers, ctx) if "minutes" in parts else (),
         _reports(papers, ctx) if needs_reports else (),

@@ -1,4 +1,4 @@
-"""The split: a laid-out document cut into papers by the four witnesses, every page into exactly one."""
+"""Cuts a laid-out document into papers, so that every page is in exactly one."""
 
 from __future__ import annotations
 
@@ -18,6 +18,7 @@ from agendaparse.roles.papers.first_pages import (
     heads_further_minutes,
     is_appendix,
     is_distribution_list,
+    looks_like_minutes,
 )
 from agendaparse.roles.papers.kinds import likely_kinds
 from agendaparse.roles.papers.titles import main_heading
@@ -36,7 +37,7 @@ class Split:
     Attributes:
         papers: In physical order.
         paging: Printed pages against physical ones.
-        notes: Doubts, such as a range that disagrees with the stamps.
+        notes: Diagnostics, such as a range that disagrees with the stamps.
     """
 
     papers: list[Paper]
@@ -112,8 +113,8 @@ def split(
 ) -> Split:
     """Cut a document into its papers.
 
-    A publishing system's own witnesses (outline, stamps, the agenda's ranges) are believed where they speak; title
-    blocks decide in a document without any of them.
+    Every start that the publishing system marks (bookmarks, stamps, the agenda's page ranges) is used. The pages
+    themselves are asked too, unless the bookmarks name every paper.
 
     Args:
         laid: The document after layout.
@@ -133,7 +134,7 @@ def split(
         for i, run in enumerate(runs)
     ]
     file_papers(papers, paging, ranges, titles or {})
-    _know_reports(papers)
+    _link_appendices(papers)
     for paper in papers:
         paper.items = stitch([item for page in paper.pages for item in page.items])
     return Split(papers, paging, list(reconcile(papers, paging, ranges)))
@@ -146,7 +147,7 @@ def _starts(
     titles: Mapping[str, str],
     agenda_end: int,
 ) -> list[Start]:
-    """What the witnesses say, title blocks included unless the bookmarks name every paper."""
+    """The starts from every source that applies to this document."""
     if not laid.paged:
         return [*title_starts(laid.pages, titles), *stamp_starts(laid.pages, headed=True)]
     outlined = list(outline_starts(laid, titles))
@@ -162,10 +163,14 @@ def _starts(
 
 
 def _unmarked_minutes(pages: Sequence[LaidPage], outlined: Sequence[Start]) -> list[Start]:
-    """Minutes that were bound into the front sheet's own file, and so have no bookmark or stamp."""
+    """Minutes without a bookmark of their own: they share a file with the front sheet or with other minutes."""
+    found: list[Start] = []
     first_item = min(start.page for start in outlined if start.item)
-    front = (page for page in pages if 1 < page.number < first_item)
-    return [Start(page.number, "title") for page in front if heads_further_minutes(page)]
+    for run in _cut(pages, outlined):
+        later = {page.number for page in run[1:] if heads_further_minutes(page) or looks_like_minutes(page)}
+        if later and (run[0].number < first_item or looks_like_minutes(run[0])):
+            found.extend(start for start in title_starts(run) if start.page in later)
+    return found
 
 
 def _is_complete(outlined: Sequence[Start], pages: Sequence[LaidPage]) -> bool:
@@ -200,7 +205,7 @@ def _paper(pages: list[LaidPage], starts: Sequence[Start], *, first: bool, paged
     judged = _to_judge(pages, paged)
     if not first and is_distribution_list(pages[0], title):
         return Paper("other", title or main_heading(judged, "other"), None, pages, bookmarked=title is not None)
-    likely = (None if paged else _told_by_site(pages)) or likely_kinds(judged, first=first, title=title)
+    likely = (None if paged else _kind_of_web_part(pages)) or likely_kinds(judged, first=first, title=title)
     likely = _as_front_sheet(likely) if front else likely
     kind = _kind(next(iter(likely)), judged, title, first=first, child=bool(outlined and outlined.child))
     if first and kind in ("front_sheet", "supplement_letter"):
@@ -215,7 +220,7 @@ def _paper(pages: list[LaidPage], starts: Sequence[Start], *, first: bool, paged
     )
 
 
-def _told_by_site(pages: Sequence[LaidPage]) -> dict[SectionKind, float] | None:
+def _kind_of_web_part(pages: Sequence[LaidPage]) -> dict[SectionKind, float] | None:
     """The kind of a part of a web page: "Minutes" heads minutes, a title and nothing under it is no paper."""
     blocks = [block for page in pages for block in blocks_in(page.items)]
     if blocks and blocks[0].text.strip(" :").lower() in ("minutes", "cofnodion"):
@@ -267,11 +272,10 @@ def _is_cover_report(pages: Sequence[LaidPage]) -> bool:
     return asks_as_report(pages) or any(heading_kind(block.text) == "recommendations" for block in blocks)
 
 
-def _know_reports(papers: Sequence[Paper]) -> None:
-    """Tell the report of each item, and the appendices it owns.
+def _link_appendices(papers: Sequence[Paper]) -> None:
+    """Find the report of each item and the appendices it owns.
 
-    An item's first paper that is nothing else is its report, where it has two signs of one; later ones that are nothing
-    else are appendices.
+    An item's first paper of kind `other` may be its report. Later papers of that kind are appendices.
     """
     reports: dict[str | None, Paper | None] = {}
     for paper in papers:

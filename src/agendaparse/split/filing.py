@@ -11,7 +11,6 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.references import find_reference
 from agendaparse.grammar.text import fold
-from agendaparse.models import AgendaItem
 from agendaparse.roles.papers.first_pages import is_distribution_list
 from agendaparse.roles.papers.last_pages import stands_for_a_paper
 from agendaparse.split.paging import Paging
@@ -56,16 +55,16 @@ def file_papers(
         first[0].agenda_item = first[0].agenda_item or first[1].agenda_item
 
 
-def file_minutes(papers: Sequence[Paper], items: Mapping[str, AgendaItem]) -> list[Paper]:
+def file_minutes(papers: Sequence[Paper], titles: Mapping[str, str], texts: Mapping[str, str]) -> list[Paper]:
     """File minutes that have no item yet: a single set under the single item on minutes, others by their date.
 
     Args:
         papers: The papers of the pack.
-        items: The agenda's items by number.
+        titles: The title of each agenda item.
+        texts: The title and description of each agenda item.
     """
-    on_minutes = [number for number, item in items.items() if _MINUTES.search(item.title)]
+    on_minutes = [number for number, title in titles.items() if _MINUTES.search(title)]
     single = len(on_minutes) == sum(paper.kind == "minutes" for paper in papers) == 1
-    texts = {number: f"{item.title} {item.description or ''}" for number, item in items.items()}
     dates = {number: _dates(text) for number, text in texts.items() if _MINUTES_OR_NOTES.search(text)}
 
     def filed(paper: Paper) -> Paper:

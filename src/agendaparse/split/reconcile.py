@@ -25,6 +25,7 @@ def reconcile(papers: Sequence[Paper], paging: Paging, ranges: Mapping[str, tupl
             filed[number_key(paper.agenda_item)].append(paper)
     announced = {number_key(item): (item, pages) for item, pages in ranges.items()}
     any_at_hand = any(paging.physical(first) for first, _ in ranges.values())
+    starts_only = all(first == last for first, last in ranges.values())
     for key, (item, (low, high)) in announced.items():
         first, last = paging.physical(low), paging.physical(high)
         held = [page.number for paper in filed.get(key, ()) for page in paper.pages]
@@ -33,7 +34,7 @@ def reconcile(papers: Sequence[Paper], paging: Paging, ranges: Mapping[str, tupl
         elif not held:
             at, but = first, "no page there belongs to it"
         else:
-            agree = held[0] == first and last - 1 <= held[-1] <= last
+            agree = held[0] == first and (starts_only or last - 1 <= held[-1] <= last)
             at, but = held[0], f"its papers stand on pages {held[0] - paging.shift} to {held[-1] - paging.shift}"
             but = "" if agree else but
         if but:

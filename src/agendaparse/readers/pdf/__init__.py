@@ -166,7 +166,7 @@ def _open_structure(source: Source, password: str | None, notes: list[Note]) -> 
     except STRUCTURE_ERRORS as error:
         notes.append(Note("document-repaired", f"The structure of the file could not be read: {_short(error)}"))
         return None
-    warnings = structure.get_warnings()
+    warnings = [warning for warning in structure.get_warnings() if "a common error handled correctly" not in warning]
     if warnings:
         notes.append(Note("document-repaired", f"The file is damaged and was repaired: {_short(warnings[0])}"))
     return structure

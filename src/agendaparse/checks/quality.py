@@ -1,0 +1,61 @@
+"""`Quality` for a pack and its sections, from their diagnostics and coverage."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from agendaparse.checks.coverage import Coverage
+from agendaparse.models import AgendaPack, Diagnostic, Quality, Section
+
+# The warnings that most often mean wrong facts, in that order. Errors come before them and other warnings after.
+_MOST_SERIOUS = (
+    "nothing-recognised", "field-missing", "outline-uncertain", "decision-unclaimed", "vote-unclaimed",
+    "attendance-unaccounted",
+    "section-uncertain", "minute-number-gap", "vote-count-mismatch", "rag-summary-mismatch",
+)  # fmt: skip
+
+
+def with_quality(pack: AgendaPack, coverages: Sequence[Coverage] = ()) -> AgendaPack:
+    """Return the pack with `quality` set on it and on each section.
+
+    Args:
+        pack: A pack with all its diagnostics.
+        coverages: The coverage of each section; empty if it was not measured.
+    """
+    serious = [one for one in pack.diagnostics if one.severity != "info"]
+    sections = tuple(
+        section.model_copy(update={"quality": assess(_concerning(section, serious), coverage.share)})
+        for section, coverage in zip(pack.sections, coverages or [Coverage()] * len(pack.sections), strict=True)
+    )
+    total = Coverage(sum(one.words for one in coverages), sum(one.unclaimed for one in coverages))
+    return pack.model_copy(update={"sections": sections, "quality": assess(serious, total.share)})
+
+
+def merged_quality(pack: AgendaPack) -> Quality:
+    """Assess a pack merged from several files. Its coverage is that of its sections, weighted by their length."""
+    shares = ((section.quality.coverage, section) for section in pack.sections if section.quality)
+    weighted = [(share, len(section.text)) for share, section in shares if share is not None]
+    length = sum(weight for _, weight in weighted)
+    coverage = round(sum(share * weight for share, weight in weighted) / length, 3) if length else None
+    return assess(pack.diagnostics, coverage)
+
+
+def assess(diagnostics: Iterable[Diagnostic], coverage: float | None) -> Quality:
+    """A result needs review if it has a warning or an error."""
+    serious = sorted((one for one in diagnostics if one.severity != "info"), key=_rank)
+    reasons = tuple(dict.fromkeys(one.code for one in serious))
+    return Quality(needs_review=bool(reasons), reasons=reasons, coverage=coverage)
+
+
+def _rank(diagnostic: Diagnostic) -> int:
+    if diagnostic.severity == "error":
+        return -1
+    return _MOST_SERIOUS.index(diagnostic.code) if diagnostic.code in _MOST_SERIOUS else len(_MOST_SERIOUS)
+
+
+def _concerning(section: Section, diagnostics: Sequence[Diagnostic]) -> list[Diagnostic]:
+    """The diagnostics that cite a page of the section. Those that cite no page may concern any section."""
+    if section.kind == "blank":
+        return []
+    cited = ((one, [place.page for place in one.where if place.page is not None]) for one in diagnostics)
+    return [one for one, pages in cited if not pages or any(page in section.pages for page in pages)]

@@ -1,0 +1,44 @@
+"""Signs from the labelling stage that another reading of a paper may be the right one."""
+
+from __future__ import annotations
+
+from agendaparse.extractors.context import Context
+from agendaparse.models import Diagnostic
+from agendaparse.roles.minutes import Outline
+from agendaparse.roles.outlines import Choice
+from agendaparse.split import Paper
+
+NARROW_MARGIN = 0.1  # a lead in outline score; ten numbered bold headings score about 7
+NAMES_SHOWN = 6
+
+
+def check_outline(choice: Choice | None, paper: Paper, ctx: Context) -> list[Diagnostic]:
+    """Report `outline-uncertain` if an outline with other items scored nearly as well as the one used."""
+    if choice is None or choice.runner_up is None or choice.margin is None or choice.margin >= NARROW_MARGIN:
+        return []
+    used, other = len(choice.best.headings), len(choice.runner_up.headings)
+    kind = paper.kind.replace("_", " ")
+    return [
+        Diagnostic(
+            code="outline-uncertain",
+            message=f"{used} items were found in the {kind}, but another reading with {other} is about as likely.",
+            where=(ctx.place(paper.first_page),),
+            counts={"items": used, "alternative": other},
+        )
+    ]
+
+
+def check_attendance(outline: Outline, paper: Paper, ctx: Context) -> list[Diagnostic]:
+    """Report `attendance-unaccounted` if the attendance list has name-like words that belong to no attendee."""
+    words = outline.attendance.unaccounted
+    if not words:
+        return []
+    shown = ", ".join(words[:NAMES_SHOWN]) + (" …" if len(words) > NAMES_SHOWN else "")
+    return [
+        Diagnostic(
+            code="attendance-unaccounted",
+            message=f"These words in the attendance list belong to no attendee: {shown}",
+            where=(ctx.place(paper.first_page),),
+            counts={"words": len(words)},
+        )
+    ]

@@ -1,0 +1,94 @@
+"""The review flag: quiet on a paper that is parsed well, raised with a reason on one that is not."""
+
+import pytest
+
+import agendaparse
+from agendaparse.checks.completeness import check_completeness
+from agendaparse.checks.quality import with_quality
+from agendaparse.models import AgendaPack, Diagnostic, MinuteItem, MinuteParagraph, Minutes, Section, Source, Where
+from tests.conftest import FIXTURES, ROOT
+from tests.corpus import parsed
+
+SOURCE = Source(sha256="0" * 64)
+MINUTES = """# Alderwick District Council
+## Minutes of the Parks Committee held on 4 June 2031
+
+Present: Councillors A Birch (Chair), B Cole and C Dunn
+
+## 1. Apologies
+There were none.
+
+## 2. Trees
+It was proposed by Councillor Cole and seconded by Councillor Dunn.
+
+RESOLVED that a lime be planted.
+"""
+
+
+def reasons(text):
+    return agendaparse.parse(text.encode(), form="markdown").quality.reasons
+
+
+def test_well_parsed_minutes_need_no_review():
+    quality = agendaparse.parse(MINUTES.encode(), form="markdown").quality
+    assert (quality.needs_review, quality.reasons) == (False, ())
+    assert quality.coverage > 0.9
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "reason"),
+    [
+        (" held on 4 June 2031", "", "field-missing"),
+        ("proposed by Councillor Cole", "proposed by Councillor Zeller", "mover-not-present"),
+    ],
+)
+def test_a_gap_in_the_minutes_is_a_reason(old, new, reason):
+    assert reasons(MINUTES.replace(old, new)) == (reason,)
+
+
+def test_text_without_records_is_flagged():
+    assert reasons("The swifts came back early this year, and nested under the eaves of the mill. " * 4) == (
+        "nothing-recognised",
+    )
+
+
+@pytest.mark.parametrize(
+    ("texts", "code"),
+    [
+        (["RESOLVED so."], "decision-unclaimed"),
+        (["This was carried by 9 votes to 1."], "vote-unclaimed"),
+        (["", "", ""], "minute-items-empty"),
+    ],
+)
+def test_cues_without_a_record_are_reported(texts, code):
+    items = tuple(MinuteItem(title="Trees", paragraphs=(MinuteParagraph(text=text),) if text else ()) for text in texts)
+    found = check_completeness(AgendaPack(source=SOURCE, minutes=(Minutes(items=items),)))
+    assert [one.code for one in found if one.code != "field-missing"] == [code]
+    assert all(one.counts for one in found)
+
+
+def test_a_section_has_the_reasons_of_its_own_pages_most_serious_first():
+    sections = tuple(Section(kind="report", first_page=page, last_page=page) for page in (1, 2))
+    codes = ("unclaimed-text", "table-uncertain", "field-missing", "page-unreadable")
+    diagnostics = tuple(Diagnostic(code=code, message="", where=(Where(page=2),)) for code in codes)
+    pack = with_quality(AgendaPack(source=SOURCE, sections=sections, diagnostics=diagnostics))
+    assert pack.quality.reasons == ("page-unreadable", "field-missing", "table-uncertain")
+    assert [section.quality.needs_review for section in pack.sections] == [False, True]
+
+
+def test_a_merged_pack_is_assessed_as_a_whole():
+    pack = agendaparse.parse(
+        [FIXTURES / "packs" / "wickmere-parish" / "agenda.pdf", MINUTES.replace("2031", "").encode()]
+    )
+    assert "field-missing" in pack.quality.reasons
+    assert 0 < pack.quality.coverage <= 1
+
+
+def test_a_stored_result_of_an_earlier_release_is_not_assessed():
+    assert AgendaPack.from_json((ROOT / "tests" / "versions" / "pack-1.0.json").read_bytes()).quality is None
+
+
+def test_every_section_of_a_pack_is_assessed():
+    pack = parsed(FIXTURES / "packs" / "brackenshire-scrutiny" / "pack.pdf")
+    assert all(section.quality is not None for section in pack.sections)
+    assert {section.quality.coverage for section in pack.sections if section.kind in ("blank", "appendix")} == {None}
