@@ -19,7 +19,7 @@ _BODY = r"(?P<body>(?:the\s+)?\p{Lu}[^:;.]{2,110}?)"
 _TO = r"(?:\s*,?\s*(?:\(?(?:either|subject\s+to[^:]{3,60})\)?\s*,?\s*)?to)"
 _DECIDE = r"(?:resolve|agree|approve|note|consider|recommend|endorse)"
 _FOLLOWING = r"(?:as\s+follows|the\s+following(?:\s+(?:recommendation|resolution|action|proposal)(?:s|\(s\))?)?)"
-_END = r"\s*[:\-–—]*"
+_END = r"\s*(?::\s?)?[:\-–—]*"
 
 _LEAD_INS = (
     regex.compile(

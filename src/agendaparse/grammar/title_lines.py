@@ -19,9 +19,13 @@ from agendaparse.grammar.text import fold
 
 LineKind = Literal[
     "council", "form", "release", "status", "item", "reference", "year", "date", "meeting", "address", "department",
-    "post", "person", "subject",
+    "post", "author", "person", "subject",
 ]  # fmt: skip
-"""What a line is. "form" names the type of document ("Committee Report"); "subject" is anything else."""
+"""What a line is.
+
+"form" names the type of document ("Committee Report"). "author" is certainly a person, with a title, an initial or a
+post; "person" only has the shape of a name. "subject" is anything else.
+"""
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _NAMELESS_BODIES = ("committee", "committees", "sub-committee", "board", "panel", "forum", "authority", "pwyllgor")
@@ -179,7 +183,10 @@ def _author_kind(text: str) -> LineKind | None:
         return "address"
     if _DEPARTMENT.fullmatch(text) and not _ABOUT_A_BODY.search(text):
         return "department"
-    return "person" if is_name(text) or _POST.fullmatch(named(text)[1] or "") else None
+    name, post = named(text)
+    if name is not None and (_POST.fullmatch(post or "") or opens_with_person(text) or text[1:2] == "."):
+        return "author"
+    return "person" if is_name(text) else None
 
 
 @lru_cache(maxsize=1024)

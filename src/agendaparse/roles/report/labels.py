@@ -191,7 +191,13 @@ class _Grid:
         inner = next((label for label, _ in split_labels(text)[1:] if label), "") if unknown is not None else ""
         if inner and is_council_name(text.partition(inner)[0]):
             return LabelText(inner, label_field(inner) or "other", text.partition(":")[2].strip())
-        if read is not None and not piece.lines and read.value[:1].isupper() and piece.words <= _LONGEST:
+        if (
+            read is not None
+            and not piece.lines
+            and piece.kind != "heading"
+            and read.value[:1].isupper()
+            and piece.words <= _LONGEST
+        ):
             return read
         if text.endswith("?") and piece.words <= _LONGEST_QUESTION:
             return LabelText(text, "other", "", known=False)

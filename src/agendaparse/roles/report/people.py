@@ -61,7 +61,7 @@ def _labelled_lines(labels: Sequence[Entry]) -> Iterator[TextLine]:
         for piece, text in zip(entry.pieces, entry.texts, strict=True):
             for part in _value_parts(piece, text):
                 for line in _split_fields(part, piece):
-                    yield line._replace(kind=kind)
+                    yield TextLine(line.text.removeprefix("Name:"), line.sources, kind)
                     kind = None
 
 
@@ -77,7 +77,10 @@ def _names_contact(entry: Entry) -> bool:
 
 def _value_parts(piece: Block, text: str) -> Iterator[str]:
     """Split a value at line ends, at semicolons and between two names."""
-    for line in [line.text for line in piece.lines] if text == piece.whole and piece.lines else [text]:
+    lines = [line.text for line in piece.lines] if text == piece.whole and piece.lines else [text]
+    if len(lines) > 1 and named(lines[0])[0] is None and named(f"{lines[0]} {lines[1]}")[0] is not None:
+        lines[:2] = [f"{lines[0]} {lines[1]}"]  # the line ends inside the name
+    for line in lines:
         names = line.split(" and ")
         yield from names if all(map(is_name, names)) else _SEPARATOR.split(line)
 

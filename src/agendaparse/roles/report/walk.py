@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection
 from dataclasses import replace
+from itertools import zip_longest
 
 from agendaparse.document import Block, Role, Seat, Table
 from agendaparse.grammar import lazy_regex as regex
@@ -70,18 +71,21 @@ def segment(flow: Flow, main_headings: Collection[int] = ()) -> Segments:
             walker.found.footnotes.append(item)
         else:
             walker.piece(index, item)
-    walker.found.sections = [part for section in walker.found.sections for part in _without_narrative(section)]
+    sections = walker.found.sections
+    walker.found.sections = [part for pair in zip_longest(sections, sections[1:]) for part in _split_narrative(*pair)]
     set_levels(walker.found.sections)
     return walker.found
 
 
-def _without_narrative(section: Section) -> list[Section]:
+def _split_narrative(section: Section, following: Section | None) -> list[Section]:
     """Split "Summary and Recommendations" or "Conclusions and Recommendations" where the recommendations start."""
     kind = combined_with_recommendations(section.words or "") if section.kind == "recommendations" else None
     if kind is None:
         return [section]
     asks = (i for i, item in enumerate(section.items) if isinstance(item, Block) and _asks(item.text))
-    start = next(asks, 0)
+    start = next(asks, None)
+    if start is None and following is not None and following.kind == "recommendations":
+        return [replace(section, kind=kind)]
     if not start:
         return [section]
     narrative = replace(section, kind=kind, items=section.items[:start])

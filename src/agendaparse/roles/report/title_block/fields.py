@@ -72,7 +72,7 @@ def read_identity(segments: Segments, listed_title: str | None) -> Identity:
     entry = next((e for e in labels if e.kind == "title" and e.value and not read_item_value(e.value)), None)
     committee, date = _labelled_meeting([e for e in labels if not _names_later_body(e)])
     choice = choose_lines(
-        loose, need_title=entry is None, committee=committee, listed_title=listed_title, has_site=bool(_site(labels))
+        loose, need_title=entry is None, committee=committee, listed_title=listed_title, has_site=bool(site_of(labels))
     )
     title, title_blocks = (entry.value, entry.pieces) if entry else (None, [])
     if choice.title is not None:
@@ -101,7 +101,7 @@ def read_fields(segments: Segments, running_heads: Sequence[str], listed_title: 
     status, release = _status(labels, identity.committee)
     block = TitleBlock(
         title=(item_title if item and not prefix else title) or None,
-        site=_site(labels),
+        site=site_of(labels),
         reference=_reference(segments),
         committee=identity.committee,
         date=identity.date,
@@ -316,7 +316,8 @@ def _header(labels: Sequence[Entry]) -> dict[str, str]:
     return header
 
 
-def _site(labels: Sequence[Entry]) -> str | None:
+def site_of(labels: Sequence[Entry]) -> str | None:
+    """The address in the title block of a report on an application."""
     if not any(entry.kind == "reference" for entry in labels):
         return None
     return next((entry.value for entry in labels if fold(entry.label) in _SITE_LABELS and entry.value), None)

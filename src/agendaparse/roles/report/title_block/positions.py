@@ -7,9 +7,10 @@ labels may have, tries each, and compares the results.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import reduce
+from itertools import accumulate, pairwise
 from operator import add
 from typing import Literal
 
@@ -22,9 +23,9 @@ from agendaparse.grammar.text import fold
 from agendaparse.grammar.title_lines import is_cut_off, line_kind
 from agendaparse.roles.report.title_block.fragments import ALIGNMENT_PT, Fragment, in_reading_order, middle
 
-LabelStyle = Literal["bold", "left column", "colon"]
-"""What marks a label that has no colon: bold type, a place in the left column, or nothing."""
-LABEL_STYLES: tuple[LabelStyle, ...] = ("bold", "left column", "colon")
+LabelStyle = Literal["bold", "left column", "wording", "colon"]
+"""What marks a label that has no colon: bold type, a place in the left column, known words, or nothing."""
+LABEL_STYLES: tuple[LabelStyle, ...] = ("bold", "left column", "wording", "colon")
 
 _MAX_LABEL_LINES = 8
 _MAX_LABEL_WORDS = 9
@@ -89,25 +90,40 @@ def _label_line_count(chain: Sequence[Fragment], fragments: Sequence[Fragment]) 
     complete = line_kind(first.text) in _NEVER_LABELS
     if fold(first.text) in ("yes", "no") or (complete and _right_of(first, fragments) is None):
         return 1
-    may_be_unknown = not complete and _is_in_left_column(first, fragments)
-    count = 1
-    for index in range(1, len(chain)):
-        above, line = chain[index - 1], chain[index]
-        text = " ".join(one.text for one in chain[: index + 1])
-        in_remark = line.text.startswith("(") or text.count("(") > text.count(")") or line.text.endswith(")")
-        if not in_remark and (above.text.endswith((":", "?")) or above.bold != line.bold):
-            break
-        if _starts_own_row(first, line, text, fragments):
-            break
-        unfinished = in_remark or line.text[:1].islower() or _right_of(line, fragments) is None
-        question = line.text.endswith((":", "?")) and label_field(first.text) is None
-        if (
-            label_field(text) is not None
-            or (question and line.text.endswith("?") and line.bold)
-            or (may_be_unknown and (unfinished or question))
-        ):
-            count = index + 1
+    texts = list(accumulate((line.text for line in _possible_lines(chain, fragments)), lambda a, b: f"{a} {b}"))
+    known = [count for count, text in enumerate(texts, 1) if label_field(text) is not None]
+    count = max(known, default=1)
+    if not known and first.bold and texts[-1].endswith("?"):
+        return len(texts)
+    if complete or not _is_in_left_column(first, fragments):
+        return count
+    while count < len(texts) and _extends_label(texts[count], chain[count], fragments, known=bool(known)):
+        count += 1
     return count
+
+
+def _possible_lines(chain: Sequence[Fragment], fragments: Sequence[Fragment]) -> Iterator[Fragment]:
+    """The lines of a column as far as a colon, a change of weight or the start of another label."""
+    text = chain[0].text
+    yield chain[0]
+    for above, line in pairwise(chain):
+        text = f"{text} {line.text}"
+        ended = above.text.endswith((":", "?")) or above.bold != line.bold
+        if (ended and not _is_in_remark(text, line)) or _starts_own_row(chain[0], line, text, fragments):
+            return
+        yield line
+
+
+def _is_in_remark(text: str, line: Fragment) -> bool:
+    """Whether the last line of a label is in brackets."""
+    return line.text.startswith("(") or line.text.endswith(")") or text.count("(") > text.count(")")
+
+
+def _extends_label(text: str, line: Fragment, fragments: Sequence[Fragment], *, known: bool) -> bool:
+    """Whether a line continues a label although the vocabulary does not have them together."""
+    if _is_in_remark(text, line) or line.text[:1].islower() or is_cut_off(text.removesuffix(line.text).rstrip()):
+        return True
+    return _right_of(line, fragments) is None or (not known and line.text.endswith((":", "?")))
 
 
 def _starts_own_row(first: Fragment, line: Fragment, joined: str, fragments: Sequence[Fragment]) -> bool:
@@ -174,6 +190,8 @@ def _has_style(fragment: Fragment, fragments: Sequence[Fragment], style: LabelSt
     short = len(fragment.text.split()) <= _MAX_LABEL_WORDS or opening_field(fragment.text) is not None
     if style == "left column":
         return (known or short) and _is_in_left_column(fragment, fragments)
+    if style == "wording":
+        return known and right is not None
     if not fragment.starts_bold:
         return False
     in_row = [one for one in fragments if one.is_left_of(fragment) or fragment.is_left_of(one)]
@@ -241,7 +259,7 @@ def _take_wrapped(pair: _Pair, free: Sequence[Fragment], labels: Sequence[Fragme
             break
         value = " ".join([pair.label.value, *(one.text for one in pair.values)]).strip()
         complete = line_kind(value) in ("meeting", "date") or line_kind(fragment.text) in _SELF_CONTAINED
-        if complete and not is_cut_off(value):
+        if complete and not (is_cut_off(value) or _ends_name(value, fragment.text)):
             break
         pair.values.append(last := fragment)
 
@@ -280,14 +298,19 @@ def _continues(above: Fragment, below: Fragment, width: float) -> bool:
         return False
     if is_cut_off(above.text) or below.text[:1].islower():
         return True
-    if line_kind(above.text) in _SELF_CONTAINED:
-        return False
     one_paragraph = below.blocks[0] is above.blocks[-1]
+    if line_kind(above.text) in _SELF_CONTAINED:
+        return one_paragraph and fold(below.text) in ("committee", "sub-committee", "board", "panel")
     full = above.lines[-1].box.width > _FULL_LINE * width
     if line_kind(below.text) not in _SELF_CONTAINED:
         return one_paragraph or full
-    ends_name = line_kind(f"{above.text} {below.text}") == "meeting" and len(below.text.split()) < 3
-    return one_paragraph and (ends_name or (full and line_kind(below.text) in ("meeting", "year")))
+    wrapped = full and line_kind(below.text) in ("meeting", "year")
+    return one_paragraph and (wrapped or _ends_name(above.text, below.text))
+
+
+def _ends_name(above: str, below: str) -> bool:
+    """Whether a short line is the end of a committee's name, such as "Scrutiny Committee"."""
+    return len(below.split()) <= 2 and line_kind(below) != "date" and line_kind(f"{above} {below}") == "meeting"
 
 
 def _to_blocks(pairs: Sequence[_Pair], loose: Sequence[Fragment]) -> list[Block]:

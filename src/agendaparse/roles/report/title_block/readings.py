@@ -13,7 +13,7 @@ from agendaparse.roles.report.pieces import Flow
 from agendaparse.roles.report.sections import Entry
 from agendaparse.roles.report.structure import Contest
 from agendaparse.roles.report.title_block.extent import find_extent
-from agendaparse.roles.report.title_block.fields import read_identity
+from agendaparse.roles.report.title_block.fields import read_identity, site_of
 from agendaparse.roles.report.title_block.fragments import fragments_of
 from agendaparse.roles.report.title_block.positions import LABEL_STYLES, join_wrapped_labels, pair_by_position
 from agendaparse.roles.report.walk import segment
@@ -29,7 +29,7 @@ _UNEXPLAINED = 0.5  # for a line that no field holds, a label without a value, a
 _UNKNOWN_LABEL = 0.25
 _REQUIRED_LEAD = 0.2  # over the layout's reading, which has the evidence of borders and tags
 _LABEL_LIKE_VALUES = ("key_decision", "status", "purpose", "classification", "other")  # "Key", "For Decision"
-_NEEDS_LABEL = ("subject", "post", "person", "department", "meeting")  # kinds of line
+_NEEDS_LABEL = ("subject", "post", "author", "person", "department", "meeting")  # kinds of line
 _CONTEXT_ITEMS = 2  # of the body, which show whether the last heading is a title
 
 
@@ -74,7 +74,7 @@ def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> _R
     """Score a reading by the fields it finds and the text it cannot explain."""
     segments = segment([*head, *context])
     identity = read_identity(segments, listed_title)
-    main = (identity.title, identity.committee, identity.date)
+    main = (identity.title or site_of(segments.head_labels), identity.committee, identity.date)
     in_head = {id(item) for item in head}
     entries = [entry for entry in segments.labels if id(entry.at) in in_head]
     misfits = [entry for entry in entries if not _fits(entry)]
@@ -112,7 +112,8 @@ def _fits(entry: Entry) -> bool:
     value = entry.value
     if not value or is_cut_off(value) or (value.startswith("(") and value.endswith(")") and entry.kind != "wards"):
         return bool(value) and entry.kind == "other"
-    if entry.kind not in _LABEL_LIKE_VALUES and any(map(_is_label, entry.texts)):
+    texts = entry.texts[:-1] if entry.kind == "committee" and line_kind(value) == "meeting" else entry.texts
+    if entry.kind not in _LABEL_LIKE_VALUES and any(map(_is_label, texts)):
         return False
     if entry.kind == "date":
         return bool(find_dates(value)) or any(map(str.isdecimal, value))

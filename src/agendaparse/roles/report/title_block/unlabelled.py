@@ -13,6 +13,7 @@ from typing import NamedTuple
 from agendaparse.document import Block
 from agendaparse.grammar.addressed import as_name
 from agendaparse.grammar.bodies import is_committee
+from agendaparse.grammar.labels import label_field
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.text import fold, join_lines
 from agendaparse.grammar.title_lines import LineKind, line_kind, names_deciding_member, read_meeting_line
@@ -22,11 +23,13 @@ _TITLE_SCORES: dict[LineKind, float] = {
     "subject": 4.0,
     "department": 1.5,
     "post": 1.5,
-    "person": 1.5,
+    "author": 1.5,
+    "person": 3.7,
     "meeting": 0.3,
     "address": 0.2,
 }
-"""How likely each kind of line is to be the title. Lines of other kinds never are."""
+"""How likely each kind of line is to be the title. Many short titles have the shape of a name."""
+_MAIN_LABELS = ("title", "committee", "date", "author", "wards", "key_decision", "agenda_item", "reference")
 _PLAIN_PENALTY = 2.6  # for a line that is not set as a heading
 _PER_POINT = 0.1  # for each point of type size above the smallest candidate, up to _MAX_SIZE_BONUS
 _MAX_SIZE_BONUS = 1.2
@@ -79,7 +82,7 @@ def choose_lines(
 def may_be_title(line: Block, committee: str | None = None) -> bool:
     """Whether a line could be the title. A body's name could, as in a report about the Youth Forum."""
     kind = line_kind(line.text)
-    if kind not in _TITLE_SCORES or line.words > _MAX_TITLE_WORDS:
+    if kind not in _TITLE_SCORES or line.words > _MAX_TITLE_WORDS or label_field(line.text) in _MAIN_LABELS:
         return False
     body, date = read_meeting_line(line.text)
     if committee is not None and fold(body or line.text) == fold(committee):
@@ -91,7 +94,7 @@ def may_be_title(line: Block, committee: str | None = None) -> bool:
 
 def is_likely_title(line: Block) -> bool:
     """Whether a line is set as a heading and reads as the subject of a report."""
-    return is_heading(line) and may_be_title(line) and line_kind(line.text) == "subject"
+    return is_heading(line) and may_be_title(line) and line_kind(line.text) in ("subject", "person")
 
 
 def full_title(first: Block, lines: Sequence[Block]) -> tuple[str, list[Block]]:

@@ -1,0 +1,192 @@
+"""The ways in which councils word title blocks, recommendations and contacts."""
+
+from __future__ import annotations
+
+import datetime as dt
+
+import pytest
+
+from agendaparse.roles.report import label_report
+from tests.extractors.reports.build import items, report
+
+BODY = "\n# 1. Purpose\n1.1 To agree the routes."
+HEAD = "Report to: Cabinet\nSubject: Salt Bins\n"
+MAY_4 = dt.date(2031, 5, 4)
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "PAPER NO. 31-142",
+        "MUNICIPAL YEAR 2031/32",
+        "Matter for Decision",
+        "Decision details",
+        "Environment and Place Directorate",
+        "Executive Director: Communities",
+        "London Borough of Ambry & Fenham",
+        "AMBRY COUNTY COUNCIL – RECORD OF DECISION",
+        "DATA LABEL: PUBLIC",
+    ],
+)
+def test_the_title_is_the_subject(line):
+    assert (
+        report(f"# {line}\n# Cabinet\n# 4 May 2031\n# Replacing the Salt Bins{BODY}").title == "Replacing the Salt Bins"
+    )
+
+
+@pytest.mark.parametrize(
+    "title",
+    [
+        "Annual Report of the Audit Committee",
+        "Review of the Health and Wellbeing Board",
+        "Financial Implications of the Pay Award",
+        "Treasury Outturn to 31 March 2031",
+    ],
+)
+def test_a_title_may_mention_a_body_a_date_or_implications(title):
+    found = report(f"# {title}\n# Cabinet\n4 May 2031\nReport of: Head of Streets{BODY}")
+    assert (found.title, found.committee, found.date) == (title, "Cabinet", MAY_4)
+
+
+@pytest.mark.parametrize(
+    ("lines", "committee"),
+    [
+        ("# To the Chair and Members of the Audit Committee\nDate: 4 May 2031", "Audit Committee"),
+        ("# Audit Committee\nMeeting to be held on Sunday, 4 May 2031", "Audit Committee"),
+        ("# Audit Committee\n# 10.00am, Sunday, 4 May 2031", "Audit Committee"),
+        ("Committee(s): Audit Committee – For decision\nDated: 04/05/2031", "Audit Committee"),
+        ("| Meeting / Date | Audit Committee / 4 May 2031 |\n| Wards | All |", "Audit Committee"),
+        ("| Council/Committee | Audit Committee |\n| Date of Meeting | 4 May 2031 |", "Audit Committee"),
+        ("| REPORT: | CABINET |\n| DATE OF DECISION | 4 May 2031 |", "CABINET"),
+        ("# Cabinet Member for Roads\n# 4 May 2031", "Cabinet Member for Roads"),
+        ("# Cabinet\n# 4 May 2031\nFinal Decision-Maker: Council", "Cabinet"),
+        ("# Committee\n# 4 May 2031", None),
+        ("To: Ada Brook\nDate: 4 May 2031", None),
+    ],
+)
+def test_committee_and_date(lines, committee):
+    found = report(f"{lines}\nTitle: Salt Bins{BODY}")
+    assert (found.committee, found.date) == (committee, MAY_4)
+
+
+def test_the_subject_may_follow_the_author():
+    found = report(f"# Cabinet – 4 May 2031\n# Report by the Director of Place on new salt bins{BODY}")
+    assert (found.title, found.author) == ("new salt bins", "Director of Place")
+
+
+def test_the_bookmark_chooses_between_headings():
+    found = report(f"# Safer Winter Streets\n# Replacing the Salt Bins\n# Cabinet{BODY}", title="Replacing salt bins")
+    assert found.title == "Replacing the Salt Bins"
+
+
+def test_the_date_of_a_decision_may_be_at_the_end():
+    found = report(f"{HEAD}# Purpose:\nTo buy bins.\nPublication date: 06/05/2031\nDate of decision: 04/05/2031")
+    assert found.date == MAY_4
+
+
+@pytest.mark.parametrize(
+    ("lines", "key"),
+    [
+        ("Is Key decision?: No", False),
+        ("Will this be a Key Decision? Yes", True),
+        ("Report for Key/Non Key Decision: Non Key Decision", False),
+        ("Key Decision Number: KD 5712", True),
+        ("Key Decision Number: N/A", None),
+        ("| Decision type: | Key |\n| Wards: | All |", True),
+        ("| Decision Type: | Non-Urgent | Executive | Non-Key |\n| Wards: | All |", False),
+        ("| Is this a Key Decision? If Yes, give the reason:- | Yes ☐ | No ☒ |\n| Wards: | All |", False),
+        (f"{BODY}\n1.2 This report does not involve a key decision.", False),
+        (f"{BODY}\n# History\n| Sent | 4 May |\n| First drafted | 1 May |\n| Key decision report | Yes |", True),
+    ],
+)
+def test_key_decision(lines, key):
+    assert report(f"{HEAD}{lines}{BODY}").key_decision is key
+
+
+CLAUSES = "(a) approve the routes; and\n(b) let the contract."
+
+
+@pytest.mark.parametrize(
+    "opening",
+    [
+        "# Action required by the Committee",
+        "# Matters for Consideration and Recommendations",
+        "# What are the Recommendations?",
+        "# Suggested Action",
+        "# The Decision Sought",
+        "# Y Penderfyniad a Geisir",
+        "# Recommendations\nThe Committee is asked to approve the following recommendation(s):-",
+        "# Recommendations\nThe Scrutiny & Overview Committee is asked to: -",
+        "# Recommendations\nFor the reasons set out in the report, the Mayor in Cabinet is recommended:",
+        "# Recommendations\nHaving had regard to the impact assessment it is recommended that:",
+        "# Recommendations\nThat Cabinet, having considered the assessment in Appendix 2:",
+        "# Recommendations\nThat Members of the Scrutiny Commission",
+        "# Summary and Recommendations\nThe bins are worn and few are left.\nThe Committee is recommended to:",
+    ],
+)
+def test_headings_and_lead_ins(opening):
+    found = report(f"{HEAD}{opening}\n{CLAUSES}\n# Background\nThe bins are old.")
+    assert [one.text for one in found.recommendations] == [CLAUSES.replace("\n", " ")]
+
+
+@pytest.mark.parametrize(
+    ("printed", "text"),
+    [
+        ("# 2. Recommendations\n# 2.1. Approve it\n# 2.2. Let it\n# 3. Detail", "2.1. Approve it 2.2. Let it"),
+        ("# RECOMMENDATION\n# GRANT subject to conditions\n# Site description", "GRANT subject to conditions"),
+        ("# Recommendations\n# 1. That we buy\n# 2. That we pay\n# Reasons", "1. That we buy 2. That we pay"),
+        ("# Recommendations\n(a) Buy bins.\n# Capital\n(b) Borrow.\n# Background", "(a) Buy bins. Capital (b) Borrow."),
+        ("# Recommendations\n(a) Buy bins.\n(b) Borrow.\nNote: This may be called in.", "(a) Buy bins. (b) Borrow."),
+    ],
+)  # fmt: skip
+def test_recommendations_are_whole_and_no_more(printed, text):
+    assert [one.text for one in report(f"{HEAD}{printed}\nThe bins are old.").recommendations] == [text]
+
+
+def test_numbered_clauses_may_be_rows_of_the_title_block():
+    rows = "| Subject: | Bins |\n| Wards: | All |\n| Recommendation(s): | That Cabinet: |\n| 1) | Buys bins. |"
+    found = report(f"{rows}\n| 2) | Borrows. |\n| Report Author: | Ada Brook |{BODY}")
+    assert [clause.text for clause in found.recommendations[0].clauses] == ["Buys bins.", "Borrows."]
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "Report Author: Ada Brook, Head of Streets\nLegal Implications Author: Ian Marsh\nEmail: ian@example.gov.uk",
+        "Contact Officer: Ada Brook, 01632 960011\nReporting to: Tom Vale\nTel: 01632 960012",
+        "# Officer contact\nName: Ada Brook Post: Head of Streets Email: ada@example.gov.uk",
+        "# For any enquiries about this report please contact:\nAda Brook, Head of Streets",
+        "# Report Author & Contributors\nAda Brook, Head of Streets",
+    ],
+)
+def test_contact_officers(lines):
+    assert [one.name for one in report(f"{HEAD}{BODY}\n{lines}").contact_officers] == ["Ada Brook"]
+
+
+@pytest.mark.parametrize("none", ["None", "4.1 None.", "NIL.", "None other than those referred to in this report"])
+def test_none_ends_the_background_papers(none):
+    assert report(f"{HEAD}{BODY}\n# Background papers\n{none}\nTV/AB 21 April 2031").background_papers == ()
+
+
+@pytest.mark.parametrize(
+    ("lines", "author", "committee"),
+    [
+        ("# Report from County Councillor Ada Brook to Ambry Parish Council - 4 May 2031",
+         "County Councillor Ada Brook", "Ambry Parish Council"),
+        ("# Cllr Ada Brook's monthly report\n4 May 2031", "Cllr Ada Brook", None),
+        ("# Ward Councillor's Report\nWard Councillor Ada Brook\n4 May 2031", "Ward Councillor Ada Brook", None),
+    ],
+)  # fmt: skip
+def test_a_councillors_written_report(lines, author, committee):
+    found = report(f"{lines}\nThe county has mended the potholes in Mill Lane and will come back for those in June.")
+    assert found.title == lines.splitlines()[0].removeprefix("# ")
+    assert (found.author, found.committee, found.date) == (author, committee, MAY_4)
+
+
+def test_the_outline_is_compared_with_those_of_the_styles():
+    text = (
+        f"{HEAD}# 1. Summary\nText.\n# Bins\nText.\n# Salt\nText.\n# 2. Recommendations\nText.\n# 3. Background\nText."
+    )
+    contest = label_report(items(text)).outline_contest
+    assert contest.winner == "rules"
+    assert contest.margin > 0
