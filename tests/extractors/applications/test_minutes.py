@@ -69,7 +69,7 @@ def test_headings(title, reference, site, proposal):
 
 DETAILS = {
     "labels": "Application Number: 31/AP/0412\nLocation: 94 Mill Lane\nProposal: Erection of a porch",
-    "a label above its value": "**94 Mill Lane**\nPlanning application reference 31/AP/0412\n"
+    "a label above its value": "94 Mill Lane\nPlanning application reference 31/AP/0412\n"
     "PROPOSAL:\nErection of a porch",
     "a line each": "Application No. 31/AP/0412\n94 Mill Lane\nErection of a porch\nThe officer described the site.",
     "the number after the applicant": "Applicant: Ms A Roe (31/AP/0412) (PLS/027/31)\n"
@@ -135,9 +135,9 @@ SEVERAL = {
     "sites before numbers": f"Site: 4 Mill Lane\nReference: 31/0412/F\n{GRANTED}\n"
     "Site: 9 Ash Road\nReference: 31/0500/F\nDecision: Refused",
     "a schedule": table(
-        ["Proposal", "Location", "Application No.", "Decision"],
-        ["Porch", "4 Mill Lane", "31/0412/F", "Approved"],
-        ["Garage", "9 Ash Road", "31/05 00/F", "Refused"],
+        ["Location", "Application No.", "Proposal", "Decision"],
+        ["4 Mill Lane", "31/0412/F", "Porch", "Approved"],
+        ["9 Ash Road", "31/05 00/F", "Garage", "Refused"],
     ),
 }  # fmt: skip
 
@@ -158,6 +158,11 @@ def test_linked_applications_have_their_own_outcomes():
 def test_the_history_of_a_site_adds_no_application():
     body = f"Variation of condition 2 of 29/0100/F to add a window\n28/0007/F - a porch was refused.\n{GRANTED}"
     assert summary("31/0412/F - 4 Mill Lane", body) == TWO[:1]
+
+
+def test_an_enforcement_case_is_not_an_application_and_lends_nothing_to_one():
+    body = "31/0412/F Fernlea\n31/0009/ENF The Old Mill, Ash Road\nThe Clerk will write."
+    assert summary("Planning", body, meeting=PARISH) == [("31/0412/F", "Fernlea", None)]
 
 
 LICENCES = [

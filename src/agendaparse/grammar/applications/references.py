@@ -8,7 +8,7 @@ from agendaparse.grammar import lazy_regex as regex
 
 _TOKEN = regex.compile(
     r"""(?<![\w/.£$-])(?:
-          [A-Z\d]{1,10}(?:[/_](?:[A-Z\d]{1,10}|[a-z]{1,4}\b)|\.\d{1,5}(?=/)){1,6}     # 31/00412/FUL
+          (?:[A-Z]{1,3}\.)?[A-Z\d]{1,10}(?:[/_](?:[A-Z\d]{1,10}|[a-z]{1,4}\b)|\.\d{1,5}(?=/)){1,6}  # 31/00412/FUL
         | [A-Z]{0,4}\d{2,4}(?:-[A-Z\d]{1,6}){1,3}                                   # 31-AP-0412
         | [A-Z]{1,3}\d{4}\.\d\d                                                     # P0412.31
         | [A-Z]{0,4}\d{1,2}[A-Z]{1,2}\d{2,5}[A-Z]{0,2}                              # 31C412B
@@ -20,8 +20,7 @@ _NOT_A_REFERENCE = regex.compile(
     r"""  \d{1,2}[/-](?:\d{1,2}|[A-Z]{3})[/-](?:19|20)?\d\d     # a date
         | (?:19|20)\d\d[/-](?:(?:19|20)[0-4]\d|\d\d)            # a financial year
         | \d{1,3}[A-Z]?[/-]\d{1,3}[A-Z]?                        # house numbers
-        | \d+-\d+ | \d+(?:M|SQM|KV|KW|MW)\d? | 0\d{4,}          # a range, a measurement, a dialling code
-        | APP/[A-Z]\d{4}/.* | .*/(?:ENF\w?|TPO\d+)              # an appeal, an enforcement case""",
+        | \d+-\d+ | \d+(?:M|SQM|KV|KW|MW)\d? | 0\d{4,}          # a range, a measurement, a dialling code""",
     regex.VERBOSE,
 )
 _TYPED = regex.compile(
@@ -29,6 +28,7 @@ _TYPED = regex.compile(
                       | FLL|LDC|CLE|CLP|NMA|DISC|PIP|REG3|S73|MAJ|DC|DM|LL )(?:$|[/\d-])""",
     regex.VERBOSE,
 )
+_OTHER_CASE = regex.compile(r"APP/[A-Z]\d{4}/|(?:^|/)ENF\w?(?:$|/)")
 _LISTED_BUILDING = regex.compile(r"(?:^|/)(?:LBC?|LBA|LIS|L)(?:$|/)")
 LEAD_IN = r"""(?:
     (?:(?:planning|licensing|listed\ building|full|outline|major|the)\ )*
@@ -67,6 +67,11 @@ class Reference(NamedTuple):
         return self.certain and _TYPED.search(self.text) is not None
 
     @property
+    def is_other_case(self) -> bool:
+        """Whether it is the number of an appeal or an enforcement case."""
+        return _OTHER_CASE.search(self.text) is not None
+
+    @property
     def is_listed_building(self) -> bool:
         """Whether it has the code for listed building consent."""
         return _LISTED_BUILDING.search(self.text) is not None
@@ -78,10 +83,12 @@ def find_references(text: str) -> list[Reference]:
     for match in _TOKEN.finditer(text) if any(map(str.isdecimal, text)) else ():
         token = match.group()
         numbers = regex.findall(r"\d+", token)
-        if sum(map(len, numbers)) < 4 or _NOT_A_REFERENCE.fullmatch(token):
+        if (digits := sum(map(len, numbers))) < 3 or _NOT_A_REFERENCE.fullmatch(token):
             continue
         start = max(match.start() - CONTEXT, 0)
         label = _INTRODUCED.search(text, start, match.start())
+        if digits < 4 and label is None:
+            continue
         if _OTHER_NUMBER.search(text, start, label.start() if label else match.start()):
             continue
         serial = max(map(len, numbers)) >= 4 and (len(numbers) > 1 or _TYPED.search(token) is not None)

@@ -47,6 +47,9 @@ _MENTIONS_WORKS = regex.compile(
     regex.IGNORECASE,
 )
 _PROPOSAL_AFTER_SITE = regex.compile(rf"(?:,\ |\ for\ (?:the\ )?|\ (?=(?-i:\p{{Lu}})))(?={_PROPOSAL_WORD})", _FLAGS)
+_SENTENCE_AFTER_SITE = regex.compile(
+    r"(?<=\b(?:Road|Street|Lane|Close|Avenue|Farm|\d[A-Z]{2})),? (?=\p{Lu}[\p{Ll}-]+ (?!(?:and|of|on|in)\b)\p{Ll})"
+)
 _SITE_AFTER_PROPOSAL = regex.compile(
     rf"""(?:,?\ (?:located\ |situated\ )?(?:at|on)\ (?:an?\ |the\ )?|,\ )(?={_LOCATION})    # dwellings on land east of
        | ,?\ (?:at|for\ premises\ known\ as|in\ respect\ of)\ (?=(?-i:[\p{{Lu}}\d]))        # a porch at 4 Mill Lane""",
@@ -60,7 +63,8 @@ _ASIDE = regex.compile(
     _FLAGS,
 )
 _NOT_A_SITE = regex.compile(
-    r"\b(?:acts?|applica(?:nt|tion)s?|ward|report|item|committee|planning|licensing|hearing|major|minor)\b", regex.I
+    r"\b(?:acts?|applica(?:nt|tion)s?|ward|report|item|committee|planning|licensing|hearing|major|minor|cllrs?)\b",
+    regex.I,
 )
 _TRIM = " ,;:.–—-"
 MAX_NAME_WORDS = 8  # of a site that is only a name, with no word that marks an address
@@ -106,13 +110,15 @@ def split_subject(text: str, *, named: bool = False) -> Subject:
     if site is not None and not address_score(site):
         names = [one for one in sites if len(one.split()) <= MAX_NAME_WORDS and not _NOT_A_SITE.search(one)]
         site = max(names, key=len) if names and (named or proposals) else None
-    return Subject(site, max(proposals, key=len, default=None))
+    described = [one for one in proposals if not one.lower().endswith("application")] or proposals  # not its type
+    return Subject(site, max(described, key=len, default=None))
 
 
 def _split_segment(text: str) -> Subject:
     """Split a text that has no dash or colon between its site and its proposal; it may be only one of the two."""
+    text = text.removeprefix("for ").removeprefix("& ")
     if not starts_proposal(text):
-        split = _PROPOSAL_AFTER_SITE.search(text)
+        split = _PROPOSAL_AFTER_SITE.search(text) or _SENTENCE_AFTER_SITE.search(text)
         if split is not None and _is_name(text[: split.start()]):
             return Subject(clean(text[: split.start()]), clean(text[split.end() :]))
         if _is_name(text):
@@ -131,4 +137,4 @@ def _is_name(text: str) -> bool:
     words = [word for word in text.split() if word[0].isalpha() and len(word) > 3]
     capitalised = sum(word[0].isupper() for word in words)
     describes = _MENTIONS_WORKS.search(text) is not None and not (_POSTCODE.search(text) or _STARTS_SITE.match(text))
-    return bool(words) and 3 * capitalised >= 2 * len(words) and not describes
+    return bool(words) and not text[0].islower() and 3 * capitalised >= 2 * len(words) and not describes

@@ -20,6 +20,10 @@ _BEFORE_REFERENCE = regex.compile(
 _NARRATIVE = regex.compile(
     r"\b(?:was|were|had|has|have|is|are|be|would|will|declared|considered|presented|spoke|noted|reported)\b", regex.I
 )
+_NOT_A_DESCRIPTION = regex.compile(
+    r"^(?:the|this|an?|mr|mrs|ms|councillors?|cllrs?|members|note|see)\b|\b(?:report|officer|pages?|item)\b", regex.I
+)
+_MENTION = regex.compile(r"\b(?:of|under|to|on|following|permission|approved|previous)\s*$", regex.IGNORECASE)
 _APPLIED_FOR = regex.compile(
     r"""\b(?:application|proposal)(?:\ before\ \w+|,\ which)?
         \ (?:(?:was|is)\ for|for|(?:sought|seeks)(?:\ \w+){0,3}\ for|(?=to\ (?:renew|vary|review|transfer)\b)):?
@@ -67,7 +71,7 @@ def heading_references(line: Line, *, is_title: bool = False) -> list[Reference]
     if not is_heading or (line.field == "proposal" and not bracketed):
         return []
     describes_works = starts_proposal(line.text) and first.end < len(line.text.rstrip(" .)")) and not is_title
-    if describes_works and not bracketed:
+    if (describes_works and not bracketed) or _MENTION.search(line.text, 0, first.start):
         return []  # "Variation of condition 2 of 29/0412/FUL to allow ..."
     chosen = found[bracketed[-1] :] if bracketed and starts_proposal(line.text) else found
     return [one for one in linked_references(line.text, chosen) if one.certain or is_title]
@@ -105,6 +109,8 @@ class Draft:
     def _may_be_detail(self, line: Line) -> bool:
         if line.decision is not None or len(self.lines) > HEADING_LINES or (self.site and self.proposal):
             return False
+        if any(_NARRATIVE.search(remark.text) for remark in self.remarks):
+            return False
         return starts_proposal(line.text) or not _NARRATIVE.search(line.text.partition(". ")[0])
 
     def _take_subject(self, line: Line, text: str, *, named: bool) -> bool:
@@ -113,6 +119,8 @@ class Draft:
         subject = split_subject(heading, named=named)
         if subject.site and len(subject.site.split()) > MAX_ADDRESS_WORDS + 5 * address_score(subject.site):
             subject = Subject(None, subject.proposal)
+        elif subject == Subject() and self.site and self.references and not self.remarks and _is_description(heading):
+            subject = Subject(None, clean(heading))
         if subject.site and not (self.site and address_score(self.site)):  # an address replaces a parish's name
             self.site = subject.site if address_score(subject.site) else self.site or subject.site
         if subject.proposal and (self.proposal is None or self.proposal.lower().endswith("application")):
@@ -149,6 +157,11 @@ class Draft:
             outcome, raw = own or verdict or (None, None)
             found.append(ApplicationText(reference.text if reference else None, site, proposal, outcome, raw, sources))
         return found
+
+
+def _is_description(text: str) -> bool:
+    """Whether the line after a site can be a proposal, although it has none of the usual words."""
+    return len(text.split()) > 2 and not _NOT_A_DESCRIPTION.search(text)
 
 
 def _split_remark(text: str) -> tuple[str, str]:

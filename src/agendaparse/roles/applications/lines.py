@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.document import Block, Cell, Table
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import Field, field_of, split_labelled
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.applications.subjects import address_score
 
+_OPEN_END = regex.compile(r"(?:\b(?:of|to|under|and|applications?|permission|no|number|ref\w*)\.?|[&,:(–-])$", regex.I)
 MAX_STREET = 25  # characters after a house number, which layout takes for the number of a paragraph
 
 
@@ -39,8 +42,22 @@ def block_lines(block: Block, text: str | None = None) -> Iterator[Line]:
     if text is None:
         is_house_number = (block.label or "").isdecimal() and address_score(block.text[:MAX_STREET]) > 0
         text = block.whole if is_house_number else block.text
-    for field, value in split_labelled(text):
+    for field, value in (pair for entry in _entries(block, text) for pair in split_labelled(entry)):
         yield Line(value, field, block, block.set_apart)
+
+
+def _entries(block: Block, text: str) -> Iterator[str]:
+    """Split a paragraph before each printed line that starts another application: a list without gaps."""
+    for above, line in pairwise(block.lines if "/" in text else ()):
+        first = line.text.partition(" ")[0]
+        found = find_references(first) if "/" in first else []
+        if not found or not found[0].certain or found[0].start or _OPEN_END.search(above.text):
+            continue
+        before, reference, after = text.partition(f" {first}")
+        if reference and not after.lstrip()[:1].islower():
+            yield before
+            text = reference.lstrip() + after
+    yield text
 
 
 def table_lines(table: Table) -> Iterator[Line]:

@@ -7,6 +7,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from agendaparse.document import Block
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import CONSULTEE, OTHER_BUSINESS, REGULATORY_BODY, SUBJECT_MATTER
 from agendaparse.grammar.applications.outcomes import (
     Verdict,
@@ -26,6 +27,7 @@ from agendaparse.roles.applications.drafts import ApplicationText, Draft, headin
 from agendaparse.roles.applications.lines import Line, block_lines, text_of, with_values
 
 HEADING_BLOCKS = 6  # at the start of minutes, which name the body that met
+_ATTENDANCE = regex.compile(r"\b(?:present|in attendance|councillors?|cllrs?)\b", regex.IGNORECASE)
 _KEYWORDS = ("plann", "licen", "applica", "cynllunio")
 
 
@@ -46,9 +48,8 @@ class Resolution(NamedTuple):
 
 def body_of(preamble: Sequence[Block]) -> Body:
     """Classify the body from the lines before the first minute."""
-    heading = " ".join(
-        block.text for block in preamble[:HEADING_BLOCKS] if not block.text.lower().startswith("present")
-    )
+    opening = " ".join(block.text for block in preamble[:HEADING_BLOCKS])
+    heading = _ATTENDANCE.split(opening)[0]  # job titles in the attendance list name other bodies
     clerk = any(holds_any(block.text.lower(), ("parish clerk", "town clerk", "(clerk)")) for block in preamble)
     regulatory = REGULATORY_BODY.search(heading) is not None
     return Body(regulatory, CONSULTEE.search(heading) is not None or (clerk and not regulatory))
@@ -124,8 +125,10 @@ def _starts_another(line: Line, references: Sequence[Reference], draft: Draft) -
     if references:
         if {one.text for one in references} <= {one.text for one in draft.references}:
             return False
-        only_references = draft.subject == (None, None) and not draft.remarks  # linked ones, each on its own line
-        return not only_references if draft.references else _is_decided(draft) or len(draft.remarks) > 1
+        if not draft.references:
+            return _is_decided(draft) or len(draft.remarks) > 1
+        site, proposal = draft.subject  # linked references may have a line each, beside the site and the proposal
+        return bool(draft.remarks or proposal or (site and not references[0].is_listed_building))
     if line.decision is not None or not _is_decided(draft):
         return False
     is_address = line.emphasised and line.field is None and address_score(line.text) > 1
@@ -197,7 +200,9 @@ def _is_application(draft: Draft, verdict: Verdict | None, body: Body, *, on_top
     if draft.references:
         first = draft.references[0]
         described = bool(site or proposal or verdict) if first.certain else bool(site and (proposal or verdict))
-        return described and (on_topic or first.is_planning)
+        if not (body.regulatory or body.consultee or first.is_planning):  # a cabinet numbers its decisions alike
+            described = described and verdict is not None and is_about_application(verdict.raw)
+        return described and (on_topic or first.is_planning) and not first.is_other_case
     if verdict is None or not on_topic:
         return False
     if body.consultee:

@@ -9,7 +9,6 @@ from agendaparse.document import Block, Item, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import OTHER_BUSINESS, SUBJECT_MATTER, field_of
 from agendaparse.grammar.applications.outcomes import Verdict, read_decision, sentences
-from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.applications.subjects import address_score
 from agendaparse.roles.applications.drafts import ApplicationText, Draft, heading_references
 from agendaparse.roles.applications.lines import Line, block_lines, schedule_columns, table_lines, with_values
@@ -65,8 +64,8 @@ def _details(head: Sequence[Line], title: str | None, header: Mapping[str, str])
     for label, value in header.items():
         field = field_of(label)
         if field in ("site", "proposal") and value:
-            draft.add(Line(value, field, source), [])
-            draft.references += [one._replace(certain=True) for one in find_references(label)]
+            line = Line(value, field, source)
+            draft.add(line, [one for one in heading_references(line) if one.certain and not draft.references])
     for line in head:
         references = [one for one in heading_references(line) if one.certain]
         if references or line.field in ("site", "proposal"):
@@ -94,7 +93,7 @@ def _own_proposals(head: Sequence[Line]) -> dict[str | None, str | None]:
         if len(references := heading_references(line)) == 1:
             draft = Draft()
             draft.add(line, references)
-            proposals[references[0].text] = draft.proposal
+            proposals.setdefault(references[0].text, draft.proposal)
     return proposals
 
 

@@ -13,6 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.minute_numbers import cell_number, is_minute_number
 from agendaparse.grammar.minutes_words import STANDING_ITEMS
 from agendaparse.grammar.numbering import parse_label
+from agendaparse.roles.applications.lines import schedule_columns
 from agendaparse.roles.outlines import HeadingNumber, TextStyle, parse_heading_number, step_between, style_of
 from agendaparse.roles.series import running_figures
 
@@ -134,6 +135,8 @@ def _whole_number(text: str) -> HeadingNumber | None:
 def _lists_others(table: Table) -> bool:
     """Whether the heading of the first column says that it numbers sites, applications or the like, not minutes."""
     first = table.rows[0] if table.rows else []
+    if schedule_columns(table):  # house numbers may start its rows
+        return True
     if len(first) < table.width or not all(cell.header for cell in first):
         return False
     return _NUMBERS_ITEMS.fullmatch(first[0].text.strip()) is None and _whole_number(first[0].text) is None
