@@ -118,6 +118,9 @@ FIGURES = {
         "Risk ; Impact score ; Current score ; Target score", "Flood ; #R 5 ; #A 10 ; #G 4",
         ("amber", None, None, None, "4", None),
     ),
+    "now and last": (
+        "Project ; RAG now ; RAG last", "Pool ; G ; A", ("green", "amber", None, None, None, None),
+    ),
     "ratings under periods alone": (
         "Project ; Quarter 1 ; Quarter 2", "Pool ; Green ; Amber", ("amber", "green", None, None, None, None),
     ),

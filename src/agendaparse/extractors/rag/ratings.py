@@ -70,7 +70,8 @@ def _preferred(columns: list[Column]) -> list[Column]:
     for pattern, keep in _PREFERENCES:
         chosen = [c for c in columns if (pattern.search(c.header) is not None) == keep]
         if chosen and keep:  # "Current RAG" does not displace the ratings of earlier periods
-            chosen += [c for c in columns if c not in chosen and c.period and not any(one.period for one in chosen)]
+            undated = not any(one.period for one in chosen)
+            chosen += [c for c in columns if c not in chosen and (c.is_earlier or (c.period and undated))]
         columns = chosen or columns
     if len(columns) > 1 and len({c.header for c in columns}) == 1 and not any(c.period for c in columns):
         return columns[-1:]  # "Score" before and after controls, under an upper header that was lost
