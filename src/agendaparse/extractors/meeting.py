@@ -13,7 +13,7 @@ from agendaparse.models.diagnostic import Diagnostic
 from agendaparse.models.meeting import Meeting
 from agendaparse.roles.front import FrontSheet
 from agendaparse.roles.front.announcement import Announcement
-from agendaparse.roles.front.bodies import Body
+from agendaparse.roles.front.council import Body
 from agendaparse.roles.front.when import Moment
 
 _GENERAL_MAILBOX = regex.compile(
@@ -29,9 +29,7 @@ def extract_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
     if found is None:
         return None
     date = _date(found, ctx)
-    _note_source("council", found.council, ctx)
-    if found.committee != found.council:
-        _note_source("committee", found.committee, ctx)
+    note_sources(found.council, found.committee, ctx)
     lines = [line for _, lines in found.evidence() for line in lines]
     pictures = [ctx.place(*body.place) for body in (found.council, found.committee) if body and body.place]
     return Meeting(
@@ -87,8 +85,14 @@ def _time(found: Announcement, date: dt.date | None, ctx: Context) -> dt.time | 
     return title.time
 
 
+def note_sources(council: Body | None, committee: Body | None, ctx: Context) -> None:
+    """Report a council or committee whose name is not printed in the heading."""
+    _note_source("council", council, ctx)
+    if committee != council:
+        _note_source("committee", committee, ctx)
+
+
 def _note_source(field: str, body: Body | None, ctx: Context) -> None:
-    """Report a name that is not printed on the front sheet."""
     if body is None:
         return
     if body.source == "picture" and body.place is not None:
@@ -98,7 +102,7 @@ def _note_source(field: str, body: Body | None, ctx: Context) -> None:
     elif body.source == "properties":
         _note_property(field, body.name, ctx)
     elif body.block is not None:
-        ctx.note("council-from-text", f"The front sheet names no council; the text mentions {body.name}.", body.block)
+        ctx.note("council-from-text", f"The heading names no council; the text mentions {body.name}.", body.block)
 
 
 def _note_property(field: str, value: str, ctx: Context) -> None:

@@ -14,7 +14,9 @@ from agendaparse.grammar.text import holds_any
 COMMITTEE_HEADS: tuple[str, ...] = (
     "committee", "sub-committee", "subcommittee", "sub committee", "cabinet", "council", "panel", "board",
     "forum", "executive", "commission", "working party", "working group", "task group", "task and finish group",
-    "assembly", "authority", "partnership", "tribunal", "conference", "meeting of the parish",
+    "assembly", "authority", "partnership", "tribunal", "conference", "meeting of the parish", "review body",
+    "advisory group", "steering group", "development group", "review group", "consultative group", "liaison group",
+    "parenting group", "scrutiny group", "member signing", "licensing hearing",
     "pwyllgor", "is-bwyllgor", "bwrdd", "cyngor", "cabinet", "panel", "fforwm", "gweithgor",
 )  # fmt: skip
 """Words one of which names a body, English and Welsh; Welsh ones come first in a name."""
@@ -33,7 +35,7 @@ NOT_A_PLACE: frozenset[str] = frozenset(
     """a an the of at by for from in on to and or this that each any all every full its their our your my meeting
     meetings agenda minutes summons members member councillors councillor leader chairman chair clerk advisory
     district county borough town parish city community annual special extraordinary ordinary next between with
-    when where as is was were will see new principal local arts sports youth representing""".split()
+    when where as is was were will see new principal local arts sports youth representing budget""".split()
 )
 """Words that do not begin the name of a council, in lower case."""
 
@@ -52,8 +54,9 @@ _PLACES = (  # "Barking and Dagenham", "King's Lynn & West Norfolk"
 _COUNCIL = regex.compile(
     rf"(?<![\p{{L}}\-'’])(?:(?!C(?:yngor|YNGOR)\b){_PLACE}\s+(?i:{_KINDS})\s+C(?:ouncil|OUNCIL)\b(?!\s*(?i:tax|of\b))"
     # the kind first: "London Borough of", "Parish Council of", "Council of the Isles of", "City and County of"
-    r"|(?:[Tt]he\s+(?!Corporation))?(?P<of>(?=\p{Lu})(?:(?i:(?:(?:Royal|London|Metropolitan)\s+){1,2}Borough|City\s+and\s+County)"
+    r"|(?:(?i:the)\s+(?!Corporation))?(?P<of>(?=\p{Lu})(?:(?i:(?:(?:Royal|London|Metropolitan)\s+){1,2}Borough|City\s+and\s+County)"
     r"|(?:(?:Borough|Parish|Town|Community)\s+Council|BOROUGH\s+COUNCIL)|Council\s+of\s+the\s+(?:City|Isles?|Borough|County)"
+    r"|(?:County\s+Council\s+of\s+the\s+)?City\s+(?:and|&)\s+County|(?:COUNTY\s+COUNCIL\s+OF\s+THE\s+)?CITY\s+&\s+COUNTY"
     r"|(?:The\s+)?Corporation\s+of\s+the\s+(?:Township|Town|City|Municipality|County|Village))"
     rf"\s+(?i:of|for)\s+{_PLACES}(?:\s+(?i:Council))?)"
     r"|(?:[Tt]he\s+)?(?P<of>C(?:ity|ITY)\s+(?i:of)\s+(?:\p{Lu}[\p{L}\-]+\s+){1,3}?(?i:(?:Metropolitan\s+)?(?:District\s+)?Council|Corporation)\b|Comhairle\s+nan\s+Eilean\s+Siar)"
@@ -75,13 +78,19 @@ _TITLE = regex.compile(
     r"\s+(?:for|of)\s+(?P<committee>.{2,160}?),\s*(?P<when>\d{1,2}[/.]\d{1,2}[/.]\d{2,4})(?:,?\s+(?P<time>\d{1,2}[:.]\d\d))?\s*",
     regex.IGNORECASE,
 )
+_PAGE_TITLE = regex.compile(
+    r"(?:^|[-–|:]\s+)(?P<document>Agenda|Minutes|Decisions)\s+for\s+(?P<committee>\p{Lu}.{2,160}?)"
+    r"\s+on\s+(?P<when>\p{L}+day,?\s+\d.{8,40})"
+)
 _NO_NAME = regex.compile(
     rf"[:;!?@£]|\.\s|\d{{3,}}|\b(?:is|are|was|were|will|has|have|that|agreed|resolved|noted|considered|held|{APPENDIX})\b",
     regex.IGNORECASE,
 )
 _NO_START = regex.compile(
-    r"(?:minutes?|proceedings|(?:un)?confirmed|approved|draft|records?\s+of|decisions|schedule|agenda|reports?|referrals?|update|apologies|questions?|chair\p{L}*|members?|leader|declarations?"
-    r"|membership|appointments?|terms|summons|notice|recommendations?|matters|motions?|dates?|to|from|see|meetings?"
+    r"(?:minutes?|proceedings|(?:un)?confirmed|approved|draft|records?\s+of|decisions|schedule|agenda|reports?|referrals?|update|apologies|questions?|chair\p{L}*|members?(?!\s+(?:development|training|standards|conduct|services))|leader|declarations?"
+    r"|membership|appointments?\s+(?:of|to)|terms|summons|notice|recommendations?|matters|motions?|dates?|to|from|see|meetings?"
+    r"|an?|guide|guidance|information\s+(?:for|about|on)|about|welcome|speaking|attending|protocol|notes?|next|role|purpose|contact"
+    r"|(?:un)?restricted|your|browse|view|back\s+to"
     r"|gw[yŷ]s|rhybudd|hysbysiad|cyfarfod|cofnodion|adroddiad)\b",
     regex.IGNORECASE,
 )
@@ -103,7 +112,7 @@ _OFFICER = regex.compile(
     regex.IGNORECASE,
 )
 _NO_PLAIN = (NOT_A_PLACE - {"of", "and"}) | set(
-    "full shadow arts british privy national schools school pension".split()
+    "full shadow arts british privy national schools school pension pack summons supplementary".split()
 )
 
 
@@ -118,6 +127,7 @@ class PackTitle:
         time: Its time, or None.
         supplement: The document adds to an agenda already published.
         public: The pack is the public one; None where the title does not say.
+        web_page: The title is that of a saved meeting page.
     """
 
     document: str
@@ -126,13 +136,14 @@ class PackTitle:
     time: datetime.time | None
     supplement: bool
     public: bool | None
+    web_page: bool = False
 
 
 def parse_pack_title(text: str) -> PackTitle | None:
     """Read a document title such as "(Public Pack)Agenda Document for Cabinet, 04/03/2025 10:00"."""
     match = _TITLE.fullmatch(text)
     if match is None:
-        return None
+        return _page_title(text)
     date = parse_date(match["when"])
     if date is None:
         return None
@@ -146,6 +157,16 @@ def parse_pack_title(text: str) -> PackTitle | None:
         supplement="supplement" in document.lower() or "addendum" in document.lower(),
         public=access.lower().startswith("public") if access else None,
     )
+
+
+def _page_title(text: str) -> PackTitle | None:
+    """Read the title of a meeting page: "Ashby Council - Agenda for Cabinet on Tuesday, 4 March 2025, 10.00 am"."""
+    match = _PAGE_TITLE.search(text)
+    date = parse_date(match["when"]) if match is not None else None
+    if match is None or date is None:
+        return None
+    committee = " ".join(match["committee"].split())
+    return PackTitle(match["document"], committee, date, parse_time(match["when"]), False, None, web_page=True)
 
 
 def find_council_name(text: str) -> str | None:
@@ -184,7 +205,7 @@ def find_council_name(text: str) -> str | None:
 
 
 _BEFORE_NAME = regex.compile(  # "Inaugural Meeting of Ashby Community Council", "Health Panel of Ashby County Council"
-    r".*\b(?:meeting|minutes?|proceedings|agenda|notice|summons|committee|panel|board|cabinet|forum|clerk|members|chair\p{L}*)\b(?:,|\s+(?:of|for|to|the|a|an)\b)*\s*",
+    r".*\b(?:meeting|minutes?|proceedings|agenda|notice|summons|committee|panel|board|body|cabinet|forum|clerk|members|chair\p{L}*)\b(?:,|\s+(?:of|for|to|the|a|an)\b)*\s*",
     regex.IGNORECASE,
 )
 _OTHER_CUES = (
@@ -205,7 +226,12 @@ def is_council_name(text: str) -> bool:
     return found is not None and found.lower() in (tidy.lower(), tidy.lower().removeprefix("the "))
 
 
-_ONE_OF_SEVERAL = regex.compile(r"(?<=(?:committee|panel|board|group))\s+(?:[A-H]|\d|I{1,3})$", regex.IGNORECASE)
+_ONE_OF_SEVERAL = regex.compile(  # "Licensing Panel B", "Plans Sub-Committee No. 3", "Planning Committee North"
+    r"(?<=committee|panel|board|group|\))\s+"
+    r"(?:['‘]?[A-H]['’]?|(?:no\.?\s*)?\d|I{1,3}|one|two|three|north|south|east|west)$",
+    regex.IGNORECASE,
+)
+_OF_THE_COUNCIL = regex.compile(r"\w\s+y\s+cyngor\b", regex.IGNORECASE)  # "Swyddfeydd y Cyngor", the council offices
 _THIS_ONE = regex.compile(r"(?:the|this|that|our|your|each|any|every)\s+\S+$", regex.IGNORECASE)
 
 
@@ -221,6 +247,8 @@ def is_committee(text: str) -> bool:
         return False
     if tidy.lower().startswith(WELSH_HEADS):
         return True
+    if _OF_THE_COUNCIL.search(tidy):
+        return False
     small = [w for w in tidy.split() if w[0].islower()]
     if small and tidy.endswith(small[-1]) and _HEAD_WORD.fullmatch(small[-1]) and not _THIS_ONE.match(tidy):
         small.pop()  # "Allotments sub-committee"

@@ -42,6 +42,16 @@ ORDINALS: tuple[str, ...] = (
 )  # fmt: skip
 """Endings of day numbers, English and Welsh."""
 
+DAY_WORDS: dict[str, int] = {
+    word: number
+    for number, word in enumerate(
+        """first second third fourth fifth sixth seventh eighth ninth tenth eleventh twelfth thirteenth fourteenth
+        fifteenth sixteenth seventeenth eighteenth nineteenth twentieth""".split(),
+        1,
+    )
+} | {"thirtieth": 30}
+"""Days of the month in words. "Twenty" or "thirty" may come before the first nine."""
+
 TIME_WORDS: dict[str, datetime.time] = {
     "noon": datetime.time(12, 0),
     "midday": datetime.time(12, 0),
@@ -112,6 +122,11 @@ _WEEKDAY = (
     r"(?:(?:morning|afternoon|evening|night)\s+)?(?:the\s+)?"
 )
 _DAY = rf"(?P<day>\d{{1,2}})(?:\s?(?:{regex.any_of(ORDINALS)})(?:\s?\.(?=\s?\p{{L}}))?)?"
+_DAY_IN_WORDS = regex.compile(  # "Tuesday the ninth of March 2027", "twenty-first day of May 2027"
+    rf"(?:{_WEEKDAY})?\b(?P<day>(?:(?:twenty|thirty)[ -])?(?:{regex.any_of(DAY_WORDS)}))\s+(?:day\s+)?of\s+{_MONTH}"
+    r"(?:,?\s+(?P<year>(?:19|20)\d\d)\b)?",
+    regex.IGNORECASE,
+)
 _YEAR = r"(?P<year>(?:1[89]|20|21)\d\d(?![\d\p{L}])|['’]\d\d\b|\d\d(?=\s*(?:$|[\n,;)\]]|\.(?!\d)|at\b|@)))"
 _FULL_YEAR = r"(?P<year>(?:1[89]|20|21)\d\d(?![\d\p{L}]))"
 
@@ -189,6 +204,7 @@ def _dates_in(text: str, default_year: int | None) -> tuple[DateText, ...]:
     matches: list[regex.Match[str]] = []
     if holds_any(text.casefold(), _MONTH_STEMS):
         matches = [m for m in _DAY_FIRST.finditer(text) if _is_title(text, m) or not _a_number(text, m.start("day"))]
+        matches += _DAY_IN_WORDS.finditer(text) if " of " in text or " OF " in text else ()
         matches += [m for m in _MONTH_FIRST.finditer(text) if not _overlaps(m, matches)]
     for match in _FIGURES.finditer(text):
         if _plausible_figures(match) and not _overlaps(match, matches) and not _a_number(text, match.start()):
@@ -312,7 +328,7 @@ def _dated(match: regex.Match[str], year: int, year_from: str) -> DateText | Non
         return None
     if match["year"] is not None:
         year = full_year(match["year"]) or year
-    date = day(year, number, whole(match["day"]))
+    date = day(year, number, whole(match["day"]) or _day_in_words(match["day"]))
     if date is None:
         return None
     weekday = match["weekday"]
@@ -325,6 +341,13 @@ def _dated(match: regex.Match[str], year: int, year_from: str) -> DateText | Non
         weekday_mismatch=weekday is not None and look_up(WEEKDAYS, weekday) != date.weekday(),
         year_from=year_from,
     )
+
+
+def _day_in_words(words: str) -> int | None:
+    """Give the number for "ninth" or "twenty-first"."""
+    tens, _, units = words.lower().replace(" ", "-").rpartition("-")
+    number = look_up(DAY_WORDS, units)
+    return None if number is None else number + {"twenty": 20, "thirty": 30}.get(tens, 0)
 
 
 def _plausible_figures(match: regex.Match[str]) -> bool:

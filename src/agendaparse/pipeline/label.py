@@ -65,7 +65,8 @@ def label_pack(papers: Sequence[Paper], agenda: Agenda, parts: Collection[PartNa
 
 
 def _minutes(papers: Sequence[Paper], ctx: Context) -> list[tuple[Paper, Outline]]:
-    labelled = ((paper, ctx.guarded(label_minutes, paper.items)) for paper in papers if paper.kind == "minutes")
+    minutes = (paper for paper in papers if paper.kind == "minutes")
+    labelled = ((paper, ctx.guarded(label_minutes, paper.items, paper.pages, ctx.properties)) for paper in minutes)
     return [(paper, outline) for paper, outline in labelled if outline is not None]
 
 

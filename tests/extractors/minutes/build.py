@@ -23,7 +23,7 @@ def minutes_of(*texts: str | Table, agenda_item: str | None = None, draft: bool 
 
 def read_minutes(paper: Paper, ctx: Context) -> Minutes:
     """Label a paper as minutes and extract them."""
-    return extract_minutes(label_minutes(paper.items), paper, ctx)
+    return extract_minutes(label_minutes(paper.items, paper.pages, ctx.properties), paper, ctx)
 
 
 def paper_of(*texts: str | Table, agenda_item: str | None = None, draft: bool = False) -> Paper:

@@ -5,9 +5,10 @@ from __future__ import annotations
 from agendaparse.document import Box
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
+from agendaparse.extractors.meeting import note_sources, note_year
 from agendaparse.extractors.minutes.attendance import extract_attendance, extract_declarations
+from agendaparse.extractors.minutes.closing import Closing, read_closing
 from agendaparse.extractors.minutes.decisions import resolution_records
-from agendaparse.extractors.minutes.heading import HeadingBlock, read_heading
 from agendaparse.extractors.minutes.motions import extract_motions
 from agendaparse.extractors.minutes.passages import cite
 from agendaparse.extractors.minutes.tables import read_actions, read_tables
@@ -32,21 +33,25 @@ def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
     Returns:
         The minutes; what was not found is empty or None.
     """
-    block = ctx.guarded(read_heading, paper, outline, ctx) or HeadingBlock()
+    meeting = outline.meeting
+    closing = ctx.guarded(read_closing, outline, meeting.date) or Closing()
+    note_sources(meeting.council, meeting.committee, ctx)
+    if meeting.moment is not None:
+        note_year(meeting.moment, ctx)
     _note_struck(outline, ctx)
     names = outline.attendance.people
     return Minutes(
-        council=block.council,
-        committee=block.committee,
-        date=block.date,
-        venue=block.venue,
-        commenced=block.commenced,
-        concluded=block.concluded,
+        council=meeting.council.name if meeting.council else None,
+        committee=meeting.committee.name if meeting.committee else None,
+        date=meeting.date,
+        venue=meeting.venue,
+        commenced=meeting.commenced or closing.commenced,
+        concluded=closing.concluded or meeting.concluded,  # the heading may give the planned time
         attendance=extract_attendance(outline.attendance.entries, ctx),
         items=_items(outline, names, ctx),
         agenda_item=paper.agenda_item,
-        draft=block.draft,
-        next_meeting=block.next_meeting,
+        draft=meeting.draft,
+        next_meeting=closing.next_meeting,
         where=_pages(paper, ctx),
     )
 

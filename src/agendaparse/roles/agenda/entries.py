@@ -264,7 +264,8 @@ def _lettered_case(block: Block) -> Block:
 def _parts(entry: Block, below: Block | None) -> Iterator[Block]:
     """An entry cut where the look of the words changes or a point is set beside the title."""
     block, point = point_beside(_lettered_case(entry))
-    left = text_left(below) if below is not None and below.label is None and entry.label is not None else None
+    points_below = below is not None and below.label is None and not below.seat.wide and not below.centred
+    left = text_left(below) if below is not None and points_below and entry.label is not None else None
     if point is None and left is not None:  # the points below are set at a tab
         block, point = tabbed_at(block, left) or (block, None)
     first, *others = split_by_look(block)

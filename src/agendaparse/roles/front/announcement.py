@@ -12,7 +12,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.bodies import PackTitle, parse_pack_title
 from agendaparse.grammar.dates import DateText, TimeText
 from agendaparse.grammar.values import look_up
-from agendaparse.roles.front.bodies import Body, committee_of, council_of
+from agendaparse.roles.front.committee import committee_of
+from agendaparse.roles.front.council import Body, council_of
 from agendaparse.roles.front.lines import Front, is_ahead, name_block
 from agendaparse.roles.front.notices import notices_of
 from agendaparse.roles.front.signatures import Signature, signatures_of

@@ -71,7 +71,8 @@ def label_front_sheet(
     pages = [page for paper in sheets for page in paper.pages]
     front = front_matter(pages, items, agenda, letter=sheets[0].kind == "supplement_letter")
     pack_text = (block for paper in papers for block in blocks_in(paper.items))
-    return FrontSheet(agenda, find_announcement(front, properties, pack_text), _membership(front, papers))
+    members = _membership(front, papers)  # first, so that a member's own council is not taken for this one
+    return FrontSheet(agenda, find_announcement(front, properties, pack_text), members)
 
 
 def _front_sheets(papers: Sequence[PaperLike]) -> list[PaperLike]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import groupby
 from typing import TYPE_CHECKING
 
@@ -91,6 +91,13 @@ class Front:
         return [
             one for page in self.pages[:1] for one in page.furniture if one.kind == "running_head" and one.rotation == 0
         ]
+
+    @property
+    def head_lines(self) -> list[Block]:
+        """Each running head as a line, and all of them joined, since a long one wraps."""
+        heads = self.heads
+        texts = dict.fromkeys([*(head.text for head in heads), " ".join(head.text for head in heads)] if heads else ())
+        return [replace(Block(text=text, pages=(heads[0].page,)).copy(), role=AHEAD) for text in texts]
 
     @property
     def blocks(self) -> Iterator[list[Block]]:

@@ -13,12 +13,12 @@ from agendaparse.grammar.dates import LEAP_YEAR, DateText, TimeText, find_dates
 from agendaparse.grammar.meeting_times import find_meeting_times
 from agendaparse.grammar.person import is_job_title
 from agendaparse.grammar.placed import name_in_place
-from agendaparse.roles.front.lines import AHEAD, Front, is_ahead
+from agendaparse.roles.front.lines import Front, is_ahead
 from agendaparse.roles.front.statements import statements_of
 from agendaparse.roles.front.years import days_around, in_its_year
 
 MEETING_WORDS = regex.compile(
-    r"\b(?:meeting(?!\s+rooms?\b)|meet|summons|summoned|held|attend|convened|assembly|notice|[cg]yfarfod|[cg]ynhelir|[cg]ynhaliwyd|gynnal)\b",
+    r"\b(?:meeting(?!\s+rooms?\b)|meet|met|summons|summoned|held|attend|convened|assembly|notice|[cg]yfarfod|[cg]ynhelir|[cg]ynhaliwyd|gynnal)\b",
     regex.IGNORECASE,
 )
 """Words of a sentence that announces a meeting."""
@@ -111,10 +111,9 @@ def announced(moments: list[Moment]) -> Moment | None:
 
 def _of_running_heads(front: Front) -> Iterator[Moment]:
     """The day in a title that stands over every page."""
-    for head in front.heads:
-        line = replace(Block(text=head.text, pages=(head.page,)).copy(), role=AHEAD)
-        for date in find_dates(head.text):
-            yield Moment(date, line, head.text, [line], 1.0)
+    for line in front.head_lines:
+        for date in find_dates(line.text):
+            yield Moment(date, line, line.text, [line], 1.0)
 
 
 def _moments(front: Front, default_year: int | None = None) -> list[Moment]:

@@ -16,6 +16,7 @@ from agendaparse.roles.minutes.debate import Question
 from agendaparse.roles.minutes.decisions import Decision
 from agendaparse.roles.minutes.declarations import DeclaredInterest
 from agendaparse.roles.minutes.lines import business_role, tell_roles
+from agendaparse.roles.minutes.meeting import MinutesHeading
 from agendaparse.roles.minutes.owners import take_owners
 from agendaparse.roles.minutes.paragraphs import Paragraph
 from agendaparse.roles.minutes.passages import ACTION, CAPTION
@@ -56,6 +57,7 @@ class Outline:
     items: list[Heading]
     closing: list[Block]
     groups: list[Block] = field(default_factory=list)
+    meeting: MinutesHeading = field(default_factory=MinutesHeading)
     choice: Choice | None = None  # the outline that was used, the runner-up and the margin between them
     attendance: Roster = field(default_factory=Roster)
 

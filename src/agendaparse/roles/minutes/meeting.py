@@ -1,35 +1,37 @@
-"""The heading of minutes: council, body, date, venue, when the meeting began and ended.
+"""The meeting that a set of minutes records: council, committee, date, venue and times.
 
-It is read as the heading of an agenda is; only what is peculiar to minutes stands here.
+The heading is read like that of a front sheet. This module holds what is specific to minutes.
 """
 
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from typing import TYPE_CHECKING
 
-from agendaparse.document import Block, Item
+from agendaparse.document import Block, Item, LaidPage
 from agendaparse.document.texts import sources_of
-from agendaparse.extractors.context import Context
-from agendaparse.extractors.meeting import note_year
-from agendaparse.extractors.minutes.closing import read_closing
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import attendance_label
-from agendaparse.grammar.bodies import is_committee
-from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.bodies import PackTitle, find_council_name, is_committee
 from agendaparse.grammar.labels import label_field
 from agendaparse.grammar.meeting_times import find_meeting_times
 from agendaparse.grammar.minutes_words import DRAFT
-from agendaparse.roles.front.bodies import committee_of, council_of
+from agendaparse.grammar.people import opens_with_person
+from agendaparse.roles.front.announcement import pack_title_of
+from agendaparse.roles.front.committee import committee_of
+from agendaparse.roles.front.council import Body, council_of, is_link
 from agendaparse.roles.front.lines import Front, lines_of_items
 from agendaparse.roles.front.venue import venue_of
 from agendaparse.roles.front.when import Moment, moments_of, time_of
-from agendaparse.roles.minutes.outline import Outline
-from agendaparse.split.paper import Paper
+
+if TYPE_CHECKING:
+    from agendaparse.roles.minutes.outline import Outline
 
 DRAFTED = ("watermark", "running_head", "running_foot")  # where a page says that it is a draft
 
+MAX_NAME_WORDS = 10
 BEGINNING = 3  # passages of the first item among which the day may stand
 
 _ANOTHER = regex.compile(  # "The minutes of 5 May were approved" tells of another day
@@ -56,46 +58,56 @@ _ENDED = regex.compile(
     r"\b(?:conclud|finish|clos|end)(?:e?d|ing|es|s)?\b(?:\s+(?:time|of\s+(?:the\s+)?meeting|at))*\s*[:\-–]?\s*$",
     regex.IGNORECASE,
 )
-_GENERIC = regex.compile(
-    r"(?:the\s+)?(?:(?:full|annual|extraordinary|town|parish|community)\s+)*council(?:\s+meeting)?", regex.IGNORECASE
-)
+_NOT_A_NAME = regex.compile(r"[\d:@]|\b(?:agenda|draft|item|page|pack|appendix|part)\b", regex.IGNORECASE)
 
 
 @dataclass(slots=True)
-class HeadingBlock:
-    """What the heading and the closing words of minutes tell of the meeting."""
+class MinutesHeading:
+    """What the heading of minutes says about the meeting.
 
-    council: str | None = None
-    committee: str | None = None
-    date: dt.date | None = None
+    Attributes:
+        moment: The date with the line it is printed on.
+        title_date: The date in the document's title, if none is printed.
+    """
+
+    council: Body | None = None
+    committee: Body | None = None
+    moment: Moment | None = None
     venue: str | None = None
     commenced: dt.time | None = None
     concluded: dt.time | None = None
     draft: bool = False
-    next_meeting: dt.date | None = None
+    title_date: dt.date | None = None
+
+    @property
+    def date(self) -> dt.date | None:
+        """The date of the meeting."""
+        return self.moment.date.date if self.moment else self.title_date
 
 
-def read_heading(paper: Paper, outline: Outline, ctx: Context) -> HeadingBlock:
-    """Read the heading and the closing words of minutes."""
-    front = Front(lines_of_items(_heading_of(outline.preamble)), paper.pages, listed=True)
-    heading = HeadingBlock(draft=_is_draft(paper, front))
-    heading.council, heading.committee = _names(front, ctx)
-    moments = moments_of(front, ctx.properties)
-    if not moments:  # the day stands below those present, or its line was taken for an item
-        front = Front(lines_of_items(_opening_of(outline)), paper.pages, listed=True)
-        moments = moments_of(front, ctx.properties)
+def find_minutes_heading(outline: Outline, pages: Sequence[LaidPage], properties: Mapping[str, str]) -> MinutesHeading:
+    """Read the heading of minutes.
+
+    Args:
+        outline: The minutes, divided into preamble and items.
+        pages: Their pages, for running heads, logos and watermarks.
+        properties: The file's document properties.
+    """
+    front = Front(lines_of_items(_heading_of(outline.preamble)), pages, listed=True)
+    heading = MinutesHeading(draft=_is_draft(front))
+    moments = moments_of(front, properties)
+    title = _own_title(properties, moments)
+    heading.council, heading.committee = _names(front, properties, title)
+    if not moments:  # the date is below the attendance, or its line was taken for an item
+        front = Front(lines_of_items(_opening_of(outline)), pages, listed=True)
+        moments = moments_of(front, properties)
         if heading.council is None and heading.committee is None:
-            heading.council, heading.committee = _names(front, ctx)
-    if moments:
-        heading.date = moments[0].date.date
-        note_year(moments[0], ctx)
+            heading.council, heading.committee = _names(front, properties, title)
+    heading.title_date = title.date if title is not None and not moments else None
+    heading.moment = moments[0] if moments else None
     _times(heading, front, moments)
     place = venue_of(front, [moment for moment in moments if moment.date.date == heading.date])
     heading.venue = place[0] if place is not None else None
-    closing = read_closing(outline, heading.date)
-    heading.commenced = heading.commenced or closing.commenced
-    heading.concluded = closing.concluded or heading.concluded  # what is told at the end was not planned
-    heading.next_meeting = closing.next_meeting
     return heading
 
 
@@ -126,26 +138,46 @@ def _opening_of(outline: Outline) -> list[Item]:
     return _as_printed(passage for passage in passages if not _ANOTHER.search(passage.text))
 
 
-def _names(front: Front, ctx: Context) -> tuple[str | None, str | None]:
+def _own_title(properties: Mapping[str, str], moments: Sequence[Moment]) -> PackTitle | None:
+    """The document's title if it is about this meeting. That of an agenda pack is about a later one."""
+    title = pack_title_of(properties)
+    if title is None or moments:
+        return title if title is not None and title.date == moments[0].date.date else None
+    return title if title.web_page or "minutes" in title.document.lower() else None
+
+
+def _names(front: Front, properties: Mapping[str, str], title: PackTitle | None) -> tuple[Body | None, Body | None]:
     """The council and the body that met."""
-    council = council_of(front, ctx.properties)
-    committee = committee_of(front, council, None)
-    if committee is None or (council is not None and _GENERIC.fullmatch(committee.name)):
-        committee = council
-    name = committee.name if committee else _first_line(front.lines)
-    labelled = [line for line in front.lines if label_field(line.text.partition(":")[0]) == "committee"]
-    told = (text for line in labelled for text, _ in front.values_of(line, len(line.text.partition(":")[0]) + 1))
-    return council.name if council else None, next(filter(is_committee, told), name)  # "Decision taken by: Cabinet"
+    council = council_of(front, properties)
+    committee = _decision_taker(front) or committee_of(front, council, title)
+    if committee is None and council is None:
+        committee = _name_without_noun(front.lines)
+    return council, committee
 
 
-def _first_line(lines: Sequence[Block]) -> str | None:
-    """What the heading begins with: minutes of a body without a word for one ("Leisure and Community Services")."""
-    text = lines[0].text.strip(" ,:;.–—-|") if lines else ""
-    named = not find_dates(text) and not _TITLE.search(text) and not _PAPER.search(text)
-    return text if 0 < len(text) < 90 and named else None
+def _decision_taker(front: Front) -> Body | None:
+    """The body after a label of a decision notice: "Decision taken by: Cabinet"."""
+    for line in front.lines:
+        label = line.text.partition(":")[0]
+        for text, value in front.values_of(line, len(label) + 1) if label_field(label) == "committee" else ():
+            if is_committee(text):
+                return Body(text, "printed", [value])
+    return None
 
 
-def _times(heading: HeadingBlock, front: Front, moments: Sequence[Moment]) -> None:
+def _name_without_noun(lines: Sequence[Block]) -> Body | None:
+    """The first line of the heading, for a body whose name has no word like "Committee": "Leisure Services"."""
+    if not lines or is_link(lines[0]):
+        return None
+    text = lines[0].text.strip(" ,;.–—-|")
+    if not text[:1].isupper() or len(text.split()) > MAX_NAME_WORDS or _NOT_A_NAME.search(text) or _PAPER.search(text):
+        return None
+    if _TITLE.search(text) or attendance_label(text) or opens_with_person(text) or find_council_name(text):
+        return None
+    return Body(text, "printed", [lines[0]])
+
+
+def _times(heading: MinutesHeading, front: Front, moments: Sequence[Moment]) -> None:
     """When the meeting began, the real time before the planned one, and when it ended."""
     for line in front.lines:
         for found in find_meeting_times(line.text):
@@ -160,8 +192,8 @@ def _times(heading: HeadingBlock, front: Front, moments: Sequence[Moment]) -> No
         heading.concluded = heading.concluded or said[0].until
 
 
-def _is_draft(paper: Paper, front: Front) -> bool:
-    for page in paper.pages:
+def _is_draft(front: Front) -> bool:
+    for page in front.pages:
         marks = ("".join(one.text for one in page.furniture if one.kind == kind) for kind in DRAFTED)
         if any("draft" in mark.lower() for mark in marks):  # a watermark may be drawn letter by letter
             return True

@@ -1,0 +1,219 @@
+"""Find the name of the council: printed, in a logo's alternative text, in the file's properties, or in the text."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+
+from agendaparse.document import Block, Box
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.bodies import NOT_A_PLACE, find_council_name, is_council_kind, is_council_name
+from agendaparse.grammar.contacts import find_emails
+from agendaparse.grammar.dates import MONTHS
+from agendaparse.grammar.meeting_names import bodies_that_meet
+from agendaparse.grammar.text import fold
+from agendaparse.roles.front.lines import Front
+from agendaparse.roles.front.statements import statements_of
+
+CERTAIN = 100  # the weight, in mentions, of a sign that a council named in the text is the paper's own
+MAX_TITLE_CHARS = 400
+MAX_TITLE_WORDS = 14  # of a heading in which any council is taken for the paper's own
+LETTERHEAD_LINES = 4
+
+_TITLE = regex.compile(
+    r".{5,90}?\bmeeting\b(?=.{0,40}\bheld\b)", regex.IGNORECASE
+)  # "Ashby Parish Council meeting held in"
+_CORPORATION = regex.compile(
+    r"(?:borough|burgh|city|county|district|town|township|parish)\s+of\s+\p{L}[\p{L}'’ -]{2,40}", regex.IGNORECASE
+)
+_PICTURE_WORDS = regex.compile(
+    r"^\s*(?:title|description|alt(?:ernative)?\s+text|image|picture)\s*[:\-–]\s*"
+    r"|\b(?:the\s+)?(?:official\s+)?(?:logo|crest|coat\s+of\s+arms|arms|emblem|badge|letterhead|header|banner)\b"
+    r"|\b(?:image|picture|graphic|photo)\s+of\b|\bof\s+(?=the\b)|^\s*(?:the|a|an|of)\s+",
+    regex.IGNORECASE,
+)
+_DASH = regex.compile(r"\s+[-–—]\s+")
+_BRACKETS = regex.compile(r"\([^()]*\)?")
+_CALLED_IN_WELSH = regex.compile(
+    r"\b(?:n?gh?yfarfod|cyfarfod|[cg]yn?h[ae]l\p{L}+|pwyllgor|dyddiad|rhaglen|cofnodion)\b", regex.IGNORECASE
+)
+_CALLED_IN_ENGLISH = regex.compile(r"^(?:notice\s+of\s+meeting|minutes\s+of)\b", regex.IGNORECASE)
+_OWN_MINUTES = regex.compile(  # before the name of the council that confirms them
+    r"\bminutes\s+of\s+(?:(?:the|last|previous|annual|ordinary|meeting|proceedings|of)\s+){1,6}$", regex.IGNORECASE
+)
+PROPERTIES = ("Author", "Company", "Title", "Subject", "Publisher", "Creator")
+
+
+@dataclass(slots=True)
+class Body:
+    """A body's name and where it comes from.
+
+    Attributes:
+        name: As printed.
+        source: "printed", "picture", "properties" or "text".
+        lines: The lines it was read from.
+        block: The running text that mentions it.
+        place: Page and box of the running head or the picture it was read from.
+    """
+
+    name: str
+    source: str
+    lines: list[Block] = field(default_factory=list)
+    block: Block | None = None
+    place: tuple[int, Box] | None = None
+
+
+def council_of(front: Front, properties: Mapping[str, str], texts: Iterable[Block] | None = None) -> Body | None:
+    """The council: printed, in a picture's alternative text, in the properties, or else in the text.
+
+    Args:
+        front: The front matter.
+        properties: Those of the file.
+        texts: Every block of the pack. None for minutes, which mention many councils: a name in their text is
+            believed only if the heading or an e-mail address bears it out.
+    """
+    return (
+        _printed_council(front)
+        or _pictured_council(front)
+        or _council_of_properties(properties)
+        or _council_of_text(front, texts)
+    )
+
+
+def _printed_council(front: Front) -> Body | None:
+    for furniture in front.heads:
+        text = furniture.text.strip(" .,:")
+        if is_council_name(text):
+            return Body(text, "printed", place=(furniture.page, furniture.box))
+    named = list(_named_councils(front))
+    english = [body for body in named if not fold(body.name).startswith("cyngor")]
+    if named:  # of two languages take that of the summons; English if it is in both
+        in_welsh = any(_CALLED_IN_WELSH.search(line.text) for line in front.ahead)
+        in_english = any(_CALLED_IN_ENGLISH.search(line.text) for line in front.ahead)
+        return _respaced(named[0] if in_welsh and not in_english else [*english, *named][0], front)
+    for statement in statements_of(front):
+        if statement.ahead and len(statement.text) < MAX_TITLE_CHARS and not _lists_member(statement.lines[0]):
+            found = _council_in_title(statement.text)
+            if found is not None:
+                return Body(found, "printed", statement.lines)
+    corporation = next(
+        (line for line in front.ahead[:LETTERHEAD_LINES] if _CORPORATION.fullmatch(line.text.strip(" .,:"))), None
+    )
+    return Body(corporation.text.strip(" .,:"), "printed", [corporation]) if corporation is not None else None
+
+
+def _respaced(body: Body, front: Front) -> Body:
+    """The name as a sentence prints it, if letter-spacing has split a word of the heading."""
+    words = fold(body.name).split()
+    for statement in statements_of(front):
+        other = find_council_name(statement.text) if len(statement.text) < MAX_TITLE_CHARS else None
+        if other and len(other.split()) < len(words) and fold(other).replace(" ", "") == "".join(words):
+            return Body(other, "printed", statement.lines)
+    return body
+
+
+def _lists_member(line: Block) -> bool:
+    """Whether a line is in the membership, where other councils are named beside their representatives."""
+    return any(block.is_a("member") for block in (line, *line.sources))
+
+
+def _named_councils(front: Front) -> Iterator[Body]:
+    """Lines that are the name of a council; bilingual sheets print it in both languages."""
+    for number, line in enumerate(front.ahead):
+        text = line.text.strip(" .,:")
+        alone = _DASH.split(text, maxsplit=1)[0]  # "Ashby Council - Planning Committee"
+        if is_link(line) or _represents(front, line):
+            continue
+        if is_council_kind(text):  # "ASHBY" / "PARISH COUNCIL", with an address beside them
+            above = [*front.ahead[:number][-1:], *(one for one in front.ahead if front.below(one) is line)]
+            above = [one for one in above if " " in text or one.look == line.look]  # "Council" may be the body
+            first = next((one for one in above if is_council_name(f"{one.text} {text}")), None)
+            if first is not None:
+                yield Body(f"{first.text} {text}", "printed", [first, line])
+        elif is_council_name(alone):
+            yield Body(find_council_name(alone) or alone, "printed", [line])
+
+
+def _represents(front: Front, line: Block) -> bool:
+    """Whether a line is beside a member, and names the council that they sit for."""
+    before = front.left_of(line) if "ouncil" in line.text else None
+    return before is not None and _lists_member(before)
+
+
+def bilingual_name_lines(front: Front) -> list[Block]:
+    """The lines of a council's name where it is printed in Welsh and in English; none where it is not."""
+    named = list(_named_councils(front))
+    welsh = {fold(body.name).startswith("cyngor") for body in named}
+    return [line for body in named for line in body.lines] if len(welsh) == 2 else []
+
+
+def _council_in_title(text: str) -> str | None:
+    """The council named in a heading or in the sentence that calls the meeting."""
+    bodies = list(bodies_that_meet(text))
+    named = next((name for body in bodies if (name := find_council_name(body)) is not None), None)
+    if named is not None or bodies:
+        return named
+    text = _BRACKETS.sub("", text)
+    title = _TITLE.match(text)
+    return (
+        find_council_name(title.group() if title else text) if title or len(text.split()) <= MAX_TITLE_WORDS else None
+    )
+
+
+def _pictured_council(front: Front) -> Body | None:
+    for page, image in front.images:
+        words = _PICTURE_WORDS.sub(" ", image.alt or "")
+        name = find_council_name(" ".join(words.split()))
+        if name is not None:
+            return Body(name, "picture", place=(page, image.box))
+    return None
+
+
+def _council_of_properties(properties: Mapping[str, str]) -> Body | None:
+    for key in PROPERTIES:
+        value = properties.get(key, "")
+        if is_council_name(value) and not value.casefold().startswith("your "):
+            return Body(find_council_name(value) or value, "properties")
+    return None
+
+
+def _council_of_text(front: Front, texts: Iterable[Block] | None) -> Body | None:
+    """The name the document uses most; between equals, the one its e-mail addresses fit."""
+    names: Counter[str] = Counter()
+    first: dict[str, tuple[str, Block]] = {}
+    domains: set[str] = set()
+    for block in front.texts if texts is None else texts:
+        text = block.text
+        if "@" in text:
+            domains.update(found.value.partition("@")[2].casefold() for found in find_emails(text))
+        if _lists_member(block) or not any(cue in text for cue in ("ouncil", "OUNCIL", "Borough of")):
+            continue
+        name = find_council_name(text)
+        if name is not None:
+            key = fold(name)
+            names[key] += CERTAIN if _OWN_MINUTES.search(text[: text.find(name)]) else 1
+            first.setdefault(key, (name, block))
+    if not names:
+        return None
+    title = {word for line in front.ahead for word in fold(line.text).split()}  # "ASHBY ANNUAL PARISH MEETING"
+    sure = {key for key in names if _fits(key, domains) or key.split()[0] in title - NOT_A_PLACE - set(MONTHS)}
+    best = max(names, key=lambda key: names[key] + (CERTAIN if key in sure else 0))
+    contradicted = names[best] == 1 and any(domain.endswith(".gov.uk") for domain in domains)
+    if (texts is None or contradicted) and best not in sure and names[best] < CERTAIN:
+        return None
+    name, block = first[best]
+    return Body(name, "text", block=block)
+
+
+def _fits(name: str, domains: set[str]) -> bool:
+    """Whether an e-mail domain holds the place in a council's name, or is its initials ("lbhf.gov.uk")."""
+    words = [word for word in name.split() if word not in ("of", "and", "the", "&")]
+    place = next((word for word in words if word not in ("london", "royal", "borough", "city", "county")), "")
+    initials = "".join(word[0] for word in words)
+    return any((len(place) > 3 and place in domain) or domain.startswith(f"{initials}.") for domain in domains)
+
+
+def is_link(line: Block) -> bool:
+    """Whether a line of a web page is a link, such as "Your Council" in its navigation."""
+    return bool(line.links) and not line.lines and line.kind != "heading"
