@@ -1,43 +1,48 @@
-"""How the running text of a document is set: what most letters bear sets no line apart."""
+"""Remove emphasis that most of a paper's text has, because it distinguishes nothing."""
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable, Sequence
 
 from agendaparse.document import Block
 
-LONGEST_HEADING = 80  # letters: what is longer is running text
+LONGEST_HEADING = 80  # characters; longer blocks are taken to be body text
+BODY_SHARE = 0.75  # of the characters that must have an emphasis for it to be the style of the body
 
 
 def forget_plain_marks(lines: Iterable[Block]) -> None:
-    """Take bold and underlining from all lines where the running text itself is set so.
+    """Clear bold and underlining on all blocks if the body text itself is set that way.
 
-    And no line is a heading for standing alone that is smaller than the running text.
+    A block that is smaller than the body text and not emphasised stops being a heading too.
     """
-    lines = list(lines)
-    letters: Counter[float] = Counter()
-    for line in lines:
-        letters[round(line.size)] += len(line.text)
-    usual = max(letters, key=letters.__getitem__, default=0)
-    for line in lines:
-        if (
-            line.kind == "heading"
-            and 0 < round(line.size) < usual
-            and not (line.bold or line.underlined or line.capitals)
-        ):
-            line.kind = "paragraph"
-    running = [line for line in lines if len(line.text) > LONGEST_HEADING]
-    if all(_are_mostly(part, [line for line in part if line.bold]) for part in (running, lines)):
-        for line in lines:
-            if line.bold and line.kind == "heading":
-                line.kind = "paragraph"
-            line.bold = False
-    if all(_are_mostly(part, [line for line in part if line.underlined]) for part in (running, lines)):
-        for line in lines:
-            line.underlined = False
+    blocks = list(lines)
+    characters: Counter[int] = Counter()
+    for block in blocks:
+        characters[block.size] += len(block.text)
+    body_size = max(characters, key=characters.__getitem__, default=0)
+    for block in blocks:
+        emphasised = block.bold or block.underlined or block.capitals
+        if block.kind == "heading" and 0 < block.size < body_size and not emphasised:
+            block.kind = "paragraph"
+    if _is_body_style(blocks, lambda block: block.bold):
+        for block in blocks:
+            if block.bold and block.kind == "heading":
+                block.kind = "paragraph"
+            block.bold = False
+    if _is_body_style(blocks, lambda block: block.underlined):
+        for block in blocks:
+            block.underlined = False
 
 
-def _are_mostly(lines: Iterable[Block], marked: Iterable[Block]) -> bool:
-    """Whether most letters of some lines are in those that are marked."""
-    return 2 * sum(len(line.text) for line in marked) > sum(len(line.text) for line in lines)
+def _is_body_style(blocks: Sequence[Block], has_style: Callable[[Block], bool]) -> bool:
+    """Whether most of the text has a style, and most of the long paragraphs too; a long title is not a paragraph."""
+    paragraphs = [
+        block for block in blocks if len(block.text) > LONGEST_HEADING and (not block.label or block.text[-1] == ".")
+    ]
+    return _share(paragraphs, has_style) > BODY_SHARE and _share(blocks, has_style) > 0.5
+
+
+def _share(blocks: Sequence[Block], has_style: Callable[[Block], bool]) -> float:
+    total = sum(len(block.text) for block in blocks)
+    return sum(len(block.text) for block in blocks if has_style(block)) / total if total else 0.0
