@@ -29,6 +29,7 @@ from agendaparse.grammar.text import fold
 from agendaparse.split.paper import Paper
 
 MAX_TITLE_WORDS = 16
+MAX_NAME_WORDS = 8  # of a plan's name that is not styled as a heading
 TITLE_BLOCKS = 20  # at the start of a report, among which its title is printed
 
 _TAKEN = regex.compile(r"\bdelegated\b|(?<!\bbe )\b(?:taken|made)\b|\brecord of\b", regex.IGNORECASE)
@@ -100,7 +101,8 @@ class _Finder:
         rows = self._rows(table, forms=expected, heading=self._heading if heading else None)
         for row in rows if dated else ():
             row.group = row.group or heading
-        if not self._are_planned_items(rows, expected=expected or self._is_decision_register(table, heading)):
+        expected = expected or self._is_decision_register(table, heading)
+        if not self._are_planned_items(rows, expected=expected, is_form=len(table.rows) > 2):
             return
         if not self.plans or (self._title is not None and self.plans[-1].heading is not self._title):
             self.plans.append(Plan(self._title))
@@ -119,12 +121,12 @@ class _Finder:
             return rows
         return rows_under_columns(table) or (form_rows(table, heading) if forms else [])
 
-    def _are_planned_items(self, rows: Sequence[PlanRow], *, expected: bool) -> bool:
+    def _are_planned_items(self, rows: Sequence[PlanRow], *, expected: bool, is_form: bool) -> bool:
         """Whether rows are planned business, as opposed to people, a list of papers or a report's title block."""
         titles = [title for row in rows if (title := row.text("title"))]
         if not rows or 2 * sum(map(_is_councillor, titles)) > len(titles):
             return False
-        if len(titles) == 1 and is_plan_title(titles[0]) and len(rows[0].cells) > 2:
+        if len(rows) == 1 and is_form and any(map(_is_plan_name, (*titles, *rows[0].named.values()))):
             return False  # the title block of the report that presents the plan
         dates = {row.date for row in rows if is_planned_time(row.date)}
         if not expected:
@@ -164,7 +166,11 @@ def _is_councillor(title: str) -> bool:
 
 
 def _is_title_text(block: Block) -> bool:
-    return block.words <= 8 and not block.text.endswith(".") and is_plan_title(block.text)
+    return _is_plan_name(block.text)
+
+
+def _is_plan_name(text: str) -> bool:
+    return text.count(" ") < MAX_NAME_WORDS and not text.endswith(".") and is_plan_title(text)
 
 
 def _is_plan_heading(block: Block) -> bool:
