@@ -15,7 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.move_forms import MOVES, Form, placeholder
 from agendaparse.grammar.movers import people_in
 from agendaparse.grammar.people import PersonText
-from agendaparse.grammar.questions import QuestionKind, question_named
+from agendaparse.grammar.questions import Aim, QuestionKind, aim_of, question_named
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.grammar.text import holds_any
 
@@ -61,6 +61,7 @@ _SECONDING = regex.compile(
     r"\b(?:second(?:ed|er|s|ing|\s+by)|proposer|mover|prop|sec|eiliwyd|cynigiwyd"
     r"|(?:motion|proposition|proposal)\s+(?:of|by|from))\b"
 )
+_NOTICE = regex.compile(r"to\s+be\s+(?:moved|proposed|seconded)\b", regex.IGNORECASE)
 _MOVED = regex.compile(r"\b(?:proposed|moved)\b")
 _SUBJECT_BEFORE = regex.compile(  # tells the verb from the adjective in "the proposed decision"
     r"""
@@ -99,7 +100,7 @@ _OUTCOME = r"(?:\w+ly\s+|then\s+)?(?:not\s+)?(?i:carried|lost|defeated|approved|
 _OUTCOME_AS_PREDICATE = regex.compile(rf"\s*,?\s+(?:was|were|is)\s+{_OUTCOME}.*")  # "to let the hall was lost"
 _OUTCOME_AS_CLAUSE = regex.compile(  # "that the hall be let and this was carried"
     rf"\s*,?\s+(?:(?:(?:and|but)\s+)?(?:this|it|the\s+motion)|(?<=,\s)which)\s+was\s+"
-    rf"(?:{_OUTCOME}|(?:\w+ly\s+)?(?i:resolved)).*"
+    rf"(?:{_OUTCOME}|(?:\w+ly\s+)?(?i:resolved|seconded)).*"
 )
 _TO_THE_MOTION = regex.compile(r"to\s+(?:the|this)\s+(?:\w+\s+)?(?:motion|recommendations?|report|proposal)\W*")
 _CHANGES_WORDING = regex.compile(
@@ -116,6 +117,7 @@ _RECALLED = regex.compile(  # "the motion, as proposed by", "having been moved b
     r"(?:\b(?:motion|amendment|proposal|recommendations?),?\s+(?:as\s+)?|\b(?:having|had)\s+been\s+(?:\w+ly\s+)?)$",
     regex.IGNORECASE,
 )
+_SECONDED_BY_SOMEBODY = regex.compile(r"\bwas\s+(?:duly\s+)?seconded\b(?!\s+by)")
 _WORDING_START = regex.compile(r"[“\":]|\bthat\b")
 _THAT_NEXT = regex.compile(r"[\s,]*that\s", regex.IGNORECASE)
 _THAT_BEFORE_QUOTE = regex.compile(r"^that\s+(?=[“\"])")
@@ -134,6 +136,7 @@ class Move:
         follows: Whether the wording is announced to follow: "as follows:", "the motion that".
         formal: Whether the statement makes a motion without a seconder or a vote.
         recalled: Whether it may refer to a motion moved earlier: "the motion, as proposed by Cllr Ash".
+        aim: What the motion would do, if the statement says so without its wording: "moved refusal".
     """
 
     start: int
@@ -145,6 +148,7 @@ class Move:
     follows: bool = False
     formal: bool = False
     recalled: bool = False
+    aim: Aim | None = None
 
 
 def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
@@ -156,6 +160,8 @@ def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
     """
     people = people_in(text, names) if tells_move(text) else []
     if not people:
+        return []
+    if _NOTICE.match(text):
         return []
     masked = _MaskedText(text, people)
     found: list[tuple[Form, regex.Match[str]]] = []
@@ -246,7 +252,9 @@ def _move(text: str, form: Form, match: regex.Match[str], masked: _MaskedText) -
     formal = seconder is not None or (groups.get("verb") or "").lower() == "moved" or bool(question_named(called))
     recalled = form in ("motion_of", "noun") or _RECALLED.search(before) is not None
     kind = _kind(named, before, wording or f"{between} {rest}".strip())
-    return Move(start, end, proposer, seconder, kind, wording, follows, formal, recalled)
+    formal = formal or _SECONDED_BY_SOMEBODY.search(text, end) is not None
+    aim = aim_of(called) if wording is None else None
+    return Move(start, end, proposer, seconder, kind, wording, follows, formal, recalled, aim)
 
 
 def _kind(named: QuestionKind | None, before: str, wording: str) -> MotionKind:

@@ -68,7 +68,7 @@ _PATTERNS: dict[Form, str] = {
     # Cllr A proposed spending £400: a motion only if somebody seconds it
     "informal": rf"""
         {_MOVER}{_APPOSITION}\s*,?\s*{_ADVERBS}(?:proposed|moved(?!\s+(?:on\s+)?to\s+(?:the|item)))\s+
-        (?=\p{{Ll}}+ing\b|to\s|an?\s|the\s|{_SOMEBODY}\s+(?:as|for|to\s+be)\s)""",
+        (?=\p{{Ll}}+ing\b|to\s|an?\s|the\s|{_SOMEBODY}(?:\.|\s+(?:as|for|to\s+be)\s))""",
     # An amendment was moved by Cllr A; It was moved by Cllr A; Moved by Cllr A
     "by": rf"""
         (?: (?P<subject>{_QUESTION}[^\x00.]{{0,60}}?|\bit)\s+(?:was|were)\s+{_ADVERBS} | ^[-–\s]* )

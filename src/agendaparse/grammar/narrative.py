@@ -72,6 +72,10 @@ _AFTERWORD = regex.compile(
     )""",
     regex.IGNORECASE | regex.VERBOSE,
 )
+_ACTION = regex.compile(
+    r"[(\[]?\s*(?:actions?(?:\s?\(s\))?(?:\s+(?:by|for|owner|points?|required))?\s*(?:[:–—]|-\s)|no\s+action\b.{0,10}$)",
+    regex.IGNORECASE,
+)
 _LEAD_IN_END = regex.compile(r"(?:[:;,–—-]|\b(?:that|to|and|or|the|as\s+follows|following))\s*$", regex.IGNORECASE)
 _FULL_STOP_END = regex.compile(r"[.!?][\"”’)]*$")
 ENDING = 16  # characters at the end of a text that these two patterns need
@@ -99,6 +103,11 @@ def is_proceedings(text: str) -> bool:
 def is_afterword(text: str) -> bool:
     """Return whether a paragraph starts a section that follows a decision: reasons, other options, actions, notes."""
     return _AFTERWORD.match(text) is not None
+
+
+def is_action(text: str) -> bool:
+    """Return whether a paragraph only says who acts on a decision: "Action: Town Clerk"."""
+    return _ACTION.match(text) is not None
 
 
 def is_reason(text: str) -> bool:

@@ -22,7 +22,8 @@ _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _STEMS = (
     "carr", "lost", "fell", "fall", "failed", "supported", "defeated", "withdr", "deferred", "negatived", "passed",
     "vot", "favour", "unanim", "substantive", " put", "against", "agreed", "approved", "adopted", "accepted",
-    "rejected", "abst", "successful", "finding", "referred", "show of hands", "division", "incorporat",
+    "rejected", "abst", "by all",
+    "successful", "finding", "referred", "show of hands", "division", "incorporat",
     "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol",
 )  # fmt: skip
 _QUESTION = r"(?:motion|amendment|recommendations?|proposal|proposition|resolution)"
@@ -86,7 +87,7 @@ _AFTER_SECONDER = regex.compile(  # "Proposed by Cllr Ash, seconded by Cllr Elm 
       \b(?:approved|agreed|carried|adopted|accepted|confirmed)\b.{0,120}\bon\s+the\s+(?:motion|proposition)\s+of\b
     | second(?:ed|er)\b.*(?:\band|\bbut|[;,(–-])\s*
       (?:(?:(?:it|this|which)\s+)?was\s+|(?:members|the\s+council|the\s+committee)\s+)?(?:\w+ly\s+)?
-      (?:carried|lost|agreed|approved|defeated|withdrawn|not\s+(?:carried|supported))\b
+      (?:carried|lost|agreed|approved|confirmed\s+by\s+all|defeated|withdrawn|not\s+(?:carried|supported))\b
     """,
     _FLAGS,
 )

@@ -108,7 +108,8 @@ _OUTCOME_WORDS = (  # in order of precedence: "the motion was approved" is weake
             | (?P<withdrawn> withdrawn | withdrew | (?:agreed|leave)\s+to\s+withdraw | tynnwyd\s+yn\s+ôl )
             | (?P<deferred> deferred | adjourned | postponed | (?:left|laid)\s+on\s+the\s+table
                 | stood\s+(?:over|referred) | gohiriwyd )
-            | (?P<carried> agreed | passed | approved | adopted | accepted | won | (?<=was\s)successful
+            | (?P<carried> agreed | passed | approved | adopted | accepted | won | (?<=was\s)confirmed(?=\s+by\s+all)
+                | (?<=was\s)successful
                 | became\s+the\s+(?:finding|decision) | derbyniwyd | ch?ytunwyd | ch?ymeradwywyd ) )\b""",
         regex.IGNORECASE | regex.VERBOSE,
     ),

@@ -36,6 +36,21 @@ CUES = [
     "<That the Harbour Committee noted the report.>",
 ]
 EXTENTS = [
+    "RESOLVED:\n<The recommendations were agreed.>",
+    "RESOLVED:\n<The Committee noted the survey.\nThe Committee agreed to let the pier.>",
+    "**Decision**\nMembers voted in favour of the proposal with one abstention.\nRESOLVED\n<That the pier be let.>",
+    "**DECISION**\nAGREED <that the pier be let.>",
+    "**DECISION**\n<(a) NOTED the survey.\n(b) AGREED to let the pier.\n(c) AGREED to paint it.>",
+    "Decision:\n<In relation to the pier\na. to let it\nIn relation to the kiosks\nb. approve their sale>",
+    "Resolved <to RECOMMEND: (to Council)\nThat the pier be let.\nThat it be painted.>\nReason for Recommendation: To raise income.",
+    "RESOLVED <to:\n1. Note:\na) the survey; and\nb) its cost.\n2. Let the pier.>",
+    "RESOLVED:\n<That the pier be let.\nA further report will come to the meeting in June.>\n(Councillor Ash is a tenant of the pier.)",
+    "RESOLVED <that:\n(1) the pier be let; and\n(2) it be painted.>\nNote: This motion will go to the cabinet.",
+    "On a vote of 5 in favour, 0 against and 1 abstention, the Committee RESOLVED:\n<1. That the pier be let.>",
+    "Following consideration it was RESOLVED <that PERMISSION BE GRANTED.>\nThe vote for the resolution was carried by 6 votes to 0.",
+    "1.1 It was\nPROPOSED by Councillor Ash\nSeconded by Councillor Elm, and\nRESOLVED: <that the pier be let.>",
+    "Decided: <that the pier be let.>",
+    "AGREED – <That the Chairperson writes to the owner.>",
     "RESOLVED <that:\n7.1 the pier be let;\n7.2 the rent be £900.>",
     "7.1 The officer spoke.\n7.2 RESOLVED <that:\n7.2.1 the pier be let.\n7.2.2 the rent be £900.>\n7.3 The Chair thanked her.",
     "7.1 The officer spoke.\nRESOLVED:\n<7.2 That the pier be let.\n7.3 That the rent be £900.>\n7.4 The Chair thanked her.",
@@ -85,6 +100,11 @@ def resolutions_of(*texts) -> list[str]:
 def test_resolution(marked):
     expected = [" ".join(text.replace("__", "").split()) for text in re.findall(r"<(.*?)>", marked, re.DOTALL)]
     assert resolutions_of(re.sub("[<>]", "", marked)) == expected
+
+
+def test_actions_between_the_clauses_are_left_out():
+    text = "RESOLVED:\n1. That the pier be let.\nAction: Harbour Master\n2. That it be painted.\nAction: Clerk"
+    assert resolutions_of(text) == ["1. That the pier be let. 2. That it be painted."]
 
 
 def test_a_resolution_runs_over_a_table():

@@ -12,10 +12,10 @@ from enum import Enum, auto
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.actions import ACTION_BY
 from agendaparse.grammar.clauses import labels_in
 from agendaparse.grammar.minutes_words import BODY
 from agendaparse.grammar.narrative import (
+    is_action,
     is_afterword,
     is_finished,
     is_narrative,
@@ -27,8 +27,10 @@ from agendaparse.grammar.numbering import Label, follows
 
 MAX_GAP = 8  # blocks without evidence that may lie between two parts of one text
 MAX_CAPTION_WORDS = 16
+MIN_SENTENCE_WORDS = 6
 INDENT_TOLERANCE = 6.0  # points
 _SUBJECT_ALONE = regex.compile(rf"(?:[Tt]hat\s+)?(?:[Tt]he\s+)?{BODY}")  # "The Committee" above "1. notes ..."
+_DECIDING_VERB = regex.compile(r"\s+(?:also\s+|further\s+)?(?:agreed|approved|noted|endorsed|requested|recommended)\b")
 _REFERS_BELOW = regex.compile(r"\b(?:below|following|as\s+follows)\b", regex.IGNORECASE)
 
 
@@ -82,7 +84,8 @@ class Continuation:
     @property
     def _is_displayed(self) -> bool:
         """Whether the text is set out below its cue, and not run into the cue's paragraph."""
-        return not self.head or is_unfinished(self.head) or bool(self._labels)
+        short = len(self.head.split()) < MIN_SENTENCE_WORDS and not is_finished(self.head)
+        return short or is_unfinished(self.head) or bool(self._labels)
 
     @property
     def _expects_more(self) -> bool:
@@ -94,12 +97,17 @@ class Continuation:
             return self._judge_table(block)
         if not block.text:  # struck through, or a page number
             return _Verdict.UNSURE
-        if ACTION_BY.match(block.text) or block.is_a("closing"):
+        if block.is_a("closing"):
             return _Verdict.STOP
-        if is_afterword(block.text):
+        if is_action(block.text):  # each clause may have its own
+            return _Verdict.UNSURE if self._labels else _Verdict.STOP
+        is_verb = block.text[:4].lower() == "note" and (self._expects_more or block.label is not None)
+        if is_afterword(block.text) and not is_verb:
             return self._judge_afterword(block)
         if block.number is not None:
             return self._judge_numbered(block, block.number)
+        if self._is_parallel(block):
+            return _Verdict.INCLUDE
         if self.interrupts(block) and not (self._expects_more and is_operative(block.text)):
             return _Verdict.STOP
         return self._judge_bullet(block) if block.bullet or block.label else self._judge_paragraph(block)
@@ -125,7 +133,8 @@ class Continuation:
         in_series = any(follows(label, number) for label in self._labels)
         if id(block) in self.paragraph_starts and not self._is_numbered_clause(block, number, in_series=in_series):
             return _Verdict.STOP
-        if self.interrupts(block) and not (self._expects_more or (in_series and not is_finished(self._last_text))):
+        next_clause = in_series and not block.text.lower().startswith("resolved")
+        if not (self._expects_more or next_clause) and self.interrupts(block):
             return _Verdict.STOP
         if in_series or self._expects_more:
             return _Verdict.INCLUDE
@@ -158,7 +167,7 @@ class Continuation:
         if not self._is_displayed or any(self.is_narrative(one.text) for one in self._unsure if one.table is None):
             return False
         lead = self._unsure[-1]
-        if is_reason(lead.text):
+        if is_reason(lead.text) or is_action(lead.text):
             return False
         if is_operative(block.text):
             return True
@@ -187,9 +196,23 @@ class Continuation:
             return _Verdict.INCLUDE if text.startswith("That ") and not self._unsure else _Verdict.UNSURE
         if self._is_plain_after_bold(block) or (block.set_apart and _is_caption(block)):
             return _Verdict.UNSURE
-        if is_operative(text) or (not self._unsure and self._is_indented(block)):
+        if is_operative(text) or (not self._unsure and (self._is_indented(block) or self._reads_on(block))):
             return _Verdict.INCLUDE
         return _Verdict.UNSURE
+
+    def _is_parallel(self, block: Block) -> bool:
+        """Whether a paragraph starts with the same body as the one before: "The Panel noted ...", "The Panel ..."."""
+        subject = _SUBJECT_ALONE.match(self._blocks[-1].text) if self._blocks and not self._unsure else None
+        if subject is None or self._labels or not block.text.startswith(subject.group()):
+            return False
+        return _DECIDING_VERB.match(block.text, subject.end()) is not None
+
+    def _reads_on(self, block: Block) -> bool:
+        """Whether a block is one more sentence in the style of the last, with nothing to set it apart."""
+        last = self._blocks[-1] if self._blocks else self.opener
+        if block.look != last.look or block.italic != last.italic or block.text[0] in "([":
+            return False
+        return is_finished(block.text) and block.words >= MIN_SENTENCE_WORDS and not last.bullet
 
     def _is_wrapped_line(self, block: Block) -> bool:
         """Whether a block is the rest of a sentence that a page break or a manual line break cut off."""

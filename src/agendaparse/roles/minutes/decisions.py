@@ -13,7 +13,7 @@ from agendaparse.grammar.decision_cues import VOTE_NOTE
 from agendaparse.grammar.decisions import Formula, decision_end, opening_formula, trailer_start
 from agendaparse.grammar.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.motions import find_moves, tells_move
-from agendaparse.grammar.narrative import is_operative, is_unfinished
+from agendaparse.grammar.narrative import is_action, is_operative, is_unfinished
 from agendaparse.grammar.results import find_results
 from agendaparse.grammar.roll_calls import parse_side
 from agendaparse.roles.minutes.continuation import Continuation, starts_list
@@ -109,9 +109,24 @@ def _continue_below(decision: Decision, body: Sequence[Block], starts: Set[int])
     at = decision.start + 1
     if not decision.head and at < len(body) and _is_vote_note(body[at]):
         at += 1
-    decision.members = Continuation(decision.first, decision.head, starts, _interrupts).read(body[at:])
-    if decision.members:
-        decision.end = at + len(decision.members)
+    first = body[at] if at < len(body) and not decision.head else None
+
+    def interrupts(block: Block) -> bool:
+        return _interrupts(block) and not (block is first and _completes_cue(block, decision))
+
+    blocks = Continuation(decision.first, decision.head, starts, interrupts).read(body[at:])
+    if blocks:
+        decision.members = [block for block in blocks if not is_action(block.text)]
+        decision.end = at + len(blocks)
+
+
+def _completes_cue(block: Block, decision: Decision) -> bool:
+    """Return whether the block under a bare cue is its text, although it reads like a result or another decision."""
+    if block.table is not None or tells_move(block.text) or parse_side(block.text) is not None:
+        return False
+    if (cue := opening_of(block)) is not None:
+        return not cue.formal and not is_unfinished(block.text)
+    return "resolved" in decision.first.text.lower()
 
 
 def _is_vote_note(block: Block) -> bool:

@@ -1,4 +1,4 @@
-"""Paragraphs of a minute: numbered ones by their series, others one by one; lists belong to the paragraph above."""
+"""Group the blocks of a minute into paragraphs. Lists and lettered clauses belong to the paragraph above them."""
 
 from __future__ import annotations
 
@@ -11,48 +11,50 @@ from agendaparse.grammar.decisions import announces_decision
 from agendaparse.grammar.numbering import Label, follows
 from agendaparse.roles.minutes.passages import only_decides, opening_of, texts
 
-_OPEN = regex.compile(r"(?:[:;,]|\b(?:that|to|as\s+follows))[\s\"“]*[-–—]?$", regex.IGNORECASE)
+FIRST_NUMBER_WINDOW = 4  # blocks at the start of a minute in which numbered paragraphs must begin
+
+_LEAD_IN = regex.compile(r"(?:[:;,]|\b(?:that|to|as\s+follows))[\s\"“]*[-–—]?$", regex.IGNORECASE)
 
 
 @dataclass(slots=True)
 class Paragraph:
-    """A top-level paragraph: its number and its passages."""
+    """A top-level paragraph: its number and its blocks."""
 
     label: str | None
     passages: list[Block] = field(default_factory=list)
 
     @property
     def text(self) -> str:
-        """Its words without its own number."""
+        """Its text without its own number."""
         first, *rest = self.passages
         head = first.text if self.label is not None else first.whole
         return " ".join(part for part in (head, texts(rest)) if part)
 
 
 def group_paragraphs(body: Sequence[Block], number: str | None) -> list[Paragraph]:
-    """Gather the passages under a heading into top-level paragraphs.
+    """Return the top-level paragraphs of a minute.
 
     Args:
-        body: The passages, tables among them.
+        body: The blocks under its heading. Tables are skipped.
         number: The minute's own number: "12.1" is a paragraph of minute 12.
     """
     paragraphs: list[Paragraph] = []
-    numbered = _is_numbered(body, number)
+    numbered = _has_numbered_paragraphs(body, number)
     last: Label | None = None
-    before: Block | None = None
-    for passage in body:
-        if passage.table is not None:
-            before = None
+    above: Block | None = None
+    for block in body:
+        if block.table is not None:
+            above = None
             continue
-        label = passage.number
-        if numbered and label is not None and _numbers_paragraph(label, last, before, number):
-            paragraphs.append(Paragraph(label.value, [passage]))
+        label = block.number
+        if numbered and label is not None and _is_paragraph_number(label, last, above, number):
+            paragraphs.append(Paragraph(label.value, [block]))
             last = label
-        elif not paragraphs or _starts_afresh(passage, last, before):
-            paragraphs.append(Paragraph(None, [passage]))
+        elif not paragraphs or _starts_unnumbered_paragraph(block, last, above):
+            paragraphs.append(Paragraph(None, [block]))
         else:
-            paragraphs[-1].passages.append(passage)
-        before = passage
+            paragraphs[-1].passages.append(block)
+        above = block
     return paragraphs
 
 
@@ -61,40 +63,36 @@ def paragraph_starts(paragraphs: Sequence[Paragraph]) -> set[int]:
     return {id(paragraph.passages[0]) for paragraph in paragraphs if paragraph.label is not None}
 
 
-def _is_numbered(body: Sequence[Block], number: str | None) -> bool:
-    """Whether the paragraphs of a minute are numbered: the first number stands near its beginning."""
-    texts = [p for p in body if p.table is None]
-    if any(p.number is not None and _numbers_paragraph(p.number, None, None, number) for p in texts[:1]):
-        return True
+def _has_numbered_paragraphs(body: Sequence[Block], number: str | None) -> bool:
+    first = [block for block in body if block.table is None][:FIRST_NUMBER_WINDOW]
     return any(
-        p.number is not None and _numbers_paragraph(p.number, None, texts[at], number)
-        for at, p in enumerate(texts[1:4])
+        block.number is not None and _is_paragraph_number(block.number, None, above, number)
+        for above, block in zip([None, *first], first, strict=False)
     )
 
 
-def _numbers_paragraph(label: Label, last: Label | None, before: Block | None, number: str | None) -> bool:
+def _is_paragraph_number(label: Label, last: Label | None, above: Block | None, number: str | None) -> bool:
+    """Tell the number of a paragraph from that of a clause, given the last paragraph number and the block above."""
     if label.kind not in ("number", "decimal"):
         return False
     if label.kind == "decimal" and number is not None and label.value.startswith(f"{number}."):
         return True
     if last is not None:
-        if before is not None and only_decides(before):
+        if above is not None and only_decides(above):
             return False
         return label.kind == last.kind and label.style == last.style and follows(last, label)
-    if label.style == "(" or (before is not None and _waits(before)):
+    if label.style == "(" or (above is not None and _introduces_list(above)):
         return False
     return label.value == "1" or label.kind == "decimal"
 
 
-def _waits(passage: Block) -> bool:
-    """Whether a passage announces a list: numbers below it are its clauses."""
-    return _OPEN.search(passage.text) is not None or announces_decision(passage.text) or only_decides(passage)
+def _introduces_list(block: Block) -> bool:
+    return _LEAD_IN.search(block.text) is not None or announces_decision(block.text) or only_decides(block)
 
 
-def _starts_afresh(passage: Block, last: Label | None, before: Block | None) -> bool:
-    """Whether an unnumbered passage is a paragraph of its own."""
-    if passage.bullet or passage.label is not None:
+def _starts_unnumbered_paragraph(block: Block, last: Label | None, above: Block | None) -> bool:
+    if block.bullet or block.label is not None:
         return False
-    if last is None and not passage.broken:
+    if last is None and not block.broken:
         return True
-    return opening_of(passage) is not None and not (before and _OPEN.search(before.text))
+    return opening_of(block) is not None and not (above and _LEAD_IN.search(above.text))

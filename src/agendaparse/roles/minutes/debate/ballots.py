@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 
 from agendaparse.grammar.questions import Reference
-from agendaparse.roles.minutes.debate.events import Ballot, Event
+from agendaparse.roles.minutes.debate.events import Ballot, Division, Event
 
 
 def join_ballots(events: Iterable[Event]) -> list[Event]:
@@ -16,6 +16,8 @@ def join_ballots(events: Iterable[Event]) -> list[Event]:
         last = joined[-1] if joined else None
         if isinstance(last, Ballot) and isinstance(event, Ballot) and _is_same_vote(last, event):
             _absorb(last, event)
+        elif isinstance(last, Ballot) and isinstance(event, Division) and not (last.tally or last.outcome):
+            joined[-1] = event  # "On a division there voted:" only announces it
         else:
             joined.append(event)
     return joined

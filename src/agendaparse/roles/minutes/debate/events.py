@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from agendaparse.document import Block
 from agendaparse.grammar.motions import MotionKind
 from agendaparse.grammar.people import PersonText
-from agendaparse.grammar.questions import Aim, Reference
+from agendaparse.grammar.questions import Aim, Reference, aim_of
 from agendaparse.grammar.votes import Outcome
 from agendaparse.roles.minutes.debate.tally import Tally, TallySide
 
@@ -17,6 +17,7 @@ class Question:
     """A motion or an amendment before the meeting. The first fields are those of the `Motion` model.
 
     Attributes:
+        stated_aim: What it would do, where the minutes say so without its wording.
         formal: Whether it is certainly a motion, and not a suggestion in the discussion.
         amended: Whether an amendment to it was carried or accepted.
         inferred: Whether its outcome follows from its tally, and is not declared.
@@ -32,10 +33,16 @@ class Question:
     tally: Tally = field(default_factory=Tally)
     label: str | None = None
     sources: list[Block] = field(default_factory=list)
+    stated_aim: Aim | None = None
     formal: bool = True
     amended: bool = False
     inferred: bool = False
     conflicts: list[Block] = field(default_factory=list)
+
+    @property
+    def aim(self) -> Aim | None:
+        """Whether it would grant, refuse or defer."""
+        return aim_of(self.text or "") or self.stated_aim
 
 
 @dataclass(slots=True)

@@ -139,7 +139,7 @@ class Debate:
         self._end_debate_on(question)
         if rejects_motion(event.text):
             self._decide(question, "lost")
-        elif not _differ(aim_of(question.text or ""), aim_of(event.text)):
+        elif not _differ(question.aim, aim_of(event.text)):
             self._decide(question, "carried")
 
     # Changes of state
@@ -163,7 +163,7 @@ class Debate:
             self._amend_main_motion(question)
         self._pending.remove(question)
         if outcome == "carried" and question.kind in _MAIN and question.formal:  # rival motions are now moot
-            self._pending = [one for one in self._pending if one not in below]
+            self._pending.clear()
         elif outcome == "carried" and below and question.kind == "procedural" and is_deferral(question.text or ""):
             self._decide(below[-1], "deferred")
 
@@ -216,7 +216,7 @@ class Debate:
             yield last  # the outcome that follows a tally
         stack = sorted(self._pending, key=lambda one: one.formal)[::-1]
         fitting = [one for one in stack if _fits(one, reference)]
-        yield from sorted(fitting, key=lambda one: reference.aim not in (None, aim_of(one.text or "")))
+        yield from sorted(fitting, key=lambda one: reference.aim not in (None, one.aim))
         rivals = [one for one in stack if one.kind == "original"]
         if reference.kind == "amendment" and not fitting and len(rivals) > 1:
             rivals[0].kind = "amendment"  # a second motion that only the vote calls an amendment
@@ -293,7 +293,7 @@ def _restates(question: Question, ballot: Ballot) -> bool:
 
 def _outcome_of_decision(question: Question, decided: Aim | None) -> Outcome | None:
     """Return "carried" if what was decided about an application is what the question proposed, or may be."""
-    return "carried" if decided is not None and not _differ(aim_of(question.text or ""), decided) else None
+    return "carried" if decided is not None and not _differ(question.aim, decided) else None
 
 
 def _differ(a: Aim | None, b: Aim | None) -> bool:

@@ -188,6 +188,7 @@ class EventReader:
             struck=list(block.struck) if move.text is not None else [],
             label=self._labels.get(id(block)),
             sources=list(block.sources),
+            stated_aim=move.aim,
             formal=move.formal,
         )
 
