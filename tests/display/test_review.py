@@ -85,6 +85,18 @@ def test_the_one_record_of_a_paper_is_unfolded(browser: Any, tmp_path: Path) -> 
     assert fact(browser, "minutes[0].date").is_displayed()
 
 
+def test_a_column_label_is_not_broken_inside_a_word(browser: Any, page: Path) -> None:
+    browser.get(page.as_uri())
+    lines_of_label = """
+        const value = make("span", { className: "value" }, grid([["Commentary", "A long text. ".repeat(80)]]));
+        document.getElementById("groups").append(make("div", { className: "field" }, make("span", {}), value));
+        const label = document.createRange();
+        label.selectNodeContents(value.querySelector("td"));
+        return label.getClientRects().length;
+    """
+    assert browser.execute_script(lines_of_label) == 1
+
+
 def click_at(browser: Any, x: float, y: float) -> None:
     from selenium.webdriver import ActionChains
 
