@@ -10,7 +10,7 @@ from agendaparse.grammar.people import PersonText, is_job_title, opens_with_pers
 from agendaparse.grammar.people_listed import people_listed
 from agendaparse.grammar.people_titles import names_organisation, post_apart
 from agendaparse.grammar.people_words import CHAIR, JOB_WORDS, NEVER_NAMES, PARTIES, RARE_SURNAMES, SURNAMES_TOO
-from agendaparse.grammar.person import HONORIFIC, OFFICE, PARTICLE, is_post_nominal
+from agendaparse.grammar.person import HONORIFIC, OFFICE, PARTICLE, is_post_nominal, name_shaped
 
 MAX_NAME_WORDS = 5
 MAX_PARTICLES = 2  # lower-case words in a name: "van der"
@@ -29,7 +29,7 @@ _OPEN_END = regex.compile(
 )
 _TITLE_AT_END = regex.compile(rf"\b(?:{OFFICE}|{HONORIFIC}|Flt|Wg|Sqn|Lt|Rt)$")
 _SENTENCE = regex.compile(r"\b(?:was|were|is|are|had|has|have|that|would|should|will|\p{Ll}{3,}ed)\b")
-_TWO_NAMES = regex.compile(r"(?:[,;]|\s(?:and|&))\s+(?P<next>[^,;]+)")
+_TWO_NAMES = regex.compile(r"(?:[,;]|\s(?:and|&))\s+(?=(?P<next>[^,;]+))")
 _GROUP = regex.compile(
     r"""(?ix) (?: (?:[\p{L}'’&.,\-]+\s){1,5} (?:group|party|ward|division)    # "Labour Group", "Alder Holt Ward"
                | ward (?:\s\d{1,2}\b.*)?                                      # "Ward 3 - Alder Holt"
@@ -83,7 +83,9 @@ def _is_name_word(word: str) -> bool:
 
 def is_description(text: str) -> bool:
     """Whether a text is no name, and so can be the post, organisation or ward of the person beside it."""
-    return not is_name_cell(text) and (is_job_title(text) or not parse_people(text, listed=True))
+    if is_name_cell(text) or name_shaped(_BRACKETS.sub("", text)):
+        return False
+    return is_job_title(text) or not parse_people(text, listed=True)
 
 
 @lru_cache(maxsize=1024)
@@ -95,7 +97,10 @@ def is_prose(text: str) -> bool:
     if _surname_first(text) is not None and plain.count(",") == 1:
         return False
     following = [found["next"] for found in _TWO_NAMES.finditer(plain)]
-    return any(map(is_name_cell, following)) and (is_name_cell(plain) or len(people_listed(text)) > 1)
+    if not any(map(is_name_cell, following)):
+        return False
+    people = people_listed(text)
+    return len(people) > 1 or (is_name_cell(plain) and not any(person.position for person in people))
 
 
 def is_one_person(text: str) -> bool:

@@ -109,7 +109,7 @@ def _read_mark(whole: Piece) -> Piece | None:
         return replace(whole, kind="office", value=match["office"])
     if role := parse_role(bare):
         return replace(whole, kind="role", value=role)
-    if _CHAIR_OF.match(bare):
+    if _CHAIR_OF.match(bare) and not STRONG.match(bare.partition("(")[2]):
         return replace(whole, kind="job", value=bare)
     letters = bare.partition("(")[0].split()
     if (letters and all(map(is_post_nominal, letters))) or _SUBSTITUTION.fullmatch(bare):

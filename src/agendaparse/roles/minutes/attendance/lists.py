@@ -171,9 +171,8 @@ class _ListReader:
 
     def _continues_list(self, current: NameList, at: int) -> bool:
         line = self._statements[at]
-        if line.is_entry and " " not in line.text and current.lines and not current.is_unfinished:
-            above = current.lines[-1]  # one word is a surname only in a list of entries in the same style
-            return above.is_entry and (above.block.set_apart or not line.block.set_apart)
+        if line.is_entry and current.lines and not current.is_unfinished:
+            return not self._is_heading(at, current.lines[-1])
         if line.is_names or current.is_unfinished:
             return True
         if not current.lines:
@@ -184,6 +183,15 @@ class _ListReader:
             is_post = is_job_title(line.text) or parse_role(line.text) is not None
             return is_post and "\t" not in current.lines[-1].text and not line.block.set_apart
         return bool(current.office) and len(line.text) < MAX_CONTINUATION and not line.block.set_apart
+
+    def _is_heading(self, at: int, above: Statement) -> bool:
+        """Whether a line in the form of a name is rather a heading or a stray word, judged by the line above it."""
+        line, *below = self._statements[at : at + 2]
+        if " " not in line.text and not above.is_entry:
+            return True
+        if not line.block.set_apart or above.block.set_apart or "," in line.text or not _is_bare_name(line.text):
+            return False
+        return not any(one.is_entry and one.block.set_apart for one in below)
 
     def _starts_unlabelled_list(self, at: int) -> bool:
         """Whether councillors are listed below the title with no label, in one line or one to a line."""

@@ -123,7 +123,10 @@ def _groups(lines: Sequence[Statement]) -> list[list[Statement]]:
     """Group each entry with a post on the line below it, and consecutive lines of running text with each other."""
     groups: list[list[Statement]] = []
     for line in lines:
-        if groups and not line.is_entry and not (groups[-1][0].is_entry and line.is_names):
+        in_text = bool(groups) and not groups[-1][0].is_entry
+        if in_text and _ENDS_WITH_SEPARATOR.search(groups[-1][-1].text) and "\t" not in line.text and not line.status:
+            groups[-1].append(line)  # the last name of a running list
+        elif groups and not line.is_entry and (in_text or not line.is_names):
             groups[-1].append(line)
         else:
             groups.append([line])

@@ -30,7 +30,7 @@ from agendaparse.roles.minutes.attendance.roster import Roster
 from agendaparse.roles.minutes.attendance.score import is_conclusive, score_reading, unaccounted_names
 from agendaparse.roles.minutes.attendance.sections import Section, sections_of
 from agendaparse.roles.minutes.attendance.spans import Row, Span, cell_rows, printed_rows
-from agendaparse.roles.minutes.attendance.statements import Statement, classify_lines
+from agendaparse.roles.minutes.attendance.statements import Statement, classify_lines, is_qualified_apology
 
 MAX_PASSAGES = 250  # a longer block is running text whose headings were not found; only its paragraphs are read
 _TITLE_WORD = regex.compile(r"\b(?:council|committee|minutes?|meeting|held|\d{4})\b", regex.IGNORECASE)
@@ -98,12 +98,19 @@ def _grid_reading(name: str, rows: Sequence[Row]) -> Reading:
     for section in sections_of(attach_marks(_without_title(rows), key)):
         grid = read_grid(_with_marks_split(section, key))
         reading.non_names.update(grid.headings)
+        reading.non_names.update(_bold_among_plain(grid.cells))
         reading.non_names.update(
             post.span.text for cell in grid.cells for post in cell.posts if not is_prose(post.span.text)
         )
         lines.extend(_with_label(section, list(_section_lines(_with_civic_titles(grid.cells), key))))
     reading.statements = classify_lines(lines)
     return reading
+
+
+def _bold_among_plain(cells: Sequence[GridCell]) -> list[str]:
+    """The bold lines after the first of a list that is mostly plain. They are headings."""
+    bold = [cell.span.text for cell in cells[1:] if cell.span.bold and "(" not in cell.span.text]
+    return bold if 2 * len(bold) < len(cells) else []
 
 
 def _without_title(rows: Sequence[Row]) -> Sequence[Row]:
@@ -120,7 +127,9 @@ def _with_label(section: Section, lines: list[Statement]) -> list[Statement]:
     if section.label is None:
         return lines
     label = _statement(section.label)
-    if not section.starts_beside_label or not lines or lines[0].is_entry or attendance_label(lines[0].text):
+    if not section.starts_beside_label or not lines or attendance_label(lines[0].text):
+        return [label, *lines]
+    if lines[0].is_entry and not is_qualified_apology(lines[0].text):
         return [label, *lines]
     first = lines[0].block
     colon = "" if label.text.rstrip("-–— ").endswith(":") or ":" in label.text else ":"

@@ -51,7 +51,7 @@ def _score(attendee: Attendee, non_names: Set[str], *, full_names: bool) -> floa
         for word in person.name.replace("-", " ").split()
         if len(word.strip(".")) > 1 and word.lower() not in HONORIFICS
     ]
-    if full_names and " " not in person.name and not is_titled(person.raw):
+    if full_names and " " not in person.name and not person.position and not is_titled(person.raw):
         return FRAGMENT
     return (
         PERSON

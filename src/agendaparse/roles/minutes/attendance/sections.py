@@ -50,7 +50,8 @@ def sections_of(rows: Sequence[Row]) -> list[Section]:
     sections = [Section(None)]
     open_sections = sections[:]  # left to right
     for index, row in enumerate(rows):
-        spans = _labels_apart(row)
+        is_wrapped = index > 0 and _continues_bracket(rows[index - 1], row)
+        spans = row.spans if is_wrapped else _labels_apart(row)
         side_by_side = len(spans) > 1 and all(is_label(span.text) for span in spans)
         shares: dict[int, Row] = {}
         for at, span in enumerate(spans):
@@ -71,6 +72,11 @@ def sections_of(rows: Sequence[Row]) -> list[Section]:
     return sections
 
 
+def _continues_bracket(above: Row, row: Row) -> bool:
+    """Whether a row closes a bracket of the row above, so that "Officer – West)" is the end of a post and no label."""
+    return above.text.count("(") > above.text.count(")") and ")" in row.spans[0].text.partition("(")[0]
+
+
 def _labels_apart(row: Row) -> list[Span]:
     """The spans of a row with each label in a span of its own."""
     spans = [part for span in _join_personal_labels(row.spans) for part in _split_label(span)]
@@ -81,9 +87,10 @@ def _labels_apart(row: Row) -> list[Span]:
 def _column_edge(spans: Sequence[Span], at: int, below: Sequence[Row]) -> float:
     """Where the column of a label starts. A label that is centred over its names is further right than they are."""
     label = spans[at]
-    is_flush = any(abs(span.left - label.left) < COLUMN_TOLERANCE for row in below for span in row.spans)
+    under = [span.left for row in below for span in row.spans if span.aligned_with(label)]
+    is_flush = any(abs(left - label.left) < COLUMN_TOLERANCE for left in under)
     if at == 0 or is_flush or at < len(spans) - 1 or not is_label(spans[at - 1].text):
-        return label.left - COLUMN_TOLERANCE
+        return min([label.left, *under]) - COLUMN_TOLERANCE
     return (spans[at - 1].right + label.left) / 2
 
 

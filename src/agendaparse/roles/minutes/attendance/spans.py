@@ -165,5 +165,6 @@ def _tidy(spans: Iterable[Span]) -> list[Span]:
             if rest := span.text.lstrip(":- "):
                 found.append(replace(span, text=rest))
         elif not _FILLER.fullmatch(span.text):
-            found.append(replace(span, text=span.text.lstrip("-–—•· ")))
+            text = span.text if "(" in span.text else span.text.removesuffix(" )")  # part of a brace over several rows
+            found.append(replace(span, text=text.lstrip("-–—•· ")))
     return found

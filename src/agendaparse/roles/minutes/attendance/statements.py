@@ -98,7 +98,7 @@ def classify_lines(lines: Iterable[Statement]) -> list[Statement]:
         label = attendance_label(line.text) or _label_without_colon(line.text)
         if label is None and line.block.set_apart and below is not None and not below.block.set_apart:
             label = attendance_label(f"{line.text}:")  # "Clerk" above "Ann Ash"
-        if label is not None and label[0] == "apologies" and _is_qualified(line.text[label[1] :]):
+        if label is not None and label[0] == "apologies" and is_qualified_apology(line.text[label[1] :]):
             found.append(Statement(line.block))  # a sentence: not everybody it names is absent
             continue
         is_entry = line.is_entry and label is None and not is_unknown_label(line.text)
@@ -107,7 +107,8 @@ def classify_lines(lines: Iterable[Statement]) -> list[Statement]:
     return found
 
 
-def _is_qualified(names: str) -> bool:
+def is_qualified_apology(names: str) -> bool:
+    """Whether the text after "Apologies" also speaks of latecomers, substitutes or remote attendance."""
     return _QUALIFIED_APOLOGY.search(_BRACKETS.sub("", names)) is not None
 
 
