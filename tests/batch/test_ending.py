@@ -42,8 +42,8 @@ def test_a_folder_of_broken_files(tmp_path: Path) -> None:
     ("number", "words", "remedy"),
     [
         (errno.ENOSPC, "no space on the disk", "another disk"),
-        (errno.EACCES, "may not write", "permission"),
-        (errno.EROFS, "may not write", "permission"),
+        (errno.EACCES, "No permission to write", "permission"),
+        (errno.EROFS, "No permission to write", "permission"),
         (errno.EIO, "Input/output error", "disk"),
     ],
 )
@@ -69,7 +69,7 @@ def test_an_archive_one_may_not_write_to(tmp_path: Path, monkeypatch: pytest.Mon
         return before(path, *arguments, **options)  # type: ignore[arg-type]
 
     monkeypatch.setattr(Path, "open", refuse)
-    with pytest.raises(SourceError, match="may not write"), lock.locked(store):
+    with pytest.raises(SourceError, match="No permission to write"), lock.locked(store):
         pass
 
 

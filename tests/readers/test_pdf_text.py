@@ -2,8 +2,12 @@
 
 from __future__ import annotations
 
-import pytest
+from io import BytesIO
 
+import pytest
+from pikepdf import Dictionary, Name, Pdf
+
+import agendaparse
 from agendaparse.readers import read
 from tests.readers.pdf_pages import page_of, pdf_of, segments_of, text
 
@@ -124,3 +128,14 @@ def test_invisible_text_is_reported_without_being_quoted(engine):
     assert (note.code, note.page) == ("invisible-text-removed", 1)
     assert "pound" not in note.message
     assert [run.text.strip() for run in document.pages[0].runs] == ["Agenda"]
+
+
+def test_a_body_that_is_tagged_as_an_artifact_is_read():
+    title = text("Minutes of the meeting of the Harbour Committee held on 9 March 2027", y=720)
+    body = text("Present: Councillors Orla Finch (Chair) and Piers Lamb", y=690)
+    with Pdf.open(BytesIO(pdf_of(f"/P <</MCID 0>> BDC {title} EMC /Artifact BMC {body} EMC"))) as pdf:
+        element = pdf.make_indirect(Dictionary(S=Name.P, Pg=pdf.pages[0].obj, K=0))
+        pdf.Root.StructTreeRoot = Dictionary(Type=Name.StructTreeRoot, K=[element])
+        pdf.save(tagged := BytesIO())
+    assert read(tagged.getvalue()).tags
+    assert len(agendaparse.parse(tagged.getvalue()).minutes[0].attendance) == 2
