@@ -44,12 +44,11 @@ INLINE = [
 ]
 
 
-def random_level(chance: random.Random, depth: int) -> str:
+def random_level(chance: random.Random, depth: int, start: int) -> str:
     written = chance.choice(FORMATS)
     number_format = PADDED if written == "padded" else f'<w:numFmt w:val="{written}"/>'
     full = ".".join(f"%{at + 1}" for at in range(depth + 1))
     template = chance.choice([f"%{depth + 1}.", f"(%{depth + 1})", full, f"27/{full}"])
-    start = chance.choice([1, 1, 1, 4, 19, 26])
     return (
         f'<w:lvl w:ilvl="{depth}"><w:start w:val="{start}"/>{number_format}<w:suff w:val="space"/>'
         f'<w:lvlText w:val="{template}"/></w:lvl>'
@@ -58,9 +57,12 @@ def random_level(chance: random.Random, depth: int) -> str:
 
 def random_numbering(chance: random.Random) -> str:
     """Two definitions. List 3 shares the first, list 4 restarts it, and list 5 reaches the second through a style."""
-    first, second = ("".join(random_level(chance, depth) for depth in range(LEVELS)) for _ in range(2))
+    # An override keeps the start of its level: where a skipped level has two starts, LibreOffice takes the other
+    # list's, and the standard does not say which is right.
+    starts = chance.choices([1, 1, 1, 4, 19, 26], k=LEVELS)
+    first, second = ("".join(random_level(chance, depth, starts[depth]) for depth in range(LEVELS)) for _ in range(2))
     restart = f'<w:lvlOverride w:ilvl="0"><w:startOverride w:val="{chance.choice([1, 41])}"/></w:lvlOverride>'
-    override = f'<w:lvlOverride w:ilvl="1">{random_level(chance, 1)}</w:lvlOverride>'
+    override = f'<w:lvlOverride w:ilvl="1">{random_level(chance, 1, starts[1])}</w:lvlOverride>'
     lists = [(1, 0, ""), (2, 1, ""), (3, 0, chance.choice(["", override])), (4, 0, restart), (5, 2, "")]
     return (
         f'<w:abstractNum w:abstractNumId="0">{first}</w:abstractNum>'
