@@ -97,7 +97,7 @@ INSIDE: regex.Pattern[str] = regex.compile(
         (?<=(?i:second)\w{{2,5}}\b[^.]{{0,90}}(?:{_TITLE_STOP}[^.]{{0,60}}){{0,3}}(?:\band\s|,\s)\(?)
         (?:it\s+was\s+)? (?:{_MAJORITY}\)?\s*|all\s+)? (?P<verb>agreed|approved|AGREED)\b(?=,?\s+(?:that|to)\b)
       | # "... and the Council resolved to", "... was lost. The Committee therefore resolved:"
-        (?<=(?:\band|,)\s(?:(?:the\s)?{_MEETING}\s{_ADVERB})?|[.;]\s(?:The\s)?{_MEETING}\s{_ADVERB})
+        (?<=(?:\band|,)\s(?:(?:the\s)?{_MEETING}\s{_ADVERB})?|(?:[.;]|\sThe)\s{_MEETING}\s{_ADVERB})
         {_MAJORITY}? (?P<verb>[Rr]esolved)\b(?=,?\s+(?:that|to|unanimously|by)\b|\s*[:(])
       | # after the result of a vote: "... became the finding of the meeting and the Committee agreed that"
         (?<=\b(?:finding\sof\sthe\s\w+|carried),?\sand\s(?:the\s)?{_MEETING}\s{_ADVERB}) (?P<verb>agreed)\b

@@ -83,6 +83,8 @@ EXTENTS = [
     "RESOLVED:\n<That the pier be let.>\nReason: To raise income.",
 ]
 NARRATIVE = [
+    "The Leader said that the panel had considered Executive\nDecision - 31/0042 on the pier.",
+    "RESOLVED <to let the pier.> The Committee also RESOLVED <to paint it.>",
     "RESOLVED that:",
     "It was agreed that officers would circulate the survey.\nRESOLVED <that the pier be let.>",
     "At its meeting in May, the Council resolved to sell the pier.",

@@ -13,7 +13,7 @@ from agendaparse.grammar.decision_cues import VOTE_NOTE
 from agendaparse.grammar.decisions import Formula, decision_end, opening_formula, trailer_start
 from agendaparse.grammar.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.motions import find_moves, tells_move
-from agendaparse.grammar.narrative import is_action, is_operative, is_unfinished
+from agendaparse.grammar.narrative import is_action, is_narrative, is_operative, is_unfinished
 from agendaparse.grammar.results import find_results
 from agendaparse.grammar.roll_calls import parse_side
 from agendaparse.roles.minutes.continuation import Continuation, starts_list
@@ -34,7 +34,10 @@ _DECIDED_CLAUSE = regex.compile(
     r"instructed|adopted|confirmed|welcomed|remitted|deferred|appointed|requested|accepted)\b",
     regex.IGNORECASE,
 )
-_LINK_TO_NEXT_CUE = regex.compile(r"(?:\s+and)?(?:\s+it\s+was)?\s*$")
+_LINK_TO_NEXT_CUE = regex.compile(  # "... be paid and it was" before another "RESOLVED"
+    r"(?:\s+and)?(?:\s+(?:[Ii]t\s+was|The\s+\p{Lu}[\p{L}-]+|(?<=\.\s)(?:Members|Councillors))"
+    r"(?:\s+(?:also|further|then))?)?\s*$"
+)
 MAX_BLOCKS_AFTER_NOTING = 2  # with more text after it, "The Committee noted the report" only introduces the item
 
 
@@ -86,7 +89,7 @@ def find_decisions(body: Sequence[Block], paragraphs: Sequence[Paragraph]) -> li
 def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[Decision]:
     """Return the decisions that start in one block."""
     block = body[index]
-    if block.table is not None or _quotes_a_cue(block):
+    if block.table is not None or _quotes_a_cue(block) or _is_wrapped_noun(body, index):
         return []
     if block.role is DECIDED:  # the "Decision" field of a notice
         members = list(takewhile(lambda below: below.role is DECIDED, body[index + 1 :]))
@@ -172,6 +175,20 @@ def _is_motion_text(body: Sequence[Block], index: int) -> bool:
 
 def _quotes_a_cue(block: Block) -> bool:
     return block.text[:1] in '“"' and opening_formula(block.text.lstrip('“"')) is not None
+
+
+def _is_wrapped_noun(body: Sequence[Block], index: int) -> bool:
+    """Return whether "Decision - 24/97" is the rest of a sentence that the line above leaves open."""
+    block = body[index]
+    if (
+        index == 0
+        or block.label is not None
+        or block.set_apart
+        or not block.text.startswith(("Decision", "Resolution"))
+    ):
+        return False
+    above = body[index - 1]
+    return above.table is None and not above.set_apart and above.text[-1:].isalpha() and is_narrative(above.text)
 
 
 def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list[Decision]:
