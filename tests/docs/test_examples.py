@@ -23,7 +23,9 @@ NEED_AN_ARCHIVE = {"archives.md"}  # run by tests/archive/test_archives_md.py an
 
 @pytest.fixture
 def _folder_with_a_pack(tmp_path, monkeypatch):
-    shutil.copy(FIXTURES / "packs/brackenshire-scrutiny/pack.pdf", tmp_path)
+    """Every PDF that an example names is a copy of one full pack."""
+    for name in set(re.findall(r'"([\w-]+\.pdf)"', "".join(PAGES.values()))):
+        shutil.copy(FIXTURES / "packs/brackenshire-scrutiny/pack.pdf", tmp_path / name)
     (tmp_path / "fixtures").symlink_to(FIXTURES)
     monkeypatch.chdir(tmp_path)
 
