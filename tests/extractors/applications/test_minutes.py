@@ -4,9 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.roles.applications import body_of, label_applications
-from agendaparse.roles.minutes import label_minutes
-from tests.extractors.minutes.build import paper_of, table
+from tests.extractors.minutes.build import minutes_of, table
 
 PLANNING = "# Elmbury Borough Council Planning Committee"
 LICENSING = "# Elmbury Borough Council Licensing Sub-Committee"
@@ -16,18 +14,8 @@ GRANTED = "RESOLVED that planning permission be granted."
 
 def applications(title, *body, meeting=PLANNING):
     opening = f"{meeting}\nPresent: Councillors Roe and Lee\n**1. Apologies for absence**\nThere were none."
-    outline = label_minutes(paper_of(opening, f"**2. {title}**", *body, "**3. Urgent business**\nNone.").items)
-    return [
-        a
-        for h in outline.items
-        for a in label_applications(
-            h.sources[0],
-            h.title or "",
-            h.body,
-            [(d.start, d.end, d.text) for d in h.decisions],
-            body_of(outline.preamble),
-        )
-    ]
+    minutes = minutes_of(opening, f"**2. {title}**", *body, "**3. Urgent business**\nNone.")
+    return [one for item in minutes.items for one in item.applications]
 
 
 def summary(*texts, **options):

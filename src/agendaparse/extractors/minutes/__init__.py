@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from agendaparse.document import Box
 from agendaparse.document.texts import sources_of
+from agendaparse.extractors.applications import extract_applications
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.meeting import note_sources, note_year
 from agendaparse.extractors.minutes.attendance import extract_attendance, extract_declarations
@@ -109,6 +110,7 @@ def minute_item(heading: Heading, names: list[PersonText], excluded: bool, ctx: 
         declarations=extract_declarations(heading.declarations, ctx),
         motions=extract_motions(heading.motions, ctx),
         resolutions=resolution_records(decisions, ctx),
+        applications=extract_applications(heading.applications, ctx),
         actions=read_actions(body, ctx),
         tables=read_tables(body, ctx),
         where=cite([*heading.sources, *body], ctx),

@@ -7,6 +7,7 @@ with a start and an end.
 
 from __future__ import annotations
 
+from collections import deque
 from collections.abc import Iterable
 from typing import NamedTuple
 
@@ -17,6 +18,8 @@ MIN_LENGTH = 5.0  # shorter lines bound nothing
 THIN = 4.0  # points; a filled area no thicker is a line
 PAGE_SHARE = 0.88  # a frame or fill that takes this share of the page both ways belongs to the page
 FLUSH = 2.0  # points a line under words may run past them; borders run past them by a cell's margin
+ICON_SIZE = 26.0  # points; the largest text box around an arrow or symbol
+RECENT_FILLS = 200  # areas drawn before an icon, among which the fill of its cell is looked for
 WHITE = 0xFFFFFF
 
 
@@ -39,6 +42,7 @@ def edges_of(
     written = _by_baseline(runs)
     across: set[tuple[float, float, float, bool]] = set()
     down: set[tuple[float, float, float, bool]] = set()
+    filled: deque[Shape] = deque(maxlen=RECENT_FILLS)
     for shape in shapes:
         if shape.kind == "drawing":
             continue
@@ -61,11 +65,23 @@ def edges_of(
         if shape.kind == "area" and shape.fill == WHITE and shape.stroke is None:
             continue  # whites out what lies beneath; no reader sees an edge
         hard = shape.kind == "frame" or shape.stroke is not None
+        if not hard and _is_icon_background(shape, filled):
+            continue
+        filled.append(shape)
         across.add((top, x0, x1, hard))
         across.add((bottom, x0, x1, hard))
         down.add((x0, top, bottom, hard))
         down.add((x1, top, bottom, hard))
     return _merged(across), _merged(down)
+
+
+def _is_icon_background(shape: Shape, filled: Iterable[Shape]) -> bool:
+    """Whether a small area lies on a much wider one of the same colour, so that its edges cannot be seen."""
+    box = shape.box
+    return max(box.width, box.height) <= ICON_SIZE and any(
+        other.fill == shape.fill and other.box.width > 2 * box.width and other.box.holds(box.mid_x, box.mid_y)
+        for other in filled
+    )
 
 
 def _by_baseline(runs: Iterable[Run]) -> dict[int, list[Box]]:

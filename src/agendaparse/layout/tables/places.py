@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
 
-from agendaparse.document import Box, Run, Shape, Tag
+from agendaparse.document import Box, Run, Tag
 from agendaparse.layout.tables.columns import Interval
 from agendaparse.layout.tables.grid import Grid
 
@@ -39,7 +39,6 @@ class Places:
         self._at: dict[tuple[int, int, int], int] = {}  # (page, row, column) -> cell of the grid
         self._rows: dict[tuple[int, int], int] = {}
         self._columns: dict[tuple[int, int], int] = {}
-        self._row_ends: dict[tuple[int, int], int] = {}  # (page, row) -> first row of the grid below it
         self._page_of_row = _pages_of_rows(drafts)
         for page, drawn in grids.items():
             if drawn:
@@ -66,16 +65,6 @@ class Places:
                 return page, None, -1
             index = drawn.owner[row * drawn.columns + column]
         return page, drawn, index
-
-    def icons(self, draft: Draft, page: int, index: int) -> Sequence[Shape]:
-        """The icons in a cell. A fill that ends above the bottom of the row makes two drawn cells of it."""
-        drawn = self.drawn[page]
-        if not drawn.icons:
-            return ()
-        region = drawn.regions[index]
-        below = range(region.row + region.rowspan, self._row_ends.get((page, draft.row), 0))
-        indices = dict.fromkeys([index, *(drawn.owner[row * drawn.columns + region.column] for row in below)])
-        return [icon for one in indices for icon in drawn.icons.get(one, ())]
 
     def first_row(self, page: int) -> int | None:
         """The first row of the page's grid that tagged cells stand in."""
@@ -130,14 +119,10 @@ class Places:
             self._at[page, draft.row, draft.column] = index
             if draft.rowspan == 1:
                 rows[draft.row][region.row] += 1
-                end = max(region.row + region.rowspan, self._row_ends.get((page, draft.row), 0))
-                self._row_ends[page, draft.row] = end
             if draft.colspan == 1:
                 columns[draft.column][region.column] += 1
         for row, votes in rows.items():
             self._rows[page, row] = votes.most_common(1)[0][0]
-        for row in rows:  # a drawn cell may also reach into the next row, where a rule is missing
-            self._row_ends[page, row] = min(self._row_ends[page, row], self._rows.get((page, row + 1), chosen.rows))
         for column, votes in columns.items():
             self._columns[page, column] = votes.most_common(1)[0][0]
 

@@ -117,7 +117,7 @@ class TaggedTables:
             draft.header,
             page,
             box,
-            places.icons(draft, page, index) if drawn else (),
+            drawn.icons.get(index, ()) if drawn else (),
         )
 
     def _blocks(self, draft: Draft, only: int | None) -> list[Block]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from itertools import groupby
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
@@ -38,25 +38,30 @@ class Body(NamedTuple):
     consultee: bool
 
 
-class Resolution(NamedTuple):
-    """A resolution's range of indexes in the body of its minute, and its text."""
+class Resolution(Protocol):
+    """A resolution: its range of indexes in the body of its minute, and its text."""
 
     start: int
     end: int
-    text: str
+
+    @property
+    def text(self) -> str:
+        """The decision without its cue."""
 
 
-def body_of(preamble: Sequence[Block]) -> Body:
-    """Classify the body from the lines before the first minute."""
+def body_of(council: str | None, committee: str | None, preamble: Sequence[Block]) -> Body:
+    """Classify the body that met by its name, or by the lines before the first minute."""
     opening = " ".join(block.text for block in preamble[:HEADING_BLOCKS])
     heading = _ATTENDANCE.split(opening)[0]  # job titles in the attendance list name other bodies
+    regulatory = REGULATORY_BODY.search(committee or heading) is not None
+    if CONSULTEE.search(f"{council or heading} {committee or ''}"):
+        return Body(regulatory, consultee=True)
     clerk = any(holds_any(block.text.lower(), ("parish clerk", "town clerk", "(clerk)")) for block in preamble)
-    regulatory = REGULATORY_BODY.search(heading) is not None
-    return Body(regulatory, CONSULTEE.search(heading) is not None or (clerk and not regulatory))
+    return Body(regulatory, consultee=clerk and council is None)
 
 
 def label_applications(
-    heading: Block | None, title: str, blocks: Sequence[Block], resolutions: Sequence[tuple[int, int, str]], body: Body
+    heading: Block | None, title: str, blocks: Sequence[Block], resolutions: Sequence[Resolution], body: Body
 ) -> list[ApplicationText]:
     """Find the applications of one minute.
 
@@ -64,19 +69,18 @@ def label_applications(
         heading: The block of its heading, or None.
         title: Its title.
         blocks: The blocks under the heading.
-        resolutions: The start, end and text of each resolution among the blocks.
+        resolutions: The resolutions among the blocks.
         body: The body that met.
     """
     text = " ".join([title, *(block.table.text if block.table else block.text for block in blocks)])
     if not (body.regulatory or "/" in title or holds_any(text.lower(), _KEYWORDS)) or OTHER_BUSINESS.match(title):
         return []
-    decided = [Resolution(*one) for one in resolutions]
-    lines = with_values(_lines(blocks, decided))
+    lines = with_values(_lines(blocks, resolutions))
     drafts = _split(with_values(block_lines(heading, title)) if heading and title else [], lines)
     on_topic = body.regulatory or bool(REGULATORY_BODY.search(title) or SUBJECT_MATTER.search(text))
     found: list[ApplicationText] = []
     for draft in drafts:
-        decisions = _decisions(draft, decided, whole=len(drafts) == 1)
+        decisions = _decisions(draft, resolutions, whole=len(drafts) == 1)
         verdict = _comment(draft, decisions) if body.consultee else _verdict(draft, decisions)
         draft.references = draft.references or _mentioned_reference(draft, verdict)
         if _is_application(draft, verdict, body, on_topic=on_topic):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from agendaparse.document import Item, LaidPage
+from agendaparse.roles.applications import body_of, label_applications
 from agendaparse.roles.minutes.attendance import label_attendance
 from agendaparse.roles.minutes.debate import label_debate
 from agendaparse.roles.minutes.decisions import find_decisions
@@ -31,10 +32,12 @@ def label_minutes(
     outline.meeting = find_minutes_heading(outline, pages, properties or {})
     outline.attendance = label_attendance(outline, items)
     names = outline.attendance.people
+    body = body_of(outline.meeting.council, outline.meeting.committee, outline.preamble)
     for heading in outline.items:
         heading.declarations = label_declarations(heading.title, heading.body, names)
         heading.paragraphs = group_paragraphs(heading.body, heading.number)
         heading.decisions = find_decisions(heading.body, heading.paragraphs)
         title = heading.sources[0] if heading.sources else None
         heading.motions = label_debate(title, heading.body, heading.paragraphs, heading.decisions, names)
+        heading.applications = label_applications(title, heading.title or "", heading.body, heading.decisions, body)
     return outline

@@ -10,6 +10,7 @@ from agendaparse.document import Block, Item, Role
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.labels import label_field
 from agendaparse.grammar.minutes_words import ITEM_REFERENCE, NEXT_MEETING, PAGE_REFERENCE, item_reference
+from agendaparse.roles.applications import ApplicationText
 from agendaparse.roles.minutes.attendance import Roster
 from agendaparse.roles.minutes.broken_lines import margins_of, note_rows, split_lines
 from agendaparse.roles.minutes.debate import Question
@@ -47,6 +48,7 @@ class Heading:
     decisions: list[Decision] = field(default_factory=list)
     motions: list[Question] = field(default_factory=list)
     declarations: list[DeclaredInterest] = field(default_factory=list)
+    applications: list[ApplicationText] = field(default_factory=list)
 
 
 @dataclass(slots=True)
