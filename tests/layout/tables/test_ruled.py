@@ -345,3 +345,12 @@ def test_lines_at_one_height_in_every_column_are_rows_between_two_rules():
             paper.write(x, 112 + 18 * i, words)
     (found,) = find_ruled_tables(paper.page, paper.page.runs)
     assert said(found.table) == rows
+
+
+def test_the_background_of_an_icon_does_not_split_its_cell():
+    paper = Paper()
+    paper.grid()
+    paper.page.shapes.append(Shape("area", Box(XS[0], YS[1], XS[1], YS[2]), fill=0xFFC000))
+    paper.page.shapes.append(Shape("area", Box(XS[0] + 20, YS[1] + 8, XS[0] + 38, YS[2] + 4), fill=0xFFC000))
+    (grid,), _ = DrawnPages().on(paper.page)
+    assert (grid.columns, grid.rows) == (len(XS) - 1, len(YS) - 1)

@@ -32,7 +32,8 @@ def label_minutes(
     outline.meeting = find_minutes_heading(outline, pages, properties or {})
     outline.attendance = label_attendance(outline, items)
     names = outline.attendance.people
-    body = body_of(outline.meeting.council, outline.meeting.committee, outline.preamble)
+    council, committee = (one.name if one else None for one in (outline.meeting.council, outline.meeting.committee))
+    body = body_of(council, committee, outline.preamble)
     for heading in outline.items:
         heading.declarations = label_declarations(heading.title, heading.body, names)
         heading.paragraphs = group_paragraphs(heading.body, heading.number)
