@@ -336,6 +336,10 @@ def test_every_page_is_in_exactly_one_paper(
 class TestFalseStarts:
     """Pages inside a paper that resemble the first of another."""
 
+    def test_numbered_bookmarks_that_share_pages_are_headings_even_with_a_stamp(self) -> None:
+        outline = [("1. Purpose", 0, 1), ("2. Options", 0, 1), ("3. Costs", 0, 2), ("4. Risks", 0, 2)]
+        assert len(split(document(page(1, *REPORT, item="7"), page(2, *TEXT), outline=outline), {}).papers) == 1
+
     def test_an_audit_trail_ends_its_report(self) -> None:
         trail = (
             "AUDIT TRAIL",

@@ -108,8 +108,11 @@ def _furniture(document: Document, grids: DrawnPages) -> dict[int, list[Furnitur
 
 
 def _forget_marks(document: Document) -> None:
-    """Leave out the marks that no tag claims: some producers number what they draw in the margins as well."""
-    if not document.tags:
+    """Drop the marked-content ids that no tag claims, because some producers mark headers and footers too.
+
+    Without a structure tree the ids still tell body from margins, unless everything has one.
+    """
+    if not document.tags and any(run.mark is None and not run.form for page in document.pages for run in page.runs):
         return
     claimed = {leaf for tag in document.tags for leaf in tag.leaves()}
     for page in document.pages:

@@ -9,10 +9,12 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Table
+from agendaparse.document.texts import opening_texts
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.rag import extract_rag_tables
 from agendaparse.extractors.workplans import extract_work_plans
 from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.paper_words import says
 from agendaparse.grammar.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.agenda import ITEM, SUB_ITEM
@@ -70,11 +72,13 @@ def _is_unrecognised_report(paper: Paper, ctx: Context) -> bool:
     The record of a decision has the labels of a forward plan, and inside a pack a report without labels looks like any
     other enclosure.
     """
-    if paper.kind == "work_plan":
-        candidate = not is_plan_title(paper.title or "") and not _has_plan(paper, ctx)
-    else:
-        candidate = paper.kind == "other" and paper.first_page > 1 and not _is_uncertain(paper)
-    return candidate and _support(paper, "report", ctx) >= UNLABELLED_SUPPORT
+    if paper.kind == "work_plan" and not is_plan_title(paper.title or "") and not _has_plan(paper, ctx):
+        return _support(paper, "report", ctx) >= UNLABELLED_SUPPORT
+    if paper.kind != "other" or paper.first_page == 1 or _is_uncertain(paper):
+        return False
+    if any(says(text, "motion form") for text in opening_texts(paper.pages[0])):
+        return False
+    return _support(paper, "report", ctx) >= UNLABELLED_SUPPORT
 
 
 def _standalone_kind(paper: Paper, ctx: Context, has_agenda: bool) -> SectionKind:

@@ -89,6 +89,8 @@ def _is_pack_outline(top: Sequence[OutlineEntry], laid: LaidDocument, known: Col
     titles = [entry.title.strip() for entry in top]
     if titles[0].casefold() in ("agenda", "rhaglen", "agenda frontsheet", "agenda front sheet"):
         return True
+    if 2 * len({entry.page for entry in top}) <= len(top):
+        return False  # several to a page, so they are the headings of one paper
     filed = len(top) > 2 and len(titles[0].split()) < 9 and _OPENING_FILE.match(titles[0]) is not None
     numbered = sum(bool(_ITEM_TITLE.match(title)) for title in titles)
     named = sum(fold(title) in known for title in titles)
