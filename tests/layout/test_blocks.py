@@ -317,3 +317,16 @@ def test_names_in_three_columns_stay_apart() -> None:
         for x, text in zip((72, 200, 330), row, strict=True)
     ]
     assert sorted(texts(*rows)) == ["A Smith", "B Jones", "C Brown", "D Black", "E Green", "F White"]
+
+
+def test_a_list_after_a_colon_and_dash_keeps_its_first_number():
+    runs = [run("That the Committee: -", y=100), run("1.", y=114), run("Approves the plan.", x=110, y=114)]
+    assert [(block.label, block.text) for block in blocks_of(runs, 1)] == [
+        (None, "That the Committee: -"),
+        ("1.", "Approves the plan."),
+    ]
+
+
+def test_a_sentence_continues_in_bold_after_a_comma():
+    runs = [run("At the meeting held on 4 May 2031, ", y=100), run("Decision 12 was then called in.", y=114, bold=True)]
+    assert len(blocks_of(runs, 1)) == 1

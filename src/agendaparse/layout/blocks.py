@@ -25,7 +25,7 @@ LABEL_REACH = 130.0  # points from a label to the text it opens
 HANGING = 24.0  # points the lines below the first may be further in
 TITLE_TYPE = 1.2  # times the size of the body's type
 _LABELLED = re.compile(r"[A-Z][\w'’/]*(?: [\w'’/()&]+){0,3}:(?: |$)")
-_BROKEN_OFF = re.compile(r"[^\W_][-\u00ad\u2010\u2011]$|\s[-\u2013\u2014]$")
+_BROKEN_OFF = re.compile(r"[^\W_][-\u00ad\u2010\u2011]$|[^:]\s[-\u2013\u2014]$")  # but not "as follows: -"
 
 
 @dataclass(slots=True)
@@ -334,6 +334,8 @@ def _changes_weight(last: Segment, segment: Segment) -> bool:
     if a.style.bold != b.style.bold:
         if segment.text[:1].islower() and last.runs[0].style.bold == b.style.bold:
             return False  # a bold word ends a line of the sentence: "... and the **amendment**" / "received"
+        if b.style.bold and last.text.endswith(","):
+            return False  # the sentence continues with a name in bold
         return all(r.style.bold == a.style.bold for r in last.runs) or all(
             r.style.bold == b.style.bold for r in segment.runs
         )
