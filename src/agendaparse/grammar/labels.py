@@ -65,6 +65,7 @@ _DEFINED = regex.compile(r"\s+as\s+defined\s.*", regex.IGNORECASE)  # "Is this a
 _QUOTES = str.maketrans("", "", '“”"')
 _MARK = regex.compile(r"\s*(?:[:?]\s*[-–]?|[-–—](?=\s))\s*")
 _LEADS = regex.compile(r"(?:cabinet|executive|lead|portfolio)\s+(?:members?|holders?)\s+for\s.+", regex.IGNORECASE)
+_MEMBER_NAME = regex.compile(r"councillor|cllr|member", regex.IGNORECASE)
 _LONGEST = 70  # letters of a label
 _RANK = regex.compile(
     r"\b(?:assistant|associate|deputy|interim|acting|corporate|executive|strategic|group|managing)$", regex.I
@@ -166,6 +167,8 @@ def read_label(text: str) -> LabelText | None:
         value = text[end:].lstrip(" .")
         if text[end - 2 : end] in ("'s", "’s") or (value[:1].islower() and fold(text[:end]) not in SPOKEN):
             continue  # the sentence or the name of a post goes on
+        if _MEMBER_NAME.match(value) and fold(text[:end]) == "ward":
+            return None  # "Ward Councillor Ada Brook"
         if (field := label_field(text[:end])) is not None:
             return LabelText(text[:end], field, value, marked=False)
     return None

@@ -112,6 +112,7 @@ _AFTER_BODY = regex.compile(
     """,
     _FLAGS,
 )
+_PANEL_LETTER = regex.compile(r"(?<=\)) [A-H1-9]$")  # "Planning Committee (Major Applications) A"
 _BESIDE_DATE = regex.compile(r"\b(?:agenda\s+)?item\b.{0,10}$", regex.IGNORECASE)
 _ABOUT_A_BODY = regex.compile(  # "Review of the Pension Board", but not "Policy Review Committee"
     r"""
@@ -204,20 +205,19 @@ def read_meeting_line(text: str) -> tuple[str | None, dt.date | None]:
     body = _body_name(before or after)
     if date is not None and names_deciding_member(body):
         return body, date
-    if (
-        fold(body) in _NAMELESS_BODIES
-        or not is_committee(as_name(body))
-        or is_council_name(body)
-        or opens_with_person(body)
-    ):
-        return None, None
-    if (
-        _ABOUT_A_BODY.search(body)
-        or is_generic_title(body.rpartition(" – ")[2])
-        or (date is None and len(body.split()) > _MAX_BODY_WORDS)
-    ):
-        return None, None
-    return body, date
+    too_long = date is None and len(body.split()) > _MAX_BODY_WORDS
+    return (body, date) if _names_committee(body) and not too_long else (None, None)
+
+
+def _names_committee(text: str) -> bool:
+    name = as_name(_PANEL_LETTER.sub("", text))
+    if fold(name) in _NAMELESS_BODIES or not is_committee(name) or is_council_name(text) or _names_person(text):
+        return False
+    return not (_ABOUT_A_BODY.search(text) or is_generic_title(text.rpartition(" – ")[2]))
+
+
+def _names_person(text: str) -> bool:
+    return opens_with_person(text) and not fold(text).startswith(("mayor and ", "mayor & ", "mayor in "))
 
 
 def names_deciding_member(text: str) -> bool:
@@ -231,7 +231,7 @@ def read_decision_maker(value: str) -> str | None:
     Returns None for a person's name, a sentence, or text cut off at the end of a line.
     """
     body = _body_name(body_and_date(value)[0])
-    if fold(body) in NONE or opens_with_person(body) or len(body.split()) > _MAX_DECISION_MAKER_WORDS:
+    if fold(body) in NONE or _names_person(body) or len(body.split()) > _MAX_DECISION_MAKER_WORDS:
         return None
     if body.endswith(":") or _STATUS.fullmatch(body) or is_release_status(body):
         return None

@@ -11,6 +11,7 @@ from agendaparse.extractors.rag import holds_status
 from agendaparse.extractors.reports.contacts import contact_officers, portfolio_holders
 from agendaparse.extractors.reports.tables import extract_table
 from agendaparse.grammar.addressed import bodies_with_dates
+from agendaparse.grammar.labels import is_generic_title
 from agendaparse.grammar.report_headings import heading_kind
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import Clause, Signatory
@@ -91,7 +92,8 @@ def _title(block: TitleBlock, paper: Paper) -> str | None:
     """The printed title; failing that the bookmark, the site of an application, or the paper's first heading."""
     if block.title or (block.site and not paper.bookmarked):
         return block.title or block.site
-    return paper.title if heading_kind(paper.title or "") is None else None
+    names_form = not paper.bookmarked and is_generic_title(paper.title or "")
+    return None if names_form or heading_kind(paper.title or "") else paper.title
 
 
 def _considerations(block: TitleBlock, ctx: Context) -> Iterator[Consideration]:

@@ -20,6 +20,7 @@ from agendaparse.grammar.labels import (
     split_labels,
 )
 from agendaparse.grammar.pages import item_stamp
+from agendaparse.grammar.recommending import read_lead_in, reads_as_recommendation
 from agendaparse.grammar.report_headings import read_heading
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.grids import BOX, LONG_LINE
@@ -150,6 +151,9 @@ class _Grid:
             if bare and not (self.bold and piece.bold):
                 label = None
             plain = piece.broken and _strong(cell[0]) and not _strong(piece)
+            above = cell[index - 1].tells if index else None
+            if above is not None and above.field == "title" and not above.value and label is not None and label.value:
+                label = None  # a title may start with words that are a label elsewhere
             if index and (cell[index - 1].text.endswith(",") or plain):
                 label = None  # "Ada Brook," / "Executive Director - Place"
             if label is not None and (index == 0 or label.value or label.known):
@@ -183,6 +187,8 @@ class _Grid:
             meant = says.kind == "purpose" and rest and is_status(rest)
             field = "purpose" if meant else _BACK.get(says.kind)
             return LabelText(head.rstrip(" :"), field, rest) if field else None
+        if read is None and " " in text and reads_as_recommendation(text) and read_lead_in(text) is not None:
+            return None
         unknown = read_unknown_label(text)
         if unknown is not None and not unknown.value:  # it may open with a known one
             return replace(unknown, field=read.field) if read is not None and " " in read.label else unknown

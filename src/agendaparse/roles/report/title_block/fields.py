@@ -22,8 +22,9 @@ from agendaparse.grammar.labels import (
     ticked,
 )
 from agendaparse.grammar.member_reports import read_member_heading
+from agendaparse.grammar.named_posts import has_job
 from agendaparse.grammar.pages import item_stamp
-from agendaparse.grammar.people import opens_with_person
+from agendaparse.grammar.people import find_people, opens_with_person
 from agendaparse.grammar.references import find_reference
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.title_lines import (
@@ -38,6 +39,7 @@ from agendaparse.grammar.title_lines import (
     split_subject,
 )
 from agendaparse.roles.report.lists import full_rows
+from agendaparse.roles.report.pieces import is_heading
 from agendaparse.roles.report.sections import Entry, Section, Segments
 from agendaparse.roles.report.structure import TextLine, TitleBlock
 from agendaparse.roles.report.title_block.unlabelled import choose_lines, full_title
@@ -48,6 +50,7 @@ _DATE_OF_BODY = regex.compile(  # "Scrutiny Panel meeting date"
     regex.IGNORECASE,
 )
 _NAMES_MEETING = regex.compile(r"committee|meeting|decision", regex.IGNORECASE)
+_MAX_MEMBER_REPORT_LABELS = 2  # more make it an officer report, even if a member presents it
 _SIGNATURE_LINES = 6
 _WRITING_DATE_LABELS = frozenset(("date of report", "dated", "date written"))
 _SITE_LABELS = frozenset(
@@ -71,12 +74,13 @@ def read_identity(segments: Segments, listed_title: str | None) -> Identity:
     labels, loose = segments.head_labels, segments.loose
     entry = next((e for e in labels if e.kind == "title" and e.value and not read_item_value(e.value)), None)
     committee, date = _labelled_meeting([e for e in labels if not _names_later_body(e)])
+    lines = [*loose, *(e.at for e in labels if entry is None and _may_be_title(e, labels))]
     choice = choose_lines(
-        loose, need_title=entry is None, committee=committee, listed_title=listed_title, has_site=bool(site_of(labels))
+        lines, need_title=entry is None, committee=committee, listed_title=listed_title, has_site=bool(site_of(labels))
     )
     title, title_blocks = (entry.value, entry.pieces) if entry else (None, [])
     if choice.title is not None:
-        title, title_blocks = full_title(choice.title, loose)
+        title, title_blocks = full_title(choice.title, lines)
     if choice.meeting is not None:
         committee, line_date = read_meeting_line(choice.meeting.text)
         committee, date = committee or choice.meeting.text, date or line_date
@@ -86,14 +90,25 @@ def read_identity(segments: Segments, listed_title: str | None) -> Identity:
     for author in (addressed(e.value) for e in labels if e.kind == "author"):  # "Report of the Clerk to Cabinet"
         committee, date = committee or author.committee, date or author.date
         title = title or split_subject(author.author)[1]
-    lines = [line for line in (*title_blocks, choice.meeting) if line is not None]
-    return Identity(title, committee, date, title_blocks, lines)
+    used = [line for line in (*title_blocks, choice.meeting) if line is not None]
+    return Identity(title, committee, date, title_blocks, used)
+
+
+def _may_be_title(entry: Entry, labels: Sequence[Entry]) -> bool:
+    """Whether a heading that starts with a label may be the title: "Corporate Plan: Year 2", "Report of the Panel"."""
+    if entry.pieces != [entry.at] or not is_heading(entry.at):
+        return False
+    if entry.kind == "author":
+        return sum(other.kind == "author" for other in labels) > 1 and not has_job(entry.value)
+    return entry.kind in ("other", "portfolio_holder") and not find_people(entry.value)
 
 
 def read_fields(segments: Segments, running_heads: Sequence[str], listed_title: str | None) -> TitleBlock:
     """Read all fields of the title block, with those that a report prints at its end or in a running head."""
-    labels = segments.head_labels
     identity = _with_fallbacks(read_identity(segments, listed_title), segments, running_heads)
+    not_title = [entry for entry in segments.labels if entry.at.text != identity.title]
+    segments = replace(segments, labels=not_title)
+    labels = segments.head_labels
     for line in identity.title_blocks:
         line.take(Role("title", "follows its label" if line.answers else "is set as the title"))
     prefix, title = split_item_prefix(identity.title or "")
@@ -204,7 +219,7 @@ def _signing_date(sections: Sequence[Section]) -> dt.date | None:
 
 def _as_member_report(block: TitleBlock, segments: Segments) -> TitleBlock:
     """Complete the fields of a councillor's written report, whose heading names its author and the meeting."""
-    if any(entry.kind not in ("author", "date") for entry in segments.head_labels):
+    if len(segments.head_labels) > _MAX_MEMBER_REPORT_LABELS:
         return block
     texts = [*(entry.at.text for entry in segments.head_labels), *(line.text for line in segments.loose)]
     member = read_member_heading(texts)

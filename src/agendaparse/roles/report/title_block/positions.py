@@ -67,7 +67,7 @@ def pair_by_position(fragments: Sequence[Fragment], style: LabelStyle) -> list[B
     pairs: list[_Pair] = []
     for fragment in fragments:
         label = _read_label(fragment, fragments, style)
-        if label is not None and not (pairs and _is_value_of(pairs[-1], fragment, label)):
+        if label is not None and not any(_is_value_of(pair, fragment, label) for pair in _open_pairs(pairs)):
             pairs.append(_Pair(fragment, label))
     if sum(pair.label.known for pair in pairs) < 2:  # not a form, so style alone makes no label
         pairs = [pair for pair in pairs if pair.label.known]
@@ -206,10 +206,16 @@ def _has_plain_below(fragment: Fragment, fragments: Sequence[Fragment]) -> bool:
     return any(fragment.wraps_to(one) and not one.starts_bold for one in fragments)
 
 
+def _open_pairs(pairs: Sequence[_Pair]) -> list[_Pair]:
+    """The labels whose value the next fragment may be: the last one, and the title's."""
+    return [pair for pair in pairs if not pair.label.value and (pair is pairs[-1] or pair.label.field == "title")]
+
+
 def _is_value_of(pair: _Pair, fragment: Fragment, label: LabelText) -> bool:
     """Whether text with a colon in it is the value of the label to its left: "Title: | Corporate Plan: Year 2"."""
-    if pair.label.value or not pair.fragment.is_left_of(fragment):
-        return False
+    if not pair.fragment.is_left_of(fragment):
+        under_title = pair.label.field == "title" and pair.fragment.wraps_to(fragment)
+        return under_title and bool(label.value) and pair.fragment.bold and not fragment.starts_bold
     if not label.value:  # "Title: | Traffic Regulation Order:" over the rest of the title
         return pair.label.field == "title" and not label.known and fragment.bold != pair.fragment.bold
     return pair.label.field == "title" or label.field == "other" or not label.marked

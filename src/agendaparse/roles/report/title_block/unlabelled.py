@@ -26,10 +26,11 @@ _TITLE_SCORES: dict[LineKind, float] = {
     "author": 1.5,
     "person": 3.7,
     "meeting": 0.3,
-    "address": 0.2,
+    "address": 1.6,
 }
 """How likely each kind of line is to be the title. Many short titles have the shape of a name."""
 _MAIN_LABELS = ("title", "committee", "date", "author", "wards", "key_decision", "agenda_item", "reference")
+_LABELLED_SCORE = 1.0  # for a heading that starts with a label
 _PLAIN_PENALTY = 2.6  # for a line that is not set as a heading
 _PER_POINT = 0.1  # for each point of type size above the smallest candidate, up to _MAX_SIZE_BONUS
 _MAX_SIZE_BONUS = 1.2
@@ -62,7 +63,7 @@ def choose_lines(
         listed_title: The title in the bookmarks or on the agenda.
         has_site: Whether the report is on an application and gives its site.
     """
-    candidates = [line for line in lines if need_title and may_be_title(line, committee)]
+    candidates = [line for line in lines if need_title and (line.tells or may_be_title(line, committee))]
     smallest = min((line.size for line in candidates), default=0)
     titles: list[tuple[Block | None, float]] = [
         (line, _title_score(line, smallest, listed_title)) for line in candidates
@@ -108,8 +109,8 @@ def full_title(first: Block, lines: Sequence[Block]) -> tuple[str, list[Block]]:
 
 
 def _title_score(line: Block, smallest_size: int, listed_title: str | None) -> float:
-    score = _TITLE_SCORES[line_kind(line.text)]
-    if not is_heading(line):
+    score = _LABELLED_SCORE if line.tells is not None else _TITLE_SCORES[line_kind(line.text)]
+    if not is_heading(line) or line.text.startswith("("):
         score = max(score - _PLAIN_PENALTY, 0.1)
     if listed_title and _overlap(line.text, listed_title) >= _MIN_LISTED_OVERLAP:
         score += _LISTED_BONUS
@@ -119,6 +120,8 @@ def _title_score(line: Block, smallest_size: int, listed_title: str | None) -> f
 def _meeting_lines(lines: Sequence[Block]) -> Iterator[tuple[Block, float]]:
     """The lines that may say who the report goes to. A member's post does only if the date follows it."""
     for line, below in zip_longest(lines, lines[1:]):
+        if line.tells is not None:
+            continue
         if line_kind(line.text) == "meeting":
             yield line, _COMMITTEE_SCORE + _WITH_DATE_BONUS * (read_meeting_line(line.text)[1] is not None)
         elif below is not None and line_kind(below.text) == "date" and names_deciding_member(line.text):
