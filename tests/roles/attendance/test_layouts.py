@@ -29,6 +29,20 @@ def test_lines_in_any_order_give_only_printed_names(seed):
         assert set(re.findall(r"\w+", one.person.name)) <= printed
 
 
+def test_lists_and_numbered_paragraphs_inside_an_item():
+    picture = """#0.    #WELCOME AND APOLOGIES
+
+0.1    Apologies for absence were received from Councillors Hal Box and Ida Moss,
+       and for lateness from Councillor Bo Elm.
+
+0.2    Present:
+
+       Ann Ash              Convener
+       Bo Elm               Treasurer
+"""
+    assert summary(minutes_drawn(picture)) == expected("present: Ann Ash* / Bo Elm | apologies: Hal Box / Ida Moss")
+
+
 def test_names_without_a_status_are_kept_as_unaccounted():
     picture = "Present: Councillors Ann Ash (Chair), Bo Elm and Cy Fir\n\nFootpath walkers: Ida Moss, Mr K Lowe\n"
     roster = label_minutes(paper_drawn(picture).items).attendance

@@ -12,6 +12,7 @@ from agendaparse.grammar.labels import label_field
 from agendaparse.grammar.minutes_words import ITEM_REFERENCE, NEXT_MEETING, PAGE_REFERENCE, item_reference
 from agendaparse.roles.applications import ApplicationText
 from agendaparse.roles.minutes.attendance import Roster
+from agendaparse.roles.minutes.attendance.extent import listed_in
 from agendaparse.roles.minutes.broken_lines import margins_of, note_rows, split_lines
 from agendaparse.roles.minutes.debate import Question
 from agendaparse.roles.minutes.decisions import Decision
@@ -24,7 +25,6 @@ from agendaparse.roles.minutes.passages import ACTION, CAPTION
 from agendaparse.roles.minutes.reading import read_passages
 from agendaparse.roles.minutes.readings import choose_reading
 from agendaparse.roles.minutes.titles import look_of
-from agendaparse.roles.name_lists import listed_in
 from agendaparse.roles.outlines import Choice
 
 ATTENDANCE = 100  # passages among which the lists of those present stand

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.name_cells import (
@@ -18,14 +19,15 @@ from agendaparse.grammar.name_cells import (
     is_titled_as_chair,
     may_be_ward,
 )
+from agendaparse.grammar.people_listed import surname
 from agendaparse.grammar.people_titles import name_after_title
 from agendaparse.grammar.person import STRONG
 from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, Row, Span
 from agendaparse.roles.minutes.attendance.statements import is_unknown_label
-from agendaparse.roles.name_lists import is_sorted_better
 
 MIN_STYLED_HEADINGS = 3  # bold or upper-case lines among plain names from which they are headings of groups
 DESCRIPTION_SHARE = 0.25  # share of cells that are no names from which a column after the names describes them
+SORTED_SHARE = 0.7  # share of neighbours in alphabetical order from which a list is sorted
 WORD_MARGIN = 4  # characters allowed for the space before a word and for the varying width of letters
 _DITTOS = frozenset(('"', "“", "”", "''", "’’", ",,", "„", "-do-", "do.", "ditto"))
 _POST_SEPARATOR = regex.compile(r",\s\p{Lu}\p{Ll}|\s[-–—]\s")
@@ -299,6 +301,11 @@ def _in_reading_order(cells: Iterator[GridCell]) -> list[GridCell]:
         return by_row
     block = by_row[inside[0] : inside[-1] + 1]
     by_column = sorted(block, key=lambda cell: cell.column)
-    if is_sorted_better([cell.span.text for cell in by_column], [cell.span.text for cell in block]):
+    if _sorted_pairs(by_column) > max(_sorted_pairs(block), SORTED_SHARE * (len(block) - 1)):
         by_row[inside[0] : inside[-1] + 1] = by_column
     return by_row
+
+
+def _sorted_pairs(cells: Sequence[GridCell]) -> int:
+    """How many neighbours are in alphabetical order of surname."""
+    return sum(a <= b for a, b in pairwise(surname(cell.span.text.partition("(")[0]) for cell in cells))

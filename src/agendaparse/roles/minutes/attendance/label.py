@@ -145,14 +145,14 @@ def _read_item(heading: Heading, tables: Sequence[Table], roster: Roster, *, is_
             _read_substitutes(heading, _tables_of(heading.body, tables), roster)
             return
         if APOLOGIES_TITLE.search(title) or any(map(_starts_list, heading.sources)):
-            _read_attendance_item(heading, _tables_of(heading.body, tables), roster)
+            _read_attendance_item(heading, tables, roster)
             return
     if not is_opening:
         return
     parts = (part for passage in _with_run_in(heading) for part in _split_before_lists(passage))
     body = [replace(part, text=part.text.lstrip("*")) for part in parts]
     if any(map(_starts_list, body)):
-        read_lists(classify_lines(paragraph_lines(body)), roster)
+        _read_lists_in_item(heading, body, tables, roster)
     else:
         for passage in heading.body:
             if _RECORDS_ABSENCE.search(passage.text):
@@ -167,6 +167,14 @@ def _read_attendance_item(heading: Heading, tables: Sequence[Table], roster: Ros
     body = list(heading.body)
     if away and body and (subject := _CONTINUES_TITLE.match(body[0].text)):  # "Apologies" / "were received from Mr Ash"
         body[0] = replace(body[0], text=f"Apologies {body[0].text[subject.end() :]}")
+    _read_lists_in_item(heading, body, tables, roster, kind)
+
+
+def _read_lists_in_item(
+    heading: Heading, body: Sequence[Block], tables: Sequence[Table], roster: Roster, kind: AttendanceKind | None = None
+) -> None:
+    """Read the body of an item as an attendance block. Competing readings are made only if it has columns."""
+    tables = _tables_of(body, tables)
     if _has_columns(body, tables, heading):
         statements = all_readings(body, tables, kind)[0].statements
     else:

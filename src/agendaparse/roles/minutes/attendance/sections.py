@@ -9,7 +9,6 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import attendance_label, is_label, label_before_names, names_a_status
 from agendaparse.grammar.people import names_somebody, opens_with_person, parse_role
 from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, Row, Span
-from agendaparse.roles.name_lists import heads_aside
 
 MAX_LABEL_LINES = 4
 MAX_LABEL_LINE = 45  # characters in one line of a wrapped label
@@ -124,7 +123,13 @@ def _is_label_at(spans: Sequence[Span], at: int, open_sections: Sequence[Section
         above = open_sections[-1].rows[-1].spans if open_sections[-1].rows else []
         wrapped_post = len(above) > 1 and above[-1].aligned_with(spans[0]) and len(spans) == 1
         return not wrapped_post or text.endswith(":") or names_a_status(text) or spans[0].bold
-    return heads_aside(text) or is_label(spans[at - 1].text)
+    return is_label(spans[at - 1].text) or _starts_list_beside_names(text)
+
+
+def _starts_list_beside_names(label: str) -> bool:
+    """Whether a label in the middle of a row is unmistakably one."""
+    kind, _ = attendance_label(label) or (None, 0)
+    return label.endswith(":") or kind in ("apologies", "absent") or label.lower().startswith("members of")
 
 
 def _open_to_left(sections: Sequence[Section], spans: Sequence[Span], at: int, *, side_by_side: bool) -> list[Section]:

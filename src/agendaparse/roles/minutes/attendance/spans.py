@@ -78,14 +78,17 @@ class Row:
 
 
 def printed_rows(passages: Sequence[Block]) -> list[Row]:
-    """The rows as they are printed; none if the source has no geometry."""
-    pieces: dict[int, tuple[Piece, bool]] = {}
+    """The rows as they are printed, without paragraph numbers; none if the source has no geometry."""
+    numbers = {passage.label for passage in passages if _is_numbered(passage)}
+    pieces: dict[int, tuple[Piece, bool]] = {}  # by segment, because passages can share a block
     for block in _page_blocks(passages):
         for line in block.lines:
             for segment in line.segments:
-                if segment.text:
+                first_word, _, rest = segment.text.partition(" ")
+                is_number = first_word in numbers and segment is block.lines[0].segments[0]
+                if text := rest if is_number else segment.text:
                     bold = block.underlined or all(run.style.bold for run in segment.runs if run.text.strip(" :-–"))
-                    pieces.setdefault(id(segment), (Piece(segment.text, line.page, segment.box, block), bold))
+                    pieces.setdefault(id(segment), (Piece(text, line.page, segment.box, block), bold))
     is_bold = {id(piece): bold for piece, bold in pieces.values()}
     rows: list[Row] = []
     above: Piece | None = None
@@ -118,6 +121,12 @@ def cell_rows(passages: Sequence[Block], tables: Iterable[Table]) -> list[Row]:
         if row.text == ":":  # in a paragraph of its own
             above.spans.append(row.spans.pop())
     return [Row(spans, row.spaced) for row in rows if (spans := _tidy(row.spans))]
+
+
+def _is_numbered(passage: Block) -> bool:
+    """Whether a passage has a paragraph number. A capital letter may be an initial or an attendance mark."""
+    number = passage.numeral
+    return number is not None and not (number.isalpha() and (number.isupper() or number == passage.label))
 
 
 def _page_blocks(passages: Sequence[Block]) -> Iterator[Block]:

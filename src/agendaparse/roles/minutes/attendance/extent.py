@@ -1,0 +1,79 @@
+"""Which passages at the top of minutes belong to an attendance list, so that no name is taken for a heading."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.document import Block
+from agendaparse.document.printed import pieces_of
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance_words import is_label, label_before_names
+from agendaparse.grammar.name_cells import is_prose
+from agendaparse.grammar.nothing import says_nobody
+from agendaparse.grammar.people import is_job_title, names_somebody, opens_with_person
+from agendaparse.grammar.people_titles import post_apart
+
+MAX_ENTRY_LENGTH = 70  # characters in one line of a list
+_INITIALS = regex.compile(r"\p{Lu}\p{L}{1,3}")  # "AA" beside Ann Ash
+
+
+def listed_in(passages: Sequence[Block]) -> set[int]:
+    """Find the passages that are names under an attendance label.
+
+    Args:
+        passages: The first passages of the minutes.
+
+    Returns:
+        Their indexes. A list continues while names follow in the style of its first one.
+    """
+    found: set[int] = set()
+    first: Block | None = None
+    in_list = False
+    for at, passage in enumerate(passages):
+        if is_label(passage.text):
+            in_list, first = True, None
+        elif passage.label is None and _is_label_with_name(passage.text):
+            in_list, first = True, passage
+            found.add(at)
+        elif in_list and (passage.seat.aside or all(map(_is_entry, _lines_of(passage)))):
+            first = first or passage
+            in_list = passage.seat.aside or (passage.set_apart, not passage.label) == (first.set_apart, not first.label)
+            if in_list:
+                found.add(at)
+        else:
+            in_list = False
+    return found
+
+
+def _lines_of(passage: Block) -> list[str]:
+    """The printed lines of a passage that is a column of names; otherwise its whole text."""
+    source = passage.sources[0] if len(passage.sources) == 1 else None
+    if source is None or source.label or source.text != passage.text:
+        return [passage.text]
+    lines = [piece.text for piece in pieces_of(source) if not piece.text.startswith("(")]
+    is_column = bool(lines) and all(len(line) <= MAX_ENTRY_LENGTH for line in lines) and not is_prose(lines[0])
+    return lines if is_column else [passage.text]
+
+
+def _is_label_with_name(text: str) -> bool:
+    """Whether a text is a label without a colon and a name: "Present Ann Ash"."""
+    label = label_before_names(text)
+    return label is not None and text[label[1] :][:1] == " " and _is_name(text[label[1] :])
+
+
+def _is_entry(text: str) -> bool:
+    """Whether a line is one person, with or without a post, or a person's initials, or says that there is nobody."""
+    if _INITIALS.fullmatch(text) or says_nobody(text):
+        return True
+    return _is_name_with_post(text) or "\t" in post_apart(text) or _is_name(text)
+
+
+def _is_name_with_post(text: str) -> bool:
+    """Whether a line is like "Ann Ash, CPO", "Director: Ann Ash" or "Ann Ash, Director, Ash Trust"."""
+    title, _, holder = text.partition(": ")
+    name, _, post = (holder, "", title) if holder else text.partition(", ")
+    return (post.isupper() or is_job_title(post) or is_job_title(post.partition(",")[0])) and _is_name(name)
+
+
+def _is_name(text: str) -> bool:
+    return opens_with_person(text) or names_somebody(text.strip(" .,;-–"))
