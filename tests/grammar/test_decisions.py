@@ -4,8 +4,8 @@ import pytest
 from agendaparse.grammar.decision_kinds import decision_kind, recommended_to
 from agendaparse.grammar.decisions import (
     decision_end,
-    find_formulas,
-    opening_formula,
+    find_cues,
+    opening_cue,
 )
 from agendaparse.grammar.sentences import sentence_end
 
@@ -73,30 +73,30 @@ NO_OPENINGS = [
 
 
 @pytest.mark.parametrize(("text", "decision"), OPENINGS)
-def test_a_formula_opens_a_decision(text, decision):
-    formulas = find_formulas(text)
-    assert len(formulas) == 1
-    assert formulas[0].opens
-    assert text[formulas[0].end : decision_end(text, formulas[0])] == decision
+def test_a_cue_opens_a_decision(text, decision):
+    cues = find_cues(text)
+    assert len(cues) == 1
+    assert cues[0].opens
+    assert text[cues[0].end : decision_end(text, cues[0])] == decision
 
 
 @pytest.mark.parametrize("text", NO_OPENINGS)
 def test_a_story_opens_none(text):
-    assert not find_formulas(text)
+    assert not find_cues(text)
 
 
 @pytest.mark.parametrize(
     "text", ["RESOLVED:", "RESOLVED", "It was APPROVED", "It was APPROVED;", "The Committee RESOLVED:"]
 )
-def test_a_formula_may_stand_alone(text):
-    formula = opening_formula(text)
-    assert formula is not None
-    assert formula.end == len(text)
+def test_a_cue_may_stand_alone(text):
+    cue = opening_cue(text)
+    assert cue is not None
+    assert cue.end == len(text)
 
 
-def test_a_heading_makes_a_bare_word_a_formula():
-    assert opening_formula("Resolved", set_apart=True) is not None
-    assert opening_formula("Resolved") is None
+def test_a_heading_makes_a_bare_word_a_cue():
+    assert opening_cue("Resolved", set_apart=True) is not None
+    assert opening_cue("Resolved") is None
 
 
 @pytest.mark.parametrize(
@@ -112,16 +112,16 @@ def test_a_heading_makes_a_bare_word_a_formula():
         ("Parking is an issue. Resolved – to write to the school.", "to write to the school."),
     ],
 )  # fmt: skip
-def test_a_formal_formula_within_a_paragraph(text, decision):
-    (formula,) = find_formulas(text)
-    assert not formula.opens
-    assert text[formula.end : decision_end(text, formula)] == decision
+def test_a_formal_cue_within_a_paragraph(text, decision):
+    (cue,) = find_cues(text)
+    assert not cue.opens
+    assert text[cue.end : decision_end(text, cue)] == decision
 
 
 def test_who_moved_it_is_no_part_of_a_decision():
     text = "RESOLVED that payments of £12.40 be approved. Proposed by Cllr Ash, seconded by Cllr Elm and carried."
-    (formula,) = find_formulas(text)
-    assert text[formula.end : decision_end(text, formula)] == "that payments of £12.40 be approved."
+    (cue,) = find_cues(text)
+    assert text[cue.end : decision_end(text, cue)] == "that payments of £12.40 be approved."
 
 
 @pytest.mark.parametrize(
@@ -179,5 +179,5 @@ def test_sentences_end_at_stops_not_at_initials():
         ("He hoped that it was resolved. The matter was resolved amicably.", None),
     ],
 )
-def test_formulas_inside_a_paragraph(text: str, decided: str | None) -> None:
-    assert [text[formula.end :] for formula in find_formulas(text)] == ([decided] if decided else [])
+def test_cues_inside_a_paragraph(text: str, decided: str | None) -> None:
+    assert [text[cue.end :] for cue in find_cues(text)] == ([decided] if decided else [])

@@ -11,7 +11,7 @@ from statistics import fmean, median
 
 from agendaparse.document import Block
 from agendaparse.grammar.attendance_words import attendance_label
-from agendaparse.grammar.decisions import find_formulas, opening_formula
+from agendaparse.grammar.decisions import find_cues, opening_cue
 from agendaparse.grammar.minutes_words import STANDING_ITEMS
 from agendaparse.grammar.numbering import parse_label
 from agendaparse.grammar.pages import find_page_range
@@ -73,8 +73,8 @@ def _own(block: Block, size: float, left: float) -> Features:
         "person": opens_with_person(text),
         "attendance": attendance_label(text) is not None,
         "pages": find_page_range(text) is not None,
-        "opens a decision": opening_formula(text, set_apart=block.set_apart) is not None,
-        "holds a decision": bool(find_formulas(text, set_apart=block.set_apart)),
+        "opens a decision": opening_cue(text, set_apart=block.set_apart) is not None,
+        "holds a decision": bool(find_cues(text, set_apart=block.set_apart)),
     }
     holds |= {f"up to {most} words": block.words <= most for most in LENGTHS} | dict.fromkeys(signs_in(text), True)
     return {name: 1.0 for name, so in holds.items() if so}

@@ -16,7 +16,7 @@ from agendaparse.document.texts import blocks_in
 from agendaparse.errors import UsageError
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import attendance_label
-from agendaparse.grammar.decisions import opening_formula
+from agendaparse.grammar.decisions import opening_cue
 from agendaparse.grammar.paper_words import signs_in
 from agendaparse.grammar.report_headings import read_heading
 from agendaparse.models import Section
@@ -222,7 +222,7 @@ def _words(block: Block) -> Iterator[str]:
     apart = block.kind == "heading" or block.bold
     if (label := attendance_label(block.text)) is not None:
         yield f"label of attendance ({label[0]})"
-    if (formula := opening_formula(block.text, set_apart=apart)) is not None:
+    if (formula := opening_cue(block.text, set_apart=apart)) is not None:
         yield f"opens a decision ({block.text[: formula.end].strip()!r})"
     if (heading := read_heading(block.text.partition(":")[0])) is not None:
         yield f"heads {heading.kind.replace('_', ' ')} of a report"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.decisions import Verb
+from agendaparse.grammar.decision_cues import Verb
 from agendaparse.grammar.minutes_words import BODY
 from agendaparse.grammar.text import holds_any
 

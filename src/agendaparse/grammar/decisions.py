@@ -9,7 +9,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from functools import lru_cache
 
-from agendaparse.grammar import decision_cues as cues
+from agendaparse.grammar import decision_cues as patterns
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decision_cues import VERBS, Verb
 from agendaparse.grammar.minutes_words import BODY
@@ -18,7 +18,7 @@ from agendaparse.grammar.text import holds_any
 from agendaparse.grammar.values import lower_case
 
 __all__ = [
-    "Formula", "Verb", "announces_decision", "decision_end", "find_formulas", "opening_formula", "sentence_end",
+    "Cue", "Verb", "announces_decision", "decision_end", "find_cues", "opening_cue", "sentence_end",
     "sentences",
 ]  # fmt: skip
 
@@ -60,7 +60,7 @@ _UNANIMOUS = regex.compile(r"unanimous|nem\.?\s*con", regex.IGNORECASE)
 
 
 @dataclass(frozen=True, slots=True)
-class Formula:
+class Cue:
     """A cue that introduces a decision.
 
     Attributes:
@@ -92,7 +92,7 @@ class Formula:
 
 
 @lru_cache(maxsize=1024)  # the outline, the paragraphs and the decisions all ask for the same text
-def opening_formula(text: str, *, set_apart: bool = False) -> Formula | None:
+def opening_cue(text: str, *, set_apart: bool = False) -> Cue | None:
     """Return the cue that a paragraph starts with, if any.
 
     Args:
@@ -101,24 +101,24 @@ def opening_formula(text: str, *, set_apart: bool = False) -> Formula | None:
     """
     if not holds_any(text[:CUE_WINDOW].lower(), _STEMS):
         return None
-    if (match := cues.IMPERSONAL.match(text)) is not None:
+    if (match := patterns.IMPERSONAL.match(text)) is not None:
         accepted = _is_impersonal_cue(match, set_apart=set_apart)
-    elif (match := cues.WITH_SUBJECT.match(text)) is None:
+    elif (match := patterns.WITH_SUBJECT.match(text)) is None:
         return None
     elif _verb(match) == "noted":
-        return Formula("noted", 0, 0, whole=True) if _notes_a_paper(match) else None
+        return Cue("noted", 0, 0, whole=True) if _notes_a_paper(match) else None
     else:
         accepted = _is_cue_with_subject(match)
     return _cue(match, match.start("verb"), _decision_start(match), opens=True) if accepted else None
 
 
 @lru_cache(maxsize=1024)
-def find_formulas(text: str, *, set_apart: bool = False) -> tuple[Formula, ...]:
+def find_cues(text: str, *, set_apart: bool = False) -> tuple[Cue, ...]:
     """Return every cue of a paragraph: the one it starts with, and formal ones inside it."""
-    first = opening_formula(text, set_apart=set_apart)
+    first = opening_cue(text, set_apart=set_apart)
     found = [first] if first is not None else []
     if holds_any(text.lower(), _FORMAL_WORDS):
-        inside = cues.INSIDE.finditer(text, first.end if first is not None else 0)
+        inside = patterns.INSIDE.finditer(text, first.end if first is not None else 0)
         found += [_cue(match, match.start(), match.end(), opens=False) for match in inside if _is_inner_cue(match)]
     return tuple(found[1:] if found[1:] and found[0].whole else found)
 
@@ -128,18 +128,18 @@ def announces_decision(text: str) -> bool:
     return len(text) < LONGEST_BODY_NAME and _BODY_ALONE.fullmatch(text) is not None
 
 
-def decision_end(text: str, formula: Formula, following: Formula | None = None) -> int:
+def decision_end(text: str, cue: Cue, following: Cue | None = None) -> int:
     """Return the offset at which a decision ends inside the paragraph of its cue.
 
     A cue that starts the paragraph or is in capitals governs the rest of the paragraph, any other only its sentence.
     """
-    limit = trailer_start(text[: following.start] if following is not None else text, formula.end)
-    return limit if formula.opens or formula.capitals else min(limit, sentence_end(text, formula.end))
+    limit = trailer_start(text[: following.start] if following is not None else text, cue.end)
+    return limit if cue.opens or cue.capitals else min(limit, sentence_end(text, cue.end))
 
 
 def trailer_start(text: str, start: int = 0) -> int:
     """Return where the movers, vote, action or reasons after a decision begin; the length of the text if nowhere."""
-    trailer = cues.TRAILER.search(text, start)
+    trailer = patterns.TRAILER.search(text, start)
     return len(text) if trailer is None else len(text[: trailer.start()].rstrip(" ("))
 
 
@@ -159,8 +159,8 @@ def _is_punctuated(match: regex.Match[str]) -> bool:
     return _PUNCTUATION.search(match["after"]) is not None
 
 
-def _cue(match: regex.Match[str], start: int, end: int, *, opens: bool) -> Formula:
-    return Formula(
+def _cue(match: regex.Match[str], start: int, end: int, *, opens: bool) -> Cue:
+    return Cue(
         _verb(match),
         start,
         end,
@@ -189,7 +189,7 @@ def _is_impersonal_cue(match: regex.Match[str], *, set_apart: bool) -> bool:
         return punctuated
     if verb == "noted":
         return ":" in match["after"]
-    if introduces or (verb == "recommended" and cues.ADDRESSEE.match(rest)):
+    if introduces or (verb == "recommended" and patterns.ADDRESSEE.match(rest)):
         return True
     return match["verb"].isupper() and (verb == "resolved" or (verb == "agreed" and _OBJECT.match(rest) is not None))
 
@@ -244,6 +244,6 @@ def _is_one_sentence(text: str) -> bool:
 
 def _decision_start(match: regex.Match[str]) -> int:
     """Skip the body that a recommendation is addressed to ("RECOMMENDED to Council: ..."), or the movers."""
-    pattern = cues.ADDRESSEE if _verb(match) == "recommended" else cues.MOVERS_NOTE
+    pattern = patterns.ADDRESSEE if _verb(match) == "recommended" else patterns.MOVERS_NOTE
     skipped = pattern.match(match.string, match.end())
     return skipped.end() if skipped else match.end()

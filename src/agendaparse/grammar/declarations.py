@@ -7,9 +7,9 @@ from dataclasses import dataclass, replace
 from itertools import zip_longest
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.decisions import sentences
 from agendaparse.grammar.known import find_known
 from agendaparse.grammar.people import PersonText, find_people, parse_people, parse_role
+from agendaparse.grammar.sentences import sentences
 
 _VERB = regex.compile(
     r"""(?ix) \b (?:(?:also|further|both|each|all|then|voluntarily|had|has|have)\s+){0,3}

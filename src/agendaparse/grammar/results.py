@@ -54,7 +54,7 @@ _PUT = regex.compile(
       \b(?:put|taken|went|moved|proceeded)\s+(?:straight\s+)?to\s+(?:the\s+|a\s+)?(?:\w+\s+)?vote
     | \bput\s+to\s+(?:the\s+)?(?:meeting|council|committee|members)\b(?!\s+that)
     | \b(?:{_QUESTION}|amended),?\s+(?:was|were|being)\s+(?:then\s+)?(?:put\b(?!\s+forward)|voted\s+(?:up)?on)
-    | \bput\s+the\s+(?:\w+\s+)?{_QUESTION} | \bput\s+(?:the|part)\b.*\bto\s+(?:the\s+|a\s+)?vote
+    | \bput\s+the\s+(?:\w+\s+)?{_QUESTION} | \bput\s+(?:the|part)\b.{0, 600}?\bto\s+(?:the\s+|a\s+)?vote
     | \bon\s+being\s+put\b
     """,
     _FLAGS,
@@ -85,7 +85,7 @@ _HYPOTHETICAL = regex.compile(r"\b(?:had|has|have|would|could|should|may(?!\s+\d
 _AFTER_SECONDER = regex.compile(  # "Proposed by Cllr Ash, seconded by Cllr Elm and carried."
     r"""
       \b(?:approved|agreed|carried|adopted|accepted|confirmed)\b.{0,120}\bon\s+the\s+(?:motion|proposition)\s+of\b
-    | second(?:ed|er)\b.*(?:\band|\bbut|[;,(–-])\s*
+    | second(?:ed|er)\b.{0,600}(?:\band|\bbut|[;,(–-])\s*
       (?:(?:(?:it|this|which)\s+)?was\s+|(?:members|the\s+council|the\s+committee)\s+)?(?:\w+ly\s+)?
       (?:carried|lost|agreed|approved|confirmed\s+by\s+all|defeated|withdrawn|not\s+(?:carried|supported))\b
     """,

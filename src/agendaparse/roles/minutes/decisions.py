@@ -10,16 +10,17 @@ from agendaparse.document import Block, Role
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decision_cues import VOTE_NOTE
-from agendaparse.grammar.decisions import Formula, decision_end, opening_formula, trailer_start
+from agendaparse.grammar.decisions import Cue, decision_end, opening_cue, trailer_start
 from agendaparse.grammar.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.motions import find_moves, tells_move
 from agendaparse.grammar.narrative import is_action, is_narrative, is_operative, is_unfinished
 from agendaparse.grammar.results import find_results
 from agendaparse.grammar.roll_calls import parse_side
+from agendaparse.roles.minutes.clauses import DecisionClause, find_clauses
 from agendaparse.roles.minutes.continuation import Continuation, starts_list
 from agendaparse.roles.minutes.lines import DECIDED
 from agendaparse.roles.minutes.paragraphs import Paragraph, paragraph_starts
-from agendaparse.roles.minutes.passages import formulas_in, opening_of, texts
+from agendaparse.roles.minutes.passages import cues_in, opening_of, texts
 from agendaparse.roles.minutes.quotations import inside_quotations
 
 _LEAD_IN_ALONE = regex.compile(
@@ -46,19 +47,21 @@ class Decision:
     """A decision in the body of a minute.
 
     Attributes:
-        formula: Its cue.
+        cue: Its cue.
         first: The block with the cue.
         head: Its text in that block.
         start, end: Its range of indexes in the body.
         members: The blocks that continue it.
+        clauses: Its lettered or numbered clauses.
     """
 
-    formula: Formula
+    cue: Cue
     first: Block
     head: str
     start: int
     end: int
     members: list[Block] = field(default_factory=list)
+    clauses: list[DecisionClause] = field(default_factory=list)
 
     @property
     def text(self) -> str:
@@ -66,7 +69,7 @@ class Decision:
         below = texts(self.members)
         if self.members and self.members[-1].table is None and "eason" not in texts(self.members[:-1]):
             below = below[: trailer_start(below, len(below) - len(self.members[-1].text) + 1)]
-        doubled = below[:5].lower() == "that " or not self.formula.opens  # "It was agreed that;" / "That ..."
+        doubled = below[:5].lower() == "that " or not self.cue.opens  # "It was agreed that;" / "That ..."
         head = "" if below and doubled and _BARE_THAT.fullmatch(self.head) else self.head
         return f"{head} {below}".strip()
 
@@ -82,6 +85,8 @@ def find_decisions(body: Sequence[Block], paragraphs: Sequence[Paragraph]) -> li
         found += [decision for decision in here if not _LEAD_IN_ALONE.fullmatch(decision.text)]
         index = here[-1].end if here else index + 1
     found = _without_narrative(found, body)
+    for decision in found:
+        decision.clauses = find_clauses(decision.text, decision.first, decision.members)
     _set_roles(body, found)
     return found
 
@@ -93,10 +98,10 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
         return []
     if block.role is DECIDED:  # the "Decision" field of a notice
         members = list(takewhile(lambda below: below.role is DECIDED, body[index + 1 :]))
-        return [Decision(Formula("resolved", 0, 0), block, block.whole, index, index + 1 + len(members), members)]
+        return [Decision(Cue("resolved", 0, 0), block, block.whole, index, index + 1 + len(members), members)]
     if (listed := _listed_under_body(body, index, starts)) is not None:
         return [listed]
-    cues = [cue for cue in formulas_in(block) if not (cue.present_tense and _is_motion_text(body, index))]
+    cues = [cue for cue in cues_in(block) if not (cue.present_tense and _is_motion_text(body, index))]
     found = []
     for cue, following in zip_longest(cues, cues[1:]):
         stop = decision_end(block.text, cue, following)
@@ -159,7 +164,7 @@ def _listed_under_body(body: Sequence[Block], index: int, starts: Set[int]) -> D
     members = Continuation(block, block.text, starts, lambda one: one.label is None and _interrupts(one)).read(
         body[index + 1 :]
     )
-    cue = Formula("resolved", 0, 0 if lead["that"] else len(block.text), punctuated=True)
+    cue = Cue("resolved", 0, 0 if lead["that"] else len(block.text), punctuated=True)
     return Decision(cue, block, block.text[cue.end :], index, index + 1 + len(members), members)
 
 
@@ -174,7 +179,7 @@ def _is_motion_text(body: Sequence[Block], index: int) -> bool:
 
 
 def _quotes_a_cue(block: Block) -> bool:
-    return block.text[:1] in '“"' and opening_formula(block.text.lstrip('“"')) is not None
+    return block.text[:1] in '“"' and opening_cue(block.text.lstrip('“"')) is not None
 
 
 def _is_wrapped_noun(body: Sequence[Block], index: int) -> bool:
@@ -193,14 +198,14 @@ def _is_wrapped_noun(body: Sequence[Block], index: int) -> bool:
 
 def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list[Decision]:
     """Drop informal cues that only report the discussion: those before the minute's formal decision, or in a list."""
-    formal = [one for one in decisions if one.formula.verb == "resolved" and _is_conspicuous(one)]
-    last_decided = max((one.start for one in decisions if not one.formula.whole), default=-1)
+    formal = [one for one in decisions if one.cue.verb == "resolved" and _is_conspicuous(one)]
+    last_decided = max((one.start for one in decisions if not one.cue.whole), default=-1)
 
     def is_narrative(one: Decision) -> bool:
-        if one.formula.whole:
+        if one.cue.whole:
             introduces = len(body) - one.end > MAX_BLOCKS_AFTER_NOTING and " received " in one.head
             return one.start < last_decided or introduces
-        if one.formula.formal or not formal or tells_move(one.first.text):
+        if one.cue.formal or not formal or tells_move(one.first.text):
             return False
         return one.first.label is not None or one.start < formal[-1].start
 
@@ -208,7 +213,7 @@ def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list
 
 
 def _is_conspicuous(decision: Decision) -> bool:
-    return decision.formula.capitals or (decision.formula.opens and (decision.formula.punctuated or not decision.head))
+    return decision.cue.capitals or (decision.cue.opens and (decision.cue.punctuated or not decision.head))
 
 
 def _set_roles(body: Sequence[Block], decisions: Sequence[Decision]) -> None:

@@ -14,7 +14,7 @@ from operator import itemgetter
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.decisions import opening_formula
+from agendaparse.grammar.decisions import opening_cue
 from agendaparse.grammar.minutes_words import NEXT_MEETING, STANDING_ITEMS
 from agendaparse.grammar.references import find_reference
 from agendaparse.roles.minutes.passages import LABEL
@@ -117,7 +117,7 @@ def _numbered(lines: Sequence[Block], at: int, look: Look, known: Set[int]) -> N
         return None
     if label.style == "(" and not (marks and line.text[:1].isupper()):
         return None  # "(49) APOLOGIES" may head an item, "(1) to pay the bill" not
-    decided = opening_formula(title) is not None
+    decided = opening_cue(title) is not None
     if (marks and states_decision(title)) or (decided and label.style == "("):
         return None
     run_in = len(title) < len(line.text) - 1
@@ -130,7 +130,7 @@ def _numbered(lines: Sequence[Block], at: int, look: Look, known: Set[int]) -> N
     weight += BRACKETED if label.style == "(" else 0.0
     if not (run_in or sentence or line.seat.hanging) and below is not None:
         if below.number is None:
-            weight += DECISION_UNDER if opening_formula(below.text) else 0.0
+            weight += DECISION_UNDER if opening_cue(below.text) else 0.0
         elif not below.number.value.startswith(f"{label.value}.") and (marks or below.number.kind == label.kind):
             weight += NOTHING_UNDER  # "2.1" under "2" is something, and so is "a)", but under a clause in bold
     weight += DECIDED if decided or labels_decision(title) else 0.0
@@ -152,7 +152,7 @@ def _bare(lines: Sequence[Block], at: int, looks: Mapping[int, Look], known: Set
         return None
     if not 3 <= len(title) <= LONGEST_TITLE or title[-1] in ".;" or not (title[0].isupper() or title[0].isdecimal()):
         return None
-    if (_SUM_LAST.search(line.text) and not SENTENCE_WORD.search(line.text)) or opening_formula(
+    if (_SUM_LAST.search(line.text) and not SENTENCE_WORD.search(line.text)) or opening_cue(
         title, set_apart=True
     ) is not None:
         return None

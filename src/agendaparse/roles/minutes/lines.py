@@ -26,7 +26,7 @@ from agendaparse.grammar.people import opens_with_person
 from agendaparse.grammar.results import find_results
 from agendaparse.grammar.roll_calls import parse_side
 from agendaparse.roles.minutes.headings import mark_headings
-from agendaparse.roles.minutes.passages import ACTION, LABEL, NAMES, VALUE, formulas_in, only_decides
+from agendaparse.roles.minutes.passages import ACTION, LABEL, NAMES, VALUE, cues_in, only_decides
 from agendaparse.roles.minutes.titles import SENTENCE_WORD
 
 ITEM_HEADING = "item heading"
@@ -139,7 +139,7 @@ def business_role(line: Block) -> Role:
     """What running text tells: a decision, who moved something, how they voted, an interest, or nothing of these."""
     moves = tells_move(line.text)
     votes = "vote" in line.text.lower() or bool(find_results(line.text)) or parse_side(line.text) is not None
-    if formulas_in(line):
+    if cues_in(line):
         return Role("decision", "has words that open a decision", "motion" if moves else None)
     if moves:
         return Role("motion", "tells who moved or seconded", "vote" if votes else None)

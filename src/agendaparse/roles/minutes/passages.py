@@ -7,7 +7,7 @@ from functools import lru_cache
 
 from agendaparse.document import Block, Table
 from agendaparse.document.seat import HANGING
-from agendaparse.grammar.decisions import Formula, find_formulas, opening_formula
+from agendaparse.grammar.decisions import Cue, find_cues, opening_cue
 from agendaparse.grammar.numbering import Label, parse_label
 
 LABEL, NAMES = "attendance label", "attendance"
@@ -45,14 +45,14 @@ def pair(first: Block, second: Block) -> None:
     second.seat = second.seat._replace(place=1)
 
 
-def formulas_in(passage: Block) -> tuple[Formula, ...]:
+def cues_in(passage: Block) -> tuple[Cue, ...]:
     """The words in a passage that open a decision."""
-    return find_formulas(passage.text, set_apart=passage.set_apart)
+    return find_cues(passage.text, set_apart=passage.set_apart)
 
 
-def opening_of(passage: Block) -> Formula | None:
+def opening_of(passage: Block) -> Cue | None:
     """The words of decision that a passage opens with."""
-    return opening_formula(passage.text, set_apart=passage.set_apart)
+    return opening_cue(passage.text, set_apart=passage.set_apart)
 
 
 def only_decides(passage: Block) -> bool:

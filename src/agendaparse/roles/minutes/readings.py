@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar.attendance_words import attendance_label
-from agendaparse.grammar.decisions import opening_formula
+from agendaparse.grammar.decisions import opening_cue
 from agendaparse.grammar.minutes_words import GROUP_HEADING, ITEM_REFERENCE, STANDING_ITEMS
 from agendaparse.grammar.numbering import Label
 from agendaparse.grammar.people import opens_with_person
@@ -92,7 +92,7 @@ def _needs_number(title: str) -> bool:
     """Whether emphasised text is something other than an item's title, unless it has an item's number."""
     return (
         (title[-1] in ".;," and not title.lower().startswith("to "))  # "To approve the minutes."
-        or opening_formula(title, set_apart=True) is not None
+        or opening_cue(title, set_apart=True) is not None
         or labels_decision(title)
         or is_closing(title)
         or ACTION_LINE.match(title) is not None

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.decisions import opening_formula
+from agendaparse.grammar.decisions import opening_cue
 from agendaparse.grammar.labels import label_field
 from agendaparse.roles.outlines import parse_heading_number
 from agendaparse.roles.series import figures_of
@@ -45,7 +45,7 @@ def states_decision(text: str) -> bool:
 
     A title may start with a cue too, as "Agreed Syllabus" does.
     """
-    cue = opening_formula(text, set_apart=True)
+    cue = opening_cue(text, set_apart=True)
     if cue is not None and (":" in text[: cue.end] or _CLAUSE_START.match(text, cue.end)):
         return True
     return _THAT_CLAUSE.match(text) is not None

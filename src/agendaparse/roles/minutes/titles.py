@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.decisions import find_formulas
+from agendaparse.grammar.decisions import find_cues
 from agendaparse.grammar.minutes_words import ITEM_REFERENCE, PAGE_REFERENCE, STANDING_ITEMS, item_reference
 from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.breaks import had_room
@@ -79,7 +79,7 @@ def _lead_end(line: Block) -> int:
     """Where the title ends that is set apart at the head of a paragraph; 0 where its sentence runs on from there."""
     if len(line.lead) < 3:
         return 0
-    for formula in find_formulas(line.text):  # "Finance: RESOLVED", and plain "that ..."
+    for formula in find_cues(line.text):  # "Finance: RESOLVED", and plain "that ..."
         if 2 < formula.start < len(line.lead):
             return len(line.text[: formula.start].rstrip())
     rest = line.text[len(line.lead) :].lstrip()

@@ -8,9 +8,9 @@ from itertools import zip_longest
 from typing import TYPE_CHECKING
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.decisions import sentences
 from agendaparse.grammar.known import find_known
 from agendaparse.grammar.people import PersonText, find_people
+from agendaparse.grammar.sentences import sentences
 
 if TYPE_CHECKING:
     from agendaparse.roles.minutes.outline import Heading
