@@ -22,6 +22,7 @@ _CHAIR_MARK = regex.compile(rf"\((?:vice[ -]?|deputy[ -])?(?:{CHAIR})\)", regex.
 _OPENS_WITH_CHAIR = regex.compile(rf"(?:vice[ -]?|deputy[ -])?(?:{CHAIR})\W+", regex.IGNORECASE)
 _SENTENCE = regex.compile(r"\b(?:is|are|was|were|will|has|have|may|must|should|please|can)\b")
 _DESCRIPTION = regex.compile(r"\s*[,(\t]|\s+[-–—]\s")
+_TELEPHONE = regex.compile(r"\d{5}")
 _INITIAL = regex.compile(r"\b\p{Lu}\b")
 _FOOTNOTE_MARK = regex.compile(r"[*†‡+^#]+")
 _VACANCY = regex.compile(r"\b(?:vacan(?:t|cy|cies)|tbc|to be (?:confirmed|appointed|advised))\b", regex.IGNORECASE)
@@ -43,7 +44,9 @@ _COLUMN_TITLE = regex.compile(
     r"(?:names?|party|(?:political\s+)?group|wards?|divisions?|portfolios?|organisation|role|position|representing):?",
     regex.IGNORECASE,
 )
-_AFTER_THE_LIST = regex.compile(r"\b(?:despatch|agenda|contact|apolog|telephone|e-?mail|meeting)", regex.IGNORECASE)
+_AFTER_THE_LIST = regex.compile(
+    r"\b(?:despatch|publi(?:sh|cation)|agenda|contact|apolog|telephone|e-?mail|meeting)", regex.IGNORECASE
+)
 
 
 def members_in(text: str, *, office: str | None = None, trusted: bool = False) -> list[PersonText]:
@@ -56,7 +59,9 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
     """
     text = _FOOTNOTE_MARK.sub("", text)
     people = _whole_line(text, parse_people(text, listed=trusted or office is not None))
-    if office is not None and not opens_with_person(text):
+    if _TELEPHONE.search(text):  # an address follows the name
+        people = people[:1]
+    elif office is not None and not opens_with_person(text):
         prefix = "Councillors "
         prefixed = _whole_line(prefix + text, parse_people(prefix + text))
         if len(prefixed) > len(people):

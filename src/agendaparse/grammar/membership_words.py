@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Literal, NamedTuple, TypeAlias
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.people_words import PARTIES
+from agendaparse.grammar.people_words import CHAIR, PARTIES
 from agendaparse.grammar.person import parse_role, singular_office
 from agendaparse.grammar.text import fold
 
@@ -30,7 +30,7 @@ OF_ONE: tuple[Listed, ...] = ("chair", "vice_chair")
 _ROLES: tuple[Listed, ...] = ("substitute", "co_opted", "advising", "ex_officio", "member")
 _SECTION_END = regex.compile(r"\s*(?:\([^)]{1,40}\))?\s*(?:[:\-–]+\s*|$)")
 _PARTY_HEAD = regex.compile(
-    r"(?P<party>\p{Lu}[\p{L}&'’ \-/]{1,40}?)(?:\s+(?i:group|party|members))?"
+    r"(?P<party>\p{Lu}[\p{L}&'’ \-/]{1,40}?)(?:\s+(?i:group|party|members|councillors))?"
     r"(?:\s*[-–]\s*\d{1,3}\s+(?i:members))?\s*(?:\((?P<count>\d{1,3})\)\s*(?P<colon>:?)|(?P<colon>:)|$)\s*"
 )
 _WHOM = regex.compile(r"\s*(?:the\s+)?membership", regex.IGNORECASE)
@@ -59,10 +59,11 @@ _LABEL_WORD = regex.compile(
     r"""(?x)
       (?P<substitute> substitutes? | subs | reserves? | deputies | alternat(?:e|ive)s? | preferred | eilyddion )
     | (?P<co_opted> co-?opt(?:ed|ees?) | cyfetholedig | added | external | lay )
-    | (?P<advising> advis[eo]rs? | observers? | invitees? | officers )
+    | (?P<advising> advis[eo]rs? | observers? | invitees? | invitation | officers | clerk )
     | members? | membership | councillors? | cllrs? | representatives? | persons? | aelodau
     | non | (?:non-)?voting | (?:non-)?statutory | named | standing | appointed | independent | education | rights
-    | committee | panel | board | cabinet | council | district | borough | parish | the | and | of | with | without
+    | committee | panel | board | cabinet | council | district | borough | parish | by | the | and | of
+    | with | without
     """,
     regex.IGNORECASE,
 )
@@ -75,6 +76,8 @@ _GROUP_HEAD = regex.compile(
     """,
     regex.IGNORECASE,
 )
+_OTHER_COUNCILS = regex.compile(r"council|district|borough", regex.IGNORECASE)
+_CHAIR_ALONE = regex.compile(rf"(?:(?:vice|deputy|depute)[ -]?)?(?:{CHAIR})", regex.IGNORECASE)
 _WORDS = regex.compile(r"\p{L}[\p{L}-]*")
 _REMARK = regex.compile(r"\([^()]*\)")
 _VERB = regex.compile(r"\b(?:is|are|will|may|must|should|can|who)\b", regex.IGNORECASE)
@@ -131,7 +134,7 @@ def _party_label(text: str) -> ListLabel | None:
     if read_section(text) is not None:  # "Church Representatives (3):" has the form of a party
         return None
     if (party := party_head(text)) is not None:
-        return ListLabel(None, party[1], party[0])
+        return ListLabel(None, party[1], party[0], office_in(text.removesuffix(party[1])))
     group = _GROUP_HEAD.match(text)
     if group is None:
         return None
@@ -139,7 +142,7 @@ def _party_label(text: str) -> ListLabel | None:
 
 
 def _section_label(text: str) -> ListLabel | None:
-    section = read_section(text)
+    section = read_section(f"{text}:" if _CHAIR_ALONE.fullmatch(text) else text)
     if section is None:
         return None
     role, words, rest = section
@@ -158,6 +161,8 @@ def _label_by_words(text: str) -> ListLabel | None:
     for role in ("substitute", "co_opted", "advising"):
         if any(match[role] for match in matches):
             return ListLabel(role, rest.strip(" -–"), office=office_in(head))
+    if fold(words[-1]) == "representatives" and _OTHER_COUNCILS.search(head) is None:
+        return ListLabel("co_opted", rest.strip(" -–"))
     if fold(words[-1]) in ("members", "membership", "councillors", "representatives"):
         return ListLabel("member", rest.strip(" -–"), office=office_in(head))
     return None

@@ -20,7 +20,14 @@ if TYPE_CHECKING:
 
 ItemsOf = Callable[["HtmlElement"], list[Item]]
 
-_NUMBER = regex.compile(r"(?:item\s+)?(?P<number>[A-Z]{0,4}[ /]?\d{1,4}(?:/\d{1,4})?[a-z]?)\.?", regex.IGNORECASE)
+_NUMBER = regex.compile(
+    r"""(?x) (?: item \s+ )?
+    (?P<number> [A-Z]{0,4} [ /]? \d{1,4} (?: [/.] \d{1,4} ){0,2}      # "7", "A1", "77/30", "5.1"
+      (?: [a-z] | / [a-z]{2,8} | \( [a-z]{1,4} \) )?                  # "7a", "30/53/Plan", "7(b)"
+    ) \.?
+    """,
+    regex.IGNORECASE,
+)
 _NUMBER_HEAD = regex.compile(
     r"(?:agenda )?(?:item )?(?:no|number|item|agenda item)\.?|min(?:ute)?s?(?: ?no\.?| number)?|rhif(?: yr? eitem)?\.?",
     regex.IGNORECASE,
@@ -203,7 +210,7 @@ def attendance_kind(text: str) -> str | None:
 def _headed(item: MeetingItem, under: list[Item]) -> Iterator[Item]:
     title = item.agenda[0] if item.agenda else None
     if isinstance(title, Block):
-        label = f"{item.number}." if item.number else None
+        label = item.number if item.number is None or "/" in item.number else f"{item.number}."
         yield replace(title, kind="heading", label=label, level=3, bold=True, lead="")
     yield from under
 

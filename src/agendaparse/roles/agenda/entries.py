@@ -77,6 +77,7 @@ def entries_of(items: Iterable[Item]) -> list[Block]:
         roles, head = roles_of_columns(item)
         if head:
             headed = (item.width, roles)
+            columns = _with_page_column(columns, item, roles, min(head))
         elif headed is not None and headed[0] == item.width:
             roles = headed[1]  # a table that goes on under the heading of one before
         found.extend(_table_entries(item, roles, head))
@@ -84,6 +85,13 @@ def entries_of(items: Iterable[Item]) -> list[Block]:
     found = [_without_leader(entry) for entry in found]
     parts = [part for entry, below in pairwise([*found, None]) if entry for part in _parts(entry, below)]
     return _attach_loose_pages(parts)
+
+
+def _with_page_column(known: LooseColumns | None, table: Table, roles: dict[int, str], row: int) -> LooseColumns | None:
+    """Carry a table's column of pages over to the rows after it, which layout may not have recognised as its own."""
+    titles = (block for cell in table.rows[row] if roles.get(cell.column) == "pages" for block in cell.blocks)
+    left = next((block.left for block in titles if block.lines), None)
+    return known if left is None else replace(known or LooseColumns(), pages=left)
 
 
 def _without_leader(entry: Block) -> Block:

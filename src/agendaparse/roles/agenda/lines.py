@@ -24,6 +24,8 @@ from agendaparse.grammar.contact_labels import names_contact
 from agendaparse.grammar.contacts import find_emails, find_telephones
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates, starts_with_date
 from agendaparse.grammar.exempt import closes_meeting, group_heading, is_always_open, resolves_exclusion
+from agendaparse.grammar.member_names import is_certain_member, members_in
+from agendaparse.grammar.membership_words import read_list_label
 from agendaparse.grammar.person import is_job_title
 from agendaparse.grammar.placed import name_in_place
 from agendaparse.grammar.text import fold, welsh_words
@@ -120,11 +122,17 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
     breaks |= {at for at in range(len(entries)) if _letters_part(entries, at)}
     series, choice = choose_items(entries, heading, breaks, names_part, supplement=supplement)
     label_bare_numbers(entries, series)
+    supplement = supplement or _lists_only_some(entries, series)
     if series:
         _Judge(entries, series, heading).mark()
         mark_sub_items(entries, some=supplement)
     _note_roles(entries)
     return Agenda(entries, series, supplement, items, list_items(entries), choice)
+
+
+def _lists_only_some(entries: Sequence[Block], series: Sequence[Numbered]) -> bool:
+    """Whether a list is a supplement by its form: it does not start at 1, and every item has papers."""
+    return bool(series) and series[0].count >= 2 and all(is_paged(entries[one.at]) for one in series)
 
 
 def _note_roles(entries: Sequence[Block]) -> None:
@@ -210,11 +218,19 @@ def _list_start(entries: Sequence[Block], first: int, heading: int | None) -> in
     start = heading + 1 if heading is not None and heading < first else 0
     for at in range(start, first):
         entry = entries[at]
-        if is_standing_title(entry.text) and entry.pages[0] == entries[first].pages[0]:
+        membership = entry.label is None and (is_certain_member(entry.text) or _labels_members(entries, at))
+        if is_standing_title(entry.text) and entry.pages[0] == entries[first].pages[0] and not membership:
             break
+        if membership:
+            start = at + 1
         if (entry.pages[-1] != entries[first].pages[0] and not group_heading(entry.whole)) or _names_meeting(entry):
             start = at + 1
     return start
+
+
+def _labels_members(entries: Sequence[Block], at: int) -> bool:
+    """Whether an entry such as "Substitutes" is a label with names after it, and so no item."""
+    return read_list_label(entries[at].text) is not None and bool(members_in(entries[at + 1].text, trusted=True))
 
 
 def _names_meeting(entry: Block) -> bool:
@@ -368,6 +384,8 @@ class _Judge:
     def _ends(self, at: int) -> bool:
         """Whether an entry behind the last number belongs to the agenda no more."""
         entry, last = self.entries[at], self.entries[self.last]
+        if is_paged(entry) and (entry.label is not None or not ends_agenda(entry.text)):
+            return False
         if self._is_unnumbered(at) or (entry.seat.table is not None and entry.seat.table is last.seat.table):
             return False
         if entry.seat.table is not None:
@@ -379,8 +397,6 @@ class _Judge:
         if last.seat.table is not None or noted or names_part(entry) or self._is_signature(at):
             return True
         if entry.seat.aside or (entry.label is not None and read_number(entry.label) is None):
-            return False
-        if at == self.last + 1 and is_paged(entry) and not is_paged(last):
             return False
         return self.looks.left_of(entry, self.item or last) or not self.looks.belongs(at)
 

@@ -126,7 +126,7 @@ def _without_lists(series: Sequence[Numbered]) -> Iterator[Numbered]:
     nested = False
     for one in series:
         deeper = above is not None and one.indent > above.indent + INDENTED
-        restarts = above is not None and one.count < int(above.count)
+        restarts = above is not None and one.count < int(above.count) and one.part <= above.part + 1
         nested = above is not None and deeper and (nested or restarts or one.form != above.form)
         if not nested:
             above = one

@@ -5,8 +5,10 @@ from __future__ import annotations
 from dataclasses import replace
 
 from agendaparse.document import Block, Line, Run, Segment
+from agendaparse.document.flow import lines_with
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, is_date_cut
+from agendaparse.grammar.pages import find_page_range
 from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.lines import segments_of
@@ -71,17 +73,27 @@ def split_by_look(block: Block) -> list[Block]:
         bold, underlined = said is None or said.style.bold, said is not None and said.underlined
     elif at := next((at for at, line in enumerate(block.lines) if at and _starts_text(line, block)), 0):
         end = len(make_block(block.lines[:at]).text)
+    end = len(block.text[:end].removesuffix("("))
     title, rest = block.text[:end].rstrip(" -–:"), block.text[end:].lstrip(" -–:")
     if not title.strip(" .") or not any(map(str.isalnum, rest)):
         return [block]
-    if [date.raw for date in find_dates(rest)] == [block.text[end:].strip(" .,")]:  # a plain date ends the title
+    if _ends_title(block.text[end:]):
         return [replace(block, bold=bold, underlined=underlined, lead="")]
     label, words = split_label(rest)
     if label is None or "/" in label or (block.label is not None and not any(map(str.isalpha, label))):
         label, words = None, rest
-    first = replace(block.part(title), kind=block.kind, label=block.label, bold=bold, underlined=underlined)
+    last_line = lines_with(block.lines, title)[-1:]
+    lines = block.lines[: block.lines.index(last_line[0]) + 1] if last_line else []  # with that of the number
+    first = replace(block.part(title, lines), kind=block.kind, label=block.label, bold=bold, underlined=underlined)
     second = replace(block.part(words), label=label, bold=False, underlined=False)
     return [replace(one, capitals=in_capitals(one.text)) for one in (first, second)]
+
+
+def _ends_title(text: str) -> bool:
+    """Whether the plain words after an emphasised title still belong to it: they are a date or its page range."""
+    pages = find_page_range(text)
+    printed = [date.raw for date in find_dates(text)] if pages is None or pages.first is None else [pages.raw]
+    return printed == [text.strip(" .,")]
 
 
 def _starts_text(line: Line, block: Block) -> bool:

@@ -7,13 +7,14 @@ propose the strongest series of numbers. The other lists and the sheet's own sty
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from itertools import pairwise
 from math import sqrt
 from typing import NamedTuple
 
 from agendaparse.document import Block
 from agendaparse.grammar.agenda_words import is_agenda_heading, is_standing_title
+from agendaparse.grammar.member_names import is_certain_member
 from agendaparse.roles.agenda.entries import is_paged
 from agendaparse.roles.agenda.numbers import item_series, number_candidates, other_series
 from agendaparse.roles.agenda.unnumbered import unnumbered_titles
@@ -24,6 +25,7 @@ PAGE_RANGES = 2.0  # the weight of an item that has a page range
 MIN_LEAD = 1.5  # by which an outline must beat the rules
 MIN_LEAD_OF_SUPERSET = 0.25  # the same for one that keeps every item of the rules
 MIN_SIGNS = 2  # standing titles or page ranges that an unnumbered outline needs
+HEADING_DISTANCE = 3  # entries from the heading of a part to its first item
 MAX_PARAGRAPHS_TO_RANGE = 12  # from a title to its page range
 
 
@@ -62,11 +64,12 @@ def choose_items(
     start = 0 if heading is None else heading + 1
     candidates = number_candidates(entries, heading or 0, breaks)
     series = item_series(entries, heading or 0, candidates, supplement=supplement)
+    series = _without_other_lists(entries, series, names_part)
     if not _is_enough(entries, series, heading, supplement=supplement):
         series = _unnumbered(unnumbered_titles(entries, start, names_part))
     rules = Reading("rules", series)
     rivals = {one.places: one for one in _challengers(entries, start, rules, candidates, names_part)}
-    readings = [rules, *(one for one in rivals.values() if _is_rival(one, rules))]
+    readings = [rules, *(one for one in rivals.values() if _is_rival(entries, one, rules))]
     paged = [at for at, entry in enumerate(entries) if is_paged(entry)]
     proposals = [_scored(entries, reading, paged) for reading in readings]
     ranked = sorted(range(len(readings)), key=lambda index: -proposals[index].score)
@@ -74,6 +77,29 @@ def choose_items(
     best = ranked[0] if proposals[ranked[0]].score >= proposals[0].score + lead else 0
     runner_up = next((proposals[index] for index in ranked if index != best), None)
     return readings[best].series, Choice(proposals[best], runner_up, proposals[0])
+
+
+def _without_other_lists(
+    entries: Sequence[Block], series: Sequence[Numbered], names_part: Callable[[Block], bool]
+) -> list[Numbered]:
+    """Where the numbers restart, drop a run that is a list of members, or guidance beside an agenda with papers."""
+    runs: list[list[Numbered]] = []
+    for one in series:
+        if not runs or one.count < int(runs[-1][-1].count):
+            runs.append([])
+        runs[-1].append(one)
+    has_papers = any(is_paged(entries[one.at]) for one in series)
+
+    def is_business(run: Sequence[Numbered]) -> bool:
+        titles = [entries[one.at] for one in run]
+        if 2 * sum(is_certain_member(title.text) for title in titles) > len(titles):
+            return False
+        above = entries[max(0, run[0].at - HEADING_DISTANCE) : run[0].at]
+        in_part = any(names_part(entry) or (entry.label is not None and entry.bold) for entry in above)
+        span = entries[run[0].at : run[-1].at + HEADING_DISTANCE]
+        return not has_papers or in_part or any(map(is_paged, span)) or any(is_standing_title(t.text) for t in titles)
+
+    return [one for run in runs if len(runs) == 1 or is_business(run) for one in run]
 
 
 def _is_enough(entries: Sequence[Block], series: Sequence[Numbered], heading: int | None, *, supplement: bool) -> bool:
@@ -107,7 +133,7 @@ def _challengers(
                 yield Reading(proposal.source, series)
             continue
         places = [at for at in places if not names_part(entries[at]) and not is_agenda_heading(entries[at].text)]
-        signs = [at for at in places if is_standing_title(entries[at].text) or is_paged(entries[at])]
+        signs = _with_signs(entries, places)
         if len(signs) >= MIN_SIGNS and 2 * len(signs) >= places.index(signs[-1]) - places.index(signs[0]):
             yield Reading(proposal.source, _unnumbered([at for at in places if signs[0] <= at <= signs[-1]]))
 
@@ -119,10 +145,21 @@ def _joins_two_lists(series: Sequence[Numbered], candidates: Sequence[Numbered])
     return any(one not in series and (one.look, one.marks) in styles for one in within)
 
 
-def _is_rival(reading: Reading, rules: Reading) -> bool:
-    """Whether a reading contradicts the rules. Part of their series, such as its bold titles, only confirms it."""
+def _is_rival(entries: Sequence[Block], reading: Reading, rules: Reading) -> bool:
+    """Whether a reading can replace that of the rules.
+
+    Part of their series, such as its bold titles, only confirms it. A list with fewer standing titles and page ranges,
+    such as the letters received, is no agenda however long it is.
+    """
     restarts = any(before.count > after.count for before, after in pairwise(reading.series))
-    return len(reading.series) > 1 and not restarts and not reading.places <= rules.places
+    if len(reading.series) < 2 or restarts or reading.places <= rules.places:
+        return False
+    return len(_with_signs(entries, reading.places)) >= len(_with_signs(entries, rules.places))
+
+
+def _with_signs(entries: Sequence[Block], places: Iterable[int]) -> list[int]:
+    """The positions that have a standing title or a page range."""
+    return [at for at in places if is_standing_title(entries[at].text) or is_paged(entries[at])]
 
 
 def _scored(entries: Sequence[Block], reading: Reading, paged: Sequence[int]) -> Proposal:
@@ -131,7 +168,8 @@ def _scored(entries: Sequence[Block], reading: Reading, paged: Sequence[int]) ->
     top_level = [head for head, one in zip(headings, reading.series, strict=True) if one.count.is_integer()]
     score = score_outline(entries, top_level or headings, is_usual_title=is_standing_title)
     places = sorted(reading.places)
-    owners = {(at, places[index - 1]) for at in paged if (index := bisect_right(places, at))}
+    own = (at for at in paged if at in reading.places or not (entries[at].numeral or "").isdecimal())
+    owners = {(at, places[index - 1]) for at in own if (index := bisect_right(places, at))}
     with_pages = {owner for at, owner in owners if at - owner <= MAX_PARAGRAPHS_TO_RANGE}
     score += PAGE_RANGES * len(with_pages) / sqrt(len(paged) or 1)
     return Proposal(reading.source, headings, score)

@@ -7,6 +7,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Block, Role
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.agenda_words import is_interests_title
 from agendaparse.grammar.numbering import Label, follows, parse_label
 from agendaparse.grammar.pages import find_page_range
@@ -16,6 +17,8 @@ from agendaparse.roles.agenda.entries import DESCRIPTION, ITEM, PAGES, SUB_ITEM,
 TITLE = 14  # most words of a title
 CLAUSE_ENDS = (";", ",", "; and", "; or", ", and", ", or", " and", " or")
 LEAD_ENDS = (":", "–", "-", ";", ",", " that", " to", " the", " of", " and", " if")
+
+_REPORTS_FOLLOW = regex.compile(r"\b(?:reports|updates)\s+(?:on|from|of)\W*$", regex.IGNORECASE)
 
 
 def mark_sub_items(entries: Sequence[Block], *, some: bool = False) -> None:
@@ -120,7 +123,7 @@ def _are_items(entries: list[Block], series: list[int]) -> bool:
         return True  # titles, each with its own text
     lead = entries[series[0] - 1].text.rstrip()
     if series[0] > 1:
-        return not lead.endswith(LEAD_ENDS)
+        return not lead.endswith(LEAD_ENDS) or _REPORTS_FOLLOW.search(lead) is not None
     return not lead.endswith((" that", " to", " the", " of", " and", " if", ";", ","))
 
 

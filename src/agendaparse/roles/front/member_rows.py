@@ -13,7 +13,7 @@ from itertools import groupby
 from agendaparse.document import Block, Box
 from agendaparse.document.printed import Piece, rows_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.membership_words import read_list_label
+from agendaparse.grammar.membership_words import OF_ONE, read_list_label
 from agendaparse.grammar.people import opens_with_person, parse_people
 from agendaparse.grammar.text import join_lines
 
@@ -96,9 +96,20 @@ def _continues(above: Piece, piece: Piece) -> bool:
         return True
     if text.startswith("("):
         return len(text) < MAX_REMARK_CHARS and "quorum" not in text.lower()
+    if _wraps_label(above, piece):
+        return True
     if not _UNFINISHED.search(above.text) and not _breaks_name(above, piece):
         return False
-    return read_list_label(text) is None
+    label = read_list_label(text)
+    return label is None or (label.role in OF_ONE and ":" not in text)  # "Ann Ash - Vice-" / "Chair"
+
+
+def _wraps_label(above: Piece, piece: Piece) -> bool:
+    """Whether two lines of one paragraph are one label in a narrow column: "Independent" / "Persons"."""
+    if above.block.sources[0] is not piece.block.sources[0] or " " in piece.text or above.text.endswith(":"):
+        return False
+    label = read_list_label(f"{above.text} {piece.text}")
+    return label is not None and not label.rest and not label.is_heading
 
 
 def _breaks_name(above: Piece, piece: Piece) -> bool:

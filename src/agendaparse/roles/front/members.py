@@ -120,8 +120,11 @@ def _labels_in(row: Sequence[Piece]) -> dict[int, ListLabel]:
     labels: dict[int, ListLabel] = {}
     for index, piece in enumerate(row):
         label = read_list_label(piece.text)
+        if label is None:
+            continue
         follows_name = any(members_in(before.text, trusted=True) for before in row[:index])
-        if label is not None and not (follows_name and ":" not in piece.text and is_member_mark(piece.text)):
+        under_name = label.role in OF_ONE and len(row) == 1 and not piece.block.set_apart
+        if ":" in piece.text or not (under_name or (follows_name and is_member_mark(piece.text))):
             labels[index] = label
     return labels
 
@@ -198,7 +201,8 @@ def _activate(found: _List, section: _Section) -> None:
 
 def _add_row(found: _List, section: _Section, cells: list[Piece], below: Sequence[Piece]) -> None:
     """Give a section its share of a row, or end the section if that names nobody."""
-    if not is_contact_line(cells[0].text) and any(_is_listed(section, cell, below) for cell in cells):
+    ended = is_contact_line(cells[0].text) or (ends_list(cells[0].text) and not section.people(cells[0]))
+    if not ended and any(_is_listed(section, cell, below) for cell in cells):
         section.rows.append(cells)
         section.strays, section.trusted, found.page = 0, True, cells[0].page
         if section.fallback is not None:
@@ -207,7 +211,7 @@ def _add_row(found: _List, section: _Section, cells: list[Piece], below: Sequenc
                 _activate(found, section.fallback)
     elif not _is_neutral(section, cells):
         section.strays += 1
-        if section.strays > MAX_STRAY_ROWS or ends_list(cells[0].text) or is_contact_line(cells[0].text):
+        if section.strays > MAX_STRAY_ROWS or ended:
             found.active.remove(section)
 
 
@@ -247,7 +251,8 @@ def _members(found: _List) -> list[ListedMember]:
                 if role is not None:
                     member = ListedMember(person, role, person.party or section.party, cell.block)
                     members.setdefault((fold(person.name), role), member)
-    return list(members.values())
+    officers = {name for name, role in members if role in OF_ONE}
+    return [member for (name, role), member in members.items() if role != "member" or name not in officers]
 
 
 def _name_cells(section: _Section) -> Iterator[Piece]:

@@ -63,7 +63,7 @@ def _is_supplement(cover: LaidPage) -> bool:
 
 def _starts_list(page: LaidPage, *, announced: bool, supplement: bool) -> bool:
     titles = list(_numbered_titles(page))
-    if not titles or (supplement and not has_report_title_block(page)):
+    if not titles or ((supplement or _has_page_range(page)) and not has_report_title_block(page)):
         return bool(titles)
     standing = sum(map(is_standing_title, titles))
     paged = _has_page_range(page) or any(is_column_heading(text) == "pages" for text in opening_texts(page))
