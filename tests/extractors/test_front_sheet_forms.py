@@ -8,7 +8,7 @@ import pytest
 
 from agendaparse import parse
 from agendaparse.grammar.dates import parse_date
-from agendaparse.grammar.pages import find_page_range
+from agendaparse.grammar.pages import find_page_range, item_stamp
 from agendaparse.roles.front import label_agenda
 from tests.extractors.front_sheets import context, paper_of, read_agenda, read_meeting, read_membership
 
@@ -34,8 +34,6 @@ def meeting_page(top, title="", numbers=("1.", "2.", "3.", "4.")):
         ("<h1>Meeting documents</h1><h2>Council<br>Wednesday, 27th March, 2030 2.15 pm</h2>", "", None, "Council"),
         ("<h1>Meeting documents</h1><h2>Health Sub-Committee (WDC)<br>Wednesday 27 March 2030</h2>", "",
          None, "Health Sub-Committee (WDC)"),
-        ("<h1>Meeting Details</h1><h2>Planning applications committee</h2><p>27 Mar 2030 - 10:00</p>", "",
-         None, "Planning applications committee"),
         ("<h2>Mid Wold, Ash &amp; the Islands Area Committee - Wednesday, 27 March 2030 10:00 am</h2>", "",
          None, "Mid Wold, Ash & the Islands Area Committee"),
         ("<p><a href='/'>Home</a> &gt; <a href='/c'>Your Council</a> &gt; Agenda</p><h1>Agenda and minutes</h1>",
@@ -104,6 +102,7 @@ def test_membership(text, expected):
     ("text", "council", "committee"),
     [
         ("Summons to and Agenda for the Budget County Council Meeting on 27 March 2030", None, "County Council"),
+        ("# Planning applications committee\n27 Mar 2030 - 10:00", None, "Planning applications committee"),
         ("Public Document Pack\n# Council\n27 March 2030", None, "Council"),
         ("WOLD CITY COUNCIL\nThe monthly meeting of Wold City Council will be held on 27 March 2030 at 7.00 pm",
          "WOLD CITY COUNCIL", "Council"),
@@ -172,3 +171,7 @@ def test_a_range_at_the_end_of_a_title(text, pages):
 )
 def test_dates_in_words(text, day):
     assert parse_date(text) == (day and dt.date(2030, 3, day))
+
+
+def test_the_heading_of_the_list_is_no_item_stamp():
+    assert (item_stamp("AGENDA ITEMS"), item_stamp("Agenda Item B")) == (None, "B")

@@ -87,7 +87,7 @@ _PAGE_STAMP = regex.compile(
 )
 _ITEM_STAMP = regex.compile(
     r"(?:agenda\s+item(?:\s+(?:no|number))?|eitem(?:\s+agenda|\s+ar\s+yr\s+agenda)?(?:\s+rhif)?|item(?:\s+(?:no|number))?)"
-    r"\.?\s*:?\s*(?P<number>\d{1,4}(?:\.\d{1,3})*[a-z]?(?:\s?\([a-z0-9]{1,4}\))?|[A-Z]\d{0,2})",
+    r"\.?\s*:?\s*(?P<number>\d{1,4}(?:\.\d{1,3})*[a-z]?(?:\s?\([a-z0-9]{1,4}\))?|(?<!\p{L})[A-Z]\d{0,2})",
     regex.IGNORECASE,
 )
 _ITEM_PAGE_STAMP = regex.compile(r"(?P<item>\D.*\w)\s*[/|,\-–]?\s+(?P<page>page\s+\d{1,4})", regex.IGNORECASE)

@@ -45,6 +45,7 @@ _INITIAL = regex.compile(r"([IVX]\.)\s+(?=\p{Lu})")
 _INITIAL_LETTER = regex.compile(r"(?P<label>(?P<value>\p{Lu})\.)\s+(?=\S)")
 _NUMBER = regex.compile(rf"(?P<value>{MINUTE_NUMBER}|\d{{3,4}}(?=[.:]?$))[.:)]?(?:\s+(?=[\p{{Lu}}\"“'‘(])|$)")
 _MARK = regex.compile(r"(\d{1,2}(?=\s+\p{L})|[a-z][.)])\s+(?=\S)")
+_WITH_COMMITTEE = regex.compile(r"\d{1,4}/\d{1,4}/\p{L}{2,8}")  # "30/53/Plan"
 _LETTERED = regex.compile(r"([A-Z]{1,2})\.?(\d{1,2})[.:)]?")
 _FIRST_POINT = regex.compile(r"(\(?a[.)])\s+(?=\S)")
 
@@ -64,7 +65,7 @@ def read_number(raw: str) -> tuple[Label, str] | None:
         number = f"{match[1]}{match[2]}"
         return Label("reference", f"{match[1]}/{match[2]}", text, len(text), 0), number
     label = parse_label(text)
-    if label is None and (text.isdecimal() or is_minute_number(text)):
+    if label is None and (text.isdecimal() or is_minute_number(text) or _WITH_COMMITTEE.fullmatch(text)):
         return Label("number" if text.isdecimal() else "reference", text, text, len(text), 0), text
     if label is None or label.kind == "bullet" or text[label.end :].strip():
         return None
