@@ -232,6 +232,9 @@ _ONE_OF_SEVERAL = regex.compile(  # "Licensing Panel B", "Plans Sub-Committee No
     regex.IGNORECASE,
 )
 _OF_THE_COUNCIL = regex.compile(r"\w\s+y\s+cyngor\b", regex.IGNORECASE)  # "Swyddfeydd y Cyngor", the council offices
+_SENTENCE_CASE = regex.compile(  # "Planning applications committee"
+    r"\p{Lu}\p{Ll}+(?:\s+(?!(?:the|this|an?|to|by|at|of|from|for|in)\b)\p{Ll}+){1,3}\s+(?:sub-)?committee"
+)
 _THIS_ONE = regex.compile(r"(?:the|this|that|our|your|each|any|every)\s+\S+$", regex.IGNORECASE)
 
 
@@ -245,7 +248,7 @@ def is_committee(text: str) -> bool:
         return False
     if not tidy[0].isupper() or _OFFICER.search(tidy):
         return False
-    if tidy.lower().startswith(WELSH_HEADS):
+    if tidy.lower().startswith(WELSH_HEADS) or _SENTENCE_CASE.fullmatch(tidy):
         return True
     if _OF_THE_COUNCIL.search(tidy):
         return False

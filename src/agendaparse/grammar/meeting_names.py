@@ -79,9 +79,6 @@ _OFFICE = regex.compile(
     regex.IGNORECASE,
 )
 _PARTS = regex.compile(r"\s+[-–—]\s+|\s*[,|]\s*(?=\p{Lu}\p{L}*day\b)|\s*[–—]\s*")
-_SENTENCE_CASE = regex.compile(  # "Planning applications committee"
-    r"\p{Lu}\p{Ll}+(?:\s+(?!(?:the|this|an?|to|by|at|of|from|for|in)\b)\p{Ll}+){1,3}\s+(?:sub-)?committee"
-)
 _LOCAL_KIND = regex.compile(
     r"\b(?:parish|town|township|community|village|cymuned|tref|neighbourhood)\b", regex.IGNORECASE
 )
@@ -133,8 +130,7 @@ def body_in_heading(text: str, *, english: bool = False) -> str | None:
     body, _, owner = text.rpartition(", ")
     if is_council_name(owner) and not is_council_name(text):
         text = body
-    named = is_committee(text) or (_SENTENCE_CASE.fullmatch(text) is not None and is_committee(text.title()))
-    return text if named else _only_body_among(_PARTS.split(text))
+    return text if is_committee(text) else _only_body_among(_PARTS.split(text))
 
 
 def _only_body_among(parts: list[str]) -> str | None:
