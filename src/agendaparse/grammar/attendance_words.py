@@ -1,6 +1,6 @@
-"""The labels of attendance: "Present:", "Members of the Council present were", "Apologies for absence received from".
+"""Attendance labels: "Present:", "Members of the Council present were", "Apologies for absence received from".
 
-A label is a few words that are all said of attendance. The most telling of them says what it announces.
+A label consists of words from a small vocabulary. The most specific of them decides what it announces.
 """
 
 from __future__ import annotations
@@ -23,13 +23,13 @@ AttendanceKind = Literal[
     "parties",
     "public",
 ]
-"""What a label announces; from `attending` on they are no statuses of their own."""
+"""What a label announces; the kinds from `attending` on are not statuses of the data model."""
 
 _AWAY: dict[str, AttendanceKind] = {
     "apology": "apologies", "apologies": "apologies", "regrets": "apologies", "ymddiheuriadau": "apologies",
     "absent": "absent", "absence": "absent", "absences": "absent", "absentees": "absent", "absennol": "absent",
 }  # fmt: skip
-"""Words of who was not there; the first one counts: "Apologies for absence", "Absent without apologies"."""
+"""Words of absence; the first one counts: "Apologies for absence", "Absent without apologies"."""
 
 _HERE: tuple[tuple[AttendanceKind, str], ...] = (
     ("virtual", "virtual virtually remote remotely online zoom teams video bell"),
@@ -45,14 +45,14 @@ _HERE: tuple[tuple[AttendanceKind, str], ...] = (
     ("present", "chair chairman chairwoman chairperson convener convenor presiding presided cadeirydd gadair"),
     ("attending", "attendance attending mynychu together"),
 )
-"""Words of who was there, the more telling ones first."""
+"""Words of presence, the more specific ones first."""
 
 _KINDS: dict[str, AttendanceKind] = {word: kind for kind, words in _HERE for word in words.split()}
 _ORDER: list[AttendanceKind] = [kind for kind, _ in _HERE]
 _STATES = frozenset(
     "present presennol bresennol attendance attending attended attendees sederunt public press".split()
 ) | frozenset(_AWAY)
-"""Words of a label that is one wherever it stands, and needs no colon."""
+"""Words that state presence or absence. A label with one needs no colon."""
 _CHAIRS = frozenset("chair chairman chairwoman chairperson convener convenor cadeirydd".split())
 _VERBS = frozenset("were was from by gan".split())
 _JOINING = _VERBS | frozenset(
@@ -64,9 +64,9 @@ _JOINING = _VERBS | frozenset(
     yn am y o office bearers tenant tenants leaseholder leaseholders support supporting joining joined ex
     officio executive portfolio expert advisory hybrid physically""".split()
 )
-"""Words that a label may hold besides."""
+"""Other words that a label may contain."""
 _POSTS = _CHAIRS | frozenset("member councillor clerk clerc officer official secretary".split())
-"""What one person is: without a colon it stands beside a name, and heads no list."""
+"""Posts of one person. Without a colon they describe a name and do not head a list."""
 _NEVER_FIRST = frozenset("of to for by from and with a as at on secretary was were is are".split())
 _OF_OTHERS = regex.compile(  # "District & County Councillors", "Other members"
     r"\bother\b|\bnon\smembers?\b|\b(?:county|district|borough|city|unitary|ward)\s(?:(?:county|district|borough)\s)?(?:councillors?|cllrs|members?)"
@@ -96,7 +96,7 @@ _FORMS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
         ),
     ),
 )
-"""Labels that hold other words too."""
+"""Labels that contain words outside the vocabulary."""
 MAX_LABEL_LENGTH = 90  # characters
 _OPEN_LABEL = regex.compile(r"(?P<label>\p{Lu}[\p{L}\d'’&/. \-]{8,80}?)\s*(?:(?P<colon>:)[-–—]*\s*|$)")
 _GROUPS = frozenset("members member councillors officers officer representatives advisers advisors persons".split())
@@ -114,9 +114,9 @@ _LIGHT = _POSTS | _JOINING
 _VOCABULARY = _JOINING | _KINDS.keys() | _AWAY.keys()
 
 
-@lru_cache(maxsize=1024)  # asked for the same paragraph again and again
+@lru_cache(maxsize=1024)  # several stages test the same paragraph
 def attendance_label(text: str) -> tuple[AttendanceKind, int] | None:
-    """Read the label of an attendance block at the beginning of a text.
+    """Read the attendance label at the start of a text.
 
     Args:
         text: A paragraph or a cell, such as "PRESENT: Mr N Baker" or "In Attendance:".
@@ -136,8 +136,8 @@ def attendance_label(text: str) -> tuple[AttendanceKind, int] | None:
     if kind is not None and mark is not None:
         heavy = any(word not in _LIGHT for word, _ in words) or "(s)" in text[: mark.end()].lower()
         if mark["mark"].strip(". ") or (heavy and mark.end() >= len(text)):
-            far = mark["note"] is not None and _kind(mark["note"].lower().split()) == "virtual"
-            return "virtual" if far else kind, mark.end()
+            remote = mark["note"] is not None and _kind(mark["note"].lower().split()) == "virtual"
+            return "virtual" if remote else kind, mark.end()
         opening = label_before_names(text)
         if opening is not None and text[: opening[1]].isupper():
             return opening
@@ -169,24 +169,24 @@ def is_label(text: str) -> bool:
 
 def names_a_status(label: str) -> bool:
     """Whether a label says that people were there or were not, and not only what they are."""
-    return _tells(label)
+    return _has_word(label)
 
 
 def label_before_names(text: str) -> tuple[AttendanceKind, int] | None:
-    """Read a label that only the names behind it end: "Apologies Ann Ash", "Also present were Cllrs Elm and Fir"."""
+    """Read a label that has no colon and runs into its names: "Also present were Cllrs Elm and Fir"."""
     words = _words(text)
     last = next((at for at in range(len(words), 0, -1) if words[at - 1][0] in _STATES | _VERBS), 0)
     kind = _kind([word for word, _ in words[:last]])
-    if kind is None or not _tells(text[: words[last - 1][1]]):
+    if kind is None or not _has_word(text[: words[last - 1][1]]):
         return None
     return kind, words[last - 1][1]
 
 
 def split_at_labels(text: str) -> list[str]:
-    """Cut a paragraph before each attendance label inside it: "... Cllr Ash. Absent without apology: Cllr Elm."."""
+    """Split a paragraph before each label inside it, as in "... Cllr Ash. Absent without apology: Cllr Elm"."""
     parts: list[str] = []
     start = 0
-    names = (attendance_label(text) or ("", 0))[1]  # where those of the label before begin
+    names = (attendance_label(text) or ("", 0))[1]  # where the names of the last label start
     for colon in _COLON.finditer(text, names):
         begin = colon.start()
         for word in reversed(list(_ALONE.finditer(text, names, begin))):
@@ -201,39 +201,39 @@ def split_at_labels(text: str) -> list[str]:
             continue
         closed = before in (".", ";", ")")
         if label is not None and (
-            closed or _tells(text[begin : colon.start()], _STATES | _CHAIRS | {"clerk", "councillors"})
+            closed or _has_word(text[begin : colon.start()], _STATES | _CHAIRS | {"clerk", "councillors"})
         ):
             parts.append(text[start:begin].rstrip(" ("))
             start, names = begin, begin + label[1]
     return [*parts, text[start:]]
 
 
-def _tells(text: str, words: frozenset[str] = _STATES) -> bool:
-    """Whether words say that somebody was there or was not, and not only what they are."""
+def _has_word(text: str, words: frozenset[str] = _STATES) -> bool:
+    """Whether a text contains one of some words."""
     return any(word.group().lower() in words for word in _ALONE.finditer(text))
 
 
 def _words(text: str) -> list[tuple[str, int]]:
-    """The words at the beginning of a text that are all said of attendance, and where each ends."""
+    """The words at the start of a text that are in the vocabulary, and where each ends."""
     found: list[tuple[str, int]] = []
     at = 0
-    while (word := _WORD.match(text, at)) is not None and (said := word["word"].lower()) in _VOCABULARY:
-        if said == "meeting" and found[-1:] and found[-1][0] not in ("the", "this", "from"):  # "Public Meeting"
+    while (word := _WORD.match(text, at)) is not None and (lower := word["word"].lower()) in _VOCABULARY:
+        if lower == "meeting" and found[-1:] and found[-1][0] not in ("the", "this", "from"):  # "Public Meeting"
             break
         at = word.end()
-        found.append((said, at))
+        found.append((lower, at))
     return found if found and found[0][0] not in _NEVER_FIRST else []
 
 
 def _kind(words: Sequence[str]) -> AttendanceKind | None:
-    """What words announce: the first that tells of absence, else the most telling one."""
+    """What some words announce: absence if any word says so, and otherwise the kind of the most specific word."""
     away = next((_AWAY[word] for word in words if word in _AWAY), None)
     if away is not None or "not" in words:
         return away or ("absent" if not _STATES.isdisjoint(words) else None)
     if "attendance" in words and "in" not in words:
         words = [*words, "present"]  # "Attendance:" heads those who were there
-    told = {_KINDS[word] for word in words if word in _KINDS}
-    kind = next((kind for kind in _ORDER if kind in told), None)
+    kinds = {_KINDS[word] for word in words if word in _KINDS}
+    kind = next((kind for kind in _ORDER if kind in kinds), None)
     if kind == "present" and "in" in words and "attendance" in words:
         kind = "attending"  # "Members in attendance", who may be others than those present
     if kind in ("present", "attending") and _OF_OTHERS.search(" ".join(words)) is not None:
@@ -249,5 +249,5 @@ _PRESENT = regex.compile(
 
 
 def tells_present(text: str) -> bool:
-    """Whether a text opens the list of those present."""
+    """Whether a text starts the list of those present."""
     return _PRESENT.match(text) is not None

@@ -1,4 +1,4 @@
-"""Declarations of interest: who declared what, in the sentences clerks use, English and Welsh."""
+"""Declarations of interest in the English and Welsh sentences that clerks use."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ _LEFT = regex.compile(
     r"did\s+not|abstain\w*)\b.*$|(?:^|,\s+|\s+(?=ac?|gan|fe))(?:(?:ac?|gan|fe\s+wnaeth)\s+)*(?:ni\s+chymer|ymatal|g?adael|gadawodd).*$",
     regex.IGNORECASE | regex.DOTALL,
 )
-# "Having declared an interest, he left the room": the declaration is told elsewhere.
+# "Having declared an interest, he left the room": the declaration is recorded elsewhere.
 _ALREADY = regex.compile(r"\bhaving\s+(?:already\s+|previously\s+|earlier\s+)?declared\b", regex.IGNORECASE)
 NAMED_INTEREST: regex.Pattern[str] = regex.compile(r"\binterests?\b|[bf]uddiant|diddordeb", regex.IGNORECASE)
 """The word itself."""
@@ -72,7 +72,7 @@ _WHAT = regex.compile(
     r"rhagfarn|perchennog|tirfeddiannwr|cymydog|wrth\s+ymyl|teulu",
     regex.IGNORECASE,
 )
-# What a Member is or did, behind the dash: "Member of the Trust", "had worked with the applicant".
+# What a Member is or did, after the dash: "Member of the Trust", "had worked with the applicant".
 _HOLDS = regex.compile(
     r"(?:(?:an?|the|is|was|has|had|as)\s+){0,3}(?:members?|trustees?|governors?|employ\w+|directors?|owners?|chair\w*(?=\s+of\b)|tenants?|shareholder|worked|knows?|known|"
     r"acquainted|related|lives?|lived|made|been|attended|spoken)\b",
@@ -92,7 +92,7 @@ _DISCLAIMER = regex.compile(  # "... and stated that he had no pecuniary interes
 _OFFICE_BEFORE = regex.compile(r"(?:(?:Councillors?|Cllrs?):?\s*)?")
 _PREAMBLE = regex.compile(r"^(?:In|For|With|During)\s[^,]{3,80},\s*")  # "In the interest of openness, "
 _FOLLOWING = regex.compile(r"\bthe\s+following\b", regex.IGNORECASE)
-NAMED = 0.6  # share of the words before an interest that names who has it
+MIN_NAME_SHARE = 0.6  # share of the text before an interest that must be the name
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,7 +111,7 @@ class DeclarationText:
 
 
 def find_declarations(text: str, *, strict: bool = False, names: Sequence[PersonText] = ()) -> list[DeclarationText]:
-    """Find the declarations of interest a paragraph tells.
+    """Find the declarations of interest in a paragraph.
 
     Args:
         text: A paragraph.
@@ -123,18 +123,18 @@ def find_declarations(text: str, *, strict: bool = False, names: Sequence[Person
     """
     if strict and not tells_interest(text):
         return []
-    told = (one.strip() for _, sentence in sentences(text) for one in _NEXT_MEMBER.split(sentence))
-    return [declared for one in told for declared in _in_sentence(one, strict, names)]
+    clauses = (one.strip() for _, sentence in sentences(text) for one in _NEXT_MEMBER.split(sentence))
+    return [declared for one in clauses for declared in _in_sentence(one, strict, names)]
 
 
 def tells_interest(text: str) -> bool:
-    """Say whether a paragraph holds a formal declaration: somebody "declared" what is called an interest."""
+    """Whether a paragraph has a formal declaration, with a verb such as "declared" and the word "interest"."""
     named = "nterest" in text or "uddiant" in text or "iddordeb" in text
     return named and _STRONG_VERB.search(text) is not None
 
 
 def declares_nothing(text: str) -> bool:
-    """Say whether words tell that there is no interest: "None", "N/A", "No interests declared"."""
+    """Whether a text says that there is no interest: "None", "N/A", "No interests declared"."""
     return _EMPTY.fullmatch(text.strip(" .")) is not None or _NONE.search(text) is not None
 
 
@@ -149,24 +149,9 @@ def _in_sentence(sentence: str, strict: bool, names: Sequence[PersonText]) -> li
         return []
     if strict and not (_STRONG_VERB.search(sentence) and NAMED_INTEREST.search(sentence)):
         return []
-    people = find_known(sentence, names, find_people(sentence))
-    listed = parse_people(sentence[: verbs[0].start()])
-    before = [person for person in people if person.start < verbs[0].start()]
-    if (before or not strict) and len(listed) > len(before):
-        people = [*listed, *people[len(before) :]]
-    elif not before:
-        people = [*_chair_as_subject(sentence, verbs[0].start(), names), *people]
-    told: list[tuple[regex.Match[str], list[PersonText], int]] = []  # a verb, who declares, and where that begins
-    for verb in verbs:
-        start = told[-1][0].end() if told else 0
-        if verb.group().lower().startswith("datgan"):  # "Datganodd y Cyng. Onnen fuddiant"
-            told.append(
-                (verb, one := [p for p in people if p.start >= verb.end()][:1], one[0].end if one else verb.end())
-            )
-        elif (own := [p for p in people if start <= p.start < verb.start()]) or not told:
-            told.append((verb, own, verb.end()))
+    clauses = _clauses(verbs, _people_in(sentence, verbs[0].start(), names, strict=strict))
     found: list[DeclarationText] = []
-    for (verb, own, start), following in zip_longest(told, told[1:]):
+    for (verb, own, start), following in zip_longest(clauses, clauses[1:]):
         words = _interest(sentence[start : following[1][0].start if following and following[1] else len(sentence)])
         if words is None or not (_STRONG_VERB.search(verb.group()) or _INTEREST.search(words)):
             continue
@@ -176,6 +161,31 @@ def _in_sentence(sentence: str, strict: bool, names: Sequence[PersonText]) -> li
         if not own and not strict:
             found += _collective(sentence[: verb.start()], words)
     return found
+
+
+def _people_in(sentence: str, verb_start: int, names: Sequence[PersonText], *, strict: bool) -> list[PersonText]:
+    """The people of a sentence. Its subject may be a list under one office, or "The Chair"."""
+    people = find_known(sentence, names, find_people(sentence))
+    listed = parse_people(sentence[:verb_start])
+    before = [person for person in people if person.start < verb_start]
+    if (before or not strict) and len(listed) > len(before):
+        return [*listed, *people[len(before) :]]
+    return people if before else [*_chair_as_subject(sentence, verb_start, names), *people]
+
+
+def _clauses(
+    verbs: Sequence[regex.Match[str]], people: Sequence[PersonText]
+) -> list[tuple[regex.Match[str], list[PersonText], int]]:
+    """Each verb that has a subject of its own, with that subject and the index at which the interest starts."""
+    clauses: list[tuple[regex.Match[str], list[PersonText], int]] = []
+    for verb in verbs:
+        start = clauses[-1][0].end() if clauses else 0
+        if verb.group().lower().startswith("datgan"):  # the subject follows: "Datganodd y Cyng. Onnen fuddiant"
+            subject = [one for one in people if one.start >= verb.end()][:1]
+            clauses.append((verb, subject, subject[0].end if subject else verb.end()))
+        elif (subject := [one for one in people if start <= one.start < verb.start()]) or not clauses:
+            clauses.append((verb, subject, verb.end()))
+    return clauses
 
 
 def _collective(subject: str, words: str) -> list[DeclarationText]:
@@ -209,13 +219,13 @@ def _made_by(sentence: str, names: Sequence[PersonText]) -> list[DeclarationText
     made = _MADE_BY.search(sentence)
     if made is None:
         return []
-    told = sentence[made.end() :]
-    people = max(find_known(told, names, find_people(told)), parse_people(told), key=len)
+    rest = sentence[made.end() :]
+    people = max(find_known(rest, names, find_people(rest)), parse_people(rest), key=len)
     found: list[DeclarationText] = []
     words: str | None = None
-    for at in range(len(people) - 1, -1, -1):  # "by Cllrs Ash and Elm in item 5": told behind the last
-        end = people[at + 1].start if at + 1 < len(people) else len(told)
-        own = _interest(_OPENS_WHAT.sub("", _AND_END.sub("", told[people[at].end : end])).strip(" ,;:.()"))
+    for at in range(len(people) - 1, -1, -1):  # "by Cllrs Ash and Elm in item 5": it follows the last name
+        end = people[at + 1].start if at + 1 < len(people) else len(rest)
+        own = _interest(_OPENS_WHAT.sub("", _AND_END.sub("", rest[people[at].end : end])).strip(" ,;:.()"))
         words = own or words
         found.insert(0, DeclarationText(people[at], people[at].raw, words))
     return found
@@ -240,14 +250,14 @@ def _listed(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[De
     people = listed or find_known(who, names, find_people(who))
     if not people:  # "Item 8 - Councillors Ash and Elm"
         return [DeclarationText(one, one.raw, who) for one in only_people(what)]
-    told = match["of"] or _WHAT.search(what) or _HOLDS.match(what) or _APPLICATION.match(what)
-    if told and (listed or (len(people) == 1 and len(people[0].raw) > NAMED * len(who))):
+    is_interest = match["of"] or _WHAT.search(what) or _HOLDS.match(what) or _APPLICATION.match(what)
+    if is_interest and (listed or (len(people) == 1 and len(people[0].raw) > MIN_NAME_SHARE * len(who))):
         return [DeclarationText(one, one.raw, what) for one in people]
     return []
 
 
 def only_people(text: str) -> list[PersonText]:
-    """The people of a text that is nothing but a list of them."""
+    """The people of a text that consists of nothing else; otherwise an empty list."""
     people = parse_people(text)
     whole = people and _OFFICE_BEFORE.fullmatch(text, 0, people[0].start) and people[-1].end >= len(text.rstrip(" ."))
     return people if whole else []

@@ -1,4 +1,4 @@
-"""People known to attend, found where a text names them bare: "Sheila Byers declared", "Proposed PK, seconded JB"."""
+"""Find known attendees in text that names them without a title: "Ann Ash declared", "Proposed AA, seconded BE"."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from agendaparse.grammar.people_listed import surname
 from agendaparse.grammar.people_words import HONORIFICS
 from agendaparse.grammar.person import PersonText, same_person
 
-# With an article they are a body's: "the DC", "a member of the PC".
+# After an article they name a body: "the DC", "a member of the PC".
 _INITIALS = regex.compile(
     r"(?<![\p{L}\d&/.\-])(?<!\b(?:[Tt]he|[Aa]n?|[Oo]ur)\s)\p{Lu}(?:\.?\p{Lu}){1,3}(?![\p{L}\d&/\-])\.?(?=$|[\s,;:.)(])"
 )
@@ -23,11 +23,11 @@ def find_known(text: str, names: Sequence[PersonText], found: Sequence[PersonTex
 
     Args:
         text: A paragraph.
-        names: People known to attend; a key of initials printed with them ("Peter Kirby (PK)") stands in `notes`.
+        names: People known to attend; a key of initials printed with them ("Peter Kirby (PK)") is in `notes`.
         found: People already found in the text.
 
     Returns:
-        All of them in printed order. Who is named by initials is given the name of the one person they can mean.
+        All of them in printed order. Initials are replaced by the name of the one person they can mean.
     """
     people = list(found)
     for person in names:
@@ -52,19 +52,19 @@ def _taken(people: Sequence[PersonText], start: int, end: int) -> bool:
     return any(person.start < end and start < person.end for person in people)
 
 
-@lru_cache(maxsize=32)  # asked for every paragraph of the same minutes
+@lru_cache(maxsize=32)  # needed for every paragraph of the same minutes
 def _key_of(names: tuple[PersonText, ...]) -> dict[str, PersonText]:
-    """The key of initials: those printed beside the names; those of the names where nobody else has them."""
+    """Map initials to people: the initials printed beside the names, or else those that only one person has."""
     printed: dict[str, PersonText] = {}
     own: dict[str, list[PersonText]] = {}
     for person in names:
         letters = _initials(person.name)
         own.setdefault(letters, []).append(person)
         for note in person.notes:
-            said = note.replace(".", "").replace(" ", "")
-            ends = letters[:1] == said[:1] and letters[-1:] == said[-1:]  # "P. Wood (PDW)"
-            if _KEY.fullmatch(note) and (ends or set(said) <= set(letters)):
-                printed[said] = person
+            key = note.replace(".", "").replace(" ", "")
+            ends = letters[:1] == key[:1] and letters[-1:] == key[-1:]  # "P. Wood (PDW)"
+            if _KEY.fullmatch(note) and (ends or set(key) <= set(letters)):
+                printed[key] = person
     if printed:
         return printed
     return {letters: people[0] for letters, people in own.items() if len(people) == 1 and len(letters) > 1}
@@ -76,13 +76,13 @@ def _initials(name: str) -> str:
 
 
 def find_same(person: PersonText, others: Sequence[PersonText]) -> int | None:
-    """Index of the one other that is the same person; None where there is none or more than one could be."""
+    """The index of the same person among others; None if there is none or several could be meant."""
     name = surname(person.name)
     evidence = [
         (same_person(person, other), index) for index, other in enumerate(others) if surname(other.name) == name
     ]
     for kind in ("name", "initials", "surname"):
-        found = [index for told, index in evidence if told == kind]
+        found = [index for match, index in evidence if match == kind]
         if len(found) == 1:
             return found[0]
         if found:

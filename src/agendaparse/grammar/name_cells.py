@@ -39,7 +39,7 @@ _GROUP = regex.compile(
 _COUNT = regex.compile(r"\s*(?:\(\d+\))?\s*:?$")
 _COLUMN_HEADER = regex.compile(
     r"(?:names?|job\s+title|title|role|position|post|designation|organisation|representing|portfolio|ward|party|"
-    r"department|status|initials|item|action|what|who|when)(?:\s*/\s*\p{L}+)?:?|councillor|member|officer",
+    r"department|status|initials)(?:\s*/\s*\p{L}+)?:?|councillor|member|officer",
     regex.IGNORECASE,
 )
 _PRESIDES = regex.compile(rf"\b(?:{CHAIR}|mayor|provost|leader)\b", regex.IGNORECASE)

@@ -1,7 +1,7 @@
-"""People: names, offices, roles and lists of them as councils print them.
+"""Names, offices and roles of people, and lists of them, as councils print them.
 
-A person is believed on evidence only: an office ("Cllr."), a title ("Mr"), a common given name, or a place
-in a list that has one of these. A wrong person is worse than a missing one.
+Words count as a person only on evidence: an office ("Cllr."), an honorific ("Mr"), a role or post, or a place in a list
+of people. A wrong person is worse than a missing one.
 """
 
 from __future__ import annotations
@@ -38,7 +38,7 @@ __all__ = [
 
 
 def is_person_name(text: str) -> bool:
-    """Say whether the whole text is one person, by office or title or by its shape."""
+    """Whether a text is exactly one person, judged by an office, an honorific or the form of the name."""
     people = parse_people(text) if not has_figures(text) else []
     if not people:
         return name_shaped(text.strip(" .,;"))
@@ -46,19 +46,19 @@ def is_person_name(text: str) -> bool:
 
 
 def names_somebody(text: str) -> bool:
-    """Say whether a text has the form of one person's name, whatever the name; asked where all others are people."""
+    """Whether a text has the form of a name of two or three words. Use it only where people are expected."""
     plain = regex.sub(r"\s*[(\[][^()\[\]]*[)\]]", "", text).strip()
     people = parse_people(f"Councillor {plain}")
     return len(people) == 1 and len(people[0].name) >= len(plain) - 1 and len(plain.split()) in (2, 3)
 
 
 def opens_with_person(text: str) -> bool:
-    """Say whether a text begins with an office or a title and a name: "Cllr Ash", "Mrs P Lavery"."""
+    """Whether a text starts with an office or an honorific and a name, as "Cllr Ash" does."""
     return STRONG.match(text) is not None
 
 
 def parse_person(text: str) -> PersonText | None:
-    """Read a text that holds one person; None where it holds none or several."""
+    """Read a text that names one person; None if it names nobody or several people."""
     people = parse_people(text, listed=True)
     return people[0] if len(people) == 1 else None
 
@@ -67,17 +67,17 @@ def parse_people(text: str, *, listed: bool = False) -> list[PersonText]:
     """Read a list of people.
 
     Args:
-        text: A list in prose or in lines, with separators ",", ";", "and", "&", "a" or line breaks; labels
-            before it ("PRESENT:") and sentence text after a name are passed over.
-        listed: Whether its place says that people are listed here ("Present:"): then a name needs no other evidence.
+        text: A list in running text or in lines, with separators ",", ";", "and", "&", "a" or line breaks; labels
+            before it ("PRESENT:") and sentence text after a name are skipped.
+        listed: Whether the context ("Present:") shows that it is a list, so that a name needs no other evidence.
 
     Returns:
-        The people in printed order. An office printed once is given to every name it stands for.
+        The people in printed order. An office printed once is given to every name it applies to.
     """
     return list(_people_in(text, listed))
 
 
-@lru_cache(maxsize=512)  # a line is tried as a list, as part of one and as a member's own
+@lru_cache(maxsize=512)  # several stages parse the same line
 def _people_in(text: str, listed: bool) -> tuple[PersonText, ...]:
     pieces = [read_piece(text, *bounds) for bounds in split_list(text)]
     return tuple(assemble(text, pieces, listed=listed))

@@ -1,4 +1,4 @@
-"""The people of an attendance list: under its label initials and a surname suffice, and posts may be shared."""
+"""Read the people under an attendance label, where initials and a surname suffice and posts may be shared."""
 
 from __future__ import annotations
 
@@ -27,12 +27,12 @@ _MANY = {"Alderman": "Aldermen", "Councillor": "Councillors", "Cllr": "Cllrs"}
 
 
 def _where(holds: Callable[[regex.Match[str]], bool], form: str) -> Callable[[regex.Match[str]], str]:
-    """Print a match in another form where something holds of it."""
+    """A replacement function that expands a template if a condition holds, and otherwise keeps the match."""
     return lambda match: match.expand(form) if holds(match) else match.group()
 
 
 _INITIALS_AND_SURNAME = regex.compile(r"(?:\p{Lu}{2}[ ]|(?:\p{Lu}(?:\.[ ]?|[ ])){1,3}+)\p{Lu}[\p{L}'’\-]{2,}+")
-_SHORTENED: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], str]], ...] = (
+_REWRITES: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], str]], ...] = (
     (regex.compile(r",\s*,"), ","),
     (regex.compile(r"[*†‡]+"), ""),  # refers to a footnote
     (regex.compile(r"\b(Councillor|Cllr)\(s\)", regex.IGNORECASE), r"\1s"),
@@ -90,7 +90,7 @@ _SHORTENED: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], s
         ", ",
     ),
     (regex.compile(r"(?<=(?<![\p{L}.])(?:\p{Lu}\.){1,3})(?=\p{Lu}[\p{L}'’]{2})"), " "),  # "A.Ash, B.Elm"
-    (regex.compile(r"\b(?:Messrs\.?\s+(?=\p{Lu}\.?\s)|PCs\s+(?=\p{Lu}))"), ""),  # it stands for many
+    (regex.compile(r"\b(?:Messrs\.?\s+(?=\p{Lu}\.?\s)|PCs\s+(?=\p{Lu}))"), ""),  # plural honorifics
     (  # "Ann Ash AA, Bo Elm BE"
         regex.compile(
             r"(?<![\p{L}'’\-])(?P<name>\p{Lu}[\p{L}'’\-]++(?:\s\p{Lu}[\p{L}'’\-]++){1,2})\s(?P<key>\p{Lu}{2,3})(?=\s*(?:[,;.\n]|$|and\b|&))"
@@ -104,12 +104,12 @@ _SHORTENED: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], s
         lambda one: _MANY[one["office"]],
     ),
 )
-"""What lists print in short, and the form in which `people` reads it."""
+"""Abbreviated or irregular forms in lists, and the regular form that each is rewritten to."""
 _FOUR_WORDS = regex.compile(r"(?P<first>\p{Lu}\p{Ll}+ \p{Lu}\p{L}+) (?P<second>\p{Lu}\p{Ll}+ \p{Lu}\p{L}+)")
 _DEPUTY = regex.compile(
     r"\bDeputy (?P<name>\p{Lu}[\p{L}'’\-]+(?: \p{Lu}[\p{Ll}'’][\p{L}'’\-]+){1,2})(?=$|[,.;\n\t]| \(| and | \p{Lu}{2})"
 )
-LEAST_PAIRS = 3  # people of two words, from which on four words are two people
+MIN_FULL_NAMES = 3  # two-word names from which a list is taken to use first names and surnames
 
 
 def people_listed(text: str) -> list[PersonText]:
@@ -119,12 +119,12 @@ def people_listed(text: str) -> list[PersonText]:
 
 @lru_cache(maxsize=1024)  # competing readings share most of their lines
 def _people_listed(text: str) -> list[PersonText]:
-    for short, form in _SHORTENED:
+    for short, form in _REWRITES:
         text = short.sub(form, text)
     people = parse_people("\n".join(map(post_apart, text.split("\n"))), listed=True)
     if "Deputy " in text:
         people = _with_deputies(text, people)
-    if sum(len(person.name.split()) == 2 for person in people) >= LEAST_PAIRS:
+    if sum(len(person.name.split()) == 2 for person in people) >= MIN_FULL_NAMES:
         people = [one for person in people for one in _two_names(person)]
     return _with_shared_surnames(text, people)
 
@@ -142,7 +142,7 @@ def _with_deputies(text: str, people: list[PersonText]) -> list[PersonText]:
 def _with_shared_surnames(text: str, people: list[PersonText]) -> list[PersonText]:
     """Complete "Bo and Cy Elm" in a list that gives everybody else a first name and a surname."""
     single = [at for at, person in enumerate(people) if " " not in person.name]
-    if len(single) != 1 or len(people) < LEAST_PAIRS or single[0] == len(people) - 1:
+    if len(single) != 1 or len(people) < MIN_FULL_NAMES or single[0] == len(people) - 1:
         return people
     first, second = people[single[0]], people[single[0] + 1]
     given, _, shared = second.name.partition(" ")
@@ -156,7 +156,7 @@ def _with_shared_surnames(text: str, people: list[PersonText]) -> list[PersonTex
 
 
 def _two_names(person: PersonText) -> list[PersonText]:
-    """Two people whom a comma should have parted, in a list of given names and surnames: "Ann Ash Bo Elm"."""
+    """Split a name of four words into two people whose comma is missing: "Ann Ash Bo Elm"."""
     names = _FOUR_WORDS.fullmatch(person.name) if person.honorific is None else None
     if names is None:
         return [person]
@@ -167,6 +167,6 @@ def _two_names(person: PersonText) -> list[PersonText]:
 
 @lru_cache(maxsize=2048)
 def surname(name: str) -> str:
-    """The folded last word of a name: two people without the same one are not the same."""
+    """The folded surname of a name, for comparing people quickly."""
     words = fold(name.partition(", ")[0]).split()  # "Brown, G"
     return words[-1].strip(".,") if words else ""

@@ -1,4 +1,4 @@
-"""A list of people cut at its separators, which commas, words and line breaks are only where two people meet."""
+"""Split a list of people at the commas, "and"s and line breaks that separate two people."""
 
 from __future__ import annotations
 
@@ -24,26 +24,36 @@ LABEL: regex.Pattern[str] = regex.compile(
 _NEXT_CELL = regex.compile(r"[^\n]\t[^\n]*")
 BRACKETS: regex.Pattern[str] = regex.compile(r"\((?:[^()]|\([^()]*\)){0,300}\)|\[[^\[\]]{0,200}\]")
 _WITH = r"plus|[Aa]lso|(?:together|along)\s+with"
-_SEPARATOR = regex.compile(
-    rf"(?<!\s)\s*[,;](?!\s*\()(?:\s*(?:and|&|AND|ac?|{_WITH})\s+|\s*)|(?<!\s)\s+(?:and|&|AND|{_WITH})\s+"
-    r"|(?<!\s)\s+(?:ac?|a['’]r)\s+(?=\p{Lu})"
-    rf"|(?<!\s)[^\S\n]*\n\s*|(?<!\s)\s+/\s+(?=(?:{OFFICE}|{HONORIFIC})\s)"
-    r"|(?<=\))\s+(?=\p{Lu}[\p{L}.'’\-]*(?:[ ]\p{Lu}[\p{L}.'’\-]*){1,2}(?:\s\(|[,\n]|$))"  # "Ann Ash (AA) Bo Elm (Head)"
-    rf"|(?<=[)\]])\s+(?=(?:{OFFICE}|{HONORIFIC})\s)|(?<=\((?:(?i:vice|deputy)[\s-]*)?(?i:{CHAIR})\))\s+(?=\p{{Lu}})"
-    r"|(?<=\p{Ll}{2})(?<!\b(?:County|District|Borough|City|Town|Parish|Ward|Community|Unitary|The|Mayor|Local|Portfolio|Cabinet|Lead))"
-    r"\s+(?=(?:Councillors|Cllrs)\.?\s\p{Lu})"  # "Mayor Ann Ash Councillors Bo Elm, Cy Fir"
-    r"|(?=\s+(?:Councillor|Cllr|M(?:iss|rs?|s)|Dr)s?\b)"
-    r"(?<=(?:Councillor|Cllr\.?|M(?:iss|rs?|s)\.?)\s(?:\p{Lu}[\p{L}.'’\-]*\s){0,3}\p{Lu}[\p{L}'’\-]{2,}(?<!\s(?:M(?:iss|rs)|Cllr|Councillor)))\s+"
-    r"(?=(?:(?:Councillor|Cllr)s?|M(?:iss|rs?|s)|Dr)\.?\s\p{Lu})"
+_TITLE = rf"(?:{OFFICE}|{HONORIFIC})\s"
+_NAME_WORD = r"\p{Lu}[\p{L}.'’\-]*"
+_QUALIFIES_OFFICE = (
+    "County|District|Borough|City|Town|Parish|Ward|Community|Unitary|The|Mayor|Local|Portfolio|Cabinet|Lead"
 )
+_SEPARATORS = (
+    rf"(?<!\s)\s*[,;](?!\s*\()(?:\s*(?:and|&|AND|ac?|{_WITH})\s+|\s*)",  # "Ash, Elm", "Ash; and Elm"
+    rf"(?<!\s)\s+(?:and|&|AND|{_WITH})\s+",  # "Ash and Elm"
+    r"(?<!\s)\s+(?:ac?|a['’]r)\s+(?=\p{Lu})",  # Welsh: "Ash ac Elm"
+    r"(?<!\s)[^\S\n]*\n\s*",  # a line break
+    rf"(?<!\s)\s+/\s+(?={_TITLE})",  # "Cllr Ash / Cllr Elm"
+    rf"(?<=\))\s+(?={_NAME_WORD}(?:[ ]{_NAME_WORD}){{1,2}}(?:\s\(|[,\n]|$))",  # "Ann Ash (AA) Bo Elm (Head)"
+    rf"(?<=[)\]])\s+(?={_TITLE})",  # "Cllr Ash (Labour) Cllr Elm"
+    rf"(?<=\((?:(?i:vice|deputy)[\s-]*)?(?i:{CHAIR})\))\s+(?=\p{{Lu}})",  # "Ash (Chair) Elm"
+    # "Mayor Ann Ash Councillors Bo Elm, Cy Fir"
+    rf"(?<=\p{{Ll}}{{2}})(?<!\b(?:{_QUALIFIES_OFFICE}))\s+(?=(?:Councillors|Cllrs)\.?\s\p{{Lu}})",
+    # "Cllr Ann Ash Cllr Bo Elm"
+    r"(?=\s+(?:Councillor|Cllr|M(?:iss|rs?|s)|Dr)s?\b)"
+    rf"(?<=(?:Councillor|Cllr\.?|M(?:iss|rs?|s)\.?)\s(?:{_NAME_WORD}\s){{0,3}}\p{{Lu}}[\p{{L}}'’\-]{{2,}}"
+    r"(?<!\s(?:M(?:iss|rs)|Cllr|Councillor)))\s+(?=(?:(?:Councillor|Cllr)s?|M(?:iss|rs?|s)|Dr)\.?\s\p{Lu})",
+)
+_SEPARATOR = regex.compile("|".join(_SEPARATORS))
 _TITLE_END = regex.compile(
     rf"\p{{Lu}}[\p{{L}}' ]{{2,40}}(?:\(|\s[-–—]\s(?:{HONORIFIC}\s|(?:\p{{Lu}}\.?\s?){{1,3}}\s?\p{{Lu}}\p{{L}}))"
 )
 _FIELD = regex.compile(rf"(?P<field>\p{{Lu}}[\p{{L}}&'’ ]{{2,40}})\({HONORIFIC}\s")
-_POST_BEHIND = regex.compile(r"\s*,\s*\p{Lu}")
-_NEAR = 120  # letters within which what follows a separator is looked at
+_POST_AFTER = regex.compile(r"\s*,\s*\p{Lu}")
+_NEAR = 120  # characters examined on each side of a separator
 _HOLDER = regex.compile(rf"\s*(?:[,:]|and\b)\s*(?:{OFFICE}|{HONORIFIC})\s+\p{{Lu}}")  # "Deputy Mayor, Councillor R Elm"
-_INITIALS_BEHIND = regex.compile(
+_INITIALS_AFTER = regex.compile(
     r"(?<=\p{Ll}|\p{Lu}{3}),\s*(?P<initials>\p{Lu}\.?(?:\s?\p{Lu}\.?){0,2})(?=\s*(?:[,;(\n]|$|\s(?:and|&)\s))"
 )
 _GIVEN_BEFORE = regex.compile(r"(?<![\p{L}'’\-])(?P<given>\p{Lu}[\p{L}'’\-]*+\.?)\s+\p{Lu}[\p{L}'’\-]++$")
@@ -54,14 +64,14 @@ _LINE_ENDS_OPEN = regex.compile(r"(?:[,;&(]|\b(?:and|a|ac|for|of|the)|[-–—])
 
 
 def split_list(text: str) -> Iterator[tuple[int, int, str]]:
-    """Cut a list at its separators outside brackets: start, end, and the separator before."""
+    """Split a list outside brackets. Yield the start and end of each part, and the separator before it."""
     closed = [match.span() for match in (*BRACKETS.finditer(text), *_NEXT_CELL.finditer(text))]
     start, separator = 0, ""
     for match in _SEPARATOR.finditer(text):
         if any(low < match.start() < high for low, high in closed):
             continue
         mark = match.group().strip()
-        if mark == "," and (behind_surname(text, match.start()) or _field_follows(text, start, match)):
+        if mark == "," and (initials_after_surname(text, match.start()) or _field_follows(text, start, match)):
             continue
         if not mark:
             if not _line_separates(text, start, match.start(), match.end()):
@@ -70,7 +80,7 @@ def split_list(text: str) -> Iterator[tuple[int, int, str]]:
         elif mark[0] == ";":
             mark = ";"
         elif mark != ",":
-            if _title_goes_on(text, start, match.start(), match.end()):
+            if _is_inside_post(text, start, match.start(), match.end()):
                 continue
             mark = "and"
         if text[start : match.start()].strip():
@@ -80,9 +90,9 @@ def split_list(text: str) -> Iterator[tuple[int, int, str]]:
         yield start, len(text), separator
 
 
-def behind_surname(text: str, at: int) -> str | None:
-    """The initials behind a comma that tell namesakes apart: "Brown, G, Brown, L"."""
-    initials = _INITIALS_BEHIND.match(text, at)
+def initials_after_surname(text: str, at: int) -> str | None:
+    """The initials after the comma at `at`, as in "Brown, G, Brown, L"; None if there are none."""
+    initials = _INITIALS_AFTER.match(text, at)
     given = _GIVEN_BEFORE.search(text[max(0, at - _NEAR) : at]) if initials is not None else None
     if given is not None and _TITLE_BEFORE.fullmatch(given["given"]) is None:
         return None  # "H Ash, D" / "Elm", "Olu Ash, CPO"
@@ -90,13 +100,13 @@ def behind_surname(text: str, at: int) -> str | None:
 
 
 def _field_follows(text: str, start: int, comma: regex.Match[str]) -> bool:
-    """Say whether a comma stands in a job title whose holder follows: "Director, Support Services (Ms B Fir)"."""
+    """Whether a comma is inside a post that precedes its holder: "Director, Support Services (Ms B Fir)"."""
     field = _FIELD.match(text, comma.end())
     return field is not None and is_job_title(text[start : comma.start()]) and not is_job_title(field["field"])
 
 
-def _title_goes_on(text: str, start: int, end: int, resume: int) -> bool:
-    """Say whether "and" stands in a job title whose holder follows: "Head of Parks and Trees (J Ely)"."""
+def _is_inside_post(text: str, start: int, end: int, resume: int) -> bool:
+    """Whether "and" is inside a post, as in "Head of Parks and Trees (J Ely)"."""
     before = text[start:end].strip()
     if "(" in before:
         return False
@@ -111,7 +121,7 @@ def _title_goes_on(text: str, start: int, end: int, resume: int) -> bool:
 
 
 def _line_separates(text: str, start: int, end: int, resume: int) -> bool:
-    """Say whether a line break parts two people, or only wraps the line."""
+    """Whether a line break separates two people or only wraps the line."""
     before, after = text[start:end].strip(), text[resume : resume + _NEAR].lstrip()
     if "\t" in before or "\t" in after.partition("\n")[0]:
         return True
@@ -130,7 +140,7 @@ def _line_separates(text: str, start: int, end: int, resume: int) -> bool:
     if parse_role(next_part) or (is_job_title(next_part) and _HOLDER.match(after, len(next_part))):
         return True
     first, second = before.split(), next_part.split("(")[0].split()
-    if name_shaped(next_part) and _POST_BEHIND.match(after, len(next_part)):
+    if name_shaped(next_part) and _POST_AFTER.match(after, len(next_part)):
         return not is_job_title(next_part)  # "Jane Ash, Business Manager"
     if is_job_title(before):
         return len(second) > 1 and not is_job_title(next_part)

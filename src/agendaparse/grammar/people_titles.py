@@ -16,18 +16,18 @@ ATTENDING: regex.Pattern[str] = regex.compile(
     r"(?:for\s+)?items?|apolog\w+|absent|present|observ\w+)\b.*",
     regex.IGNORECASE | regex.DOTALL,
 )
-"""What a bracket says of how or how long somebody attended, and not of their post: "via Teams", "until item 6"."""
+"""A note on how or how long somebody attended: "via Teams", "until item 6"."""
 _KEY_AND_POST = regex.compile(  # "(AA) Clerk"
     r"\(\p{Lu}[\p{L}.]{0,5}\)\s+(?i:clerk|rfo|chair\w*|vice[\s-]chair\w*|secretary|treasurer|conven[eo]r)\b.{0,40}$"
 )
-_ONE_POST = regex.compile(r"[;:\t]|,\s+(?:\S+\s+){1,3}[(,]|\s[-–—]\s")  # marks of a line that lists more
+_ONE_POST = regex.compile(r"[;:\t]|,\s+(?:\S+\s+){1,3}[(,]|\s[-–—]\s")  # punctuation of a line with several people
 _NOTE_LAST = regex.compile(r"\s\((?P<note>[^()]*)\)$")
-_LONGEST_NAME = 60  # letters of an organisation's name
+_MAX_NAME_LENGTH = 60  # characters in an organisation's name
 _SMALL_WORDS = ("", "and", "of", "for", "the", "on", "in")
 
 
 def name_after_title(segment: str) -> int:
-    """Where the name begins after a job title without comma ("Deputy Clerk Kristin Linden"); 0 where none does."""
+    """The index of a name that follows a post without a comma ("Deputy Clerk Ann Ash"); 0 if there is none."""
     title, bracket, holder = segment.partition("(")
     if bracket and is_job_title(title) and name_shaped(holder.partition(")")[0]):  # "Leisure Manager (Ian Platt)"
         return len(title) + 1
@@ -42,9 +42,9 @@ def name_after_title(segment: str) -> int:
 
 
 def post_apart(line: str) -> str:
-    """A line under an attendance label with a tab between a name and the post printed right behind it.
+    """Insert a tab between a name and a post that follows it without punctuation.
 
-    "Adam Birch Secretary" and "Olu Moss Member of the Public" hold no other mark of where the name ends.
+    For example "Adam Birch Secretary" and "Olu Moss Member of the Public". Use it only under an attendance label.
     """
     name, colon, post = line.partition(":")
     if colon and STRONG.fullmatch(name.strip()) and " " in name.strip():  # "Councillor Ann Ash: Hazelmoor Trust"
@@ -60,7 +60,7 @@ def post_apart(line: str) -> str:
 
 
 def _opens_post(words: Sequence[str], in_capitals: bool) -> bool:
-    """Whether words behind a name say what its bearer is: "Parish Clerk", "MOD", "(AA) Clerk"."""
+    """Whether the words after a name start a post: "Parish Clerk", "MOD", "(AA) Clerk"."""
     word, bare = words[0], words[0].strip("().").lower()
     if not word[0].isupper():
         return _KEY_AND_POST.match(" ".join(words)) is not None
@@ -72,19 +72,19 @@ def _opens_post(words: Sequence[str], in_capitals: bool) -> bool:
 
 
 def bare_title(title: str) -> str:
-    """A job title without its article, and without how its holder attended: "the Clerk (via Teams)" is "Clerk"."""
+    """A post without its article and its note on attendance: "the Clerk (via Teams)" gives "Clerk"."""
     return without_note(" ".join((ARTICLE.sub("", title, count=1) if ARTICLE.match(title) else title).split()))
 
 
 def without_note(title: str) -> str:
-    """A job title without how or how long its holder attended."""
+    """A post without a note on how or how long its holder attended."""
     note = _NOTE_LAST.search(title)
     return title[: note.start()] if note is not None and ATTENDING.fullmatch(note["note"]) else title
 
 
 def names_organisation(text: str) -> bool:
-    """Say whether words tell whose somebody is, and no post: "Thames Valley Police"."""
-    if len(text) > _LONGEST_NAME or is_job_title(text):
+    """Whether words name an organisation, such as "Hazel Valley Police", and not a post."""
+    if len(text) > _MAX_NAME_LENGTH or is_job_title(text):
         return False
     if COUNCIL_LETTERS.fullmatch(text.strip()):
         return True

@@ -1,4 +1,4 @@
-"""The closed vocabularies that `people` reads by."""
+"""The vocabularies of the name grammar."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ CHAIR = r"(?:chair(?:man|woman|person)?|conven[eo]r|cadeirydd)"
 OFFICE_KINDS: tuple[str, ...] = (
     "county borough", "county", "district", "borough", "city", "town", "parish", "ward", "community",
 )  # fmt: skip
-"""Words that may stand before "Councillor" as part of the office."""
+"""Words that may come before "Councillor" as part of the office."""
 
 HONORIFICS: tuple[str, ...] = (
     "mr", "mrs", "ms", "miss", "mx", "dr", "sir", "dame", "lady", "lord", "baroness", "baron", "viscount",
@@ -52,7 +52,7 @@ GENDERED: dict[str, str] = {
     "mr": "m", "sir": "m", "lord": "m", "baron": "m", "father": "m", "fr": "m",
     "mrs": "f", "ms": "f", "miss": "f", "dame": "f", "lady": "f", "baroness": "f", "madam": "f",
 }  # fmt: skip
-"""Titles that tell two people of one name apart."""
+"""Honorifics that distinguish two people with one name."""
 
 POST_NOMINALS: tuple[str, ...] = (
     "OBE", "MBE", "CBE", "KBE", "DBE", "GBE", "BEM", "QC", "KC", "JP", "DL", "TD", "VR", "RD", "CB", "KCB",
@@ -78,7 +78,7 @@ PARTIES: tuple[str, ...] = (
 """Party names and marks, in lower case."""
 
 SECOND_SURNAMES: str = "Brown|Davies|Evans|Griffiths|Hughes|Jones|Lewis|Owen|Roberts|Smith|Taylor|Thomas|Williams"
-"""Surnames that stand behind another without a hyphen ("L. Rees Jones"), as a pattern."""
+"""Surnames that often follow another without a hyphen ("L. Rees Jones"), as a pattern."""
 
 JOB_WORDS: frozenset[str] = frozenset(
     """accountant administrator adviser advisor analyst apprentice architect assistant auditor barrister
@@ -91,7 +91,7 @@ JOB_WORDS: frozenset[str] = frozenset(
     clerc sec swyddog cyfarwyddwr pennaeth rheolwr prif co-chair deputies whip tutor nurse archivist rfo
     attendant sheriff invitee""".split()
 )
-"""Words one of which a job title holds, in lower case."""
+"""Words of which a job title contains at least one, in lower case."""
 
 ORGANISATIONS: frozenset[str] = frozenset(
     """academy advertiser advice agency alliance ambulance association bbc charity citizens club college company
@@ -99,7 +99,7 @@ ORGANISATIONS: frozenset[str] = frozenset(
     hospital institute limited llp ltd network nhs partnership plc police probation rescue rotary school societies
     society surgery trust uk union unison unite university wildlife""".split()
 )
-"""Words that name an organisation, in lower case: whoever is of it is known by no post."""
+"""Words that name an organisation, in lower case."""
 
 NEVER_NAMES: frozenset[str] = ORGANISATIONS | frozenset(
     """a absent accounts act at filming action actions active activity adult advisory affairs agencies agency agenda
@@ -139,7 +139,7 @@ NEVER_NAMES: frozenset[str] = ORGANISATIONS | frozenset(
     monday tuesday wednesday thursday friday saturday sunday january february april june july august
     september october november december""".split()
 )
-"""Words no person's name holds, in lower case."""
+"""Words that are not part of names, in lower case."""
 
 SHORTENED_NAMES: frozenset[str] = frozenset(
     """st ste wm geo chas thos jas jos jno robt alex fred benj edw saml danl jnr snr mr mrs ms dr rev revd prof hon
@@ -156,7 +156,7 @@ SURNAMES_TOO: frozenset[str] = frozenset(
     monday friday april june august young guest first fairweather bond cannon constable sergeant head warden clerk
     provost""".split()
 )
-"""Everyday words that are surnames too: a name may hold one when something else shows that it is a name."""
+"""Everyday words that are surnames too: a name may contain one when something else shows that it is a name."""
 
 RARE_SURNAMES: frozenset[str] = frozenset(
     "england ireland scotland wales south western land key press town home homes downs commons pay pack".split()

@@ -1,9 +1,11 @@
-"""One person: the printed name with its office, titles and letters, role marks and job titles."""
+"""One person: the printed name with its office, honorifics, post-nominal letters, role and post."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import lru_cache
+from itertools import takewhile
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.people_words import (
@@ -52,7 +54,7 @@ class PersonText:
         party: The party mark as printed, or None.
         position: The job title, or None.
         substituting_for: The member replaced, or None.
-        notes: What else stood in brackets.
+        notes: Other text in brackets.
         raw: The text the person was read from.
         start: Where `raw` begins.
         end: Where it ends.
@@ -113,14 +115,14 @@ _ROLE_PATTERNS = tuple(
 )
 _POST = {letters.upper() for letters in POST_NOMINALS}
 COUNCIL_LETTERS: regex.Pattern[str] = regex.compile(r"\p{Lu}{1,3}C")
-"""The letters of a council, behind whoever is of it: "Ann Ash KCC"."""
-_STATUTE = regex.compile(r"\b(?:Section|s\.?)\s?151\b", regex.IGNORECASE)  # the officer it asks for
+"""The initials of a council after a name: "Ann Ash KCC"."""
+_STATUTE = regex.compile(r"\b(?:Section|s\.?)\s?151\b", regex.IGNORECASE)  # the only number in a post
 _NAME_TOKEN = regex.compile(r"\S+")
 _NAME_START = regex.compile(rf"\p{{Lu}}|{_PREFIXED}|{_DOUBLE_F}")
 _JOB_PARTS = regex.compile(r"[/,]|(?<=\p{Ll})-(?=\p{Lu})")
 _APOSTROPHES = ("'", "’")
 _TITLES_ALONE = frozenset((*CIVIL_HONORIFICS, "dr", "sir", "dame", "rev"))
-# What a role mark holds however it is misspelt: most names hold none of these and need no more reading.
+# A role contains one of these even if it is misspelt. Most texts contain none and skip the patterns.
 _ROLE_STEMS = (
     "ch",
     "hair",
@@ -136,14 +138,14 @@ _ROLE_STEMS = (
     "member",
     "voting",
 )
-_OWNED = regex.compile(r"(\p{Lu}.*)['’]s")
+_POSSESSIVE = regex.compile(r"(\p{Lu}.*)['’]s")
 _INITIALS_CLOSED = regex.compile(r"(?:\p{Lu}\.)+")
-_COUNCILS = ("county", "district", "borough", "city")  # whose name stands before the word
+_COUNCILS = ("county", "district", "borough", "city")  # preceded by the council's name
 
 
 @lru_cache(maxsize=1024)
 def parse_role(text: str) -> str | None:
-    """Give the role a mark stands for: "(Chair)", "in the Chair", "Vice Chariman"."""
+    """The role that a text such as "(Chair)", "in the Chair" or "Vice Chariman" names; otherwise None."""
     words = text.strip(" ()[]:,.-–")
     if not 2 < len(words) < 50:
         return None
@@ -155,7 +157,7 @@ def parse_role(text: str) -> str | None:
 
 @lru_cache(maxsize=1024)
 def is_job_title(text: str) -> bool:
-    """Say whether a text is a job title: "Democratic Services Officer", "Cabinet Member for Health"."""
+    """Whether a text is a post, such as "Democratic Services Officer" or "Cabinet Member for Health"."""
     words = text.strip(" .").split()
     article = words[:1] == ["the"]
     words = words[1:] if article or words[:1] == ["The"] else words
@@ -171,11 +173,11 @@ def is_job_title(text: str) -> bool:
 
 
 def find_people(text: str) -> list[PersonText]:
-    """Find the people a running text names with an office or a title, in printed order."""
+    """Find the people that running text names with an office or an honorific, in printed order."""
     return list(_people_in(text))
 
 
-@lru_cache(maxsize=512)  # who moved, who decided and who was there is asked of the same paragraph
+@lru_cache(maxsize=512)  # motions, decisions and attendance search the same paragraph
 def _people_in(text: str) -> tuple[PersonText, ...]:
     found: list[PersonText] = []
     at = 0
@@ -189,7 +191,7 @@ def _people_in(text: str) -> tuple[PersonText, ...]:
 
 
 def name_shaped(text: str) -> bool:
-    """Say whether words can be a person's full name: two to four with capitals, none of them of the everyday kind."""
+    """Whether a text has the form of a full name: two to four capitalised words that are not common words."""
     words = text.split()
     if not 2 <= len(words) <= 4 or not all(word in _SMALL or _NAME_START.match(word) for word in words):
         return False
@@ -200,56 +202,23 @@ def name_shaped(text: str) -> bool:
 
 
 def is_post_nominal(token: str) -> bool:
-    """Say whether a word is letters after a name."""
+    """Whether a word is post-nominal letters, such as "OBE" or "JP"."""
     letters = token.strip(",").replace(".", "")
     return (letters.upper() in _POST and sum(c.isupper() for c in letters) * 2 >= len(letters) > 1) or letters == "Esq"
 
 
 def build_person(match: regex.Match[str], start: int, *, strong: bool) -> tuple[PersonText, int] | None:
-    """Make a person of a match, and say how many characters of it belong to the person."""
+    """Build a person from a match of `CORE` or `STRONG`. Also return how many characters belong to the name."""
     titles = match["honorific"].strip()
     tokens = list(_NAME_TOKEN.finditer(match["name"], len(match["honorific"])))
     words = [token.group() for token in tokens]
-    keep, letters, last_end = 0, [], 0
-    for index, word in enumerate(words):
-        lower = word.lower().rstrip(".")
-        owned = _OWNED.fullmatch(word) if word[-1] == "s" and word[-2:-1] in _APOSTROPHES else None
-        if index and is_post_nominal(word) and (strong or index > 1):
-            letters = [w for w in words[index:] if is_post_nominal(w)]
-            last_end = tokens[index + len(letters) - 1].end()
-            break
-        if index > 1 and COUNCIL_LETTERS.fullmatch(word) and not words[index - 1].isupper():
-            break
-        is_surname = lower in SURNAMES_TOO or (strong and lower in RARE_SURNAMES and index == len(words) - 1 < 2)
-        if lower in NEVER_NAMES and not is_surname and len(word.rstrip(".")) > 1:
-            initial = strong or len(words[0].rstrip(".")) == 1
-            if index > 2 and initial and lower in _COUNCILS and "".join(words[index + 1 :][:1]) in ("", "Council"):
-                keep, last_end = index - 1, tokens[index - 2].end()  # "B Ash Hazelmoor District Council"
-            break
-        if lower in JOB_WORDS and lower not in SURNAMES_TOO:
-            break
-        keep = index + 1
-        last_end = tokens[index].end()
-        if owned:
-            words[index] = owned.group(1)
-            last_end -= 2
-            break
-        if word.endswith(".") and lower not in SHORTENED_NAMES and len(lower) > 1 and "." not in lower:
-            break  # the sentence ends here
-    kept = words[:keep]
-    while kept and (len(kept[-1].rstrip(".")) < 2 or _INITIALS_CLOSED.fullmatch(kept[-1])):
-        kept.pop()
-    if len(kept) < keep or not kept or not any(len(word) > 1 for word in kept):
+    count = _name_length(words, strong=strong)
+    kept = _without_ending(words[:count])
+    if not _is_name(kept, strong=strong):
         return None
-    if kept[-1].endswith("."):
-        kept[-1] = kept[-1].rstrip(".")
-    if kept[-1].lower().rstrip(".") in _TITLES_ALONE:
-        return None
-    if not strong:
-        if not 2 <= len(kept) <= 5:
-            return None
-        if kept[0].lower() in JOB_WORDS or (kept[0].lower() in SURNAMES_TOO and kept[-1].lower() in SURNAMES_TOO):
-            return None  # "Winter Hill"
+    letters = list(takewhile(is_post_nominal, words[count:])) if strong or count > 1 else []
+    letters = [] if _ends_name(words[count - 1]) else letters
+    last_end = tokens[count + len(letters) - 1].end() - (2 if _is_possessive(words[count - 1]) else 0)
     name = " ".join(([*titles.split()] if titles else []) + kept)
     office = singular_office(match["office"]) if match["office"] else None
     used = match.start("name") - match.start() + last_end
@@ -261,8 +230,62 @@ def build_person(match: regex.Match[str], start: int, *, strong: bool) -> tuple[
     return person, used
 
 
+def _name_length(words: Sequence[str], *, strong: bool) -> int:
+    """How many capitalised words belong to a name, before post-nominal letters, a common word or a full stop."""
+    for index, word in enumerate(words):
+        lower = word.lower().rstrip(".")
+        if index and is_post_nominal(word) and (strong or index > 1):
+            return index
+        if index > 1 and COUNCIL_LETTERS.fullmatch(word) and not words[index - 1].isupper():
+            return index
+        is_surname = lower in SURNAMES_TOO or (strong and lower in RARE_SURNAMES and index == len(words) - 1 < 2)
+        if lower in NEVER_NAMES and not is_surname and len(lower) > 1:
+            return index - 1 if _follows_council_name(words, index, strong=strong) else index
+        if lower in JOB_WORDS and not is_surname:
+            return index
+        if _ends_name(word):
+            return index + 1
+    return len(words)
+
+
+def _follows_council_name(words: Sequence[str], index: int, *, strong: bool) -> bool:
+    """Whether the word before `index` is a council's name, as in "B Ash Hazelmoor District Council"."""
+    starts_as_name = strong or len(words[0].rstrip(".")) == 1
+    is_council = words[index].lower().rstrip(".") in _COUNCILS and "".join(words[index + 1 :][:1]) in ("", "Council")
+    return index > 2 and starts_as_name and is_council
+
+
+def _is_possessive(word: str) -> bool:
+    return word[-1] == "s" and word[-2:-1] in _APOSTROPHES and _POSSESSIVE.fullmatch(word) is not None
+
+
+def _ends_name(word: str) -> bool:
+    """Whether a word is a possessive or ends a sentence."""
+    lower = word.lower().rstrip(".")
+    ends_sentence = word.endswith(".") and lower not in SHORTENED_NAMES and len(lower) > 1 and "." not in lower
+    return ends_sentence or _is_possessive(word)
+
+
+def _without_ending(words: Sequence[str]) -> list[str]:
+    """The words of a name without a possessive or a full stop; none if the last is an initial and no surname."""
+    last = words[-1] if words else ""
+    last = last[:-2] if last and _is_possessive(last) else last
+    if len(last.rstrip(".")) < 2 or _INITIALS_CLOSED.fullmatch(last):
+        return []
+    return [*words[:-1], last.rstrip(".")]
+
+
+def _is_name(words: Sequence[str], *, strong: bool) -> bool:
+    """Whether words are a name. Without an office or honorific they must be a full name and not a common phrase."""
+    if not words or words[-1].lower() in _TITLES_ALONE:
+        return False
+    first, last = words[0].lower(), words[-1].lower()
+    is_phrase = first in JOB_WORDS or (first in SURNAMES_TOO and last in SURNAMES_TOO)  # "Winter Hill"
+    return strong or (2 <= len(words) <= 5 and not is_phrase)
+
+
 def singular_office(office: str) -> str:
-    """Give an office as printed, in the singular."""
+    """An office as printed, in the singular."""
     words = office.split()
     last = words[-1].lower()
     for size in (3, 2, 1):
@@ -275,8 +298,8 @@ def singular_office(office: str) -> str:
     return office
 
 
-def stands_for_many(office: str) -> bool:
-    """Say whether an office is printed in the plural: "Cllrs", "County Councillors"."""
+def is_plural_office(office: str) -> bool:
+    """Whether an office is in the plural, as "Cllrs" and "County Councillors" are."""
     words = office.lower().split()
     return " ".join(words) in PLURAL_OFFICES or (len(words) > 1 and words[-1] in PLURAL_OFFICES)
 
@@ -310,9 +333,9 @@ def same_person(a: PersonText | str, b: PersonText | str) -> str | None:
     return None
 
 
-@lru_cache(maxsize=2048)  # each name of a list is held against all others
+@lru_cache(maxsize=2048)  # each name of a list is compared with all others
 def _parts(name: str) -> tuple[str, list[str]]:
-    """Give the gender a title shows, if any, and the folded words of a name without titles."""
+    """The gender that an honorific shows, if any, and the folded words of a name without titles."""
     last, _, initials = name.partition(", ")  # "Brown, G"
     words = fold(f"{initials} {last}" if initials else name).replace(".", ". ").split()
     gender = ""

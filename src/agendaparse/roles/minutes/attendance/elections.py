@@ -1,4 +1,4 @@
-"""Elections to the chair: whom an item tells to have been elected, and for which body."""
+"""Elections of the chair and vice-chair that an item records."""
 
 from __future__ import annotations
 
@@ -53,21 +53,21 @@ def elections_in(heading: Heading, known: Sequence[PersonText]) -> Iterator[Elec
 
     Args:
         heading: The item.
-        known: Who attended, and may be named bare.
+        known: The attendees, who may be named without a title.
     """
     title = _OF_TITLE.search(heading.title or "")
     title = None if title is not None and _TWO_ROLES.search(title["rest"]) else title
-    said = [passage.text for passage in heading.body if title or _AND_ROLE.search(passage.text)]
-    found = [one for text in said for _, sentence in sentences(text) for one in _in_sentence(sentence, title, known)]
+    texts = [passage.text for passage in heading.body if title or _AND_ROLE.search(passage.text)]
+    found = [one for text in texts for _, sentence in sentences(text) for one in _in_sentence(sentence, title, known)]
     if title is not None and not found:
-        named = [one for text in said for one in _nominated(text, known)]
+        named = [one for text in texts for one in _nominated(text, known)]
         if len({one.name for one in named}) == 1:  # nobody stood against them
             found.extend(_election(named, title))
     yield from found
 
 
 def _nominated(text: str, known: Sequence[PersonText]) -> Iterator[PersonText]:
-    """Whom others nominate: "Cllr Ash proposed Cllr Elm", "Cllr Elm was proposed by Cllr Ash"."""
+    """The people nominated in "Cllr Ash proposed Cllr Elm" or "Cllr Elm was proposed by Cllr Ash"."""
     people = find_known(text, known, find_people(text))
     for person, following in zip_longest(people, people[1:]):
         if following is not None and _NOMINATES.fullmatch(text, person.end, following.start):
@@ -77,14 +77,14 @@ def _nominated(text: str, known: Sequence[PersonText]) -> Iterator[PersonText]:
 
 
 def _in_sentence(sentence: str, title: regex.Match[str] | None, known: Sequence[PersonText]) -> Iterator[Election]:
-    """Who is elected in a sentence: not who proposed or seconded it."""
-    told = list(_ELECTED.finditer(sentence))
-    duly = _DULY.search(sentence) if title is not None and not told else None
-    if not told and duly is None:
+    """The people elected in a sentence, as opposed to their proposers and seconders."""
+    matches = list(_ELECTED.finditer(sentence))
+    duly = _DULY.search(sentence) if title is not None and not matches else None
+    if not matches and duly is None:
         return
     people = find_known(sentence, known, find_people(sentence))
     chosen = [p for p in people if not _MOVER.search(sentence[: p.start]) and not _MOVES.match(sentence, p.end)]
-    for match in told:
+    for match in matches:
         start, end = match.span("who") if match["who"] else (0, match.start() + 1)
         yield from _election([one for one in chosen if start <= one.start < end], match)
         for one in people:  # "... and Cllr Elm Vice Chairman"

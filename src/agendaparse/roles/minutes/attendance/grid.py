@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import pairwise
+from itertools import pairwise, takewhile
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.name_cells import (
@@ -32,6 +32,9 @@ WORD_MARGIN = 4  # characters allowed for the space before a word and for the va
 _DITTOS = frozenset(('"', "“", "”", "''", "’’", ",,", "„", "-do-", "do.", "ditto"))
 _POST_SEPARATOR = regex.compile(r",\s\p{Lu}\p{Ll}|\s[-–—]\s")
 _MORE_PEOPLE = regex.compile(r"[;(]|\b(?:Councillors?|Cllrs?|Mrs?|Ms|Dr)\b")
+_BUSINESS_HEADER = regex.compile(  # of the table that holds the minutes themselves
+    r"(?:(?:item|action|point|what|who|when|minute|subject|no\.)s?[\s/]*){2,}", regex.IGNORECASE
+)
 _OFFICE_CELL = regex.compile(r"councillor|cllr\.?|alderman|mrs?\.?|ms|miss|dr\.?", regex.IGNORECASE)
 
 
@@ -76,7 +79,7 @@ class Grid:
 
 def read_grid(rows: Sequence[Row]) -> Grid:
     """Read the rows of one section."""
-    rows = _with_offices(rows)
+    rows = _with_offices(list(takewhile(lambda row: not _BUSINESS_HEADER.fullmatch(row.text), rows)))
     headers = [span for span in rows[0].spans if is_column_header(span.text)] if rows else []
     rows, headings = _without_headings(rows)
     columns = _columns(rows)

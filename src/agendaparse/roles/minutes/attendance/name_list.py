@@ -10,7 +10,7 @@ from agendaparse.grammar.attendance_words import AttendanceKind
 from agendaparse.grammar.name_cells import read_entry
 from agendaparse.grammar.people import PersonText
 from agendaparse.grammar.people_listed import people_listed
-from agendaparse.grammar.person import STRONG, singular_office, stands_for_many
+from agendaparse.grammar.person import STRONG, is_plural_office, singular_office
 from agendaparse.models import AttendanceStatus
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.sentences import read_substitute_note
@@ -101,7 +101,7 @@ def _people_in(names: NameList) -> Iterator[Listed]:
             continue
         text = "\t".join(line.text for line in lines)
         titled = STRONG.match(text)
-        if titled is not None and titled["office"] and stands_for_many(titled["office"]):
+        if titled is not None and titled["office"] and is_plural_office(titled["office"]):
             names.office = titled["office"]
         for person in read_entry(text):
             inherits = names.office and not person.office and not is_employee(person)
