@@ -31,7 +31,11 @@ def spaced(word: str, by: int) -> str:
         ("[(Town Cl) -140 (erk)] TJ", "Town Clerk"),
         (f"[{spaced('TOWN COUNCIL', 330)}] TJ", "TOWN COUNCIL"),
         (" ".join(f"[({letter}) -330] TJ" for letter in "AGENDA"), "AGENDA"),
+        ("[(Miss J) -230 (ane Hale of the P) -170 (arish)] TJ", "Miss Jane Hale of the Parish"),  # a substituted font
         # Real spaces stay.
+        ("[(the dates of the APM) -240 (and more)] TJ", "the dates of the APM and more"),
+        ("[(moved by Cllr J) -240 (Hale)] TJ", "moved by Cllr J Hale"),
+        ("[(the new PC) -250 (agreed) -250 (to a plan of work)] TJ", "the new PC agreed to a plan of work"),
         ("(A G E N D A) Tj", "A G E N D A"),
         ("[(no) -220 (spaces) -220 (in) -220 (a) -220 (file)] TJ", "no spaces in a file"),
         ("[(J) -280 (R) -280 (Hale)] TJ", "J R Hale"),
@@ -46,6 +50,16 @@ def spaced(word: str, by: int) -> str:
 )
 def test_word_spaces(operators, expected):
     assert segments_of(shown(operators)) == [expected]
+
+
+def test_a_tab_in_condensed_text_is_found():
+    row = "70 Tz [(Richard Vane of Mill Lane in the chair ) -3600 (Terry Moss)] TJ"
+    assert segments_of(shown(row)) == ["Richard Vane of Mill Lane in the chair", "Terry Moss"]
+
+
+def test_a_page_without_a_character_map_is_reported():
+    document = read(pdf_of(shown("/U 10 Tf (" + r"\336\337\336 " * 20 + ") Tj")), ocr=False)
+    assert [note.code for note in document.notes] == ["no-text-layer"]
 
 
 def test_a_column_one_space_from_the_next_is_split():

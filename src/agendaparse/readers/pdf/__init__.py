@@ -78,6 +78,7 @@ def read_pdf(
         garbled = {page.number for page in read if is_garbled(page)}
         if ocr:
             notes.extend(_recognised(document, read, garbled, anew=ocr is True))
+        notes.extend(_unmapped_text([page for page in read if page.number in garbled and page.confidence is None]))
         if all(page.problem and not page.runs for page in read):
             raise DamagedError(f"{source.called} has no readable page: {read[0].problem}")
         notes.extend(_invisible_text(read))
@@ -230,6 +231,14 @@ def _rebuilt(source: Source, structure: pikepdf.Pdf | None, reason: Exception) -
 def _short(warning: object) -> str:
     """What pikepdf says, without the name of the file or stream it begins with."""
     return str(warning).rpartition(": ")[2]
+
+
+def _unmapped_text(pages: list[Page]) -> Iterator[Note]:
+    """One note for the pages whose fonts do not map their glyphs to characters, and which OCR did not read."""
+    if pages:
+        listed = ", ".join(str(page.number) for page in pages[:MOST_NAMED]) + " …" * (len(pages) > MOST_NAMED)
+        message = f"The fonts on page{'s' * (len(pages) > 1)} {listed} have no character map; the text needs OCR."
+        yield Note("no-text-layer", message, pages[0].number)
 
 
 def _invisible_text(pages: list[Page]) -> Iterator[Note]:

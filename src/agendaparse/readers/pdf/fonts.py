@@ -11,6 +11,7 @@ import struct
 import pypdfium2.raw as c
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.readers.pdf import native
 
 _SUBSET = regex.compile(r"^[A-Z]{6}\+")
 _TEX = r"^(?:cm|ec|sf)(?:ss|cs)?"  # faces of TeX have short names: "CMBX12", "SFTI1000"
@@ -23,6 +24,24 @@ _ITALIC = regex.compile(
 _NUMBERED = regex.compile(r"(?:CIDFont\+)?\p{Lu}{0,3}\d{0,3}")
 _LONGEST_NAME = 200
 _LOOK = 44  # where a font's table "head" says whether it is bold and italic
+
+
+class Widths(dict[str, float]):
+    """Advance widths of a font's characters at size 1, asked for once each."""
+
+    _width = ctypes.c_float()
+    _width_at = ctypes.addressof(_width)
+
+    def __init__(self, font: int) -> None:
+        """Take PDFium's address of the font."""
+        self.font = font
+
+    def __missing__(self, character: str) -> float:
+        """Fetch a width."""
+        self._width.value = 0.0
+        native.get_glyph_width(self.font, ord(character), 1.0, self._width_at)
+        self[character] = self._width.value
+        return self._width.value
 
 
 def plain_name(name: str) -> str:

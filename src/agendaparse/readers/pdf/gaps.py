@@ -62,13 +62,16 @@ def trimmed(run: Run, raw: str, start: int, characters: TextPage, upright: Matri
     return Box(box.x0, max(box.top, tail.top), box.x1, min(box.bottom, head.bottom))
 
 
-def is_loose(run: Run, widths: dict[str, float]) -> bool:
-    """Whether a run is so much wider than its letters that there may be more than a word space inside it."""
+def is_loose(run: Run, widths: dict[str, float], stretch: float) -> bool:
+    """Whether a run is so much wider than its letters that there may be more than a word space inside it.
+
+    `stretch` is its horizontal scale divided by its vertical scale, less than 1 for condensed text.
+    """
     text = run.text.strip()
     if run.rotation or len(text) < 2:
         return False
     size = run.style.size
-    return run.box.x1 - run.box.x0 - sum(map(widths.__getitem__, text)) * size > LOOSE * size
+    return run.box.x1 - run.box.x0 - sum(map(widths.__getitem__, text)) * size * stretch > LOOSE * size
 
 
 def forward(part: Part, characters: TextPage, upright: Matrix) -> list[Part]:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+import pypdfium2.raw as c
+
 from agendaparse.document import Box
 
 Matrix = tuple[float, float, float, float, float, float]
@@ -31,3 +33,16 @@ def compose(inner: Sequence[float], outer: Matrix) -> Matrix:
     a, b, c, d, e, f = inner
     p, q, r, s, t, u = outer
     return p * a + r * b, q * a + s * b, p * c + r * d, q * c + s * d, p * e + r * f + t, q * e + s * f + u
+
+
+def page_matrix(page: c.FPDF_PAGE) -> Matrix:
+    """From user space to points from the top-left corner of the page as it is read."""
+    rect = c.FS_RECTF()
+    c.FPDF_GetPageBoundingBox(page, rect)
+    x0, y0, x1, y1 = rect.left, rect.bottom, rect.right, rect.top
+    return (
+        (1.0, 0.0, 0.0, -1.0, -x0, y1),
+        (0.0, 1.0, 1.0, 0.0, -y0, -x0),
+        (-1.0, 0.0, 0.0, 1.0, x1, -y0),
+        (0.0, -1.0, -1.0, 0.0, y1, x1),
+    )[c.FPDFPage_GetRotation(page) % 4]

@@ -12,7 +12,7 @@ enum { BOLD = 1, HIDDEN = 2, LOOSE = 4, ODD = 8, GAPS = 16, AFTER_SPACE = 32 }; 
 static const double ASCENT = 0.76, DESCENT = 0.22, RULE_THICKNESS = 2.6, STRAIGHT = 0.6;
 static const double LOOSE_BY = 0.3, MOVED = 0.5, HIGH = 0.2, SAME = 0.01, HAIR = 0.15, ICON_SIZE = 60;
 enum { MAX_FORM_DEPTH = 8, MAX_SEGMENTS = 4000, COPIES = 4, CORNERS = 6, FONTS = 64 };
-static const double MIN_SPACE = 0.15; /* this and the next as in `spacing.py` */
+static const double MIN_SPACE = 0.15, MAX_CAPITAL_GAP = 0.3; /* these and the next as in `spacing.py` */
 enum { MAX_LETTERS_PER_SPACE = 3 };
 enum { WIDTHS = 0x2100, WHITE = 0xFFFFFF }; /* widths are cached for code points below WIDTHS */
 
@@ -147,7 +147,8 @@ static int has_false_space(const Record *record, int first, int last) {
             if (!pdfium.get_char_room(page.characters, i - 1, advance)) continue;
             if (!pdfium.get_char_origin(page.characters, i + 1, &x, &y)) continue;
             double end = box_of(&page.upright, advance[0], advance[3], advance[2], advance[1]).x1;
-            if (box_of(&page.upright, x, y, x, y).x0 - end < MIN_SPACE * record->size + SAME) return 1;
+            double widest = page.letters[i - 1] >= 'A' && page.letters[i - 1] <= 'Z' ? MAX_CAPITAL_GAP : MIN_SPACE;
+            if (box_of(&page.upright, x, y, x, y).x0 - end < widest * record->size + SAME) return 1;
         }
     }
     return MAX_LETTERS_PER_SPACE * generated >= glyphs;
@@ -155,7 +156,7 @@ static int has_false_space(const Record *record, int first, int last) {
 
 /* Whether a run is so much wider than its letters that there may be more than a word space inside it (GAPS), and whether
    one is so wide, or the run goes back on its line so far, that `gaps.py` has to look (LOOSE). */
-static int gaps_in(const Record *record, float *widths, int first, int last) {
+static int gaps_in(const Record *record, float *widths, double stretch, int first, int last) {
     double sum = 0, size = record->size, narrowest = 0, widest = 0, left, right, bottom, top;
     if (last <= first) return 0;
     for (int i = first; i <= last; i++) {
@@ -167,7 +168,7 @@ static int gaps_in(const Record *record, float *widths, int first, int last) {
         }
         sum += width;
     }
-    if (record->box.x1 - record->box.x0 - sum * size <= LOOSE_BY * size) return 0;
+    if (record->box.x1 - record->box.x0 - sum * size * stretch <= LOOSE_BY * size) return 0;
     if (!pdfium.get_char_box(page.characters, first, &left, &right, &bottom, &top)) return LOOSE;
     if (box_of(&page.upright, left, bottom, right, top).x0 > record->box.x0 + size) return LOOSE;
     for (int i = first + 1; i < last; i++) {
@@ -279,79 +280,11 @@ static void add_text(Handle object, int container) {
     if (page.letters[start] == ' ' || page.letters[end - 1] == ' ' || end - start == 1) trim(&record->box, first, last);
     record->says |= (mode == FILL_STROKE ? BOLD : 0) |
                     (mode == INVISIBLE || is_out_of_sight(object, &record->box, outer) ? HIDDEN : 0) |
-                    gaps_in(record, widths_of(record->font), first, last) | (may_be_raised(record, start, end) ? ODD : 0);
+                    gaps_in(record, widths_of(record->font), fabs(m.a / m.d), first, last) |
+                    (may_be_raised(record, start, end) ? ODD : 0);
 }
 
-/* ---- shapes ---- */
-
-/* Add the rule, area or frame of a subpath; 0 where it is not straight. */
-static int add_straight(const Corner *corners, int count, const Record *like) {
-    if (count > CORNERS) return 0;
-    Box box = {corners[0].x, corners[0].y, corners[0].x, corners[0].y};
-    for (int i = 1; i < count; i++) {
-        double x = corners[i].x, y = corners[i].y;
-        if (fabs(corners[i - 1].x - x) >= STRAIGHT && fabs(corners[i - 1].y - y) >= STRAIGHT) return 0;
-        box = (Box){lesser(box.x0, x), lesser(box.top, y), greater(box.x1, x), greater(box.bottom, y)};
-    }
-    Record *record = add(like->object, RULE, like->container);
-    if (!record) return 1;
-    *record = *like;
-    record->box = box;
-    int thin = lesser(box.x1 - box.x0, box.bottom - box.top) <= RULE_THICKNESS;
-    record->kind = thin ? RULE : like->colour >= 0 ? AREA : FRAME;
-    return 1;
-}
-
-static void add_path(Handle object, int container) {
-    const Matrix *outer = &page.containers[container].matrix;
-    Handle form = page.containers[container].form;
-    int filled = 0, stroked = 0;
-    pdfium.get_draw_mode(object, &filled, &stroked);
-    Record shape = {.object = object, .kind = RULE, .container = container};
-    shape.colour = filled ? tone(pdfium.get_fill, object) : -1;
-    shape.stroke = stroked ? tone(pdfium.get_stroke, object) : -1;
-    if (shape.colour < 0 && shape.stroke < 0) return;
-    shape.mark = pdfium.mark_of(form ? form : object);
-    shape.box = bounds_of(object, outer);
-    double width = shape.box.x1 - shape.box.x0, height = shape.box.bottom - shape.box.top;
-    int count = pdfium.count_segments(object), straight = 1, before = page.count;
-    int first = page.corners_count, start = first;
-    if (count <= 6 && lesser(width, height) <= RULE_THICKNESS) {
-        Record *record = add(object, RULE, container);
-        if (record) *record = shape;
-        return;
-    }
-    if (count > MAX_SEGMENTS) count = MAX_SEGMENTS;
-    Corner *corners = room_for(&corners_room, (size_t)first + count + 1, sizeof(Corner));
-    if (!corners) { page.failed = 1; return; }
-    page.corners = corners;
-    float numbers[6] = {0};
-    pdfium.get_matrix(object, numbers);
-    Matrix m = compose(numbers, outer);
-    int at = first; /* the subpath begins at `start` and ends here; those of one corner are left out */
-    for (int i = 0; i <= count; i++) {
-        Handle segment = i < count ? pdfium.path_segment(object, i) : NULL;
-        int kind = i < count ? pdfium.segment_kind(segment) : MOVE_TO;
-        if (kind == MOVE_TO) {
-            if (at - start < 2) at = start;
-            else straight = straight && add_straight(corners + start, at - start, &shape);
-            start = at;
-        } else if (kind == BEZIER_TO && at > start) {
-            straight = 0;
-        }
-        if (i == count) break;
-        float x = 0, y = 0;
-        pdfium.get_point(segment, &x, &y);
-        corners[at++] = (Corner){rounded(m.a * x + m.c * y + m.e), rounded(m.b * x + m.d * y + m.f)};
-    }
-    if (straight) return;
-    page.count = before; /* none of them, but a drawing as a whole; only those as small as an icon keep their corners */
-    Record *record = add(object, DRAWING, container);
-    if (!record) return;
-    *record = shape;
-    record->kind = DRAWING;
-    if (greater(width, height) <= ICON_SIZE) record->start = first, record->end = page.corners_count = at;
-}
+#include "shapes.h"
 
 /* ---- the page ---- */
 

@@ -19,12 +19,12 @@ from agendaparse import limits
 from agendaparse.document import Box, Image, Page, Run, Shape, Style
 from agendaparse.readers.pdf import native
 from agendaparse.readers.pdf.accents import join_accents
-from agendaparse.readers.pdf.fonts import is_bold, is_italic, own_name, plain_name
+from agendaparse.readers.pdf.fonts import Widths, is_bold, is_italic, own_name, plain_name
 from agendaparse.readers.pdf.gaps import Part, cut, forward, is_loose, trimmed
 from agendaparse.readers.pdf.layers import Layers
 from agendaparse.readers.pdf.ligatures import mark_unknown_glyphs
 from agendaparse.readers.pdf.links import read_links
-from agendaparse.readers.pdf.matrix import Matrix, apply, box_of, compose
+from agendaparse.readers.pdf.matrix import Matrix, apply, box_of, compose, page_matrix
 from agendaparse.readers.pdf.pieces import (
     ASCENT,
     DESCENT,
@@ -55,22 +55,6 @@ Loose = tuple[Part, bool]
 """A piece of text as it is drawn, and whether there may be gaps inside."""
 
 
-class _Widths(dict[str, float]):
-    """Advance widths of a font's characters at size 1, asked for once each."""
-
-    _width = ctypes.c_float()
-    _width_at = ctypes.addressof(_width)
-
-    def __init__(self, font: int) -> None:
-        self.font = font
-
-    def __missing__(self, character: str) -> float:
-        self._width.value = 0.0
-        native.get_glyph_width(self.font, ord(character), 1.0, self._width_at)
-        self[character] = self._width.value
-        return self._width.value
-
-
 @dataclass(eq=False, slots=True)
 class Font:
     """A font as runs need it."""
@@ -93,7 +77,7 @@ class Sheet:
     upright: Matrix
     found: Page
     fonts: dict[int, Font] = field(default_factory=dict)
-    widths: dict[int, _Widths] = field(default_factory=dict)
+    widths: dict[int, Widths] = field(default_factory=dict)
     shapes_before: list[int] = field(default_factory=list)
 
     def leave_rest(self) -> None:
@@ -119,6 +103,7 @@ class PageScanner:
         self._shared: dict[Style, Style] = {}
         self._fonts: dict[tuple[bytes, str, int], Font] = {}
         self._corner: Corner = (0.0, 0.0)  # where the last text began
+        self._stretch = 1.0  # and its horizontal scale divided by its vertical scale
 
     def read(self, index: int) -> Page:
         """The page at `index` (from 0).
@@ -131,7 +116,7 @@ class PageScanner:
             raise ValueError(f"page {index + 1} cannot be loaded")
         try:
             found = Page(index + 1, c.FPDF_GetPageWidthF(page), c.FPDF_GetPageHeightF(page))
-            upright = _page_matrix(page)
+            upright = page_matrix(page)
             with TextPage(page) as characters:
                 self._walk(Sheet(page, characters, upright, found))
             put_typed(page, upright, found, self._forms)
@@ -196,8 +181,8 @@ class PageScanner:
             run.box = trimmed(run, text, start, sheet.characters, sheet.upright)
         run.hidden = run.hidden or self._is_out_of_sight(handle, run.box, matrix, sheet.found)
         parts = parted(run, text, start, sheet.characters, sheet.upright)
-        widths = sheet.widths.setdefault(address, _Widths(address))
-        return [(part, is_loose(part[0], widths)) for part in parts]
+        widths = sheet.widths.setdefault(address, Widths(address))
+        return [(part, is_loose(part[0], widths, self._stretch)) for part in parts]
 
     def _draw(self, sheet: Sheet, handle: int, kind: int, matrix: Matrix, form: int | None) -> None:
         if kind == c.FPDF_PAGEOBJ_PATH:
@@ -248,7 +233,7 @@ class PageScanner:
     def _run(self, handle: int, text: str, container: Matrix, form: int | None, font: Font) -> Run:
         native.get_matrix(handle, self._numbers_at)
         a, b, up_x, up_y, x, y = compose(self._numbers, container)
-        self._corner = x, y
+        self._corner, self._stretch = (x, y), abs(a / up_y) if up_y else 1.0
         native.get_font_size(handle, self._edges_at[0])
         size = self._edges[0] * hypot(up_x, up_y)
         rotation = rotation_of(a, b)
@@ -398,19 +383,6 @@ def _without_invisible(drawn: list[Loose], sheet: Sheet) -> list[Loose]:
         kept[index] = [(part, drawn[index][1]) for part in visible]
         sheet.found.invisible += [run for run, _, _ in invisible]
     return [one for group in kept for one in group]
-
-
-def _page_matrix(page: c.FPDF_PAGE) -> Matrix:
-    """From user space to points from the top-left corner of the page as it is read."""
-    rect = c.FS_RECTF()
-    c.FPDF_GetPageBoundingBox(page, rect)
-    x0, y0, x1, y1 = rect.left, rect.bottom, rect.right, rect.top
-    return (
-        (1.0, 0.0, 0.0, -1.0, -x0, y1),
-        (0.0, 1.0, 1.0, 0.0, -y0, -x0),
-        (-1.0, 0.0, 0.0, 1.0, x1, -y0),
-        (0.0, -1.0, -1.0, 0.0, y1, x1),
-    )[c.FPDFPage_GetRotation(page) % 4]
 
 
 def _mark(handle: int, form: int | None) -> int | None:

@@ -21,6 +21,8 @@ from agendaparse.readers.pdf.matrix import Matrix, apply, box_of
 from agendaparse.readers.pdf.textpage import BLANK, REMOVED, TextPage
 
 MIN_SPACE = 0.15  # the narrowest word space; those of common fonts are 0.22 to 0.33
+# After a capital of a substituted font that is narrower than the one it replaces: at the start of a word, and inside.
+MAX_CAPITAL_GAP, MAX_INNER_CAPITAL_GAP = 0.3, 0.2
 OVERHANG = 0.11  # how far the ink of "f" or of an italic letter may reach past its advance
 MIN_TRACKING, MAX_TRACKING = 0.1, 0.6  # between letter-spaced letters; those further apart are in separate columns
 MIN_TRACKED_LETTERS = 3
@@ -68,10 +70,12 @@ def without_false_spaces(run: Run, raw: str, start: int, characters: TextPage, u
     if MAX_LETTERS_PER_SPACE * len(generated) >= len(glyphs) and _is_wording(raw):
         usual = median_low(map(gap, pairs))
         tracking = usual if 0 < usual < MAX_TRACKING else 0.0
+    substituted = _has_narrow_capitals([raw[left] for left, _ in generated], characters)
     letters = list(raw)
     for left, right in generated:
         in_word = tracking >= MIN_TRACKING or _may_be_one_word(raw[left], raw[right])
-        if in_word and -MIN_SPACE < gap((left, right)) < tracking + MIN_SPACE:
+        widest = max(tracking + MIN_SPACE, _gap_after_capital(raw, left, right) if substituted else 0.0)
+        if in_word and -MIN_SPACE < gap((left, right)) < widest:
             letters[left + 1 : right] = REMOVED * (right - left - 1)
     return "".join(letters)
 
@@ -116,6 +120,20 @@ def _advance_gap(run: Run, left: int, right: int, characters: TextPage, upright:
     gap = (apply(upright, *origin)[0] - box_of(upright, *extent).x1) / run.style.size
     # PDFium widens the advance box to include the ink.
     return gap + OVERHANG if run.style.italic or characters.letters[left] == "f" else gap
+
+
+def _has_narrow_capitals(before_gaps: Sequence[str], characters: TextPage) -> bool:
+    """Whether generated spaces follow only capitals that are not words ("P resent"), on a page with real spaces."""
+    capitals = all("B" <= letter <= "Z" and letter != "I" for letter in before_gaps)
+    return bool(before_gaps) and capitals and characters.spaces_are_written
+
+
+def _gap_after_capital(raw: str, left: int, right: int) -> float:
+    """The widest gap after a narrow capital that is not a space. An initial before a name keeps its space."""
+    following = raw[right : right + 2]
+    if not (following[0].islower() or (following.isalpha() and following.isupper() and len(following) == 2)):
+        return 0.0
+    return MAX_INNER_CAPITAL_GAP if raw[max(left - 1, 0) : left].isalpha() else MAX_CAPITAL_GAP
 
 
 def _may_be_one_word(before: str, after: str) -> bool:

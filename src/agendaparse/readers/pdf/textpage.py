@@ -6,7 +6,7 @@ PDFium's own function for the text of an object walks all characters of the page
 from __future__ import annotations
 
 import ctypes
-from functools import partial
+from functools import cached_property, partial
 from itertools import groupby
 from operator import itemgetter
 from typing import Self
@@ -24,6 +24,7 @@ BLANK = f" {REMOVED}"
 Rect = tuple[float, float, float, float]
 """Left, bottom, right and top in user space."""
 
+_SAMPLE = 2000  # characters that show how a page is written
 _MAX_SPACES = 8  # between two neighbouring characters; a longer stretch is other text
 
 
@@ -87,6 +88,12 @@ class TextPage:
     def is_generated(self, index: int) -> bool:
         """Whether PDFium inserted the character for a gap."""
         return bool(native.is_generated(self.address, index))
+
+    @cached_property
+    def spaces_are_written(self) -> bool:
+        """Whether the producer wrote most of the page's spaces as characters, as word processors do."""
+        spaces = [index for index, letter in enumerate(self.letters[:_SAMPLE]) if letter == " "]
+        return 2 * sum(map(self.is_generated, spaces)) < len(spaces)
 
     def has_written_space(self, start: int, end: int) -> bool:
         """Whether the producer wrote a space at these indices, which lie between two characters of a line."""
