@@ -6,21 +6,25 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.status import ARROWS, DISCS, StatusText, read_status
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
-_NUMBER = r"[-+−<>≤≥]?\s?£?\d(?:[\d,.:]*\d)?(?:\s?%|[kmb]n?\b)?"
+_NUMBER = r"[-+−<>≤≥]?\s?£?\d(?:[\d,.:]{0,16}\d)?(?:\s?%|[kmb]n?\b)?"
 _UNIT = r"(?:\ (?:working\ )?(?:days?|weeks?|hours?|min(?:ute)?s?|sec(?:ond)?s?|kg|tonnes))?"
-_FIGURE_THEN_STATUS = regex.compile(rf"(?P<figure>{_NUMBER}{_UNIT})[\s,(–-]*(?P<status>\p{{L}}[^\d]*?)\)?", _FLAGS)
-_STATUS_THEN_FIGURE = regex.compile(rf"(?P<status>\p{{L}}[^\d]*?)[\s,:(]+(?P<figure>{_NUMBER}{_UNIT})\)?", _FLAGS)
+_FIGURE_THEN_STATUS = regex.compile(
+    rf"(?P<figure>{_NUMBER}{_UNIT})[\s,(–-]{{0,4}}(?P<status>\p{{L}}[^\d]{{0,40}}?)\)?", _FLAGS
+)
+_STATUS_THEN_FIGURE = regex.compile(
+    rf"(?P<status>\p{{L}}[^\d]{{0,40}}?)[\s,:(]{{1,4}}(?P<figure>{_NUMBER}{_UNIT})\)?", _FLAGS
+)
 _TOLERANCE = regex.compile(
-    r"""(?P<target>.*?\d.*?)[\s,;/(]*
+    r"""(?P<target>\D{0,20}\d.{0,30}?)[\s,;/(]{0,4}
     (?:
           \b(?:floor(?:\ standard)?|tolerance|threshold|min(?:imum)?|intervention)\b    # 97%, Floor: 90%
-          [\s:=]*(?P<tolerance>\W{0,4}\d[^()]*?)
-        | (?P<tolerance>(?:±|\+\s?/\s?[-–−])\s?\d[^()]*?)(?:\ tolerance)?               # 95% (±2%)
-        | \((?P<tolerance>\d[^()]*?)\ (?:floor|tolerance)                               # 95% (2% tolerance)
+          [\s:=]*(?P<tolerance>\W{0,4}\d[^()]{0,20}?)
+        | (?P<tolerance>(?:±|\+\s?/\s?[-–−])\s?\d[^()]{0,20}?)(?:\ tolerance)?               # 95% (±2%)
+        | \((?P<tolerance>\d[^()]{0,20}?)\ (?:floor|tolerance)                               # 95% (2% tolerance)
     )\)?""",
     _FLAGS,
 )
-_TWO_FIGURES = regex.compile(rf"(?P<target>{_NUMBER})\s*[(/ ]\s*(?P<tolerance>{_NUMBER})\)?", _FLAGS)
+_TWO_FIGURES = regex.compile(rf"(?P<target>{_NUMBER})\ ?[(/\ ]\ ?(?P<tolerance>{_NUMBER})\)?", _FLAGS)
 _SYMBOLS = "".join({*ARROWS, *DISCS, *"●⬤■★◆"} - {"="})
 MAX_LENGTH = 60  # characters of a cell that holds a figure and its status
 

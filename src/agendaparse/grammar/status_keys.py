@@ -13,9 +13,8 @@ _SYMBOL = rf"{regex.escape(_SYMBOL_CHARACTERS)}\uf021-\uf0ff"
 _HAS_SYMBOL = regex.compile(rf"[{_SYMBOL}]")
 _SYMBOL_ENTRY = regex.compile(rf"([{_SYMBOL}])\ufe0f?\)?\s*[-–—=:]*\s*(\p{{L}}[^{_SYMBOL};|]*)")
 _COLOUR = rf"\b(?:{'|'.join(COLOUR_WORDS)}|purple)\b"
-_COLOUR_ENTRY = regex.compile(
-    rf"({_COLOUR})\s*(?:[-–—=:]|means|indicates|denotes)\s*(.+?)(?=[;|]|{_COLOUR}\s*[-–—=:]|$)", regex.IGNORECASE
-)
+_MEANS = r"(?: (?:circle|star|triangle|square|dot|tick))? ?(?:[-–—=:]|means|indicates|denotes|shows) ?"
+_COLOUR_ENTRY = regex.compile(rf"({_COLOUR}){_MEANS}(.+?)(?=[;|]|\.\s|{_COLOUR}{_MEANS}|$)", regex.IGNORECASE)
 _LEADING_COLOUR = regex.compile(rf"^\W*({_COLOUR})|\(({_COLOUR})\)")
 _AIM = r"(?:the\ |its\ )?(?:\w+\ )?(?:target|track|schedule|plan|profile)"
 

@@ -45,6 +45,11 @@ HEADINGS = [
     ("31/0412M 4 Mill Lane, Overton: Change of use to a cafe for Mr A Roe", "31/0412M", "4 Mill Lane, Overton",
      "Change of use to a cafe"),
     ("4 Mill Lane, London N99 1AB (P2031/0412/FUL)", "P2031/0412/FUL", "4 Mill Lane, London N99 1AB", None),
+    ("Full application - Erection of 9 Dwellings at Mill Lane, Bryn (054412)", "054412", "Mill Lane, Bryn",
+     "Erection of 9 Dwellings"),
+    ("APPLICATION NO. 23/2031/0412 - LAND AT THE LODGE, BRYN", "23/2031/0412", "LAND AT THE LODGE, BRYN", None),
+    ("11 Ash Road - 310412", "310412", "11 Ash Road", None),
+    ("16 Ash Terrace - Formation of Driveway (P310412)", "P310412", "16 Ash Terrace", "Formation of Driveway"),
     ("Ash House, 4 Mill Lane, London SE99", None, "Ash House, 4 Mill Lane, London SE99", None),
 ]  # fmt: skip
 
@@ -95,6 +100,8 @@ OUTCOMES = [
     ("The application was recommended for approval.\nRESOLVED that the recommendation be agreed.", "granted"),
     ("It was moved that the application be refused. The motion was lost.\n"
      "It was moved that it be approved. The motion was carried.", "granted"),
+    ("The Local Review Body agreed to uphold the officer's decision to refuse the application.", "refused"),
+    ("The Local Review Body agreed to reverse the officer's decision to refuse and to approve it.", "granted"),
     ("PENDERFYNIAD: Gwrthod y cais.", "refused"),
     ("RESOLVED that the application be delegated to the Director for decision.", None),
     ("RESOLVED that the Council raises no objection to the neighbouring borough.", None),

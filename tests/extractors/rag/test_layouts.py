@@ -164,6 +164,12 @@ def test_words_and_colours_mean_what_the_key_says():
     assert [row.status for row in found.rows] == ["amber", "complete", "green"]
 
 
+def test_a_key_in_prose():
+    key = paragraph("A green star means above target, a blue circle means within tolerance of target.")
+    found = read_one(key, rows("Measure ; Status", "Calls ; @disc:G", "Bins ; @disc:B"))
+    assert [row.status for row in found.rows] == ["green", "amber"]
+
+
 def test_a_green_arrow_is_an_improvement_whichever_way_it_points():
     made = rows("Measure ; RAG ; Trend", "Bins missed ; R ; ↓", "Days lost ; G ; ↑", "Rent paid ; G ; ↑")
     for cell, colour in zip([c for c in made.cells if c.column == 2 and c.row], "GRG", strict=True):

@@ -65,6 +65,8 @@ const HEADLINES = {
   Diagnostic: (one) => [one.code, one.message],
   Section: (one) => [words(one.kind), one.title],
   RagRow: (one) => [one.ref, one.title, one.status && words(one.status)],
+  RagPeriod: (one) => [one.period, one.actual, one.status && words(one.status)],
+  Application: (one) => [one.reference, one.site, one.outcome],
   WorkPlanEntry: (one) => [one.date || one.date_raw, one.items.join("; ")],
   Person: (one) => [named(one)],
 };

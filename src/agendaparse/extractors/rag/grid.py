@@ -98,7 +98,8 @@ def read_body(table: Table, heading: Heading) -> tuple[Heading, list[Row]]:
 def _repeats_header(cells: dict[int, Cell], heading: Heading) -> bool:
     """Whether a row is the header, or one level of it, printed again."""
     texts = {column: cell.text for column, cell in cells.items() if cell.text}
-    return 2 * sum(text in heading.columns[column] for column, text in texts.items()) > max(2, len(texts))
+    repeated = sum(f" {text} " in f" {heading.columns[column]} " for column, text in texts.items())
+    return 2 * repeated > max(2, len(texts))
 
 
 def _comment(row: Sequence[Cell], width: int) -> Cell | None:

@@ -22,6 +22,7 @@ _VERDICT = r"(?:refus|approv|grant|permit)\w*"
 _NOT_THE_OUTCOME = regex.compile(
     rf"""  \b(?:contrary\ to|against|notwithstanding|despite|reject\w*|overturn\w*|not\ (?:to\ )?accept\w*)
            \ {_RECOMMENDATION}(?:\ (?:to|of|for|that\ .{{0,40}}?\bbe)\ {_VERDICT})?  # against advice to refuse
+         | \b(?:overturn|revers|not\ (?:to\ )?uph[oe]ld)\w*\ the\ [^.;]{{0,60}}?\b(?:to\ refuse|refusal)\b  # on review
          | \b(?:authority|powers?|delegation|dispensation)\ (?:be|is|was)\ (?:granted|approved)
          | \b(?:be\ )?grant(?:ed)?\ (?:delegated\ )?(?:authority|powers?)       # be granted delegated authority
          | \b(?:recommendations?|minutes|report|request)\ (?:\w+\ ){{0,6}}?(?:be|was|were)\ approved

@@ -56,7 +56,7 @@ _SITE_AFTER_PROPOSAL = regex.compile(
     _FLAGS,
 )
 _AFTER_LICENCE = regex.compile(r"(?<=\b(?:licen[cs]e|consent|certificate|notice))(?:,| for) (?=[\p{L}\d])", regex.I)
-_SEPARATOR = regex.compile(r"(?<!\d)\s+[-–—]+\s*|\s*[-–—]+\s+(?!\d)|(?<=\D)[-–—]\s+|\s*[:;|]\s+|(?<=[\p{Ll})]{3})\.\s+")
+_SEPARATOR = regex.compile(r"(?<!\d) [-–—]{1,2} ?| ?[-–—]{1,2} (?!\d)|(?<=\D)[-–—] | ?[:;|] |(?<=[\p{Ll})]{3})\. ")
 _ASIDE = regex.compile(
     r"""\s*[(\[](?:(?:report|pages?|item|agenda|application|ward|ref)\b[^()]*|[^()]*\bwards?|[\s:.]*)[)\]]
       | \ for\ (?:Mr|Mrs|Ms|Miss|Dr|Messrs)\b.* | \ for\ (?:[\w&]+\ ){1,4}(?:Ltd|Limited|plc|LLP|Homes)\b\.?$""",
