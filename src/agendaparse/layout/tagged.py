@@ -163,8 +163,13 @@ def _looks_parted(lines: Sequence[Line]) -> bool:
     if heavy and lines[turn - 1].box.width > SHORT_LINE:  # else a margin may have broken it
         heavy = had_room(lines[turn - 1], lines[turn], max(line.box.x1 for line in lines))
     sizes = [size_of(line.segments[-1]) for line in lines]
-    points = sum((split_label(line.text)[0] or " ")[-1] in ".)" for line in lines)
-    return heavy or max(sizes) - min(sizes) > SMALLER or points > 1
+    points = sum(map(_is_numbered, lines))
+    titled = any(True in weight and _is_numbered(line) for weight, line in zip(weights[1:], lines[1:], strict=True))
+    return heavy or titled or max(sizes) - min(sizes) > SMALLER or points > 1
+
+
+def _is_numbered(line: Line) -> bool:
+    return (split_label(line.text)[0] or " ")[-1] in ".)"
 
 
 def join_labels(items: Sequence[Item]) -> list[Item]:

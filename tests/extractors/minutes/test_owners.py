@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.document import Block
-from agendaparse.roles.minutes.lines import tell_roles
+from agendaparse.roles.minutes.lines import assign_roles
 from agendaparse.roles.minutes.owners import take_owners
 
 
@@ -16,7 +16,7 @@ def test_names_at_the_right_margin_belong_to_the_paragraph_beside_them() -> None
         Block(text="Tree works", indent=60.0),
         Block(text="Action Jim", indent=450.0),
     ]
-    tell_roles(body)
+    assign_roles(body)
     found = take_owners(body)
     assert [(passage.text, [one.text for one in passage.hung("action")]) for passage in found] == [
         ("The hedges have not been cut.", ["RB/IL"]),

@@ -1,4 +1,4 @@
-"""Minutes: who was there, what was moved, what was decided."""
+"""Build the model of a set of minutes from its structure."""
 
 from __future__ import annotations
 
@@ -13,9 +13,6 @@ from agendaparse.extractors.minutes.decisions import resolution_records
 from agendaparse.extractors.minutes.motions import extract_motions
 from agendaparse.extractors.minutes.passages import cite
 from agendaparse.extractors.minutes.tables import read_actions, read_tables
-from agendaparse.grammar.minutes_words import EXCLUSION, EXEMPT, READMITTED
-from agendaparse.grammar.movers import movers_alone
-from agendaparse.grammar.people import PersonText
 from agendaparse.models import MinuteItem, MinuteParagraph, Minutes, Where
 from agendaparse.roles.minutes.outline import Heading, Outline
 from agendaparse.split.paper import Paper
@@ -29,7 +26,7 @@ def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
     Args:
         outline: The result of `label_minutes`.
         paper: The minutes as cut out of a pack, or a whole document.
-        ctx: Cites places and collects doubts.
+        ctx: Cites places and collects diagnostics.
 
     Returns:
         The minutes; what was not found is empty or None.
@@ -40,7 +37,6 @@ def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
     if meeting.moment is not None:
         note_year(meeting.moment, ctx)
     _note_struck(outline, ctx)
-    names = outline.attendance.people
     return Minutes(
         council=meeting.council.name if meeting.council else None,
         committee=meeting.committee.name if meeting.committee else None,
@@ -49,7 +45,7 @@ def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
         commenced=meeting.commenced or closing.commenced,
         concluded=closing.concluded or meeting.concluded,  # the heading may give the planned time
         attendance=extract_attendance(outline.attendance.entries, ctx),
-        items=_items(outline, names, ctx),
+        items=_items(outline, ctx),
         agenda_item=paper.agenda_item,
         draft=meeting.draft,
         next_meeting=closing.next_meeting,
@@ -58,7 +54,7 @@ def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
 
 
 def _pages(paper: Paper, ctx: Context) -> tuple[Where, ...]:
-    """The pages of the minutes; a paper without pages is one place."""
+    """The pages of the minutes; a paper without pages gives one entry."""
     places = (
         ctx.place(page.number, Box(0.0, 0.0, page.width, page.height) if page.width else None) for page in paper.pages
     )
@@ -66,7 +62,7 @@ def _pages(paper: Paper, ctx: Context) -> tuple[Where, ...]:
 
 
 def _note_struck(outline: Outline, ctx: Context) -> None:
-    """Say of every item which struck-through words left its text."""
+    """Report the struck-through words that were left out of each item."""
     items = [(heading.title, [*heading.sources, *heading.body]) for heading in outline.items]
     for title, passages in [(None, outline.preamble), *items, (None, outline.closing)]:
         struck = [passage for passage in passages if passage.struck]
@@ -76,32 +72,23 @@ def _note_struck(outline: Outline, ctx: Context) -> None:
             ctx.note("struck-text-removed", f"{place} struck-through words were left out: {words}", sources_of(struck))
 
 
-def _items(outline: Outline, names: list[PersonText], ctx: Context) -> tuple[MinuteItem, ...]:
-    items: list[MinuteItem] = []
-    excluded = False
-    for heading in outline.items:
-        sources = sources_of([*heading.sources, *heading.body])
-        item = ctx.guarded(minute_item, heading, names, excluded, ctx, about=sources)
-        if item is None:
-            continue
-        items.append(item)
-        if any("xclu" in r.text.lower() and EXCLUSION.search(r.text) for r in item.resolutions):
-            excluded = True
-        elif excluded and any(READMITTED.search(p.text) for p in item.paragraphs):
-            excluded = False
-    return tuple(items)
+def _items(outline: Outline, ctx: Context) -> tuple[MinuteItem, ...]:
+    items = (
+        ctx.guarded(_minute_item, heading, ctx, about=sources_of([*heading.sources, *heading.body]))
+        for heading in outline.items
+    )
+    return tuple(item for item in items if item is not None)
 
 
-def minute_item(heading: Heading, names: list[PersonText], excluded: bool, ctx: Context) -> MinuteItem:
-    """Read one item: its paragraphs, motions and decisions."""
+def _minute_item(heading: Heading, ctx: Context) -> MinuteItem:
+    """Build one item."""
     body, paragraphs, decisions = heading.body, heading.paragraphs, heading.decisions
-    group = heading.group or ""
     return MinuteItem(
         number=heading.number,
-        title=heading.title if movers_alone(heading.title or "", names) is None else None,
+        title=heading.title,
         agenda_item=heading.reference,
         group=heading.group,
-        exempt=excluded or _exempt(group) or _exempt(heading.title or ""),
+        exempt=heading.exempt,
         paragraphs=tuple(
             MinuteParagraph(label=one.label, text=one.text, where=cite(one.passages, ctx))
             for one in paragraphs
@@ -115,8 +102,3 @@ def minute_item(heading: Heading, names: list[PersonText], excluded: bool, ctx: 
         tables=read_tables(body, ctx),
         where=cite([*heading.sources, *body], ctx),
     )
-
-
-def _exempt(text: str) -> bool:
-    """Whether a heading says that press and public were excluded; the item that excludes them is still open."""
-    return EXEMPT.search(text) is not None and "unrestricted" not in text.lower() and "exclusion" not in text.lower()

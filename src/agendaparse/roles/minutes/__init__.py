@@ -1,10 +1,11 @@
-"""The lines of minutes and what each of them is.
+"""The structure of a set of minutes. `label_minutes` is the entry point.
 
-In this order: `reading` takes the paragraphs of a paper, and its tables cell by cell where they hold the minutes
-themselves (`grids`, `forms`). `numbers` finds the numbers that only their series shows, `joins` puts together what
-layout has parted. Then `lines` says what each line is, with `headings` for those that head an item, and `outline` puts
-it under its item. Of the lines of one item `paragraphs` says which belong together and `decisions` which are a
-decision; of those before the first, `rolls` and `attendance` say which list people.
+1. `reading` flattens the paper into one list of blocks. Tables that hold the minutes themselves are read cell by cell
+   (`grids`, `forms`), and numbers and wrapped titles are joined to their headings (`numbers`, `joins`).
+2. `choice` picks the item headings from competing readings: the rules in `lines` and `headings`, and the outlines that
+   the paper's own styles propose (`roles.outlines`).
+3. `outline` groups the blocks into the preamble, the items and the closing words.
+4. `meeting` and `attendance` read the preamble. `paragraphs`, `decisions`, `debate` and `declarations` read each item.
 """
 
 from agendaparse.roles.minutes.label import label_minutes

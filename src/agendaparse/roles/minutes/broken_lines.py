@@ -1,6 +1,6 @@
-"""Lines that the author broke by hand: a tagged paragraph may hold a whole title, or a list of names.
+"""Split paragraphs at manual line breaks: one tagged paragraph may hold a whole title block or a list of names.
 
-Only the block before the first item is read so, where each line is a statement of its own.
+Only the preamble is split in this way, because each of its lines is a statement of its own.
 """
 
 from __future__ import annotations
@@ -29,22 +29,22 @@ ALIGNED = 4.0  # points two left edges may differ
 
 @dataclass(frozen=True, slots=True)
 class Margins:
-    """How far right the lines of a paper reach, by left edge, and the edges of all of them."""
+    """The margins of a paper, and the furthest right edge of the lines that start at each left edge."""
 
     left: float
     right: float
     by_edge: dict[int, float]
 
     def limit(self, line: Line) -> float:
-        """How far a line might have gone on."""
+        """The right margin that applies to a line."""
         edge = round(line.box.x0 / ALIGNED)
         reached = max(self.by_edge.get(near, 0.0) for near in (edge - 1, edge, edge + 1))
         return self.right if line.box.x0 - self.left < ALIGNED else reached
 
 
-def margins_of(passages: Sequence[Block]) -> Margins:
-    """Measure the lines of minutes."""
-    boxes = [line.box for passage in passages for line in passage.lines]
+def margins_of(blocks: Sequence[Block]) -> Margins:
+    """Measure the margins of a paper."""
+    boxes = [line.box for block in blocks for line in block.lines]
     by_edge: dict[int, float] = {}
     for box in boxes:
         edge = round(box.x0 / ALIGNED)
@@ -52,17 +52,15 @@ def margins_of(passages: Sequence[Block]) -> Margins:
     return Margins(min((b.x0 for b in boxes), default=0.0), max((b.x1 for b in boxes), default=0.0), by_edge)
 
 
-def split_lines(passages: Sequence[Block], margins: Margins) -> list[Block]:
-    """Cut passages where their author broke the line."""
-    return [piece for passage in passages for piece in _pieces(passage, margins)]
+def split_lines(blocks: Sequence[Block], margins: Margins) -> list[Block]:
+    """Split blocks at manual line breaks."""
+    return [part for block in blocks for part in _split(block, margins)]
 
 
-def note_rows(passages: Sequence[Block]) -> None:
-    """Tell which passages stand beside each other, two to a line, as in a list of names and offices without table."""
-    passages = [passage for passage in passages if any(map(str.isalnum, passage.text))]  # brackets join two names
-    for before, first, second, after in zip(
-        [None, *passages], passages, passages[1:], [*passages[2:], None], strict=False
-    ):
+def note_rows(blocks: Sequence[Block]) -> None:
+    """Pair blocks that are side by side on one line, as names and job titles are in a list without a table."""
+    blocks = [block for block in blocks if any(map(str.isalnum, block.text))]  # brackets join two names
+    for before, first, second, after in zip([None, *blocks], blocks, blocks[1:], [*blocks[2:], None], strict=False):
         three = (before and _on_one_line(before, first)) or (after and _on_one_line(second, after))
         if not first.hung(VALUE) and not three and _on_one_line(first, second):
             pair(first, second)
@@ -75,52 +73,52 @@ def _on_one_line(left: Block, right: Block) -> bool:
     return abs(one.bottom - other.bottom) < 2.5 and other.x0 > one.x1
 
 
-def _is_plain(passage: Block) -> bool:
-    return bool(passage.lines) and passage.label is None and passage.table is None and len(passage.sources) == 1
+def _is_plain(block: Block) -> bool:
+    return bool(block.lines) and block.label is None and block.table is None and len(block.sources) == 1
 
 
-def _pieces(passage: Block, margins: Margins) -> list[Block]:
-    lines = passage.lines
-    if len(lines) < 2 or passage.struck or not _is_plain(passage):
-        return [passage]
-    label = attendance_label(passage.text)
-    if label is not None and label[1] >= len(passage.text.rstrip()):  # "ALSO / PRESENT:" in a narrow column
-        return [passage]
-    breaks = [at + 1 for at, (a, b) in enumerate(pairwise(lines)) if _broken(a, b, margins, centred=passage.centred)]
+def _split(block: Block, margins: Margins) -> list[Block]:
+    lines = block.lines
+    if len(lines) < 2 or block.struck or not _is_plain(block):
+        return [block]
+    label = attendance_label(block.text)
+    if label is not None and label[1] >= len(block.text.rstrip()):  # "ALSO / PRESENT:" in a narrow column
+        return [block]
+    breaks = [at + 1 for at, (a, b) in enumerate(pairwise(lines)) if _broken(a, b, margins, centred=block.centred)]
     if not breaks:
-        return [passage]
-    pieces = []
+        return [block]
+    parts = []
     for first, end in pairwise([0, *breaks, len(lines)]):
-        piece = passage_of(make_block(lines[first:end], kind=passage.kind, level=passage.level, tag=passage.tag))
-        pieces.append(replace(piece, centred=passage.centred, seat=Seat(hanging=passage.seat.hanging and not first)))
-    return pieces
+        part = passage_of(make_block(lines[first:end], kind=block.kind, level=block.level, tag=block.tag))
+        parts.append(replace(part, centred=block.centred, seat=Seat(hanging=block.seat.hanging and not first)))
+    return parts
 
 
 def _broken(above: Line, below: Line, margins: Margins, *, centred: bool) -> bool:
-    """Whether a line was ended by hand: what follows would have fitted, or is another person."""
+    """Whether a line break is manual: the next word would have fitted, or the next line is another person."""
     before, after = above.text.rstrip(), below.text.lstrip()
     if not before or not after or above.page != below.page or _OPEN_END.search(before):
         return False
     if after[0].islower() or after[0] in "(&–—-":
         return False
-    if opens_with_person(after) or _opens_with_post_behind(after):
+    if opens_with_person(after) or _starts_with_name_and_post(after):
         return True
     if is_on_grid(above.segments[-1]):
         return not centred and grid_had_room(above.segments[-1], below.segments[0], margins.limit(above))
     word = after.split(" ", 1)[0]
     need = (len(word) + 1.5) * below.box.width / max(len(after), 1) * 1.12
-    if centred or _about_one_middle(above, below):
+    if centred or _are_centred(above, below):
         return above.box.width + need < margins.right - margins.left - 1
     return above.box.x1 + need < margins.limit(above) - 1
 
 
-def _opens_with_post_behind(text: str) -> bool:
-    """Whether a line opens with a name and, behind a comma, a post: "Jane Ash, Business Manager"."""
+def _starts_with_name_and_post(text: str) -> bool:
+    """Whether a line starts with a name, a comma and a job title: "Jane Ash, Business Manager"."""
     name = _NAME_AND_POST.match(text)
     return name is not None and name_shaped(name["name"]) and is_job_title(name["post"])
 
 
-def _about_one_middle(above: Line, below: Line) -> bool:
-    """Whether two lines of different length stand about one middle: a centred title."""
+def _are_centred(above: Line, below: Line) -> bool:
+    """Whether two lines of different length are centred on each other."""
     a, b = above.box, below.box
     return abs(a.x0 + a.x1 - b.x0 - b.x1) <= 10 and abs(a.x0 - b.x0) > ALIGNED

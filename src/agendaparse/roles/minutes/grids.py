@@ -1,4 +1,4 @@
-"""Grids: ruled tables that hold the minutes themselves, and the column of actions beside them."""
+"""Tables that are only the page layout of minutes, and the column of actions beside the text."""
 
 from __future__ import annotations
 
@@ -21,8 +21,8 @@ MINUTES_GRID = 0.4  # share of a paper's words that a ruled table must hold to b
 MOST_COLUMNS = 4
 MAX_NUMBER_CHARS = 12
 FEWEST_ITEMS = 3  # rows of standing business that make a table of minutes
-LONGEST_HEAD = 80  # letters
-FEWEST_WORDS = 3  # beside the head of an item: a figure tells a table of sums
+MAX_TITLE_CHARS = 80
+FEWEST_WORDS = 3  # beside an item's title; fewer suggest a table of amounts
 FAR_APART = 24.0  # points between the tops of two lines with empty ones between them
 LEVEL = 3.0  # points that the tops of cells of one row may differ
 _INITIALS = regex.compile(r"\p{Lu}{2,4}(?:(?:\s*[/,&+]\s*|\s+and\s+|\s+)\p{Lu}{2,4})*")
@@ -35,7 +35,7 @@ _NUMBERS_ITEMS = regex.compile(r"\S*|.*\b(?:agenda|minutes?|items?|eitem|cofnod)
 
 @dataclass(frozen=True, slots=True)
 class Grid:
-    """How a table that holds minutes is set.
+    """The layout of a table that holds minutes.
 
     Attributes:
         actions: Its column of actions, or None.
@@ -47,14 +47,14 @@ class Grid:
 
 
 def minutes_grids(tables: Sequence[Table], total: int) -> dict[int, Grid]:
-    """Find the ruled tables that hold the minutes themselves: most of the words, a number at the head of most rows.
+    """Find the ruled tables that hold the minutes themselves: much of the text, and a number at the start of most rows.
 
     Args:
-        tables: The ruled tables of the paper; a table that goes on overleaf may be several.
-        total: How many letters the blocks of the paper hold.
+        tables: The ruled tables of the paper; a table over several pages may be several of them.
+        total: The number of characters in the paper.
 
     Returns:
-        How each table is set, by its identity.
+        The layout of each such table, by its identity.
     """
     tables = [table for table in tables if not _lists_others(table)]
     found: dict[int, Grid] = {}
@@ -64,7 +64,7 @@ def minutes_grids(tables: Sequence[Table], total: int) -> dict[int, Grid]:
         if words >= MINUTES_GRID * total and names_items([row for table in same for row in table.rows]):
             found |= {id(table): Grid(_actions_of(same), titled=True) for table in same}
             continue
-        alike = [table for table in tables if table.width == width and _may_go_on(table)]
+        alike = [table for table in tables if table.width == width and _may_hold_minutes(table)]
         heads = [row[0].text for table in alike for row in table.rows if row and row[0].text]
         plain = sum(_opens_with_number(head) for head in heads)
         if sum(len(table.text) for table in alike) < MINUTES_GRID * total:
@@ -133,7 +133,7 @@ def _whole_number(text: str) -> HeadingNumber | None:
 
 
 def _lists_others(table: Table) -> bool:
-    """Whether the heading of the first column says that it numbers sites, applications or the like, not minutes."""
+    """Whether the header of the first column shows that it numbers sites or applications rather than minutes."""
     first = table.rows[0] if table.rows else []
     if schedule_columns(table):  # house numbers may start its rows
         return True
@@ -143,14 +143,14 @@ def _lists_others(table: Table) -> bool:
 
 
 def names_items(rows: Sequence[Sequence[Cell]]) -> bool:
-    """Say whether rows open with the standing business of meetings, and tell beside or under it what was said."""
-    heads = [head for row in rows if row and 0 < len(head := _head_of(row)) <= LONGEST_HEAD]
+    """Whether most rows start with a usual item title and have text beside or under it."""
+    heads = [head for row in rows if row and 0 < len(head := _head_of(row)) <= MAX_TITLE_CHARS]
     known = sum(STANDING_ITEMS.search(head) is not None for head in heads)
     return known >= FEWEST_ITEMS and 2 * known >= len(heads) and 2 * len(heads) >= len(rows)
 
 
 def _head_of(row: Sequence[Cell]) -> str:
-    """The words of a row that something is told beside or under; none where there is nothing."""
+    """The title of a row that has text beside or under it; empty otherwise."""
     first = row[0]
     if first.column == 0 and len(row) > 1 and len(row[1].text.split()) >= FEWEST_WORDS:
         return first.text
@@ -158,7 +158,7 @@ def _head_of(row: Sequence[Cell]) -> str:
 
 
 def _actions_of(tables: Sequence[Table]) -> int | None:
-    """The column of actions of a table that goes on overleaf, where only its first part is headed."""
+    """The action column of a table over several pages, of which only the first part may have a header."""
     return next((column for table in tables if (column := action_column(table)) is not None), None)
 
 
@@ -171,21 +171,21 @@ def action_column(table: Table) -> int | None:
 
 
 def heads_columns(row: Sequence[Cell]) -> bool:
-    """Say whether a row heads the columns: all its cells are marked so, or one says "Action" and none tells more."""
+    """Whether a row is the header: all its cells are marked as such, or one says "Action" and all are short."""
     return all(cell.header for cell in row if cell.text) or (
         any(map(heads_actions, row)) and all(len(cell.blocks) < 2 for cell in row)
     )
 
 
 def heads_actions(cell: Cell) -> bool:
-    """Say whether a cell heads the column of actions."""
+    """Whether a cell is the header of the action column."""
     return cell.column > 0 and _ACTION_HEADER.fullmatch(cell.text.strip()) is not None
 
 
 def seen_rows(table: Table) -> list[list[Cell]]:
-    """The rows as they are seen: where tags put cells of two pages into one row, their heights tell the rows.
+    """The rows as they appear on the page, without repeated headers.
 
-    Headings printed again on the next page are left out.
+    Where the tags put cells of two pages into one row, the rows are rebuilt from the positions of the cells.
     """
     rows = table.rows
     if any(len({cell.page for cell in row}) > 1 for row in rows):
@@ -204,11 +204,11 @@ def seen_rows(table: Table) -> list[list[Cell]]:
 
 
 def owners_at(cell: Cell) -> list[tuple[float, str]]:
-    """The lines of an action cell with their heights, where they are initials set beside what each has to do."""
+    """The initials in an action cell, each with its height, if they are spaced out to be level with their actions."""
     lines = [line for block in cell.blocks for line in block.lines]
-    told = [(line.box.top, line.text.strip(" ,;/")) for line in lines if line.text.strip()]
-    apart = any(below - above > FAR_APART for (above, _), (below, _) in pairwise(told))
-    return told if apart and all(_INITIALS.fullmatch(owner) for _, owner in told) else []
+    entries = [(line.box.top, line.text.strip(" ,;/")) for line in lines if line.text.strip()]
+    spaced = any(below - above > FAR_APART for (above, _), (below, _) in pairwise(entries))
+    return entries if spaced and all(_INITIALS.fullmatch(owner) for _, owner in entries) else []
 
 
 def separate_lines(cell: Cell) -> str:
@@ -228,8 +228,8 @@ def separate_lines(cell: Cell) -> str:
     return "\n".join(" ".join(entry.split()) for entry in entries if entry.strip())
 
 
-def _may_go_on(table: Table) -> bool:
-    """Whether a table may be a part of numbered minutes: some row has a number at its head, or none has anything."""
+def _may_hold_minutes(table: Table) -> bool:
+    """Whether a table may be part of numbered minutes: some row starts with a number, or the first column is empty."""
     heads = [row[0].text for row in table.rows if row and row[0].text]
     return not heads or any(_whole_number(head) or is_minute_number(head) or _opens_with_number(head) for head in heads)
 

@@ -1,8 +1,8 @@
-"""Which lines of minutes head an item: one decision for the whole document.
+"""The rules that propose the item headings of minutes.
 
-Councils number their items, or not, and set the headings in a hundred ways. What they share: the headings of one
-document are set alike and unlike its running text, their numbers count up, and they have something under them. Every
-line gets a weight for what speaks for it, and `series` finds those that go together.
+The headings of one paper are set alike and unlike the body text, their numbers count up, and there is text under them.
+Each block gets a weight for such evidence, and `series` finds the best chain of blocks. The result then competes with
+the outlines proposed from styles (`choice`).
 """
 
 from __future__ import annotations
@@ -32,52 +32,60 @@ from agendaparse.roles.series import (
     without_parts,
 )
 
-LONGEST_TITLE = 200
-LONGEST_ALONE = 160  # letters of a title that has its paragraph for itself
+MAX_TITLE_CHARS = 200
+MAX_STANDALONE_CHARS = 160  # characters of a title that is a paragraph of its own
 COUNTING = ("number", "decimal", "reference")
 LETTERS = ("letter", "roman")
-SECOND = 2.0  # numbers that begin with a greater one need not count all business
+SECOND = 2.0  # a series that starts higher may have unnumbered items before it
 
-# What speaks for a line.
-APART, NOT_APART = 1.5, -1.0
-SET_APART, ALONE = 0.5, 0.2  # without number
-STANDING = 1.0
-BESIDE = 0.5
+# The evidence that a block is a heading.
+EMPHASISED, NOT_EMPHASISED = 1.5, -1.0
+EMPHASISED_UNNUMBERED, SHORT_UNNUMBERED = 0.5, 0.2
+USUAL_TITLE = 1.0
+NUMBER_IN_MARGIN = 0.5
 LISTED = -1.0
 BRACKETED = -1.0
 KNOWN = 3.0
 DECIDED = -1.0
 NOTHING_UNDER, DECISION_UNDER = -1.5, 1.0
-_PART = regex.compile(r"part\s+(?:\d|[A-C]|I{1,3}|one|two)\b", regex.IGNORECASE)  # "PART II - MINUTES" gathers items
+_PART = regex.compile(
+    r"part\s+(?:\d|[A-C]|I{1,3}|one|two)\b", regex.IGNORECASE
+)  # "PART II - MINUTES" is a group heading
 _CLAUSE = regex.compile(r"\p{Ll}{2}")  # "1) the report be noted", but not "2. a) Minutes"
 _SUM_LAST = regex.compile(r"£\s?\d[\d,.]*\s*$")
 
 
 def mark_headings(lines: Sequence[Block], first: int, known: Set[int]) -> None:
-    """Find the lines that head the items, and say so of them.
+    """Find the item headings and give them their role.
 
-    A figure before a title without number is a word of it from then on ("3 Mills Way").
+    In unnumbered minutes, a number at the start of a title becomes part of it ("3 Mills Way").
 
     Args:
-        lines: The paragraphs of minutes in reading order; what has a role already heads no item.
-        first: Where business without number may begin: what stands above is the title and the attendance.
-        known: Lines that are told to be headings by what stands beside them.
+        lines: The blocks in reading order; those that have a role already are not headings.
+        first: The first position at which an unnumbered heading may be, after the title and the attendance label.
+        known: The positions of blocks that an agenda reference shows to be headings.
     """
     looks = {i: look_of(line) for i, line in enumerate(lines) if line.role is None and line.text}
     within_items = blocks_within_items(lines)
     printed = [t for i in looks if i not in within_items and (t := _numbered(lines, i, looks[i], known)) is not None]
     numbered = without_parts(printed)
-    bare = [t for i in looks if i >= first and (t := _bare(lines, i, looks, known)) is not None]
+    unnumbered = [t for i in looks if i >= first and (t := _unnumbered(lines, i, looks, known)) is not None]
     lettered = [title for title in numbered if title.form in LETTERS]
     numbered = [title for title in numbered if title.form not in LETTERS]
-    ways = [[t for t in titles if bool(t.marks) == apart] for titles in (numbered, bare) for apart in (True, False)]
+    ways = [
+        [t for t in titles if bool(t.marks) == emphasised]
+        for titles in (numbered, unnumbered)
+        for emphasised in (True, False)
+    ]
     if not any(title.marks for title in numbered):  # else lettered business belongs to a numbered item
         ways += ways_to_count(lettered)
     chain, _ = max(map(find_series, ways), key=itemgetter(1))
     if chain and not chain[0].form:
-        chain = _with_figures(chain, numbered, lines)
+        chain = _with_leading_numbers(chain, numbered, lines)
     else:
-        chain = _with_bare(with_misprinted(filled(chain, numbered), numbered), numbered, bare if first else [], lines)
+        chain = _with_unnumbered(
+            with_misprinted(filled(chain, numbered), numbered), numbered, unnumbered if first else [], lines
+        )
         chain = _with_parts(chain, printed, lines)
     for before, title in pairwise([None, *chain]):
         if title is not None:
@@ -88,28 +96,28 @@ def mark_headings(lines: Sequence[Block], first: int, known: Set[int]) -> None:
 
 
 def _with_parts(chain: Sequence[Numbered], printed: Sequence[Numbered], lines: Sequence[Block]) -> list[Numbered]:
-    """Take "6.1" below "6" for an item of its own where it is set apart just as items are."""
+    """Add "6.1" under "6" as an item of its own if it is emphasised like the items."""
     items = {title.value: title for title in chain}
     parts = (
         part
         for part in printed
-        if part.weight >= APART and part.value not in items and lines[part.at].set_apart
+        if part.weight >= EMPHASISED and part.value not in items and lines[part.at].set_apart
         if (item := items.get(part.value.partition(".")[0])) is not None and item.marks - part.marks <= {"capitals"}
     )
     return sorted([*chain, *parts], key=lambda title: title.at)
 
 
 def _why(title: Numbered, before: Numbered | None) -> str:
-    """What made a line a heading, in words."""
-    told = [f"set apart ({', '.join(sorted(title.marks))})"] if title.marks else []
+    """Explain why a block is a heading, for `inspect`."""
+    reasons = [f"set apart ({', '.join(sorted(title.marks))})"] if title.marks else []
     if title.form:
         follows = f" after {before.value}" if before is not None and before.form else ""
-        told.append(f"numbered {title.value}{follows}")
-    return "; ".join(told) or "a short line over running text"
+        reasons.append(f"numbered {title.value}{follows}")
+    return "; ".join(reasons) or "a short line over running text"
 
 
 def _numbered(lines: Sequence[Block], at: int, look: Look, known: Set[int]) -> Numbered | None:
-    """A line with a number, as a heading."""
+    """Weigh a numbered block as a heading; None if it cannot be one."""
     line, marks = lines[at], look.marks
     title = line.text[: look.end].strip() or line.text
     label = line.number
@@ -122,11 +130,11 @@ def _numbered(lines: Sequence[Block], at: int, look: Look, known: Set[int]) -> N
         return None
     run_in = len(title) < len(line.text) - 1
     stopped = line.text[-1] == ";" or (line.text[-1] == "." and (len(title) > SHORT or SENTENCE_WORD.search(title)))
-    sentence = len(title) > LONGEST_ALONE or (not run_in and stopped)
+    sentence = len(title) > MAX_STANDALONE_CHARS or (not run_in and stopped)
     below = lines[at + 1] if at + 1 < len(lines) else None
-    weight = APART if marks and not sentence else NOT_APART
-    weight += STANDING if STANDING_ITEMS.search(title[:80]) and not _CLAUSE.match(title) else 0.0
-    weight += BESIDE if line.seat.hanging else 0.0
+    weight = EMPHASISED if marks and not sentence else NOT_EMPHASISED
+    weight += USUAL_TITLE if STANDING_ITEMS.search(title[:80]) and not _CLAUSE.match(title) else 0.0
+    weight += NUMBER_IN_MARGIN if line.seat.hanging else 0.0
     weight += BRACKETED if label.style == "(" else 0.0
     if not (run_in or sentence or line.seat.hanging) and below is not None:
         if below.number is None:
@@ -140,8 +148,8 @@ def _numbered(lines: Sequence[Block], at: int, look: Look, known: Set[int]) -> N
     return Numbered(at, label.value, form, count, marks, line.indent, line.size, weight, beside)
 
 
-def _bare(lines: Sequence[Block], at: int, looks: Mapping[int, Look], known: Set[int]) -> Numbered | None:
-    """A line as a heading whose number, if it has one, does not count."""
+def _unnumbered(lines: Sequence[Block], at: int, looks: Mapping[int, Look], known: Set[int]) -> Numbered | None:
+    """Weigh a block as an unnumbered heading; None if it cannot be one."""
     line, marks = lines[at], looks[at].marks
     title = line.text[: looks[at].end].strip()
     if line.number is not None and at not in known:
@@ -150,7 +158,7 @@ def _bare(lines: Sequence[Block], at: int, looks: Mapping[int, Look], known: Set
     short = whole and len(title) <= SHORT and not SENTENCE_WORD.search(title)
     if bool(marks) + short + (not line.bullet) < 2:  # a heading may have a bullet for its number
         return None
-    if not 3 <= len(title) <= LONGEST_TITLE or title[-1] in ".;" or not (title[0].isupper() or title[0].isdecimal()):
+    if not 3 <= len(title) <= MAX_TITLE_CHARS or title[-1] in ".;" or not (title[0].isupper() or title[0].isdecimal()):
         return None
     if (_SUM_LAST.search(line.text) and not SENTENCE_WORD.search(line.text)) or opening_cue(
         title, set_apart=True
@@ -160,46 +168,52 @@ def _bare(lines: Sequence[Block], at: int, looks: Mapping[int, Look], known: Set
         return None
     below = lines[at + 1] if at + 1 < len(lines) else None
     if marks:
-        weight = SET_APART
+        weight = EMPHASISED_UNNUMBERED
         if whole and below is not None and marks == (looks[at + 1] if at + 1 in looks else look_of(below)).marks:
             weight += LISTED  # one of several lines set alike, such as letters received
     else:  # a short line of its own over running text
-        weight = ALONE if below is not None and (len(below.text) > SHORT or below.text.endswith(".")) else -ALONE
-    weight += (STANDING if STANDING_ITEMS.search(title) else 0.0) + (KNOWN if at in known else 0.0)
+        weight = (
+            SHORT_UNNUMBERED
+            if below is not None and (len(below.text) > SHORT or below.text.endswith("."))
+            else -SHORT_UNNUMBERED
+        )
+    weight += (USUAL_TITLE if STANDING_ITEMS.search(title) else 0.0) + (KNOWN if at in known else 0.0)
     return Numbered(at, line.number.value if line.number else "", "", 0.0, marks, line.indent, line.size, weight)
 
 
-def _with_bare(
-    chain: list[Numbered], numbered: Sequence[Numbered], bare: Sequence[Numbered], lines: Sequence[Block]
+def _with_unnumbered(
+    chain: list[Numbered], numbered: Sequence[Numbered], unnumbered: Sequence[Numbered], lines: Sequence[Block]
 ) -> list[Numbered]:
-    """Take headings without number before the first number and behind the last, and last ones that are misprinted.
+    """Add unnumbered headings before the first number and after the last, and misprinted numbers at the end.
 
-    The next meeting and the title of a table are none.
+    The date of the next meeting and the caption of a table are not headings.
     """
     if not chain:
         return chain
     first, last = chain[0], chain[-1]
-    known = [t for t in bare if t.marks and t.weight > STANDING]
+    known = [t for t in unnumbered if t.marks and t.weight > USUAL_TITLE]
     labelled = max((at for at in range(first.at) if lines[at].is_a(LABEL)), default=-1)
     # "MINUTES" right over item 1 heads them all.
     over = first.at if first.at and lines[first.at - 1].lead else first.at - 1
     ahead = [t for t in known if labelled < t.at < over and t.marks >= first.marks]
     ahead = [t for t in ahead if lines[t.at].text.lower().rstrip(":") != "apologies"]  # still the attendance
     if first.count > SECOND:  # "Staff reports" over "2031-77", or the first numbers are lost
-        above, _ = find_series([t for t in bare if t.at < first.at and t.marks])
+        above, _ = find_series([t for t in unnumbered if t.at < first.at and t.marks])
         ahead = above if len(above) >= SURE else ahead
-    misprinted = [t for t in numbered if t.at > last.at and t.marks & last.marks and t.weight > APART]
+    misprinted = [t for t in numbered if t.at > last.at and t.marks & last.marks and t.weight > EMPHASISED]
     misprinted = [t for t in misprinted if t.form in ("#", last.form)]  # "SR/080/15" is a site
     if misprinted:
         return [*ahead, *chain, *misprinted]
-    end = next((t.at for t in bare if t.at > last.at and NEXT_MEETING.search(lines[t.at].text)), len(lines))
+    end = next((t.at for t in unnumbered if t.at > last.at and NEXT_MEETING.search(lines[t.at].text)), len(lines))
     tables = {at - 1 for at in range(last.at, len(lines)) if lines[at].table is not None}
-    behind = (t for t in known if last.at + 1 < t.at < end and t.marks >= last.marks and t.at not in tables)
-    return [*ahead, *chain, *(t for t in behind if t.indent <= last.indent + INDENTED and t.size >= last.size - 1)]
+    after = (t for t in known if last.at + 1 < t.at < end and t.marks >= last.marks and t.at not in tables)
+    return [*ahead, *chain, *(t for t in after if t.indent <= last.indent + INDENTED and t.size >= last.size - 1)]
 
 
-def _with_figures(chain: list[Numbered], numbered: Sequence[Numbered], lines: Sequence[Block]) -> list[Numbered]:
-    """Take lines that open with a figure and are set like the headings: "3 Mills Way" is a title and no third item."""
+def _with_leading_numbers(
+    chain: list[Numbered], numbered: Sequence[Numbered], lines: Sequence[Block]
+) -> list[Numbered]:
+    """Add blocks that start with a number but are set like the unnumbered headings: "3 Mills Way" is not item 3."""
     looks = {(title.marks, round(title.indent / INDENTED)) for title in chain}
     alike = [
         t for t in numbered if (t.marks, round(t.indent / INDENTED)) in looks and t.weight > 0 and t.at > chain[0].at

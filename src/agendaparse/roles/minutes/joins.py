@@ -1,7 +1,4 @@
-"""What belongs together though layout parted it: a number and its text, a mover and the seconder on the line below.
-
-And what does not belong to the minutes: running heads.
-"""
+"""Join blocks that layout split, such as a number and its text, and remove running heads that layout left in."""
 
 from __future__ import annotations
 
@@ -14,125 +11,127 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.minutes_words import BODY_ALONE
 from agendaparse.roles.minutes.passages import only_decides, unlabel_title
 
-OPENING = 5  # passages that may be the head of a page
-SHORT = 90  # letters of a running head
-LEVEL = 3.0  # points two lines at one height may differ
-FAR = 36.0  # points: no label stands so far right of its text
+MAX_HEAD_BLOCKS = 5  # blocks at the top of a page that may be its running head
+MAX_HEAD_CHARS = 90  # characters of a running head
+LEVEL = 3.0  # points by which the heights of two level lines may differ
+FAR = 36.0  # points; a label is never this far to the right of its text
 _NAME_OPENED = regex.compile(r"(?:(?:,|\band|&)\s(?:Sir|Dame|Lord|Lady|Councillors?)|\s(?:Mrs?|Ms|Miss|Dr|Cllrs?)\.?)$")
 _MOVED_BY = r"(?:proposed|moved|seconded|proposer|mover|seconder|prop|sec)\b\.?(?:\s+by\b)?"
 _MOVED = regex.compile(rf"(?:it\s+was\s+)?{_MOVED_BY}\s*[:–-]?\s*[^.:;]{{3,60}}[,.]?", regex.IGNORECASE)
 _SECONDED = regex.compile(r"(?:and\s+)?(?:seconded|seconder|sec)\b", regex.IGNORECASE)
 _YEAR = regex.compile(r"(?:19|20)\d\d(?:[.,;)]|\s\p{Ll}|$)")
-_FIGURE_DATE = regex.compile(r"\b\d{1,2}([./-])\d{1,2}\1(?:\d{2}){1,2}\b")
+_NUMERIC_DATE = regex.compile(r"\b\d{1,2}([./-])\d{1,2}\1(?:\d{2}){1,2}\b")
 
 
-def join_passages(passages: Sequence[Block]) -> list[Block]:
-    """Put a number that stands alone before its text, and the end of a sentence that was cut behind its beginning."""
+def join_passages(blocks: Sequence[Block]) -> list[Block]:
+    """Attach standalone numbers to their text, and join sentences that were split."""
     found: list[Block] = []
     pending: Block | None = None
-    for passage in _pair_by_height(passages):
+    for block in _pair_by_height(blocks):
         if pending is not None:
-            right = passage.indent > 0 and pending.indent > passage.indent + FAR
-            above_title = pending.set_apart and passage.set_apart and not pending.whole.isdecimal()  # no page number
-            if above_title or pending.stands_before(passage):
-                unlabel_title(passage)
-            if passage.label is None and passage.table is None and passage.text and not right:
-                _take_number(passage, pending)
+            right = block.indent > 0 and pending.indent > block.indent + FAR
+            above_title = pending.set_apart and block.set_apart and not pending.whole.isdecimal()  # no page number
+            if above_title or pending.stands_before(block):
+                unlabel_title(block)
+            if block.label is None and block.table is None and block.text and not right:
+                _take_number(block, pending)
             else:
                 found.append(pending)
             pending = None
         before = found[-1] if found else None
-        if not passage.text and passage.table is None:
-            pending = passage if passage.label else None
-            found += [passage] if passage.struck and not passage.label else []
-        elif before is not None and (_was_cut(before, passage) or _goes_on_moving(before, passage)):
-            before.text, before.lead = f"{before.text} {passage.whole}", ""
-            before.sources += passage.sources
+        if not block.text and block.table is None:
+            pending = block if block.label else None
+            found += [block] if block.struck and not block.label else []
+        elif before is not None and (_was_split(before, block) or _names_seconder(before, block)):
+            before.text, before.lead = f"{before.text} {block.whole}", ""
+            before.sources += block.sources
         else:
-            found.append(passage)
+            found.append(block)
     if pending is not None and not (found and pending.number is not None and pending.number.value.isdecimal()):
-        found.append(pending)  # a figure that ends the paper is the number of its only page
+        found.append(pending)  # a number that ends the paper is its page number
     return found
 
 
-def _take_number(passage: Block, number: Block) -> None:
-    """Put the number that stands alone in one passage before the text of another."""
-    passage.label, passage.number, passage.seat = number.label, number.number, passage.seat._replace(hanging=True)
-    passage.sources = number.sources + passage.sources
-    passage.struck = (*number.struck, *passage.struck)
+def _take_number(block: Block, number: Block) -> None:
+    """Make a standalone number the label of a block."""
+    block.label, block.number, block.seat = number.label, number.number, block.seat._replace(hanging=True)
+    block.sources = number.sources + block.sources
+    block.struck = (*number.struck, *block.struck)
 
 
-def _pair_by_height(passages: Sequence[Block]) -> list[Block]:
-    """Put numbers of the margin before the text at their height, wherever the reading order has left them."""
-    texts = {spot: p for p in passages if p.label is None and p.text and p.table is None and (spot := _spot(p))}
+def _pair_by_height(blocks: Sequence[Block]) -> list[Block]:
+    """Attach numbers in the margin to the text level with them, wherever they are in the reading order."""
+    texts = {
+        position: p for p in blocks if p.label is None and p.text and p.table is None and (position := _position(p))
+    }
     found: list[Block] = []
-    for passage, below in zip_longest(passages, passages[1:]):
-        number = passage.number is not None and not passage.text and passage.table is None
-        over = below is not None and bool(below.text) and abs(below.indent - passage.indent) <= LEVEL  # over its title
-        spot = _spot(passage) if number and not over else None
+    for block, below in zip_longest(blocks, blocks[1:]):
+        number = block.number is not None and not block.text and block.table is None
+        over = below is not None and bool(below.text) and abs(below.indent - block.indent) <= LEVEL  # over its title
+        position = _position(block) if number and not over else None
         beside = None
-        if spot is not None:
-            near = ((spot[0], spot[1] + shift) for shift in (0, -1, 1))
-            beside = next((text for at in near if (text := texts.get(at)) and text.indent > passage.indent), None)
+        if position is not None:
+            near = ((position[0], position[1] + shift) for shift in (0, -1, 1))
+            beside = next((text for at in near if (text := texts.get(at)) and text.indent > block.indent), None)
         if beside is None:
-            found.append(passage)
+            found.append(block)
         else:
-            _take_number(beside, passage)
+            _take_number(beside, block)
     return found
 
 
-def _spot(passage: Block) -> tuple[int, int] | None:
-    """The page and the height, in steps of some points, at which a passage begins."""
-    return (passage.lines[0].page, round(passage.lines[0].box.bottom / LEVEL)) if passage.lines else None
+def _position(block: Block) -> tuple[int, int] | None:
+    """The page and the height, in steps of `LEVEL`, at which a block starts."""
+    return (block.lines[0].page, round(block.lines[0].box.bottom / LEVEL)) if block.lines else None
 
 
-def _was_cut(before: Block, passage: Block) -> bool:
-    """Whether a text was cut before a year, or behind a person's title: "Mrs J Stallard, Mr / Thirlby, Mr Vasey"."""
-    if passage.table is not None or before.table is not None or before.set_apart:
+def _was_split(before: Block, block: Block) -> bool:
+    """Whether a sentence was split before a year, or after a person's title: "Mrs J Ash, Mr / Elm, Mr Oak"."""
+    if block.table is not None or before.table is not None or before.set_apart:
         return False
-    if passage.label is None and _YEAR.match(passage.text):  # "held on 3rd July / 2023 in the Mill Hall"
+    if block.label is None and _YEAR.match(block.text):  # "held on 3rd July / 2023 in the Mill Hall"
         return before.text[-1:].isalpha()
     counted = before.number is not None and before.number.count is not None
-    if counted and passage.label is None and passage.text[:1].islower():  # hangs beside its number
+    if counted and block.label is None and block.text[:1].islower():  # hangs beside its number
         return before.text[-1:] not in ".:;!?" and not only_decides(before)
-    initial = passage.label is None or (passage.number is not None and passage.number.kind == "letter")
-    return initial and _NAME_OPENED.search(before.text) is not None and passage.whole[:1].isupper()
+    initial = block.label is None or (block.number is not None and block.number.kind == "letter")
+    return initial and _NAME_OPENED.search(before.text) is not None and block.whole[:1].isupper()
 
 
-def _goes_on_moving(before: Block, passage: Block) -> bool:
+def _names_seconder(before: Block, block: Block) -> bool:
     """Whether "Proposed by Cllr Ash" is followed by the seconder."""
-    if passage.label is not None or passage.table is not None or before.table is not None:
+    if block.label is not None or block.table is not None or before.table is not None:
         return False
-    return _SECONDED.match(passage.text) is not None and _MOVED.fullmatch(before.text) is not None
+    return _SECONDED.match(block.text) is not None and _MOVED.fullmatch(before.text) is not None
 
 
-def without_heads(passages: Sequence[Block]) -> list[Block]:
-    """Leave out running heads that layout cannot tell from text.
+def without_heads(blocks: Sequence[Block]) -> list[Block]:
+    """Remove running heads that layout cannot distinguish from text.
 
-    Such are what opens a page as it opened one before, and on a single page what is nothing but a body and a date
+    They are a block at the top of a page that was at the top of an earlier one, or that is only a committee and a date
     ("CABINET - 22.4.32").
     """
     found: list[Block] = []
     openings: set[str] = set()
     page: int | None = None
-    place = 0  # how many passages the page has already
-    for passage in passages:
-        if passage.first_page is not None and passage.first_page != page:
-            page, place = passage.first_page, 0
-        short = len(passage.text) < SHORT and passage.label is None and passage.table is None
-        if short and found and place == 0 and (passage.text in openings or _is_dated_body(passage.text)):
+    place = 0  # how many blocks the page has already
+    for block in blocks:
+        if block.first_page is not None and block.first_page != page:
+            page, place = block.first_page, 0
+        short = len(block.text) < MAX_HEAD_CHARS and block.label is None and block.table is None
+        if short and found and place == 0 and (block.text in openings or _is_dated_body(block.text)):
             continue
-        if place < OPENING:
-            openings.add(passage.text)
-        found.append(passage)
+        if place < MAX_HEAD_BLOCKS:
+            openings.add(block.text)
+        found.append(block)
         place += 1
     return found
 
 
 def _is_dated_body(text: str) -> bool:
-    """Whether a text is a body with one date."""
-    figures = _FIGURE_DATE.search(text)
-    span = figures.span() if figures else next(((d.start, d.end) for d in find_dates(text)), None)
+    """Whether a text is only the name of a committee and a date."""
+    numeric = _NUMERIC_DATE.search(text)
+    span = numeric.span() if numeric else next(((d.start, d.end) for d in find_dates(text)), None)
     if span is None:
         return False
     return BODY_ALONE.fullmatch(f"{text[: span[0]]} {text[span[1] :]}".strip(" ,.:;|-–—")) is not None

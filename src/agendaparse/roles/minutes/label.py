@@ -5,13 +5,15 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from agendaparse.document import Item, LaidPage
+from agendaparse.grammar.minutes_words import EXCLUSION, EXEMPT, READMITTED
+from agendaparse.grammar.movers import movers_alone
 from agendaparse.roles.applications import body_of, label_applications
 from agendaparse.roles.minutes.attendance import label_attendance
 from agendaparse.roles.minutes.debate import label_debate
 from agendaparse.roles.minutes.decisions import find_decisions
 from agendaparse.roles.minutes.declarations import label_declarations
 from agendaparse.roles.minutes.meeting import find_minutes_heading
-from agendaparse.roles.minutes.outline import Outline, find_outline
+from agendaparse.roles.minutes.outline import Heading, Outline, find_outline
 from agendaparse.roles.minutes.paragraphs import group_paragraphs
 
 
@@ -41,4 +43,24 @@ def label_minutes(
         title = heading.sources[0] if heading.sources else None
         heading.motions = label_debate(title, heading.body, heading.paragraphs, heading.decisions, names)
         heading.applications = label_applications(title, heading.title or "", heading.body, heading.decisions, body)
+        if movers_alone(heading.title or "", names) is not None:  # "Ash, Elm" beside a number is not a title
+            heading.title = None
+    _mark_exempt(outline.items)
     return outline
+
+
+def _mark_exempt(items: Sequence[Heading]) -> None:
+    """Mark the items that are headed as exempt, and those between excluding the public and readmitting them."""
+    excluded = False
+    for item in items:
+        item.exempt = excluded or _says_exempt(item.group or "") or _says_exempt(item.title or "")
+        if any("xclu" in text.lower() and EXCLUSION.search(text) for text in (one.text for one in item.decisions)):
+            excluded = True
+        elif excluded and any(READMITTED.search(paragraph.text) for paragraph in item.paragraphs):
+            excluded = False
+
+
+def _says_exempt(heading: str) -> bool:
+    """Whether a heading says that the public were excluded; the item that excludes them is still open."""
+    lower = heading.lower()
+    return EXEMPT.search(heading) is not None and "unrestricted" not in lower and "exclusion" not in lower

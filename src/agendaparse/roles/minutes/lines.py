@@ -1,12 +1,13 @@
-"""What each line of minutes is: told once, for the extractor to group and cite.
+"""Assign a role to each block of minutes.
 
-First what a line's own words and its place tell: a label of the attendance, who has to act, the words that close the
-meeting. Then which of the others head an item, which only the whole paper decides (`headings`), and which head several.
+First come the roles that a block's own words and position show: an attendance label, the owner of an action, the
+closing words. Then the item headings, which are decided for the whole paper (`headings`), and last the body text.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence, Set
+from itertools import pairwise
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
@@ -32,61 +33,81 @@ from agendaparse.roles.minutes.titles import SENTENCE_WORD
 ITEM_HEADING = "item heading"
 SUBJECT = Role(ITEM_HEADING, "the subject of a form")
 DECIDED = Role("decision", "the decision of a form")
-LONGEST = 260  # letters of a heading, and of the words that close a meeting
-MARGIN = 400.0  # points from the left edge: no text of minutes begins so far right
+MAX_HEADING_CHARS = 260  # of a heading, or of the words that close a meeting
+MARGIN = 400.0  # points from the left edge: body text never starts this far right
 PLAIN = ("paragraph", "clause")
-LONGEST_OWNER = 24  # letters
+MAX_OWNER_CHARS = 24
 
 OWNER: regex.Pattern[str] = regex.compile(
     r"(?:(?i:action)\s*:?\s+)?"
     r"(?P<owner>\p{Lu}[\p{L}.'’-]*(?:(?:\s*[/,&+]\s*|\s+and\s+|\s+)\p{Lu}[\p{L}.'’-]*){0,3})"
 )
-"""Who has to act, at the right margin: "GD", "RB/IL", "Action Jim"."""
+"""The owner of an action, at the right margin: "GD", "RB/IL", "Action Jim"."""
 _TITLE = regex.compile(
-    r"(?!.*\b(?:previous|last)\b)(?!.*\b(?:approv|confirm|adopt|sign|accept|agree|receiv)(?:e|al|ing|ed|ation|ance)?\b)"
-    r"(?:(?:[\p{L}'’-]+\s+){1,6}(?:council|committee|panel|board)\s+)?"  # "Hazelmoor Council Minutes of the Meeting"
-    r"(?:draft\s+)?(?:minutes|notes|record)\s+of\s+(?:the\s+|an?\s+)?(?:[\p{L}'’-]+\s+){0,8}(?:meeting|committee|council|panel|board)\b(?!.*\b(?:held\s+on|previous|last)\b)",
-    regex.IGNORECASE,
+    r"""
+    (?!.*\b(?:previous|last)\b)                                         # not "Minutes of the last meeting"
+    (?!.*\b(?:approv|confirm|adopt|sign|accept|agree|receiv)(?:e|al|ing|ed|ation|ance)?\b)
+    (?:(?:[\p{L}'’-]+\s+){1,6}(?:council|committee|panel|board)\s+)?    # Hazelmoor Council
+    (?:draft\s+)?(?:minutes|notes|record)\s+of\s+(?:the\s+|an?\s+)?     # Minutes of the
+    (?:[\p{L}'’-]+\s+){0,8}(?:meeting|committee|council|panel|board)\b  # Annual Meeting
+    (?!.*\b(?:held\s+on|previous|last)\b)
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 ACTION_LINE: regex.Pattern[str] = regex.compile(r"actions?\s*:\s*\S", regex.IGNORECASE)
-_FIGURES = regex.compile(r"\d+")
+_DIGITS = regex.compile(r"\d+")
 
 
-def tell_roles(lines: Sequence[Block], listed: Set[int] = frozenset()) -> None:
-    """Say of the lines of minutes what they are, running text aside.
+def assign_roles(lines: Sequence[Block], listed: Set[int] = frozenset()) -> None:
+    """Give every block a role; the rules look for item headings unless some blocks are marked as such already.
 
     Args:
-        lines: The paragraphs in reading order.
-        listed: Those that stand in the lists of who attended.
+        lines: The blocks in reading order.
+        listed: The positions of the blocks that are in attendance lists.
     """
-    formed = any(line.is_a(ITEM_HEADING) for line in lines)
-    first = 0  # the line behind the first label of the attendance
-    known: set[int] = set()
+    has_headings = any(line.is_a(ITEM_HEADING) for line in lines)
+    after_label = _assign_own_roles(lines, listed)
+    if not has_headings:
+        known = _headings_by_reference(lines)
+        mark_headings(lines, after_label, known)
+        for at in known:
+            if lines[at].role is None:
+                lines[at].take(Role(ITEM_HEADING, "names an item of the agenda"))
+    _assign_remaining_roles(lines)
+
+
+def _assign_own_roles(lines: Sequence[Block], listed: Set[int]) -> int:
+    """Assign the roles that do not depend on the headings; return the position after the first attendance label."""
+    after_label = 0
     for at, line in enumerate(lines):
-        if line.role is not None:  # in a form
+        if line.role is not None:
             continue
-        role = _own_role(lines, at, labelled=first > 0)
+        role = _own_role(lines, at, labelled=after_label > 0)
         if role is None and at in listed:
             role = Role(NAMES, "stands in a list of names")
         if role is not None:
             line.take(role)
-        if not first and line.is_a(LABEL):
-            first = at + 1
-        if at and line.is_a("item reference") and _may_head(lines[at - 1]):
-            known.add(at - 1)
+        if not after_label and line.is_a(LABEL):
+            after_label = at + 1
+    return after_label
+
+
+def _headings_by_reference(lines: Sequence[Block]) -> set[int]:
+    """The blocks above a reference such as "(Item 3)", and a single heading such as "Item 5 Trees"."""
+    known = {at for at, (line, below) in enumerate(pairwise(lines)) if below.is_a("item reference") and _may_head(line)}
     named = [at for at, line in enumerate(lines) if _names_item(line)]
     if len(named) == 1 and not any(line.number and line.set_apart for at, line in enumerate(lines) if at not in named):
         known.update(named)
-    if not formed:
-        mark_headings(lines, first, known)
-    for at in known:
-        if lines[at].role is None and not formed:
-            lines[at].take(Role("item heading", "names an item of the agenda"))
-    heads = [at for at, line in enumerate(lines) if line.is_a("item heading")]
+    return known
+
+
+def _assign_remaining_roles(lines: Sequence[Block]) -> None:
+    """Assign the roles of group headings and of body text."""
+    first_heading = next((at for at, line in enumerate(lines) if line.is_a(ITEM_HEADING)), len(lines))
     for at, line in enumerate(lines):
         if line.role is not None and line.role.name not in PLAIN:
             continue
-        if line.role is None and _gathers(lines, at, started=bool(heads) and heads[0] < at):
+        if line.role is None and _is_group_heading(lines, at, started=first_heading < at):
             line.take(Role("group heading", "stands over the headings of items"))
         elif at and lines[at - 1].is_a("group heading") and line.text[:1] + line.text[-1:] == "()":
             line.take(Role("group note", "stands under the heading of a group"))
@@ -95,17 +116,17 @@ def tell_roles(lines: Sequence[Block], listed: Set[int] = frozenset()) -> None:
 
 
 def _names_item(line: Block) -> bool:
-    """Whether a line is the title of "Item 5", which an extract of minutes may hold alone."""
+    """Whether a block is a heading such as "Item 5 Trees", which may be the only one in an extract of minutes."""
     worded = line.number is not None and line.number.kind == "number" and line.number.raw[:1].isalpha()
     return worded and bool(line.text) and line.table is None and not SENTENCE_WORD.search(line.text)
 
 
 def _own_role(lines: Sequence[Block], at: int, *, labelled: bool) -> Role | None:
-    """What a line is by its own words, whatever the headings are; None for what may head an item, and running text."""
+    """The role that a block has whatever the headings are; None for possible headings and body text."""
     line = lines[at]
     if line.table is not None:
         return Role("table")
-    if line.number is not None:  # below a formula alone ("It was APPROVED:") it is the decision's
+    if line.number is not None:  # after a bare cue ("It was APPROVED:") it is a clause
         above = lines[at - 1] if at and lines[at - 1].table is None else None
         if above is not None and only_decides(above):
             return Role("clause", "a number under a decision")
@@ -113,7 +134,7 @@ def _own_role(lines: Sequence[Block], at: int, *, labelled: bool) -> Role | None
         return Role("paragraph", "names an item and a person") if declares else None
     if item_reference(line.text) is not None and not ITEM_REFERENCE.sub("", line.text).strip(" ."):
         return Role("item reference")
-    at_margin = line.label is None and not line.centred and line.indent > MARGIN and len(line.text) <= LONGEST_OWNER
+    at_margin = line.label is None and not line.centred and line.indent > MARGIN and len(line.text) <= MAX_OWNER_CHARS
     if at_margin and OWNER.fullmatch(line.text):
         return Role(ACTION, "a name at the right margin")
     if line.seat.aside:
@@ -122,7 +143,7 @@ def _own_role(lines: Sequence[Block], at: int, *, labelled: bool) -> Role | None
         return Role("closing")
     label = attendance_label(line.text)
     if label is not None and not (
-        labelled and label[0] in ("apologies", "substitutes") and _is_told(lines, at, label[1])
+        labelled and label[0] in ("apologies", "substitutes") and _introduces_sentence(lines, at, label[1])
     ):
         return Role(LABEL, "tells who attended")
     if ACTION_LINE.match(line.text):
@@ -130,13 +151,13 @@ def _own_role(lines: Sequence[Block], at: int, *, labelled: bool) -> Role | None
     if not labelled and _TITLE.match(line.text):
         return Role("title")
     title = line.text if line.set_apart else line.lead  # "COUNCILLORS' REPORTS: none"
-    if len(line.text) <= LONGEST and opens_with_person(line.text) and not STANDING_ITEMS.search(title):
+    if len(line.text) <= MAX_HEADING_CHARS and opens_with_person(line.text) and not STANDING_ITEMS.search(title):
         return Role("paragraph", "opens with a person")
     return None
 
 
 def business_role(line: Block) -> Role:
-    """What running text tells: a decision, who moved something, how they voted, an interest, or nothing of these."""
+    """Classify body text as a decision, a motion, a vote, a declaration of interest or a plain paragraph."""
     moves = tells_move(line.text)
     votes = "vote" in line.text.lower() or bool(find_results(line.text)) or parse_side(line.text) is not None
     if cues_in(line):
@@ -151,15 +172,15 @@ def business_role(line: Block) -> Role:
 
 
 def is_closing(text: str) -> bool:
-    """Say whether a line tells the end of the meeting, or is there to sign on."""
-    return len(text) < LONGEST and (
-        (_FIGURES.search(text) is not None and CONCLUDED.search(text) is not None)  # the first is the quicker
+    """Whether a text reports the end of the meeting, or is a line to sign on."""
+    return len(text) < MAX_HEADING_CHARS and (
+        (_DIGITS.search(text) is not None and CONCLUDED.search(text) is not None)  # the cheap test first
         or SIGNATURE.fullmatch(text.strip()) is not None
     )
 
 
-def _is_told(lines: Sequence[Block], at: int, end: int) -> bool:
-    """Whether "Apologies for Absence", below those present, stands over a sentence: then it heads an item."""
+def _introduces_sentence(lines: Sequence[Block], at: int, end: int) -> bool:
+    """Whether a label such as "Apologies for Absence" is followed by a sentence, which makes it an item heading."""
     line = lines[at]
     if end < len(line.text):
         return SENTENCE_WORD.search(line.text, end) is not None
@@ -168,18 +189,20 @@ def _is_told(lines: Sequence[Block], at: int, end: int) -> bool:
     below = lines[at + 1] if at + 1 < len(lines) else None
     if below is None or below.set_apart or below.text[:1].islower():  # "Apologies: | were sent by"
         return False
-    told = SENTENCE_WORD.search(below.text) is not None or says_nobody(below.text)
-    return item_reference(below.text) is not None or told
+    is_sentence = SENTENCE_WORD.search(below.text) is not None or says_nobody(below.text)
+    return item_reference(below.text) is not None or is_sentence
 
 
 def _may_head(line: Block) -> bool:
-    return line.table is None and 0 < len(line.text) < LONGEST and line.text[-1] not in ".;" and not line.bullet
+    return (
+        line.table is None and 0 < len(line.text) < MAX_HEADING_CHARS and line.text[-1] not in ".;" and not line.bullet
+    )
 
 
-def _gathers(lines: Sequence[Block], at: int, *, started: bool) -> bool:
-    """Whether a line heads the items below it."""
+def _is_group_heading(lines: Sequence[Block], at: int, *, started: bool) -> bool:
+    """Whether a block is the heading of a group of items."""
     line = lines[at]
-    if line.label is not None or len(line.text) > LONGEST or not (line.set_apart or line.lead[:5].isupper()):
+    if line.label is not None or len(line.text) > MAX_HEADING_CHARS or not (line.set_apart or line.lead[:5].isupper()):
         return False
     over = any(below.is_a("item heading") for below in lines[at + 1 : at + 2])
     if GROUP_HEADING.match(line.text.strip(" :")):

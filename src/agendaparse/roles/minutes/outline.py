@@ -1,4 +1,4 @@
-"""The outline of minutes: the items with what stands under them, the block before the first, the closing words."""
+"""Group the labelled blocks of minutes into the preamble, the items and the closing words."""
 
 from __future__ import annotations
 
@@ -14,29 +14,42 @@ from agendaparse.roles.applications import ApplicationText
 from agendaparse.roles.minutes.attendance import Roster
 from agendaparse.roles.minutes.attendance.extent import listed_in
 from agendaparse.roles.minutes.broken_lines import margins_of, note_rows, split_lines
+from agendaparse.roles.minutes.choice import choose_reading
 from agendaparse.roles.minutes.debate import Question
 from agendaparse.roles.minutes.decisions import Decision
 from agendaparse.roles.minutes.declarations import DeclaredInterest
-from agendaparse.roles.minutes.lines import business_role, tell_roles
+from agendaparse.roles.minutes.lines import assign_roles, business_role
 from agendaparse.roles.minutes.meeting import MinutesHeading
 from agendaparse.roles.minutes.owners import take_owners
 from agendaparse.roles.minutes.paragraphs import Paragraph
 from agendaparse.roles.minutes.passages import ACTION, CAPTION
 from agendaparse.roles.minutes.reading import read_passages
-from agendaparse.roles.minutes.readings import choose_reading
 from agendaparse.roles.minutes.titles import look_of
 from agendaparse.roles.outlines import Choice
 
-ATTENDANCE = 100  # passages among which the lists of those present stand
-LONGEST_STORY = 300  # letters of a paragraph that is business, whatever stands around it
-LONGEST_CAPTION = 160  # letters
-MARGIN = 1  # passages of an item that the reference beside its heading may stand behind
-ENDING = 14  # passages of the last item that may be the closing words
+MAX_PREAMBLE_BLOCKS = 100  # the attendance lists are among this many blocks at the start
+MAX_PREAMBLE_CHARS = 300  # a longer paragraph is business, not part of the preamble
+MAX_CAPTION_CHARS = 160
+MAX_BLOCKS_BEFORE_REFERENCE = 1  # blocks that may come between a heading and its "(Item 3)"
+MAX_CLOSING_BLOCKS = 14
+MAX_NEXT_MEETING_CHARS = 240
+MAX_SIGNATURE_CHARS = 60  # of other lines among the closing words
 
 
 @dataclass(slots=True)
 class Heading:
-    """An item's heading and the passages under it."""
+    """One item of the minutes.
+
+    Attributes:
+        title: Its title; None if it has none.
+        number: Its minute number.
+        reference: The number of the agenda item that it names.
+        group: The heading above it that covers several items, such as "Part 2".
+        sources: The blocks of its heading.
+        body: The blocks under the heading.
+        paragraphs, decisions, motions, declarations, applications: What was found in `body`.
+        exempt: Whether the press and public were excluded from it.
+    """
 
     title: str | None
     number: str | None = None
@@ -49,31 +62,42 @@ class Heading:
     motions: list[Question] = field(default_factory=list)
     declarations: list[DeclaredInterest] = field(default_factory=list)
     applications: list[ApplicationText] = field(default_factory=list)
+    exempt: bool = False
 
 
 @dataclass(slots=True)
 class Outline:
-    """Minutes cut into the block before the first item, the items, and the closing words."""
+    """The structure of one set of minutes.
+
+    Attributes:
+        preamble: The blocks before the first item.
+        items: The items in printed order.
+        closing: The blocks after the last item: closing time, next meeting, signature.
+        groups: The headings that cover several items.
+        meeting: The council, committee, date and venue.
+        choice: The outline that was used, the runner-up and the margin between them.
+        attendance: Who was present or absent.
+    """
 
     preamble: list[Block]
     items: list[Heading]
     closing: list[Block]
     groups: list[Block] = field(default_factory=list)
     meeting: MinutesHeading = field(default_factory=MinutesHeading)
-    choice: Choice | None = None  # the outline that was used, the runner-up and the margin between them
+    choice: Choice | None = None
     attendance: Roster = field(default_factory=Roster)
 
 
 def find_outline(items: Sequence[Item]) -> Outline:
-    """Say what each line of minutes is, and cut them into preamble, items and closing words."""
-    lines, choice = choose_reading(read_passages(items), _assign_roles)
-    outline = _grouped(lines)
+    """Give each block of minutes a role, and group the blocks into preamble, items and closing words."""
+    blocks, choice = choose_reading(read_passages(items), _label_blocks)
+    outline = _grouped(blocks)
     outline.choice = choice
     if not outline.items:
         _without_headings(outline)
     if outline.items:
         _take_closing(outline)
-    outline.preamble = split_lines(outline.preamble, margins_of(lines))
+    outline.preamble = split_lines(outline.preamble, margins_of(blocks))
     note_rows(outline.preamble)
     for heading in outline.items:
         heading.body = take_owners(heading.body)
@@ -81,87 +105,94 @@ def find_outline(items: Sequence[Item]) -> Outline:
     return outline
 
 
-def _assign_roles(lines: list[Block]) -> None:
-    note_rows(lines[:ATTENDANCE])
-    tell_roles(lines, listed_in(lines[:ATTENDANCE]))
+def _label_blocks(blocks: list[Block]) -> None:
+    note_rows(blocks[:MAX_PREAMBLE_BLOCKS])
+    assign_roles(blocks, listed_in(blocks[:MAX_PREAMBLE_BLOCKS]))
 
 
-def _grouped(lines: Sequence[Block]) -> Outline:
-    """Put each line where its role says."""
+def _grouped(blocks: Sequence[Block]) -> Outline:
+    """Group the blocks by their roles."""
     outline = Outline([], [], [])
     group: str | None = None
-    for line in lines:
+    for block in blocks:
         last = outline.items[-1] if outline.items else None
-        if line.is_a("item heading"):
-            outline.items.append(_headed(line, group))
-        elif line.is_a("group note"):
-            outline.groups.append(line)
-        elif line.is_a("group heading"):
-            group = line.text.strip(" :")
-            outline.groups.append(line)
-        elif line.is_a("item reference") and last is not None and last.reference is None and len(last.body) <= MARGIN:
-            last.reference = item_reference(line.text)
-            last.sources.append(line)
+        if block.is_a("item heading"):
+            outline.items.append(_headed(block, group))
+        elif block.is_a("group note"):
+            outline.groups.append(block)
+        elif block.is_a("group heading"):
+            group = block.text.strip(" :")
+            outline.groups.append(block)
+        elif (
+            block.is_a("item reference")
+            and last is not None
+            and last.reference is None
+            and len(last.body) <= MAX_BLOCKS_BEFORE_REFERENCE
+        ):
+            last.reference = item_reference(block.text)
+            last.sources.append(block)
         else:
-            (last.body if last is not None else outline.preamble).append(line)
+            (last.body if last is not None else outline.preamble).append(block)
     return outline
 
 
-def _headed(line: Block, group: str | None) -> Heading:
-    """The item that a line heads; what runs in behind its title is the first of its body."""
-    end = look_of(line).end
-    title = PAGE_REFERENCE.sub("", ITEM_REFERENCE.sub("", line.text[:end]).rstrip())
-    title = title.strip(" :–—-" if line.set_apart else " :.…–—-")
-    rest = PAGE_REFERENCE.sub("", line.text[end:]).lstrip(" :.…–—-" if end else " ").rstrip(" :–—-")
+def _headed(block: Block, group: str | None) -> Heading:
+    """The item that a heading starts; text that runs on after the title becomes the first block of its body."""
+    end = look_of(block).end
+    title = PAGE_REFERENCE.sub("", ITEM_REFERENCE.sub("", block.text[:end]).rstrip())
+    title = title.strip(" :–—-" if block.set_apart else " :.…–—-")
+    rest = PAGE_REFERENCE.sub("", block.text[end:]).lstrip(" :.…–—-" if end else " ").rstrip(" :–—-")
     label, _, subject = title.partition(":")
     if label_field(label) == "title" and (subject.strip() or rest):  # "Subject: Library Opening Hours"
         title, rest = (subject.strip(), rest) if subject.strip() else (rest, "")
     heading = Heading(
-        title or None, line.number.value if line.number else None, item_reference(line.text), group, [line]
+        title or None, block.number.value if block.number else None, item_reference(block.text), group, [block]
     )
     if rest:
-        said = Block(text=rest, sources=line.sources, struck=line.struck, indent=line.indent)
-        said.hang(ACTION, *line.hung(ACTION))
-        said.role = business_role(said)
-        heading.body.append(said)
+        run_in = Block(text=rest, sources=block.sources, struck=block.struck, indent=block.indent)
+        run_in.hang(ACTION, *block.hung(ACTION))
+        run_in.role = business_role(run_in)
+        heading.body.append(run_in)
     return heading
 
 
 def _without_headings(outline: Outline) -> None:
-    """Minutes without any heading: all that follows the attendance is one item without title."""
-    told = (
-        at
-        for at, line in enumerate(outline.preamble)
-        if line.label or line.is_a("decision") or (len(line.text) > LONGEST_STORY and line.role is None)
+    """In minutes without headings, make everything after the attendance one untitled item."""
+    business = (
+        index
+        for index, block in enumerate(outline.preamble)
+        if block.label or block.is_a("decision") or (len(block.text) > MAX_PREAMBLE_CHARS and block.role is None)
     )
-    start = next(told, len(outline.preamble))
+    start = next(business, len(outline.preamble))
     if outline.preamble[start:]:
         outline.items.append(Heading(None, body=outline.preamble[start:]))
         del outline.preamble[start:]
 
 
 def _take_closing(outline: Outline) -> None:
-    """Take the words after the last item's business: closing time, next meeting, signature."""
+    """Move the closing time, next meeting and signature from the last item to `outline.closing`."""
     body = outline.items[-1].body
     start = len(body)
-    for at in range(len(body) - 1, max(-1, len(body) - ENDING), -1):
-        line = body[at]
-        closes = line.is_a("closing")
-        if line.table is not None or (line.bullet and not closes):
+    for index in range(len(body) - 1, max(-1, len(body) - MAX_CLOSING_BLOCKS), -1):
+        block = body[index]
+        closes = block.is_a("closing")
+        if block.table is not None or (block.bullet and not closes):
             break
-        if closes or (NEXT_MEETING.search(line.text) and len(line.text) < 240 and find_dates(line.text)):
-            start = at
-        elif len(line.text) > 60 or line.label:
+        if closes or (
+            NEXT_MEETING.search(block.text) and len(block.text) < MAX_NEXT_MEETING_CHARS and find_dates(block.text)
+        ):
+            start = index
+        elif len(block.text) > MAX_SIGNATURE_CHARS or block.label:
             break
     outline.closing = body[start:]
     del body[start:]
 
 
 def _caption_tables(body: Sequence[Block]) -> None:
-    """Give each table the heading, or the line with a colon, that stands above it."""
-    for above, line in pairwise(body):
-        short = above.table is None and len(above.text) < LONGEST_CAPTION and not above.bullet
-        if line.table is not None and short and (above.set_apart or above.text.rstrip().endswith(":")):
-            line.hang(CAPTION, above)
+    """Use the heading, or the line ending in a colon, above each table as its caption."""
+    for above, block in pairwise(body):
+        short = above.table is None and len(above.text) < MAX_CAPTION_CHARS and not above.bullet
+        if block.table is not None and short and (above.set_apart or above.text.rstrip().endswith(":")):
+            block.hang(CAPTION, above)
             if above.is_a("paragraph"):
                 above.take(Role(CAPTION, "stands over a table", "paragraph"))

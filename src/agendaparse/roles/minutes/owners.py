@@ -1,4 +1,4 @@
-"""Names at the right margin, without a table: who has to do what is told beside them."""
+"""The owners of actions, printed at the right margin without a table."""
 
 from __future__ import annotations
 
@@ -10,27 +10,27 @@ from agendaparse.roles.minutes.passages import ACTION
 
 
 def take_owners(body: Sequence[Block]) -> list[Block]:
-    """Put names at the right margin to what is told beside them, the paragraph before, which they may cut in two."""
+    """Attach each name at the right margin to the paragraph before it, and rejoin that paragraph if it was split."""
     found: list[Block] = []
-    cut: Block | None = None
-    for passage in body:
-        if cut is not None and _goes_on(cut, passage):
-            cut.text = f"{cut.text} {passage.text}"
-            cut.sources += passage.sources
+    interrupted: Block | None = None
+    for block in body:
+        if interrupted is not None and _continues(interrupted, block):
+            interrupted.text = f"{interrupted.text} {block.text}"
+            interrupted.sources += block.sources
             continue
-        cut = None
-        match = OWNER.fullmatch(passage.text) if passage.is_a(ACTION) and passage.indent > MARGIN else None
+        interrupted = None
+        match = OWNER.fullmatch(block.text) if block.is_a(ACTION) and block.indent > MARGIN else None
         above = found[-1] if found else None
         if match is None or above is None or above.table is not None or above.indent > MARGIN:
-            found.append(passage)
+            found.append(block)
         else:
             above.hang(ACTION, Block(text=match["owner"]))
-            above.sources += passage.sources
-            cut = above
+            above.sources += block.sources
+            interrupted = above
     return found
 
 
-def _goes_on(cut: Block, passage: Block) -> bool:
-    """Whether a passage carries on the sentence that a name at the margin cut."""
-    plain = passage.label is None and passage.table is None and not passage.bullet
-    return plain and passage.text[:1].islower() and cut.text[-1:] not in ".:;!?"
+def _continues(interrupted: Block, block: Block) -> bool:
+    """Whether a block continues the sentence that a name at the margin interrupted."""
+    plain = block.label is None and block.table is None and not block.bullet
+    return plain and block.text[:1].islower() and interrupted.text[-1:] not in ".:;!?"

@@ -1,4 +1,4 @@
-"""Passages: the paragraphs of minutes in reading order, whatever grid the word processor set them in."""
+"""Helpers for passages: the working copies of blocks that the labelling of minutes joins and splits."""
 
 from __future__ import annotations
 
@@ -11,22 +11,22 @@ from agendaparse.grammar.decisions import Cue, find_cues, opening_cue
 from agendaparse.grammar.numbering import Label, parse_label
 
 LABEL, NAMES = "attendance label", "attendance"
-ACTION, VALUE, CAPTION = "action", "value", "table caption"  # what may stand beside a passage
+ACTION, VALUE, CAPTION = "action", "value", "table caption"  # roles of blocks attached to another
 
 
 def passage_of(block: Block) -> Block:
-    """A block of the page as a passage: a copy with its number read."""
+    """A working copy of a block, with its label parsed."""
     passage = block.copy()
     passage.number = _read_label(block.label) if block.label else None
     return passage
 
 
 def table_passage(table: Table) -> Block:
-    """The passage that stands for a table of data."""
+    """A block that represents a table of data."""
     return Block(text=table.text, pages=table.pages, table=table).copy(HANGING)
 
 
-@lru_cache(maxsize=1024)  # the same few labels stand all over a paper
+@lru_cache(maxsize=1024)  # the same few labels recur throughout a paper
 def _read_label(label: str) -> Label | None:
     number = parse_label(f"{label} X")
     return None if number is None or number.kind == "bullet" else number
@@ -40,26 +40,26 @@ def unlabel_title(passage: Block) -> None:
 
 
 def pair(first: Block, second: Block) -> None:
-    """Note that two passages share a row, as a name and an office do."""
+    """Record that two blocks share a row, as a name and a job title do."""
     first.hang(VALUE, second)
     second.seat = second.seat._replace(place=1)
 
 
 def cues_in(passage: Block) -> tuple[Cue, ...]:
-    """The words in a passage that open a decision."""
+    """The decision cues in a block."""
     return find_cues(passage.text, set_apart=passage.set_apart)
 
 
 def opening_of(passage: Block) -> Cue | None:
-    """The words of decision that a passage opens with."""
+    """The decision cue that a block starts with, or None."""
     return opening_cue(passage.text, set_apart=passage.set_apart)
 
 
 def only_decides(passage: Block) -> bool:
-    """Whether a passage is a formula alone, such as "It was APPROVED:": what was decided stands below."""
+    """Whether a block is only a decision cue, such as "It was APPROVED:", with the decision below it."""
     return (formula := opening_of(passage)) is not None and not passage.text[formula.end :].strip()
 
 
 def texts(passages: Iterable[Block]) -> str:
-    """The words of passages in one text, printed labels kept."""
+    """The text of several blocks, with their printed labels."""
     return " ".join(passage.whole for passage in passages if passage.whole)

@@ -1,4 +1,4 @@
-"""Minutes read into passages: layout tables cell by cell, numbers and actions put beside their text."""
+"""Flatten minutes into a list of blocks: layout tables cell by cell, numbers and actions attached to their text."""
 
 from __future__ import annotations
 
@@ -93,11 +93,11 @@ def _mark_titles(passages: Sequence[Block], body_size: int) -> None:
 
 
 def passages_in(table: Table, grid: Grid | None = None) -> list[Block]:
-    """The passages of a table row by row; a cell that is a label is put before the text beside it.
+    """Read a table row by row; a cell that is only a number becomes the label of the text beside it.
 
     Args:
         table: The table.
-        grid: How it is set, where it is a part of a larger one.
+        grid: Its layout, if it is part of a larger table.
     """
     rows = seen_rows(table)
     grid = grid or Grid(action_column(table), names_items(rows))
@@ -134,7 +134,7 @@ def passages_in(table: Table, grid: Grid | None = None) -> list[Block]:
         if grid.titled and first is not None and first.number is None and len(found) > first_at + 1:
             first.kind, first.seat, first.label = "heading", HANGING, None
             for passage in found[first_at + 1 :]:
-                passage.number = None  # counts letters received, or what was said
+                passage.number = None  # it numbers a list within the item
         elif first is not None and len(found) == first_at + 2 and actions is None:
             pair(first, found[-1])
         if label is not None:
@@ -144,7 +144,7 @@ def passages_in(table: Table, grid: Grid | None = None) -> list[Block]:
 
 
 def _put_action(passages: Sequence[Block], cell: Cell) -> None:
-    """Give what a cell of the action column says to the passage beside it: each name to the one at its height."""
+    """Attach the contents of an action cell to the blocks beside it, each name to the block level with it."""
     owners = owners_at(cell) if len(passages) > 1 else []
     if not owners:
         passages[-1].hang(ACTION, Block(text=separate_lines(cell), sources=tuple(cell.blocks)))

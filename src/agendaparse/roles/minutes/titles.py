@@ -1,4 +1,4 @@
-"""How a line of minutes is set apart, and where its title ends that has the text in the same paragraph."""
+"""How a block of minutes is emphasised, and where its title ends when text runs on in the same paragraph."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from agendaparse.grammar.minutes_words import ITEM_REFERENCE, PAGE_REFERENCE, ST
 from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.breaks import had_room
 
-SHORT = 60  # letters of a title that only its place or the sentence behind it tells
-LONGEST = 120  # letters of a title that nothing ends
+SHORT = 60  # characters of a title that has no emphasis
+MAX_PLAIN_TITLE_CHARS = 120  # characters of a title that has no emphasis and no punctuation after it
 
 SENTENCE_WORD: regex.Pattern[str] = regex.compile(
     r"\b(?:was|were|had|has|have|would|is|are|be|been|said|asked|reported|noted|agreed|resolved|received|advised|"
@@ -22,8 +22,8 @@ SENTENCE_WORD: regex.Pattern[str] = regex.compile(
 _STOPPED = regex.compile(
     r"(?P<title>\p{Lu}[^.:;…]{2,110}?)(?:\s*[:.…]+[-–—]?\s+|\s+[-–—]\s+)(?=\S)|(?P<title>\p{Lu}[^.:;]{2,110})[:.]?$"
 )
-_COLON_DASH = regex.compile(r":\s?[-–—]\s")  # "Reports:- the hall": no title goes on behind it
-_SHOUTED = regex.compile(  # "APOLOGIES. There were none.", "CHAIR’S REPORT The chair had been away."
+_COLON_DASH = regex.compile(r":\s?[-–—]\s")  # "Reports:- the hall": a title never continues after it
+_UPPER_CASE_TITLE = regex.compile(  # "APOLOGIES. There were none.", "CHAIR’S REPORT The chair had been away."
     r"(?P<title>\p{Lu}[\p{Lu}\d '’&,/()\-]{3,80})(?:[.:…]+\s|\s+[-–—]\s)(?=.*\p{Ll})"
     r"|(?P<title>A\.?O\.?(?:\p{Lu}\.?){0,2}B\.?|\p{Lu}[\p{Lu}’'&\-]+(?:\s[\p{Lu}\d’'&(),\-]+){1,12})\s(?=\p{Lu}\p{Ll}*\s.*\p{Ll}\.)"
     # "APOLOGIES FOR ABSENCE were received", "THE MINUTES of the last meeting were read"
@@ -36,18 +36,18 @@ _NEW_SENTENCE = regex.compile(  # "Recruitment The council thanked ...", "AOCB N
 
 
 class Look(NamedTuple):
-    """How a line is set apart from the running text, and how many of its letters are the title; 0 where it has none."""
+    """The kinds of emphasis of a block, and the length of its title in characters; 0 if it has no title."""
 
     marks: frozenset[str]
     end: int
 
 
 def look_of(line: Block) -> Look:
-    """See how a line is set, and where its title ends."""
+    """Find a block's emphasis and the end of its title."""
     text = line.text
     lead = _lead_end(line)
-    shouted = None if line.bold or lead else _SHOUTED.match(text)
-    marks = {"bold"} if line.bold or lead else {"capitals"} if shouted else set()
+    upper_case = None if line.bold or lead else _UPPER_CASE_TITLE.match(text)
+    marks = {"bold"} if line.bold or lead else {"capitals"} if upper_case else set()
     marks |= {"underlined"} if line.underlined else set()
     marks |= {"capitals"} if line.capitals and len(text) > 3 else set()
     marks = marks or ({"heading"} if line.kind == "heading" else set())
@@ -55,12 +55,12 @@ def look_of(line: Block) -> Look:
         end = len(text)
     elif lead:
         end = lead
-    elif shouted:
-        end = shouted.end("title")
+    elif upper_case:
+        end = upper_case.end("title")
     else:
         end = len(text) if marks else _broken_end(line) or _plain_end(text)
-    if (told := _COLON_DASH.search(text, 0, end)) is not None:
-        end = told.start()
+    if (colon_dash := _COLON_DASH.search(text, 0, end)) is not None:
+        end = colon_dash.start()
     return Look(frozenset(marks), end)
 
 
@@ -76,19 +76,19 @@ def ignore_reference_style(block: Block) -> None:
 
 
 def _lead_end(line: Block) -> int:
-    """Where the title ends that is set apart at the head of a paragraph; 0 where its sentence runs on from there."""
+    """Where the emphasised opening of a paragraph ends; 0 if it is only the start of a sentence."""
     if len(line.lead) < 3:
         return 0
-    for formula in find_cues(line.text):  # "Finance: RESOLVED", and plain "that ..."
-        if 2 < formula.start < len(line.lead):
-            return len(line.text[: formula.start].rstrip())
+    for cue in find_cues(line.text):  # "Finance: RESOLVED", and plain "that ..."
+        if 2 < cue.start < len(line.lead):
+            return len(line.text[: cue.start].rstrip())
     rest = line.text[len(line.lead) :].lstrip()
     runs_on = rest[:1].islower() and rest[1:2] not in ".)"  # "MATTERS ARISING", and plain "a) the pond"
     return 0 if runs_on and line.lead.rstrip()[-1:].isalpha() else len(line.lead)
 
 
 def _broken_end(line: Block) -> int:
-    """Where the first line of a numbered paragraph ends, if more would have fitted in it; 0 where it is full."""
+    """Where the first line of a numbered paragraph ends, if the author broke it early; otherwise 0."""
     if line.number is None or len(line.lines) < 2 or line.lines[1].text.lstrip()[:1].islower():
         return 0
     title = line.lines[0].text.strip().removeprefix(line.label or "").strip()
@@ -97,20 +97,20 @@ def _broken_end(line: Block) -> int:
 
 
 def _plain_end(text: str) -> int:
-    """Where a title ends that is set like the text behind it."""
+    """Where a title ends that is in the same style as the text after it."""
     for match in _NEW_SENTENCE.finditer(text, 3, SHORT):
         if match["member"] and text.startswith("To "):  # "To invite Councillors to declare"
             continue
         if SENTENCE_WORD.search(text, match.end()) and not SENTENCE_WORD.search(text, 0, match.start()):
             return len(text[: match.start()].rstrip(","))
     stopped = _STOPPED.match(text)
-    if stopped is None or _goes_on(stopped, text):
-        return 0 if len(text) > LONGEST or SENTENCE_WORD.search(text) else len(text)
+    if stopped is None or _continues_after_dash(stopped, text):
+        return 0 if len(text) > MAX_PLAIN_TITLE_CHARS or SENTENCE_WORD.search(text) else len(text)
     return 0 if SENTENCE_WORD.search(stopped["title"]) else stopped.end("title")
 
 
-def _goes_on(title: regex.Match[str], text: str) -> bool:
-    """Whether what follows a dash is the second half of a title: "Trees – Future Options"; names may follow others."""
+def _continues_after_dash(title: regex.Match[str], text: str) -> bool:
+    """Whether the words after a dash are the second half of a title, as in "Trees – Future Options"."""
     words = [word for word in text[title.end() :].split() if len(word) > 3]
     dashed = title.group().rstrip()[-1:] in "-–—" and not STANDING_ITEMS.search(title["title"])
     return dashed and 0 < len(words) <= 6 and all(word[0].isupper() for word in words) and text[-1].isalpha()
