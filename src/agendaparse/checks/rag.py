@@ -1,4 +1,4 @@
-"""Rated tables against the totals printed for them."""
+"""Compare the rows of RAG tables with their printed totals."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ DIRECTIONS = ("improving", "stable", "worsening")
 
 
 def check_rag_tables(pack: AgendaPack, ctx: Context) -> None:
-    """Note `rag-summary-mismatch` where the printed totals of a table are not the counts of its rows.
+    """Report `rag-summary-mismatch` if the printed totals of a table are not the counts of its rows.
 
     Args:
         pack: The pack as extracted.
@@ -21,8 +21,8 @@ def check_rag_tables(pack: AgendaPack, ctx: Context) -> None:
     for table in pack.rag_tables:
         wrong = mismatches(table)
         if wrong:
-            said = "; ".join(f"{name}: {printed} printed, {counted} counted" for name, printed, counted in wrong)
-            message = f"The printed totals of {table.title or 'a table'!r} differ from its rows: {said}"
+            details = "; ".join(f"{name}: {printed} printed, {counted} counted" for name, printed, counted in wrong)
+            message = f"The printed totals of {table.title or 'a table'!r} differ from its rows: {details}"
             ctx.diagnostics.append(Diagnostic(code="rag-summary-mismatch", message=message, where=table.where))
 
 

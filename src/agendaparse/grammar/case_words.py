@@ -1,4 +1,4 @@
-"""What stands at the head of a report on an application: its number, and the facts of the case."""
+"""The labels at the top of a report on an application: its number and its details."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ CASE_NUMBER = regex.either(
     r"^(?:(?:planning|licensing|listed building) )?(?:application|app\.?|case|reference|ref\.?)"
     r"(?: (?:no|number|ref|reference))?\b"
 )
-# Those that may stand above the number come first.
+# Those that may be printed above the number come first.
 FACTS_OF_A_CASE = tuple(
     regex.either(form)
     for form in (
@@ -27,4 +27,4 @@ CASE_OVER = regex.either(
     r"^decision ?(?:[:–-] ?)?(?:$|(?:conditional(?:ly)? )?"
     r"(?:approv|grant|refus|permit|permission|withdrawn|no objection|dismiss))",
 )
-"""An appeal, or an entry of the list of what officers decided, tells of a case that is over."""
+"""The labels of an appeal or a delegated decision, which describe a case that is already decided."""

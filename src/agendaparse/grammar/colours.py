@@ -1,7 +1,7 @@
-"""Fill colours as people call them: red, amber, green, blue or grey, strong or pale.
+"""The names of fill colours: red, amber, green, blue or grey, strong or pale.
 
-Councils use the office program's standard colours, its pale "good, bad, neutral" ones, or their own palette, so hue
-decides and not a list of codes.
+Councils use an office program's standard colours, its pale "good, bad, neutral" styles or their own palette, so the
+hue decides, not a list of codes.
 """
 
 from __future__ import annotations
@@ -18,14 +18,14 @@ HUES: tuple[tuple[float, float, Colour], ...] = (
     (185, 255, "blue"),
     (342, 360, "red"),
 )
-"""Hue in degrees (from, below) and the colour it is called; turquoise, purple and pink between them are none."""
+"""Ranges of hue in degrees, with their names. Turquoise, purple and pink have no name here."""
 
 PALE = 0.32
-"""Saturation below which a colour is a tint, as headings and bands are shaded with too."""
+"""Saturation below which a colour is a tint, which may be only the shading of a header or band."""
 GREY = 0.07
 """Saturation below which a colour is grey."""
 DARK = 0.30
-"""Value below which a colour is too dark to be told."""
+"""Value below which a colour is too dark to classify."""
 
 
 def hsv(rgb: int) -> tuple[float, float, float]:
@@ -46,7 +46,7 @@ def hsv(rgb: int) -> tuple[float, float, float]:
 
 @lru_cache(maxsize=1024)
 def name_colour(rgb: int | None) -> Colour | None:
-    """What a person calls the colour.
+    """The name of a colour.
 
     Args:
         rgb: 0xRRGGBB, or None for no fill.

@@ -89,10 +89,10 @@ HEADERS: dict[Role, tuple[str, ...]] = {
         "action being taken", "actions being taken",
     ),
 }  # fmt: skip
-"""Headers as printed, in lower case, by what the column holds; those that `_FORMS` tell are left out."""
+"""Exact headers in lower case, by role; those that `_PATTERNS` match are left out."""
 
-# Where no header fits word for word these decide, in this order.
-_FORMS: tuple[tuple[Role, str], ...] = (
+# If no header matches exactly, the first of these patterns that matches decides.
+_PATTERNS: tuple[tuple[Role, str], ...] = (
     (
         "previous_status",
         r"\b(?:previous|prior|last|past)\b.*\b(?:b?rag|status|rating)\b"
@@ -148,7 +148,7 @@ _FORMS: tuple[tuple[Role, str], ...] = (
     ("group", r"\b(?:priority|theme|objective|outcome|aim|goal)\b"),
     ("commentary", r"\bprogress\b|\bposition\b|\bevidence\b"),
 )
-_KEYWORDS = tuple((role, regex.compile(form)) for role, form in _FORMS)
+_KEYWORDS = tuple((role, regex.compile(pattern)) for role, pattern in _PATTERNS)
 
 _UNIT = regex.compile(
     r"\(?\s*(?:(?:all\s+)?(?:figures|amounts|values|sums|numbers)\s+(?:are\s+)?(?:shown\s+)?in\s+.{1,30}|£\s*['’]?(?:000s?|m|k|million|thousand)s?"
@@ -170,13 +170,13 @@ _COMMON = frozenset(word for header in _SYNONYMS for word in regex.findall(r"[\p
     strategy sub success summary supported table targets task tasks team term the theme time timeframe timescale
     timescales to top traffic trajectory trend unique whom would yearly""".split()
 )
-"""Words that headers are made of, whatever a table is about."""
+"""Words that occur in headers, whatever the subject of the table."""
 _SPACES = regex.compile(r"[\s.:*?]+")
 
 
 @lru_cache(maxsize=2048)
 def column_role(header: str) -> Role | None:
-    """What a column holds, by its header; None where the header does not tell.
+    """The role of a column according to its header, or None.
 
     Args:
         header: The header's text, levels joined: "By When", "RAG rating Latest", "Quarter 2 1st July - 30th Sept".
@@ -202,12 +202,12 @@ def column_role(header: str) -> Role | None:
 
 
 def is_known_header(header: str) -> bool:
-    """Whether a header tells what a column holds, in nothing but the words that councils print over columns."""
+    """Whether a header has a role and consists only of the usual header words."""
     return column_role(header) not in (None, "period") and not names_set(header)
 
 
 def names_unit(text: str) -> bool:
-    """Whether a line beside a table says what its figures count: "All figures in £m"."""
+    """Whether a line beside a table gives the unit of its figures: "All figures in £m"."""
     return _UNIT.fullmatch(text) is not None
 
 

@@ -14,9 +14,9 @@ from agendaparse.grammar.periods import quarter_of
 from agendaparse.grammar.text import fold
 
 PlanRole = Literal["title", "date", "decision_taker", "lead_officer", "kind", "key", "exempt", "summary", "other"]
-"""What a column of a register is for; "other" is one that registers have and the model has no field for."""
+"""The role of a column of a register; "other" is a usual one that the model has no field for."""
 
-_FORMS: tuple[tuple[PlanRole, str], ...] = (
+_PATTERNS: tuple[tuple[PlanRole, str], ...] = (
     (
         "other",
         r"\b(?:reasons?|grounds?|why)\b.*\b(?:key|urgen)|\bpubli(?:sh|cation)|\bdeadline\b|\breports? due\b"
@@ -67,9 +67,9 @@ _FORMS: tuple[tuple[PlanRole, str], ...] = (
         r"|^(?:venue|time|invitees|attendees|witnesses|action|progress|format|call[ -]in|standing item|link to .*)$",
     ),
 )
-"""Headers and labels by what they stand for, the first that fits."""
+"""Patterns of headers and labels by role; the first that matches decides."""
 
-_KEYWORDS = tuple((role, regex.compile(form)) for role, form in _FORMS)
+_KEYWORDS = tuple((role, regex.compile(pattern)) for role, pattern in _PATTERNS)
 _SPACES = regex.compile(r"[\s.:*?]+")
 _BRACKETS = regex.compile(r"\([^()]*\)")
 
@@ -130,7 +130,7 @@ _ACCESS_MARK = regex.compile(
 
 @lru_cache(maxsize=1024)
 def plan_role(header: str) -> PlanRole | None:
-    """What a column or label of a register is for, by its header; None where the header does not tell."""
+    """The role of a column or label of a register, or None."""
     if not header or len(header) > 90:
         return None
     words = _SPACES.sub(" ", fold(header)).strip(" -–/|")
@@ -152,7 +152,7 @@ def is_administrative(labels: Iterable[str]) -> bool:
 
 
 def names_plan(text: str) -> bool:
-    """Whether a text has one of the names that nothing but a work programme or forward plan has."""
+    """Whether a text has a name that only a work programme or forward plan has."""
     return _PLAN_NAMED.search(text) is not None
 
 
@@ -162,7 +162,7 @@ def is_plan_title(text: str) -> bool:
 
 
 def find_as_at(text: str) -> datetime.date | None:
-    """The day on which a plan says it was drawn up, updated or published; None where the text says none."""
+    """The date on which a plan says it was drawn up, updated or published, or None."""
     match = _AS_AT.search(text)
     if match is None:
         return None
@@ -177,7 +177,7 @@ def strip_as_at(title: str) -> str:
 
 
 def read_day(text: str) -> datetime.date | None:
-    """The single day a text names ("Tuesday 5 March 2025, 7pm"); None for stretches and provisional dates."""
+    """The single date in a text ("Tuesday 5 March 2025, 7pm"); None for ranges and provisional dates."""
     if not text or len(text) > 120:
         return None
     dates = find_dates(text)
@@ -216,7 +216,7 @@ def read_key(text: str, *, mark: bool = False) -> bool | None:
 
 
 def _answer(words: str) -> bool | None:
-    """Whether a cell answers yes, or tells the ground for it; None where it says neither yes nor no."""
+    """Whether a cell answers yes or gives the ground for it; None if it says neither yes nor no."""
     match = _ANSWER.match(words)
     return match["yes"] is not None if match is not None else None
 
@@ -229,7 +229,7 @@ def read_access(text: str, *, mark: bool = False) -> tuple[bool, bool | None]:
         mark: Whether it is a line among others, which must then be nothing but the mark.
 
     Returns:
-        Whether it speaks of that; True for exempt, False for open, None for exempt in part.
+        Whether it says so; True for exempt, False for open, None for exempt in part.
     """
     words = text.strip(" .:-–()[]")
     match = _ACCESS_MARK.fullmatch(words)

@@ -25,10 +25,10 @@ COLOUR_WORDS: dict[str, Status] = {
 """Names of the colours, English and Welsh."""
 
 LETTERS: dict[str, Status] = {"r": "red", "a": "amber", "g": "green", "b": "blue"}
-"""Letters that stand for them, only where a column or a colour says so too."""
+"""Their initials, which count only if the header or a fill agrees."""
 
 _AIM = r"(?:the |its )?(?:targets?|track|schedule|plan|course|time|profile|milestones?)"
-_TOLD = r"(?:information|data|update|return|response|report)"
+_UPDATE = r"(?:information|data|update|return|response|report)"
 STATUS_WORDS: dict[Status | None, tuple[str, ...]] = {
     "amber": (
         r"(?:slightly|just|marginally) (?:below|off|behind)\b.*", "(?:part(?:ial)?|most)ly (?:met|achieved|on track)",
@@ -63,8 +63,8 @@ STATUS_WORDS: dict[Status | None, tuple[str, ...]] = {
         "unstarted", "heb (?:ddechrau|gychwyn)",
     ),
     "missing": (
-        rf"(?:no|missing|awaiting) {_TOLD}(?: available| received| provided)?", "missing", "unknown", "ar goll",
-        rf"{_TOLD} (?:missing|pending|awaited|unavailable|not (?:yet )?(?:available|received|provided))",
+        rf"(?:no|missing|awaiting) {_UPDATE}(?: available| received| provided)?", "missing", "unknown", "ar goll",
+        rf"{_UPDATE} (?:missing|pending|awaited|unavailable|not (?:yet )?(?:available|received|provided))",
         "not (?:available|reported|provided|known|received)", "dim (?:data|gwybodaeth)",
     ),
     None: (
@@ -77,7 +77,7 @@ STATUS_WORDS: dict[Status | None, tuple[str, ...]] = {
         "ar y gweill", "parhaus", "n/?a", "no rag", "not rated", "monitor(?:ing)?",
     ),
 }  # fmt: skip
-"""Printed statuses by what they mean, the first that fits; those of None say how a thing stands without grading it."""
+"""Patterns of printed statuses; the first that matches decides. Those under None give no grade."""
 
 DIRECTION_WORDS: dict[Direction, str] = {
     "improving": r"improv(?:ing|ed|ement)|better|positive|upwards?|moving in the right direction|gwell|gwella",
@@ -93,7 +93,7 @@ ARROWS: dict[str, Arrow] = {
     **dict.fromkeys("↓⬇⇓⇩▼▽▾▿🔽⏬🡇🡓🠋🠗↘⬊⇘➘⤵🡖🡾\uf0ea\uf0e2\uf0f2\uf0ee\uf0e6", "down"),
     **dict.fromkeys("→➔➜➡⇒⇨▶►▷▸←⬅⇐⇦◀◄↔⬌⇔⟷⇄⇆🡆🡒🠊🡄═=\uf0e8\uf0e0\uf0f0\uf0e7\uf0df\uf0ef\uf0f3", "level"),
 }
-"""Arrows of Unicode and those of the symbol fonts at their private places."""
+"""Unicode arrows, and those of symbol fonts at their private-use code points."""
 
 WINGDINGS: dict[str, dict[Arrow, str]] = {
     "wingdings3": {"up": "prhk#", "down": "qsim$", "level": 'tugfn"!1'},
@@ -109,11 +109,11 @@ DISCS: dict[str, Status] = {
     **dict.fromkeys("🔵🟦", "blue"),
     **dict.fromkeys("⚫⚪", "grey"),
 }
-"""Signs that are a status by themselves: coloured discs and squares, ticks and crosses, faces."""
+"""Symbols that are a status by themselves: coloured discs and squares, ticks and crosses, faces."""
 
-_MEANT, _TRAVELLED = tuple(STATUS_WORDS), tuple(DIRECTION_WORDS)  # by the number of the group that fits
-_SAID = regex.compile("|".join(f"({'|'.join(forms)})" for forms in STATUS_WORDS.values()))
-_TRAVELS = regex.compile(
+_STATUSES, _DIRECTIONS = tuple(STATUS_WORDS), tuple(DIRECTION_WORDS)  # by the number of the matching group
+_STATUS = regex.compile("|".join(f"({'|'.join(forms)})" for forms in STATUS_WORDS.values()))
+_DIRECTION = regex.compile(
     r"(?:(?:performance|is|has|the|getting|yn|remain(?:s|ed)|stay(?:ing|ed)) )*"
     rf"(?:{'|'.join(f'({words})' for words in DIRECTION_WORDS.values())})(?: performance| trend)?"
 )
@@ -121,9 +121,9 @@ _RISK_CHANGE = regex.compile(
     r"(?:risk )?(?:(?P<more>increas(?:e|ed|ing)|up(?:wards?)?|rising|higher)"
     r"|(?:decreas|reduc)(?:e|ed|ing)|down(?:wards?)?|falling|lower)(?: risk)?"
 )
-_LONGEST = 60
+_MAX_LENGTH = 60
 _COLOUR = regex.compile(rf"(?<![\p{{L}}\p{{N}}])(?:{'|'.join(COLOUR_WORDS)})(?![\p{{L}}\p{{N}}])")
-_SIGNS = "".join(ARROWS)
+_ARROW_CHARACTERS = "".join(ARROWS)
 _TRIM = " .:;,-–—()[]*\"'“”"
 _RATED = "b?rag|status|rating|rated"
 _ASIDE = regex.compile(
@@ -132,7 +132,7 @@ _ASIDE = regex.compile(
 )
 _PARTS = regex.compile(r"[-/,;:()]|\band\b")
 _BREAK = regex.compile(r"\s*(?:[:;,.(/\[]|\s[-–—]|[-–—]\s|\bbut\b)\s*")
-_DESCRIBED = 90  # most characters of an alternative text that describes a sign
+_MAX_ALT_TEXT = 90  # most characters of an alternative text that describes a sign
 _SIGN = regex.compile(r"\b(?:(?P<good>tick|check ?mark|thumbs up|smiley?)|(?P<bad>cross|thumbs down|frown))\b")
 _WAYS: dict[str, Arrow] = {
     **dict.fromkeys(("up", "upward", "upwards", "rising"), "up"),
@@ -150,10 +150,10 @@ class StatusText:
     """A status read from words.
 
     Attributes:
-        status: What it means; None for one that grades nothing ("In progress").
+        status: What it means; None for one that gives no grade ("In progress").
         raw: The words that say it, as printed.
         strength: "colour" for a colour's name, "letter" for one letter, "word" for anything else.
-        rest: What is printed behind it.
+        rest: The text after it.
     """
 
     status: Status | None
@@ -174,17 +174,17 @@ def read_status(text: str, *, leading: bool = True) -> StatusText | None:
     """
     if not text:
         return None
-    if len(text) <= _LONGEST:
-        found = _whole(text)
+    if len(text) <= _MAX_LENGTH:
+        found = _full_match(text)
         if found is not None:
             return found
     return _leading(text) if leading else None
 
 
 @lru_cache(maxsize=4096)
-def _whole(text: str) -> StatusText | None:
+def _full_match(text: str) -> StatusText | None:
     """A text that is a status and nothing else: "Green", "RAG: G", "Amber/Green", "Complete - Green"."""
-    printed = text.strip(" .:;,-–—\"'“”" + _SIGNS)
+    printed = text.strip(" .:;,-–—\"'“”" + _ARROW_CHARACTERS)
     words = fold(printed).strip(_TRIM)
     if len(words) == 1 and not (printed.isupper() or len(text.strip()) == 1):
         return None
@@ -201,45 +201,45 @@ def _whole(text: str) -> StatusText | None:
 
 
 def _meaning(words: str) -> tuple[Status | None, Strength] | None:
-    """What words mean that are one status, and how they say it."""
+    """The status that some words name, and the kind of wording."""
     for said in dict.fromkeys((words, _bare(words), words.replace("-", " "))):  # "on-track"
         if said in COLOUR_WORDS:
             return COLOUR_WORDS[said], "colour"
         if said in LETTERS:
             return LETTERS[said], "letter"
-        if (found := _SAID.fullmatch(said)) is not None:
-            return _MEANT[(found.lastindex or 1) - 1], "word"
+        if (found := _STATUS.fullmatch(said)) is not None:
+            return _STATUSES[(found.lastindex or 1) - 1], "word"
     return None
 
 
 def _bare(words: str) -> str:
-    """Words without those that only say that something is rated."""
+    """Remove words such as "status" and "rating"."""
     return _ASIDE.sub("", words.strip(_TRIM)).strip(_TRIM)
 
 
 def _leading(text: str) -> StatusText | None:
-    """A status that more words follow, marked off from them: "Green: on track to open in May"."""
-    head = text[: _LONGEST + 20]
+    """A status followed by punctuation and more text: "Green: on track to open in May"."""
+    head = text[: _MAX_LENGTH + 20]
     for match in _BREAK.finditer(head):
         if match.start() == 0:
             continue
-        found = _whole(head[: match.start()])
+        found = _full_match(head[: match.start()])
         if found is not None and found.strength != "letter" and found.status is not None:
             if found.strength == "word" and match.group().strip() in ("/", ","):
                 return None
             return StatusText(found.status, found.raw, found.strength, text[match.end() :].strip())
     first = text.split(" ", 1)
     if len(first) == 2 and first[0].isupper() and len(first[0]) > 2:  # "AMBER The supplier was late"
-        found = _whole(first[0])
+        found = _full_match(first[0])
         if found is not None and found.strength == "colour":
             return StatusText(found.status, found.raw, found.strength, first[1].strip())
     return None
 
 
 def read_answer(text: str, question: str) -> StatusText | None:
-    """The status that yes or no tells under a header that names one: "Target met?"."""
+    """The status that yes or no gives under a header that names one: "Target met?"."""
     answer = _ANSWER.fullmatch(text) if question else None
-    asked = _whole(_BRACKETS.sub("", question)) if answer is not None else None
+    asked = _full_match(_BRACKETS.sub("", question)) if answer is not None else None
     if answer is None or asked is None or asked.status != "green":
         return None
     return StatusText("green" if answer["yes"] else "red", text, "word")
@@ -252,10 +252,10 @@ def read_direction(text: str, *, of_risk: bool = False) -> Direction | None:
         text: The cell's text.
         of_risk: Whether it describes a risk, which gets worse by increasing.
     """
-    if of_risk and (change := _RISK_CHANGE.fullmatch(fold(text.strip(_TRIM + _SIGNS)))) is not None:
+    if of_risk and (change := _RISK_CHANGE.fullmatch(fold(text.strip(_TRIM + _ARROW_CHARACTERS)))) is not None:
         return "worsening" if change["more"] else "improving"
-    found = _TRAVELS.fullmatch(fold(text.strip(_TRIM + _SIGNS))) if 0 < len(text) <= _LONGEST else None
-    return _TRAVELLED[(found.lastindex or 1) - 1] if found is not None else None
+    found = _DIRECTION.fullmatch(fold(text.strip(_TRIM + _ARROW_CHARACTERS))) if 0 < len(text) <= _MAX_LENGTH else None
+    return _DIRECTIONS[(found.lastindex or 1) - 1] if found is not None else None
 
 
 def read_arrow(text: str, font: str = "") -> Arrow | None:
@@ -279,8 +279,8 @@ def read_arrow(text: str, font: str = "") -> Arrow | None:
 
 
 def status_described(text: str) -> Status | None:
-    """The status that the alternative text of a sign tells: "Green tick", "Red circle", "RAG status: amber"."""
-    if not 0 < len(text) <= _DESCRIBED:
+    """The status in the alternative text of an icon: "Green tick", "Red circle", "RAG status: amber"."""
+    if not 0 < len(text) <= _MAX_ALT_TEXT:
         return None
     words = fold(text)
     named = {COLOUR_WORDS[match.group()] for match in _COLOUR.finditer(words)}
@@ -294,9 +294,9 @@ def status_described(text: str) -> Status | None:
 
 
 def arrow_described(text: str) -> Arrow | None:
-    """Where an arrow points by its alternative text: "Up arrow", "Arrow pointing down"; None where it is no arrow."""
+    """Where an arrow points by its alternative text: "Up arrow", "Arrow pointing down"; None if it is not an arrow."""
     words = fold(text)
-    if len(text) > _DESCRIBED or "arrow" not in words:
+    if len(text) > _MAX_ALT_TEXT or "arrow" not in words:
         return None
     said = {_WAYS[word] for word in _POINTS.findall(words)}
     return said.pop() if len(said) == 1 else None

@@ -1,4 +1,4 @@
-"""Where a drawn arrow points."""
+"""The direction of a drawn arrow, from its outline."""
 
 from __future__ import annotations
 
@@ -9,15 +9,15 @@ from agendaparse.document import Box, Shape
 from agendaparse.grammar.status import Arrow
 
 NEAR_END = 0.05  # share of the length, from either end, at which widths are compared
-TAPER = 1.6  # how much wider one end must be than the other, which is the tip
+TAPER = 1.6  # how much wider the tail must be than the tip
 SMALLEST = 2.0  # points
-FLAT = 1.8  # width of what lies flat, in heights
+FLAT = 1.8  # width of a horizontal arrow or bar, as a multiple of its height
 
 Points = tuple[tuple[float, float], ...]
 
 
 def arrow_of(drawings: Sequence[Shape]) -> Arrow | None:
-    """Where the arrow among these drawings points; None where there is none, or where two disagree."""
+    """Where the arrow among these drawings points; None if there is none, or if two disagree."""
     outlines = (shape.points for shape in drawings if len(shape.points) >= 3 and shape.kind == "drawing")
     found = {arrow for points in outlines if (arrow := _points_to(points)) is not None}
     return found.pop() if len(found) == 1 else None
@@ -25,7 +25,7 @@ def arrow_of(drawings: Sequence[Shape]) -> Arrow | None:
 
 @lru_cache(maxsize=512)
 def _points_to(points: Points) -> Arrow | None:
-    """Where an outline points: to the end at which it is narrow."""
+    """Where an outline points: towards its narrow end."""
     box = Box.around(Box(x, y, x, y) for x, y in points)
     if box.width > max(SMALLEST, FLAT * box.height):  # on its side, or a bar for no change
         return "level"

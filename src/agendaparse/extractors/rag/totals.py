@@ -1,4 +1,4 @@
-"""Printed totals by status, and the rated table that they count."""
+"""Printed totals by status, and the RAG table that they count."""
 
 from __future__ import annotations
 
@@ -13,26 +13,26 @@ from agendaparse.grammar.values import whole
 
 _COUNT = regex.compile(r"(\d{1,4})\s*(?:\(\s*\d+(?:\.\d+)?\s*%\s*\))?")
 _NIL = regex.compile(r"[-–—]|nil|none|zero|", regex.IGNORECASE)
-_NO_NAMES = frozenset("the and of kpi kpis indicators measures actions performance total totals summary".split())
-MOST_ROWS, MOST_COLUMNS = 40, 14
-LONGEST = 60  # characters of a label
+_STOP_WORDS = frozenset("the and of kpi kpis indicators measures actions performance total totals summary".split())
+MAX_ROWS, MAX_COLUMNS = 40, 14
+MAX_LABEL = 60  # characters
 
 
 class Totals(NamedTuple):
-    """Counts by status or direction as printed, and what is counted, where the table says so."""
+    """Counts by status or direction as printed, with the label of what is counted, if there is one."""
 
     label: str | None
     counts: dict[str, int]
 
     def count(self, title: str) -> bool:
-        """Whether they are those of the table with this title: one of the two has all the words of the other."""
+        """Whether they count the table with this title: the label or the title has all the words of the other."""
         ours, theirs = _words(self.label or ""), _words(title)
         return bool(ours and theirs) and (ours <= theirs or theirs <= ours)
 
 
 def read_totals(table: Table) -> list[Totals]:
-    """The totals a table prints: statuses down its first column, or over its columns with a line for each set."""
-    if not 2 <= table.width <= MOST_COLUMNS or not 2 <= len(table.rows) <= MOST_ROWS:
+    """The totals in a table whose first column, or whose header, lists the statuses."""
+    if not 2 <= table.width <= MAX_COLUMNS or not 2 <= len(table.rows) <= MAX_ROWS:
         return []
     across: list[list[Cell | None]] = [[None] * table.width for _ in table.rows]
     for cell in table.cells:
@@ -61,7 +61,7 @@ def _counted(lines: Sequence[Sequence[Cell | None]]) -> list[Totals]:
 
 def _status_name(cell: Cell | None) -> str | None:
     """The status or direction that a label of totals names."""
-    if cell is None or len(cell.text) > LONGEST:
+    if cell is None or len(cell.text) > MAX_LABEL:
         return None
     reading = read_cell(cell)
     if reading is not None and (reading.source == "text" or (not cell.text and reading.status != "grey")):
@@ -70,7 +70,7 @@ def _status_name(cell: Cell | None) -> str | None:
 
 
 def _count(cell: Cell | None) -> int | None:
-    """The number in a cell of totals; nothing printed counts none."""
+    """The number in a cell of totals; an empty cell is zero."""
     if cell is None or _NIL.fullmatch(cell.text):
         return 0
     match = _COUNT.fullmatch(cell.text)
@@ -78,4 +78,4 @@ def _count(cell: Cell | None) -> int | None:
 
 
 def _words(text: str) -> set[str]:
-    return {*regex.findall(r"[\p{L}\p{N}]+", fold(text))} - _NO_NAMES
+    return {*regex.findall(r"[\p{L}\p{N}]+", fold(text))} - _STOP_WORDS
