@@ -10,7 +10,7 @@ from agendaparse.grammar.people import PersonText, is_job_title, opens_with_pers
 from agendaparse.grammar.people_listed import people_listed
 from agendaparse.grammar.people_titles import names_organisation, post_apart
 from agendaparse.grammar.people_words import CHAIR, JOB_WORDS, NEVER_NAMES, PARTIES, RARE_SURNAMES, SURNAMES_TOO
-from agendaparse.grammar.person import HONORIFIC, OFFICE, PARTICLE, is_post_nominal, name_shaped
+from agendaparse.grammar.person import HONORIFIC, OFFICE, PARTICLE, STRONG, build_person, is_post_nominal, name_shaped
 
 MAX_NAME_WORDS = 5
 MAX_PARTICLES = 2  # lower-case words in a name: "van der"
@@ -27,6 +27,8 @@ _OPEN_END = regex.compile(
       | (?<=[,;]\s|\band\s|\b(?:Mrs?|Ms|Cllr|Councillor)\s) \p{Lu} \.? # "Cllrs B Ash, C" / "Elm"
     ) $"""
 )
+_PAIRED_WORD = regex.compile(r"\S+\s(?:and|&)\s[^,;()]+")
+_NAME = regex.compile(rf"(?:{PARTICLE}*(?:\p{{Ll}}{{0,3}}['’\-]?\p{{Lu}}|ff)[\p{{L}}\p{{M}}'’‐.\-]*(?:\s|$))+")
 _TITLE_AT_END = regex.compile(rf"\b(?:{OFFICE}|{HONORIFIC}|Flt|Wg|Sqn|Lt|Rt)$")
 _SENTENCE = regex.compile(r"\b(?:was|were|is|are|had|has|have|that|would|should|will|\p{Ll}{3,}ed)\b")
 _TWO_NAMES = regex.compile(r"(?:[,;]|\s(?:and|&))\s+(?=(?P<next>[^,;]+))")
@@ -49,7 +51,8 @@ def is_titled(text: str) -> bool:
     """Whether a text starts with an office or honorific and a name, and is not a post: "Mayor of Hazelmoor"."""
     if text.startswith("Deputy "):
         return any(person.office and text.startswith(person.raw) for person in people_listed(text))
-    return opens_with_person(text) and bool(people_listed(text))
+    titled = STRONG.match(text)
+    return titled is not None and build_person(titled, 0, strong=True) is not None
 
 
 def is_titled_as_chair(text: str) -> bool:
@@ -71,14 +74,12 @@ def is_name_cell(text: str) -> bool:
     common = [word for word in (one.lower().strip(".") for one in words) if len(word) > 1]
     if common[-1:] and common[-1] in RARE_SURNAMES and is_job_title(text[len(name) :].strip(" ,()–-")):
         common.pop()  # "Ann England, Solicitor"
+    if len(words) == 1 and _PAIRED_WORD.fullmatch(text):
+        common.append(text.split()[-1].lower())  # "Parks and Trees Officer"
     if any((word in NEVER_NAMES or word in JOB_WORDS) and word not in SURNAMES_TOO for word in common):
         return False
-    is_post = (bool(common) and common[0] in JOB_WORDS) or common[-1:] == ["clerk"]
-    return not is_post and all(map(_is_name_word, words)) and bool(read_entry(name))
-
-
-def _is_name_word(word: str) -> bool:
-    return not word.islower() or word.startswith("ff") or regex.fullmatch(PARTICLE, f"{word} ") is not None
+    is_post = not common or common[0] in JOB_WORDS or common[-1] == "clerk"
+    return not is_post and _NAME.fullmatch(" ".join(words)) is not None
 
 
 def is_description(text: str) -> bool:

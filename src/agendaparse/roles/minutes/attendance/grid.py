@@ -174,7 +174,7 @@ def _column_of(span: Span, columns: Sequence[Span], *, alone: bool) -> int:
 
 def _join_wrapped(rows: Sequence[Row], columns: Sequence[Span]) -> list[GridCell]:
     """Join each span to the cell above it if it is the next line of that cell."""
-    full_names = _uses_full_names(rows)
+    full_names = len(rows) > 2 and _uses_full_names(rows)
     cells: list[GridCell] = []
     above: list[GridCell] = []
     for index, row in enumerate(rows):
