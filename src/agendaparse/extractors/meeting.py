@@ -14,7 +14,7 @@ from agendaparse.models.meeting import Meeting
 from agendaparse.roles.front import FrontSheet
 from agendaparse.roles.front.announcement import Announcement
 from agendaparse.roles.front.council import Body
-from agendaparse.roles.front.when import Moment
+from agendaparse.roles.front.when import MeetingDate
 
 _GENERAL_MAILBOX = regex.compile(
     r"(?:info|information|enquir\p{L}+|contact|customer|council|mail|post|office|reception|help|hello|general|feedback"
@@ -50,7 +50,7 @@ def extract_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
     )
 
 
-def note_year(moment: Moment, ctx: Context) -> None:
+def note_year(moment: MeetingDate, ctx: Context) -> None:
     """Report a date that is printed without its year."""
     date = moment.date
     if date.year_from == "default":

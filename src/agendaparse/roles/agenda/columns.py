@@ -1,4 +1,4 @@
-"""The columns of an agenda: number, title, pages, contact, and those that hold none of these."""
+"""Find the columns of an agenda: number, title, pages, contact and others."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ from agendaparse.layout.lines import text_of
 from agendaparse.layout.make import make_block
 from agendaparse.roles.series import figures_of
 
-SENTENCE = 8  # words, of which no time, reference or name has more
-ASIDE = 20.0  # points that pages in the margin stand left of most lines
+MAX_FIELD_WORDS = 8  # of a time, a reference or a name
+ASIDE = 20.0  # points by which a range in the margin is left of most lines
 
 _PAGES_PART = regex.compile(
     r"[(\[]?\s*(?:pages?|pp?\.?|tudalen(?:nau)?)?\s*(?:\d{1,4}\s*)?(?:[-–—]|to|,|and)?\s*(?:\d{1,4})?\s*[)\]]?",
@@ -49,7 +49,7 @@ def is_item_number(text: str) -> bool:
 
 
 def roles_of_columns(table: Table) -> tuple[dict[int, str], set[int]]:
-    """What each headed column of a table holds, and the rows that are headings.
+    """The role of each headed column of a table, and its header rows.
 
     Returns:
         Role by column, for those a heading names; indices of the heading rows.
@@ -74,15 +74,15 @@ def roles_of_columns(table: Table) -> tuple[dict[int, str], set[int]]:
 
 
 def _by_cells(table: Table, column: int, index: int, role: str | None) -> str:
-    """What a column holds whose heading leaves it open: numbers or titles under "Item", sentences under "Details"."""
+    """The role of a column with an ambiguous header, such as "Item" or "Details", judged by its cells."""
     below = [c.text for row in table.rows[index + 1 :] for c in row if c.column == column and c.text and c.colspan == 1]
     if role is None:
-        return "title" if any(len(text.split()) > SENTENCE for text in below) else "other"
+        return "title" if any(len(text.split()) > MAX_FIELD_WORDS for text in below) else "other"
     return "number" if below and 2 * sum(map(is_item_number, below)) >= len(below) else "title"
 
 
 def role_of_cell(cell: Cell, place: int, cells: Sequence[Cell], roles: dict[int, str]) -> str:
-    """What one cell of an agenda row holds, by the heading of its column and by its own words.
+    """The role of one cell of an agenda row, by its column's header and by its own text.
 
     Args:
         cell: The cell.
@@ -113,10 +113,9 @@ def _is_time(text: str) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class LooseColumns:
-    """Where the columns of an agenda without table begin on a page; None where there is no such column.
+    """The left edges of the columns of an agenda that is not a table; None if there is no such column.
 
-    `other` is a headed column, left of those, that holds nothing an item has ("Lead", "Ward"); what stands left of
-    `margin` is beside the list, as "7 - 24" may be.
+    `other` is a column that the model has no field for ("Lead", "Ward"). A range left of `margin` is an item's pages.
     """
 
     pages: float | None = None
@@ -124,8 +123,8 @@ class LooseColumns:
     other: float | None = None
     margin: float = 0.0
 
-    def parted(self, block: Block) -> Iterator[tuple[str, Block]]:
-        """The shares of a block in each column, the title's first."""
+    def split(self, block: Block) -> Iterator[tuple[str, Block]]:
+        """Split a block into its text in each column, the title first."""
         if not block.lines:
             yield "title", block
             return
@@ -144,7 +143,7 @@ class LooseColumns:
                 yield role, make_block(lines) if role == "title" else _plain(lines)
 
     def _cut(self, segments: Sequence[Segment]) -> Iterator[Segment]:
-        """Segments cut at the edge of a column that begins inside one, where a narrow gap did not part them."""
+        """Split segments at column edges where the gap was too narrow for layout to split them."""
         for segment in segments:
             rest = segment
             for edge in sorted(edge for edge in (self.pages, self.contact, self.other) if edge is not None):
@@ -160,7 +159,7 @@ class LooseColumns:
             yield rest
 
     def _role(self, segment: Segment) -> str:
-        """The column a segment stands in; what is no page number where these stand belongs to the title."""
+        """The column of a segment. Text in the pages column that is no page number belongs to the title."""
         if segment.box.x0 < self.margin and _PAGES_ALONE.fullmatch(segment.text):
             return "pages"
         if self.other is not None and segment.box.x0 > self.other - ASIDE and _marks_pages(segment.text):
@@ -177,7 +176,7 @@ def _segment(runs: Sequence[Run]) -> Segment:
 
 
 def _plain(lines: list[Line]) -> Block:
-    """A block whose figures are no label."""
+    """A block whose leading digits are text and not a label."""
     block = make_block(lines)
     if block.label:
         block.text, block.label = f"{block.label} {block.text}".strip(), None
@@ -189,11 +188,11 @@ def _is_pages_part(text: str) -> bool:
 
 
 def loose_columns(blocks: Sequence[Block], before: LooseColumns | None = None) -> LooseColumns:
-    """Find the columns of pages and contacts that tabs make on a page.
+    """Find the pages and contact columns that are set with tabs on one page.
 
     Args:
-        blocks: What stands on the page outside tables.
-        before: The columns of the page before, which hold for this one where it does not show its own.
+        blocks: The page's blocks outside tables.
+        before: The columns of the page before, which apply if this page shows none.
     """
     segments = [segment for block in blocks for line in block.lines for segment in line.segments]
     if not segments:
@@ -214,7 +213,7 @@ def loose_columns(blocks: Sequence[Block], before: LooseColumns | None = None) -
     contact = [s.box.x0 for s in rows if is_column_heading(s.text) == "contact"]
     wards = [s for s in heads if s.text.lower().startswith("ward") and not s.text.endswith(":")]
     other = [s.box.x0 for s in (*rows, *wards) if is_column_heading(s.text) == "other"]
-    pages = pages or _figures_in_line(beyond, segments)
+    pages = pages or _aligned_page_numbers(beyond, segments)
     if pages and not contact:
         contact = [
             s.box.x0 for s in beyond if s.box.x0 > min(pages) + 20 and (find_telephones(s.text) or "@" in s.text)
@@ -228,8 +227,8 @@ def loose_columns(blocks: Sequence[Block], before: LooseColumns | None = None) -
     )
 
 
-def _figures_in_line(beyond: Sequence[Segment], segments: Sequence[Segment]) -> list[float]:
-    """Left edges of bare page figures set under each other, each at the end of a title's line and counting up."""
+def _aligned_page_numbers(beyond: Sequence[Segment], segments: Sequence[Segment]) -> list[float]:
+    """The left edges of bare page numbers that are aligned, end the lines of titles, and count up."""
     found = [s for s in beyond if _BARE_PAGES.fullmatch(s.text)]
     if len(found) < 2:
         return []

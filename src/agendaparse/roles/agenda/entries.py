@@ -1,4 +1,4 @@
-"""The agenda page as entries: one paragraph each, with what stands in the columns beside it.
+"""Turn the pages of an agenda into entries: one paragraph each, with the columns beside it attached.
 
 An agenda is set as a table, as one small table for each item, as a list, or with tabs. All of these become the
 same thing here: blocks in printed order, each with its number for label, and its pages and contacts beside it.
@@ -19,10 +19,10 @@ from agendaparse.grammar.pages import find_page_range
 from agendaparse.grammar.places import is_place
 from agendaparse.layout.make import make_block
 from agendaparse.roles.agenda.columns import LooseColumns, loose_columns, role_of_cell, roles_of_columns
-from agendaparse.roles.agenda.parts import (
+from agendaparse.roles.agenda.paragraphs import (
     point_beside,
     runs_on,
-    split_by_look,
+    split_by_style,
     tabbed_at,
     text_left,
 )
@@ -32,17 +32,17 @@ _LETTERED_CASE = regex.compile(  # "c. 31/0044 Mill House", "c. 19 Mill Lane"
 )
 _LEADER = regex.compile(r"\s*(?:[.…]\s?){4,}+(?P<pages>\d{1,4}(?:\s*[-–]\s*\d{1,4})?)?$")
 _BARE_RANGE = regex.compile(r"([0-9]{1,3})\s*[-–—]\s*([0-9]{1,3})")
-SAME_ROW = 7.0  # points: tops that differ by less stand side by side
+SAME_ROW = 7.0  # points: tops that differ by less are in one row
 
 
 ITEM, SUB_ITEM, DESCRIPTION = "item heading", "sub-item heading", "description"
 PART, HEAD = "heading of a part", "column heading"
 EXCLUSION = "exclusion of the public"
-PAGES, CONTACT = "pages", "contact"  # what may stand beside an entry
+PAGES, CONTACT = "pages", "contact"  # columns attached to an entry
 
 
 def is_paged(entry: Block) -> bool:
-    """Whether the pages of an item stand in or beside an entry."""
+    """Whether a page range is printed in or beside an entry."""
     found = find_page_range(entry.text)
     return bool(entry.hung(PAGES)) or (found is not None and found.first is not None)
 
@@ -58,7 +58,7 @@ def level_of(entry: Block) -> int:
 
 
 def in_place_of(entry: Block, block: Block) -> Block:
-    """An entry with the words of another block: where it stands, and what stands beside it, stay."""
+    """An entry with the text of another block; its position and attached columns stay."""
     return replace(block, role=None, sources=entry.sources, seat=entry.seat, beside=entry.beside)
 
 
@@ -79,11 +79,11 @@ def entries_of(items: Iterable[Item]) -> list[Block]:
             headed = (item.width, roles)
             columns = _with_page_column(columns, item, roles, min(head))
         elif headed is not None and headed[0] == item.width:
-            roles = headed[1]  # a table that goes on under the heading of one before
+            roles = headed[1]  # a table that continues under an earlier table's header
         found.extend(_table_entries(item, roles, head))
     _add_loose(found, loose, columns)
     found = [_without_leader(entry) for entry in found]
-    parts = [part for entry, below in pairwise([*found, None]) if entry for part in _parts(entry, below)]
+    parts = [part for entry, below in pairwise([*found, None]) if entry for part in _split_entry(entry, below)]
     return _attach_loose_pages(parts)
 
 
@@ -122,7 +122,7 @@ def _attach_loose_pages(entries: Sequence[Block]) -> list[Block]:
 
 
 def _in_order(items: Iterable[Item]) -> list[Item]:
-    """Items from the top of each page down: tags may name what stands side by side in any order."""
+    """Sort items from the top of each page down, since tags may order neighbours arbitrarily."""
     listed = list(items)
     if any(_box(item) is None for item in listed):
         return listed
@@ -149,7 +149,7 @@ def _place(item: Item) -> tuple[int, float]:
 
 
 def _table_entries(table: Table, roles: dict[int, str], head: set[int]) -> Iterator[Block]:
-    """Entries of a table's rows; the row of column headings is passed over."""
+    """The entries of a table's rows, without its header."""
     for index, row in enumerate(table.rows):
         cells = [cell for cell in row if any(block.text or block.label or block.struck for block in cell.blocks)]
         if not cells or index in head:
@@ -202,14 +202,14 @@ def _printed(number: Block) -> str:
 
 
 def _add_loose(entries: list[Block], blocks: Sequence[Block], columns: LooseColumns | None) -> LooseColumns | None:
-    """Add blocks outside tables: columns parted, wrapped lines joined, numbers joined to their words."""
+    """Add blocks outside tables, with their columns split off and wrapped lines joined."""
     found: list[Block] = []
     for page in dict.fromkeys(block.pages[0] for block in blocks):
         here = [block for block in blocks if block.pages[0] == page]
         columns = loose_columns(here, columns)
         column: list[tuple[str, Block, Block]] = []
         for block in here:
-            parts = list(columns.parted(block))
+            parts = list(columns.split(block))
             for role, part in parts:
                 if role == "title":
                     _add_title(found, part, block)
@@ -225,9 +225,9 @@ def _add_loose(entries: list[Block], blocks: Sequence[Block], columns: LooseColu
 
 
 def _add_title(found: list[Block], block: Block, origin: Block) -> None:
-    """Add a paragraph of the title column, as the rest of the one before where it is that."""
+    """Add a paragraph of the title column, or join it to the one that it continues."""
     before = found[-1] if found else None
-    # Layout parted what one block holds on purpose; only pieces of different blocks are joined again.
+    # Parts of one block were split on purpose, so only different blocks are joined.
     if before and block.label is None and runs_on(before, block) and not any(one is origin for one in before.sources):
         found[-1] = in_place_of(before, make_block([*before.lines, *block.lines]))
         found[-1].sources += (origin,)
@@ -236,7 +236,7 @@ def _add_title(found: list[Block], block: Block, origin: Block) -> None:
 
 
 def side_by_side(number: Block, block: Block) -> bool:
-    """Whether a number stands on the line on which a block begins."""
+    """Whether a number is on the line on which a block starts."""
     a, b = number.top, block.top
     if a is None or b is None:
         return a is b
@@ -244,9 +244,9 @@ def side_by_side(number: Block, block: Block) -> bool:
 
 
 def _owner(found: Sequence[Block], part: Block) -> Block | None:
-    """The paragraph a piece of another column stands beside: the last numbered one that begins no lower.
+    """The entry that text in another column belongs to: the last numbered one that starts no lower.
 
-    What stands above all others on its page belongs to the last one of the page before.
+    Text above all entries of its page belongs to the last entry of the page before.
     """
     box = part.top
     best: Block | None = None
@@ -262,21 +262,21 @@ def _owner(found: Sequence[Block], part: Block) -> Block | None:
 
 
 def _lettered_case(block: Block) -> Block:
-    """A block that opens with the letter of a case ("c. 19 Mill Lane") with that letter as its label."""
+    """Make a label of the letter before a planning case ("c. 19 Mill Lane")."""
     match = _LETTERED_CASE.match(block.text) if block.label is None else None
     if match is None:
         return block
     return replace(block, label=match.group().rstrip(), text=block.text[match.end() :], kind="list_item")
 
 
-def _parts(entry: Block, below: Block | None) -> Iterator[Block]:
-    """An entry cut where the look of the words changes or a point is set beside the title."""
+def _split_entry(entry: Block, below: Block | None) -> Iterator[Block]:
+    """Split an entry where its style changes or a point is set beside the title."""
     block, point = point_beside(_lettered_case(entry))
     points_below = below is not None and below.label is None and not below.seat.wide and not below.centred
     left = text_left(below) if below is not None and points_below and entry.label is not None else None
     if point is None and left is not None:  # the points below are set at a tab
         block, point = tabbed_at(block, left) or (block, None)
-    first, *others = split_by_look(block)
+    first, *others = split_by_style(block)
     yield entry if first is entry else in_place_of(entry, first)
     for piece in [*others, *([point] if point is not None else [])]:
         yield replace(piece, role=None, sources=entry.sources, seat=entry.seat._replace(place=1), beside=())

@@ -1,4 +1,4 @@
-"""The numbers of an agenda's items: which entries carry one, told by the series they form."""
+"""Parse item numbers and find the series that they form."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from agendaparse.grammar.values import whole
 from agendaparse.layout.make import make_block
 from agendaparse.roles.agenda.columns import is_item_number
 from agendaparse.roles.agenda.entries import can_take_number, in_place_of, is_paged, side_by_side, with_number
-from agendaparse.roles.agenda.parts import text_left
+from agendaparse.roles.agenda.paragraphs import text_left
 from agendaparse.roles.series import (
     FEWEST_ALONE,
     INDENTED,
@@ -30,10 +30,10 @@ from agendaparse.roles.series import (
     ways_to_count,
 )
 
-ITEM, WEAK = 0.1, -0.4  # what speaks for an entry with a number, and for one with a bare figure
+ITEM, WEAK = 0.1, -0.4  # the weight of an entry with a label, and of one that starts with bare digits
 STANDING = 1.0  # what a standing title or a page range adds
-SURE = 4.0  # what speaks for a list that is one, whatever stands behind it
-SENTENCE = -1.5  # what speaks against a note
+SURE = 4.0  # the score at which a list is the agenda, whatever follows it
+SENTENCE = -1.5  # the penalty for a note
 BESIDE = 8.0  # points between a number and its title that make a column of numbers
 
 _ITEM_WORD = regex.compile(r"^(?:agenda\s+)?(?:item|eitem)\s+|^E\d?\s+(?=\d)", regex.IGNORECASE)
@@ -77,7 +77,7 @@ def number_candidates(entries: Sequence[Block], start: int, breaks: Collection[i
 
     `breaks` are the positions of headings after which the numbers may restart.
     """
-    return _weighed(entries, _numbered(entries, list(_figures(entries, start))), breaks)
+    return _weighted(entries, _numbered(entries, list(_figures(entries, start))), breaks)
 
 
 def item_series(
@@ -92,7 +92,7 @@ def item_series(
         supplement: Whether any number may be skipped.
     """
     found, _ = find_series(candidates, sparse=supplement)
-    while found:  # what is listed behind the items may be longer: letters received, notes
+    while found:  # a list after the items may be longer: letters received, notes
         before, worth = find_series([one for one in candidates if one.at < found[0].at], sparse=supplement)
         if worth < SURE:
             break
@@ -101,7 +101,7 @@ def item_series(
         private = [one for one in candidates if one.at > found[-1].at and one.form == "A#"]
         end = end_of(found, candidates)
         found = filled(*([one for one in lines if one.at < end] for lines in (found, candidates)))
-        if private and found[-1].form != "A#" and private[0].value.endswith("1"):  # "P1" behind "7", in private
+        if private and found[-1].form != "A#" and private[0].value.endswith("1"):  # "P1" after "7", in private
             found += find_series(private)[0]
         return list(_without_lists(found))
     found, _ = max(
@@ -144,7 +144,7 @@ def label_bare_numbers(entries: Sequence[Block], series: Sequence[Numbered]) -> 
 
 
 def _numbered(entries: Sequence[Block], read: Sequence[tuple[int, Label, str]]) -> list[Numbered]:
-    """Entries with the numbers read from them, as they may belong to a series."""
+    """The candidates for a series, from entries and their parsed numbers."""
     running = running_figures({at: number for at, _, number in read if "/" in number})
     found: list[Numbered] = []
     for at, label, number in read:
@@ -158,10 +158,10 @@ def _numbered(entries: Sequence[Block], read: Sequence[tuple[int, Label, str]]) 
     return found
 
 
-def _weighed(entries: Sequence[Block], numbered: Sequence[Numbered], breaks: Collection[int]) -> list[Numbered]:
-    """Numbers with what the words behind them say for them.
+def _weighted(entries: Sequence[Block], numbered: Sequence[Numbered], breaks: Collection[int]) -> list[Numbered]:
+    """Weight each number by the text after it.
 
-    A further list that a colon leads in, or one of nothing but sentences, is notes beside titles.
+    A later list introduced by a colon, or one made only of sentences, is probably notes.
     """
     lists: list[list[Numbered]] = []
     for one in numbered:
@@ -217,7 +217,7 @@ def _letters(entries: Sequence[Block], start: int) -> Iterator[tuple[int, Label,
 
 
 def _letters_like_initials(entries: Sequence[Block]) -> None:
-    """Make labels of "A. Treasurer", "B. Secretary", "C. ..." in a row: alone each may be a name."""
+    """Make labels of consecutive "A. Treasurer", "B. Secretary"; one alone could be a name."""
     run: list[tuple[Block, regex.Match[str]]] = []
     for entry in entries:
         match = _INITIAL_LETTER.match(entry.whole) if entry.kind != "heading" else None
@@ -230,7 +230,7 @@ def _letters_like_initials(entries: Sequence[Block]) -> None:
 
 
 def _counted_lines(entry: Block) -> list[Block]:
-    """An entry cut where its lines count up: a list typed with line ends ("1 Apologies" / "2 Minutes", "a." / "b.")."""
+    """Split an entry whose lines count up, which is a list typed with line breaks."""
     lines = entry.lines if entry.seat.table is None else []
     starts: list[tuple[int, str]] = []
     for at, line in enumerate(lines):
@@ -249,7 +249,7 @@ def _counted_lines(entry: Block) -> list[Block]:
 
 
 def _without_first_points(entries: Sequence[Block]) -> Iterator[Block]:
-    """Entries with the first of several points apart from the number it stands beside: "8. a) Grants" over "b) ..."."""
+    """Split the first point from the number on its line: "8. a) Grants" above "b) ..."."""
     for at, entry in enumerate(entries):
         point = _FIRST_POINT.match(entry.text) if entry.label is not None and entry.label[0].isdecimal() else None
         labels = (one.label for one in entries[at + 1 :] if one.label is not None)
@@ -261,7 +261,7 @@ def _without_first_points(entries: Sequence[Block]) -> Iterator[Block]:
 
 
 def with_running_numbers(entries: Sequence[Block]) -> list[Block]:
-    """Entries with the numbers that count up in them as labels; one that stands alone joins the words beside it."""
+    """Turn numbers that count up into labels, and join a lone number to the text beside it."""
     _letters_like_initials(entries)
     joined: list[Block] = []
     for entry in _without_first_points([part for one in entries for part in _counted_lines(one)]):

@@ -14,7 +14,7 @@ from agendaparse.grammar.pages import find_page_range
 from agendaparse.grammar.references import find_reference
 from agendaparse.roles.agenda.entries import DESCRIPTION, ITEM, PAGES, SUB_ITEM, is_paged, item_number, level_of
 
-TITLE = 14  # most words of a title
+MAX_TITLE_WORDS = 14
 CLAUSE_ENDS = (";", ",", "; and", "; or", ", and", ", or", " and", " or")
 LEAD_ENDS = (":", "–", "-", ";", ",", " that", " to", " the", " of", " and", " if")
 
@@ -22,13 +22,13 @@ _REPORTS_FOLLOW = regex.compile(r"\b(?:reports|updates)\s+(?:on|from|of)\W*$", r
 
 
 def mark_sub_items(entries: Sequence[Block], *, some: bool = False) -> None:
-    """Say which lines under an item head sub-items.
+    """Label the paragraphs under an item that are sub-items.
 
     Lettered points are sub-items when each could stand on the agenda alone: they have pages or references of
-    their own, or are set directly under the title as titles are. Points that carry a sentence on are clauses.
+    their own, or are set directly under the title as titles are. Points that continue a sentence are clauses.
 
     Args:
-        entries: The entries of the agenda, once each says what it is.
+        entries: The entries of the agenda, with their roles.
         some: Whether only some of the points may be printed, as a supplement does.
     """
     items: list[list[Block]] = []
@@ -129,5 +129,5 @@ def _are_items(entries: list[Block], series: list[int]) -> bool:
 
 def _is_note(entry: Block) -> bool:
     """Whether a point is a long sentence; one with a number need not be long."""
-    ends, long = entry.text.rstrip().endswith("."), len(entry.text.split()) > TITLE
+    ends, long = entry.text.rstrip().endswith("."), len(entry.text.split()) > MAX_TITLE_WORDS
     return (ends or long) if (entry.label or "")[:1].isdecimal() else (ends and long)

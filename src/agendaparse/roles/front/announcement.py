@@ -14,11 +14,18 @@ from agendaparse.grammar.dates import DateText, TimeText
 from agendaparse.grammar.values import look_up
 from agendaparse.roles.front.committee import committee_of
 from agendaparse.roles.front.council import Body, council_of
-from agendaparse.roles.front.lines import Front, is_ahead, name_block
+from agendaparse.roles.front.lines import Front, is_ahead, set_role
 from agendaparse.roles.front.notices import notices_of
 from agendaparse.roles.front.signatures import Signature, signatures_of
 from agendaparse.roles.front.venue import venue_of
-from agendaparse.roles.front.when import MEETING_WORDS, Moment, announced, moments_of, published_on, time_of
+from agendaparse.roles.front.when import (
+    MEETING_WORDS,
+    MeetingDate,
+    announced,
+    find_meeting_dates,
+    published_on,
+    time_of,
+)
 
 if TYPE_CHECKING:
     from agendaparse.models.meeting import MeetingKind
@@ -57,7 +64,7 @@ class Announcement:
 
     council: Body | None
     committee: Body | None
-    date: Moment | None
+    date: MeetingDate | None
     time: tuple[TimeText, Block] | None
     venue: tuple[str, list[Block]] | None
     published: tuple[DateText, Block] | None
@@ -90,7 +97,7 @@ def find_announcement(front: Front, properties: Mapping[str, str], pack_text: It
         None if there is no date, council or committee.
     """
     title = pack_title_of(properties)
-    moments = moments_of(front, properties)
+    moments = find_meeting_dates(front, properties)
     chosen = announced(moments)
     date: dt.date | None = chosen.date.date if chosen else title.date if title else None
     council = council_of(front, properties, pack_text)
@@ -125,7 +132,7 @@ def _assign_roles(found: Announcement) -> None:
     """Record on the blocks what they were read as, for `agendaparse inspect`."""
     for name, lines in (*found.evidence(), *(("signature", one.lines) for one in found.signatures)):
         for line in lines:
-            name_block(line, name)
+            set_role(line, name)
     for _, block in found.notices:
         block.role = Role("notice", "information for people who attend")
 

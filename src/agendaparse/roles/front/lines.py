@@ -1,4 +1,4 @@
-"""The front matter: what a front sheet prints before and behind the list of items, line by line."""
+"""The front matter: the text that a front sheet prints before and after its items, line by line."""
 
 from __future__ import annotations
 
@@ -20,10 +20,10 @@ from agendaparse.roles.agenda import Agenda
 if TYPE_CHECKING:
     from agendaparse.roles.front.statements import Statement
 
-BELOW = 3.2  # line heights between a line and the one that carries it on
+BELOW = 3.2  # line heights between a line and its continuation
 LABEL_GAP = 0.5  # type sizes between words and the label of the next column
 ALIGNED = 8.0  # points two left edges of one column may differ
-AROUND = 8  # lines before and behind one that may stand beside it
+AROUND = 8  # lines before and after one that may be in its row
 ON_GRID = 24.0  # points the middles of two centred lines may differ where widths are estimates
 
 
@@ -31,25 +31,25 @@ AHEAD, BEHIND = Role("front matter", "stands before the items"), Role("back matt
 
 
 def is_ahead(line: Block) -> bool:
-    """Whether a line stands before the items."""
+    """Whether a line is before the items."""
     return line.role is AHEAD
 
 
-def name_block(line: Block, name: str) -> None:
-    """Let a block be what a line of it is; one that holds several things is the first of them."""
+def set_role(line: Block, name: str) -> None:
+    """Give a role to the block that a line is from, unless it already has one."""
     note_role([line], Role(name, "read on the front sheet"))
 
 
 @dataclass(slots=True)
 class Front:
-    """What stands around the list of items.
+    """The text around the list of items.
 
     Attributes:
         lines: In reading order.
         pages: The pages of its papers.
         letter: Whether it is the letter of a supplement.
         listed: Whether the papers hold a list of items.
-        said: Its statements, once somebody has asked for them.
+        statements: A cache for `statements_of`.
         down: Its lines in the order a reader takes them, one column after the other.
     """
 
@@ -57,7 +57,7 @@ class Front:
     pages: Sequence[LaidPage] = ()
     letter: bool = False
     listed: bool = False
-    said: list[Statement] | None = None
+    statements: list[Statement] | None = None
     down: Sequence[Block] = ()
 
     @property
@@ -67,7 +67,7 @@ class Front:
 
     @property
     def behind(self) -> list[Block]:
-        """Lines behind the items; all of them in a letter, which has none."""
+        """Lines after the items; all lines of a letter that lists none."""
         return [line for line in self.lines if not is_ahead(line) or (self.letter and not self.listed)]
 
     @property
@@ -87,7 +87,7 @@ class Front:
 
     @property
     def heads(self) -> list[Furniture]:
-        """What stands over the first page as it does over others, such as the letterhead of every paper."""
+        """The running heads of the first page, such as a letterhead that every paper repeats."""
         return [
             one for page in self.pages[:1] for one in page.furniture if one.kind == "running_head" and one.rotation == 0
         ]
@@ -105,24 +105,24 @@ class Front:
         return (list(lines) for _, lines in groupby(self.down or self.lines, key=lambda line: id(line.sources[0])))
 
     def right_of(self, line: Block) -> Block | None:
-        """What stands to the right of a line: the value beside a label."""
+        """The line to the right of a line, such as the value beside a label."""
         behind = [one for one in self.lines if line.seat.beside(one.seat) and one.seat.column > line.seat.column]
         if behind:
             return min(behind, key=lambda one: one.seat.column)
         if line.top is None:
             return self.after(line)
         found = min(filter(line.stands_before, self.lines), key=lambda o: o.left, default=None)
-        above = found  # a label may stand at half the height of its value
+        above = found  # a label may be vertically centred on its value
         while above is not None and self.left_of(above) in (None, line):
-            found, above = above, next((one for one in self.lines if carries_on(one, found)), None)
+            found, above = above, next((one for one in self.lines if is_directly_below(one, found)), None)
         return found
 
     def left_of(self, line: Block) -> Block | None:
-        """What stands to the left of a line: the label of the value it is."""
+        """The line to the left of a line, such as the label of a value."""
         return next((one for one in self.lines if one.stands_before(line)), None)
 
     def values_of(self, line: Block, end: int) -> Iterator[tuple[str, Block]]:
-        """What a label that ends at a place of a line may name: the words behind it, else what is beside or below."""
+        """The candidate values of a label that ends at `end`: the rest of its line, else the text beside or below."""
         if rest := line.text[end:].strip():
             labels = (label.start() for label in LABEL.finditer(rest) if ":" in label.group())
             yield rest[: next(labels, None)].rstrip(), line
@@ -130,7 +130,7 @@ class Front:
             yield from ((one.text, one) for one in (self.right_of(line), self.below(line)) if one is not None)
 
     def below(self, line: Block) -> Block | None:
-        """The line that stands under a line in the same column."""
+        """The next line in the same column."""
         box, seat = line.top, line.seat
         if box is None and seat.table is not None:
             own = [one for one in self.lines if one.seat.table is seat.table]
@@ -161,8 +161,8 @@ class Front:
         return self.lines[at + 1]
 
 
-def carries_on(above: Block, line: Block) -> bool:
-    """Whether a line stands right under another."""
+def is_directly_below(above: Block, line: Block) -> bool:
+    """Whether a line is directly under another."""
     a, b = above.top, line.top
     if a is None or b is None or above.first_page != line.first_page or abs(a.x0 - b.x0) > ALIGNED:
         return False
@@ -174,11 +174,11 @@ def _same_column(box: Box, other: Box, centred: float) -> bool:
 
 
 def front_matter(pages: Sequence[LaidPage], items: Iterable[Item], agenda: Agenda, *, letter: bool) -> Front:
-    """What stands around the list of items on the papers that hold it.
+    """Collect the lines around the list of items.
 
     Args:
         pages: Their pages.
-        items: All that stands on them.
+        items: Their blocks and tables.
         agenda: The list.
         letter: Whether the first paper is the letter of a supplement.
     """
@@ -187,7 +187,7 @@ def front_matter(pages: Sequence[LaidPage], items: Iterable[Item], agenda: Agend
     listed, used = agenda.item_blocks, agenda.used
 
     def place(block: Block, line: int) -> tuple[int, float]:
-        """Where a line of a block stands: on its page, or among the blocks of a source without places."""
+        """The position of a block's line: on its page, or in reading order for a source without geometry."""
         if not block.lines:
             return 0, order.get(id(block), 0)
         return block.lines[line].page, block.lines[line].box.mid_y
@@ -201,7 +201,7 @@ def front_matter(pages: Sequence[LaidPage], items: Iterable[Item], agenda: Agend
 
 
 def by_columns(lines: Sequence[Block]) -> Iterator[Block]:
-    """Lines in the order a reader takes them: where whole columns stand side by side, down one and then the next."""
+    """Order lines as a reader would: down one column, then the next."""
     near = (lines[max(0, at - AROUND) : at + AROUND] for at in range(len(lines)))
     parted = [any(_in_next_column(line, other) for other in others) for line, others in zip(lines, near, strict=True)]
     for beside, band in groupby(zip(parted, lines, strict=True), key=lambda pair: pair[0]):
@@ -217,7 +217,7 @@ def _in_next_column(line: Block, other: Block) -> bool:
 
 
 def _down_columns(lines: list[Block]) -> list[Block]:
-    """Lines one column after the other; as they are where a column holds the labels of the next."""
+    """Order lines column by column, unless one column holds the labels of the next."""
     columns: list[list[Block]] = []
     right = 0.0
     for line in sorted(lines, key=lambda line: line.left):
@@ -246,7 +246,7 @@ def _seated(items: Iterable[Item]) -> Iterator[tuple[Block, Seat]]:
 
 
 def _lines(block: Block, role: Role, seat: Seat) -> Iterator[Block]:
-    """Each printed line of a block, or one column's share of it, as a block of its own."""
+    """Each printed line of a block, split at wide gaps, as a block of its own."""
     text = f"{block.label} {block.text}" if block.label else block.text
     parts: list[tuple[str, list[Line]]] = [] if block.lines else [(part.strip(), []) for part in text.split("\n")]
     for line in block.lines:
@@ -261,7 +261,7 @@ def _lines(block: Block, role: Role, seat: Seat) -> Iterator[Block]:
 
 
 def _cut_at_labels(segment: Segment) -> list[Segment]:
-    """A stretch of a line cut before the label of another column that stands close behind it ("Town Hall, Tel:")."""
+    """Split a segment before the label of an adjacent column ("Town Hall, Tel:")."""
     if len(segment.runs) < 2 or ":" not in segment.text:
         return [segment]
     groups: list[list[Run]] = [[]]
@@ -277,5 +277,5 @@ def _cut_at_labels(segment: Segment) -> list[Segment]:
 
 
 def joined(lines: Sequence[Block]) -> str:
-    """The words of lines that carry each other on."""
+    """The text of consecutive lines."""
     return join_lines([line.text for line in lines])

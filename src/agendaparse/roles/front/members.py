@@ -28,7 +28,7 @@ from agendaparse.grammar.member_names import (
 from agendaparse.grammar.membership_words import OF_ONE, Listed, ListLabel, read_list_label
 from agendaparse.grammar.people import PersonText, opens_with_person
 from agendaparse.grammar.text import fold
-from agendaparse.roles.front.lines import is_ahead, name_block
+from agendaparse.roles.front.lines import is_ahead, set_role
 from agendaparse.roles.front.member_rows import SAME_EDGE, in_one_column, rows_of_lines
 
 if TYPE_CHECKING:
@@ -97,7 +97,7 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
         members = _members(found)
         if len(members) >= (MIN_UNDER_HEADING if found.headed else MIN_WITHOUT_HEADING):
             for member in members:
-                name_block(member.line, "member")
+                set_role(member.line, "member")
             return members
     return []
 

@@ -17,7 +17,7 @@ SUBJECTS: tuple[str, ...] = (
     r"\bwish(?:es|ing)?\s+to\s+(?:speak|address|ask|attend|film|record)\b", r"\bseats?\s+for\s+the\s+public\b",
     r"\bmobile\s+(?:phones?|devices?|telephones?)\b", r"\bhearing\s+(?:loop|aid)", r"\bwheelchair\b",
 )  # fmt: skip
-"""What a standing notice speaks of."""
+"""The subjects of standing notices."""
 
 _NOTICE = regex.compile("|".join(SUBJECTS), regex.IGNORECASE)
 _NO_NOTICE = regex.compile(
@@ -25,16 +25,16 @@ _NO_NOTICE = regex.compile(
     r"|summoned|hereby\s+give\s+notice|to\s+transact|following\s+business|public\s+bodies|different\s+format|large\s+print)\b",
     regex.IGNORECASE,
 )
-SHORTEST = 5  # words of a notice
+MIN_WORDS = 5  # words of a notice
 
 
 def notices_of(front: Front) -> list[tuple[str, Block]]:
-    """The notices around the items, each with the block it stands in."""
+    """The notices around the items, each with its block."""
     found: list[tuple[str, Block]] = []
     for lines in front.blocks:
         block = lines[0].sources[0]
         text = block.text
-        if len(text.split()) < SHORTEST or not text.rstrip(" )”\"'*").endswith((".", "!", ":")):
+        if len(text.split()) < MIN_WORDS or not text.rstrip(" )”\"'*").endswith((".", "!", ":")):
             continue
         if text.startswith("(") or not _NOTICE.search(text) or _NO_NOTICE.search(text):
             continue

@@ -27,7 +27,7 @@ _PROPER = regex.compile(
 _SOMEBODY_ELSE = regex.compile(r"\b(?i:please\s+contact|contact|enquiries\s+to|ask\s+for)\s*:?\s+(?:the\s+)?\p{Lu}")
 _DOTS = regex.compile(r"[.…_]{3,}")
 
-LONGEST = 110  # letters of a line that holds a name and an office
+MAX_LINE_CHARS = 110  # letters of a line that holds a name and an office
 
 
 class Signature(NamedTuple):
@@ -39,7 +39,7 @@ class Signature(NamedTuple):
 
 
 def signatures_of(front: Front) -> list[Signature]:
-    """The signatures behind the items, at the end of a letter, or under a summons that stands before the items."""
+    """The signatures after the items, at the end of a letter, or under a summons before the items."""
     behind = [one for line in front.behind if (one := _signature(front, line)) is not None]
     if behind or front.letter:
         return behind
@@ -48,18 +48,23 @@ def signatures_of(front: Front) -> list[Signature]:
 
 def _signature(front: Front, line: Block, *, summons: bool = False) -> Signature | None:
     above = _above(front, line)
-    told = _SIGNED.match(line.text)
-    signed = told is not None or _CLOSES.match(above) is not None  # "Yours sincerely"
-    text = _DOTS.sub(" ", line.text[told.end() :] if told else line.text).strip(" .,:")
+    prefix = _SIGNED.match(line.text)
+    signed = prefix is not None or _CLOSES.match(above) is not None  # "Yours sincerely"
+    text = _DOTS.sub(" ", line.text[prefix.end() :] if prefix else line.text).strip(" .,:")
     for date in reversed(find_dates(text)):
         text = text[: date.start].rstrip(" ,-–").removesuffix(" on") + text[date.end :]
-    if (len(text) > LONGEST and not told) or (is_contact_line(text) and not signed):
+    if (len(text) > MAX_LINE_CHARS and not prefix) or (is_contact_line(text) and not signed):
         return None
     if _SOMEBODY_ELSE.search(f"{above[-12:]} {text}"):
         return None
     people = parse_people(text, listed=True)
     person = people[0] if people else None
-    if person is None or person.office or (len(person.raw) < len(text) and not told) or not name_in_place(person.name):
+    if (
+        person is None
+        or person.office
+        or (len(person.raw) < len(text) and not prefix)
+        or not name_in_place(person.name)
+    ):
         return None
     lines, below = [line], front.below(line)
     role = _office(person.position or text.removeprefix(person.name))
@@ -77,7 +82,7 @@ def _above(front: Front, line: Block) -> str:
 
 
 def _office(text: str) -> str | None:
-    """The office a line holds; of one printed in two languages the first."""
+    """The job title in a line; the first if it is bilingual."""
     words = text.strip(" .,:–-").partition(" / ")[0].strip()
     words = words.strip("()") if words[:1] == "(" else words
     office, _, place = words.rpartition(", ")

@@ -1,4 +1,4 @@
-"""Statements: what a heading says in one go, however its author broke it into lines and paragraphs."""
+"""Join the paragraphs of a heading into statements, however the author broke it into lines."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from agendaparse.roles.front.lines import Front, is_ahead
 _OPEN_END = regex.compile(
     r"(?:,|\b(?:a|an|and|at|between|by|for|from|held|in|of|on|the|to|until|via|with|within|ar|yn))$", regex.IGNORECASE
 )
-_GOES_ON = regex.compile(
+_CONTINUATION = regex.compile(
     r"(?:to\s+be\s+)?(?:at|by|commencing|convened|from|held|in|of|on|starting|via|which|within|gynhaliwyd)\s(?!attendance\b)",
     regex.IGNORECASE,
 )
@@ -27,17 +27,17 @@ _NOUN = "|".join(BODY_NOUNS)
 _OPEN_NAME = regex.compile(rf"\b(?:at|by|of)\s+(?:the\s+)?\p{{Lu}}(?!.*\b(?:{_NOUN})\b)[^.:]{{3,80}}$")
 _REST_OF_NAME = regex.compile(rf"(?:\p{{Lu}}\p{{L}}+\s+){{0,3}}(?:{_NOUN})\s+meeting\b")
 _ENDED = regex.compile(r"[.:;!?]$")
-LONGEST = 400  # letters of a statement that still goes on in the next paragraph
+MAX_OPEN_CHARS = 400  # a longer statement does not continue in the next paragraph
 
 
 @dataclass(slots=True)
 class Statement:
-    """One or several paragraphs that carry each other on: "MINUTES of the meeting" / "held in the Hall" / "on 3 May".
+    """Paragraphs that continue each other: "MINUTES of the meeting" / "held in the Hall" / "on 3 May".
 
     Attributes:
         text: Its words, a printed label first.
         lines: The lines it was read from.
-        ahead: Whether it stands before the items.
+        ahead: Whether it is before the items.
     """
 
     text: str
@@ -47,9 +47,9 @@ class Statement:
 
 def statements_of(front: Front) -> list[Statement]:
     """The statements around the items, in reading order."""
-    if front.said is None:
-        front.said = _statements(front)
-    return front.said
+    if front.statements is None:
+        front.statements = _statements(front)
+    return front.statements
 
 
 def _statements(front: Front) -> list[Statement]:
@@ -61,7 +61,7 @@ def _statements(front: Front) -> list[Statement]:
         if len(lines) > 1 and is_agenda_heading(lines[-1].text):  # set as the last line of the title
             text, lines = text.removesuffix(lines[-1].text).rstrip(), lines[:-1]
         before = found[-1] if found else None
-        if before is not None and last is not None and before.ahead == ahead and _carried(before, last, text, lines):
+        if before is not None and last is not None and before.ahead == ahead and _continues(before, last, text, lines):
             before.text = f"{before.text} {text}"
             before.lines = [*before.lines, *lines]
         else:
@@ -70,11 +70,11 @@ def _statements(front: Front) -> list[Statement]:
     return found
 
 
-def _carried(before: Statement, last: Block, text: str, lines: Sequence[Block]) -> bool:
-    """Whether a paragraph carries on what was said before it."""
-    if before.lines[-1].seat != lines[0].seat or len(before.text) > LONGEST or _ENDED.search(last.text.rstrip()):
+def _continues(before: Statement, last: Block, text: str, lines: Sequence[Block]) -> bool:
+    """Whether a paragraph continues the statement before it."""
+    if before.lines[-1].seat != lines[0].seat or len(before.text) > MAX_OPEN_CHARS or _ENDED.search(last.text.rstrip()):
         return False
-    if _OPEN_END.search(last.text.rstrip()) is not None or _GOES_ON.match(text) is not None:
+    if _OPEN_END.search(last.text.rstrip()) is not None or _CONTINUATION.match(text) is not None:
         return True
     if _OPEN_NAME.search(last.text) is not None and _REST_OF_NAME.match(text) is not None:
         return True  # "Decisions taken at Transport" / "Policy Committee meeting on 3 May"

@@ -12,9 +12,9 @@ from agendaparse.grammar.contact_labels import is_contact_line
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates
 from agendaparse.grammar.meeting_times import find_meeting_times
 from agendaparse.grammar.places import POSTCODE, is_place
-from agendaparse.roles.front.lines import Front, carries_on, is_ahead, joined
+from agendaparse.roles.front.lines import Front, is_ahead, is_directly_below, joined
 from agendaparse.roles.front.statements import statements_of
-from agendaparse.roles.front.when import MEETING_WORDS, PUBLISHED, Moment
+from agendaparse.roles.front.when import MEETING_WORDS, PUBLISHED, MeetingDate
 
 _WORDS = (
     r"(?:meeting\s+(?:place|venue|location)|venue(?:\s+of\s+(?:the\s+)?meeting)?|place(?:\s+of\s+(?:the\s+)?meeting)?"
@@ -36,7 +36,7 @@ _NO_PLACE = regex.compile(
     r"(?:(?:an?\s+)?(?:\p{L}+\s+)?meeting\s+of|public|private|person|camera|accordance|attendance|hybrid|virtual|short|line|response|addition|order)\b",
     regex.IGNORECASE,
 )
-"""What may stand behind "held in" that is no place."""
+"""Words after "held in" that are no place."""
 
 _INTRODUCED = regex.compile(r"(?:\bheld|\btake[sn]?\s+place|\btook\s+place|\bmeet(?:ing)?|⟧)[\s,]*$", regex.IGNORECASE)
 _SPANS = regex.compile(r"⟦[^⟧]*⟧")
@@ -56,12 +56,12 @@ MOST_LINES = 4
 LEFT_OVER = 3  # words that an address runs over into the next line ("... Milton" / "Keynes")
 
 
-def venue_of(front: Front, moments: Sequence[Moment]) -> tuple[str, list[Block]] | None:
+def venue_of(front: Front, moments: Sequence[MeetingDate]) -> tuple[str, list[Block]] | None:
     """The place of the meeting and the lines it was read from.
 
     Args:
         front: The front matter.
-        moments: Where the date of the meeting stands, the likeliest first.
+        moments: The mentions of the meeting's date, the likeliest first.
     """
     labelled = _labelled(front)
     if labelled is not None:
@@ -100,7 +100,7 @@ def _labelled(front: Front) -> tuple[str, list[Block]] | None:
             same = below.sources[0] is lines[-1].sources[0]
             wrapped = same and len(below.text.split()) <= LEFT_OVER and ":" not in below.text
             address = POSTCODE.search(below.text) is not None or (same and is_place(below.text))
-            alone = same or (carries_on(lines[-1], below) and front.left_of(below) in (None, line))
+            alone = same or (is_directly_below(lines[-1], below) and front.left_of(below) in (None, line))
             beside = value is not line and alone
             if not (parts[-1].endswith(",") or address or wrapped or beside):
                 break
@@ -131,7 +131,7 @@ def _in_sentence(text: str, *, strict: bool = False) -> str | None:
 
 
 def _masked(text: str) -> str:
-    """The text with its dates and times put out of sight."""
+    """The text with its dates and times masked."""
     spans = [(d.start, d.end) for d in find_dates(text, default_year=LEAP_YEAR)]
     spans += [(t.start, t.end) for t in find_meeting_times(text)]
     for start, end in sorted(spans, reverse=True):
@@ -140,7 +140,7 @@ def _masked(text: str) -> str:
 
 
 def _between(text: str) -> str | None:
-    """The place that stands beside day and hour without a word before it: "13 May 2021 - Ash Pavilion - 7pm"."""
+    """A place beside the date and time, with no preposition: "13 May 2021 - Ash Pavilion - 7pm"."""
     for part in _SPANS.split(_masked(text)):
         pieces = (piece.strip(" ,.;:-–—()") for piece in _PIECES.split(part))
         places = [place for piece in pieces if _names_place(place := _CONNECTORS.sub("", piece).strip(" ,.;:-–—"))]
@@ -164,7 +164,7 @@ def _stops(text: str) -> bool:
     )
 
 
-def _under(front: Front, moment: Moment) -> list[Block]:
+def _under(front: Front, moment: MeetingDate) -> list[Block]:
     """The lines under the date that name the place; else those above it."""
     line = moment.line
     place = _between(line.text) if len(moment.text) < 200 else None
@@ -195,7 +195,7 @@ def _cuts_postcode(above: str, below: str) -> bool:
 
 
 def _place_on(line: Block) -> str | None:
-    """The place a line beside the date names: alone, with the hour, or behind "Meeting held at"."""
+    """The place in a line next to the date: alone, with the time, or after "Meeting held at"."""
     said = _in_sentence(line.text, strict=True) if MEETING_WORDS.search(line.text) else None
     if said is not None or _MINUTES.search(line.text):
         return said

@@ -1,4 +1,4 @@
-"""When the meeting is and when its agenda was sent out."""
+"""Find the date and time of the meeting, and the date on which its agenda was published."""
 
 from __future__ import annotations
 
@@ -53,19 +53,19 @@ _TIME_LABEL = regex.compile(
 _ONLY_TIME = regex.compile(
     r"(?:(?:commencing|starting|beginning|to\s+commence)\s+)?(?:at|am|@|from)?\s*", regex.IGNORECASE
 )
-_SENTENCE_END = regex.compile(r"(?<=(?:\p{L}{3}|\d\d|[)”\"])[.!?])\s+(?=\P{Ll})")  # "7.30 p.m. on" goes on
+_SENTENCE_END = regex.compile(r"(?<=(?:\p{L}{3}|\d\d|[)”\"])[.!?])\s+(?=\P{Ll})")  # not in "7.30 p.m. on"
 _DATED = regex.compile(r"(?:signed|dated?|this|day|on|of|the|\s)+", regex.IGNORECASE)
 _PIECES = regex.compile(r"\s*(?:[,;:()]|\s[-–—])\s*")
 _FULL_STOP = regex.compile(r"(?<=\p{Ll}\p{Ll}|\d\d)\.\s+(?=\p{Lu})")
 _LEAD_TIME = regex.compile(r"\b(?:held|start\s*time|commenc\w+|begin\w*|starts?|starting)\b", regex.IGNORECASE)
-SAID = 5.0  # weight of a date that is said of a meeting
-BESIDE = 8  # letters beside the date of a signature that is a word of no weight
-LONGEST_NOTICE = 120  # days between an agenda's date and its meeting
+OF_MEETING = 5.0  # the weight of a date in a sentence about a meeting
+MAX_EXTRA_CHARS = 8  # beside a date that still counts as alone on its line
+MAX_NOTICE_DAYS = 120  # days between an agenda's date and its meeting
 
 
 @dataclass(slots=True)
-class Moment:
-    """A date the front matter gives the meeting, and why it is believed.
+class MeetingDate:
+    """A candidate for the date of the meeting, with its evidence.
 
     Attributes:
         date: The date as found.
@@ -82,18 +82,17 @@ class Moment:
     weight: float
 
 
-def moments_of(front: Front, properties: Mapping[str, str]) -> list[Moment]:
+def find_meeting_dates(front: Front, properties: Mapping[str, str]) -> list[MeetingDate]:
     """Every date before the items that may be the meeting's, the likeliest first.
 
-    Those without a year are asked only where none that has one is said of a meeting (a letter has a date of its
-    own); the year is told as a doubt.
+    A date without a year is used only if no full date is tied to a meeting, since a letter has its own date.
     """
     found = _moments(front)
-    if found and found[0].weight >= SAID:
+    if found and found[0].weight >= OF_MEETING:
         return found
     days: list[dt.date] = []
     for moment in _moments(front, default_year=LEAP_YEAR):
-        if moment.date.year_from != "default" or (found and moment.weight < SAID):
+        if moment.date.year_from != "default" or (found and moment.weight < OF_MEETING):
             continue
         days = days or days_around(front, properties)
         date = in_its_year(moment.date, days)
@@ -102,30 +101,30 @@ def moments_of(front: Front, properties: Mapping[str, str]) -> list[Moment]:
     return found or list(_of_running_heads(front))
 
 
-def announced(moments: list[Moment]) -> Moment | None:
-    """The moment a notice announces: of dates that stand alone the last, since a letter is dated before its meeting."""
-    if not moments or moments[0].weight >= SAID:
+def announced(moments: list[MeetingDate]) -> MeetingDate | None:
+    """The date that a notice announces. Of bare dates it is the latest, since a letter predates its meeting."""
+    if not moments or moments[0].weight >= OF_MEETING:
         return moments[0] if moments else None
     return max((one for one in moments if one.weight == moments[0].weight), key=lambda one: one.date.date)
 
 
-def _of_running_heads(front: Front) -> Iterator[Moment]:
-    """The day in a title that stands over every page."""
+def _of_running_heads(front: Front) -> Iterator[MeetingDate]:
+    """The dates in the running head."""
     for line in front.head_lines:
         for date in find_dates(line.text):
-            yield Moment(date, line, line.text, [line], 1.0)
+            yield MeetingDate(date, line, line.text, [line], 1.0)
 
 
-def _moments(front: Front, default_year: int | None = None) -> list[Moment]:
-    found: list[Moment] = []
-    for said in statements_of(front):
-        if (not said.ahead and not front.letter) or len(said.text) > 1500:
+def _moments(front: Front, default_year: int | None = None) -> list[MeetingDate]:
+    found: list[MeetingDate] = []
+    for statement in statements_of(front):
+        if (not statement.ahead and not front.letter) or len(statement.text) > 1500:
             continue
-        for date in find_dates(said.text, default_year=default_year):
-            line = _line_with(said.lines, date)
-            weight = _weight(date, said.text, line)
+        for date in find_dates(statement.text, default_year=default_year):
+            line = _line_with(statement.lines, date)
+            weight = _weight(date, statement.text, line)
             if weight > 0:
-                found.append(Moment(date, line, said.text, said.lines, weight))
+                found.append(MeetingDate(date, line, statement.text, statement.lines, weight))
     return sorted(found, key=lambda moment: -moment.weight)
 
 
@@ -150,12 +149,12 @@ def _weight(date: DateText, text: str, line: Block) -> float:
         return 0.0
     weight = 0.0
     if titled or MEETING_WORDS.search(sentence) or MEETING_WORDS.search(text[date.end : date.end + 40]):
-        weight = SAID + 0.5 * titled
+        weight = OF_MEETING + 0.5 * titled
     elif len(text) - len(date.raw) < 70 or (not before.strip() and find_meeting_times(text[date.end :])):
         weight = 3.0
         head = before.strip().rstrip(" -–—,:")
         if is_committee(head):
-            weight = SAID
+            weight = OF_MEETING
     elif len(line.text) - len(date.raw) < 40:
         weight = 2.5
     if weight and find_meeting_times(text[date.end : date.end + 60]):
@@ -165,8 +164,8 @@ def _weight(date: DateText, text: str, line: Block) -> float:
     return weight
 
 
-def time_of(front: Front, moments: list[Moment], chosen: Moment | None) -> tuple[TimeText, Block] | None:
-    """The time the meeting begins at, and the line it stands on."""
+def time_of(front: Front, moments: list[MeetingDate], chosen: MeetingDate | None) -> tuple[TimeText, Block] | None:
+    """The start time of the meeting, and its line."""
     same = [moment for moment in moments if chosen is not None and moment.date.date == chosen.date.date]
     for moment in same:
         for time in (*_times_after(moment), *_times_before(moment)):
@@ -187,7 +186,7 @@ def time_of(front: Front, moments: list[Moment], chosen: Moment | None) -> tuple
     return None
 
 
-def _times_after(moment: Moment) -> Iterator[TimeText]:
+def _times_after(moment: MeetingDate) -> Iterator[TimeText]:
     year = 4 if moment.text[: moment.date.end][-4:].isdecimal() else 0  # "5 May 2031 19.00"
     rest = moment.text[moment.date.end - year : moment.date.end + 110]
     for time in find_meeting_times(rest):
@@ -195,7 +194,7 @@ def _times_after(moment: Moment) -> Iterator[TimeText]:
             yield time
 
 
-def _times_before(moment: Moment) -> Iterator[TimeText]:
+def _times_before(moment: MeetingDate) -> Iterator[TimeText]:
     sentence = moment.text[max(0, moment.date.start - 160) : moment.date.start]
     cut = max((m.end() for m in _FULL_STOP.finditer(sentence)), default=0)
     for time in reversed(find_meeting_times(sentence[cut:])):
@@ -204,7 +203,7 @@ def _times_before(moment: Moment) -> Iterator[TimeText]:
 
 
 def published_on(front: Front, meeting: dt.date | None) -> tuple[DateText, Block] | None:
-    """The date the agenda was sent out or is dated, and the line it stands on."""
+    """The date on which the agenda was published, and its line."""
     for line in front.lines:
         for date in find_dates(line.text):
             before = line.text[: date.start]
@@ -219,24 +218,24 @@ def published_on(front: Front, meeting: dt.date | None) -> tuple[DateText, Block
 
 
 def _standing_alone(front: Front, meeting: dt.date | None) -> tuple[DateText, Block] | None:
-    """A date on a line of its own that is not the meeting's: by the signature, else above the address."""
+    """A date on its own line that is not the meeting's: by the signature, or else above the address."""
     for line in (*front.behind, *front.ahead):
         dates = find_dates(line.text)
         if len(dates) != 1 or dates[0].date == meeting or line.sources[0].label is not None:
             continue
         rest = line.text.replace(dates[0].raw, " ").strip(" .,:-–")
-        if len(rest) > BESIDE if is_ahead(line) else not _is_signature(rest):
+        if len(rest) > MAX_EXTRA_CHARS if is_ahead(line) else not _is_signature(rest):
             continue
         if MEETING_WORDS.search(rest) or _OTHER_DATE.search(rest):
             continue
         if find_meeting_times(rest) or dates[0].year_from != "printed":
             continue
-        if meeting is None or front.letter or 0 < (meeting - dates[0].date).days <= LONGEST_NOTICE:
+        if meeting is None or front.letter or 0 < (meeting - dates[0].date).days <= MAX_NOTICE_DAYS:
             return dates[0], line
     return None
 
 
 def _is_signature(text: str) -> bool:
-    """Whether words beside a date say no more than who signed: "P Fern, Parish Clerk"."""
+    """Whether the words beside a date only name the signatory: "P Fern, Parish Clerk"."""
     pieces = [piece for piece in _PIECES.split(text) if piece]
     return all(_DATED.fullmatch(piece) or name_in_place(piece) or is_job_title(piece) for piece in pieces)

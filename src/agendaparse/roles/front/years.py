@@ -1,4 +1,4 @@
-"""The year of a meeting whose heading prints none: the one that the other days in the paper fall about."""
+"""Infer the year of a meeting whose heading omits it from the other dates in the paper."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def _days(front: Front, properties: Mapping[str, str]) -> Iterator[dt.date]:
 
 
 def in_its_year(found: DateText, days: Collection[dt.date]) -> DateText | None:
-    """A date printed without its year in the year that has most days near it; None where none has any.
+    """Move a date to the year in which most other dates are near it; None if no year has any.
 
     Args:
         found: The date, in whatever year; a weekday printed with it must be right.

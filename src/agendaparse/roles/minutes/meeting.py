@@ -24,7 +24,7 @@ from agendaparse.roles.front.committee import committee_of
 from agendaparse.roles.front.council import Body, council_of, is_link
 from agendaparse.roles.front.lines import Front, lines_of_items
 from agendaparse.roles.front.venue import venue_of
-from agendaparse.roles.front.when import Moment, moments_of, time_of
+from agendaparse.roles.front.when import MeetingDate, find_meeting_dates, time_of
 
 if TYPE_CHECKING:
     from agendaparse.roles.minutes.outline import Outline
@@ -32,9 +32,9 @@ if TYPE_CHECKING:
 DRAFTED = ("watermark", "running_head", "running_foot")  # where a page says that it is a draft
 
 MAX_NAME_WORDS = 10
-BEGINNING = 3  # passages of the first item among which the day may stand
+OPENING_PARAGRAPHS = 3  # paragraphs of the first item that may hold the date
 
-_ANOTHER = regex.compile(  # "The minutes of 5 May were approved" tells of another day
+_ANOTHER = regex.compile(  # "The minutes of 5 May were approved" is about another meeting
     r"\b(?:approved|signed|confirmed|agreed|accepted|adopted|last|previous|next|correct)\b", regex.IGNORECASE
 )
 _APPROVAL = regex.compile(r"\b(?:approval|acceptance|confirmation|adoption|previous|last)\b", regex.IGNORECASE)
@@ -42,7 +42,7 @@ _TITLE = regex.compile(
     r"\b(?:minutes?|notes|record|cofnodion)\b.*\b(?:of|for|meeting|held)\b|\bmeeting\b.*\bheld\b", regex.IGNORECASE
 )
 _PAPER = regex.compile(r"\b(?:minutes|notes|record|decisions?|attendance|form)\b", regex.IGNORECASE)
-_TELLS = regex.compile(
+_MEETING_DETAIL = regex.compile(
     r"time|venue|date|location|place|commenc|start|meeting\s+(?:open|start|comm)|the\s+meeting",
     regex.IGNORECASE,
 )
@@ -72,7 +72,7 @@ class MinutesHeading:
 
     council: Body | None = None
     committee: Body | None = None
-    moment: Moment | None = None
+    moment: MeetingDate | None = None
     venue: str | None = None
     commenced: dt.time | None = None
     concluded: dt.time | None = None
@@ -95,12 +95,12 @@ def find_minutes_heading(outline: Outline, pages: Sequence[LaidPage], properties
     """
     front = Front(lines_of_items(_heading_of(outline.preamble)), pages, listed=True)
     heading = MinutesHeading(draft=_is_draft(front))
-    moments = moments_of(front, properties)
+    moments = find_meeting_dates(front, properties)
     title = _own_title(properties, moments)
     heading.council, heading.committee = _names(front, properties, title)
     if not moments:  # the date is below the attendance, or its line was taken for an item
         front = Front(lines_of_items(_opening_of(outline)), pages, listed=True)
-        moments = moments_of(front, properties)
+        moments = find_meeting_dates(front, properties)
         if heading.council is None and heading.committee is None:
             heading.council, heading.committee = _names(front, properties, title)
     heading.title_date = title.date if title is not None and not moments else None
@@ -112,33 +112,33 @@ def find_minutes_heading(outline: Outline, pages: Sequence[LaidPage], properties
 
 
 def _heading_of(preamble: Sequence[Block]) -> list[Item]:
-    """What stands before the first item and tells no attendance; a title ends a list of names that stands above it."""
+    """The preamble without the attendance. A title ends a list of names above it."""
     found: list[Block] = []
     attended = False
-    for passage in preamble:
-        if _TITLE.search(passage.text) and not _APPROVAL.search(passage.text):
+    for block in preamble:
+        if _TITLE.search(block.text) and not _APPROVAL.search(block.text):
             attended = False
-        elif (label := attendance_label(passage.text)) is not None and label[0] != "public":
+        elif (label := attendance_label(block.text)) is not None and label[0] != "public":
             attended = True
-        if attended and not _TELLS.match(passage.text) and not _FROM_TO.search(passage.text):
+        if attended and not _MEETING_DETAIL.match(block.text) and not _FROM_TO.search(block.text):
             continue
-        found.append(passage)
+        found.append(block)
     return _as_printed(found)
 
 
-def _as_printed(passages: Iterable[Block]) -> list[Item]:
-    return [source.table or source for source in sources_of(passages)]
+def _as_printed(blocks: Iterable[Block]) -> list[Item]:
+    return [source.table or source for source in sources_of(blocks)]
 
 
 def _opening_of(outline: Outline) -> list[Item]:
-    """All that stands before the business: the preamble and the beginning of what was taken for the first item."""
+    """The preamble and the start of what was taken for the first item."""
     bare = next((at for at, item in enumerate(outline.items) if item.body), 0)  # titles with nothing under them
-    passages = [*outline.preamble, *(p for item in outline.items[: bare + 1] for p in item.sources)]
-    passages += [p for item in outline.items[bare : bare + 1] for p in item.body[:BEGINNING]]
-    return _as_printed(passage for passage in passages if not _ANOTHER.search(passage.text))
+    blocks = [*outline.preamble, *(p for item in outline.items[: bare + 1] for p in item.sources)]
+    blocks += [p for item in outline.items[bare : bare + 1] for p in item.body[:OPENING_PARAGRAPHS]]
+    return _as_printed(block for block in blocks if not _ANOTHER.search(block.text))
 
 
-def _own_title(properties: Mapping[str, str], moments: Sequence[Moment]) -> PackTitle | None:
+def _own_title(properties: Mapping[str, str], moments: Sequence[MeetingDate]) -> PackTitle | None:
     """The document's title if it is about this meeting. That of an agenda pack is about a later one."""
     title = pack_title_of(properties)
     if title is None or moments:
@@ -177,8 +177,8 @@ def _name_without_noun(lines: Sequence[Block]) -> Body | None:
     return Body(text, "printed", [lines[0]])
 
 
-def _times(heading: MinutesHeading, front: Front, moments: Sequence[Moment]) -> None:
-    """When the meeting began, the real time before the planned one, and when it ended."""
+def _times(heading: MinutesHeading, front: Front, moments: Sequence[MeetingDate]) -> None:
+    """Set the start and end times; an actual start wins over the planned one."""
     for line in front.lines:
         for found in find_meeting_times(line.text):
             before = line.text[: found.start]
@@ -186,10 +186,10 @@ def _times(heading: MinutesHeading, front: Front, moments: Sequence[Moment]) -> 
                 heading.concluded = heading.concluded or found.time
             elif _STARTED.search(before):
                 heading.commenced = heading.commenced or found.time
-    said = time_of(front, list(moments), moments[0] if moments else None)
-    if said is not None:
-        heading.commenced = heading.commenced or said[0].time
-        heading.concluded = heading.concluded or said[0].until
+    planned = time_of(front, list(moments), moments[0] if moments else None)
+    if planned is not None:
+        heading.commenced = heading.commenced or planned[0].time
+        heading.concluded = heading.concluded or planned[0].until
 
 
 def _is_draft(front: Front) -> bool:

@@ -1,4 +1,4 @@
-"""What the look of a paragraph says: where a title ends, what carries it on, what is set beside it."""
+"""Split and join paragraphs by style: where a title ends, what continues it, and what is set beside it."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from agendaparse.layout.labels import split_label
 from agendaparse.layout.lines import segments_of
 from agendaparse.layout.make import make_block
 
-STEP = 1.5  # baseline to baseline, in type sizes, within one paragraph
+MAX_LEADING = 1.5  # baseline to baseline, in type sizes, within one paragraph
 ALIGNED = 4.0  # points two left edges may differ
 DASHES = "-–—•"
 _PURPOSE = regex.compile(
@@ -25,7 +25,7 @@ _DASH_BEFORE_NAME = regex.compile(r"\s[-–—]\s*(?=\p{Lu})")
 
 
 def text_left(block: Block) -> float | None:
-    """Left edge of its words, the number left out."""
+    """The left edge of a block's text, without its number."""
     if not block.lines:
         return None
     segments = block.lines[0].segments
@@ -33,11 +33,11 @@ def text_left(block: Block) -> float | None:
 
 
 def runs_on(before: Block, block: Block) -> bool:
-    """Whether a paragraph is only the next line of the one before: same look, same edge, no wider step."""
+    """Whether a block is the next line of the previous one: same style, same edge, normal leading."""
     a, b = (before.lines[-1].box if before.lines else None), block.top
     if a is None or b is None or before.pages[-1] != block.pages[0]:
         return False
-    if not 0 < b.top - a.top <= STEP * max(a.height, 1.0):
+    if not 0 < b.top - a.top <= MAX_LEADING * max(a.height, 1.0):
         return False
     if is_date_cut(before.text, block.text):
         return True
@@ -56,16 +56,16 @@ def runs_on(before: Block, block: Block) -> bool:
 
 
 def look(line: Line) -> tuple[bool, bool, bool]:
-    """Weight, underlining and slope most words of a line have."""
+    """Whether the longest run of a line is bold, underlined and italic."""
     said = [run for run in line.runs if any(c.isalnum() for c in run.text)] or list(line.runs)
     longest = max(said, key=lambda run: len(run.text), default=None)
     return (longest.style.bold, longest.underlined, longest.style.italic) if longest else (False, False, False)
 
 
-def split_by_look(block: Block) -> list[Block]:
-    """A paragraph cut where its title ends: behind its strong words, or before a line that says what is to be done.
+def split_by_style(block: Block) -> list[Block]:
+    """Split a paragraph where its title ends: after its emphasised words, or before a line of description.
 
-    One that is not set in two such parts comes back whole.
+    Any other paragraph is returned unchanged.
     """
     bold, underlined, end = block.bold, block.underlined, len(block.lead)
     if block.lead:
@@ -103,13 +103,13 @@ def _starts_text(line: Line, block: Block) -> bool:
 
 
 def point_beside(block: Block) -> tuple[Block, Block | None]:
-    """A title, and the point set beside it behind a tab ("Finance      - Insurance")."""
+    """Split a title from the point that follows it after a tab ("Finance      - Insurance")."""
     for number, line in enumerate(block.lines):
         start = 1 if number == 0 and block.label and line.segments[0].text == block.label else 0
         for place in range(start + 1, len(line.segments)):
             before, after = line.segments[place - 1], line.segments[place]
             if _is_dash(after.text) or before.text.endswith((" -", " –", " —")):
-                return _parted(block, number, place, after)
+                return _split_at(block, number, place, after)
     return block, None
 
 
@@ -117,7 +117,7 @@ def _is_dash(text: str) -> bool:
     return len(text) > 1 and text[0] in DASHES and not text[1:].strip()[:1].isdecimal()
 
 
-def _parted(block: Block, number: int, place: int, after: Segment) -> tuple[Block, Block | None]:
+def _split_at(block: Block, number: int, place: int, after: Segment) -> tuple[Block, Block | None]:
     line = block.lines[number]
     title = [*block.lines[:number], Line(line.page, line.segments[:place])]
     points = [Line(line.page, line.segments[place:])]
@@ -130,7 +130,7 @@ def _parted(block: Block, number: int, place: int, after: Segment) -> tuple[Bloc
 
 
 def tabbed_at(block: Block, left: float) -> tuple[Block, Block] | None:
-    """A title cut where its words reach a tab that the lines below it are set at."""
+    """Split a title at the tab stop at which the lines below it are set."""
     first = text_left(block)
     if not block.lines or first is None or left < first + 30:
         return None
@@ -145,7 +145,7 @@ def tabbed_at(block: Block, left: float) -> tuple[Block, Block] | None:
 
 
 def _cut_at_dash(run: Run, left: float) -> list[Run]:
-    """A run cut behind a dash that stands where the tab does ("Policies -Standing Orders" drawn in one go)."""
+    """Split a run after a dash at the tab stop ("Policies -Standing Orders" drawn as one run)."""
     if not run.box.x0 + 10 < left < run.box.x1 - 5:
         return [run]
     near = (left - run.box.x0) / run.box.width * len(run.text)

@@ -1,4 +1,4 @@
-"""How the titles of an agenda's numbered items are set: their look, their edge, and the white space around them."""
+"""The style, alignment and spacing of an agenda's titles, with which other paragraphs are compared."""
 
 from __future__ import annotations
 
@@ -6,14 +6,14 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.roles.agenda.entries import DESCRIPTION
-from agendaparse.roles.agenda.parts import ALIGNED, text_left
+from agendaparse.roles.agenda.paragraphs import ALIGNED, text_left
 
 
-class Looks:
-    """The titles of one agenda, for other paragraphs to be held against."""
+class TitleStyle:
+    """The measurements of the titles of one agenda."""
 
     def __init__(self, entries: Sequence[Block], numbered: Sequence[int]) -> None:
-        """Measure.
+        """Measure the titles.
 
         Args:
             entries: Every entry.
@@ -32,30 +32,30 @@ class Looks:
         self.strong = all(title.bold or title.capitals for title in self._titles if title.text)
 
     def like(self, entry: Block) -> bool:
-        """Whether most titles look as a paragraph does."""
+        """Whether a paragraph has the style of most titles."""
         looks = [(t.bold, t.capitals, t.underlined) for t in self._titles if t.text]
         return looks.count((entry.bold, entry.capitals, entry.underlined)) * 2 > len(looks)
 
     def aligned(self, entry: Block) -> bool | None:
-        """Whether a paragraph stands at the left edge the titles have; None where edges are not known."""
+        """Whether a paragraph is aligned with the titles; None without geometry."""
         mine = text_left(entry)
         return any(abs(mine - edge) <= ALIGNED for edge in self._edges) if mine is not None and self._edges else None
 
     def left_of(self, entry: Block, title: Block) -> bool:
-        """Whether a paragraph begins clear to the left of a title, where nothing that describes other items does."""
+        """Whether a paragraph starts clearly left of a title, where no other description does."""
         mine, edge = text_left(entry), text_left(title)
         if mine is None or edge is None or mine >= edge - ALIGNED:
             return False
         described = (text_left(one) for one in self._listed if one.is_a(DESCRIPTION))
         return round(mine) not in {round(left) for left in described if left is not None}
 
-    def stand_left_of(self, entry: Block) -> bool:
-        """Whether a few words stand right of the middle, as "For Decision" does under the item it is said of."""
+    def is_at_right(self, entry: Block) -> bool:
+        """Whether a paragraph starts right of the middle, like "For Decision" under its item."""
         left, boxes = text_left(entry), [box for title in self._titles if (box := title.top) is not None]
         return left is not None and bool(boxes) and left > (min(b.x0 for b in boxes) + max(b.x1 for b in boxes)) / 2
 
     def belongs(self, at: int) -> bool:
-        """Whether an entry stands as close to the one before as the paragraphs of one item do."""
+        """Whether an entry is as close to the previous one as the paragraphs of one item are to each other."""
         gap = self._gap(at)
         if gap is None:  # no geometry, or a new page: then only where other items have descriptions
             return self._described

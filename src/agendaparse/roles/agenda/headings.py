@@ -1,0 +1,56 @@
+"""The headings that divide an agenda into parts."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.document import Block
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.agenda_words import (
+    is_agenda_heading,
+)
+from agendaparse.grammar.exempt import group_heading
+from agendaparse.roles.agenda.entries import (
+    PAGES,
+)
+
+MAX_TITLE_WORDS = 14  # of a title without a number
+MAX_PART_WORDS = 24
+
+_PART_LETTER = regex.compile(r"[A-L][.)]?\s+(?=\p{Lu})")
+
+
+def names_part(entry: Block) -> bool:
+    """Whether an entry is the heading of a part by its words, or by a cell across the whole table."""
+    lettered = entry.label is not None and entry.capitals and not any(map(str.isdecimal, entry.label))
+    text = entry.whole
+    if (entry.label is not None and not lettered) or not is_short(text, MAX_PART_WORDS) or is_agenda_heading(text):
+        return False
+    if group_heading(text) is not None:
+        return entry.seat.table is None or entry.seat.wide or entry.seat.table.width == 1 or not entry.beside
+    return entry.seat.wide and not entry.seat.aside and is_short(text, MAX_TITLE_WORDS) and not text.endswith(".")
+
+
+def is_plain_heading(entry: Block) -> bool:
+    """Whether an entry is a short, unnumbered heading outside any table."""
+    return (
+        entry.kind == "heading"
+        and entry.label is None
+        and entry.seat.table is None
+        and is_short(entry.text, MAX_TITLE_WORDS)
+    )
+
+
+def is_lettered_part(entries: Sequence[Block], at: int) -> bool:
+    """Whether a lettered heading is followed by numbered items: "A. Formal Matters" / "1. Apologies"."""
+    entry, letter = entries[at], _PART_LETTER.match(entries[at].whole)
+    below = (entries[at + 1].label or "") if at + 1 < len(entries) else ""
+    if letter is None or entry.hung(PAGES) or not below[:1].isdecimal():
+        return False
+    opens = letter.group()[1] in ".)" and below.rstrip(".)") == "1"
+    return opens or entry.bold or entry.kind == "heading"
+
+
+def is_short(text: str, words: int) -> bool:
+    """Whether a text has at least one word and at most this many."""
+    return 0 < len(text.split()) <= words

@@ -1,0 +1,171 @@
+"""Label an agenda: find its heading, choose its items, and assign a role to every entry."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import pairwise, takewhile
+
+from agendaparse.document import Block, Item, Role
+from agendaparse.document.texts import sources_of
+from agendaparse.grammar.agenda_words import (
+    is_agenda_heading,
+    is_standing_title,
+    is_supplement_heading,
+)
+from agendaparse.grammar.placed import name_in_place
+from agendaparse.grammar.text import fold, welsh_words
+from agendaparse.roles.agenda.classify import EntryClassifier
+from agendaparse.roles.agenda.entries import (
+    CONTACT,
+    DESCRIPTION,
+    ITEM,
+    PAGES,
+    SUB_ITEM,
+    entries_of,
+    is_paged,
+)
+from agendaparse.roles.agenda.headings import (
+    is_lettered_part,
+    is_plain_heading,
+    names_part,
+)
+from agendaparse.roles.agenda.listing import ListedItem, list_items
+from agendaparse.roles.agenda.numbers import label_bare_numbers, with_running_numbers
+from agendaparse.roles.agenda.readings import choose_items
+from agendaparse.roles.agenda.subitems import mark_sub_items
+from agendaparse.roles.outlines import Choice
+from agendaparse.roles.series import Numbered, missing_between
+
+MASTHEAD_ENTRIES = 15  # in which a supplement says that it is one
+MIN_TITLES = 2  # numbered standing titles that make an agenda
+
+
+@dataclass(frozen=True, slots=True)
+class Agenda:
+    """A labelled agenda.
+
+    Attributes:
+        entries: The paragraphs of its pages; those outside the agenda have no role.
+        series: The numbers of its items.
+        supplement: Whether it is a supplement, which holds some of the items only.
+        printed: The blocks and tables it was read from.
+        outline: Its items, with the headings of parts and the motions to exclude the public between them.
+        choice: The chosen outline, its runner-up and the margin between them.
+    """
+
+    entries: Sequence[Block] = ()
+    series: Sequence[Numbered] = ()
+    supplement: bool = False
+    printed: Sequence[Item] = ()
+    outline: Sequence[ListedItem | Block] = ()
+    choice: Choice | None = None
+
+    @property
+    def listed(self) -> list[ListedItem]:
+        """Its items and sub-items in printed order."""
+        return [one for one in self.outline if isinstance(one, ListedItem)]
+
+    def is_read_from(self, items: Sequence[Item]) -> bool:
+        """Whether it was read from exactly these blocks and tables."""
+        return [*map(id, items)] == [*map(id, self.printed)]
+
+    @property
+    def gaps(self) -> list[tuple[Numbered, Numbered, list[str]]]:
+        """Neighbouring items with the numbers missing between them. A supplement may skip any number."""
+        pairs = pairwise(() if self.supplement else self.series)
+        return [(before, after, missing) for before, after in pairs if (missing := missing_between(before, after))]
+
+    @property
+    def used(self) -> set[int]:
+        """The identities of the blocks that belong to it."""
+        return {id(block) for entry in self.entries if entry.role for block in entry.sources}
+
+    @property
+    def item_blocks(self) -> list[Block]:
+        """The blocks of its items, in printed order."""
+        items = (entry for entry in self.entries if entry.is_a(ITEM, SUB_ITEM, DESCRIPTION))
+        return [block for entry in items for block in entry.sources]
+
+
+def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
+    """Label each entry of an agenda.
+
+    Args:
+        items: Everything on the agenda's own pages, in reading order.
+        supplement: Whether it is a supplement to an agenda, which may begin with any number.
+    """
+    entries = _in_one_language(_without_repeat(with_running_numbers(entries_of(items))))
+    heading = _find_heading(entries)
+    for block in entries[heading].sources if heading is not None else ():
+        block.role = Role("heading of the agenda", "says so")
+    masthead = takewhile(lambda entry: entry.label is None, entries[:MASTHEAD_ENTRIES])  # "2. Late items" is an item
+    supplement = supplement or any(is_supplement_heading(entry.text) for entry in masthead)
+    breaks = {at for at, entry in enumerate(entries) if names_part(entry) or is_plain_heading(entry)}
+    breaks |= {at for at in range(len(entries)) if is_lettered_part(entries, at)}
+    series, choice = choose_items(entries, heading, breaks, names_part, supplement=supplement)
+    label_bare_numbers(entries, series)
+    supplement = supplement or _lists_only_some(entries, series)
+    if series:
+        EntryClassifier(entries, series, heading).mark()
+        mark_sub_items(entries, some=supplement)
+    _copy_roles(entries)
+    return Agenda(entries, series, supplement, items, list_items(entries), choice)
+
+
+def _lists_only_some(entries: Sequence[Block], series: Sequence[Numbered]) -> bool:
+    """Whether a list is a supplement by its form: it does not start at 1, and every item has papers."""
+    return bool(series) and series[0].count >= 2 and all(is_paged(entries[one.at]) for one in series)
+
+
+def _copy_roles(entries: Sequence[Block]) -> None:
+    """Copy roles to the printed blocks. A block with a title and its description counts as the title."""
+    for entry in entries:
+        if entry.role is not None and entry.is_a(ITEM, SUB_ITEM):
+            entry.take(entry.role)
+    for column in (PAGES, CONTACT):
+        for block in sources_of(one for entry in entries if entry.role for one in entry.hung(column)):
+            block.role = Role(column, "stands in that column beside an item")
+
+
+def _without_repeat(entries: Sequence[Block]) -> Sequence[Block]:
+    """Drop a second pass through the same items, such as the notes that follow a list of contents."""
+    printed = [(at, fold(one.whole)) for at, one in enumerate(entries) if (one.label or "")[:1].isdecimal()]
+    before: set[str] = set()
+    for place, (at, text) in enumerate(printed):
+        if text in before:
+            again = [one in before for _, one in printed[place:]]
+            return entries[:at] if len(again) > MIN_TITLES and 4 * sum(again) >= 3 * len(again) else entries
+        before.add(text)
+    return entries
+
+
+def _in_one_language(entries: Sequence[Block]) -> Sequence[Block]:
+    """Keep the English half of an agenda that is printed once in Welsh and once in English."""
+    printed = [at for at, one in enumerate(entries) if (one.label or "")[:1].isdecimal()]
+    halves = printed[: len(printed) // 2], printed[len(printed) // 2 :]
+    if len(printed) <= 2 * MIN_TITLES or [entries[at].label for at in halves[0]] != [
+        entries[at].label for at in halves[1]
+    ]:
+        return entries
+    first, second = (welsh_words(" ".join(entries[at].text for at in half)) for half in halves)
+    if (first > 0) == (second > 0):
+        return entries
+    between = range(halves[0][-1] + 1, halves[1][0])
+    over = (at for at in between if entries[at].pages[0] != entries[at - 1].pages[-1])
+    begins = next(over, halves[1][0])  # the second agenda's heading is on its page
+    return entries[begins:] if first > 0 else entries[:begins]
+
+
+def _find_heading(entries: Sequence[Block]) -> int | None:
+    """The position of the nearest agenda heading above the items; a later one belongs to another agenda."""
+    heading: int | None = None
+    listed = 0
+    for at, entry in enumerate(entries):
+        if entry.label is None and is_agenda_heading(entry.text):
+            heading, listed = at, 0
+        elif entry.label is not None:  # members may have numbers, which are no items
+            listed += is_standing_title(entry.text) or (heading is not None and name_in_place(entry.text) is None)
+        if listed >= MIN_TITLES:
+            break
+    return heading
