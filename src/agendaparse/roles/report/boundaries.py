@@ -21,6 +21,7 @@ from agendaparse.roles.report.sections import Section
 _AFTER_RECOMMENDATIONS = regex.compile(r"(?:sign(?:ed|ature)\s*(?:by\s*)?|note\s*|n\.?b\.?\s*):", regex.IGNORECASE)
 _MAX_NAME_LINE_WORDS = 25
 _MIN_COMMENTARY_WORDS = 15
+_MAX_PLAIN_HEADING_WORDS = 5
 _LISTS = ("appendices", "background_papers", "contacts")
 
 
@@ -50,7 +51,7 @@ def closes_recommendations(section: Section, piece: Block, following: Flow) -> b
     """Whether an unnumbered block after the clauses is not one of them: a signature, a contact, a note, commentary."""
     if section.kind != "recommendations" or not section.pieces or piece.label is not None:
         return False
-    if _is_commentary(section, piece, following):
+    if _is_commentary(section, piece, following) or _is_plain_heading(section, piece, following):
         return True
     if piece.words > _MAX_NAME_LINE_WORDS:
         return False
@@ -151,6 +152,19 @@ def _is_commentary(section: Section, piece: Block, following: Flow) -> bool:
     if piece.edge is None or last.edge is None or piece.edge > last.edge + 1 or piece.seat.aside:
         return False
     return not (piece.text.endswith(":") or reads_as_recommendation(piece.text) or _clauses_resume(section, following))
+
+
+def _is_plain_heading(section: Section, piece: Block, following: Flow) -> bool:
+    """Whether a short line that nothing emphasises starts the next section, as in plain text."""
+    if is_heading(piece) or piece.bullet or piece.words > _MAX_PLAIN_HEADING_WORDS or not piece.text[-1:].isalpha():
+        return False
+    if opens_report_text(piece.text):
+        return True
+    below = following[0] if following else None
+    if not isinstance(below, Block) or below.label is not None or not section.pieces[-1].text.endswith("."):
+        return False
+    asks = reads_as_recommendation(piece.text) or reads_as_recommendation(below.text)
+    return below.words >= _MIN_COMMENTARY_WORDS and not asks
 
 
 def _clauses_resume(section: Section, following: Flow) -> bool:

@@ -306,7 +306,8 @@ class _Walker(LabelReader):
         if says.kind in ("topic", "contents"):
             grouped = above is not None and (above.kind == "implications" or (above.run_in and above.kind == "topic"))
             return split if strong and grouped else None
-        marked = (self.head or says.kind in _LISTS) and ":" in piece.text[: len(split[0]) + 3]
+        after_recommendations = says.kind == "reason" and above is not None and above.kind == "recommendations"
+        marked = (self.head or says.kind in _LISTS or after_recommendations) and ":" in piece.text[: len(split[0]) + 3]
         return split if strong or marked else None
 
     def _run_in(self, index: int, piece: Block) -> bool:
