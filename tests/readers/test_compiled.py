@@ -9,7 +9,7 @@ import pypdfium2
 import pytest
 
 from agendaparse.document import Page, Tag
-from agendaparse.readers.pdf import tagtree
+from agendaparse.readers.pdf import elements, tagtree
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.library import library
 from agendaparse.readers.pdf.page import CompiledScanner
@@ -71,3 +71,13 @@ def test_structure_trees_are_the_same(suite: str, monkeypatch: pytest.MonkeyPatc
 def _tags(source: Source) -> list[Tag]:
     with pikepdf.open(source.path) as pdf:
         return tagtree.read_tags(pdf, source)
+
+
+def test_an_interrupt_while_the_file_is_mapped_stays_an_interrupt(monkeypatch: pytest.MonkeyPatch) -> None:
+    def interrupted(view: object, *_: object) -> None:
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr(elements, "_elements_in", interrupted)
+    source = open_source(SUITES["fixtures"][0])
+    with pikepdf.open(source.path) as pdf, pytest.raises(KeyboardInterrupt):
+        elements.elements_of(pdf, source, library())

@@ -33,8 +33,11 @@ def elements_of(pdf: pikepdf.Pdf, source: Source, library: ctypes.CDLL) -> dict[
     if source.path is None:
         found = _elements_in(source.data, alone, True, library)
     else:
-        with source.stream() as stream, mmap.mmap(stream.fileno(), 0, access=mmap.ACCESS_COPY) as mapped:
-            found = _elements_in((ctypes.c_char * len(mapped)).from_buffer(mapped), alone, True, library)
+        # The map is closed with its last reference. Closing it here would raise BufferError after Ctrl-C,
+        # because the traceback still holds a view of it.
+        with source.stream() as stream:
+            mapped = mmap.mmap(stream.fileno(), 0, access=mmap.ACCESS_COPY)
+        found = _elements_in((ctypes.c_char * len(mapped)).from_buffer(mapped), alone, True, library)
     for number in {entry.obj_stream_number or 0 for entry in table.values() if entry.type == 2}:
         kept = pdf.get_object(number, 0)
         text, first = kept.read_bytes(), int(kept.First)
