@@ -14,6 +14,7 @@ from agendaparse.grammar.periods import is_period
 _YEAR = regex.compile(
     r"(?:(?:19|20)\d\d)(?:\s*[-/–]\s*(?:(?:19|20)?\d\d))?|q[1-4].*|\d{1,2}/\d{1,2}/\d{2,4}", regex.IGNORECASE
 )
+_DATE = regex.compile(r"\d{1,2}/\d{1,2}/\d{2,4}")
 _BROKEN = regex.compile(r"(?<=\p{L}{4}) (?=(?:[b-hj-z]|[bcdfghjklmnpqrstvwxz]{2})(?:\s|$))")
 _MOST_HEADER_ROWS = 3
 _LONGEST_GROUP = 25  # words
@@ -157,7 +158,8 @@ def _above_figures(rows: Sequence[Sequence[Cell]]) -> int:
     """How many rows of words stand above the first row of figures, in a table that is mostly figures."""
     for count, row in enumerate(rows[: _MOST_HEADER_ROWS + 2]):
         full = [cell for cell in row if cell.text]
-        if any(_is_figure(cell) and any(map(str.isdecimal, cell.text)) for cell in full):
+        dated = count > 0 and bool(row) and _DATE.fullmatch(row[0].text) is not None  # a payment without its amount
+        if dated or any(_is_figure(cell) and any(map(str.isdecimal, cell.text)) for cell in full):
             rest = [cell for row in rows[count:] for cell in row if cell.text]
             return count if sum(map(_is_figure, rest)) >= 0.4 * len(rest) else 0
         if not full or (len(full) == 1 and full[0].colspan == 1):
