@@ -13,14 +13,9 @@ from agendaparse.grammar import decision_cues as patterns
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.decision_cues import VERBS, Verb
 from agendaparse.grammar.minutes_words import BODY
-from agendaparse.grammar.sentences import sentence_end, sentences
+from agendaparse.grammar.sentences import sentence_end
 from agendaparse.grammar.text import holds_any
 from agendaparse.grammar.values import lower_case
-
-__all__ = [
-    "Cue", "Verb", "announces_decision", "decision_end", "find_cues", "opening_cue", "sentence_end",
-    "sentences",
-]  # fmt: skip
 
 CUE_WINDOW = 260  # characters at the start of a paragraph in which an opening cue is looked for
 LONGEST_BODY_NAME = 120  # characters

@@ -100,7 +100,7 @@ _OUTCOME = r"(?:\w+ly\s+|then\s+)?(?:not\s+)?(?i:carried|lost|defeated|approved|
 _OUTCOME_AS_PREDICATE = regex.compile(rf"\s*,?\s+(?:was|were|is)\s+{_OUTCOME}.*")  # "to let the hall was lost"
 _OUTCOME_AS_CLAUSE = regex.compile(  # "that the hall be let and this was carried"
     rf"\s*,?\s+(?:(?:(?:and|but)\s+)?(?:this|it|the\s+motion)|(?<=,\s)which)\s+was\s+"
-    rf"(?:{_OUTCOME}|(?:\w+ly\s+)?(?i:resolved|seconded)).*"
+    rf"(?:{_OUTCOME}|(?:\w+ly\s+)?(?i:resolved|seconded|confirmed\s+by\s+all)).*"
 )
 _TO_THE_MOTION = regex.compile(r"to\s+(?:the|this)\s+(?:\w+\s+)?(?:motion|recommendations?|report|proposal)\W*")
 _CHANGES_WORDING = regex.compile(

@@ -99,6 +99,7 @@ DEBATES = [
     ("Councillor Ash proposed the following, supported by Councillor Elm:\nThat the pier be let.\nOn being put to the vote, the motion was lost.", "original Ash lost"),
     ("It was moved by the Leader of the Council, Councillor Ash, and seconded by Councillor Elm that the pier be let. Carried.", "original Ash carried"),
     ("Councillor Ash (Cabinet Member for Ports) moved the report. In seconding the motion, Councillor Elm praised the pier.\nRESOLVED that it be let.", "original Ash carried"),
+    ("Mr Ash proposed and Mr Elm seconded that the record is true, and this was confirmed by all present.", "original Ash carried"),
     # Words that are no result
     (MOTION + "Councillor Oak said that a similar motion was lost in 2019.\nCouncillor Fir withdrew from the meeting.", "original Ash"),
     (MOTION + "The Chair explained the effect if the motion was carried.", "original Ash"),

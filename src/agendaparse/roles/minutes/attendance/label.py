@@ -18,11 +18,11 @@ from agendaparse.grammar.attendance_words import (
     split_at_labels,
     tells_present,
 )
-from agendaparse.grammar.decisions import sentence_end
 from agendaparse.grammar.minutes_words import APOLOGIES_TITLE
 from agendaparse.grammar.name_cells import is_group_heading, is_name_cell, is_titled, read_entry
 from agendaparse.grammar.people import find_people
 from agendaparse.grammar.people_listed import people_listed, surname
+from agendaparse.grammar.sentences import sentence_end
 from agendaparse.roles.minutes.attendance.chair import apply_civic_office, apply_elections, apply_opening
 from agendaparse.roles.minutes.attendance.elections import Election, elections_in
 from agendaparse.roles.minutes.attendance.lists import read_lists
