@@ -2,16 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from itertools import groupby
 
 from agendaparse.document import Block, Cell, Item, Line, Seat, Table
 from agendaparse.document.seat import GridKind
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.addressed import as_name, body_and_date
-from agendaparse.grammar.bodies import is_committee, is_council_name
-from agendaparse.grammar.label_signs import REPORT_OF
 from agendaparse.grammar.labels import is_protective_marking, label_field
 from agendaparse.grammar.text import join_lines
 from agendaparse.roles.report.grids import grid_kind, opens_report, parts_of
@@ -22,9 +18,7 @@ from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, known
 
 _BARE_NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,4}[a-z]?|[a-z]|[ivx]{1,5}|[A-Z](?:\.\d{1,2})?)[.)]?|[•●▪]")
 _TITLE_BLOCK = 40  # pieces of a title block at most
-_OPENING = 6  # blocks at the head among which who meets, the title and the author may stand in one
 _NEAR = 6  # points between the tops of lines that stand side by side
-_MOST_LINES = 8
 _HEADING = 12  # words of a heading in a frame
 
 
@@ -32,11 +26,7 @@ def flow_of(items: Sequence[Item]) -> Flow:
     """Open the grids, part the rows, mend what broke."""
     flow: Flow = []
     row = 0
-    parted = [
-        part
-        for item in _by_value([*_by_line(items[:_OPENING]), *items[_OPENING:]])
-        for part in (parts_of(item) if isinstance(item, Table) else [item])
-    ]
+    parted = [part for item in items for part in (parts_of(item) if isinstance(item, Table) else [item])]
     for item in parted:
         if isinstance(item, Table):
             kind = grid_kind(item)
@@ -80,45 +70,6 @@ def flow_of(items: Sequence[Item]) -> Flow:
     tell_headings(flow)
     tell_rows(flow)
     return flow
-
-
-def _by_line(items: Sequence[Item]) -> Iterator[Item]:
-    """The items; a block whose lines say who meets, the title and whose report it is, is parted between these."""
-    for item in items:
-        lines = item.lines if isinstance(item, Block) and item.set_apart and not item.label else []
-        texts = [line.text for line in lines]
-        if not 1 < len(lines) <= _MOST_LINES or not any(map(_tells_meeting, texts)) or not isinstance(item, Block):
-            yield item
-            continue
-        said: list[int] = []  # by line: its own number, or one for the title and one for whose report it is
-        for at, text in enumerate(texts):
-            by = REPORT_OF.match(text) is not None or said[-1:] == [-2]
-            said.append(at if _tells_meeting(text) else -2 if by else -1)
-        for _, group in groupby(zip(said, lines, strict=True), key=lambda one: one[0]):
-            yield _cut(item, [line for _, line in group])
-
-
-def _tells_meeting(text: str) -> bool:
-    """Whether a line names the council, or who meets and when."""
-    body, day = body_and_date(text)
-    return is_council_name(text) or (day is not None and (not body or is_committee(as_name(body))))
-
-
-def _by_value(items: Sequence[Item]) -> list[Item]:
-    """The items; labels that layout took for one paragraph stand apart, each before the value that begins beside it."""
-    made = list(items)
-    for index, item in enumerate(made):  # what is cut off is looked at again
-        if not isinstance(item, Block) or len(item.lines) < 2 or label_field(item.lines[0].text) is None:
-            continue
-        for place, other in enumerate(made[index + 1 : index + 1 + len(item.lines)], index + 1):
-            if not isinstance(other, Block) or not other.lines or other.left <= item.lines[0].box.x1:
-                break
-            cut = next((n for n in range(1, len(item.lines)) if _level(item.lines[n:], other.lines)), 0)
-            if cut:
-                above, below = (_cut(item, lines) for lines in (item.lines[:cut], item.lines[cut:]))
-                made[index:place] = [above, *made[index + 1 : place], below]
-                break
-    return made
 
 
 def _framed_heading(table: Table) -> Block | None:
