@@ -1,4 +1,4 @@
-"""What gives a table of a report its title, and the notes that stand around it."""
+"""Find the title and notes of each table in a report."""
 
 from __future__ import annotations
 

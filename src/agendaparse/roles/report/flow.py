@@ -1,4 +1,4 @@
-"""From the items of a paper to its flow: text in visual rows, layout grids opened, data tables whole."""
+"""Turn the items of a report into its flow: blocks in visual rows, layout tables flattened, data tables kept."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.labels import is_protective_marking, label_field
 from agendaparse.grammar.text import join_lines
 from agendaparse.roles.report.grids import grid_kind, opens_report, parts_of
-from agendaparse.roles.report.headings import tell_headings
-from agendaparse.roles.report.labels import tell_labels
-from agendaparse.roles.report.lines import tell_rows
+from agendaparse.roles.report.headings import mark_plain_headings
+from agendaparse.roles.report.labels import mark_labels
+from agendaparse.roles.report.lines import mark_label_rows
 from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, known_heading, piece_of
 
 _BARE_NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,4}[a-z]?|[a-z]|[ivx]{1,5}|[A-Z](?:\.\d{1,2})?)[.)]?|[•●▪]")
@@ -67,8 +67,8 @@ def flow_of(items: Sequence[Item]) -> Flow:
                 row += 1
                 piece.seat = Seat(row=row)
             flow.append(piece)
-    tell_headings(flow)
-    tell_rows(flow)
+    mark_plain_headings(flow)
+    mark_label_rows(flow)
     return flow
 
 
@@ -111,7 +111,7 @@ def _open_labels(table: Table, row: int, flow: Flow) -> int:
                 for place, (column, blocks) in enumerate((c.column, b) for c, b in zip(cells, full, strict=True) if b)
             ]
         )
-    tell_labels([cells for cells in opened if cells])
+    mark_labels([cells for cells in opened if cells])
     flow.extend(piece for cells in opened for cell in cells for piece in cell)
     return row
 

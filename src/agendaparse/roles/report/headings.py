@@ -1,4 +1,4 @@
-"""Headings of a report that nothing sets apart: told by their number, and by what stands above and below them."""
+"""Detect headings that have no emphasis, from their numbers and the text around them."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ _MOST = 14  # words of a heading
 _PARAGRAPH = 15  # words of a paragraph, at least
 
 
-def tell_headings(flow: Flow) -> None:
+def mark_plain_headings(flow: Flow) -> None:
     """Take short lines for headings where paragraphs count on below them, or where they part the paragraphs of a text.
 
     The latter only where most headings that their words tell are as plain.

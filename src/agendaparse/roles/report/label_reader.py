@@ -1,4 +1,4 @@
-"""Labels of the title block and their values, told from the text around them by words, place and weight."""
+"""Collect labels and their values, in the title block and at the end of a report."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ class LabelReader:
         self.told: dict[int, Entry] = {}
         self.block_end = find_extent(flow)[0]
 
-    def _told(self, index: int, piece: Block) -> bool:
+    def _marked_label(self, index: int, piece: Block) -> bool:
         """Take what was told before: a label of the title block, or what answers one."""
         if piece.answers is not None:
             entry = self.told.get(id(piece.answers))

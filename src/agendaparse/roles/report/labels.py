@@ -1,4 +1,4 @@
-"""Title blocks set in a grid: which words are labels, and which texts answer each."""
+"""Find the labels of a title block in a grid of cells, and the blocks that are their values."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ _LONGEST = 9  # words of a label that the vocabulary does not have
 Cells = list[list[Block]]
 
 
-def tell_labels(rows: Sequence[Cells]) -> None:
+def mark_labels(rows: Sequence[Cells]) -> None:
     """Mark in the pieces of a grid, cell by cell, the labels and what answers them.
 
     A value stands behind its label, below it in its cell, in the next cell, or in the same column of the row below.

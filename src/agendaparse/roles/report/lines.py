@@ -1,4 +1,4 @@
-"""The head of a report without a table: its lines as the rows of a grid, from where they stand."""
+"""Arrange the lines of a title block that has no table into rows and cells."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from itertools import pairwise
 from agendaparse.document import Block, Table
 from agendaparse.grammar.labels import is_release_status, label_field, read_label
 from agendaparse.grammar.named_posts import has_job, named
-from agendaparse.roles.report.labels import tell_labels
+from agendaparse.roles.report.labels import mark_labels
 from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, known_heading, rows_of
 
 _NEAR = 5.0  # points between edges that are one
@@ -20,7 +20,7 @@ _LONG = 30  # words of a paragraph that begins the body
 Cells = list[list[Block]]
 
 
-def tell_rows(flow: Flow) -> None:
+def mark_label_rows(flow: Flow) -> None:
     """Mark labels and values in the lines at the head of a report, as a table of theirs would."""
     for above, item in pairwise(one for one in flow[:_MOST] if isinstance(one, Block)):
         if not item.text and item.label and label_field(above.text) == "agenda_item":
@@ -32,7 +32,7 @@ def tell_rows(flow: Flow) -> None:
             for column, cell in enumerate(cells):
                 for piece in cell:
                     piece.seat = piece.seat._replace(column=column)
-        tell_labels(rows)
+        mark_labels(rows)
         for piece in lines:
             if piece.tells is not None or piece.answers is not None:
                 piece.seat = piece.seat._replace(grid="labels")

@@ -1,4 +1,4 @@
-"""Which pieces under a heading are one paragraph: its number, the points under it, the text set in from it."""
+"""Group the blocks of a section into paragraphs with their numbers, bullets and indented text."""
 
 from __future__ import annotations
 

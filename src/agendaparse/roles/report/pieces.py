@@ -1,4 +1,4 @@
-"""The pieces of a report: its paragraphs, headings and list items as blocks with row and place, and what each shows."""
+"""Helpers for the blocks of a report's flow. A piece is a working copy of a block, with its row and column."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The anatomy of a report: its title block's labels, and its sections with what stands under each."""
+"""The labels and sections that a report is split into."""
 
 from __future__ import annotations
 

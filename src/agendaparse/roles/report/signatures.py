@@ -1,4 +1,4 @@
-"""Those who signed a report: names and offices before its back matter or at its end."""
+"""Find the names and offices of those who signed a report."""
 
 from __future__ import annotations
 

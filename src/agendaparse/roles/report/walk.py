@@ -1,4 +1,4 @@
-"""The walk through a report: each piece goes to a label, to a section, or opens one."""
+"""One pass through a report that assigns each block to a label or a section, or starts a section with it."""
 
 from __future__ import annotations
 
@@ -364,7 +364,7 @@ def _ended_beside(section: Section, piece: Block) -> bool:
 
 
 STEPS: tuple[tuple[Callable[[_Walker, int, Block], bool], str], ...] = (
-    (_Walker._told, "stands so in the title block"),
+    (_Walker._marked_label, "stands so in the title block"),
     (_Walker._release, "says who may read it"),
     (_Walker._labels, "opens with a label"),
     (_Walker._supports, "says what the report supports"),
