@@ -27,6 +27,7 @@ _OPEN_END = regex.compile(
       | (?<=[,;]\s|\band\s|\b(?:Mrs?|Ms|Cllr|Councillor)\s) \p{Lu} \.? # "Cllrs B Ash, C" / "Elm"
     ) $"""
 )
+_POSTCODE = regex.compile(r"\b\p{Lu}{1,2}\d\w? \d\p{Lu}{2}\b")  # of the venue
 _PAIRED_WORD = regex.compile(r"\S+\s(?:and|&)\s[^,;()]+")
 _NAME = regex.compile(rf"(?:{PARTICLE}*(?:\p{{Ll}}{{0,3}}['’\-]?\p{{Lu}}|ff)[\p{{L}}\p{{M}}'’‐.\-]*(?:\s|$))+")
 _TITLE_AT_END = regex.compile(rf"\b(?:{OFFICE}|{HONORIFIC}|Flt|Wg|Sqn|Lt|Rt)$")
@@ -106,7 +107,7 @@ def is_prose(text: str) -> bool:
 
 def is_one_person(text: str) -> bool:
     """Whether a text is one name, with or without a role or post after it."""
-    if not is_name_cell(text) or is_prose(text):
+    if not is_name_cell(text) or is_prose(text) or _POSTCODE.search(text):
         return False
     return sum(word.islower() for word in _NAME_END.split(text, maxsplit=1)[0].split()) <= MAX_PARTICLES
 

@@ -28,6 +28,7 @@ from agendaparse.roles.minutes.attendance.statements import is_unknown_label
 MIN_STYLED_HEADINGS = 3  # bold or upper-case lines among plain names from which they are headings of groups
 DESCRIPTION_SHARE = 0.25  # share of cells that are no names from which a column after the names describes them
 SORTED_SHARE = 0.7  # share of neighbours in alphabetical order from which a list is sorted
+MIN_SORTED = 4  # names from which alphabetical order is evidence of the reading order
 WORD_MARGIN = 4  # characters allowed for the space before a word and for the varying width of letters
 _DITTOS = frozenset(('"', "“", "”", "''", "’’", ",,", "„", "-do-", "do.", "ditto"))
 _POST_SEPARATOR = regex.compile(r",\s\p{Lu}\p{Ll}|\s[-–—]\s")
@@ -236,7 +237,8 @@ def _description_columns(cells: Sequence[GridCell], columns: Sequence[Span], hea
             repeats = len(set(column)) < len(column) and any(" " in text for text in column)
             headed = any(header.aligned_with(columns[at]) and not _heads_names(header) for header in headers)
             beside_titles = any(titled[before] and len(texts[before]) > 1 for before in range(at))
-            describes = others >= DESCRIPTION_SHARE or repeats or headed or beside_titles
+            enough = min(0.5, max(DESCRIPTION_SHARE, 2 / len(column)))  # one odd cell among names is not enough
+            describes = others >= enough or repeats or headed or beside_titles
         else:
             untitled = not any(is_titled(text) or "(" in text for text in column)
             describes = others > 0.5 or (untitled and len(texts) == 2 and all(map(is_titled, texts[1])))
@@ -299,8 +301,8 @@ def _with_posts_after_commas(cells: list[GridCell]) -> list[GridCell]:
 def _in_reading_order(cells: Iterator[GridCell]) -> list[GridCell]:
     """Cells down the columns if that puts the surnames in alphabetical order, and otherwise row by row."""
     by_row = list(cells)
-    inside = [at for at, cell in enumerate(by_row) if cell.column >= 0 and is_name_cell(cell.span.text)]
-    if not inside:
+    inside = [at for at, cell in enumerate(by_row) if cell.column >= 0 and is_one_person(cell.span.text)]
+    if len(inside) < MIN_SORTED:
         return by_row
     block = by_row[inside[0] : inside[-1] + 1]
     by_column = sorted(block, key=lambda cell: cell.column)

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance_words import AttendanceKind
 from agendaparse.grammar.name_cells import read_entry
-from agendaparse.grammar.people import PersonText
+from agendaparse.grammar.people import PersonText, is_job_title
 from agendaparse.grammar.people_listed import people_listed
 from agendaparse.grammar.person import STRONG, is_plural_office, singular_office
 from agendaparse.models import AttendanceStatus
@@ -110,13 +110,13 @@ def _people_in(names: NameList) -> Iterator[Listed]:
 
 def _without_stray_words(found: list[Listed]) -> list[Listed]:
     """Drop a single word on a line of its own, such as a column heading, from a list of full names."""
-    stray = [
-        (person, lines)
-        for person, lines in found
-        if lines[0].is_entry and " " not in person.raw and not (person.office or person.role or person.position)
-    ]
+    stray = [(person, lines) for person, lines in found if lines[0].is_entry and _is_unconfirmed_word(person)]
     full_names = sum(" " in person.name for person, _ in found)
     return [one for one in found if one not in stray] if full_names > 2 * len(stray) else found
+
+
+def _is_unconfirmed_word(person: PersonText) -> bool:
+    return " " not in person.name and not (person.office or person.role or is_job_title(person.position or ""))
 
 
 def _groups(lines: Sequence[Statement]) -> list[list[Statement]]:

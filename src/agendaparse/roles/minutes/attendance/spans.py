@@ -19,6 +19,7 @@ CELL_WIDTH = 100.0  # points assumed for a table column that has no measured pos
 PARAGRAPH_GAP = 0.7  # line heights of white space above a row that starts a new paragraph
 JUSTIFIED_TOLERANCE = 1.5  # points by which the word gaps of a justified line may differ
 _SEPARATOR_AT_END = regex.compile(r"(?:[,;&]|\band)$")
+_ROW_NUMBER = regex.compile(r"^\d{1,2}[.)]\s*(?=\p{Lu})")  # "1.Ann Ash"
 _FILLER = regex.compile(
     r"""(?x) [-–—_•·▪●○§()\[\]{}|.…\uf000-\uf8ff ]+     # rules, bullets and braces
     | \(? \d{1,2} [.)]?                                # row numbers
@@ -175,5 +176,5 @@ def _tidy(spans: Iterable[Span]) -> list[Span]:
                 found.append(replace(span, text=rest))
         elif not _FILLER.fullmatch(span.text):
             text = span.text if "(" in span.text else span.text.removesuffix(" )")  # part of a brace over several rows
-            found.append(replace(span, text=text.lstrip("-–—•· ")))
+            found.append(replace(span, text=_ROW_NUMBER.sub("", text).lstrip("-–—•· ")))
     return found
