@@ -100,6 +100,7 @@ DEBATES = [
     ("It was moved by the Leader of the Council, Councillor Ash, and seconded by Councillor Elm that the pier be let. Carried.", "original Ash carried"),
     ("Councillor Ash (Cabinet Member for Ports) moved the report. In seconding the motion, Councillor Elm praised the pier.\nRESOLVED that it be let.", "original Ash carried"),
     ("Mr Ash proposed and Mr Elm seconded that the record is true, and this was confirmed by all present.", "original Ash carried"),
+    (MOTION + "On being put to the vote 4 VOTES were cast IN FAVOUR and\n1 VOTE was cast AGAINST with 0 ABSTENTIONS.", "original Ash carried 4-1-0"),
     # Words that are no result
     (MOTION + "Councillor Oak said that a similar motion was lost in 2019.\nCouncillor Fir withdrew from the meeting.", "original Ash"),
     (MOTION + "The Chair explained the effect if the motion was carried.", "original Ash"),

@@ -129,7 +129,8 @@ class EventReader:
         if block.table is not None:
             return index + 1
         count = len(self._events)
-        end = self._read_text(block.text, index)
+        label_is_count = (block.label or "").isdecimal() and block.text.lower().startswith(("vote", "abst"))
+        end = self._read_text(block.whole if label_is_count else block.text, index)
         moved = any(isinstance(event, Moved) for event in self._events[count:])
         if len(self._events) > count:
             self._last_event = end - 1
