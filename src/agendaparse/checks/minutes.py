@@ -33,7 +33,7 @@ def check_minutes(minutes: Iterable[Minutes]) -> list[Diagnostic]:
 
 
 def number_gaps(minutes: Minutes) -> Iterator[Diagnostic]:
-    """Tell where the numbers of the minutes skip, repeat or run backwards."""
+    """Report minute numbers that skip, repeat or go backwards."""
     before: tuple[MinuteItem, str, int] | None = None
     for item in minutes.items:
         counted = _counter(item.number)
@@ -48,7 +48,7 @@ def number_gaps(minutes: Minutes) -> Iterator[Diagnostic]:
 
 
 def attendance_conflicts(minutes: Minutes) -> Iterator[Diagnostic]:
-    """Tell who is both present and away, or present twice in different parts."""
+    """Report people who are recorded as both present and absent."""
     entries = minutes.attendance
     for index, entry in enumerate(entries):
         for other in entries[index + 1 :]:

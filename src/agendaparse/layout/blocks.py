@@ -1,4 +1,4 @@
-"""Lines to blocks where no tag says what belongs together: by distance, alignment, style and labels."""
+"""Group lines into blocks where there are no structure tags: by distance, alignment, style and labels."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from agendaparse.layout.lines import lines_of
 from agendaparse.layout.make import make_block
 from agendaparse.layout.reach import ALIGNED, Reach, ends_with_space, size_of
 
-ON_GRID = 6.0  # points they may differ in plain text: one letter
+ON_GRID = 6.0  # points by which left edges may differ in plain text: one character
 COLUMN_GAP = 12.0  # points between a column of labels and the values beside it
 LABEL_WORDS = 4  # words of a row's label, at most
 LABEL_REACH = 130.0  # points from a label to the text it opens
@@ -32,8 +32,10 @@ _BROKEN_OFF = re.compile(r"[^\W_][-\u00ad\u2010\u2011]$|[^:]\s[-\u2013\u2014]$")
 class _Draft:
     """A paragraph under construction.
 
-    `head` is the paragraph that begins left of its first line, or left of the paragraph above it, as the label of a
-    row does; `neighbour` is the one next to it there; `beside` is the left edge of what stands right of it there.
+    Attributes:
+        head: The paragraph to the left of its first line, or of the paragraph above it, such as the label of a row.
+        neighbour: The nearest paragraph to the left of its first line.
+        beside: The left edge of whatever is to the right of its first line.
     """
 
     segments: list[Segment]
@@ -56,17 +58,17 @@ class _Draft:
 
 
 def blocks_of(runs: Iterable[Run], page: int) -> list[Block]:
-    """Paragraphs, list items and headings-to-be made of upright runs of one page or one cell, in reading order."""
+    """The blocks that the upright runs of one page or cell make, in reading order."""
     return blocks_from_lines(lines_of(runs, page), page)
 
 
 def blocks_from_lines(lines: Sequence[Line], page: int, column: Sequence[Line] = ()) -> list[Block]:
-    """Paragraphs from lines, top to bottom; side by side ones left to right.
+    """Group lines into paragraphs, from top to bottom and from left to right.
 
     Args:
-        lines: From the top down.
-        page: They stand on.
-        column: Other lines between the same margins, which tell how far right these may reach.
+        lines: The lines, from the top down.
+        page: The page they are on.
+        column: Other lines between the same margins, which show where the right margin is.
     """
     if len(lines) == 1 and len(lines[0].segments) == 1 and lines[0].segments[0].text:  # most cells of tables
         return [make_block(lines)]
@@ -97,7 +99,7 @@ def blocks_from_lines(lines: Sequence[Line], page: int, column: Sequence[Line] =
 def _labelled(
     segments: list[Segment], drafts: Sequence[_Draft], reach: Reach
 ) -> Iterable[tuple[Segment, Segment | None]]:
-    """Segments of a line, each with the label segment that stands to its left."""
+    """The segments of a line, each with the label segment to its left."""
     pending: Segment | None = None
     for segment in segments:
         if not segment.text and not any(run.struck for run in segment.runs):
@@ -134,7 +136,7 @@ def _start(
     head: _Draft | None
     if begun:
         head = begun[0]
-    else:  # a further paragraph of a row's value stands beside the label of the first
+    else:  # a later paragraph of a row's value shares the label of the first
         above = (d for d in reversed(drafts) if abs(d.left - segment.box.x0) <= 2 * ALIGNED)
         head = next((draft.head for draft in above), None)
     neighbour = begun[-1] if begun else None
@@ -152,7 +154,7 @@ def _finish(draft: _Draft, page: int) -> Block:
 def _continued(
     segment: Segment, beside: float | None, drafts: Sequence[_Draft], reach: Reach, begun: Sequence[_Draft]
 ) -> _Draft | None:
-    """The open paragraph this segment carries on; `beside` is the left edge of what stands right of it."""
+    """The open paragraph that a segment continues; `beside` is the left edge of whatever is to its right."""
     best: _Draft | None = None
     for draft in drafts:
         if not _in_pitch(segment, draft, reach) or (best is not None and draft.baseline <= best.baseline):
@@ -190,7 +192,7 @@ def _is_address_cut(above: str, below: str) -> bool:
 
 
 def _next_row(segment: Segment, draft: _Draft, begun: Sequence[_Draft]) -> bool:
-    """Whether the segment opens another row of labels and values: a label like the one before stands left of it."""
+    """Whether a segment starts a new row of labels and values, because another label is to its left."""
     head = draft.head
     if head is None or draft.segments[-1].text.endswith(","):
         return False
@@ -232,7 +234,7 @@ def _joins(segment: Segment, beside: float | None, draft: _Draft, reach: Reach) 
     wrapped = ends_with_space(last)
     limit = reach.right(draft.left, round(size) if wrapped else None) or last.box.x1
     if beside is not None and _is_row_label(draft) and abs(beside - (draft.beside or 0)) <= ALIGNED:
-        if _baseline(segment) - draft.baseline > reach.usual * size:  # rows stand further apart than lines
+        if _baseline(segment) - draft.baseline > reach.usual * size:  # rows are further apart than lines
             return False
         limit = max(limit, beside - COLUMN_GAP)  # their column reaches to the values
     elif beside is None and draft.beside is not None and _is_row_label(draft) and segment.box.x1 < draft.beside:
@@ -240,7 +242,7 @@ def _joins(segment: Segment, beside: float | None, draft: _Draft, reach: Reach) 
         limit = column if segment.text.endswith(":") else max(limit, column)  # "Start / Time:" is one label
     alone = draft.head is None and beside is None and draft.beside is None
     even = abs(segment.box.x0 - last.box.x0) <= ALIGNED
-    # Lines at an edge where none ever runs on, or headings, tell of no column's width.
+    # Lines at an edge where none ever runs on, or headings, say nothing about a column's width.
     no_column = alone and even and round(segment.box.x0 / ALIGNED) not in reach.running
     if not is_on_grid(segment):
         if (beside is None or draft.beside is None) and _runs_on(last, segment, reach):
@@ -258,7 +260,7 @@ def _joins(segment: Segment, beside: float | None, draft: _Draft, reach: Reach) 
 
 
 def _opens_row(text: str, beside: float | None, draft: _Draft) -> bool:
-    """Whether a line of plain text opens the next row of labels and values: there rows stand as close as lines."""
+    """Whether a line of plain text starts a new row of labels and values; there rows are as close as lines."""
     if not text[0].isupper():
         return False
     aligned = beside is not None and draft.beside is not None and abs(beside - draft.beside) <= ALIGNED
@@ -277,7 +279,7 @@ def _is_margin_number(draft: _Draft) -> bool:
 
 
 def _is_side_heading(draft: _Draft, segment: Segment) -> bool:
-    """Whether a line goes on with a numbered heading in bold that stands in a column left of its text."""
+    """Whether a line continues a bold numbered heading in a column to the left of the text."""
     if draft.beside is None or segment.box.x1 > draft.beside or not segment.runs[0].style.bold or not draft.bold:
         return False
     return _is_numbered(draft)
@@ -305,11 +307,11 @@ def _aligned(segment: Segment, draft: _Draft, reach: Reach) -> bool:
     single = len(draft.segments) == 1
     if single and -45 <= shift < 0 and not _is_numbered(draft):  # first line indented
         return True
-    if single and 0 < shift <= 60 and _inline_label(draft):  # hanging indent behind a label
+    if single and 0 < shift <= 60 and _inline_label(draft):  # hanging indent after a label
         return True
-    if single and draft.label is not None and 0 < shift <= draft.size:  # spaces behind a label stop short of the indent
+    if single and draft.label is not None and 0 < shift <= draft.size:  # spaces after a label stop short of the indent
         return True
-    if single and draft.label is not None and shift < 0:  # the tab behind a label may reach past the indent
+    if single and draft.label is not None and shift < 0:  # the tab after a label may reach past the indent
         inside = segment.box.x0 - draft.label.box.x0
         return inside > ALIGNED or (inside >= -ALIGNED and _runs_on(draft.segments[0], segment, reach))
     last = draft.segments[-1]
@@ -345,7 +347,7 @@ def _changes_weight(last: Segment, segment: Segment) -> bool:
 
 
 def _runs_on(last: Segment, segment: Segment, reach: Reach) -> bool:
-    """Whether a line goes on in the middle of the sentence that the line before leaves open."""
+    """Whether a line continues a sentence that the line before leaves unfinished."""
     if reach.stops_short(last):
         return False
     if JOINS.search(last.text):
@@ -354,9 +356,9 @@ def _runs_on(last: Segment, segment: Segment, reach: Reach) -> bool:
 
 
 def _had_room(last: Segment, segment: Segment, limit: float) -> bool:
-    """Whether the first word of `segment` would have fitted on the line before: then the author broke the line.
+    """Whether the first word of `segment` would have fitted on the line before, so that the break is manual.
 
-    Nobody begins a line of his own with "&": there the producer found a place to break that is none.
+    Authors do not start a line with "&", so such a break was made by the software.
     """
     if segment.text.startswith("&"):
         return False
@@ -373,7 +375,7 @@ def _first_x(draft: _Draft) -> float:
 
 
 def _in_reading_order(drafts: list[_Draft]) -> list[_Draft]:
-    """Top to bottom; drafts that begin on one line, left to right."""
+    """Sort from top to bottom, and drafts that start on one line from left to right."""
     drafts.sort(key=lambda d: d.top)
     ordered: list[_Draft] = []
     row: list[_Draft] = []

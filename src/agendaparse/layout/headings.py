@@ -1,4 +1,4 @@
-"""Headings by style, where no tag names them."""
+"""Detect headings by their style where no tag marks them."""
 
 from __future__ import annotations
 
@@ -13,32 +13,32 @@ MAX_WORDS = 32
 MAX_LINES = 4
 SHORT = 10  # words of an underlined heading that ends with a full stop
 LARGER = 1.12  # of the body's size
-SET_IN = 18.0  # points a centred line stands in from the margin
+SET_IN = 18.0  # points a centred line is indented from the margin
 OFF_CENTRE = 5.0  # points the middle of a centred line may be off
 _ADDRESS = re.compile(r"(?:https?://|www\.)\S*$|\S+@\S+$")
 
-# What sets a heading apart, strongest first: size, capitals, weight, underline.
+# The emphasis of a heading, strongest first: size, capitals, weight, underline.
 Rank = tuple[float, bool, bool, bool]
 
 
 def mark_headings(pages: Iterable[list[Item]], *, drawn: bool = True) -> None:
-    """Turn short paragraphs set apart by style into headings, and give untagged headings their level.
+    """Turn short emphasised paragraphs into headings, and give untagged headings a level.
 
-    Levels count over the whole document: each distinct look (size, capitals, bold, underlined) is one level, larger
-    and heavier before smaller and lighter. Headings that a tag names keep the tag's level. Where nothing is `drawn` all
-    are alike: weight and levels are a converter's luck there.
+    Each distinct style (size, capitals, bold, underline) in the document is one level, larger and heavier first. Tagged
+    headings keep the tag's level. If the document is not `drawn`, all headings are made alike, because their weight and
+    level then depend on the converter.
     """
     listed = [[item for item in items if isinstance(item, Block)] for items in pages]
     overall = _body_size(block for blocks in listed for block in blocks)
-    looks: dict[Rank, list[Block]] = defaultdict(list)
+    by_style: dict[Rank, list[Block]] = defaultdict(list)
     for blocks in listed:
         body = _body_size(blocks) or overall
         for block in blocks:
             if block.kind != "heading" and block.style and _stands_out(block, body):
                 block.kind = "heading"
-                looks[_rank(block)].append(block)
-    for level, rank in enumerate(sorted(looks, reverse=True), 1):
-        for block in looks[rank]:
+                by_style[_rank(block)].append(block)
+    for level, rank in enumerate(sorted(by_style, reverse=True), 1):
+        for block in by_style[rank]:
             block.level = min(level, 6)
     if not drawn:
         for block in (block for blocks in listed for block in blocks if block.kind == "heading"):
@@ -46,7 +46,7 @@ def mark_headings(pages: Iterable[list[Item]], *, drawn: bool = True) -> None:
 
 
 def mark_centred(items: Iterable[Item], width: float) -> None:
-    """Say of short blocks whether they stand centred between the margins of a page or in the middle of the page.
+    """Mark the short blocks that are centred between the margins or on the page.
 
     Args:
         items: Items that begin on the page.
@@ -68,7 +68,7 @@ def mark_centred(items: Iterable[Item], width: float) -> None:
 
 
 def _body_size(blocks: Iterable[Block]) -> float:
-    """The size most characters are set in; 0 where there is too little text to say."""
+    """The size of most characters; 0 if there is too little text to tell."""
     sizes: Counter[float] = Counter()
     for block in blocks:
         if block.style:
@@ -87,8 +87,8 @@ def _stands_out(block: Block, body: float) -> bool:
     underlined = block.underlined and not block.links  # a link is underlined too
     if not any(map(str.isalpha, block.text)) or _ADDRESS.match(block.text):
         return False
-    if block.text[-1] in ".;,":  # a sentence, or a heading someone put a full stop behind
+    if block.text[-1] in ".;,":  # a sentence, or a heading with a full stop
         return underlined and block.text[-1] == "." and len(block.lines) == 1 and block.text.count(" ") < SHORT
     larger = bool(body and block.style and block.style.size >= LARGER * body)
-    shouting = block.capitals and len(block.text) > 4
-    return block.bold or underlined or larger or shouting
+    upper_case = block.capitals and len(block.text) > 4
+    return block.bold or underlined or larger or upper_case

@@ -1,4 +1,4 @@
-"""Printed labels at the head of a block: numbers, letters and bullets."""
+"""Printed labels at the start of a block: numbers, letters and bullets."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ _FIRST_NUMBER = re.compile(r"\d{1,4}\b")
 
 
 def split_label(text: str) -> tuple[str | None, str]:
-    """The label a text opens with, as printed, and the rest; (None, text) where it opens with none.
+    """The label that a text starts with, as printed, and the rest; (None, text) if it has none.
 
-    "Item 5" without a title is what a paper is filed under, and no label.
+    "Item 5" without a title is an agenda reference, not a label.
     """
     label, rest = _split(text)
     return (None, text) if label is not None and not rest and "tem" in label.lower() else (label, rest)
@@ -59,7 +59,7 @@ def is_reference_number(text: str) -> bool:
 
 
 def is_range(above: str, below: str) -> bool:
-    """Whether the dash between two lines stands between the ends of a range: "18 / – 25", "2019 / – 20"."""
+    """Whether a dash at the start of a line joins the ends of a range: "18 / – 25", "2019 / – 20"."""
     first, last = _LAST_NUMBER.search(above[-8:]), _FIRST_NUMBER.match(below)
     if first is None or last is None:
         return False

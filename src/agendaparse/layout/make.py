@@ -1,4 +1,4 @@
-"""Blocks from the lines that make them: text, style, links."""
+"""Build a block from its lines: text, style and links."""
 
 from __future__ import annotations
 
@@ -9,9 +9,9 @@ from agendaparse.document import Block, BlockKind, Line, Run, Style
 from agendaparse.grammar.text import in_capitals, join_lines, normalise
 from agendaparse.layout.labels import is_label, is_reference_number, split_label
 
-LINE_END_MARKS = ("-", "\u2010", "\u2011", "\u00ad", "/")  # at a line's end: the word may go on in the next
+LINE_END_MARKS = ("-", "\u2010", "\u2011", "\u00ad", "/")  # at a line's end: the word may continue in the next
 
-SHORT = 0.25  # of its own length that a line leaves free where its author ended it
+SHORT = 0.25  # share of its length that a line falls short by if it ends in a manual break
 
 
 def make_block(
@@ -41,14 +41,14 @@ def make_block(
     if label is None:
         label, text = split_label(text)
     runs = [run for line in lines for segment in line.segments for run in segment.runs]
-    said = [run for run in runs if not run.struck and any(map(str.isalnum, run.text))] or runs
-    if label is not None and len(said) > 1:
-        said = [run for run in said if run.text.strip() != label] or said
-    elif len(said) > 1 and _is_plain_number(said[0], said[1]):
-        said = said[1:]
-    style, bold, italic = _main_style(said)
-    underlined = not [run for run in said if not run.underlined]
-    mixed = not (bold or underlined) and bool([run for run in said if run.style.bold or run.underlined])
+    text_runs = [run for run in runs if not run.struck and any(map(str.isalnum, run.text))] or runs
+    if label is not None and len(text_runs) > 1:
+        text_runs = [run for run in text_runs if run.text.strip() != label] or text_runs
+    elif len(text_runs) > 1 and _is_plain_number(text_runs[0], text_runs[1]):
+        text_runs = text_runs[1:]
+    style, bold, italic = _main_style(text_runs)
+    underlined = not [run for run in text_runs if not run.underlined]
+    mixed = not (bold or underlined) and bool([run for run in text_runs if run.style.bold or run.underlined])
     return Block(
         kind="list_item" if label is not None and kind == "paragraph" else kind,
         text=text,
@@ -78,7 +78,7 @@ def _is_plain_number(first: Run, second: Run) -> bool:
 
 
 def _joined(texts: Sequence[str]) -> str:
-    """The paragraph that lines make. Their texts are tidy already: only line ends that may cut a word need a look."""
+    """Join the texts of lines. They are normalised already, so only line ends that may split a word need care."""
     if len(texts) == 1 and texts[0][-1:] != "\u00ad":
         return texts[0]
     for text in texts:
@@ -115,8 +115,8 @@ def _main_style(runs: Sequence[Run]) -> tuple[Style, bool, bool]:
 
 
 def _lead(text: str, lines: Sequence[Line], label: str) -> str:
-    """The bold or underlined words that a text opens with."""
-    inked = 0  # spaces stand in runs and between them: only letters are counted
+    """The bold or underlined words that a text starts with."""
+    inked = 0  # spaces may be in runs or between them, so only other characters are counted
     for words, apart in runs_behind(lines, label):
         if not words.strip():
             continue
@@ -134,7 +134,7 @@ def _lead(text: str, lines: Sequence[Line], label: str) -> str:
 
 
 def runs_behind(lines: Sequence[Line], label: str) -> Iterator[tuple[str, bool]]:
-    """Give the words of each run behind a label, with whether they are bold or underlined."""
+    """The text of each run after a label, and whether it is bold or underlined."""
     for line in lines:
         for run in line.runs:
             text = run.text.lstrip() if label else run.text
@@ -162,14 +162,14 @@ def _strong(lines: Sequence[Line]) -> tuple[str, ...]:
 
 
 def _indent(lines: Sequence[Line], label: str | None) -> float:
-    """Left edge of the words, behind the label: of the run after it, else of the line that hangs under the first."""
+    """The left edge of the text after the label: of the next run, or else of the hanging second line."""
     first = lines[0].segments[0]
     if label is None:
         return first.box.x0
-    said = ""
+    words = ""
     for run in lines[0].runs:
-        if said and normalise(said) == label:
+        if words and normalise(words) == label:
             return run.box.x0
-        said += run.text
+        words += run.text
     hanging = lines[1].segments[0].box.x0 if len(lines) > 1 and lines[1].page == lines[0].page else first.box.x0
     return max(first.box.x0, hanging)

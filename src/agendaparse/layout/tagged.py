@@ -1,4 +1,4 @@
-"""Blocks and tables from the structure tree: what belongs together, as the author meant it."""
+"""Blocks and tables from the structure tree of a tagged PDF."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ HEADINGS = {"H": 1, "Title": 1, **{f"H{n}": n for n in range(1, 10)}}
 SHORT_LINE = 220.0  # points of a line that no margin broke
 SMALLER = 1.5  # points by which the type of a title is larger than that of the lines tagged with it
 BLOCKS = frozenset({"P", "Caption", "Note", "BlockQuote", "TOCI", "FENote", "BibEntry", "Code", *HEADINGS})
-# Elements that stand in a line of text: their words belong to the block around them.
+# Inline elements: their words belong to the block around them.
 INLINE = frozenset(
     {"Link", "Reference", "Quote", "Annot", "Em", "Strong", "Sub", "Ruby", "Form", "Figure", "Formula", "Lbl"}
 )
@@ -31,7 +31,7 @@ class TagFlow:
     """Walks the structure tree into items; `used` holds the runs they took (by identity), `tabled` those of tables."""
 
     def __init__(self, runs_at: RunsAt, make_table: TableMaker) -> None:
-        """Keep the two witnesses the walk needs: runs by (page, mark), and the maker of tables."""
+        """Take a lookup of runs by page and marked-content id, and a function that builds tables."""
         self._runs_at = runs_at
         self._make_table = make_table
         self.used: set[int] = set()
@@ -50,7 +50,7 @@ class TagFlow:
                 self.used |= runs
                 self.tabled |= runs
                 yield table
-            else:  # a wrapper: its tables speak for themselves; fragments of a spreadsheet are left to geometry
+            else:  # a wrapper: its nested tables are read; fragments of a spreadsheet are left to geometry
                 for nested in tables_in(tag):
                     yield from self._walk(nested, nesting)
         elif tag.role == "LI":
@@ -58,7 +58,7 @@ class TagFlow:
         elif tag.role in BLOCKS or tag.role in INLINE:
             yield from self._block(tag, nesting)
         elif any(not isinstance(c, Tag) for c in tag.children):
-            # Words that stand bare between paragraphs, as in a section or the document itself, keep their place.
+            # Text directly between paragraphs, as in a section or the document itself, keep their place.
             for bare, members in groupby(tag.children, key=lambda c: not isinstance(c, Tag) or c.role in INLINE):
                 if bare:
                     yield from self._block(Tag(tag.role, list(members)), nesting)
@@ -72,7 +72,7 @@ class TagFlow:
                     yield from self._walk(child, nesting + (tag.role == "L"))
 
     def _list_item(self, tag: Tag, nesting: int) -> Iterator[Item]:
-        """The label and the first paragraph of the body are one item; what follows stands after it."""
+        """The label and the first paragraph of the body make one block; the rest follow it."""
         labels: list[Paged] = []
         body: list[Paged] = []
         later: list[Tag] = []
@@ -106,7 +106,7 @@ class TagFlow:
         kind: BlockKind = "heading" if tag.role in HEADINGS else "paragraph"
         block = self._made(self._own_runs(tag), kind, HEADINGS.get(tag.role, 0), tag.role, None)
         if block is not None:
-            yield from _parted(block)
+            yield from _split_paragraph(block)
         for child in _nested(tag):
             yield from self._walk(child, nesting)
 
@@ -137,10 +137,10 @@ class TagFlow:
         return make_block(lines, label=label, kind=kind, level=level, tag=role)
 
 
-def _parted(block: Block) -> list[Block]:
-    """The paragraphs that were tagged as one: a title over smaller type or plain text, or points broken by hand."""
+def _split_paragraph(block: Block) -> list[Block]:
+    """Split what was tagged as one paragraph: a title over smaller or plain text, or a list typed with line breaks."""
     lines = block.lines
-    if len(lines) < 2 or block.struck or not _looks_parted(lines):
+    if len(lines) < 2 or block.struck or not _has_several_paragraphs(lines):
         return [block]
     parts: list[Block] = []
     for page, members in groupby(lines, key=lambda line: line.page):
@@ -153,8 +153,8 @@ def _parted(block: Block) -> list[Block]:
     ]
 
 
-def _looks_parted(lines: Sequence[Line]) -> bool:
-    """Whether the type changes from one line to the next, or several lines open with a number or letter."""
+def _has_several_paragraphs(lines: Sequence[Line]) -> bool:
+    """Whether the type changes between lines, several lines are numbered, or a later line is a numbered title."""
     if max(len(line.segments) for line in lines) > 2:  # columns
         return False
     weights = [{run.style.bold for run in line.runs if run.text.strip()} for line in lines]
@@ -173,9 +173,9 @@ def _is_numbered(line: Line) -> bool:
 
 
 def join_labels(items: Sequence[Item]) -> list[Item]:
-    """Items with labels that are tagged apart from the paragraph beside them put before it.
+    """Join labels that are tagged separately to the paragraph beside them.
 
-    Typesetters that lay lists out as grids tag label and text as two elements.
+    Typesetters that lay lists out as grids tag the label and the text as two elements.
     """
     joined: list[Item] = []
     for item in items:
@@ -218,7 +218,7 @@ def turned_lines(runs: Sequence[Run], page: int) -> list[Line]:
 
 
 def _nested(tag: Tag) -> list[Tag]:
-    """Block-level elements inside a block: they stand after it."""
+    """The block-level elements inside a block, which follow it in reading order."""
     nested: list[Tag] = []
     for child in tag.children:
         if isinstance(child, Tag):

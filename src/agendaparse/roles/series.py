@@ -1,9 +1,8 @@
-"""Which printed numbers of a paper count up together.
+"""Find the printed numbers of a paper that count up together.
 
-Numbers are left out, misprinted and printed twice, they begin again, have parts ("5a", "5.1") and come in every
-council's own form; and a paper holds several series, such as its items and the clauses under them. So every line gets a
-weight for what speaks for it, every pair of lines one for how well the second carries on the first, and the lines with
-the greatest sum are taken.
+Numbers are skipped, misprinted or printed twice; they restart, have parts ("5a", "5.1") and take each council's own
+form. A paper also holds several series, such as its items and the clauses under them. So each line has a weight, each
+pair of lines has a weight for how well the second continues the first, and dynamic programming finds the best chain.
 """
 
 from __future__ import annotations
@@ -19,12 +18,12 @@ from agendaparse.grammar.numbering import Label, roman_value
 from agendaparse.grammar.values import whole
 
 MOST_LEFT_OUT = 25  # numbers a series may leave out between two lines
-FEWEST_ALONE = 3  # figures alone ("1358") that make a series: one may be a year cut off its date
+FEWEST_ALONE = 3  # plain numbers ("1358") that make a series: one may be a year cut off its date
 MOST_MISSING = 5  # a jump over more numbers is a new series and no gap
-SURE = 3  # lines that make a series, whatever comes behind them
+SURE = 3  # lines that make a series, whatever follows them
 FARTHEST = 80  # lines that may lie between two of a series
 INDENTED = 14.0  # points
-# What ties two lines together.
+# The weights of the link between two lines.
 NEXT, SKIPPED, GAP, TWICE, BACK, BEGINS_AGAIN = 1.5, 0.1, -1.0, -0.5, -2.5, -4.0
 FIRST = 1.01  # the greatest number that a series begins with
 SURELY = 1.0  # the weight of a line that heads an item by its words
@@ -39,19 +38,19 @@ _LETTER_BEHIND = regex.compile(r"(?<=\d)\(?(?P<letter>[a-zA-Z])\)?$")  # "5a", "
 
 @dataclass(frozen=True, slots=True)
 class Numbered:
-    """A line that may belong to a series, by its number or by how it is set.
+    """A line that may belong to a series, by its number or by its style.
 
     Attributes:
-        at: Its index.
-        value: Its number, empty without one.
-        form: How its number is written, figures left out; empty without number.
-        count: The running part of its number, a part behind it as a fraction.
-        marks: How it is set apart from the running text.
-        indent: Left edge in points.
-        size: Size of its type in points.
-        weight: What speaks for it, whatever stands around it.
-        beside: Whether its number stands beside the text, or its first words are set apart.
-        part: How many headings stand above it that numbers may begin again under.
+        at: Its position.
+        value: Its number; empty if it has none.
+        form: The pattern of its number, with "#" for the digits; empty if it has none.
+        count: The running part of its number, with a subdivision as a fraction.
+        marks: Its kinds of emphasis.
+        indent: Its left edge in points.
+        size: Its type size in points.
+        weight: The evidence for it, regardless of its neighbours.
+        beside: Whether its number is in the margin, or its first words are emphasised.
+        part: The number of headings above it under which numbering may restart.
     """
 
     at: int
@@ -67,12 +66,12 @@ class Numbered:
 
     @property
     def look(self) -> tuple[str, int, int]:
-        """How its number is written and where and how large it is set."""
+        """The pattern of its number, its left edge and its type size."""
         return self.form, round(self.indent / INDENTED), round(self.size)
 
 
 def counted(label: Label) -> tuple[str, float]:
-    """How a number is written, and its running part; a letter behind it counts as a fraction."""
+    """The pattern of a number and its running part; a final letter counts as a fraction."""
     if label.kind in ("letter", "roman"):  # "I." may be either: both ways of counting are tried
         return "letter", float(ord(label.value[0].lower()) - 96) if len(label.value) == 1 else 0.0
     value = label.value.removesuffix(".0") if label.kind == "decimal" else label.value
@@ -94,7 +93,7 @@ def counted(label: Label) -> tuple[str, float]:
 
 
 def without_parts(lines: Sequence[Numbered]) -> list[Numbered]:
-    """Leave out what counts the parts of an item: "6.1" after "6"."""
+    """Remove the subdivisions of items, such as "6.1" after "6"."""
     found: list[Numbered] = []
     counts: set[str] = set()
     for line in lines:
@@ -108,7 +107,7 @@ def without_parts(lines: Sequence[Numbered]) -> list[Numbered]:
 
 
 def find_series(lines: Sequence[Numbered], *, sparse: bool = False) -> tuple[list[Numbered], float]:
-    """The lines whose weights, and whose ties from one to the next, add up to most; and that sum.
+    """The chain of lines with the greatest total of line and link weights, and that total.
 
     Args:
         lines: The lines in reading order.
@@ -123,9 +122,13 @@ def find_series(lines: Sequence[Numbered], *, sparse: bool = False) -> tuple[lis
         listed = last.get((looks[i], line.count - 1), -1) if line.form else -1
         last[looks[i], line.count] = i
         for j in range(i - 1, max(0, i - FARTHEST) - 1, -1):
-            if best[j] + NEXT < top:  # no tie is worth more
+            if best[j] + NEXT < top:  # no link is worth more
                 continue
-            value = best[j] + _tie(lines[j], line, sparse) + (OWN_LIST if j < listed and looks[j] != looks[i] else 0.0)
+            value = (
+                best[j]
+                + _link_weight(lines[j], line, sparse)
+                + (OWN_LIST if j < listed and looks[j] != looks[i] else 0.0)
+            )
             if value > top or value == top > 0:  # of equal ones the first
                 top, link = value, j
         best.append(top + line.weight)
@@ -141,36 +144,36 @@ def find_series(lines: Sequence[Numbered], *, sparse: bool = False) -> tuple[lis
 
 
 def filled(chain: list[Numbered], lines: Sequence[Numbered]) -> list[Numbered]:
-    """A series with the lines whose number is the one it lacks, and misprinted ones set like their neighbours."""
+    """Add the lines that have a missing number of a series, and misprinted ones set like their neighbours."""
     found: list[Numbered] = []
     for a, b in pairwise([None, *chain, None]):
         sample = a or b
         if sample is None or not sample.form:
             continue
         start, end = a.at if a else -1, b.at if b else math.inf
-        found += _lacking(a, b, [line for line in lines if start < line.at < end and line.form == sample.form])
+        found += _missing(a, b, [line for line in lines if start < line.at < end and line.form == sample.form])
         if b is not None:
             found.append(b)
     return _with_displaced(found, lines) or chain
 
 
 def _with_displaced(series: list[Numbered], lines: Sequence[Numbered]) -> list[Numbered]:
-    """A series with business that was taken before or after its turn: "3, 7, 4, 5, 6, 8"."""
+    """Add items that were taken out of order: "3, 7, 4, 5, 6, 8"."""
     counts = {line.count for line in series}
     if not counts:
         return series
-    lacking = set(range(max(1, int(min(counts)) - MOST_MISSING), int(max(counts)))) - counts
+    missing = set(range(max(1, int(min(counts)) - MOST_MISSING), int(max(counts)))) - counts
     looks = {(line.look, line.marks) for line in series if line.marks}
     displaced = {
         line.count: line
         for line in lines
-        if line.count in lacking and line.at < series[-1].at and (line.look, line.marks) in looks
+        if line.count in missing and line.at < series[-1].at and (line.look, line.marks) in looks
     }
     return sorted([*series, *displaced.values()], key=lambda line: line.at)
 
 
 def with_misprinted(series: Sequence[Numbered], lines: Sequence[Numbered]) -> list[Numbered]:
-    """A series with each line that alone stands between two of it, set apart as both are: "11, 10, 12"."""
+    """Add each single line between two of a series that is emphasised like both: "11, 10, 12"."""
     found = list(series[:1])
     for a, b in pairwise(series):
         both = a.marks & b.marks
@@ -180,7 +183,7 @@ def with_misprinted(series: Sequence[Numbered], lines: Sequence[Numbered]) -> li
     return found
 
 
-def _lacking(a: Numbered | None, b: Numbered | None, between: Sequence[Numbered]) -> list[Numbered]:
+def _missing(a: Numbered | None, b: Numbered | None, between: Sequence[Numbered]) -> list[Numbered]:
     found: list[Numbered] = []
     if a is None:
         for line in reversed(between if b is not None else ()):
@@ -216,51 +219,51 @@ def _lacking(a: Numbered | None, b: Numbered | None, between: Sequence[Numbered]
 
 
 def _alike(a: Numbered, b: Numbered) -> bool:
-    """Whether two numbers stand in one column, in type of one size."""
+    """Whether two numbers have the same left edge and type size."""
     return abs(a.indent - b.indent) <= INDENTED and abs(a.size - b.size) <= 1
 
 
-def _tie(a: Numbered, b: Numbered, sparse: bool) -> float:
-    """How well one line carries on another."""
-    tie = 0.0
+def _link_weight(a: Numbered, b: Numbered, sparse: bool) -> float:
+    """How well one line continues another."""
+    weight = 0.0
     if a.form != b.form:
-        tie += OTHER_FORM
+        weight += OTHER_FORM
     elif a.form:
         step = int(b.count) - int(a.count)
         if b.count > a.count and step <= 1:  # "2, 3", "2, 2a", "2b, 3"
-            tie += NEXT
+            weight += NEXT
         elif 1 < step <= MOST_LEFT_OUT:
-            tie += NEXT if sparse else SKIPPED if step <= 3 else GAP
+            weight += NEXT if sparse else SKIPPED if step <= 3 else GAP
         elif b.part > a.part and b.count <= FIRST and (a.look, a.marks) == (b.look, b.marks):
-            tie += 0.0  # under the heading of another part
+            weight += 0.0  # under the heading of another part
         elif b.part > a.part and b.count <= FIRST and b.weight > SURELY:
             return -NEXT  # of another meeting: two lines before it are worth it, a stray figure is not
         elif a.count == b.count:
-            tie += TWICE
+            weight += TWICE
         elif not a.marks & b.marks:
             return -math.inf  # another list
         else:
-            tie += BACK if b.count > 2 else BEGINS_AGAIN
+            weight += BACK if b.count > 2 else BEGINS_AGAIN
     if bool(a.marks) != bool(b.marks):
-        tie -= 0.7
+        weight -= 0.7
     elif a.marks and not a.marks & b.marks:
-        tie -= 0.5
+        weight -= 0.5
     if abs(a.indent - b.indent) > INDENTED and a.count.is_integer() and b.count.is_integer():  # parts stand deeper
-        tie -= 0.5
+        weight -= 0.5
     if abs(a.size - b.size) > 1:
-        tie -= 0.5
-    return tie
+        weight -= 0.5
+    return weight
 
 
 @dataclass(frozen=True, slots=True)
 class Running:
-    """Numbers with several figures, one of which counts up while the others stay: "24/25-117", "24/25-118".
+    """Numbers with several integers, one of which counts up while the others stay: "24/25-117", "24/25-118".
 
     Attributes:
-        form: How they are written, figures left out.
-        place: Which of the figures it is.
-        others: The ones that stay.
-        counts: Its value in each number that belongs to the series, by its place in the text.
+        form: Their pattern, with "#" for the digits.
+        place: The index of the integer that counts up.
+        others: The integers that stay the same.
+        counts: The running integer of each number in the series, by the number's position in the text.
     """
 
     form: str
@@ -270,18 +273,18 @@ class Running:
 
     @property
     def is_even(self) -> bool:
-        """Whether hardly a number is left out: then they are a series whatever text stands behind them."""
+        """Whether hardly any number is skipped, which makes them a series whatever text follows them."""
         steps = [b - a for a, b in pairwise(self.counts.values())]
         return len(steps) >= FEWEST_ALONE and steps.count(1) >= 0.8 * len(steps)
 
 
 def figures_of(value: str) -> list[int]:
-    """The figures in a number."""
+    """The integers in a number."""
     return [whole(figure) or 0 for figure in _FIGURES.findall(value)]
 
 
 def running_series(values: Mapping[int, str]) -> list[Running]:
-    """The series that numbers form which are written alike, by their place in the text: one for each way of writing."""
+    """The series among some numbers, given by position: at most one for each pattern."""
     ways: dict[str, dict[tuple[int, tuple[int, ...]], list[Numbered]]] = defaultdict(lambda: defaultdict(list))
     for at, value in values.items():
         figures = figures_of(value)
@@ -300,12 +303,12 @@ def running_series(values: Mapping[int, str]) -> list[Running]:
 
 
 def running_figures(values: Mapping[int, str]) -> dict[int, int]:
-    """The figure that counts up in each number that belongs to a series."""
+    """The running integer of each number that belongs to a series."""
     return {at: count for series in running_series(values) for at, count in series.counts.items()}
 
 
 def missing_between(a: Numbered, b: Numbered) -> list[str]:
-    """The numbers that are left out between two neighbours of a series; none where it goes on, or begins again."""
+    """The numbers skipped between two neighbours of a series; none if it continues or restarts."""
     skipped = range(int(a.count) + 1, int(b.count)) if a.form == b.form and "#" in a.form else range(0)
     figure = str(int(b.count)).rjust(len(_FIGURES.findall(b.value)[-1]), "0") if skipped else ""
     head, found, tail = b.value.rpartition(figure) if figure else ("", "", "")
@@ -313,7 +316,7 @@ def missing_between(a: Numbered, b: Numbered) -> list[str]:
 
 
 def end_of(series: Sequence[Numbered], lines: Sequence[Numbered]) -> int:
-    """Where a series ends: behind its last line, or where another list begins that it would go on in."""
+    """Where a series ends: after its last line, or where another list starts that it would run into."""
     for place, (one, following) in enumerate(pairwise(series), 1):
         listed = [line for line in lines if one.at < line.at < following.at]
         between = [line for line in listed if (line.look, line.marks) == (following.look, following.marks)]
@@ -323,7 +326,7 @@ def end_of(series: Sequence[Numbered], lines: Sequence[Numbered]) -> int:
 
 
 def ways_to_count(letters: Sequence[Numbered]) -> list[list[Numbered]]:
-    """Lines with letters, taken for letters and for roman figures: "I." may be either."""
+    """Lettered lines read as letters and as Roman numerals, because "I." may be either."""
     found: list[Numbered] = []
     for line in letters:
         put_in = line.value[-1:] in ("A", "B") and len(line.value) > 1  # "IIA", behind "II"
