@@ -4,12 +4,16 @@ VENV ?= .venv
 BIN = $(VENV)/bin
 BUILT_FROM = pyproject.toml hatch_build.py $(wildcard src/agendaparse/readers/pdf/*.[ch])
 
-.PHONY: demo docs test lint types tests wheel lowest accuracy floors schema bench tables
+.PHONY: demo docs test quick lint types tests wheel lowest accuracy floors schema bench tables
 
 demo: $(VENV)/installed
 	$(BIN)/agendaparse parse fixtures/packs/brackenshire-scrutiny/pack.pdf --format summary
 
 test: lint types tests
+
+# Lint, types and the tests that need no browser, cluster, OCR or real papers.
+quick: lint types
+	$(BIN)/pytest -n auto --quick
 
 lint: $(VENV)/installed-dev
 	$(BIN)/ruff check .
@@ -34,7 +38,7 @@ wheel: $(VENV)/installed-dev
 	cd build && clean/bin/agendaparse parse ../fixtures/packs/wickmere-parish/agenda.pdf > /dev/null
 	build/clean/bin/python -c "import agendaparse; print('wheel', agendaparse.__version__, 'works')"
 
-# How well every real paper at hand is read, and what was gained and lost since the last run.
+# Precision and recall for each kind of fact, and the facts gained and lost since the last run.
 accuracy: $(VENV)/installed-dev
 	$(BIN)/python -m tests.gate.accuracy
 
@@ -47,7 +51,7 @@ lowest:
 	build/lowest/bin/python -m pytest -q tests/models tests/versions tests/exporters tests/archive tests/readers/scan \
 		tests/readers/test_read.py tests/test_api.py tests/test_cli.py tests/test_outputs.py
 
-# Raise the recorded floors of the quality gate to what is reached now; they never go down.
+# Raise the floors of the accuracy gate to the current scores. They are never lowered.
 floors: $(VENV)/installed-dev
 	$(BIN)/python -m tests.gate.floors
 
@@ -57,7 +61,7 @@ schema: $(VENV)/installed-dev
 bench: $(VENV)/installed-dev
 	$(BIN)/python tests/benchmark/bench.py
 
-# Our tables beside pdfplumber's and camelot's on every page; rewrites the record that a test holds.
+# Compare our tables with pdfplumber's and camelot's on every page, and update the record that a test checks.
 tables: $(VENV)/installed-dev
 	$(BIN)/python -m tests.benchmark.tables --record
 

@@ -1,4 +1,4 @@
-"""What all tests share: where the fixtures and the shared packs stand, and how many pages OCR may take."""
+"""What all tests share: the folders of papers, the `--quick` option and the budget of OCR pages."""
 
 from __future__ import annotations
 
@@ -13,12 +13,39 @@ from hypothesis import HealthCheck, settings
 ROOT = Path(__file__).resolve().parents[1]
 FIXTURES = ROOT / "fixtures"
 SHARED = ROOT.parent / "shared" / "packs"
+# What `--quick` leaves out: tests that need a browser, a cluster, OCR, LibreOffice, real papers or many processes.
+NOT_QUICK = (
+    "archive", "batch", "benchmark", "display", "docs", "fixtures", "gate", "training", "readers/scan",
+    "layout/tables/test_against_others.py", "layout/test_properties.py", "readers/test_compiled.py",
+    "readers/test_engines.py", "readers/test_libreoffice.py", "test_damaged_packs.py", "test_evidence.py",
+    "test_forms.py", "test_odd_characters.py", "test_outputs.py", "test_patterns.py", "test_placed_forms.py",
+    "test_reprints.py", "test_scans.py", "test_twins.py",
+)  # fmt: skip
 MOST_OCR = 120  # pages a whole run may recognise: they cost seconds each
 TALLY = "AGENDAPARSE_TEST_OCR_TALLY"
 
 # How long an example takes says how busy the machine is.
 settings.register_profile("agendaparse", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("agendaparse")
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--quick", action="store_true", help="only tests that need no other program and no real papers")
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    return True if config.option.quick and collection_path in {ROOT / "tests" / name for name in NOT_QUICK} else None
+
+
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    if config.option.quick:
+        items[:] = [item for item in items if not item.get_closest_marker("slow") and not _needs_real_papers(item)]
+
+
+def _needs_real_papers(item: pytest.Item) -> bool:
+    arguments = item.callspec.params.values() if hasattr(item, "callspec") else ()
+    from_shared = any(isinstance(one, Path) and one.is_relative_to(SHARED.parent) for one in arguments)
+    return from_shared or "shared_packs" in getattr(item, "fixturenames", ())
 
 
 def pytest_configure(config: pytest.Config) -> None:
