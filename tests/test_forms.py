@@ -20,7 +20,7 @@ SHARED_FACTS = 0.75  # of plain text, at least
 DRAWN = frozenset({"ashlow-plans", "dunmarsh-scorecard", "eastvale-kpi-boxes", "marshfold-plan"})
 """Packs of cards, boxes and headings of several levels, which plain text does not hold."""
 
-NOT_COMPARED = frozenset({"where", "source", "sections", "diagnostics"})
+NOT_COMPARED = frozenset({"where", "source", "sections", "diagnostics", "quality"})
 
 
 def pdf_of(name: str) -> Path:

@@ -10,9 +10,9 @@ import pytest
 import agendaparse
 from agendaparse import AgendaPack
 from agendaparse.document.texts import blocks_in
-from agendaparse.extractors import minutes as minutes_extractor
 from agendaparse.readers import read
 from agendaparse.readers.source import decode
+from agendaparse.roles.minutes import label as minutes_label
 
 MINUTES = """# Minutes of the Planning Committee held on 12 March 2024 at 7.00 pm
 
@@ -138,14 +138,14 @@ def test_a_web_page_named_as_a_pdf(tmp_path: Path) -> None:
 
 
 def test_a_minute_that_fails_costs_only_itself(monkeypatch: pytest.MonkeyPatch) -> None:
-    read = minutes_extractor.group_paragraphs
+    read = minutes_label.group_paragraphs
 
     def failing(body: list[object], number: str | None) -> object:
         if number == "2":
             raise KeyError("oh")
         return read(body, number)  # type: ignore[arg-type]
 
-    monkeypatch.setattr(minutes_extractor, "group_paragraphs", failing)
+    monkeypatch.setattr(minutes_label, "group_paragraphs", failing)
     pack = agendaparse.parse(MINUTES.encode())
     assert told(pack) == [WHOLE[0], WHOLE[2]]
     assert [d.message for d in pack.diagnostics if d.code == "extractor-failed"]

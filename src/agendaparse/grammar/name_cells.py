@@ -11,6 +11,7 @@ from agendaparse.grammar.people_listed import people_listed
 from agendaparse.grammar.people_titles import names_organisation, post_apart
 from agendaparse.grammar.people_words import CHAIR, JOB_WORDS, NEVER_NAMES, PARTIES, RARE_SURNAMES, SURNAMES_TOO
 from agendaparse.grammar.person import HONORIFIC, OFFICE, PARTICLE, STRONG, build_person, is_post_nominal, name_shaped
+from agendaparse.grammar.values import has_figures
 
 MAX_NAME_WORDS = 5
 MAX_PARTICLES = 2  # lower-case words in a name: "van der"
@@ -180,7 +181,7 @@ def _continues_list(above: str, below: str) -> bool:
 
 def _continues_post(above: str, below: str) -> bool:
     """Whether words that are no name continue the post at the end of the line above."""
-    if _SENTENCE.search(below) or people_listed(below) or any(map(str.isdigit, below[:3])):
+    if _SENTENCE.search(below) or people_listed(below) or has_figures(below[:3]):
         return False
     has_post = is_name_cell(above) and _NAME_END.search(_BRACKETS.sub("", above)) is not None
     return has_post and (

@@ -11,7 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, WEEKDAYS, find_dates
 from agendaparse.grammar.periods import Period, find_period
 from agendaparse.grammar.plan_columns import is_meeting_date, is_month, read_day
-from agendaparse.grammar.values import day, look_up
+from agendaparse.grammar.values import day, look_up, whole
 
 _ASIDE = regex.compile(
     r"""(?<=\d.*) [\s,;(–-]+ (?:
@@ -120,7 +120,7 @@ def _month_day(text: str) -> _MonthDay | None:
     """The month and day of a single definite date without a year."""
     text = _ASIDE.sub("", text) if len(text) <= MAX_LENGTH else ""
     if short := _SHORT_DATE.fullmatch(text):
-        date = day(LEAP_YEAR, int(short["month"]), int(short["day"]))
+        date = day(LEAP_YEAR, whole(short["month"]), whole(short["day"]))
         return _MonthDay(date.month, date.day, None) if date else None
     found = find_dates(text, default_year=LEAP_YEAR)
     if len(found) != 1 or found[0].year_from != "default":

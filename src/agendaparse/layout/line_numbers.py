@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Box, Line, Note, Page, Run
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.values import whole
 from agendaparse.layout.lines import lines_of
 
 MIN_NUMBERS = 3
@@ -66,7 +67,7 @@ def _numbering(page: Page) -> _Numbering | None:
     left, right = min(box.x0 for box in body), max(box.x1 for box in body)
     for numbers in ([run for run in digits if run.box.x1 < left], [run for run in digits if run.box.x0 > right]):
         numbers.sort(key=lambda run: run.baseline)
-        steps = {int(below.text) - int(above.text) for above, below in pairwise(numbers)}
+        steps = {below - above for above, below in pairwise(whole(one.text.strip()) or 0 for one in numbers)}
         if len(numbers) >= MIN_NUMBERS and len(steps) == 1 and (step := steps.pop()) in STEPS:
             top, bottom = min(high, numbers[0].box.top), max(low, numbers[-1].box.bottom)
             lines = lines_of((run for run in words if top < run.baseline < bottom), page.number)
@@ -88,7 +89,7 @@ def _counts_lines_not_items(numbering: _Numbering) -> bool:
     if len(numbering.lines) < MIN_LINES:
         return False
     if numbering.step > 1:
-        return int(numbering.numbers[0].text) % numbering.step == 0
+        return (whole(numbering.numbers[0].text.strip()) or 0) % numbering.step == 0
     texts = [" ".join(segment.text for segment in line.segments) for line in numbering.lines]
     wrapped = sum(
         len(line.segments) == 1

@@ -53,5 +53,5 @@ def test_camelot_reads_the_tables_of_a_pack():
     path = FIXTURES / "packs" / "brackenshire-scrutiny" / "pack.pdf"
     usual, theirs = (agendaparse.parse(path, pages=range(9, 13), tables=by) for by in ("auto", "camelot"))
     assert [len(table.rows) for table in theirs.rag_tables] == [len(table.rows) for table in usual.rag_tables]
-    with pytest.raises(UsageError, match="no reader of tables"):
+    with pytest.raises(UsageError, match="no table reader"):
         agendaparse.parse(path, tables="magic")

@@ -82,6 +82,8 @@ def _items(outline: Outline, ctx: Context) -> tuple[MinuteItem, ...]:
 
 def _minute_item(heading: Heading, ctx: Context) -> MinuteItem:
     """Build one item."""
+    if heading.failure is not None:
+        raise heading.failure
     body, paragraphs, decisions = heading.body, heading.paragraphs, heading.decisions
     return MinuteItem(
         number=heading.number,

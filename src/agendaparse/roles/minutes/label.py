@@ -7,7 +7,8 @@ from collections.abc import Mapping, Sequence
 from agendaparse.document import Item, LaidPage
 from agendaparse.grammar.minutes_words import EXCLUSION, EXEMPT, READMITTED
 from agendaparse.grammar.movers import movers_alone
-from agendaparse.roles.applications import body_of, label_applications
+from agendaparse.grammar.people import PersonText
+from agendaparse.roles.applications import Body, body_of, label_applications
 from agendaparse.roles.minutes.attendance import label_attendance
 from agendaparse.roles.minutes.debate import label_debate
 from agendaparse.roles.minutes.decisions import find_decisions
@@ -37,16 +38,23 @@ def label_minutes(
     council, committee = (one.name if one else None for one in (outline.meeting.council, outline.meeting.committee))
     body = body_of(council, committee, outline.preamble)
     for heading in outline.items:
-        heading.declarations = label_declarations(heading.title, heading.body, names)
-        heading.paragraphs = group_paragraphs(heading.body, heading.number)
-        heading.decisions = find_decisions(heading.body, heading.paragraphs)
-        title = heading.sources[0] if heading.sources else None
-        heading.motions = label_debate(title, heading.body, heading.paragraphs, heading.decisions, names)
-        heading.applications = label_applications(title, heading.title or "", heading.body, heading.decisions, body)
-        if movers_alone(heading.title or "", names) is not None:  # "Ash, Elm" beside a number is not a title
-            heading.title = None
+        try:
+            _label_item(heading, names, body)
+        except Exception as error:  # a defect costs one item, which the extractor reports
+            heading.failure = error
     _mark_exempt(outline.items)
     return outline
+
+
+def _label_item(heading: Heading, names: list[PersonText], body: Body) -> None:
+    heading.declarations = label_declarations(heading.title, heading.body, names)
+    heading.paragraphs = group_paragraphs(heading.body, heading.number)
+    heading.decisions = find_decisions(heading.body, heading.paragraphs)
+    title = heading.sources[0] if heading.sources else None
+    heading.motions = label_debate(title, heading.body, heading.paragraphs, heading.decisions, names)
+    heading.applications = label_applications(title, heading.title or "", heading.body, heading.decisions, body)
+    if movers_alone(heading.title or "", names) is not None:  # "Ash, Elm" beside a number is not a title
+        heading.title = None
 
 
 def _mark_exempt(items: Sequence[Heading]) -> None:

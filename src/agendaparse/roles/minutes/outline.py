@@ -49,6 +49,7 @@ class Heading:
         body: The blocks under the heading.
         paragraphs, decisions, motions, declarations, applications: What was found in `body`.
         exempt: Whether the press and public were excluded from it.
+        failure: The exception that stopped the labelling of its body, or None.
     """
 
     title: str | None
@@ -63,6 +64,7 @@ class Heading:
     declarations: list[DeclaredInterest] = field(default_factory=list)
     applications: list[ApplicationText] = field(default_factory=list)
     exempt: bool = False
+    failure: Exception | None = None
 
 
 @dataclass(slots=True)

@@ -77,7 +77,7 @@ def _lead_in_body(piece: Block, *, started: bool) -> str | None:
     lettered_clause = started and piece.numeral is not None and not is_numbered(piece)
     if piece.bullet or lettered_clause or piece.words > _MAX_LEAD_IN_WORDS:
         return None
-    return read_lead_in(piece.text)
+    return None if piece.text == "That" else read_lead_in(piece.text)  # the clauses complete its sentence
 
 
 def _start(draft: _Draft, piece: Block, lead_in_body: str | None, pieces: Sequence[Block]) -> None:
