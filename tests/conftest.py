@@ -19,7 +19,8 @@ NOT_QUICK = (
     "layout/tables/test_against_others.py", "layout/test_properties.py", "readers/test_compiled.py",
     "readers/test_engines.py", "readers/test_libreoffice.py", "test_damaged_packs.py", "test_evidence.py",
     "test_forms.py", "test_odd_characters.py", "test_outputs.py", "test_patterns.py", "test_placed_forms.py",
-    "test_reprints.py", "test_scans.py", "test_twins.py",
+    "test_reprints.py", "test_limits.py", "test_crashes.py", "readers/test_text_pictures.py",
+    "readers/word/test_against_libreoffice.py", "test_scans.py", "test_twins.py",
 )  # fmt: skip
 MOST_OCR = 120  # pages a whole run may recognise: they cost seconds each
 TALLY = "AGENDAPARSE_TEST_OCR_TALLY"

@@ -93,7 +93,7 @@ def test_without_the_engine_the_pack_says_what_to_install(monkeypatch: pytest.Mo
     assert [d.code for d in pack.diagnostics if "text" in d.code] == ["no-text-layer"]
     from agendaparse.diagnostics import entry_for
 
-    assert "agendaparse[ocr]" in entry_for("no-text-layer").remedy
+    assert "opencv-python-headless" in entry_for("no-text-layer").remedy
     with pytest.raises(UsageError, match="tesseract"):
         agendaparse.parse(data, ocr=True)
 

@@ -36,7 +36,13 @@ def _attendance(attendee: Attendee, ctx: Context) -> Attendance:
         person=make_person(person, attendee.sources, ctx, where=where),
         status=attendee.status,
         role="chair" if attendee.role == "chair" else "vice_chair" if attendee.role == "vice_chair" else None,
-        position=attendee.position,
+        position=attendee.position and _without_cut_label(attendee.position),
         substituting_for=make_person(absent, attendee.absent_sources or attendee.sources, ctx) if absent else None,
         where=where,
     )
+
+
+def _without_cut_label(position: str) -> str:
+    """Drop the start of a label that wrapped to the next line: "Ranger, Members of the" before "Public:"."""
+    post, comma, rest = position.rpartition(", ")
+    return post if comma and rest.endswith(" the") else position
