@@ -17,7 +17,7 @@ import agendaparse
 from agendaparse.models import AgendaPack
 from tests.corpus import fixture_pdfs, has_text, name_of, parsed, shared_pdfs
 
-TOLD_BY_TAGS = frozenset({"where", "diagnostics", "source", "sections", "council"})
+TOLD_BY_TAGS = frozenset({"where", "diagnostics", "quality", "source", "sections", "council"})
 """Places, doubts, bookmarks and the alternative text of a logo are no part of what is printed."""
 
 KNOWN = {

@@ -40,7 +40,7 @@ def test_the_examples_of_a_page_run_in_order(page):
             continue
         test = doctest.DocTestParser().get_doctest(code, names, page, page, 0)
         failures = []
-        runner = doctest.DocTestRunner(optionflags=doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE)
+        runner = doctest.DocTestRunner(verbose=False, optionflags=doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE)
         runner.run(test, out=failures.append, clear_globs=False)
         assert not failures, "".join(failures)
         names = test.globs

@@ -24,7 +24,7 @@ _BY_OFFICE = regex.compile(
 )
 _OFFICE_BEFORE_NAME = regex.compile(  # "the Lord Mayor (", "the Leader of the Council, "
     r"""
-    (?:[Tt]he\s+)? (?:Right\s+\p{Lu}\p{L}+\s+)? (?:[Tt]he\s+)? (?:\p{Lu}[\p{L}'’-]+[\s-]+){0,3}
+    (?:[Tt]he\s+)? (?:Right\s+\p{Lu}\p{L}+\s+)? (?:[Tt]he\s+)? (?:\p{Lu}[\p{L}'’]{1,30}+[\s-]{1,3}){0,4}
     (?:Mayor|Provost|Leader|Chair(?:man|woman|person)?|Conven[eo]r|(?:Cabinet|Executive)\s+Member|Portfolio\s+Holder)
     (?:\s+(?:of|for)\s+(?:the\s+)?\p{Lu}\p{L}+(?:(?:,|\s+and|\s+&)?\s+\p{Lu}\p{L}+){0,6})?
     (?:\s*\(|,\s*)$""",

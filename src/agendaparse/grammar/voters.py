@@ -28,7 +28,8 @@ _ORDINARY_WORD = regex.compile(  # a lower-case word that no list of names conta
     r"(?<![\p{L}'’-])(?!(?:and|the|of|d[aeiu]|de[lnr]|v[ao]n|l[ae]|a[bpl]|bin|el|ul|councillors?|cllrs?)\b)\p{Ll}{2,}\b(?!['’-])"
 )
 _SURNAME_FIRST = regex.compile(  # "Ash, T.R."
-    r"[\s;,]*(?P<name>(?:\p{L}[\p{L}'’-]+\s){0,2}?\p{Lu}[\p{L}'’-]+,\s*\p{Lu}\b(?:\.?\s?\p{Lu}\b(?!['’]))*\.?)[\s;,]*"
+    r"[\s;,]{0,8}+(?P<name>(?:\p{L}[\p{L}'’-]{1,30}+\s){0,2}?\p{Lu}[\p{L}'’-]{1,30}+,"
+    r"\s*\p{Lu}\b(?:\.?\s?\p{Lu}\b(?!['’]))*\.?)[\s;,]*"
 )
 
 

@@ -159,7 +159,7 @@ def _page_numbers(strips: Sequence[Strip], tagged: set[int]) -> Iterator[tuple[S
         if strip.page in tagged and strip.marked:
             continue
         style = strip.run.style
-        key = (_DIGITS.sub("#", strip.text), style.font, round(style.size), strip.run.form)
+        key = (_DIGITS.sub("#", strip.text).replace(" ", ""), style.font, round(style.size), strip.run.form)
         if (value := page_stamp(strip.text)) is not None:
             families[key].append((strip, value))
         elif strip.run.form and (value := bare_page_number(strip.text)) is not None:
