@@ -25,7 +25,7 @@ from unittest.mock import patch
 
 from agendaparse import api
 from agendaparse.document import Cell, Document, LaidDocument, Page, Table
-from agendaparse.layout import flow, lay_out
+from agendaparse.layout import lay_out, stages
 from agendaparse.layout.decoration import decorate
 from agendaparse.models import AgendaPack
 from agendaparse.readers import read
@@ -66,7 +66,7 @@ def pdf_within_limits(file: Path, form: str) -> AgendaPack:
             linked = any(box.holds(run.box.mid_x, run.box.mid_y, 1.0) for box in links[page.number])
             run.underlined = run.underlined and not linked
 
-    with patch.object(api, "lay_out", layout), patch.object(flow, "decorate", unstruck):
+    with patch.object(api, "lay_out", layout), patch.object(stages, "decorate", unstruck):
         return api.assemble(document)
 
 

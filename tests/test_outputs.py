@@ -17,7 +17,7 @@ from typing import Any
 import pytest
 from typer.testing import CliRunner, Result
 
-from agendaparse.archive.schema import TABLES
+from agendaparse.archive.definitions.content_tables import TABLES
 from agendaparse.cli import app
 from agendaparse.display.console import harmless, printed
 from tests.archive import small

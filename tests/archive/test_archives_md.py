@@ -14,8 +14,8 @@ import pytest
 from typer.testing import CliRunner
 
 from agendaparse.api import parse
-from agendaparse.archive.layout import open_store
-from agendaparse.archive.links import update_links
+from agendaparse.archive.linking.links import update_links
+from agendaparse.archive.storage.folder import open_store
 from agendaparse.cli import app
 from fixtures.archive import ashcombe, make
 from tests.archive.small import add

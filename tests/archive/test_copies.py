@@ -9,10 +9,10 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
-from agendaparse.archive.layout import open_store
-from agendaparse.archive.links import update_links
-from agendaparse.archive.manifest import load
+from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.reader import Archive
+from agendaparse.archive.storage.folder import open_store
+from agendaparse.archive.storage.manifest import load
 from tests.archive import small
 
 SPRING, SUMMER = small.DAYS[:2]

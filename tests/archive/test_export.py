@@ -15,8 +15,8 @@ from hypothesis import strategies as st
 from typer.testing import CliRunner
 
 from agendaparse import SourceError
+from agendaparse.archive.definitions.content_tables import TABLES
 from agendaparse.archive.reader import Archive
-from agendaparse.archive.schema import TABLES
 from agendaparse.cli import app
 from agendaparse.exporters.cells import DANGEROUS, flat, neutralise
 from agendaparse.exporters.excel import LETTERS, write_excel

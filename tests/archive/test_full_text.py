@@ -10,12 +10,12 @@ from typer.testing import CliRunner
 
 import agendaparse
 from agendaparse import models as m
-from agendaparse.archive.layout import compress, json_name, open_store
-from agendaparse.archive.links import update_links
-from agendaparse.archive.manifest import load
-from agendaparse.archive.rows import rows_of
-from agendaparse.archive.settings import setting_of
-from agendaparse.archive.writer import write_chunk
+from agendaparse.archive.build.meeting_context import setting_of
+from agendaparse.archive.build.rows import rows_of
+from agendaparse.archive.build.writer import write_chunk
+from agendaparse.archive.linking.links import update_links
+from agendaparse.archive.storage.folder import compress, json_name, open_store
+from agendaparse.archive.storage.manifest import load
 from agendaparse.cli import app
 from tests.archive import small
 from tests.text.papers import AGENDA, APPENDIX, MINUTES, REPORT, block, pack_of, table_block
@@ -155,7 +155,9 @@ def test_the_longest_arguments_that_are_allowed_work(archive):
 
 def test_a_council_meeting_stored_under_its_printed_name_is_found(tmp_path, monkeypatch):
     with monkeypatch.context() as format_1:  # which did not give the full council the council's name
-        format_1.setattr("agendaparse.archive.settings.committee_name", lambda committee, council: committee)
+        format_1.setattr(
+            "agendaparse.archive.build.meeting_context.committee_name", lambda committee, council: committee
+        )
         archive_of(tmp_path, {"/a.pdf": small.pack("a.pdf", "District Council", DAY)}).close()
     with agendaparse.open_archive(tmp_path / "archive") as archive:
         assert archive.meeting("Elmbury", "District Council", DAY).committee == "District Council"

@@ -7,8 +7,8 @@ import datetime as dt
 import pytest
 
 from agendaparse import UsageError
-from agendaparse.archive.citations import Citation
-from agendaparse.archive.people import ArchivedPerson, Mention, tell_apart
+from agendaparse.archive.query.citations import Citation
+from agendaparse.archive.query.people import ArchivedPerson, Mention, tell_apart
 from agendaparse.archive.reader import Archive
 from tests.archive import small
 

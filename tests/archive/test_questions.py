@@ -16,8 +16,8 @@ from typer.testing import CliRunner, Result
 
 import agendaparse
 from agendaparse import SourceError, UsageError
+from agendaparse.archive.definitions.content_tables import RECORDS, TABLES
 from agendaparse.archive.reader import Archive
-from agendaparse.archive.schema import RECORDS, TABLES
 from agendaparse.cli import app
 from tests.archive import small
 

@@ -7,9 +7,9 @@ import json
 
 import pytest
 
+from agendaparse.archive.build.rows import rows_of, tables_of
+from agendaparse.archive.definitions.content_tables import RECORDS, TABLES
 from agendaparse.archive.names import meeting_key, person_key
-from agendaparse.archive.rows import rows_of, tables_of
-from agendaparse.archive.schema import RECORDS, TABLES
 from tests.models.example import pack as example_pack
 
 POLYMORPHIC = "record"

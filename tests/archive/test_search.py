@@ -14,10 +14,10 @@ from typer.testing import CliRunner
 
 import agendaparse
 from agendaparse import UsageError
-from agendaparse.archive.layout import json_name, open_store
+from agendaparse.archive.build.writer import write_chunk
+from agendaparse.archive.query.search import to_query
 from agendaparse.archive.reader import Archive
-from agendaparse.archive.search import to_query
-from agendaparse.archive.writer import write_chunk
+from agendaparse.archive.storage.folder import json_name, open_store
 from agendaparse.cli import app
 from tests.archive import small
 

@@ -10,12 +10,12 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
-from agendaparse.archive.layout import Store, compress, json_name, open_store
-from agendaparse.archive.links import update_links
-from agendaparse.archive.manifest import load
+from agendaparse.archive.build.meeting_context import setting_of
+from agendaparse.archive.build.writer import write_chunk
+from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.names import committee_name, one_name
-from agendaparse.archive.settings import setting_of
-from agendaparse.archive.writer import write_chunk
+from agendaparse.archive.storage.folder import Store, compress, json_name, open_store
+from agendaparse.archive.storage.manifest import load
 from tests.archive import small
 
 DAY = dt.date(2030, 6, 4)

@@ -15,8 +15,8 @@ from threading import Thread
 import fsspec
 import pytest
 
-from agendaparse.archive import sources
-from agendaparse.archive.sources import digest, fetch, find
+from agendaparse.archive.inputs import sources
+from agendaparse.archive.inputs.sources import digest, fetch, find
 from agendaparse.errors import SourceError
 
 

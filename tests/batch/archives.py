@@ -5,10 +5,10 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from agendaparse.archive.layout import Store, open_store
-from agendaparse.archive.manifest import load
-from agendaparse.archive.schema import TABLES
-from agendaparse.archive.writer import read_part
+from agendaparse.archive.build.writer import read_part
+from agendaparse.archive.definitions.content_tables import TABLES
+from agendaparse.archive.storage.folder import Store, open_store
+from agendaparse.archive.storage.manifest import load
 
 MEASURED = {"recorded", "added", "seconds", "peak_mb"}
 """Columns of `files` that differ from run to run."""

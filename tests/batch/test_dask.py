@@ -9,7 +9,7 @@ import time
 
 import pytest
 
-from agendaparse.archive.layout import open_store
+from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
 from tests.batch.archives import assert_same

@@ -11,8 +11,9 @@ import pytest
 from typer.testing import CliRunner, Result
 
 from agendaparse import SourceError, UsageError
-from agendaparse.archive import layout, lock
-from agendaparse.archive.layout import open_store
+from agendaparse.archive.storage import folder as layout
+from agendaparse.archive.storage import lock
+from agendaparse.archive.storage.folder import open_store
 from agendaparse.cli import app
 from agendaparse.errors import NOTHING_READ
 

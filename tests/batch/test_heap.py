@@ -7,9 +7,9 @@ import json
 import pytest
 
 import agendaparse
-from agendaparse.archive.layout import decompress, open_store
-from agendaparse.archive.manifest import load
-from agendaparse.archive.schema import TABLES
+from agendaparse.archive.definitions.content_tables import TABLES
+from agendaparse.archive.storage.folder import decompress, open_store
+from agendaparse.archive.storage.manifest import load
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
 from fixtures.archive import ODD

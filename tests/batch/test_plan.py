@@ -9,8 +9,8 @@ import sys
 import pytest
 from typer.testing import CliRunner
 
-from agendaparse.archive.layout import open_store
-from agendaparse.archive.manifest import load
+from agendaparse.archive.storage.folder import open_store
+from agendaparse.archive.storage.manifest import load
 from agendaparse.batch import run_batch
 from agendaparse.batch.engines import make_engine
 from agendaparse.batch.jobs import Job, Outcome

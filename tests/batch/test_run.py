@@ -9,9 +9,9 @@ from hashlib import sha256
 import pytest
 
 import agendaparse
-from agendaparse.archive.layout import open_store
-from agendaparse.archive.lock import Superseded, check, locked
-from agendaparse.archive.manifest import load, sweep, vacuum
+from agendaparse.archive.storage.folder import open_store
+from agendaparse.archive.storage.lock import Superseded, check, locked
+from agendaparse.archive.storage.manifest import load, sweep, vacuum
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
 from agendaparse.errors import UsageError
@@ -245,14 +245,14 @@ def test_half_written_chunks_are_invisible_and_swept_away(run, heap, tmp_path):
     before = content(tmp_path / "archive")
     part = next(store.names("tables/agenda_items"))
     store.write("tables/agenda_items/c-half.parquet", store.read(part)[:100])
-    (tmp_path / "archive/tables/agenda_items/.draft-x-1-2").write_bytes(b"half")
+    (tmp_path / "archive/query/tables/agenda_items/.draft-x-1-2").write_bytes(b"half")
     assert content(tmp_path / "archive") == before
     assert sweep(store, load(store)) == 2
     assert content(tmp_path / "archive") == before
 
 
 def test_damaged_json_is_parsed_again_by_the_next_run(run, heap, tmp_path):
-    from agendaparse.archive.writer import write_chunk
+    from agendaparse.archive.build.writer import write_chunk
 
     run(heap, tmp_path)
     store = open_store(tmp_path / "archive")

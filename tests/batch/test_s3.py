@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 import agendaparse
-from agendaparse.archive.layout import open_store
+from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch import run_batch
 from agendaparse.batch.engines import Local
 from agendaparse.batch.progress import Progress

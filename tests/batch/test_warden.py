@@ -11,7 +11,7 @@ import psutil
 import pytest
 
 from agendaparse.batch.jobs import Budget
-from agendaparse.batch.warden import Killed, Warden
+from agendaparse.batch.supervisor import Killed, Warden
 
 BUDGET = Budget(seconds=20, memory_mb=300)
 

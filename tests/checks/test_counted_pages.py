@@ -7,7 +7,7 @@ import pytest
 from agendaparse.checks.counted_pages import check_counted_pages
 from agendaparse.document import Block, Box, Furniture, LaidPage
 from agendaparse.extractors.context import Context
-from agendaparse.grammar.pages import counted_page
+from agendaparse.grammar.numbers.pages import counted_page
 from agendaparse.split import Paper
 
 BOX = Box(0, 0, 10, 10)

@@ -6,8 +6,8 @@ import pytest
 
 from agendaparse.document import Block
 from agendaparse.extractors.contacts import Found, Said, gather
-from agendaparse.grammar.contact_labels import is_contact_line
-from agendaparse.grammar.placed import name_in_place
+from agendaparse.grammar.names.unlabelled import name_in_place
+from agendaparse.grammar.reports.contact_labels import is_contact_line
 
 
 def found_in(text: str, *, trusted: bool = False) -> list[tuple[str | None, str | None, str | None, str | None]]:

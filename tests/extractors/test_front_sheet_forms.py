@@ -8,7 +8,7 @@ import pytest
 
 from agendaparse import parse
 from agendaparse.grammar.dates import parse_date
-from agendaparse.grammar.pages import find_page_range, item_stamp
+from agendaparse.grammar.numbers.pages import find_page_range, item_stamp
 from agendaparse.roles.front import label_agenda
 from tests.extractors.front_sheets import context, paper_of, read_agenda, read_meeting, read_membership
 

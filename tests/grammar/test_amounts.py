@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.amounts import Amount, column_of_figures, read_amount, unit_of
+from agendaparse.grammar.numbers.amounts import Amount, column_of_figures, read_amount, unit_of
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.appendices import heads_appendix, lists_appendices, names_appendix, read_appendix
+from agendaparse.grammar.reports.appendices import heads_appendix, lists_appendices, names_appendix, read_appendix
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agendaparse.grammar.bodies import find_council_name, is_committee, is_council_name, parse_pack_title
+from agendaparse.grammar.meetings.bodies import find_council_name, is_committee, is_council_name, parse_pack_title
 
 
 @pytest.mark.parametrize(

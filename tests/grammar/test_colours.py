@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.colours import hsv, is_pale, name_colour
+from agendaparse.grammar.tables.colours import hsv, is_pale, name_colour
 
 # Standard colours of office programs, their pale "good, neutral, bad" ones, and palettes seen in councils' papers.
 PALETTE = {

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.columns import HEADERS, column_role, names_set
-from agendaparse.grammar.periods import is_period, quarter_of
+from agendaparse.grammar.tables.columns import HEADERS, column_role, names_set
+from agendaparse.grammar.tables.periods import is_period, quarter_of
 from agendaparse.grammar.text import fold
 
 

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agendaparse.grammar.contacts import find_emails, find_telephones
+from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.grammar.text import join_lines
 
 

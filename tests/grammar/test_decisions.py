@@ -1,8 +1,8 @@
 # ruff: noqa: E501  (one printed form a row)
 import pytest
 
-from agendaparse.grammar.decision_kinds import decision_kind, recommended_to
-from agendaparse.grammar.decisions import (
+from agendaparse.grammar.debates.decision_kinds import decision_kind, recommended_to
+from agendaparse.grammar.debates.decisions import (
     decision_end,
     find_cues,
     opening_cue,

@@ -1,8 +1,8 @@
 # ruff: noqa: E501  (one printed form a row)
 import pytest
 
-from agendaparse.grammar.declarations import find_declarations
-from agendaparse.grammar.people import PersonText
+from agendaparse.grammar.attendance.declarations import find_declarations
+from agendaparse.grammar.names.parse import PersonText
 
 DECLARED = [
     ("Councillor Ash declared a personal interest in item 4a because his sister lives there.", ["Ash"],

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.exempt import find_exemption, group_heading
+from agendaparse.grammar.meetings.exempt import find_exemption, group_heading
 
 
 @pytest.mark.parametrize(

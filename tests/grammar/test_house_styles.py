@@ -5,12 +5,12 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.attendance_words import attendance_label
-from agendaparse.grammar.bodies import find_council_name, is_committee, is_council_name
-from agendaparse.grammar.exempt import group_heading
-from agendaparse.grammar.pages import is_blank_notice
-from agendaparse.grammar.people import parse_people
-from agendaparse.grammar.recommending import split_lead_in
+from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.meetings.bodies import find_council_name, is_committee, is_council_name
+from agendaparse.grammar.meetings.exempt import group_heading
+from agendaparse.grammar.names.parse import parse_people
+from agendaparse.grammar.numbers.pages import is_blank_notice
+from agendaparse.grammar.reports.recommendations import split_lead_in
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.item_numbers import named_item
+from agendaparse.grammar.numbers.item_numbers import named_item
 
 
 @pytest.mark.parametrize(

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.known import find_known
-from agendaparse.grammar.people import parse_people
+from agendaparse.grammar.names.known import find_known
+from agendaparse.grammar.names.parse import parse_people
 
 KEYED = parse_people("Cllrs Peter Kirby (PK) (Chairman), Janet Bell (JB) and Malcolm Rowe (MR)")
 PLAIN = parse_people("Cllrs Peter Kirby, Janet Bell, Paul Kell and Malcolm Rowe")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.labels import (
+from agendaparse.grammar.reports.labels import (
     is_generic_title,
     is_release_status,
     label_field,

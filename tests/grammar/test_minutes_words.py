@@ -1,8 +1,8 @@
 # ruff: noqa: E501  (one printed form a row)
 import pytest
 
-from agendaparse.grammar.attendance_words import attendance_label, split_at_labels
-from agendaparse.grammar.minutes_words import (
+from agendaparse.grammar.attendance.labels import attendance_label, split_at_labels
+from agendaparse.grammar.meetings.minutes_words import (
     CONCLUDED,
     DECLARATIONS_TITLE,
     EXCLUSION,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.money_columns import column_units, read_money
+from agendaparse.grammar.tables.money_columns import column_units, read_money
 from agendaparse.models import Table
 
 

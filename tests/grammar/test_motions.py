@@ -1,8 +1,8 @@
 # ruff: noqa: E501  (one printed form a row)
 import pytest
 
-from agendaparse.grammar.motions import find_moves, is_procedural, strip_quotes
-from agendaparse.grammar.people import PersonText
+from agendaparse.grammar.debates.motions import find_moves, is_procedural, strip_quotes
+from agendaparse.grammar.names.parse import PersonText
 
 ASH_ELM = [
     ("Mr Ash proposed, and Mr Elm seconded that Mr Oak be elected. No one else was named.", "original",

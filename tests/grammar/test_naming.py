@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse.grammar.naming import name_case
+from agendaparse.grammar.capitals import name_case
 
 
 @pytest.mark.parametrize(

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agendaparse.grammar.numbering import Label, counts_on, follows, parse_label, resolve, roman_value
+from agendaparse.grammar.numbers.labels import Label, counts_on, follows, parse_label, resolve, roman_value
 
 
 @pytest.mark.parametrize(

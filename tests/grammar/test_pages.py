@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agendaparse.grammar.pages import (
+from agendaparse.grammar.numbers.pages import (
     bare_page_number,
     find_page_range,
     is_blank_notice,

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agendaparse.grammar.people import (
+from agendaparse.grammar.names.parse import (
     PersonText,
     find_people,
     is_job_title,

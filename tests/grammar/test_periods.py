@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.periods import last_day
+from agendaparse.grammar.tables.periods import last_day
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ import datetime
 
 import pytest
 
-from agendaparse.grammar.plan_columns import (
+from agendaparse.grammar.tables.plan_columns import (
     find_as_at,
     is_meeting_date,
     is_plan_title,

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agendaparse.grammar.references import find_reference
+from agendaparse.grammar.numbers.references import find_reference
 
 
 @pytest.mark.parametrize(

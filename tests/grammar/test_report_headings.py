@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.recommending import read_lead_in, split_lead_in
-from agendaparse.grammar.report_headings import read_heading, split_number, split_run_in
+from agendaparse.grammar.reports.headings import read_heading, split_number, split_run_in
+from agendaparse.grammar.reports.recommendations import read_lead_in, split_lead_in
 
 
 @pytest.mark.parametrize(

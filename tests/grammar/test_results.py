@@ -1,6 +1,6 @@
 import pytest
 
-from agendaparse.grammar.results import find_results
+from agendaparse.grammar.debates.results import find_results
 
 RESULTS = [
     ("On being put to the vote the amendment was CARRIED (5 members voting in favour and 1 against with 3 abstentions)",

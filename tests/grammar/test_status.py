@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.status import read_arrow, read_direction, read_status
+from agendaparse.grammar.tables.status import read_arrow, read_direction, read_status
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ import pytest
 
 import agendaparse
 from agendaparse.grammar.dates import MONTHS, parse_date, parse_time
-from agendaparse.grammar.numbering import parse_label, roman_value
+from agendaparse.grammar.numbers.labels import parse_label, roman_value
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.values import clock, day, look_up, measure, whole
 

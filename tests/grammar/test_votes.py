@@ -2,8 +2,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agendaparse.grammar.roll_calls import parse_division, parse_side
-from agendaparse.grammar.votes import (
+from agendaparse.grammar.debates.roll_calls import parse_division, parse_side
+from agendaparse.grammar.debates.votes import (
     NUMBER_WORDS,
     outcome_of,
     parse_number,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.plan_columns import names_plan
+from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.roles.papers.boundaries import opens_document
 from agendaparse.roles.papers.first_pages import is_appendix
 from agendaparse.roles.papers.kinds import kind_of, likely_kinds

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from agendaparse.grammar.numbering import parse_label
+from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.roles.series import Numbered, counted, end_of, filled, find_series, missing_between, running_figures
 
 

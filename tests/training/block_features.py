@@ -10,14 +10,14 @@ from collections.abc import Sequence
 from statistics import fmean, median
 
 from agendaparse.document import Block
-from agendaparse.grammar.attendance_words import attendance_label
-from agendaparse.grammar.decisions import find_cues, opening_cue
-from agendaparse.grammar.minutes_words import STANDING_ITEMS
-from agendaparse.grammar.numbering import parse_label
-from agendaparse.grammar.pages import find_page_range
-from agendaparse.grammar.paper_words import signs_in
-from agendaparse.grammar.people import opens_with_person
-from agendaparse.grammar.report_headings import heading_kind, split_number
+from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.debates.decisions import find_cues, opening_cue
+from agendaparse.grammar.meetings.minutes_words import STANDING_ITEMS
+from agendaparse.grammar.meetings.paper_words import signs_in
+from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.numbers.labels import parse_label
+from agendaparse.grammar.numbers.pages import find_page_range
+from agendaparse.grammar.reports.headings import heading_kind, split_number
 from agendaparse.roles.minutes.titles import SENTENCE_WORD
 from agendaparse.roles.series import INDENTED, Numbered, counted, find_series
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from agendaparse.grammar.paper_words import SIGNS
+from agendaparse.grammar.meetings.paper_words import SIGNS
 from agendaparse.roles.papers.features import features
 from agendaparse.roles.papers.kinds import ranked, weights
 from tests.training.labelled import sketches

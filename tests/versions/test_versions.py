@@ -17,10 +17,10 @@ from pydantic import ValidationError
 
 import agendaparse
 from agendaparse import SourceError
-from agendaparse.archive import migrations
-from agendaparse.archive.columns import SCHEMA_VERSION
-from agendaparse.archive.layout import open_store
-from agendaparse.archive.schema import TABLES
+from agendaparse.archive.definitions.columns import SCHEMA_VERSION
+from agendaparse.archive.definitions.content_tables import TABLES
+from agendaparse.archive.storage import migrations
+from agendaparse.archive.storage.folder import open_store
 from agendaparse.models import AgendaPack
 from tests.archive import small
 from tests.models import example

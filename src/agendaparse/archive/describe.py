@@ -8,8 +8,20 @@ from typing import Final
 
 import pyarrow as pa
 
-from agendaparse.archive.columns import BOX, CELLS, CLAUSES, DAY, MOMENT, NUMBER, SECONDS, TEXT, TEXTS, YES_NO, Column
-from agendaparse.archive.schema import TABLES
+from agendaparse.archive.definitions.columns import (
+    BOX,
+    CELLS,
+    CLAUSES,
+    DAY,
+    MOMENT,
+    NUMBER,
+    SECONDS,
+    TEXT,
+    TEXTS,
+    YES_NO,
+    Column,
+)
+from agendaparse.archive.definitions.content_tables import TABLES
 
 PAGE: Final = """# The archive's tables
 

@@ -8,9 +8,9 @@ from functools import cache
 
 from agendaparse.errors import UsageError
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.bodies import COUNCIL_KINDS
-from agendaparse.grammar.naming import name_case
-from agendaparse.grammar.people_words import HONORIFICS
+from agendaparse.grammar.capitals import name_case
+from agendaparse.grammar.meetings.bodies import COUNCIL_KINDS
+from agendaparse.grammar.names.words import HONORIFICS
 
 MAX_NAME_CHARS = 200
 SHORT = 16

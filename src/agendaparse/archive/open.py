@@ -45,6 +45,6 @@ def open_archive(path: str | os.PathLike[str], **options: Any) -> Archive:
         UsageError: A library that archives need is not installed.
     """
     with archive_needed():
-        from agendaparse.archive.layout import open_store
         from agendaparse.archive.reader import Archive
+        from agendaparse.archive.storage.folder import open_store
     return Archive(open_store(path, **options))

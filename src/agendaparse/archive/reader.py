@@ -9,19 +9,19 @@ from typing import TYPE_CHECKING, Any
 
 import pyarrow.compute as pc
 
-from agendaparse.archive.citations import Citation, citation, file_names, whole_pack
-from agendaparse.archive.connections import Connections
-from agendaparse.archive.history import RagHistory, follow
-from agendaparse.archive.layout import Store
-from agendaparse.archive.manifest import Catalogue, last_run, load
-from agendaparse.archive.meetings import ArchivedMeeting, find_meeting, to_date
-from agendaparse.archive.migrations import read_pack
-from agendaparse.archive.people import ArchivedPerson, find_people
-from agendaparse.archive.search import Hit, SearchIndex
-from agendaparse.archive.shown import Shown
-from agendaparse.archive.sources import fetch
-from agendaparse.archive.tables import Tables
-from agendaparse.archive.text_chunks import archive_chunks
+from agendaparse.archive.inputs.sources import fetch
+from agendaparse.archive.query.citations import Citation, citation, file_names, whole_pack
+from agendaparse.archive.query.connections import Connections
+from agendaparse.archive.query.history import RagHistory, follow
+from agendaparse.archive.query.meetings import ArchivedMeeting, find_meeting, to_date
+from agendaparse.archive.query.people import ArchivedPerson, find_people
+from agendaparse.archive.query.results import Shown
+from agendaparse.archive.query.search import Hit, SearchIndex
+from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.query.text_chunks import archive_chunks
+from agendaparse.archive.storage.folder import Store
+from agendaparse.archive.storage.manifest import Catalogue, last_run, load
+from agendaparse.archive.storage.migrations import read_pack
 from agendaparse.deferred import deferred
 from agendaparse.errors import SourceError
 from agendaparse.models import AgendaPack, TextChunk
@@ -105,7 +105,7 @@ class Archive(Shown):
         Raises:
             UsageError: The statement is invalid or is not read-only, or DuckDB is not installed.
         """
-        from agendaparse.archive.questions import Questions  # DuckDB takes a moment to import
+        from agendaparse.archive.query.sql import Questions  # DuckDB takes a moment to import
 
         tables = self._new if since_run else self.tables
         return self._connections.mine(f"sql {since_run}", lambda: Questions(tables)).ask(query, params)

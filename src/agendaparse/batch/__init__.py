@@ -13,7 +13,7 @@ from agendaparse.readers.scan.at_hand import INSTALL, missing
 from agendaparse.version import PARSER_VERSION
 
 if TYPE_CHECKING:
-    from agendaparse.archive.sources import Found
+    from agendaparse.archive.inputs.sources import Found
     from agendaparse.batch.engines import Engine
     from agendaparse.batch.progress import Progress
     from agendaparse.batch.run import Summary
@@ -75,8 +75,8 @@ def run_batch(
         SourceError: The archive cannot be read or written.
     """
     with archive_needed():
-        from agendaparse.archive.layout import open_store
-        from agendaparse.archive.sources import find
+        from agendaparse.archive.inputs.sources import find
+        from agendaparse.archive.storage.folder import open_store
         from agendaparse.batch.engines import make_engine
         from agendaparse.batch.jobs import Budget, Setup
         from agendaparse.batch.progress import suitable
@@ -111,7 +111,7 @@ def run_batch(
 
 def _watched(sources: Sequence[str], lines: Sequence[str], empty: list[str]) -> Iterator[Found]:
     """Find the files of each source, and note the sources that have none that could be read."""
-    from agendaparse.archive.sources import find
+    from agendaparse.archive.inputs.sources import find
 
     for source in sources:
         readable = False

@@ -8,7 +8,7 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from importlib import import_module
 from typing import Any, Protocol
 
-from agendaparse.batch.warden import close_all, stop_all
+from agendaparse.batch.supervisor import close_all, stop_all
 from agendaparse.errors import UsageError
 from agendaparse.extras import install_command
 

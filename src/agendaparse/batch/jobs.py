@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field, fields
 from typing import Any, Final
 
-from agendaparse.archive.layout import Store
+from agendaparse.archive.storage.folder import Store
 from agendaparse.corrections import Corrections
 from agendaparse.readers import Ocr
 

@@ -10,10 +10,10 @@ from dataclasses import dataclass, field
 from hashlib import blake2b
 from itertools import islice
 
-from agendaparse.archive.manifest import Catalogue
-from agendaparse.archive.migrations import read_part
+from agendaparse.archive.inputs.sources import Found
 from agendaparse.archive.names import one_name
-from agendaparse.archive.sources import Found
+from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.archive.storage.migrations import read_part
 from agendaparse.batch.jobs import Job, Outcome, file_id
 from agendaparse.batch.work import digests, unreadable
 from agendaparse.errors import SourceError

@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING, Self, TextIO
 
-from agendaparse.archive.sources import Found
+from agendaparse.archive.inputs.sources import Found
 from agendaparse.batch.jobs import Outcome
 from agendaparse.display.console import harmless
 

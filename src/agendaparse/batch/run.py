@@ -10,15 +10,15 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from agendaparse.archive.layout import staged_name
-from agendaparse.archive.lock import locked
-from agendaparse.archive.manifest import begin_run, end_run, load, new_chunk, sweep
-from agendaparse.archive.sources import Found
+from agendaparse.archive.inputs.sources import Found
+from agendaparse.archive.storage.folder import staged_name
+from agendaparse.archive.storage.lock import locked
+from agendaparse.archive.storage.manifest import begin_run, end_run, load, new_chunk, sweep
 from agendaparse.batch.engines import Engine
 from agendaparse.batch.jobs import Job, Outcome, Setup
 from agendaparse.batch.plan import Known, Plan
 from agendaparse.batch.progress import Progress
-from agendaparse.batch.warden import Killed
+from agendaparse.batch.supervisor import Killed
 from agendaparse.batch.work import commit, link, process, reassign, staged
 from agendaparse.errors import SourceError
 

@@ -8,13 +8,13 @@ from dataclasses import replace
 from importlib import import_module
 from typing import Any
 
-from agendaparse.archive.collect import Row
-from agendaparse.archive.layout import Store, compress, json_name, staged_name
-from agendaparse.archive.links import update_links
-from agendaparse.archive.sources import Found, digest, fetch
-from agendaparse.archive.writer import set_council, write_chunk
+from agendaparse.archive.build.collect import Row
+from agendaparse.archive.build.writer import set_council, write_chunk
+from agendaparse.archive.inputs.sources import Found, digest, fetch
+from agendaparse.archive.linking.links import update_links
+from agendaparse.archive.storage.folder import Store, compress, json_name, staged_name
 from agendaparse.batch.jobs import Budget, Job, Outcome, Setup, file_id
-from agendaparse.batch.warden import Killed, Warden, my_warden
+from agendaparse.batch.supervisor import Killed, Warden, my_warden
 from agendaparse.errors import AgendaParseError, DamagedError, EncryptedError, NotAPdfError, SourceError
 from agendaparse.readers import FORMS
 

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 
 from agendaparse.checks.votes import check_votes
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.people import same_person
+from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.values import whole
 from agendaparse.models import Attendance, Diagnostic, MinuteItem, Minutes
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator
 
-from agendaparse.grammar.people import same_person
-from agendaparse.grammar.votes import Side, outcome_by_majority
+from agendaparse.grammar.debates.votes import Side, outcome_by_majority
+from agendaparse.grammar.names.parse import same_person
 from agendaparse.models import Diagnostic, Minutes, Motion, Vote, VoteSide
 
 _SIDE_NAMES: dict[Side, str] = {"ayes": "for", "noes": "against", "abstentions": "abstaining"}

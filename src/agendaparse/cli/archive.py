@@ -28,7 +28,7 @@ from agendaparse.errors import UsageError
 if TYPE_CHECKING:
     import duckdb
 
-    from agendaparse.archive.search import Hit
+    from agendaparse.archive.query.search import Hit
     from agendaparse.exporters.rowsets import Rowset
 
 

@@ -10,12 +10,12 @@ from typing import cast
 from lxml.html import HtmlElement
 from lxml.html.builder import E
 
-from agendaparse.archive.history import RagHistory
-from agendaparse.archive.meetings import ArchivedMeeting
-from agendaparse.archive.people import ArchivedPerson
+from agendaparse.archive.query.history import RagHistory
+from agendaparse.archive.query.meetings import ArchivedMeeting
+from agendaparse.archive.query.people import ArchivedPerson
+from agendaparse.archive.query.results import Listing, Shown
+from agendaparse.archive.query.search import Hit
 from agendaparse.archive.reader import Archive
-from agendaparse.archive.search import Hit
-from agendaparse.archive.shown import Listing, Shown
 from agendaparse.display.parts import ATTENDED, DECISIONS, Mark, joined, page_name
 from agendaparse.display.status import status_word
 from agendaparse.display.tables import folded, markup, table

@@ -15,10 +15,10 @@ from agendaparse.document import Block, LaidDocument, LaidPage
 from agendaparse.document.texts import blocks_in
 from agendaparse.errors import UsageError
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import attendance_label
-from agendaparse.grammar.decisions import opening_cue
-from agendaparse.grammar.paper_words import signs_in
-from agendaparse.grammar.report_headings import read_heading
+from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.debates.decisions import opening_cue
+from agendaparse.grammar.meetings.paper_words import signs_in
+from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.models import Section
 from agendaparse.roles.papers.kinds import kinds_of, told_by
 

@@ -17,10 +17,10 @@ from agendaparse.document.flow import (
     Table,
 )
 from agendaparse.document.geometry import Box
-from agendaparse.document.laid import LaidDocument, LaidPage
-from agendaparse.document.note import Note
+from agendaparse.document.layout import LaidDocument, LaidPage
+from agendaparse.document.notice import Note
+from agendaparse.document.position import Seat
 from agendaparse.document.role import Role
-from agendaparse.document.seat import Seat
 from agendaparse.document.source import Document, OutlineEntry, Page
 from agendaparse.document.spans import Spans
 from agendaparse.document.tags import Tag

@@ -10,14 +10,14 @@ from typing import TYPE_CHECKING, Literal
 
 from agendaparse.document.content import Run, Shape, Style
 from agendaparse.document.geometry import Box
+from agendaparse.document.position import ALONE, Seat
 from agendaparse.document.role import Role
-from agendaparse.document.seat import ALONE, Seat
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
 
 if TYPE_CHECKING:
-    from agendaparse.grammar.labels import LabelText
-    from agendaparse.grammar.numbering import Label
+    from agendaparse.grammar.numbers.labels import Label
+    from agendaparse.grammar.reports.labels import LabelText
 
 _NO_LETTERS = regex.compile(r"[\W_]+")
 

@@ -8,7 +8,7 @@ from typing import Literal
 from agendaparse.document.content import Image, Link, Run, Shape
 from agendaparse.document.flow import Furniture, Item
 from agendaparse.document.geometry import Box
-from agendaparse.document.note import Note
+from agendaparse.document.notice import Note
 from agendaparse.document.tags import Tag
 
 TextLayer = Literal["native", "ocr", "mixed", "none"]

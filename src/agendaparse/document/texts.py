@@ -7,7 +7,7 @@ from itertools import islice
 
 from agendaparse.document import Role
 from agendaparse.document.flow import Block, Item, Table
-from agendaparse.document.laid import LaidPage
+from agendaparse.document.layout import LaidPage
 
 OPENING = 45  # blocks of the first page that are looked at
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from itertools import chain
 from pathlib import Path
 
-from agendaparse.archive.schema import TABLES
+from agendaparse.archive.definitions.content_tables import TABLES
 from agendaparse.exporters.cells import write_rows
 from agendaparse.exporters.printed import printed_tables
 from agendaparse.exporters.rowsets import Rowset, rows

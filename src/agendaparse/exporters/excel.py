@@ -7,8 +7,8 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any, Final
 
-from agendaparse.archive.columns import ArchiveTable
-from agendaparse.archive.schema import TABLES
+from agendaparse.archive.definitions.columns import ArchiveTable
+from agendaparse.archive.definitions.content_tables import TABLES
 from agendaparse.errors import UsageError
 from agendaparse.exporters.cells import safe
 from agendaparse.exporters.printed import printed_tables
@@ -16,7 +16,7 @@ from agendaparse.exporters.rowsets import Rowset, rows
 from agendaparse.exporters.whole import whole_file
 from agendaparse.extras import install_command
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.amounts import read_amount
+from agendaparse.grammar.numbers.amounts import read_amount
 
 ROWS: Final = 1_048_576
 """Rows a sheet can have, the heading among them."""

@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 import pyarrow as pa
 
+from agendaparse.archive.build.meeting_context import setting_of
+from agendaparse.archive.build.rows import tables_of, to_arrow
 from agendaparse.archive.names import SHORT
-from agendaparse.archive.rows import tables_of, to_arrow
-from agendaparse.archive.settings import setting_of
-from agendaparse.archive.tables import each_meeting
+from agendaparse.archive.query.tables import each_meeting
 from agendaparse.models import AgendaPack, TextChunk
 
 if TYPE_CHECKING:

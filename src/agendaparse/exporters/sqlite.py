@@ -12,8 +12,8 @@ from typing import Any, Final
 
 import pyarrow as pa
 
-from agendaparse.archive.columns import ArchiveTable, Column
-from agendaparse.archive.schema import TABLES
+from agendaparse.archive.definitions.columns import ArchiveTable, Column
+from agendaparse.archive.definitions.content_tables import TABLES
 from agendaparse.errors import SourceError
 from agendaparse.exporters.cells import flat
 from agendaparse.exporters.rowsets import Rowset, rows

@@ -9,13 +9,13 @@ from itertools import takewhile
 from agendaparse.document import Block
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.contact_labels import LABEL, LABEL_ALONE, is_contact_line, is_team, kind_of_label
-from agendaparse.grammar.contacts import find_emails, find_telephones, whole_addresses
-from agendaparse.grammar.named_posts import GROUP, PLACE, is_name, named
-from agendaparse.grammar.people import parse_people
-from agendaparse.grammar.person import is_job_title
-from agendaparse.grammar.placed import name_in_place
-from agendaparse.grammar.places import is_place
+from agendaparse.grammar.meetings.venues import is_place
+from agendaparse.grammar.names.parse import parse_people
+from agendaparse.grammar.names.person import is_job_title
+from agendaparse.grammar.names.posts import GROUP, PLACE, is_name, named
+from agendaparse.grammar.names.unlabelled import name_in_place
+from agendaparse.grammar.reports.contact_labels import LABEL, LABEL_ALONE, is_contact_line, is_team, kind_of_label
+from agendaparse.grammar.reports.contacts import find_emails, find_telephones, whole_addresses
 from agendaparse.models.common import Contact
 
 NEAR = 8  # lines within which fields belong to one contact

@@ -8,8 +8,8 @@ from typing import NamedTuple
 
 from agendaparse.document import Cell, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.columns import FIGURE, column_role, is_known_header, names_unit
-from agendaparse.grammar.periods import is_period
+from agendaparse.grammar.tables.columns import FIGURE, column_role, is_known_header, names_unit
+from agendaparse.grammar.tables.periods import is_period
 
 _YEAR = regex.compile(
     r"(?:(?:19|20)\d\d)(?:\s*[-/–]\s*(?:(?:19|20)?\d\d))?|q[1-4].*|\d{1,2}/\d{1,2}/\d{2,4}", regex.IGNORECASE

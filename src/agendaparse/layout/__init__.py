@@ -3,7 +3,7 @@
 This room knows how documents are set, not what a meeting is.
 """
 
-from agendaparse.layout.flow import lay_out
+from agendaparse.layout.stages import lay_out
 from agendaparse.layout.tables.second import TableReader, reread
 
 __all__ = ["TableReader", "lay_out", "reread"]

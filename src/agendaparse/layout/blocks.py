@@ -8,15 +8,15 @@ from dataclasses import dataclass
 from itertools import zip_longest
 
 from agendaparse.document import Block, Line, Run, Segment
-from agendaparse.grammar.numbering import DASH_BULLETS
-from agendaparse.grammar.people import opens_with_person
+from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.numbers.labels import DASH_BULLETS
 from agendaparse.grammar.text import join_lines
+from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.breaks import JOINS, had_room
-from agendaparse.layout.grid import grid_had_room, is_on_grid
 from agendaparse.layout.labels import is_label, is_range, is_reference_number, split_label
 from agendaparse.layout.lines import lines_of
-from agendaparse.layout.make import make_block
-from agendaparse.layout.reach import ALIGNED, Reach, ends_with_space, size_of
+from agendaparse.layout.margins import ALIGNED, Reach, ends_with_space, size_of
+from agendaparse.layout.plain_text import grid_had_room, is_on_grid
 
 ON_GRID = 6.0  # points by which left edges may differ in plain text: one character
 COLUMN_GAP = 12.0  # points between a column of labels and the values beside it

@@ -8,7 +8,7 @@ from itertools import pairwise
 
 from agendaparse.document import Box, Furniture, FurnitureKind, Page
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.pages import (
+from agendaparse.grammar.numbers.pages import (
     bare_page_number,
     counted_page,
     is_blank_notice,

@@ -7,7 +7,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable
 
 from agendaparse.document import Block, Item
-from agendaparse.layout.grid import is_on_grid
+from agendaparse.layout.plain_text import is_on_grid
 
 MAX_WORDS = 32
 MAX_LINES = 4

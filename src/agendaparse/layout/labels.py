@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-from agendaparse.grammar.numbering import parse_label, roman_value
+from agendaparse.grammar.numbers.labels import parse_label, roman_value
 from agendaparse.grammar.values import whole
 
 MAX_NUMBER_CHARS = 12

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from agendaparse.document import Box, Page, Run
-from agendaparse.grammar.pages import item_stamp, page_stamp
+from agendaparse.grammar.numbers.pages import item_stamp, page_stamp
 from agendaparse.layout.lines import lines_of, text_of
 
 HEAD_BAND, FOOT_BAND = 0.13, 0.87  # shares of the page height where furniture may stand

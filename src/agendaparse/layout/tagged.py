@@ -6,12 +6,12 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby
 
 from agendaparse.document import Block, BlockKind, Item, Line, Run, Segment, Table, Tag
+from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.blocks import LABEL_REACH, blocks_from_lines
 from agendaparse.layout.breaks import had_room
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.lines import SAME_BASELINE, lines_of
-from agendaparse.layout.make import make_block
-from agendaparse.layout.reach import size_of
+from agendaparse.layout.margins import size_of
 
 RunsAt = Callable[[int, int], Sequence[Run]]
 TableMaker = Callable[[Tag], Table | None]

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from typing import TypeVar
 
 from agendaparse.checks.quality import merged_quality
-from agendaparse.extractors.settle import settle_minutes
+from agendaparse.extractors.resolve import settle_minutes
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
 from agendaparse.merge.agendas import doubt, find_item, lead_pack, merge_agendas, merge_meetings

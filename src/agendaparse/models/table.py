@@ -55,8 +55,8 @@ class Table(MarkdownMixin, Record):
             import pandas as pd
         except ImportError as error:
             raise ImportError(f"to_frame() needs pandas. Run: {install_command('pandas')}") from error
-        from agendaparse.grammar.amounts import column_of_figures
-        from agendaparse.grammar.money_columns import column_units
+        from agendaparse.grammar.numbers.amounts import column_of_figures
+        from agendaparse.grammar.tables.money_columns import column_units
 
         frame = pd.DataFrame.from_records(self.to_records(), columns=self._names())
         units: dict[str, str] = {}

@@ -18,7 +18,7 @@ from agendaparse.extractors import (
     extract_work_plans,
 )
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.settle import settle_meeting, settle_minutes, settle_tables
+from agendaparse.extractors.resolve import settle_meeting, settle_minutes, settle_tables
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
 from agendaparse.models.pack import PartName

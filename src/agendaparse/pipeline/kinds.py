@@ -14,8 +14,8 @@ from agendaparse.extractors.context import Context
 from agendaparse.extractors.rag import extract_rag_tables
 from agendaparse.extractors.workplans import extract_work_plans
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.paper_words import says
-from agendaparse.grammar.plan_columns import is_plan_title
+from agendaparse.grammar.meetings.paper_words import says
+from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.agenda import ITEM, SUB_ITEM
 from agendaparse.roles.front import FrontSheet, label_front_sheet

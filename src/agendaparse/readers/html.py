@@ -9,7 +9,7 @@ from lxml import html as lxml_html
 
 from agendaparse.document import Document
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.bodies import find_council_name
+from agendaparse.grammar.meetings.bodies import find_council_name
 from agendaparse.grammar.text import normalise
 from agendaparse.readers.html_flow import HtmlFlow
 from agendaparse.readers.html_inline import unescaped

@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Box, OutlineEntry, Page, Run, Style
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.letters import length_of
 from agendaparse.grammar.text import normalise
+from agendaparse.grammar.text_widths import length_of
 from agendaparse.grammar.values import measure
 from agendaparse.readers.html_styles import Declared, Look, Styles, length, look_within
 

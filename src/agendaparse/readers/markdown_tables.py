@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.letters import printed_length
+from agendaparse.grammar.text_widths import printed_length
 
 Rows = list[list[str]]
 

@@ -9,8 +9,8 @@ from collections.abc import Sequence
 
 from agendaparse.document import Box, Document, Page, Run, Style
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.letters import GRID_FONT, printed_length
 from agendaparse.grammar.text import ZERO_WIDTH
+from agendaparse.grammar.text_widths import GRID_FONT, printed_length
 from agendaparse.readers.bare import as_columns
 from agendaparse.readers.text_headings import heading_rows, right_margin
 from agendaparse.readers.text_raw import is_flow, with_columns

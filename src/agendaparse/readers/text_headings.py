@@ -9,11 +9,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.letters import printed_length
-from agendaparse.grammar.numbering import Label, parse_label
-from agendaparse.grammar.pages import bare_page_number, item_stamp, page_stamp
-from agendaparse.grammar.report_headings import read_heading
+from agendaparse.grammar.numbers.labels import Label, parse_label
+from agendaparse.grammar.numbers.pages import bare_page_number, item_stamp, page_stamp
+from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.text import JOINING_WORDS
+from agendaparse.grammar.text_widths import printed_length
 
 STAMP = 24  # characters of a stamp or page number, at most
 MAX_WORDS = 12

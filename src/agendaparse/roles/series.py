@@ -14,7 +14,7 @@ from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.numbering import Label, roman_value
+from agendaparse.grammar.numbers.labels import Label, roman_value
 from agendaparse.grammar.values import whole
 
 MOST_LEFT_OUT = 25  # numbers a series may leave out between two lines

@@ -7,9 +7,9 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.grammar.case_words import CASE_NUMBER, FACTS_OF_A_CASE
-from agendaparse.grammar.item_numbers import named_item
-from agendaparse.grammar.references import find_reference
+from agendaparse.grammar.numbers.item_numbers import named_item
+from agendaparse.grammar.numbers.references import find_reference
+from agendaparse.grammar.reports.case_labels import CASE_NUMBER, FACTS_OF_A_CASE
 from agendaparse.roles.papers.cases import HEAD, case_number
 from agendaparse.split.paper import Paper
 

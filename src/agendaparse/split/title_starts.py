@@ -8,7 +8,7 @@ from functools import cached_property
 
 from agendaparse.document import LaidPage
 from agendaparse.document.texts import blocks_in, opening_texts
-from agendaparse.grammar.appendices import heads_appendix
+from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.grammar.text import fold
 from agendaparse.roles.papers.boundaries import opens_document
 from agendaparse.roles.papers.cases import HEAD as CASE_HEAD
@@ -32,7 +32,7 @@ from agendaparse.roles.papers.last_pages import (
     listed_appendices,
     stands_for_a_paper,
 )
-from agendaparse.split.filing import SHORT_TITLE
+from agendaparse.split.assignment import SHORT_TITLE
 from agendaparse.split.starts import Start
 
 COVER_WORDS = 60  # a first page with no more words than this is a cover

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from pathlib import PurePosixPath
 from typing import NamedTuple
 
-from agendaparse.grammar.appendices import APPENDIX, names_appendix, read_appendix
+from agendaparse.grammar.reports.appendices import APPENDIX, names_appendix, read_appendix
 from agendaparse.models import AgendaPack
 
 HEAD_BLOCKS = 3  # blocks at the start of a file that may be its heading

@@ -6,7 +6,7 @@ from agendaparse.document import Block, Cell, Furniture, LaidPage, Table
 from agendaparse.document.flow import Item
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes import extract_minutes
-from agendaparse.grammar.numbering import parse_label
+from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.models import Minutes
 from agendaparse.roles.minutes import label_minutes
 from agendaparse.split.paper import Paper

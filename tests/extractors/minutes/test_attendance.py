@@ -1,8 +1,8 @@
 # ruff: noqa: E501  (one printed form a row)
 import pytest
 
+from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
-from agendaparse.layout.make import make_block
 from agendaparse.roles.minutes.broken_lines import margins_of, split_lines
 from agendaparse.roles.minutes.passages import passage_of
 from tests.extractors.minutes.build import minutes_of, table

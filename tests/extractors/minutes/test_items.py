@@ -7,7 +7,7 @@ import pytest
 
 from agendaparse.document import Block, Box, Line, Segment
 from agendaparse.extractors.context import Context
-from agendaparse.layout.make import make_block
+from agendaparse.layout.block_builder import make_block
 from agendaparse.roles.minutes.passages import passage_of
 from agendaparse.roles.minutes.titles import look_of
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.people import parse_people
+from agendaparse.grammar.names.parse import parse_people
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.models import Motion
 from agendaparse.roles.minutes.debate.vote_tables import read_vote_table

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from agendaparse.document import Block, Box, Cell, Furniture, Item, LaidPage, Table
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.reports import extract_report
-from agendaparse.grammar.numbering import parse_label
+from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.models.report import Report
 from agendaparse.roles.report import label_report
 from agendaparse.split.paper import Paper

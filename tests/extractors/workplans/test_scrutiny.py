@@ -8,7 +8,7 @@ import pytest
 
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.workplans import extract_work_plans
-from agendaparse.grammar.plan_dates import infer_dates
+from agendaparse.grammar.tables.plan_dates import infer_dates
 from tests.extractors.rag.making import codes, heading, paper, paragraph, table
 
 TITLE = "Housing Scrutiny Work Programme 2031/32"

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
+from agendaparse.layout.aligned_tables.figures import find_figure_tables, join_typed
+from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
-from agendaparse.layout.make import make_block
-from agendaparse.layout.words.figures import find_figure_tables, join_typed
 from tests.layout.tables.pages import Paper, said
 
 

@@ -6,8 +6,8 @@ import pytest
 
 from agendaparse.document import Block, LaidDocument, Style, Table
 from agendaparse.layout import lay_out
+from agendaparse.layout.aligned_tables.tables import find_headed_tables
 from agendaparse.layout.lines import lines_of
-from agendaparse.layout.words.tables import find_headed_tables
 from agendaparse.readers.text import read_text
 from tests.layout.tables.pages import BOLD, PLAIN, Paper
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from agendaparse.archive.citations import Citation
-from agendaparse.archive.meetings import ArchivedMeeting
+from agendaparse.archive.query.citations import Citation
+from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.archive.reader import Archive
 from agendaparse.display.review.write import review
 

@@ -9,8 +9,7 @@ from agendaparse.document import Block
 from agendaparse.extractors.contacts import read_contacts
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.contact_labels import is_contact_line, names_contact
-from agendaparse.grammar.exempt import (
+from agendaparse.grammar.meetings.exempt import (
     closes_meeting,
     find_exemption,
     find_ground,
@@ -20,8 +19,9 @@ from agendaparse.grammar.exempt import (
     resolves_exclusion,
     without_ground,
 )
-from agendaparse.grammar.pages import without_page_range
-from agendaparse.grammar.references import find_reference
+from agendaparse.grammar.numbers.pages import without_page_range
+from agendaparse.grammar.numbers.references import find_reference
+from agendaparse.grammar.reports.contact_labels import is_contact_line, names_contact
 from agendaparse.models.agenda import AgendaItem
 from agendaparse.models.common import Contact, PageRange
 from agendaparse.roles.agenda import PART, Agenda, ListedItem

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from itertools import zip_longest
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.closing_words import NEXT_LABEL, next_day, time_alone, time_began, time_ended
-from agendaparse.grammar.minutes_words import CONCLUDED, NEXT_MEETING
+from agendaparse.grammar.meetings.closing_words import NEXT_LABEL, next_day, time_alone, time_began, time_ended
+from agendaparse.grammar.meetings.minutes_words import CONCLUDED, NEXT_MEETING
 from agendaparse.roles.minutes.outline import Outline
 
 NEAR_THE_END = 8  # passages of the last item in which closing words may stand

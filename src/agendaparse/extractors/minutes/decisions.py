@@ -8,8 +8,8 @@ from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.passages import cite
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.decision_kinds import DecisionKind, decision_kind, recommended_to
-from agendaparse.grammar.naming import name_case
+from agendaparse.grammar.capitals import name_case
+from agendaparse.grammar.debates.decision_kinds import DecisionKind, decision_kind, recommended_to
 from agendaparse.models import Resolution, ResolutionClause
 from agendaparse.roles.minutes.decisions import Decision
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.extractors.context import Citable, Context
-from agendaparse.grammar.people import PersonText
+from agendaparse.grammar.names.parse import PersonText
 from agendaparse.models import Person, Where
 
 

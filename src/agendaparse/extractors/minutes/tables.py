@@ -10,8 +10,8 @@ from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.passages import cite
 from agendaparse.extractors.printed_tables import read_printed
-from agendaparse.grammar.actions import ActionText, actions_in, column_actions, column_owners, owner_below
-from agendaparse.grammar.nothing import says_nothing
+from agendaparse.grammar.debates.actions import ActionText, actions_in, column_actions, column_owners, owner_below
+from agendaparse.grammar.reports.nil_values import says_nothing
 from agendaparse.models import Action, Table
 from agendaparse.roles.minutes.passages import ACTION, CAPTION
 

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from functools import lru_cache
 
 from agendaparse.document import Box, Shape
-from agendaparse.grammar.status import Arrow
+from agendaparse.grammar.tables.status import Arrow
 
 NEAR_END = 0.05  # share of the length, from either end, at which widths are compared
 TAPER = 1.6  # how much wider the tail must be than the tip

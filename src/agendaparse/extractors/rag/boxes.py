@@ -15,7 +15,7 @@ from agendaparse.extractors.printed_tables import Heading, Row, heads_group
 from agendaparse.extractors.rag.cells import GRADES, fill_status
 from agendaparse.extractors.rag.status import directions, read_cell, read_named
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.columns import Role, column_role, is_known_header
+from agendaparse.grammar.tables.columns import Role, column_role, is_known_header
 
 MAX_ROWS = 8  # of a scorecard box
 MAX_FORM_ROWS = 20  # of a form

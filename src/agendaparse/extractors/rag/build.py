@@ -11,9 +11,9 @@ from agendaparse.extractors.rag.refs import repair_refs, split_refs
 from agendaparse.extractors.rag.status import Reading, directions, read_cell
 from agendaparse.extractors.rag.structure import RagStructure
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.columns import Role
-from agendaparse.grammar.indicator_values import split_status, split_tolerance
-from agendaparse.grammar.status import Direction, Status, has_words
+from agendaparse.grammar.tables.columns import Role
+from agendaparse.grammar.tables.indicator_values import split_status, split_tolerance
+from agendaparse.grammar.tables.status import Direction, Status, has_words
 from agendaparse.grammar.text import fold
 from agendaparse.models.rag import RagPeriod, RagRow, RagTable
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from agendaparse.document import Cell
 from agendaparse.extractors.printed_tables import written
 from agendaparse.extractors.rag.arrows import arrow_of
-from agendaparse.grammar.colours import Colour, hsv, is_pale, name_colour
-from agendaparse.grammar.status import Arrow, Status, read_arrow
+from agendaparse.grammar.tables.colours import Colour, hsv, is_pale, name_colour
+from agendaparse.grammar.tables.status import Arrow, Status, read_arrow
 
 GRADES = frozenset({"red", "amber", "green"})
 MAX_INKED = 24  # characters whose colour is a status; a whole sentence in red is emphasis

@@ -12,10 +12,10 @@ from agendaparse.extractors.rag.cells import GRADES
 from agendaparse.extractors.rag.legend import Key
 from agendaparse.extractors.rag.status import Reading, read_cell
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.columns import Role
-from agendaparse.grammar.indicator_values import split_status
-from agendaparse.grammar.periods import Period
-from agendaparse.grammar.status import has_words
+from agendaparse.grammar.tables.columns import Role
+from agendaparse.grammar.tables.indicator_values import split_status
+from agendaparse.grammar.tables.periods import Period
+from agendaparse.grammar.tables.status import has_words
 
 _EARLIER = regex.compile(r"\b(?:prev(?:ious)?|prior|last(?! value| update)|earlier|past|baseline)\b", regex.I)
 _YEAR_AGO = regex.compile(r"\b(?:(?:last|previous|prior) year|baseline)\b", regex.I)

@@ -9,9 +9,9 @@ from agendaparse.extractors.rag.cells import arrow_in
 from agendaparse.extractors.rag.columns import Column, latest
 from agendaparse.extractors.rag.ratings import RANK, UNCONTROLLED
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.columns import Role
-from agendaparse.grammar.people import is_person_name
-from agendaparse.grammar.status import read_arrow, read_direction
+from agendaparse.grammar.names.parse import is_person_name
+from agendaparse.grammar.tables.columns import Role
+from agendaparse.grammar.tables.status import read_arrow, read_direction
 
 _REF = regex.compile(r"\(?(?:[\p{L}&]{1,8}[ .:/_-]{0,3}){0,3}\d+(?:[.:/_ -]\d+)*\s?\(?\p{L}{0,3}[.)]?|\(?\p{L}[.)]?")
 _LONG_TERM = regex.compile(r"\b(?:long|annual|year|12 months)\b", regex.I)

@@ -14,8 +14,8 @@ from agendaparse.document import Cell, Table
 from agendaparse.extractors.printed_tables import Heading, Row, heads_group, holds, read_heading, standing
 from agendaparse.extractors.rag.cells import fill_status
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.colours import is_pale
-from agendaparse.grammar.columns import FIGURE, column_role, is_known_header
+from agendaparse.grammar.tables.colours import is_pale
+from agendaparse.grammar.tables.columns import FIGURE, column_role, is_known_header
 from agendaparse.layout.tables.cut_rows import join_cells
 
 COMMENTARY = "Commentary"

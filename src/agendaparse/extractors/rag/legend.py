@@ -11,8 +11,8 @@ from typing import NamedTuple, TypeVar
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.printed_tables import written
 from agendaparse.extractors.rag.cells import GRADES, arrow_in, fill_name, icon_colour, ink_status, symbol_in
-from agendaparse.grammar.status import ARROWS, COLOUR_WORDS, Arrow, Direction, Status, has_words, read_status
-from agendaparse.grammar.status_keys import colour_entries, defined_direction, defined_status, symbol_entries
+from agendaparse.grammar.tables.status import ARROWS, COLOUR_WORDS, Arrow, Direction, Status, has_words, read_status
+from agendaparse.grammar.tables.status_keys import colour_entries, defined_direction, defined_status, symbol_entries
 from agendaparse.grammar.text import fold
 
 K = TypeVar("K")

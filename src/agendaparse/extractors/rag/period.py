@@ -8,8 +8,8 @@ from functools import cached_property
 from itertools import islice
 
 from agendaparse.extractors.rag.tables import FoundTable
-from agendaparse.grammar.columns import Role
-from agendaparse.grammar.periods import dated_period_in, find_period, periods_in
+from agendaparse.grammar.tables.columns import Role
+from agendaparse.grammar.tables.periods import dated_period_in, find_period, periods_in
 from agendaparse.grammar.text import fold, holds_any
 from agendaparse.split.paper import Paper
 

@@ -14,8 +14,8 @@ from agendaparse.extractors.rag.cells import fill_status
 from agendaparse.extractors.rag.columns import Column
 from agendaparse.extractors.rag.status import Reading
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.colours import is_pale
-from agendaparse.grammar.status import read_status
+from agendaparse.grammar.tables.colours import is_pale
+from agendaparse.grammar.tables.status import read_status
 
 RANK = regex.compile(
     r"(?:very )?(?:high|medium|med|low|critical|significant|moderate|minor|major)(?: priority| risk)?|[HML\d]", regex.I

@@ -18,8 +18,8 @@ from agendaparse.extractors.rag.cells import (
 )
 from agendaparse.extractors.rag.legend import NO_KEY, Key
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.indicator_values import split_status
-from agendaparse.grammar.status import (
+from agendaparse.grammar.tables.indicator_values import split_status
+from agendaparse.grammar.tables.status import (
     ARROW_MEANS,
     DISCS,
     Arrow,

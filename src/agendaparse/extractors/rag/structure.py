@@ -14,8 +14,8 @@ from agendaparse.extractors.rag.fields import Fields, PeriodColumns, assign_fiel
 from agendaparse.extractors.rag.grid import find_heading, merge_spanned_rows, read_body
 from agendaparse.extractors.rag.legend import NO_KEY, Key
 from agendaparse.extractors.rag.ratings import status_columns
-from agendaparse.grammar.columns import Role, column_role
-from agendaparse.grammar.periods import Period, find_period
+from agendaparse.grammar.tables.columns import Role, column_role
+from agendaparse.grammar.tables.periods import Period, find_period
 from agendaparse.layout.tables import join_cut_rows
 
 _PER_PERIOD: tuple[Role | None, ...] = ("status", "target", "actual", "direction", None)

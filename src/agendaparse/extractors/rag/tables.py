@@ -13,9 +13,9 @@ from agendaparse.extractors.rag.legend import Key
 from agendaparse.extractors.rag.structure import RagStructure, box_structure, read_structure
 from agendaparse.extractors.rag.totals import Totals, read_totals
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.bodies import is_committee
-from agendaparse.grammar.columns import column_role, names_set
 from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.tables.columns import column_role, names_set
 from agendaparse.split.paper import Paper
 
 _CAPTION = regex.compile(r"(?:table|tabl)\s+\d", regex.IGNORECASE)

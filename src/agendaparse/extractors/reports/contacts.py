@@ -7,9 +7,9 @@ from collections.abc import Sequence
 from agendaparse.extractors.contacts import Said, gather, united
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.contact_labels import is_team
-from agendaparse.grammar.named_posts import named
-from agendaparse.grammar.people import find_people, parse_people
+from agendaparse.grammar.names.parse import find_people, parse_people
+from agendaparse.grammar.names.posts import named
+from agendaparse.grammar.reports.contact_labels import is_team
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import Contact, Person
 from agendaparse.roles.report.structure import ReportStructure, TextLine

@@ -10,9 +10,9 @@ from agendaparse.extractors.context import Context
 from agendaparse.extractors.rag import holds_status
 from agendaparse.extractors.reports.contacts import contact_officers, portfolio_holders
 from agendaparse.extractors.reports.tables import extract_table
-from agendaparse.grammar.addressed import bodies_with_dates
-from agendaparse.grammar.labels import is_generic_title
-from agendaparse.grammar.report_headings import heading_kind
+from agendaparse.grammar.reports.headings import heading_kind
+from agendaparse.grammar.reports.labels import is_generic_title
+from agendaparse.grammar.reports.meeting_lines import bodies_with_dates
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import Clause, Signatory
 from agendaparse.models.report import (

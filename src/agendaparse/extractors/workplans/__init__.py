@@ -11,8 +11,8 @@ from agendaparse.extractors.workplans.entries import entries_by_date, register_e
 from agendaparse.extractors.workplans.find import Plan, find_plans, tidy_title
 from agendaparse.extractors.workplans.rows import PlanRow
 from agendaparse.grammar.dates import parse_date
-from agendaparse.grammar.plan_columns import find_as_at
-from agendaparse.grammar.plan_dates import infer_dates
+from agendaparse.grammar.tables.plan_columns import find_as_at
+from agendaparse.grammar.tables.plan_dates import infer_dates
 from agendaparse.models.workplan import RegisterEntry, WorkPlan
 from agendaparse.split.paper import Paper
 

@@ -9,10 +9,10 @@ from agendaparse.document import Block, Cell
 from agendaparse.document.flow import is_bullet
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.workplans.rows import PlanRow, cell_parts
-from agendaparse.grammar.bodies import is_committee
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.plan_columns import read_access, read_key
-from agendaparse.grammar.plan_dates import printed_date
+from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.tables.plan_columns import read_access, read_key
+from agendaparse.grammar.tables.plan_dates import printed_date
 from agendaparse.grammar.text import fold
 from agendaparse.models.workplan import RegisterEntry, WorkPlanEntry
 

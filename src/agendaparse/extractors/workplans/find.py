@@ -21,10 +21,10 @@ from agendaparse.extractors.workplans.layouts import (
 )
 from agendaparse.extractors.workplans.rows import Header, PlanRow, find_header, register_rows
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.bodies import is_council_name
-from agendaparse.grammar.people import is_person_name
-from agendaparse.grammar.plan_columns import is_administrative, is_plan_title, strip_as_at
-from agendaparse.grammar.plan_dates import is_planned_date, is_planned_time, is_unscheduled
+from agendaparse.grammar.meetings.bodies import is_council_name
+from agendaparse.grammar.names.parse import is_person_name
+from agendaparse.grammar.tables.plan_columns import is_administrative, is_plan_title, strip_as_at
+from agendaparse.grammar.tables.plan_dates import is_planned_date, is_planned_time, is_unscheduled
 from agendaparse.grammar.text import fold
 from agendaparse.split.paper import Paper
 

@@ -10,9 +10,9 @@ from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.printed_tables import standing, written
 from agendaparse.extractors.workplans.rows import PlanRow, cell_parts, item_titles
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.plan_columns import is_administrative, plan_role
-from agendaparse.grammar.plan_dates import is_planned_date, is_planned_time, is_unscheduled
-from agendaparse.grammar.status import has_words
+from agendaparse.grammar.tables.plan_columns import is_administrative, plan_role
+from agendaparse.grammar.tables.plan_dates import is_planned_date, is_planned_time, is_unscheduled
+from agendaparse.grammar.tables.status import has_words
 
 _TICK = regex.compile(r"[✓✔√☑✗✘☒●•⬤■◼▪◆★*]+|[xXyY]|yes|ü|\uf0fc|\uf0b7|\uf06c", regex.IGNORECASE)
 MIN_SHADED = 3  # cells of one colour that make a shaded column, such as that of a past meeting

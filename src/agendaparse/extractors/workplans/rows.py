@@ -10,10 +10,10 @@ from typing import NamedTuple
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.printed_tables import heads_group, standing
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.people import is_person_name
-from agendaparse.grammar.plan_columns import PlanRole, plan_role
-from agendaparse.grammar.plan_dates import is_planned_date, is_planned_time, is_unscheduled
-from agendaparse.grammar.status import has_words
+from agendaparse.grammar.names.parse import is_person_name
+from agendaparse.grammar.tables.plan_columns import PlanRole, plan_role
+from agendaparse.grammar.tables.plan_dates import is_planned_date, is_planned_time, is_unscheduled
+from agendaparse.grammar.tables.status import has_words
 from agendaparse.grammar.text import fold, join_lines
 from agendaparse.layout.breaks import had_room
 from agendaparse.layout.tables import join_cut_rows

@@ -10,11 +10,11 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.bodies import find_council_name, is_committee
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.minutes_words import BODY_ALONE
-from agendaparse.grammar.numbering import follows, parse_label
-from agendaparse.grammar.pages import bare_page_number, is_blank_notice, item_stamp, page_stamp
+from agendaparse.grammar.meetings.bodies import find_council_name, is_committee
+from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
+from agendaparse.grammar.numbers.labels import follows, parse_label
+from agendaparse.grammar.numbers.pages import bare_page_number, is_blank_notice, item_stamp, page_stamp
 from agendaparse.grammar.text import fold, normalise
 from agendaparse.grammar.values import whole
 from agendaparse.layout.conversion.found import Mark, Marks

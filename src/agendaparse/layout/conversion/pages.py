@@ -13,7 +13,7 @@ from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, BlockKind, Box, Document, Furniture, Image, Item, LaidPage, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.numbering import DASH_BULLETS
+from agendaparse.grammar.numbers.labels import DASH_BULLETS
 from agendaparse.grammar.values import whole
 from agendaparse.layout.conversion.found import Mark
 from agendaparse.layout.conversion.marks import find_marks

@@ -6,8 +6,8 @@ from dataclasses import replace
 
 from agendaparse.document import Item, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.bodies import is_committee
 from agendaparse.grammar.dates import find_dates, find_times
+from agendaparse.grammar.meetings.bodies import is_committee
 
 MAX_WORDS = 40  # of lines that stand over a paper
 

@@ -6,9 +6,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from agendaparse.document import Block, Box, Cell, Line, Run, Segment, Table
+from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.lines import text_of
-from agendaparse.layout.make import make_block
 from agendaparse.layout.tables.columns import is_figure
 from agendaparse.layout.tables.grid import Grid
 

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block, Cell, Item, Table
-from agendaparse.layout.make import make_block
+from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.tables.headings import heading_rows, repeated_heading
 
 ALIGNED = 4.0  # points two column edges may differ

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator
 import pypdfium2.raw as c
 
 from agendaparse.document import Box, Page, Run, Shape, Style
-from agendaparse.grammar.letters import length_of
+from agendaparse.grammar.text_widths import length_of
 from agendaparse.readers.pdf.matrix import Matrix, box_of
 from agendaparse.readers.pdf.pieces import ASCENT, DESCENT
 

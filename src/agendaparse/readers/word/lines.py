@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from agendaparse.document import Box, Run, Shape, Tag
-from agendaparse.grammar.letters import length_of
+from agendaparse.grammar.text_widths import length_of
 from agendaparse.readers.word.styles import Look, Said
 from agendaparse.readers.word.words import LINE, PAGE, TAB, Piece
 

@@ -6,7 +6,9 @@ from collections.abc import Iterator, Sequence
 from itertools import dropwhile
 
 from agendaparse.document import Block, Role
-from agendaparse.grammar.agenda_words import (
+from agendaparse.grammar.attendance.membership import read_list_label
+from agendaparse.grammar.dates import LEAP_YEAR, find_dates, starts_with_date
+from agendaparse.grammar.meetings.agenda_words import (
     ends_agenda,
     is_agenda_heading,
     is_bracketed,
@@ -15,15 +17,13 @@ from agendaparse.grammar.agenda_words import (
     is_note,
     is_standing_title,
 )
-from agendaparse.grammar.bodies import is_committee, is_council_name
-from agendaparse.grammar.contact_labels import names_contact
-from agendaparse.grammar.contacts import find_emails, find_telephones
-from agendaparse.grammar.dates import LEAP_YEAR, find_dates, starts_with_date
-from agendaparse.grammar.exempt import closes_meeting, group_heading, is_always_open, resolves_exclusion
-from agendaparse.grammar.member_names import is_certain_member, members_in
-from agendaparse.grammar.membership_words import read_list_label
-from agendaparse.grammar.person import is_job_title
-from agendaparse.grammar.placed import name_in_place
+from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
+from agendaparse.grammar.meetings.exempt import closes_meeting, group_heading, is_always_open, resolves_exclusion
+from agendaparse.grammar.names.members import is_certain_member, members_in
+from agendaparse.grammar.names.person import is_job_title
+from agendaparse.grammar.names.unlabelled import name_in_place
+from agendaparse.grammar.reports.contact_labels import names_contact
+from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.roles.agenda.entries import (
     CONTACT,
     DESCRIPTION,

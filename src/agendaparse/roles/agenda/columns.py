@@ -9,13 +9,13 @@ from statistics import median_low
 
 from agendaparse.document import Block, Box, Cell, Line, Run, Segment, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.agenda_words import is_column_heading
-from agendaparse.grammar.contacts import find_telephones
 from agendaparse.grammar.dates import starts_with_date
-from agendaparse.grammar.minute_numbers import is_minute_number
-from agendaparse.grammar.pages import find_page_range, parse_pages_cell
+from agendaparse.grammar.meetings.agenda_words import is_column_heading
+from agendaparse.grammar.numbers.minute_numbers import is_minute_number
+from agendaparse.grammar.numbers.pages import find_page_range, parse_pages_cell
+from agendaparse.grammar.reports.contacts import find_telephones
+from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import text_of
-from agendaparse.layout.make import make_block
 from agendaparse.roles.series import figures_of
 
 MAX_FIELD_WORDS = 8  # of a time, a reference or a name

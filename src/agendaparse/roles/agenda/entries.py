@@ -13,11 +13,11 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Box, Cell, Item, Seat, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.agenda_words import is_column_heading
-from agendaparse.grammar.numbering import Label
-from agendaparse.grammar.pages import find_page_range
-from agendaparse.grammar.places import is_place
-from agendaparse.layout.make import make_block
+from agendaparse.grammar.meetings.agenda_words import is_column_heading
+from agendaparse.grammar.meetings.venues import is_place
+from agendaparse.grammar.numbers.labels import Label
+from agendaparse.grammar.numbers.pages import find_page_range
+from agendaparse.layout.block_builder import make_block
 from agendaparse.roles.agenda.columns import LooseColumns, loose_columns, role_of_cell, roles_of_columns
 from agendaparse.roles.agenda.paragraphs import (
     point_beside,

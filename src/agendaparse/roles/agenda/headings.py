@@ -6,10 +6,10 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.agenda_words import (
+from agendaparse.grammar.meetings.agenda_words import (
     is_agenda_heading,
 )
-from agendaparse.grammar.exempt import group_heading
+from agendaparse.grammar.meetings.exempt import group_heading
 from agendaparse.roles.agenda.entries import (
     PAGES,
 )

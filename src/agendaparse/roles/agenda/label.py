@@ -8,12 +8,12 @@ from itertools import pairwise, takewhile
 
 from agendaparse.document import Block, Item, Role
 from agendaparse.document.texts import sources_of
-from agendaparse.grammar.agenda_words import (
+from agendaparse.grammar.meetings.agenda_words import (
     is_agenda_heading,
     is_standing_title,
     is_supplement_heading,
 )
-from agendaparse.grammar.placed import name_in_place
+from agendaparse.grammar.names.unlabelled import name_in_place
 from agendaparse.grammar.text import fold, welsh_words
 from agendaparse.roles.agenda.classify import EntryClassifier
 from agendaparse.roles.agenda.entries import (

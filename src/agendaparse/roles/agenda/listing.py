@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.exempt import Ground, find_ground, resolves_exclusion, without_ground
-from agendaparse.grammar.pages import PageRange, find_page_range, parse_pages_cell, without_page_range
+from agendaparse.grammar.meetings.exempt import Ground, find_ground, resolves_exclusion, without_ground
+from agendaparse.grammar.numbers.pages import PageRange, find_page_range, parse_pages_cell, without_page_range
 from agendaparse.roles.agenda.entries import DESCRIPTION, EXCLUSION, ITEM, PAGES, PART, SUB_ITEM, level_of
 
 _TRAILING_DASH = regex.compile(r"\s+[-–—]$")

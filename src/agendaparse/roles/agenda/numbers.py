@@ -9,12 +9,12 @@ from operator import attrgetter, itemgetter
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.agenda_words import is_standing_title
 from agendaparse.grammar.dates import starts_with_date
-from agendaparse.grammar.minute_numbers import MINUTE_NUMBER, is_minute_number
-from agendaparse.grammar.numbering import Label, counts_on, parse_label, roman_value
+from agendaparse.grammar.meetings.agenda_words import is_standing_title
+from agendaparse.grammar.numbers.labels import Label, counts_on, parse_label, roman_value
+from agendaparse.grammar.numbers.minute_numbers import MINUTE_NUMBER, is_minute_number
 from agendaparse.grammar.values import whole
-from agendaparse.layout.make import make_block
+from agendaparse.layout.block_builder import make_block
 from agendaparse.roles.agenda.columns import is_item_number
 from agendaparse.roles.agenda.entries import can_take_number, in_place_of, is_paged, side_by_side, with_number
 from agendaparse.roles.agenda.paragraphs import text_left

@@ -8,11 +8,11 @@ from agendaparse.document import Block, Line, Run, Segment
 from agendaparse.document.flow import lines_with
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, is_date_cut
-from agendaparse.grammar.pages import find_page_range
+from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.grammar.text import in_capitals
+from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.lines import segments_of
-from agendaparse.layout.make import make_block
 
 MAX_LEADING = 1.5  # baseline to baseline, in type sizes, within one paragraph
 ALIGNED = 4.0  # points two left edges may differ

@@ -13,8 +13,8 @@ from math import sqrt
 from typing import NamedTuple
 
 from agendaparse.document import Block
-from agendaparse.grammar.agenda_words import is_agenda_heading, is_standing_title
-from agendaparse.grammar.member_names import is_certain_member
+from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
+from agendaparse.grammar.names.members import is_certain_member
 from agendaparse.roles.agenda.entries import is_paged
 from agendaparse.roles.agenda.numbers import item_series, number_candidates, other_series
 from agendaparse.roles.agenda.unnumbered import unnumbered_titles

@@ -8,10 +8,10 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.agenda_words import is_interests_title
-from agendaparse.grammar.numbering import Label, follows, parse_label
-from agendaparse.grammar.pages import find_page_range
-from agendaparse.grammar.references import find_reference
+from agendaparse.grammar.meetings.agenda_words import is_interests_title
+from agendaparse.grammar.numbers.labels import Label, follows, parse_label
+from agendaparse.grammar.numbers.pages import find_page_range
+from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.roles.agenda.entries import DESCRIPTION, ITEM, PAGES, SUB_ITEM, is_paged, item_number, level_of
 
 MAX_TITLE_WORDS = 14

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 from agendaparse.document import Block
-from agendaparse.grammar.agenda_words import is_bracketed, is_last_title, is_note, is_standing_title
-from agendaparse.grammar.placed import name_in_place
+from agendaparse.grammar.meetings.agenda_words import is_bracketed, is_last_title, is_note, is_standing_title
+from agendaparse.grammar.names.unlabelled import name_in_place
 from agendaparse.roles.agenda.entries import is_paged
 
 MIN_TITLES = 3  # titles that show an agenda

@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.bodies import PackTitle, parse_pack_title
 from agendaparse.grammar.dates import DateText, TimeText
+from agendaparse.grammar.meetings.bodies import PackTitle, parse_pack_title
 from agendaparse.grammar.values import look_up
 from agendaparse.roles.front.committee import committee_of
 from agendaparse.roles.front.council import Body, council_of

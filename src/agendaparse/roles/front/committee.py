@@ -9,8 +9,8 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.document import Block
-from agendaparse.grammar.bodies import PackTitle, find_council_name, is_committee, is_council_name
-from agendaparse.grammar.meeting_names import (
+from agendaparse.grammar.meetings.bodies import PackTitle, find_council_name, is_committee, is_council_name
+from agendaparse.grammar.meetings.names import (
     BODY_LABEL,
     addressed_body,
     bodies_that_meet,

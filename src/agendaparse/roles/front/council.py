@@ -8,10 +8,10 @@ from dataclasses import dataclass, field
 
 from agendaparse.document import Block, Box
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.bodies import NOT_A_PLACE, find_council_name, is_council_kind, is_council_name
-from agendaparse.grammar.contacts import find_emails
 from agendaparse.grammar.dates import MONTHS
-from agendaparse.grammar.meeting_names import bodies_that_meet
+from agendaparse.grammar.meetings.bodies import NOT_A_PLACE, find_council_name, is_council_kind, is_council_name
+from agendaparse.grammar.meetings.names import bodies_that_meet
+from agendaparse.grammar.reports.contacts import find_emails
 from agendaparse.grammar.text import fold
 from agendaparse.roles.front.lines import Front
 from agendaparse.roles.front.statements import statements_of

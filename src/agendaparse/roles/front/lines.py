@@ -8,12 +8,12 @@ from itertools import groupby
 from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, Box, Furniture, Image, Item, LaidPage, Line, Role, Run, Seat, Segment, Table
-from agendaparse.document.seat import ALONE
+from agendaparse.document.position import ALONE
 from agendaparse.document.texts import blocks_in, note_role
-from agendaparse.grammar.agenda_words import is_supplement_heading
-from agendaparse.grammar.contact_labels import LABEL, is_contact_line
-from agendaparse.grammar.letters import GRID_FONT
+from agendaparse.grammar.meetings.agenda_words import is_supplement_heading
+from agendaparse.grammar.reports.contact_labels import LABEL, is_contact_line
 from agendaparse.grammar.text import join_lines
+from agendaparse.grammar.text_widths import GRID_FONT
 from agendaparse.layout.lines import text_of
 from agendaparse.roles.agenda import Agenda
 

@@ -13,8 +13,8 @@ from itertools import groupby
 from agendaparse.document import Block, Box
 from agendaparse.document.printed import Piece, rows_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.membership_words import OF_ONE, read_list_label
-from agendaparse.grammar.people import opens_with_person, parse_people
+from agendaparse.grammar.attendance.membership import OF_ONE, read_list_label
+from agendaparse.grammar.names.parse import opens_with_person, parse_people
 from agendaparse.grammar.text import join_lines
 
 SAME_EDGE = 8.0  # points by which the edges or centres of one column may differ

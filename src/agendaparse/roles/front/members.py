@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Block
 from agendaparse.document.printed import Piece
-from agendaparse.grammar.contact_labels import is_contact_line
-from agendaparse.grammar.member_names import (
+from agendaparse.grammar.attendance.membership import OF_ONE, Listed, ListLabel, read_list_label
+from agendaparse.grammar.names.members import (
     ends_list,
     has_initials,
     is_certain_member,
@@ -25,8 +25,8 @@ from agendaparse.grammar.member_names import (
     members_in,
     role_of,
 )
-from agendaparse.grammar.membership_words import OF_ONE, Listed, ListLabel, read_list_label
-from agendaparse.grammar.people import PersonText, opens_with_person
+from agendaparse.grammar.names.parse import PersonText, opens_with_person
+from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.text import fold
 from agendaparse.roles.front.lines import is_ahead, set_role
 from agendaparse.roles.front.member_rows import SAME_EDGE, in_one_column, rows_of_lines

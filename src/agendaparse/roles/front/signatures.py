@@ -6,13 +6,13 @@ from typing import NamedTuple
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.contact_labels import is_contact_line
-from agendaparse.grammar.contacts import find_telephones
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.people import parse_people
-from agendaparse.grammar.person import is_job_title, parse_role
-from agendaparse.grammar.placed import name_in_place
-from agendaparse.grammar.places import is_place
+from agendaparse.grammar.meetings.venues import is_place
+from agendaparse.grammar.names.parse import parse_people
+from agendaparse.grammar.names.person import is_job_title, parse_role
+from agendaparse.grammar.names.unlabelled import name_in_place
+from agendaparse.grammar.reports.contact_labels import is_contact_line
+from agendaparse.grammar.reports.contacts import find_telephones
 from agendaparse.roles.front.lines import Front
 
 _SIGNED = regex.compile(

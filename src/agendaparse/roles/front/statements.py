@@ -7,9 +7,9 @@ from dataclasses import dataclass
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.agenda_words import is_agenda_heading
 from agendaparse.grammar.dates import find_dates, is_date_cut
-from agendaparse.grammar.minutes_words import BODY_NOUNS
+from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
+from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
 from agendaparse.roles.front.lines import Front, is_ahead
 
 _OPEN_END = regex.compile(

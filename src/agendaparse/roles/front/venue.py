@@ -7,11 +7,11 @@ from dataclasses import replace
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.bodies import is_committee, is_council_name
-from agendaparse.grammar.contact_labels import is_contact_line
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates
-from agendaparse.grammar.meeting_times import find_meeting_times
-from agendaparse.grammar.places import POSTCODE, is_place
+from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
+from agendaparse.grammar.meetings.times import find_meeting_times
+from agendaparse.grammar.meetings.venues import POSTCODE, is_place
+from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.roles.front.lines import Front, is_ahead, is_directly_below, joined
 from agendaparse.roles.front.statements import statements_of
 from agendaparse.roles.front.when import MEETING_WORDS, PUBLISHED, MeetingDate

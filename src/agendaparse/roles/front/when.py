@@ -8,11 +8,11 @@ from dataclasses import dataclass, replace
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.bodies import is_committee
 from agendaparse.grammar.dates import LEAP_YEAR, DateText, TimeText, find_dates
-from agendaparse.grammar.meeting_times import find_meeting_times
-from agendaparse.grammar.person import is_job_title
-from agendaparse.grammar.placed import name_in_place
+from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.meetings.times import find_meeting_times
+from agendaparse.grammar.names.person import is_job_title
+from agendaparse.grammar.names.unlabelled import name_in_place
 from agendaparse.roles.front.lines import Front, is_ahead
 from agendaparse.roles.front.statements import statements_of
 from agendaparse.roles.front.years import days_around, in_its_year

@@ -11,11 +11,11 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Line, Seat
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import attendance_label
-from agendaparse.grammar.people import is_job_title, opens_with_person
-from agendaparse.grammar.person import name_shaped
-from agendaparse.layout.grid import grid_had_room, is_on_grid
-from agendaparse.layout.make import make_block
+from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.names.parse import is_job_title, opens_with_person
+from agendaparse.grammar.names.person import name_shaped
+from agendaparse.layout.block_builder import make_block
+from agendaparse.layout.plain_text import grid_had_room, is_on_grid
 from agendaparse.roles.minutes.passages import VALUE, pair, passage_of
 
 _OPEN_END = regex.compile(

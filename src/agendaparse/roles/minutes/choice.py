@@ -7,11 +7,11 @@ from copy import copy
 from dataclasses import replace
 
 from agendaparse.document import Block, Role
-from agendaparse.grammar.attendance_words import attendance_label
-from agendaparse.grammar.decisions import opening_cue
-from agendaparse.grammar.minutes_words import GROUP_HEADING, ITEM_REFERENCE, STANDING_ITEMS
-from agendaparse.grammar.numbering import Label
-from agendaparse.grammar.people import opens_with_person
+from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.debates.decisions import opening_cue
+from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING, ITEM_REFERENCE, STANDING_ITEMS
+from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.numbers.labels import Label
 from agendaparse.roles.minutes.lines import ACTION_LINE, ITEM_HEADING, is_closing
 from agendaparse.roles.minutes.passages import LABEL, only_decides
 from agendaparse.roles.minutes.subheadings import blocks_within_items, labels_decision, states_decision

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from agendaparse.document import Block
-from agendaparse.grammar.clauses import split_clauses
-from agendaparse.grammar.numbering import Label
+from agendaparse.grammar.debates.clauses import split_clauses
+from agendaparse.grammar.numbers.labels import Label
 from agendaparse.roles.minutes.continuation import starts_list
 from agendaparse.roles.minutes.passages import texts
 

@@ -12,9 +12,8 @@ from enum import Enum, auto
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.clauses import labels_in
-from agendaparse.grammar.minutes_words import BODY
-from agendaparse.grammar.narrative import (
+from agendaparse.grammar.debates.clauses import labels_in
+from agendaparse.grammar.debates.narrative import (
     is_action,
     is_afterword,
     is_finished,
@@ -23,7 +22,8 @@ from agendaparse.grammar.narrative import (
     is_reason,
     is_unfinished,
 )
-from agendaparse.grammar.numbering import Label, follows
+from agendaparse.grammar.meetings.minutes_words import BODY
+from agendaparse.grammar.numbers.labels import Label, follows
 
 MAX_GAP = 8  # blocks without evidence that may lie between two parts of one text
 MAX_CAPTION_WORDS = 16

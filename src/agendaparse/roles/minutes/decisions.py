@@ -9,13 +9,13 @@ from itertools import takewhile, zip_longest
 from agendaparse.document import Block, Role
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.decision_cues import VOTE_NOTE
-from agendaparse.grammar.decisions import Cue, decision_end, opening_cue, trailer_start
-from agendaparse.grammar.minutes_words import BODY, BODY_FOR
-from agendaparse.grammar.motions import find_moves, tells_move
-from agendaparse.grammar.narrative import is_action, is_narrative, is_operative, is_unfinished
-from agendaparse.grammar.results import find_results
-from agendaparse.grammar.roll_calls import parse_side
+from agendaparse.grammar.debates.decision_cues import VOTE_NOTE
+from agendaparse.grammar.debates.decisions import Cue, decision_end, opening_cue, trailer_start
+from agendaparse.grammar.debates.motions import find_moves, tells_move
+from agendaparse.grammar.debates.narrative import is_action, is_narrative, is_operative, is_unfinished
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.debates.roll_calls import parse_side
+from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
 from agendaparse.roles.minutes.clauses import DecisionClause, find_clauses
 from agendaparse.roles.minutes.continuation import Continuation, starts_list
 from agendaparse.roles.minutes.lines import DECIDED

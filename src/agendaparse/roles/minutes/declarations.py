@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from agendaparse.document import Block, Cell, Role, Table
 from agendaparse.document.texts import note_role
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.declarations import (
+from agendaparse.grammar.attendance.declarations import (
     NAMED_INTEREST,
     DeclarationText,
     declares_nothing,
@@ -16,8 +16,8 @@ from agendaparse.grammar.declarations import (
     introduces_declarers,
     only_people,
 )
-from agendaparse.grammar.minutes_words import APOLOGIES_TITLE, DECLARATIONS_TITLE
-from agendaparse.grammar.people import PersonText, is_person_name, parse_people, same_person
+from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE, DECLARATIONS_TITLE
+from agendaparse.grammar.names.parse import PersonText, is_person_name, parse_people, same_person
 from agendaparse.roles.minutes.reading import passages_in
 
 _MEMBER_HEADER = regex.compile(

@@ -7,11 +7,11 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Table
-from agendaparse.document.seat import HANGING
+from agendaparse.document.position import HANGING
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.minute_numbers import cell_number
-from agendaparse.grammar.nothing import says_nothing
-from agendaparse.grammar.numbering import Label
+from agendaparse.grammar.numbers.labels import Label
+from agendaparse.grammar.numbers.minute_numbers import cell_number
+from agendaparse.grammar.reports.nil_values import says_nothing
 from agendaparse.roles.minutes.lines import DECIDED, SUBJECT
 from agendaparse.roles.minutes.passages import passage_of
 from agendaparse.roles.outlines import parse_heading_number

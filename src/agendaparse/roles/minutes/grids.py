@@ -10,9 +10,9 @@ from operator import itemgetter
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.minute_numbers import cell_number, is_minute_number
-from agendaparse.grammar.minutes_words import STANDING_ITEMS
-from agendaparse.grammar.numbering import parse_label
+from agendaparse.grammar.meetings.minutes_words import STANDING_ITEMS
+from agendaparse.grammar.numbers.labels import parse_label
+from agendaparse.grammar.numbers.minute_numbers import cell_number, is_minute_number
 from agendaparse.roles.applications.lines import schedule_columns
 from agendaparse.roles.outlines import HeadingNumber, TextStyle, parse_heading_number, step_between, style_of
 from agendaparse.roles.series import running_figures

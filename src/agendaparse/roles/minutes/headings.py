@@ -14,9 +14,9 @@ from operator import itemgetter
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.decisions import opening_cue
-from agendaparse.grammar.minutes_words import NEXT_MEETING, STANDING_ITEMS
-from agendaparse.grammar.references import find_reference
+from agendaparse.grammar.debates.decisions import opening_cue
+from agendaparse.grammar.meetings.minutes_words import NEXT_MEETING, STANDING_ITEMS
+from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.roles.minutes.passages import LABEL
 from agendaparse.roles.minutes.subheadings import blocks_within_items, labels_decision, states_decision
 from agendaparse.roles.minutes.titles import SENTENCE_WORD, SHORT, Look, look_of

@@ -8,7 +8,7 @@ from itertools import zip_longest
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.minutes_words import BODY_ALONE
+from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
 from agendaparse.roles.minutes.passages import only_decides, unlabel_title
 
 MAX_HEAD_BLOCKS = 5  # blocks at the top of a page that may be its running head

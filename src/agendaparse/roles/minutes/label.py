@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 
 from agendaparse.document import Item, LaidPage
-from agendaparse.grammar.minutes_words import EXCLUSION, EXEMPT, READMITTED
-from agendaparse.grammar.movers import movers_alone
-from agendaparse.grammar.people import PersonText
+from agendaparse.grammar.debates.movers import movers_alone
+from agendaparse.grammar.meetings.minutes_words import EXCLUSION, EXEMPT, READMITTED
+from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.applications import Body, body_of, label_applications
 from agendaparse.roles.minutes.attendance import label_attendance
 from agendaparse.roles.minutes.debate import label_debate

@@ -11,9 +11,12 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import attendance_label
-from agendaparse.grammar.declarations import tells_interest
-from agendaparse.grammar.minutes_words import (
+from agendaparse.grammar.attendance.declarations import tells_interest
+from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.debates.motions import tells_move
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.debates.roll_calls import parse_side
+from agendaparse.grammar.meetings.minutes_words import (
     CONCLUDED,
     GROUP_HEADING,
     ITEM_REFERENCE,
@@ -21,11 +24,8 @@ from agendaparse.grammar.minutes_words import (
     STANDING_ITEMS,
     item_reference,
 )
-from agendaparse.grammar.motions import tells_move
-from agendaparse.grammar.nothing import says_nobody
-from agendaparse.grammar.people import opens_with_person
-from agendaparse.grammar.results import find_results
-from agendaparse.grammar.roll_calls import parse_side
+from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.reports.nil_values import says_nobody
 from agendaparse.roles.minutes.headings import mark_headings
 from agendaparse.roles.minutes.passages import ACTION, LABEL, NAMES, VALUE, cues_in, only_decides
 from agendaparse.roles.minutes.titles import SENTENCE_WORD

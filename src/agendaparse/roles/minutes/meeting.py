@@ -13,12 +13,12 @@ from typing import TYPE_CHECKING
 from agendaparse.document import Block, Item, LaidPage
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import attendance_label
-from agendaparse.grammar.bodies import PackTitle, find_council_name, is_committee
-from agendaparse.grammar.labels import label_field
-from agendaparse.grammar.meeting_times import find_meeting_times
-from agendaparse.grammar.minutes_words import DRAFT
-from agendaparse.grammar.people import opens_with_person
+from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.meetings.bodies import PackTitle, find_council_name, is_committee
+from agendaparse.grammar.meetings.minutes_words import DRAFT
+from agendaparse.grammar.meetings.times import find_meeting_times
+from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.reports.labels import label_field
 from agendaparse.roles.front.announcement import pack_title_of
 from agendaparse.roles.front.committee import committee_of
 from agendaparse.roles.front.council import Body, council_of, is_link

@@ -12,8 +12,8 @@ from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.minute_numbers import MINUTE_NUMBER
-from agendaparse.grammar.numbering import Label
+from agendaparse.grammar.numbers.labels import Label
+from agendaparse.grammar.numbers.minute_numbers import MINUTE_NUMBER
 from agendaparse.roles.minutes.passages import unlabel_title
 from agendaparse.roles.minutes.subheadings import states_decision
 from agendaparse.roles.outlines import (

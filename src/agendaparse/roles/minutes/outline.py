@@ -8,8 +8,8 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Item, Role
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.labels import label_field
-from agendaparse.grammar.minutes_words import ITEM_REFERENCE, NEXT_MEETING, PAGE_REFERENCE, item_reference
+from agendaparse.grammar.meetings.minutes_words import ITEM_REFERENCE, NEXT_MEETING, PAGE_REFERENCE, item_reference
+from agendaparse.grammar.reports.labels import label_field
 from agendaparse.roles.applications import ApplicationText
 from agendaparse.roles.minutes.attendance import Roster
 from agendaparse.roles.minutes.attendance.extent import listed_in

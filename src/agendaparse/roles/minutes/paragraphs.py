@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.decisions import announces_decision
-from agendaparse.grammar.numbering import Label, follows
+from agendaparse.grammar.debates.decisions import announces_decision
+from agendaparse.grammar.numbers.labels import Label, follows
 from agendaparse.roles.minutes.passages import only_decides, opening_of, texts
 
 FIRST_NUMBER_WINDOW = 4  # blocks at the start of a minute in which numbered paragraphs must begin

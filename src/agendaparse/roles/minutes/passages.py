@@ -6,9 +6,9 @@ from collections.abc import Iterable
 from functools import lru_cache
 
 from agendaparse.document import Block, Table
-from agendaparse.document.seat import HANGING
-from agendaparse.grammar.decisions import Cue, find_cues, opening_cue
-from agendaparse.grammar.numbering import Label, parse_label
+from agendaparse.document.position import HANGING
+from agendaparse.grammar.debates.decisions import Cue, find_cues, opening_cue
+from agendaparse.grammar.numbers.labels import Label, parse_label
 
 LABEL, NAMES = "attendance label", "attendance"
 ACTION, VALUE, CAPTION = "action", "value", "table caption"  # roles of blocks attached to another

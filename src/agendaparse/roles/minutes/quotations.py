@@ -6,8 +6,8 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.motions import find_moves, tells_move
-from agendaparse.grammar.results import find_results
+from agendaparse.grammar.debates.motions import find_moves, tells_move
+from agendaparse.grammar.debates.results import find_results
 
 MAX_QUOTATION_BLOCKS = 60
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block, Cell, Item, Table
-from agendaparse.document.seat import HANGING
+from agendaparse.document.position import HANGING
 from agendaparse.document.texts import blocks_in
-from agendaparse.grammar.minute_numbers import cell_number, is_minute_number
-from agendaparse.grammar.numbering import parse_label
+from agendaparse.grammar.numbers.labels import parse_label
+from agendaparse.grammar.numbers.minute_numbers import cell_number, is_minute_number
 from agendaparse.layout.headings import LARGER
 from agendaparse.roles.looks import forget_plain_marks
 from agendaparse.roles.minutes.forms import NoticeColumns, has_forms, read_form

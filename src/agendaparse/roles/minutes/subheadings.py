@@ -7,8 +7,8 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.decisions import opening_cue
-from agendaparse.grammar.labels import label_field
+from agendaparse.grammar.debates.decisions import opening_cue
+from agendaparse.grammar.reports.labels import label_field
 from agendaparse.roles.outlines import parse_heading_number
 from agendaparse.roles.series import figures_of
 

@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.decisions import find_cues
-from agendaparse.grammar.minutes_words import ITEM_REFERENCE, PAGE_REFERENCE, STANDING_ITEMS, item_reference
+from agendaparse.grammar.debates.decisions import find_cues
+from agendaparse.grammar.meetings.minutes_words import ITEM_REFERENCE, PAGE_REFERENCE, STANDING_ITEMS, item_reference
 from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.breaks import had_room
 

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
-from agendaparse.grammar.numbering import roman_value
+from agendaparse.grammar.numbers.labels import roman_value
 from agendaparse.grammar.values import whole
 
 MAX_NUMBER_CHARS = 48  # how much of a text is searched for its number

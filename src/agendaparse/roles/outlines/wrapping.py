@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Line
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.minute_numbers import cell_number
+from agendaparse.grammar.numbers.minute_numbers import cell_number
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout.breaks import had_room
 from agendaparse.roles.outlines.numbers import parse_heading_number, step_between

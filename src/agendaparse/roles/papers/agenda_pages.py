@@ -12,15 +12,15 @@ from itertools import islice, takewhile
 from agendaparse.document import LaidPage
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.agenda_words import (
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.meetings.agenda_words import (
     is_agenda_heading,
     is_column_heading,
     is_standing_title,
     is_supplement_heading,
 )
-from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.pages import find_page_range
-from agendaparse.grammar.paper_words import says
+from agendaparse.grammar.meetings.paper_words import says
+from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.roles.papers.first_pages import has_report_title_block, looks_like_minutes
 
 MAX_PAGES_BEFORE_LIST = 8

@@ -7,8 +7,8 @@ from itertools import pairwise
 
 from agendaparse.document import LaidPage
 from agendaparse.document.texts import opening_texts
-from agendaparse.grammar.case_words import CASE_NUMBER, CASE_OVER, FACTS_OF_A_CASE
-from agendaparse.grammar.references import find_reference
+from agendaparse.grammar.numbers.references import find_reference
+from agendaparse.grammar.reports.case_labels import CASE_NUMBER, CASE_OVER, FACTS_OF_A_CASE
 
 HEAD = 20  # blocks at the head of a page among which the facts of a case stand
 FACTS = 3  # facts besides the number that make the head of a case

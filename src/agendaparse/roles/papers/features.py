@@ -10,8 +10,8 @@ from agendaparse.document import LaidPage, Table
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates, find_times
-from agendaparse.grammar.label_signs import label_count
-from agendaparse.grammar.paper_words import signs_in
+from agendaparse.grammar.meetings.paper_words import signs_in
+from agendaparse.grammar.reports.label_features import label_count
 from agendaparse.roles.papers.cases import case_of
 
 HEAD = 12  # blocks at the head of a paper, where it says what it is

@@ -9,16 +9,16 @@ from itertools import islice, zip_longest
 from agendaparse.document import Block, LaidPage, Table
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.appendices import heads_appendix, lists_appendices, names_appendix, read_appendix
-from agendaparse.grammar.attendance_words import tells_present
-from agendaparse.grammar.bodies import is_committee, is_council_name
+from agendaparse.grammar.attendance.labels import tells_present
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.item_numbers import named_item
-from agendaparse.grammar.label_signs import ANY_REPORT_LABEL, END_LABELS, REPORT_OF, label_count
-from agendaparse.grammar.labels import is_generic_title
-from agendaparse.grammar.paper_words import says, signs_in
-from agendaparse.grammar.plan_columns import is_meeting_date, names_plan
-from agendaparse.grammar.report_headings import read_heading
+from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
+from agendaparse.grammar.meetings.paper_words import says, signs_in
+from agendaparse.grammar.numbers.item_numbers import named_item
+from agendaparse.grammar.reports.appendices import heads_appendix, lists_appendices, names_appendix, read_appendix
+from agendaparse.grammar.reports.headings import read_heading
+from agendaparse.grammar.reports.label_features import ANY_REPORT_LABEL, END_LABELS, REPORT_OF, label_count
+from agendaparse.grammar.reports.labels import is_generic_title
+from agendaparse.grammar.tables.plan_columns import is_meeting_date, names_plan
 from agendaparse.grammar.text import fold
 
 FEW_LABELS = 2  # labels that show a report when something else already suggests one

@@ -11,7 +11,7 @@ from typing import cast
 
 from agendaparse.document import LaidPage
 from agendaparse.document.texts import opening_texts
-from agendaparse.grammar.agenda_words import is_agenda_heading
+from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.papers.features import features
 

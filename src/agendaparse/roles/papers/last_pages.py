@@ -5,10 +5,10 @@ from __future__ import annotations
 from agendaparse.document import Block, LaidPage, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.appendices import APPENDIX, read_appendix
-from agendaparse.grammar.label_signs import END_LABELS
-from agendaparse.grammar.paper_words import says
-from agendaparse.grammar.people_words import CHAIR
+from agendaparse.grammar.meetings.paper_words import says
+from agendaparse.grammar.names.words import CHAIR
+from agendaparse.grammar.reports.appendices import APPENDIX, read_appendix
+from agendaparse.grammar.reports.label_features import END_LABELS
 from agendaparse.grammar.text import fold
 
 LAST = 6  # blocks at the end of minutes among which they close

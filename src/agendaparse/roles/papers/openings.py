@@ -7,17 +7,17 @@ from collections.abc import Iterator, Sequence
 from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.appendices import heads_appendix
-from agendaparse.grammar.attendance_words import tells_present
-from agendaparse.grammar.bodies import is_committee
+from agendaparse.grammar.attendance.labels import tells_present
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.label_signs import REPORT_OF, title_label
-from agendaparse.grammar.nothing import NOTHING
-from agendaparse.grammar.people import is_person_name
-from agendaparse.grammar.people_words import CHAIR
-from agendaparse.grammar.person import is_job_title
-from agendaparse.grammar.plan_columns import names_plan
-from agendaparse.grammar.report_headings import read_heading
+from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.names.parse import is_person_name
+from agendaparse.grammar.names.person import is_job_title
+from agendaparse.grammar.names.words import CHAIR
+from agendaparse.grammar.reports.appendices import heads_appendix
+from agendaparse.grammar.reports.headings import read_heading
+from agendaparse.grammar.reports.label_features import REPORT_OF, title_label
+from agendaparse.grammar.reports.nil_values import NOTHING
+from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.roles.papers.first_pages import heads_minutes
 
 REACH = 9  # blocks of a title block in which its labels stand

@@ -7,14 +7,14 @@ from itertools import islice, takewhile
 
 from agendaparse.document import Block, LaidPage, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.grammar.appendices import read_appendix
-from agendaparse.grammar.attendance_words import tells_present
-from agendaparse.grammar.bodies import is_committee, is_council_name
+from agendaparse.grammar.attendance.labels import tells_present
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.item_numbers import named_item
-from agendaparse.grammar.label_signs import REPORT_OF
-from agendaparse.grammar.label_words import Field
-from agendaparse.grammar.labels import read_label
+from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
+from agendaparse.grammar.numbers.item_numbers import named_item
+from agendaparse.grammar.reports.appendices import read_appendix
+from agendaparse.grammar.reports.label_features import REPORT_OF
+from agendaparse.grammar.reports.label_words import Field
+from agendaparse.grammar.reports.labels import read_label
 from agendaparse.grammar.text import fold
 from agendaparse.models.section import SectionKind
 

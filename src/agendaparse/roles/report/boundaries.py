@@ -7,14 +7,14 @@ from itertools import takewhile
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.appendices import heads_appendix
-from agendaparse.grammar.label_words import BACK_FIELDS
-from agendaparse.grammar.labels import label_field
-from agendaparse.grammar.named_posts import GROUP, WHOM_TO_ASK, is_name
-from agendaparse.grammar.numbering import counts_on
-from agendaparse.grammar.people import is_job_title
-from agendaparse.grammar.recommending import read_lead_in, reads_as_recommendation
-from agendaparse.grammar.report_headings import opens_report_text
+from agendaparse.grammar.names.parse import is_job_title
+from agendaparse.grammar.names.posts import GROUP, WHOM_TO_ASK, is_name
+from agendaparse.grammar.numbers.labels import counts_on
+from agendaparse.grammar.reports.appendices import heads_appendix
+from agendaparse.grammar.reports.headings import opens_report_text
+from agendaparse.grammar.reports.label_words import BACK_FIELDS
+from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
 from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, known_heading, stem
 from agendaparse.roles.report.sections import Section
 

@@ -6,8 +6,8 @@ from collections import Counter
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.columns import names_unit
-from agendaparse.grammar.recommending import read_lead_in
+from agendaparse.grammar.reports.recommendations import read_lead_in
+from agendaparse.grammar.tables.columns import names_unit
 from agendaparse.roles.report.pieces import Flow, is_heading, kind_headed
 from agendaparse.roles.report.structure import Caption
 

@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block, Cell, Item, Line, Seat, Table
-from agendaparse.document.seat import GridKind
+from agendaparse.document.position import GridKind
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.labels import is_protective_marking, label_field
+from agendaparse.grammar.reports.labels import is_protective_marking, label_field
 from agendaparse.grammar.text import join_lines
 from agendaparse.roles.report.grids import grid_kind, opens_report, parts_of
 from agendaparse.roles.report.headings import mark_plain_headings

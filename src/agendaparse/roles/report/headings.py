@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from itertools import pairwise
 
 from agendaparse.document import Block, Table
-from agendaparse.grammar.named_posts import named
-from agendaparse.grammar.numbering import counts_on
+from agendaparse.grammar.names.posts import named
+from agendaparse.grammar.numbers.labels import counts_on
 from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, kind_headed, known_heading, rows_of, stem
 from agendaparse.roles.series import figures_of
 

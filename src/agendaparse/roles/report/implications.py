@@ -8,7 +8,7 @@ from itertools import takewhile
 from agendaparse.document import Block, Cell, Table
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.report_headings import is_implication_kind, names_topic, tidy_heading
+from agendaparse.grammar.reports.headings import is_implication_kind, names_topic, tidy_heading
 from agendaparse.roles.report.grids import LONG_LINE, lists_implications
 from agendaparse.roles.report.lists import is_set_as_head
 from agendaparse.roles.report.paragraphs import text_of

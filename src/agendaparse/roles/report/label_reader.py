@@ -6,9 +6,10 @@ from collections.abc import Iterable, Sequence
 from itertools import takewhile
 
 from agendaparse.document import Block, Table
-from agendaparse.grammar.contact_labels import names_other_people
-from agendaparse.grammar.label_words import BACK_FIELDS, Field
-from agendaparse.grammar.labels import (
+from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.reports.contact_labels import names_other_people
+from agendaparse.grammar.reports.label_words import BACK_FIELDS, Field
+from agendaparse.grammar.reports.labels import (
     LabelText,
     is_meeting_date_label,
     is_release_status,
@@ -18,7 +19,6 @@ from agendaparse.grammar.labels import (
     read_unknown_label,
     split_labels,
 )
-from agendaparse.grammar.people import opens_with_person
 from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, known_heading, same_text
 from agendaparse.roles.report.sections import FRONT, Entry, Section, Segments
 from agendaparse.roles.report.title_block.extent import find_extent

@@ -6,10 +6,12 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block
-from agendaparse.grammar.bodies import is_committee, is_council_name
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.label_words import SPOKEN, Field
-from agendaparse.grammar.labels import (
+from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
+from agendaparse.grammar.numbers.pages import item_stamp
+from agendaparse.grammar.reports.headings import read_heading
+from agendaparse.grammar.reports.label_words import SPOKEN, Field
+from agendaparse.grammar.reports.labels import (
     LabelText,
     is_release_status,
     is_status,
@@ -19,9 +21,7 @@ from agendaparse.grammar.labels import (
     read_unknown_label,
     split_labels,
 )
-from agendaparse.grammar.pages import item_stamp
-from agendaparse.grammar.recommending import read_lead_in, reads_as_recommendation
-from agendaparse.grammar.report_headings import read_heading
+from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.grids import BOX, LONG_LINE
 from agendaparse.roles.report.pieces import run_in_heading

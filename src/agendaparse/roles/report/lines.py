@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from agendaparse.document import Block, Table
-from agendaparse.grammar.labels import is_release_status, label_field, read_label
-from agendaparse.grammar.named_posts import has_job, named
+from agendaparse.grammar.names.posts import has_job, named
+from agendaparse.grammar.reports.labels import is_release_status, label_field, read_label
 from agendaparse.roles.report.labels import mark_labels
 from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, known_heading, rows_of
 

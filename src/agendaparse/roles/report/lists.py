@@ -7,8 +7,8 @@ from typing import Literal
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.appendices import read_appendix
-from agendaparse.grammar.report_headings import heading_kind
+from agendaparse.grammar.reports.appendices import read_appendix
+from agendaparse.grammar.reports.headings import heading_kind
 
 _TITLES = regex.compile(r"(?:name|title|description|documents?|papers?|details)\b.{0,30}", regex.IGNORECASE)
 _BESIDE = regex.compile(r"(?:date|contact|tel|file|ref|location|held|where|link|web|url)\b.{0,30}", regex.IGNORECASE)

@@ -6,8 +6,8 @@ from collections import Counter
 from collections.abc import Sequence
 
 from agendaparse.document import Block
-from agendaparse.grammar.recommending import read_lead_in, reads_as_recommendation
-from agendaparse.grammar.report_headings import heading_kind, opens_report_text
+from agendaparse.grammar.reports.headings import heading_kind, opens_report_text
+from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
 from agendaparse.roles.outlines import Candidate, Proposal, choose_outline, describe_heading, propose_by_style
 from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, stem
 from agendaparse.roles.report.structure import Contest

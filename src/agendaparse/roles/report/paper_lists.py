@@ -8,8 +8,8 @@ from itertools import groupby
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.appendices import read_appendix
-from agendaparse.grammar.paper_lists import (
+from agendaparse.grammar.reports.appendices import read_appendix
+from agendaparse.grammar.reports.paper_lists import (
     BEHIND_LIST,
     LEAD_IN,
     NONE_LISTED,

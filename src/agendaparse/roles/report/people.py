@@ -6,12 +6,12 @@ from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.addressed import NONE
-from agendaparse.grammar.contact_labels import names_other_people
-from agendaparse.grammar.contacts import find_emails, find_telephones
-from agendaparse.grammar.label_words import BACK_FIELDS
-from agendaparse.grammar.labels import label_field, read_label
-from agendaparse.grammar.named_posts import is_name, named
+from agendaparse.grammar.names.posts import is_name, named
+from agendaparse.grammar.reports.contact_labels import names_other_people
+from agendaparse.grammar.reports.contacts import find_emails, find_telephones
+from agendaparse.grammar.reports.label_words import BACK_FIELDS
+from agendaparse.grammar.reports.labels import label_field, read_label
+from agendaparse.grammar.reports.meeting_lines import NONE
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.lists import full_rows
 from agendaparse.roles.report.pieces import is_entire, piece_of, rows_of

@@ -7,9 +7,9 @@ from dataclasses import replace
 from functools import lru_cache
 
 from agendaparse.document import Block, Seat, Table
-from agendaparse.document.seat import ALONE
+from agendaparse.document.position import ALONE
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.report_headings import (
+from agendaparse.grammar.reports.headings import (
     HeadingText,
     PartKind,
     heading_kind,

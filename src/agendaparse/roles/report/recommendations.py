@@ -8,9 +8,9 @@ from dataclasses import dataclass, field, replace
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.addressed import is_date_line
-from agendaparse.grammar.numbering import Label, counts_on, parse_label
-from agendaparse.grammar.recommending import body_name, read_lead_in, split_lead_in
+from agendaparse.grammar.numbers.labels import Label, counts_on, parse_label
+from agendaparse.grammar.reports.meeting_lines import is_date_line
+from agendaparse.grammar.reports.recommendations import body_name, read_lead_in, split_lead_in
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.pieces import is_numbered, same_text
 from agendaparse.roles.report.sections import Section

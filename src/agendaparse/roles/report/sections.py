@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from agendaparse.document import Block, Table
-from agendaparse.grammar.label_words import Field
-from agendaparse.grammar.report_headings import PartKind
+from agendaparse.grammar.reports.headings import PartKind
+from agendaparse.grammar.reports.label_words import Field
 from agendaparse.roles.report.pieces import is_numbered, stem
 
 SectionKind = PartKind | Literal["body", "supports"]

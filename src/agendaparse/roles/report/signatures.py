@@ -6,12 +6,12 @@ from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.addressed import is_date_line
-from agendaparse.grammar.contacts import find_emails, find_telephones
-from agendaparse.grammar.labels import is_meeting_date_label, label_field, read_label
-from agendaparse.grammar.named_posts import has_job, is_name, named
-from agendaparse.grammar.people import is_job_title, opens_with_person
-from agendaparse.grammar.report_headings import heading_kind
+from agendaparse.grammar.names.parse import is_job_title, opens_with_person
+from agendaparse.grammar.names.posts import has_job, is_name, named
+from agendaparse.grammar.reports.contacts import find_emails, find_telephones
+from agendaparse.grammar.reports.headings import heading_kind
+from agendaparse.grammar.reports.labels import is_meeting_date_label, label_field, read_label
+from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.roles.report.pieces import Flow, is_heading, kind_headed, rows_of
 from agendaparse.roles.report.structure import Signature
 

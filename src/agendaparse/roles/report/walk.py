@@ -8,14 +8,14 @@ from itertools import zip_longest
 
 from agendaparse.document import Block, Role, Seat, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.contacts import find_emails, find_telephones
-from agendaparse.grammar.labels import is_generic_title, read_label
-from agendaparse.grammar.named_posts import opens_contact
-from agendaparse.grammar.numbering import counts_on
-from agendaparse.grammar.recommending import read_lead_in, reads_as_recommendation
-from agendaparse.grammar.report_headings import combined_with_recommendations, opens_report_text, read_heading
+from agendaparse.grammar.names.posts import opens_contact
+from agendaparse.grammar.numbers.labels import counts_on
+from agendaparse.grammar.reports.contacts import find_emails, find_telephones
+from agendaparse.grammar.reports.headings import combined_with_recommendations, opens_report_text, read_heading
+from agendaparse.grammar.reports.labels import is_generic_title, read_label
+from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
+from agendaparse.grammar.reports.title_lines import read_item_value
 from agendaparse.grammar.text import fold
-from agendaparse.grammar.title_lines import read_item_value
 from agendaparse.roles.report.boundaries import closes_recommendations, last_clause, stays_in
 from agendaparse.roles.report.label_reader import LabelReader
 from agendaparse.roles.report.lists import entries_in, listed_in

@@ -6,9 +6,9 @@ from collections.abc import Iterable, Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.known import find_known
-from agendaparse.grammar.people import find_people
-from agendaparse.grammar.people_words import CHAIR
+from agendaparse.grammar.names.known import find_known
+from agendaparse.grammar.names.parse import find_people
+from agendaparse.grammar.names.words import CHAIR
 from agendaparse.roles.minutes.attendance.elections import Election
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 

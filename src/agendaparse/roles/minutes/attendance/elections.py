@@ -8,8 +8,8 @@ from itertools import zip_longest
 from typing import TYPE_CHECKING
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.known import find_known
-from agendaparse.grammar.people import PersonText, find_people
+from agendaparse.grammar.names.known import find_known
+from agendaparse.grammar.names.parse import PersonText, find_people
 from agendaparse.grammar.sentences import sentences
 
 if TYPE_CHECKING:

@@ -7,11 +7,11 @@ from collections.abc import Sequence
 from agendaparse.document import Block
 from agendaparse.document.printed import pieces_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import is_label, label_before_names
-from agendaparse.grammar.name_cells import is_prose
-from agendaparse.grammar.nothing import says_nobody
-from agendaparse.grammar.people import is_job_title, names_somebody, opens_with_person
-from agendaparse.grammar.people_titles import post_apart
+from agendaparse.grammar.attendance.labels import is_label, label_before_names
+from agendaparse.grammar.names.cells import is_prose
+from agendaparse.grammar.names.job_titles import post_apart
+from agendaparse.grammar.names.parse import is_job_title, names_somebody, opens_with_person
+from agendaparse.grammar.reports.nil_values import says_nobody
 
 MAX_ENTRY_LENGTH = 70  # characters in one line of a list
 _INITIALS = regex.compile(r"\p{Lu}\p{L}{1,3}")  # "AA" beside Ann Ash

@@ -7,7 +7,8 @@ from dataclasses import dataclass, field, replace
 from itertools import pairwise, takewhile
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.name_cells import (
+from agendaparse.grammar.names.attendees import surname
+from agendaparse.grammar.names.cells import (
     continues,
     is_column_header,
     is_description,
@@ -19,9 +20,8 @@ from agendaparse.grammar.name_cells import (
     is_titled_as_chair,
     may_be_ward,
 )
-from agendaparse.grammar.people_listed import surname
-from agendaparse.grammar.people_titles import name_after_title
-from agendaparse.grammar.person import STRONG
+from agendaparse.grammar.names.job_titles import name_after_title
+from agendaparse.grammar.names.person import STRONG
 from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, Row, Span
 from agendaparse.roles.minutes.attendance.statements import is_unknown_label
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in, sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import (
+from agendaparse.grammar.attendance.labels import (
     AttendanceKind,
     attendance_label,
     is_label,
@@ -18,10 +18,10 @@ from agendaparse.grammar.attendance_words import (
     split_at_labels,
     tells_present,
 )
-from agendaparse.grammar.minutes_words import APOLOGIES_TITLE
-from agendaparse.grammar.name_cells import is_group_heading, is_name_cell, is_titled, read_entry
-from agendaparse.grammar.people import find_people
-from agendaparse.grammar.people_listed import people_listed, surname
+from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE
+from agendaparse.grammar.names.attendees import people_listed, surname
+from agendaparse.grammar.names.cells import is_group_heading, is_name_cell, is_titled, read_entry
+from agendaparse.grammar.names.parse import find_people
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.roles.minutes.attendance.chair import apply_civic_office, apply_elections, apply_opening
 from agendaparse.roles.minutes.attendance.elections import Election, elections_in

@@ -10,9 +10,9 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import AttendanceKind
-from agendaparse.grammar.people import is_job_title, names_somebody, parse_people, parse_role
-from agendaparse.grammar.people_listed import people_listed
+from agendaparse.grammar.attendance.labels import AttendanceKind
+from agendaparse.grammar.names.attendees import people_listed
+from agendaparse.grammar.names.parse import is_job_title, names_somebody, parse_people, parse_role
 from agendaparse.roles.minutes.attendance.name_list import NameList, add_list
 from agendaparse.roles.minutes.attendance.roster import Roster
 from agendaparse.roles.minutes.attendance.sentences import MENTIONS_ATTENDANCE, NOBODY, read_sentences

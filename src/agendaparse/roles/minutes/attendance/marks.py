@@ -7,7 +7,7 @@ from dataclasses import replace
 from itertools import zip_longest
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import AttendanceKind
+from agendaparse.grammar.attendance.labels import AttendanceKind
 from agendaparse.roles.minutes.attendance.spans import Row, Span
 
 Key = Mapping[str, AttendanceKind]

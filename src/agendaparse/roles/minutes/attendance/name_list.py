@@ -6,11 +6,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import AttendanceKind
-from agendaparse.grammar.name_cells import read_entry
-from agendaparse.grammar.people import PersonText, is_job_title
-from agendaparse.grammar.people_listed import people_listed
-from agendaparse.grammar.person import STRONG, is_plural_office, singular_office
+from agendaparse.grammar.attendance.labels import AttendanceKind
+from agendaparse.grammar.names.attendees import people_listed
+from agendaparse.grammar.names.cells import read_entry
+from agendaparse.grammar.names.parse import PersonText, is_job_title
+from agendaparse.grammar.names.person import STRONG, is_plural_office, singular_office
 from agendaparse.models import AttendanceStatus
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.sentences import read_substitute_note

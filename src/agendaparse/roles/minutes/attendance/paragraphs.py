@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from agendaparse.document import Block
-from agendaparse.grammar.people import names_somebody, opens_with_person
+from agendaparse.grammar.names.parse import names_somebody, opens_with_person
 from agendaparse.roles.minutes.attendance.statements import Statement
 from agendaparse.roles.minutes.broken_lines import margins_of, split_lines
 from agendaparse.roles.minutes.reading import passages_in

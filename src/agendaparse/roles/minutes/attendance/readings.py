@@ -11,10 +11,10 @@ from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import AttendanceKind, attendance_label
-from agendaparse.grammar.name_cells import is_one_person, is_prose, is_titled_as_chair
-from agendaparse.grammar.people import is_job_title, parse_role
-from agendaparse.grammar.people_listed import people_listed
+from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label
+from agendaparse.grammar.names.attendees import people_listed
+from agendaparse.grammar.names.cells import is_one_person, is_prose, is_titled_as_chair
+from agendaparse.grammar.names.parse import is_job_title, parse_role
 from agendaparse.roles.minutes.attendance.grid import GridCell, read_grid
 from agendaparse.roles.minutes.attendance.lists import read_lists
 from agendaparse.roles.minutes.attendance.marks import (

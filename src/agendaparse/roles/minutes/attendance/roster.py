@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block
-from agendaparse.grammar.known import find_known, find_same
-from agendaparse.grammar.people import PersonText, same_person
+from agendaparse.grammar.names.known import find_known, find_same
+from agendaparse.grammar.names.parse import PersonText, same_person
 from agendaparse.models import AttendanceStatus
 from agendaparse.roles.minutes.attendance.status import status_of
 

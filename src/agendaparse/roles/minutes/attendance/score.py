@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Set
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.name_cells import is_name_cell, is_titled
-from agendaparse.grammar.people import PersonText, find_people, opens_with_person
-from agendaparse.grammar.people_words import HONORIFICS
-from agendaparse.grammar.person import name_shaped
+from agendaparse.grammar.names.cells import is_name_cell, is_titled
+from agendaparse.grammar.names.parse import PersonText, find_people, opens_with_person
+from agendaparse.grammar.names.person import name_shaped
+from agendaparse.grammar.names.words import HONORIFICS
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.statements import Statement, has_verb
 

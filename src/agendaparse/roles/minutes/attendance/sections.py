@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import attendance_label, is_label, label_before_names, names_a_status
-from agendaparse.grammar.people import names_somebody, opens_with_person, parse_role
+from agendaparse.grammar.attendance.labels import attendance_label, is_label, label_before_names, names_a_status
+from agendaparse.grammar.names.parse import names_somebody, opens_with_person, parse_role
 from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, Row, Span
 
 MAX_LABEL_LINES = 4

@@ -6,12 +6,12 @@ from collections.abc import Iterator
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import AttendanceKind, attendance_label
-from agendaparse.grammar.known import find_known
-from agendaparse.grammar.people import PersonText, find_people, is_job_title, parse_people
-from agendaparse.grammar.people_listed import people_listed
+from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label
+from agendaparse.grammar.attendance.substitutions import MENTIONS_SUBSTITUTE, find_substitutions
+from agendaparse.grammar.names.attendees import people_listed
+from agendaparse.grammar.names.known import find_known
+from agendaparse.grammar.names.parse import PersonText, find_people, is_job_title, parse_people
 from agendaparse.grammar.sentences import sentence_end
-from agendaparse.grammar.substitutions import MENTIONS_SUBSTITUTE, find_substitutions
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.status import status_by_note, status_of
 

@@ -7,15 +7,15 @@ from dataclasses import dataclass, replace
 from itertools import dropwhile, zip_longest
 
 from agendaparse.document import Block, Role
-from agendaparse.document.seat import ASIDE
+from agendaparse.document.position import ASIDE
 from agendaparse.document.texts import note_role
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import AttendanceKind, attendance_label, label_before_names, split_at_labels
-from agendaparse.grammar.people import parse_people
-from agendaparse.grammar.people_listed import INITIALLED, people_listed
-from agendaparse.grammar.people_titles import names_organisation, post_apart
-from agendaparse.grammar.people_words import PARTIES
-from agendaparse.grammar.person import is_job_title, parse_role
+from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label, label_before_names, split_at_labels
+from agendaparse.grammar.names.attendees import INITIALLED, people_listed
+from agendaparse.grammar.names.job_titles import names_organisation, post_apart
+from agendaparse.grammar.names.parse import parse_people
+from agendaparse.grammar.names.person import is_job_title, parse_role
+from agendaparse.grammar.names.words import PARTIES
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.roles.minutes.passages import NAMES
 

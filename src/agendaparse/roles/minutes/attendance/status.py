@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance_words import AttendanceKind
-from agendaparse.grammar.people import PersonText
-from agendaparse.grammar.people_titles import names_organisation
-from agendaparse.grammar.people_words import POLICE
-from agendaparse.grammar.person import COUNCIL_LETTERS
+from agendaparse.grammar.attendance.labels import AttendanceKind
+from agendaparse.grammar.names.job_titles import names_organisation
+from agendaparse.grammar.names.parse import PersonText
+from agendaparse.grammar.names.person import COUNCIL_LETTERS
+from agendaparse.grammar.names.words import POLICE
 from agendaparse.models import AttendanceStatus
 
 _STATUS: dict[AttendanceKind, AttendanceStatus] = {

@@ -11,7 +11,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Block
-from agendaparse.grammar.people import PersonText
+from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.minutes.debate.ballots import join_ballots
 from agendaparse.roles.minutes.debate.events import Question
 from agendaparse.roles.minutes.debate.machine import Debate

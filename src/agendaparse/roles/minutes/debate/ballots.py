@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from agendaparse.grammar.questions import Reference
+from agendaparse.grammar.debates.questions import Reference
 from agendaparse.roles.minutes.debate.events import Ballot, Division, Event
 
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from agendaparse.document import Block
-from agendaparse.grammar.motions import MotionKind
-from agendaparse.grammar.people import PersonText
-from agendaparse.grammar.questions import Aim, Reference, aim_of
-from agendaparse.grammar.votes import Outcome
+from agendaparse.grammar.debates.motions import MotionKind
+from agendaparse.grammar.debates.questions import Aim, Reference, aim_of
+from agendaparse.grammar.debates.votes import Outcome
+from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.minutes.debate.tally import Tally, TallySide
 
 

@@ -11,10 +11,10 @@ from collections.abc import Iterator
 from functools import reduce
 from operator import add
 
-from agendaparse.grammar.motions import is_closure, is_deferral, is_procedural, rejects_motion
-from agendaparse.grammar.people import PersonText, same_person
-from agendaparse.grammar.questions import Aim, Reference, aim_of
-from agendaparse.grammar.votes import Outcome
+from agendaparse.grammar.debates.motions import is_closure, is_deferral, is_procedural, rejects_motion
+from agendaparse.grammar.debates.questions import Aim, Reference, aim_of
+from agendaparse.grammar.debates.votes import Outcome
+from agendaparse.grammar.names.parse import PersonText, same_person
 from agendaparse.roles.minutes.debate.events import (
     Accepted,
     Ballot,

@@ -8,14 +8,14 @@ from itertools import zip_longest
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.motions import Move, find_moves, is_procedural, strip_quotes
-from agendaparse.grammar.movers import movers_alone
-from agendaparse.grammar.narrative import is_operative
-from agendaparse.grammar.people import PersonText
-from agendaparse.grammar.questions import Reference
-from agendaparse.grammar.results import Result, approved_before, find_results, outcome_after
-from agendaparse.grammar.roll_calls import parse_division
-from agendaparse.grammar.votes import Outcome, outcome_of
+from agendaparse.grammar.debates.motions import Move, find_moves, is_procedural, strip_quotes
+from agendaparse.grammar.debates.movers import movers_alone
+from agendaparse.grammar.debates.narrative import is_operative
+from agendaparse.grammar.debates.questions import Reference
+from agendaparse.grammar.debates.results import Result, approved_before, find_results, outcome_after
+from agendaparse.grammar.debates.roll_calls import parse_division
+from agendaparse.grammar.debates.votes import Outcome, outcome_of
+from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.minutes.debate.events import (
     Accepted,
     Ballot,

@@ -7,10 +7,10 @@ from dataclasses import dataclass, field
 
 from agendaparse.document import Block, Box, Table
 from agendaparse.document.texts import sources_of
-from agendaparse.grammar.people import PersonText
-from agendaparse.grammar.questions import Reference
-from agendaparse.grammar.roll_calls import SideText, find_roll, parse_division_column
-from agendaparse.grammar.voters import find_voters, is_known, split_count
+from agendaparse.grammar.debates.questions import Reference
+from agendaparse.grammar.debates.roll_calls import SideText, find_roll, parse_division_column
+from agendaparse.grammar.debates.voters import find_voters, is_known, split_count
+from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.minutes.debate.events import Ballot, Division
 from agendaparse.roles.minutes.debate.tally import Source, Tally, TallySide
 

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
 from agendaparse.document import Block, Cell, Table
-from agendaparse.grammar.people import PersonText
-from agendaparse.grammar.votes import Outcome, Side, VoteText, outcome_by_majority
+from agendaparse.grammar.debates.votes import Outcome, Side, VoteText, outcome_by_majority
+from agendaparse.grammar.names.parse import PersonText
 
 Source = Block | Cell | Table
 

@@ -9,10 +9,10 @@ from agendaparse.document import Block, Box, Cell, Table
 from agendaparse.document.printed import Piece, rows_of
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.people import PersonText
-from agendaparse.grammar.roll_calls import SideText, parse_division_column, parse_side
-from agendaparse.grammar.voters import find_voters, is_known
-from agendaparse.grammar.votes import parse_number
+from agendaparse.grammar.debates.roll_calls import SideText, parse_division_column, parse_side
+from agendaparse.grammar.debates.voters import find_voters, is_known
+from agendaparse.grammar.debates.votes import parse_number
+from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.minutes.debate.roll_calls import Roll, RollCall, add_voters
 
 MAX_HEADER_ROW = 2  # rows of title above the row that names the sides

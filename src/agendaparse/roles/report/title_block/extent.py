@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from agendaparse.document import Block, Table
-from agendaparse.grammar.columns import FIGURE
-from agendaparse.grammar.labels import label_field, read_label
-from agendaparse.grammar.report_headings import opens_report_text
-from agendaparse.grammar.title_lines import line_kind
+from agendaparse.grammar.reports.headings import opens_report_text
+from agendaparse.grammar.reports.labels import label_field, read_label
+from agendaparse.grammar.reports.title_lines import line_kind
+from agendaparse.grammar.tables.columns import FIGURE
 from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, kind_headed, run_in_kind
 
 MAX_BLOCKS = 70

@@ -9,10 +9,13 @@ from dataclasses import dataclass, replace
 from agendaparse.document import Block, Role, Table
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.addressed import EDGE, NONE, addressed, body_and_date, is_date_line
 from agendaparse.grammar.dates import parse_date
-from agendaparse.grammar.label_words import Field
-from agendaparse.grammar.labels import (
+from agendaparse.grammar.names.parse import find_people, opens_with_person
+from agendaparse.grammar.names.posts import has_job
+from agendaparse.grammar.numbers.pages import item_stamp
+from agendaparse.grammar.numbers.references import find_reference
+from agendaparse.grammar.reports.label_words import Field
+from agendaparse.grammar.reports.labels import (
     is_release_status,
     is_status,
     label_field,
@@ -21,13 +24,9 @@ from agendaparse.grammar.labels import (
     states_key_decision,
     ticked,
 )
-from agendaparse.grammar.member_reports import read_member_heading
-from agendaparse.grammar.named_posts import has_job
-from agendaparse.grammar.pages import item_stamp
-from agendaparse.grammar.people import find_people, opens_with_person
-from agendaparse.grammar.references import find_reference
-from agendaparse.grammar.text import fold
-from agendaparse.grammar.title_lines import (
+from agendaparse.grammar.reports.meeting_lines import EDGE, NONE, addressed, body_and_date, is_date_line
+from agendaparse.grammar.reports.member_reports import read_member_heading
+from agendaparse.grammar.reports.title_lines import (
     line_kind,
     meeting_in_title,
     names_portfolio_holder,
@@ -38,6 +37,7 @@ from agendaparse.grammar.title_lines import (
     split_item_prefix,
     split_subject,
 )
+from agendaparse.grammar.text import fold
 from agendaparse.roles.report.lists import full_rows
 from agendaparse.roles.report.pieces import is_heading
 from agendaparse.roles.report.sections import Entry, Section, Segments

@@ -7,9 +7,9 @@ from dataclasses import dataclass, replace
 
 from agendaparse.document import Block, Box, Line, Run, Table
 from agendaparse.document.flow import Segment
-from agendaparse.grammar.labels import label_field, read_label
+from agendaparse.grammar.reports.labels import label_field, read_label
+from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.text import join_lines, normalise
-from agendaparse.grammar.title_lines import line_kind
 from agendaparse.roles.report.pieces import Flow
 
 ALIGNMENT_PT = 4.0

@@ -16,11 +16,11 @@ from typing import Literal
 
 from agendaparse.document import Block, Seat
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.label_words import SPOKEN
-from agendaparse.grammar.labels import LabelText, label_field, opening_field, read_label, read_unknown_label
-from agendaparse.grammar.report_headings import heading_kind
+from agendaparse.grammar.reports.headings import heading_kind
+from agendaparse.grammar.reports.label_words import SPOKEN
+from agendaparse.grammar.reports.labels import LabelText, label_field, opening_field, read_label, read_unknown_label
+from agendaparse.grammar.reports.title_lines import is_cut_off, line_kind
 from agendaparse.grammar.text import fold
-from agendaparse.grammar.title_lines import is_cut_off, line_kind
 from agendaparse.roles.report.title_block.fragments import ALIGNMENT_PT, Fragment, in_reading_order, middle
 
 LabelStyle = Literal["bold", "left column", "wording", "colon"]

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 
 from agendaparse.document import Block
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.labels import label_field, read_key_decision
-from agendaparse.grammar.title_lines import is_cut_off, line_kind, read_decision_maker
+from agendaparse.grammar.reports.labels import label_field, read_key_decision
+from agendaparse.grammar.reports.title_lines import is_cut_off, line_kind, read_decision_maker
 from agendaparse.roles.report.pieces import Flow
 from agendaparse.roles.report.sections import Entry
 from agendaparse.roles.report.structure import Contest

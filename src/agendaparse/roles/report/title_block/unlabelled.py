@@ -11,12 +11,12 @@ from itertools import zip_longest
 from typing import NamedTuple
 
 from agendaparse.document import Block
-from agendaparse.grammar.addressed import as_name
-from agendaparse.grammar.bodies import is_committee
-from agendaparse.grammar.labels import label_field
+from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.phrases import words_of
+from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.reports.meeting_lines import as_name
+from agendaparse.grammar.reports.title_lines import LineKind, line_kind, names_deciding_member, read_meeting_line
 from agendaparse.grammar.text import fold, join_lines
-from agendaparse.grammar.title_lines import LineKind, line_kind, names_deciding_member, read_meeting_line
 from agendaparse.roles.report.pieces import is_heading
 
 _TITLE_SCORES: dict[LineKind, float] = {

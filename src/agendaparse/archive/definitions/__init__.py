@@ -1,0 +1,1 @@
+"""The definitions of the archive's tables and columns."""

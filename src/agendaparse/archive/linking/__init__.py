@@ -1,0 +1,1 @@
+"""Link the documents of one meeting after a batch run."""

@@ -1,0 +1,1 @@
+"""Query an archive: tables, SQL, search, meetings, people and RAG histories."""

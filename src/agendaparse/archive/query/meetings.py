@@ -1,0 +1,113 @@
+"""Find a meeting and its papers in an archive."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from typing import Any
+
+import pyarrow.compute as pc
+
+from agendaparse.archive.names import check_name, committee_name, is_whole_council, meeting_key, one_name
+from agendaparse.archive.query.citations import Citation, citation, file_names, whole_pack
+from agendaparse.archive.query.results import Shown
+from agendaparse.archive.query.tables import Tables
+from agendaparse.errors import UsageError
+from agendaparse.models import AgendaPack
+
+
+@dataclass(frozen=True, slots=True)
+class Telling:
+    """A document about a meeting.
+
+    Attributes:
+        kind: "agenda", "supplement", "minutes", or "report" for one that was published alone.
+        published: When its agenda was published.
+        citation: The document, and the page on which its part about the meeting starts.
+    """
+
+    kind: str
+    published: dt.date | None
+    citation: Citation
+
+
+@dataclass(frozen=True)
+class ArchivedMeeting(Shown):
+    """A meeting, combined from all documents about it.
+
+    Attributes:
+        council: Council, as the first of them prints it.
+        committee: Body that met, as the first of them prints it.
+        date: Its date.
+        tellings: The documents: agendas in the order they were published, supplements, minutes.
+        tables: The tables of the archive, narrowed to this meeting.
+    """
+
+    council: str
+    committee: str
+    date: dt.date
+    tellings: tuple[Telling, ...]
+    tables: Tables = field(repr=False)
+
+    def packs(self) -> Iterator[AgendaPack]:
+        """Load the documents, in the order of `tellings`."""
+        for pack in dict.fromkeys(telling.citation.pack for telling in self.tellings):
+            yield whole_pack(self.tables.catalogue, pack)
+
+
+def find_meeting(
+    tables: Tables, council: str | None, committee: str | None, date: dt.date | str | None
+) -> ArchivedMeeting | None:
+    """Find one meeting; see `Archive.meeting`."""
+    check_name(council)
+    check_name(committee)
+    day, told = to_date(date), tables["all_meetings"].filter(pc.field("meeting_key").is_valid())
+    body = one_name(council)
+    exact = meeting_key(body, committee_name(committee, body), day)
+    rows = told.where(meeting_key=exact).rows() if exact else []
+    if not rows:
+        whole = committee is not None and is_whole_council(committee)
+        told = told.named("council", council).named("committee", None if whole else committee)
+        rows = (told.where(meeting_date=day) if day else told).rows()
+        if whole:  # format 1 stored the body as printed ("County Council"), later formats the council's name
+            rows = [row for row in rows if committee_name(row["committee"], row["council"]) == row["council"]]
+    keys = sorted({row["meeting_key"] for row in rows})
+    if not keys:
+        return None
+    if len(keys) > 1:
+        shown = [", ".join(key.split("|")) for key in keys[:5]] + ["…"] * (len(keys) > 5)
+        raise UsageError(
+            f"{len(keys)} meetings fit: {'; '.join(shown)}.", remedy="Say more of the council, committee or date."
+        )
+    rows.sort(key=_order)
+    first, files = rows[0], file_names(tables.catalogue, [row["pack"] for row in rows])
+    return ArchivedMeeting(
+        first["council"],
+        first["committee"],
+        first["meeting_date"],
+        tuple(Telling(_kind(row), row["published"], citation(row, files)) for row in rows),
+        Tables(tables.catalogue, {"meeting_key": pc.field("meeting_key") == keys[0]}),
+    )
+
+
+def to_date(value: dt.date | str | None) -> dt.date | None:
+    """Read a date given as such or as ISO text.
+
+    Raises:
+        UsageError: It is neither.
+    """
+    if value is None or isinstance(value, dt.date):
+        return value
+    try:
+        return dt.date.fromisoformat(value)
+    except ValueError:
+        raise UsageError(f"{value[:40]!r} is not a date.", remedy="Write year-month-day: 2019-12-10.") from None
+
+
+def _kind(row: dict[str, Any]) -> str:
+    return "supplement" if row["supplement"] else str(row["source"])
+
+
+def _order(row: dict[str, Any]) -> tuple[int, dt.date, str]:
+    return ("agenda", "supplement", "minutes", "report").index(_kind(row)), row["published"] or dt.date.min, row["id"]

@@ -1,0 +1,1 @@
+"""The archive on disk: its folder layout, lock, manifests and migrations."""

@@ -1,0 +1,1 @@
+"""The wording of attendance and membership lists, substitutions and declarations of interest."""

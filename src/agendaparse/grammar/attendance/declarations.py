@@ -1,0 +1,263 @@
+"""Declarations of interest in the English and Welsh sentences that clerks use."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from itertools import zip_longest
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.known import find_known
+from agendaparse.grammar.names.parse import PersonText, find_people, parse_people, parse_role
+from agendaparse.grammar.sentences import sentences
+
+_VERB = regex.compile(
+    r"""(?ix) \b (?:(?:also|further|both|each|all|then|voluntarily|had|has|have)\s+){0,3}
+    (?: declar(?:ed|es|ing) | disclosed | advised | stated | announced | indicated | informed | expressed | registered
+      | reported | explained | noted | confirmed | said | mentioned | highlighted | ddatgan | datganodd | datganwyd
+      | made (?=\s+an?\s+(?:[\p{L}-]+\s+){0,2}(?:declaration|disclosure|transparency\s+statement))
+      | (?:had|has) (?=\s+an?\s+(?:[\p{L}-]+\s+){0,3}interest\b)      # "Cllr Ash had a personal interest"
+    ) \b"""
+)
+_STRONG_VERB = regex.compile(
+    r"\b(?:declar(?:ed|es|ing)|disclosed|registered|ddatgan|datganodd|datganwyd|datganiad)\b", regex.IGNORECASE
+)
+_INTEREST = regex.compile(
+    r"\binterests?\b|\btransparency\b|\b(?:was|is|were|are|been|being)\s+(?:also\s+)?(?:an?|the|one\s+of|appointed|members?|trustees?|governors?|employed|director|chair\w*|"
+    r"owner|related|acquainted|known|married|friend\w*|in\s+receipt|neighbours?|patients?|tenants?|close)\b|\bpredetermin\w+|\b[bf]uddiant\w*|\bd?diddordeb\w*|"
+    r"\b(?:lived|lives|worked|works|owned|owns|knew|knows|held|holds|sat|sits|rented|rents|had|has)\b",
+    regex.IGNORECASE,
+)
+# What the Member did next is no part of the interest.
+_LEFT = regex.compile(
+    r"(?:^|[,;]\s+|[,;]?\s+and\s+)(?:(?:therefore|then|so|she|he|they|would)\s+)*(?:left|leave|withdr\w+|vacated|retired|remained|stayed|took\s+no|take\s+no|"
+    r"did\s+not|abstain\w*)\b.*$|(?:^|,\s+|\s+(?=ac?|gan|fe))(?:(?:ac?|gan|fe\s+wnaeth)\s+)*(?:ni\s+chymer|ymatal|g?adael|gadawodd).*$",
+    regex.IGNORECASE | regex.DOTALL,
+)
+# "Having declared an interest, he left the room": the declaration is recorded elsewhere.
+_ALREADY = regex.compile(r"\bhaving\s+(?:already\s+|previously\s+|earlier\s+)?declared\b", regex.IGNORECASE)
+NAMED_INTEREST: regex.Pattern[str] = regex.compile(r"\binterests?\b|[bf]uddiant|diddordeb", regex.IGNORECASE)
+"""The word itself."""
+_NONE = regex.compile(
+    r"\b(?:no(?![.\s]*\d)|none|nil|not\s+any)\b.{0,60}\b(?:declar|interest|made|received|disclos)|^\s*(?:there\s+were\s+)?(?:none|nil)\b|\bno\s+(?:other\s+|further\s+)?(?:declarations|"
+    r"interests)|^\s*(?:dim|ni\s+)\b|there\s+were\s+none",
+    regex.IGNORECASE,
+)
+_COLLECTIVE = regex.compile(
+    r"^(?:(?:all|several|some|those|both|various|other|the\s+following|the|each)\s+)*(?:(?:[\p{L}'’-]+\s+){0,3}?)(?:members?|councillors|cllrs|committee|board|"
+    r"trustees|aelodau)\b",
+    regex.IGNORECASE,
+)
+_HAD = regex.compile(
+    r"^(?:that\s+)?(?:she|he|they|they\s+each|s/he|both)\s+(?:had|have|has)\s+(?=(?:an?|the|no)\s)", regex.IGNORECASE
+)
+_THAT = regex.compile(
+    r"^(?:that|the\s+(?:committee|meeting|panel|council)\s+that|members\s+that|to\s+the\s+\w+\s+that|fod|bod)\s+",
+    regex.IGNORECASE,
+)
+_REQUEST = regex.compile(
+    r"\b(?:were|was|are|is)\s+(?:asked|invited|reminded|requested)\b|\bshould\s+declare\b", regex.IGNORECASE
+)
+_MADE_BY = regex.compile(
+    r"\b(?:interests?|declarations?)\b.{0,80}?\b(?:declared|made|received|disclosed|registered)\s+(?:by|from)\b\s*:?\s*|"
+    r"\bdatganiad\w*\s+o\s+(?:ddiddordeb|fuddiant)\s+gan\s+(?:y\s+)?",
+    regex.IGNORECASE,
+)
+_OPENS_WHAT = regex.compile(r"^\s*(?:\(|in\s+(?:respect\s+of|relation\s+to)|in|on|for|regarding)\s*", regex.IGNORECASE)
+_OF_OFFICE = regex.compile(r"\b(?:oath|acceptance)\s+of\s+office\b", regex.IGNORECASE)  # no interest is declared
+_EMPTY = regex.compile(r"n/?a|not\s+applicable|no|[-–—]*", regex.IGNORECASE)
+_AND_END = regex.compile(r",?\s+and\s*$")
+_WHAT = regex.compile(
+    r"item|interest|minute|pecuniary|personal|prejudicial|owner\b|neighbour|adjacent|famil(?:y|ial)|eitem|diddordeb|cofnod|"
+    r"rhagfarn|perchennog|tirfeddiannwr|cymydog|wrth\s+ymyl|teulu",
+    regex.IGNORECASE,
+)
+# What a Member is or did, after the dash: "Member of the Trust", "had worked with the applicant".
+_HOLDS = regex.compile(
+    r"(?:(?:an?|the|is|was|has|had|as)\s+){0,3}(?:members?|trustees?|governors?|employ\w+|directors?|owners?|chair\w*(?=\s+of\b)|tenants?|shareholder|worked|knows?|known|"
+    r"acquainted|related|lives?|lived|made|been|attended|spoken)\b",
+    regex.IGNORECASE,
+)
+_APPLICATION = regex.compile(r"[^\s/]{0,20}\d/\S{0,20}\d")  # its number
+_NEXT_MEMBER = regex.compile(
+    r"(?:;|\s(?:and|&))\s+(?=(?:Cllrs?|Councillors?|Cyng|Mr|Mrs|Ms)\b[^;]{3,40}\s(?:[-–—]|re)\s)"
+)  # each with an interest
+_LISTED = regex.compile(
+    r"(?P<who>.{3,80}?)\s*(?:[–—:]|-(?!\p{L})|(?<=\s)-|,(?=\s(?i:agenda\s+)?(?i:item|minute|personal|prejudicial|pecuniary|non-pecuniary|disclosable)\b)|(?P<of>\b(?:in\s+respect\s+of|regarding|(?<=\p{L}\.?\s)re|ynghylch|parthed)\b))\s*(?P<what>.{4,})$"
+)
+_DECLARED_INTEREST = regex.compile(r"(?:also\s+)?declared\s+an?\s+(?:[\p{L}-]+\s+){0,4}interest\b")
+_DISCLAIMER = regex.compile(  # "... and stated that he had no pecuniary interest"
+    r"(?<=\binterest\b.*),?\s+(?:and|but)\s+(?:\p{Ll}+\s+){0,6}no\s.*"
+)
+_OFFICE_BEFORE = regex.compile(r"(?:(?:Councillors?|Cllrs?):?\s*)?")
+_PREAMBLE = regex.compile(r"^(?:In|For|With|During)\s[^,]{3,80},\s*")  # "In the interest of openness, "
+_FOLLOWING = regex.compile(r"\bthe\s+following\b", regex.IGNORECASE)
+MIN_NAME_SHARE = 0.6  # share of the text before an interest that must be the name
+
+
+@dataclass(frozen=True, slots=True)
+class DeclarationText:
+    """One declaration.
+
+    Attributes:
+        person: Who declared; None for a collective one.
+        who: Who declared, as printed.
+        interest: The interest in the council's words, or None.
+    """
+
+    person: PersonText | None
+    who: str
+    interest: str | None
+
+
+def find_declarations(text: str, *, strict: bool = False, names: Sequence[PersonText] = ()) -> list[DeclarationText]:
+    """Find the declarations of interest in a paragraph.
+
+    Args:
+        text: A paragraph.
+        strict: Outside an item on declarations only a formal "declared an interest" counts.
+        names: People known to attend, so that bare names and initials are known too.
+
+    Returns:
+        One entry for each person of each sentence; a collective one where a sentence names nobody.
+    """
+    if strict and not tells_interest(text):
+        return []
+    clauses = (one.strip() for _, sentence in sentences(text) for one in _NEXT_MEMBER.split(sentence))
+    return [declared for one in clauses for declared in _in_sentence(one, strict, names)]
+
+
+def tells_interest(text: str) -> bool:
+    """Whether a paragraph has a formal declaration, with a verb such as "declared" and the word "interest"."""
+    named = "nterest" in text or "uddiant" in text or "iddordeb" in text
+    return named and _STRONG_VERB.search(text) is not None
+
+
+def declares_nothing(text: str) -> bool:
+    """Whether a text says that there is no interest: "None", "N/A", "No interests declared"."""
+    return _EMPTY.fullmatch(text.strip(" .")) is not None or _NONE.search(text) is not None
+
+
+def _in_sentence(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[DeclarationText]:
+    if (made := _made_by(sentence, names)) and not _NONE.search(sentence):
+        return made
+    sentence = _DISCLAIMER.sub("", sentence) if _DECLARED_INTEREST.search(sentence) else sentence
+    verbs = list(_VERB.finditer(sentence))
+    if not verbs or _NONE.search(sentence) or _REQUEST.search(sentence):
+        return _listed(sentence, strict, names)
+    if strict and _ALREADY.search(sentence):
+        return []
+    if strict and not (_STRONG_VERB.search(sentence) and NAMED_INTEREST.search(sentence)):
+        return []
+    clauses = _clauses(verbs, _people_in(sentence, verbs[0].start(), names, strict=strict))
+    found: list[DeclarationText] = []
+    for (verb, own, start), following in zip_longest(clauses, clauses[1:]):
+        words = _interest(sentence[start : following[1][0].start if following and following[1] else len(sentence)])
+        if words is None or not (_STRONG_VERB.search(verb.group()) or _INTEREST.search(words)):
+            continue
+        if _OF_OFFICE.search(words) or (strict and NAMED_INTEREST.search(words) is None):
+            continue
+        found += [DeclarationText(person, person.raw, words) for person in own]
+        if not own and not strict:
+            found += _collective(sentence[: verb.start()], words)
+    return found
+
+
+def _people_in(sentence: str, verb_start: int, names: Sequence[PersonText], *, strict: bool) -> list[PersonText]:
+    """The people of a sentence. Its subject may be a list under one office, or "The Chair"."""
+    people = find_known(sentence, names, find_people(sentence))
+    listed = parse_people(sentence[:verb_start])
+    before = [person for person in people if person.start < verb_start]
+    if (before or not strict) and len(listed) > len(before):
+        return [*listed, *people[len(before) :]]
+    return people if before else [*_chair_as_subject(sentence, verb_start, names), *people]
+
+
+def _clauses(
+    verbs: Sequence[regex.Match[str]], people: Sequence[PersonText]
+) -> list[tuple[regex.Match[str], list[PersonText], int]]:
+    """Each verb that has a subject of its own, with that subject and the index at which the interest starts."""
+    clauses: list[tuple[regex.Match[str], list[PersonText], int]] = []
+    for verb in verbs:
+        start = clauses[-1][0].end() if clauses else 0
+        if verb.group().lower().startswith("datgan"):  # the subject follows: "Datganodd y Cyng. Onnen fuddiant"
+            subject = [one for one in people if one.start >= verb.end()][:1]
+            clauses.append((verb, subject, subject[0].end if subject else verb.end()))
+        elif (subject := [one for one in people if start <= one.start < verb.start()]) or not clauses:
+            clauses.append((verb, subject, verb.end()))
+    return clauses
+
+
+def _collective(subject: str, words: str) -> list[DeclarationText]:
+    """Read a declaration by a group: "All Members declared ...", "The following declared ...: Cllrs Ash and Elm"."""
+    subject = _PREAMBLE.sub("", subject).strip(" ,")
+    if _FOLLOWING.match(subject):
+        interest, _, names = words.rpartition(":")
+        return [DeclarationText(one, one.raw, interest) for one in only_people(names.strip(" -–"))]
+    is_group = _COLLECTIVE.match(subject) is not None and not words.endswith("follows")
+    return [DeclarationText(None, subject, words)] if is_group else []
+
+
+def _chair_as_subject(sentence: str, verb_start: int, names: Sequence[PersonText]) -> list[PersonText]:
+    """The person meant by "The Chair" in "The Chair declared ...", if the attendance list says who that is."""
+    subject = sentence[:verb_start].strip()
+    role = parse_role(subject) if _DECLARED_INTEREST.match(sentence, verb_start) else None
+    holders = [one for one in names if one.role == role] if role in ("chair", "vice_chair") else []
+    return [replace(holders[0], raw=subject, start=0, end=len(subject))] if len(holders) == 1 else []
+
+
+def introduces_declarers(text: str) -> str | None:
+    """The interest in a sentence whose declarers are listed below it: "The following Members declared ...:"."""
+    verb = _STRONG_VERB.search(text) if text.rstrip("-– ").endswith(":") else None
+    if verb is None or not (_FOLLOWING.search(text[: verb.start()]) or _MADE_BY.search(text)):
+        return None
+    return text[verb.end() :].strip(" :-–") or text.strip(" :-–")
+
+
+def _made_by(sentence: str, names: Sequence[PersonText]) -> list[DeclarationText]:
+    """Read "Interests were declared by Cllr Ash (item 5) and Cllr Elm (item 6)"."""
+    made = _MADE_BY.search(sentence)
+    if made is None:
+        return []
+    rest = sentence[made.end() :]
+    people = max(find_known(rest, names, find_people(rest)), parse_people(rest), key=len)
+    found: list[DeclarationText] = []
+    words: str | None = None
+    for at in range(len(people) - 1, -1, -1):  # "by Cllrs Ash and Elm in item 5": it follows the last name
+        end = people[at + 1].start if at + 1 < len(people) else len(rest)
+        own = _interest(_OPENS_WHAT.sub("", _AND_END.sub("", rest[people[at].end : end])).strip(" ,;:.()"))
+        words = own or words
+        found.insert(0, DeclarationText(people[at], people[at].raw, words))
+    return found
+
+
+def _interest(text: str) -> str | None:
+    words = text.strip(" ,;:.")
+    words = _AND_END.sub("", words)
+    words = _LEFT.sub("", words)
+    words = _THAT.sub("", words)
+    words = _HAD.sub("", words).strip(" ,;:.")
+    return words or None
+
+
+def _listed(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[DeclarationText]:
+    """Read a list without a verb: "Cllr Ash - item 7 - non-pecuniary, trustee", "Item 8 - Councillor Ash"."""
+    match = _LISTED.match(sentence) if not strict and not _NONE.search(sentence) else None
+    if match is None:
+        return []
+    who, what = match["who"], match["what"].strip(" .")
+    listed = only_people(who)
+    people = listed or find_known(who, names, find_people(who))
+    if not people:  # "Item 8 - Councillors Ash and Elm"
+        return [DeclarationText(one, one.raw, who) for one in only_people(what)]
+    is_interest = match["of"] or _WHAT.search(what) or _HOLDS.match(what) or _APPLICATION.match(what)
+    if is_interest and (listed or (len(people) == 1 and len(people[0].raw) > MIN_NAME_SHARE * len(who))):
+        return [DeclarationText(one, one.raw, what) for one in people]
+    return []
+
+
+def only_people(text: str) -> list[PersonText]:
+    """The people of a text that consists of nothing else; otherwise an empty list."""
+    people = parse_people(text)
+    whole = people and _OFFICE_BEFORE.fullmatch(text, 0, people[0].start) and people[-1].end >= len(text.rstrip(" ."))
+    return people if whole else []

@@ -1,0 +1,215 @@
+"""The labels of a membership list: its heading, its sections, parties, and an office shared by all names."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Literal, NamedTuple, TypeAlias
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.person import parse_role, singular_office
+from agendaparse.grammar.names.words import CHAIR, PARTIES
+from agendaparse.grammar.text import fold
+
+if TYPE_CHECKING:
+    from agendaparse.models.meeting import MemberRole
+
+Listed: TypeAlias = "MemberRole | Literal['advising']"
+"""The role of everyone in a section. Advisers are listed with the members but are not members."""
+
+SECTION = regex.compile(
+    r"(?P<substitute>(?:(?:named|nominated|standing)\s+)?(?:(?:substitute|reserve|deputy)\s+members?|substitutes?|reserves?|deputies)"
+    r"|alternat(?:e|ive)s?(?:\s+members?)?|eilyddion)"
+    r"|(?P<co_opted>(?:(?:non[\s-]?)?voting\s+)?co-?\s?opted(?:\s+(?:\p{L}+\s+){0,2}(?:members?|representatives?))?"
+    r"|(?:independent\s+)?co-?\s?optees?|representatives?\s+of\s[^:,]{3,60}(?=:)|(?:church|parent\s+governor|parent|diocesan|independent|lay)\s+(?:representatives?|members?|persons?))"
+    r"|(?P<advising>(?:(?:technical|professional|independent|legal|investment)\s+)*advis[eo]rs?|observers?|officers?"
+    r"|in\s+attendance)"
+    r"|(?P<ex_officio>ex[\s\-]officio(?:\s+members?)?)"
+    r"|(?P<member>(?:(?:non-?\s?)?voting\s+|elected\s+|committee\s+)?members?|councillors|cllrs\.?)",
+    regex.IGNORECASE,
+)
+OF_ONE: tuple[Listed, ...] = ("chair", "vice_chair")
+_ROLES: tuple[Listed, ...] = ("substitute", "co_opted", "advising", "ex_officio", "member")
+_SECTION_END = regex.compile(r"\s*(?:\([^)]{1,40}\))?\s*(?:[:\-–]+\s*|$)")
+_PARTY_HEAD = regex.compile(
+    r"(?P<party>\p{Lu}[\p{L}&'’ \-/]{1,40}?)(?:\s+(?i:group|party|members|councillors))?"
+    r"(?:\s*[-–]\s*\d{1,3}\s+(?i:members))?\s*(?:\((?P<count>\d{1,3})\)\s*(?P<colon>:?)|(?P<colon>:)|$)\s*"
+)
+_WHOM = regex.compile(r"\s*(?:the\s+)?membership", regex.IGNORECASE)
+COUNCILLOR = regex.compile(r"\b(?:councillors?|cllrs?|cynghor\p{L}+|alderman)\b", regex.IGNORECASE)
+
+
+_HEADING = regex.compile(
+    r"""(?x)
+    (?: (?: \p{L}+ [\s,&-]+ ){0,8}? (?: committee | panel | board | cabinet | council | commission | executive ) \s+
+        member (?: s | ship )                                      # "Planning Committee Members"
+      | (?: current\s+ )? membership (?: \s+ (?: of | for ) \s+ [^:(]{3,90} | \s+ \d[\d/-]+ )?   # "Membership 2030/31"
+      | voting\s+members
+      | (?: the\s+ )? members (?: \s+ of \s+ (?: the\s+ )? (?! (?: the\s+ )? (?: public | press ) ) [^:(.]{3,80} )?
+      | the \s+ (?: attendance | presence ) \s+ of \s+ the \s+ following \b [^:]{0,90}
+      | (?: the\s+ )? (?: committee | panel | board | council ) \s+ (?P<verb> comprises | consists\s+of )
+      | aelodaeth | aelodau
+      | (?P<addressed> (?: to | circulation | distribution )        # "To: All Members of the Cabinet"
+          (?: \s* :? \s* (?: (?: the | all | chair\p{L}* | and ) \s+ )*
+              (?: members \b [^:(]{0,90} | councillors (?= \P{L}*$ | \s+ (?: of | on ) \b ) [^:(]{0,90} ) )? )
+    )
+    (?: \s* \( [^()]{1,40} \) ){0,2} \s* (?P<colon> [:\-–]* ) \s* (?: \(? (?: \d+\W+ )? quorum \W+ \d+ \)? \s* )?
+    """,
+    regex.IGNORECASE,
+)
+_LABEL_WORD = regex.compile(
+    r"""(?x)
+      (?P<substitute> substitutes? | subs | reserves? | deputies | alternat(?:e|ive)s? | preferred | eilyddion )
+    | (?P<co_opted> co-?opt(?:ed|ees?) | cyfetholedig | added | external | lay )
+    | (?P<advising> advis[eo]rs? | observers? | invitees? | invitation | officers | clerk )
+    | members? | membership | councillors? | cllrs? | representatives? | persons? | aelodau
+    | non | (?:non-)?voting | (?:non-)?statutory | named | standing | appointed | independent | education | rights
+    | committee | panel | board | cabinet | council | district | borough | parish | by | the | and | of
+    | with | without
+    """,
+    regex.IGNORECASE,
+)
+_GROUP_HEAD = regex.compile(
+    r"""(?x)
+    (?P<party>
+      (?P<side> (?: the\s+ )? (?: administration | opposition | (?: majority | minority ) (?: \s+party )? ) )
+      | \p{Lu} [\p{L}&'’ /-]{2,40} (?= \s+ group \s* (?: \(\d | : ) ) )
+    (?: \s+ (?: group | members ) )? \s* (?: \(\d{1,2}\) \s* )? (?: : \s* | $ )
+    """,
+    regex.IGNORECASE,
+)
+_OTHER_COUNCILS = regex.compile(r"council|district|borough", regex.IGNORECASE)
+_CHAIR_ALONE = regex.compile(rf"(?:(?:vice|deputy|depute)[ -]?)?(?:{CHAIR})", regex.IGNORECASE)
+_WORDS = regex.compile(r"\p{L}[\p{L}-]*")
+_REMARK = regex.compile(r"\([^()]*\)")
+_VERB = regex.compile(r"\b(?:is|are|will|may|must|should|can|who)\b", regex.IGNORECASE)
+MAX_LABEL_CHARS = 80
+
+
+class ListLabel(NamedTuple):
+    """A label in a membership list.
+
+    Attributes:
+        role: The role of the people under it; None if it names only a party or an office.
+        rest: The text after the label on the same line.
+        is_heading: Whether it can head the whole list.
+        names_follow: False for "To:", which may be followed by an address instead.
+    """
+
+    role: Listed | None
+    rest: str
+    party: str | None = None
+    office: str | None = None
+    is_heading: bool = False
+    names_follow: bool = True
+
+    @property
+    def starts_list(self) -> bool:
+        """Whether a list can begin with this label."""
+        return self.is_heading or self.party is not None or self.role in OF_ONE
+
+
+def read_list_label(text: str) -> ListLabel | None:
+    """Read the label that a line of a membership list consists of or starts with."""
+    for form in filter(None, (text, second_language(text))):
+        if label := _heading_label(form) or _party_label(form) or _section_label(form) or _label_by_words(form):
+            return label
+    return None
+
+
+def _heading_label(text: str) -> ListLabel | None:
+    match = _HEADING.match(text)
+    if match is None:
+        return None
+    words, rest = match.group(), text[match.end() :].strip()
+    if (rest and not match["colon"] and not match["verb"]) or (_VERB.search(words) and not match["colon"]):
+        return None
+    if COUNCILLOR.fullmatch(rest.strip(" :")):  # "Members of the Committee - Councillors"
+        words, rest = text, ""
+    by_words = _label_by_words(words)  # "Substitute Committee Members"
+    if by_words is not None and by_words.role != "member":
+        return by_words._replace(rest=rest)
+    return ListLabel("member", rest, office=office_in(words), is_heading=True, names_follow=not match["addressed"])
+
+
+def _party_label(text: str) -> ListLabel | None:
+    if read_section(text) is not None:  # "Church Representatives (3):" has the form of a party
+        return None
+    if (party := party_head(text)) is not None:
+        return ListLabel(None, party[1], party[0], office_in(text.removesuffix(party[1])))
+    group = _GROUP_HEAD.match(text)
+    if group is None:
+        return None
+    return ListLabel(None, text[group.end() :], None if group["side"] else group["party"])
+
+
+def _section_label(text: str) -> ListLabel | None:
+    section = read_section(f"{text}:" if _CHAIR_ALONE.fullmatch(text) else text)
+    if section is None:
+        return None
+    role, words, rest = section
+    if COUNCILLOR.fullmatch(words.rstrip(".")):  # the office alone also appears under "Substitutes"
+        return ListLabel(None, rest, office=office_in(words), is_heading=True)
+    return ListLabel(role, rest, office=office_in(words))
+
+
+def _label_by_words(text: str) -> ListLabel | None:
+    """A label made only of the usual words, in any order: "Co-optees/Non Voting Members"."""
+    head, _, rest = text.partition(":")
+    words = _WORDS.findall(_REMARK.sub("", head)) if len(head) <= MAX_LABEL_CHARS else []
+    matches = [match for word in words if (match := _LABEL_WORD.fullmatch(word))]
+    if not words or len(matches) < len(words):
+        return None
+    for role in ("substitute", "co_opted", "advising"):
+        if any(match[role] for match in matches):
+            return ListLabel(role, rest.strip(" -–"), office=office_in(head))
+    if fold(words[-1]) == "representatives" and _OTHER_COUNCILS.search(head) is None:
+        return ListLabel("co_opted", rest.strip(" -–"))
+    if fold(words[-1]) in ("members", "membership", "councillors", "representatives"):
+        return ListLabel("member", rest.strip(" -–"), office=office_in(head))
+    return None
+
+
+def is_party(text: str) -> bool:
+    """Whether a text is the name of a political party."""
+    return fold(text) in PARTIES
+
+
+def read_section(text: str) -> tuple[Listed, str, str] | None:
+    """Read the section label at the start of a line: its role, its words, and the text after it."""
+    label, colon, rest = text.partition(":")
+    if colon and (chair := parse_role(label)) in OF_ONE:
+        return chair, label, rest.strip()
+    for form in (text, second_language(text)):
+        section = SECTION.match(form)
+        end = _SECTION_END.match(form, section.end()) if section is not None else None
+        if section is not None and end is not None:
+            role = next(role for role in _ROLES if section[role])
+            return role, section.group(), form[end.end() :].strip()
+    return None
+
+
+def second_language(text: str) -> str:
+    """The second half of a short bilingual mark ("Aelodau / Members"); empty where there is none."""
+    _, slash, second = text.partition(" / ")
+    return second if slash and len(text) < 80 and " / " not in second else ""
+
+
+def office_in(text: str) -> str | None:
+    """The office a heading gives to everyone under it ("Councillors:")."""
+    match = COUNCILLOR.search(text)
+    return singular_office(match.group()) if match is not None and not _WHOM.match(text) else None
+
+
+def party_head(text: str) -> tuple[str, str] | None:
+    """A party that heads a list ("Conservative (10):", "Labour Group"), and the text after it."""
+    if any(fold(part) in PARTIES for part in text.split(" / ")):
+        return text.strip(), ""
+    match = _PARTY_HEAD.match(text)
+    if match is None:
+        return None
+    name, rest = match["party"].strip(), text[match.end() :].strip()
+    if rest and not match["colon"]:
+        return None
+    known = fold(name) in PARTIES
+    if not known and not (match["count"] and match["colon"]):
+        return None
+    return name, rest

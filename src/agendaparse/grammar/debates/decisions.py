@@ -1,0 +1,244 @@
+"""Find the cues that introduce a decision: "RESOLVED", "It was AGREED that", "The Committee resolved to".
+
+Any cue counts at the start of a paragraph. Inside a paragraph only formal ones do ("... and it was resolved that"),
+so that "Members agreed" in an account of the debate is not a decision.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import lru_cache
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates import decision_cues as patterns
+from agendaparse.grammar.debates.decision_cues import VERBS, Verb
+from agendaparse.grammar.meetings.minutes_words import BODY
+from agendaparse.grammar.sentences import sentence_end
+from agendaparse.grammar.text import holds_any
+from agendaparse.grammar.values import lower_case
+
+CUE_WINDOW = 260  # characters at the start of a paragraph in which an opening cue is looked for
+LONGEST_BODY_NAME = 120  # characters
+
+_PRESENT_TENSE = frozenset({"recommend", "recommends", "resolve", "resolves", "agrees", "approves", "notes"})
+_NOUNS = frozenset(word for word in VERBS if "decision" in word) | {"resolution", "penderfyniad"}
+_STEMS = (
+    "resol", "agree", "approve", "note", "recommend", "deci", "ordered", "determined", "received", "penderfyn",
+    "cytunwyd", "argymhellwyd", "nodwyd",
+)  # fmt: skip
+_FORMAL_WORDS = ("resolved", "agreed", "decided", "approved", "recommended", "penderfynwyd")
+_PUNCTUATION = regex.compile(r"[:;–—-]|(?i:as\s+follows)")
+_BODY_ALONE = regex.compile(rf"(?:[Tt]he\s+)?{BODY}\s*(?::\s*[-–—]*|[-–—]+)\s*")
+_DECISION_START = regex.compile(
+    r"""
+      (?: [Tt]hat | THAT | [Tt]o | TO | not\s+to | no\s+(?:objections?|comments?|observations?) | in\s+accordance
+        | subject\s+to | [fb]od | i )\b
+    | [Tt]he\s[^.;:]{3,120}?\sbe\s                  # it was RESOLVED the minutes be taken as read
+    | \(?(?:1|a|i)[.)]\s                            # RESOLVED 1. That
+    """,
+    regex.VERBOSE,
+)
+_NO_DECISION = regex.compile(
+    r"""
+      \W*(?:none|nil|n/a|dim)\W*$                                                   # Decisions: none
+    | (?!proposed|moved)[^.:;()]{2,40}?[.,;]?\s+(?:and\s+)?seconded\b(?!\s+and\b)   # Approved: Ash, seconded: Elm
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_OBJECT = regex.compile(r"(?:and\s+\w+\s+)?(?:the|this|its|their|both|all)\b(?!\s+following)")
+_PAST_MEETING = regex.compile(  # "At its meeting on 5 May, the Council resolved to" reports an earlier decision
+    r"\b(?:(?:at|during)\s+(?:its|their|the\s+(?:last|previous))\s+(?:\w+\s+){0,3}meeting|previously|"
+    r"(?:^|\.\s)(?:in|on)\s+(?:\w+\s+){1,2}(?:19|20)\d\d)\b[^.;]{0,80}$",
+    regex.IGNORECASE,
+)
+_UNANIMOUS = regex.compile(r"unanimous|nem\.?\s*con", regex.IGNORECASE)
+
+
+@dataclass(frozen=True, slots=True)
+class Cue:
+    """A cue that introduces a decision.
+
+    Attributes:
+        verb: What the meeting did.
+        start: Offset of the cue in its paragraph.
+        end: Offset of the decision's own text.
+        opens: Whether the cue starts the paragraph.
+        unanimous: Whether the cue says that the decision was unanimous.
+        capitals: Whether the verb is in capitals.
+        whole: Whether the cue is part of the decision's text ("The Committee noted the report.").
+        punctuated: Whether a colon or dash follows the verb.
+        present_tense: Whether the verb is in the present tense, as in the text of a motion ("Council resolves to").
+    """
+
+    verb: Verb
+    start: int
+    end: int
+    opens: bool = True
+    unanimous: bool = False
+    capitals: bool = False
+    whole: bool = False
+    punctuated: bool = False
+    present_tense: bool = False
+
+    @property
+    def formal(self) -> bool:
+        """Whether the cue cannot be read as narrative, as "It was agreed that" can."""
+        return not self.whole and (self.capitals or self.punctuated or self.verb == "resolved")
+
+
+@lru_cache(maxsize=1024)  # the outline, the paragraphs and the decisions all ask for the same text
+def opening_cue(text: str, *, set_apart: bool = False) -> Cue | None:
+    """Return the cue that a paragraph starts with, if any.
+
+    Args:
+        text: A paragraph without its number.
+        set_apart: Whether it is a heading or bold, which makes a bare "Resolved" a cue.
+    """
+    if not holds_any(text[:CUE_WINDOW].lower(), _STEMS):
+        return None
+    if (match := patterns.IMPERSONAL.match(text)) is not None:
+        accepted = _is_impersonal_cue(match, set_apart=set_apart)
+    elif (match := patterns.WITH_SUBJECT.match(text)) is None:
+        return None
+    elif _verb(match) == "noted":
+        return Cue("noted", 0, 0, whole=True) if _notes_a_paper(match) else None
+    else:
+        accepted = _is_cue_with_subject(match)
+    return _cue(match, match.start("verb"), _decision_start(match), opens=True) if accepted else None
+
+
+@lru_cache(maxsize=1024)
+def find_cues(text: str, *, set_apart: bool = False) -> tuple[Cue, ...]:
+    """Return every cue of a paragraph: the one it starts with, and formal ones inside it."""
+    first = opening_cue(text, set_apart=set_apart)
+    found = [first] if first is not None else []
+    if holds_any(text.lower(), _FORMAL_WORDS):
+        inside = patterns.INSIDE.finditer(text, first.end if first is not None else 0)
+        found += [_cue(match, match.start(), match.end(), opens=False) for match in inside if _is_inner_cue(match)]
+    return tuple(found[1:] if found[1:] and found[0].whole else found)
+
+
+def announces_decision(text: str) -> bool:
+    """Return whether a line only names the deciding body, before a list of what it did: "The Board:"."""
+    return len(text) < LONGEST_BODY_NAME and _BODY_ALONE.fullmatch(text) is not None
+
+
+def decision_end(text: str, cue: Cue, following: Cue | None = None) -> int:
+    """Return the offset at which a decision ends inside the paragraph of its cue.
+
+    A cue that starts the paragraph or is in capitals governs the rest of the paragraph, any other only its sentence.
+    """
+    limit = trailer_start(text[: following.start] if following is not None else text, cue.end)
+    return limit if cue.opens or cue.capitals else min(limit, sentence_end(text, cue.end))
+
+
+def trailer_start(text: str, start: int = 0) -> int:
+    """Return where the movers, vote, action or reasons after a decision begin; the length of the text if nowhere."""
+    trailer = patterns.TRAILER.search(text, start)
+    return len(text) if trailer is None else len(text[: trailer.start()].rstrip(" ("))
+
+
+def _printed(match: regex.Match[str]) -> str:
+    return " ".join(lower_case(match["verb"]).split())
+
+
+def _verb(match: regex.Match[str]) -> Verb:
+    return VERBS[_printed(match)]
+
+
+def _rest(match: regex.Match[str]) -> str:
+    return match.string[match.end() :]
+
+
+def _is_punctuated(match: regex.Match[str]) -> bool:
+    return _PUNCTUATION.search(match["after"]) is not None
+
+
+def _cue(match: regex.Match[str], start: int, end: int, *, opens: bool) -> Cue:
+    return Cue(
+        _verb(match),
+        start,
+        end,
+        opens=opens,
+        unanimous=_UNANIMOUS.search(match.group()) is not None,
+        capitals=match["verb"].isupper(),
+        punctuated=_is_punctuated(match),
+        present_tense=_printed(match) in _PRESENT_TENSE,
+    )
+
+
+def _is_impersonal_cue(match: regex.Match[str], *, set_apart: bool) -> bool:
+    """Check a paragraph that starts with the verb ("RESOLVED that") or with "It was"."""
+    printed, verb, punctuated = _printed(match), _verb(match), _is_punctuated(match)
+    rest = _rest(match) if verb == "recommended" else match.string[_decision_start(match) :]
+    if _NO_DECISION.match(rest):
+        return False
+    introduces = punctuated or _DECISION_START.match(rest) is not None
+    if match["was"]:
+        return verb != "noted" and (introduces or not rest)
+    if printed in _PRESENT_TENSE:  # "Recommend approval"
+        return False
+    if not rest:
+        return _announces_text_below(match, set_apart=set_apart)
+    if printed in _NOUNS:  # "Decision notices were sent"
+        return punctuated
+    if verb == "noted":
+        return ":" in match["after"]
+    if introduces or (verb == "recommended" and patterns.ADDRESSEE.match(rest)):
+        return True
+    return match["verb"].isupper() and (verb == "resolved" or (verb == "agreed" and _OBJECT.match(rest) is not None))
+
+
+def _announces_text_below(match: regex.Match[str], *, set_apart: bool) -> bool:
+    """Check a verb with nothing after it: "RESOLVED:" announces a decision, "Agreed." is the result of a vote."""
+    verb, capitals = _verb(match), match["verb"].isupper()
+    if verb == "noted":
+        return False
+    if verb in ("agreed", "approved") and ":" not in match["after"]:
+        return capitals and set_apart
+    return _is_punctuated(match) or (capitals and set_apart) or (verb == "resolved" and (capitals or set_apart))
+
+
+def _notes_a_paper(match: regex.Match[str]) -> bool:
+    """Check "The Committee noted the report": the body must be the subject, and a thing the object."""
+    if _subject_is_plural(match) or not _OBJECT.match(_rest(match)):
+        return False
+    return match["individual"] is None or _is_one_sentence(match.string)
+
+
+def _is_cue_with_subject(match: regex.Match[str]) -> bool:
+    """Check "The Committee agreed to ...". What one member agreed to is narrative, unless printed in capitals."""
+    if match["that"] or (_printed(match) in _NOUNS and ":" not in match["after"]):
+        return False
+    if match["verb"].isupper():
+        return True
+    if match["individual"]:
+        return False
+    if _verb(match) == "resolved":
+        return True
+    rest = _rest(match)
+    introduces = _is_punctuated(match) or not rest or _DECISION_START.match(rest) is not None
+    return introduces and (not _subject_is_plural(match) or _is_one_sentence(match.string))
+
+
+def _is_inner_cue(match: regex.Match[str]) -> bool:
+    capitals, rest = match["verb"].isupper(), _rest(match)
+    if not capitals and _PAST_MEETING.search(match.string, 0, match.start()):
+        return False
+    ends_paragraph = not rest and match["verb"] == "RESOLVED" and "." not in match["after"]
+    return ends_paragraph or _is_punctuated(match) or _DECISION_START.match(rest) is not None
+
+
+def _subject_is_plural(match: regex.Match[str]) -> bool:
+    return match["subject"].split()[-1].lower() in ("members", "councillors")
+
+
+def _is_one_sentence(text: str) -> bool:
+    return sentence_end(text) >= len(text.rstrip())
+
+
+def _decision_start(match: regex.Match[str]) -> int:
+    """Skip the body that a recommendation is addressed to ("RECOMMENDED to Council: ..."), or the movers."""
+    pattern = patterns.ADDRESSEE if _verb(match) == "recommended" else patterns.MOVERS_NOTE
+    skipped = pattern.match(match.string, match.end())
+    return skipped.end() if skipped else match.end()

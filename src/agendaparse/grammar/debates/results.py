@@ -1,0 +1,266 @@
+"""Find the clauses that put a question to the vote, count the votes or declare the outcome.
+
+Reports of other decisions ("the plan had been agreed last year") and the wording of motions ("that it be deferred")
+are not results.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass, field, replace
+from functools import lru_cache
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.questions import Aim, Reference, aim_of, part_in, reference_in
+from agendaparse.grammar.debates.votes import Outcome, VoteText, outcome_of, parse_vote
+from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.text import holds_any
+
+MAX_BARE_OUTCOME_WORDS = 4  # of a clause that states an outcome without naming a question: "This was carried."
+
+_FLAGS = regex.IGNORECASE | regex.VERBOSE
+_STEMS = (
+    "carr", "lost", "fell", "fall", "failed", "supported", "defeated", "withdr", "deferred", "negatived", "passed",
+    "vot", "favour", "unanim", "substantive", " put", "against", "agreed", "approved", "adopted", "accepted",
+    "rejected", "abst", "by all",
+    "successful", "finding", "referred", "show of hands", "division", "incorporat",
+    "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol",
+)  # fmt: skip
+_QUESTION = r"(?:motion|amendment|recommendations?|proposal|proposition|resolution)"
+_NOT_ASSERTED = regex.compile(
+    r"""
+      “[^“”]*” | "[^"]*"                                                # a quotation
+    | (?<!\b(?:declared|found|deemed)\s(?:\w+\s){0,2}to\s)\bbe\s+(?:now\s+|\w+ly\s+)?\w+(?:\s+and\s+\w+ed\b)?
+                                                                        # "be deferred", not "declared to be lost"
+    | \bas\s+(?:previously\s+)?(?:agreed|approved)\b
+    | \b(?:said|stated|advised|explained|reminded|informed|reported|noted|commented|felt|hoped|asked|indicated|warned
+         |clarified|confirmed|recalled|added|pointed\s+out)\s+(?:\w+\s+){0,2}?(?:that|whether|if|why)\b[^;]*
+    """,
+    _FLAGS,
+)
+_CLAUSE_BREAK = regex.compile(
+    rf"""
+      (?:[,;]|\b(?:and|but|whereupon|so))\s+(?:(?:then|so|therefore|accordingly),?\s+)?
+      (?=the\s+(?:\w+\s+)?{_QUESTION}\b | (?:up)?on\s+(?:\w+\s+){{0,3}}?being\s+put | the\s+\w+\s+(?:then\s+)?put\b)
+    | (?<=substantive\smotion),?\s+(?:which|and)\s+(?=(?:this\s+|it\s+)?was\s)
+    """,
+    _FLAGS,
+)
+_BACKGROUND = regex.compile(  # "Following debate on the amendment, ..."
+    r"(?:following|after)\s+(?![^,]*\bvote\b)[^,]{3,90},\s*|as\s+[^,]*\bhad\b[^,]*,\s*", regex.IGNORECASE
+)
+_PUT = regex.compile(
+    rf"""
+      \b(?:put|taken|went|moved|proceeded)\s+(?:straight\s+)?to\s+(?:the\s+|a\s+)?(?:\w+\s+)?vote
+    | \bput\s+to\s+(?:the\s+)?(?:meeting|council|committee|members)\b(?!\s+that)
+    | \b(?:{_QUESTION}|amended),?\s+(?:was|were|being)\s+(?:then\s+)?(?:put\b(?!\s+forward)|voted\s+(?:up)?on)
+    | \bput\s+the\s+(?:\w+\s+)?{_QUESTION} | \bput\s+(?:the|part)\b.{0, 600}?\bto\s+(?:the\s+|a\s+)?vote
+    | \bon\s+being\s+put\b
+    """,
+    _FLAGS,
+)
+_VOTE_TAKEN = regex.compile(
+    rf"""
+      \bvot(?:e|es|ing)\s+(?:was|were|being|having\s+been|results?|took\s+place)\b(?!\s+(?:not|requested|called))
+    | \b(?:vote|voting|voted)\s+(?:up)?on\s+(?:\w+\s+){{0,2}}{_QUESTION}
+    | \b(?:on|following|after|by)\s+an?\s+(?:\w+\s+)?(?:vote|division|show\s+of\s+hands)\b(?!\s+of\s+thanks)
+    | \bthere\s+voted\b | \bvoted\s+as\s+follows | \bcasting\s+vote
+    """,
+    _FLAGS,
+)
+_DECLARED = regex.compile(  # outcomes stated so plainly that no vote needs to be mentioned
+    rf"""
+      \b(?:carried|lost|fell|fallen|defeated|withdrawn|withdrew|to\s+withdraw|deferred|negatived|passed)\b
+    | \bnot\s+(?:supported|agreed)\b
+    | \b{_QUESTION}\s+(?:\w+\s+)?(?:failed|falls|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)
+    | \b{_QUESTION}\b[^.]{{0,60}}?\b(?:was|were|is)\s+(?:\w+\s+){{0,2}}?
+      (?:agreed|approved|accepted|adopted|rejected|(?:un)?successful)
+    | \b(?:council|committee|members|cabinet)\s+(?:\w+ly\s+)?(?:agreed|approved|adopted|rejected)\s+the\s+
+      (?:\w+\s+)?(?:motion|amendment)
+    | \b(?:it|this)\s+was\s+(?:unanimously\s+)?agreed | ^agreed\.?$ | \b(?:derbyniwyd|gwrthodwyd)\s+y\b
+    """,
+    _FLAGS,
+)
+_HYPOTHETICAL = regex.compile(r"\b(?:had|has|have|would|could|should|may(?!\s+\d)|might|if|will)\b", regex.IGNORECASE)
+_AFTER_SECONDER = regex.compile(  # "Proposed by Cllr Ash, seconded by Cllr Elm and carried."
+    r"""
+      \b(?:approved|agreed|carried|adopted|accepted|confirmed)\b.{0,120}\bon\s+the\s+(?:motion|proposition)\s+of\b
+    | second(?:ed|er)\b.{0,600}(?:\band|\bbut|[;,(–-])\s*
+      (?:(?:(?:it|this|which)\s+)?was\s+|(?:members|the\s+council|the\s+committee)\s+)?(?:\w+ly\s+)?
+      (?:carried|lost|agreed|approved|confirmed\s+by\s+all|defeated|withdrawn|not\s+(?:carried|supported))\b
+    """,
+    _FLAGS,
+)
+_ACCEPTED = regex.compile(
+    r"""
+      \b(?:proposer|mover|seconder|councillors?|cllrs?|mrs?|ms|dr|leader|she|he)\b[^;]{0,120}?
+      (?<!not\s)\b(?:accepted|agreed\s+to(?:\s+(?:accept|incorporate|include))?)\s+(?:the|this|that)\s+(?:\w+\s+)?amendment
+    | \bamendment\b[^;]{0,60}?\bwas\s+(?:\w+ly\s+)?(?:accepted|agreed(?:\s+to)?)\s+
+      (?:by\s+(?:the\s+)?(?:original\s+)?(?:proposer|mover|councillors?|cllrs?|leader)|as\s+(?:a\s+)?friendly)\b
+    | \bamendment\b[^;]{0,60}?\bwas\s+(?:accepted\s+and\s+)?incorporated\b
+    """,
+    _FLAGS,
+)
+_DECLINED = regex.compile(r"\bnot\s+accepted\s+(?:by\s+(?!(?:the\s+)?(?:council|committee)\b)|as\b)", regex.IGNORECASE)
+_BECAME_SUBSTANTIVE = regex.compile(r"\b(?:became|becomes)\s+(?:part\s+of\s+)?the\s+substantive", regex.IGNORECASE)
+_CASTING_VOTE = regex.compile(
+    r"\b(?:casting|deciding)\s+vote\b[^.;]{0,40}?\b(?:(?P<lost>against|to\s+reject)|in\s+(?:favou?r|support)|for)\b",
+    regex.IGNORECASE,
+)
+_APPLICATION_DECIDED = regex.compile(
+    r"\b(?:application|permission|licence|item|matter)\s+was\s+(?:\w+\s+)?"
+    r"(?P<verb>approved|granted|refused|rejected|deferred)\b",
+    regex.IGNORECASE,
+)
+_BARE_VERDICT = regex.compile(  # "The change was not agreed and the business continued"
+    r"(?:this|it|the\s+(?:vote|change|request))\s+was\s+(?:\w+\s+){0,4}?(?:carried|lost|defeated|not\s+agreed)\b",
+    regex.IGNORECASE,
+)
+_PLAIN_OUTCOME = regex.compile(r"\b(?:carried|lost|fell|defeated)\b", regex.IGNORECASE)
+_VOTE_WORD = regex.compile(r"vot|favour|abst|against", regex.IGNORECASE)
+_WITHDREW_FROM = regex.compile(r"\bwithdr\w+\s+(?:from|during|for|whil)", regex.IGNORECASE)
+_OUTCOME_NEXT = regex.compile(
+    r"""
+    [\s,;.:()\[\]–—-]* (?:and\s+)? (?:(?:it|this)\s+)? (?:(?:was|were)\s+)? (?:(?:duly|unanimously|all)\s+)?
+    (?P<outcome>not\s+carried|carried|lost|agreed|approved|accepted|adopted|defeated|rejected|withdrawn)\b
+    (?!\s+(?:that|to|by)\b)""",
+    _FLAGS,
+)
+_APPROVAL_BEFORE = regex.compile(
+    r"""
+      (?:^|[.;:]\s)
+      (?: (?: (?:(?:the|these)\s+)?(?:[^.;:]{1,120}?\b(?:was|were)\s+(?:(?:duly|unanimously|then)\s+)?)?
+              (?:approved|agreed|accepted|adopted|confirmed)\b          # The minutes were approved
+            | [^.;:]{1,120}?\b(?:was|were)\s+(?:(?:duly|unanimously|then)\s+)?
+              (?:(?:re-?)?elected|(?:re-?)?appointed|co-?opted)\b       # Cllr Ash was elected
+          ) [^.]{0,160} (?:\.\s*[(\[]?|\s[(\[]|[,;]\s*|\s[-–—]\s*)
+        | (?:the\s+)?(?:council|committee|PC|members|councillors|all|it\s+was)\s+(?:\w+ly\s+)?
+          (?:agreed|approved|resolved)\s+                               # Members agreed
+      )$
+    | ^(?:it\s+was\s+)?(?:\w+ly\s+)?(?:approved|agreed|accepted|adopted|carried|resolved)[\s.:–(-]+$
+    """,
+    _FLAGS,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Result:
+    """A clause about the vote on a question.
+
+    Attributes:
+        start, end: Its offsets in the paragraph.
+        reference: The question that it is about.
+        outcome: The outcome that it declares, or None.
+        vote: The counts in it, or None.
+        put: Whether it says that the question was put to the vote.
+        accepted: Whether it says that the mover of the motion accepted an amendment, so that no vote was needed.
+        decided: What was done with an application, where the clause says that instead of "carried" or "lost".
+    """
+
+    start: int
+    end: int
+    reference: Reference = field(default_factory=Reference)
+    outcome: Outcome | None = None
+    vote: VoteText | None = None
+    put: bool = False
+    accepted: bool = False
+    decided: Aim | None = None
+
+
+@lru_cache(maxsize=2048)  # the outline, the decisions and the debate all ask for the same text
+def find_results(text: str) -> tuple[Result, ...]:
+    """Return the clauses of a paragraph that put a question, count its votes or declare its outcome."""
+    if not holds_any(text.lower(), _STEMS):
+        return ()
+    results = (
+        _result(clause, start + offset)
+        for start, sentence in sentences(text)
+        if holds_any(sentence.lower(), _STEMS)
+        for offset, clause in _clauses(_NOT_ASSERTED.sub(lambda match: "~" * len(match.group()), sentence))
+    )
+    return tuple(_with_quoted_part(result, text) for result in results if result is not None)
+
+
+def outcome_after(text: str, end: int) -> Outcome | None:
+    """Return the outcome stated directly after the movers, who end at `end`: "seconded Cllr Elm, carried"."""
+    match = _OUTCOME_NEXT.match(text, end)
+    return outcome_of(match["outcome"]) if match is not None else None
+
+
+def approved_before(text: str, start: int) -> bool:
+    """Return whether the text before the movers reports an approval: "Approved (proposed Cllr Ash ..."."""
+    return _APPROVAL_BEFORE.search(text, 0, start) is not None
+
+
+def _clauses(sentence: str) -> Iterator[tuple[int, str]]:
+    """Split a sentence that reports on two questions: "The amendment was lost and the motion was carried"."""
+    background = _BACKGROUND.match(sentence)
+    start = background.end() if background else 0
+    for match in _CLAUSE_BREAK.finditer(sentence, start):
+        left = sentence[start : match.start()]
+        if outcome_of(left) is not None or _BECAME_SUBSTANTIVE.search(left):
+            yield start, left
+            start = match.end()
+    yield start, sentence[start:]
+
+
+def _result(clause: str, start: int) -> Result | None:
+    end = start + len(clause)
+    if "amendment" in clause.lower():
+        if _ACCEPTED.search(clause):
+            return Result(start, end, Reference("amendment"), accepted=True)
+        if _DECLINED.search(clause):
+            return None
+    vote, put = _vote_in(clause), _PUT.search(clause) is not None
+    voted = put or _VOTE_TAKEN.search(clause) is not None
+    counted = vote is not None and (vote.unanimous or len(vote.counts) > 1)
+    if not (voted or vote or _DECLARED.search(clause) or _AFTER_SECONDER.search(clause) or "ubstantive" in clause):
+        return None
+    result = _with_outcome(Result(start, end, reference_in(clause), vote=vote, put=put), clause)
+    if counted or (result.outcome is not None and _AFTER_SECONDER.search(clause)):
+        return result
+    if _HYPOTHETICAL.search(clause) and not (voted and (put or result.outcome)):
+        return None
+    return result if voted or _stands_without_vote(result, clause) else None
+
+
+def _with_quoted_part(result: Result, text: str) -> Result:
+    """Read the name of a part again from the text with its quotations."""
+    if result.reference.part is None:
+        return result
+    return replace(result, reference=replace(result.reference, part=part_in(text[result.start : result.end])))
+
+
+def _vote_in(clause: str) -> VoteText | None:
+    """Read the counts, but not a single one that may be anything: "a grant for 3 years"."""
+    vote = parse_vote(clause)
+    if vote is not None and len(vote.counts) == 1 and not _VOTE_WORD.search(clause):
+        return VoteText({}, unanimous=True) if vote.unanimous else None
+    return vote
+
+
+def _with_outcome(result: Result, clause: str) -> Result:
+    if not _PLAIN_OUTCOME.search(clause):
+        if (casting := _CASTING_VOTE.search(clause)) is not None:
+            reference = reference_in(clause[casting.end() :]) if not result.vote else result.reference
+            return replace(result, outcome="lost" if casting["lost"] else "carried", reference=reference)
+        if result.reference.kind is None and (decided := _APPLICATION_DECIDED.search(clause)) is not None:
+            return replace(result, decided=aim_of(decided["verb"]))
+    outcome = outcome_of(_WITHDREW_FROM.sub("", clause))
+    if outcome is None and _BECAME_SUBSTANTIVE.search(clause) and not result.put:
+        return replace(result, outcome="carried" if result.reference.kind == "amendment" else None)
+    if outcome is None and result.vote is not None and result.vote.unanimous:
+        outcome = "lost" if "against" in clause and not result.vote.counts else "carried"
+    return replace(result, outcome=outcome)
+
+
+def _stands_without_vote(result: Result, clause: str) -> bool:
+    """Return whether a clause that mentions no vote is a result: it names its question, or is very short."""
+    if result.outcome is None:
+        abstained = result.vote is not None and "abstentions" in result.vote.counts
+        return abstained or (result.vote is not None and result.reference.kind is not None)
+    if not (_DECLARED.search(clause) or _BECAME_SUBSTANTIVE.search(clause) or result.vote):
+        return False
+    if result.reference.kind is not None or len(clause.split()) <= MAX_BARE_OUTCOME_WORDS:
+        return True
+    return result.vote is not None or _BARE_VERDICT.match(clause) is not None

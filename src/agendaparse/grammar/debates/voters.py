@@ -1,0 +1,132 @@
+"""The names on one side of a recorded vote, and members who are named by their office."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.attendees import surname
+from agendaparse.grammar.names.parse import PersonText, parse_people
+from agendaparse.grammar.text import fold
+from agendaparse.grammar.values import whole
+
+MAX_NAME_WORDS = 4
+MIN_SHARE_OF_NAMES = 0.6  # of the comma-separated parts of a list, for it to be a list of people
+
+OFFICE: str = (
+    r"(?:[Tt]he\s+)?(?P<office>(?P<vice>(?:[Vv]ice|[Dd]epute|[Dd]eputy)[\s-]*)?"
+    r"(?:[Cc]onven[eo]r|[Cc]hair(?:man|woman|person)?|(?:Lord\s+)?(?:[Mm]ayor|Provost)|(?P<leader>Leader)))\b"
+)
+"""An office that stands for its holder ("the Vice-Chair"), as a pattern."""
+
+_OFFICE_IN_LIST = regex.compile(rf"(?<=^|[;,]\s|\band\s){OFFICE}(?=\s*(?:[;,](?!\s*Councillor\b)|and\b|$))[;,]?\s*")
+_SEPARATOR = regex.compile(r"[,;&]|\band\b|\n")
+_COUNT_LAST = regex.compile(r"(?<![\s.…_(=–—-])[\s.…_(=–—-]++(?:total\W*)?(?P<count>\d{1,3})[\s).]*$", regex.IGNORECASE)
+_BRACKETS = regex.compile(r"\([^()]*\)")
+_ORDINARY_WORD = regex.compile(  # a lower-case word that no list of names contains
+    r"(?<![\p{L}'’-])(?!(?:and|the|of|d[aeiu]|de[lnr]|v[ao]n|l[ae]|a[bpl]|bin|el|ul|councillors?|cllrs?)\b)\p{Ll}{2,}\b(?!['’-])"
+)
+_SURNAME_FIRST = regex.compile(  # "Ash, T.R."
+    r"[\s;,]{0,8}+(?P<name>(?:\p{L}[\p{L}'’-]{1,30}+\s){0,2}?\p{Lu}[\p{L}'’-]{1,30}+,"
+    r"\s*\p{Lu}\b(?:\.?\s?\p{Lu}\b(?!['’]))*\.?)[\s;,]*"
+)
+
+
+def find_voters(text: str, count: int | None, attending: Sequence[PersonText]) -> list[PersonText]:
+    """Read the names of one side. Of several readings, the one that gives the printed count wins.
+
+    Args:
+        text: What follows the heading of the side.
+        count: The printed count, if `text` has all the names of the side.
+        attending: The people known to attend, who may be named by surname alone.
+    """
+    text, trailing = split_count(text)
+    if not is_name_list(text):
+        return []
+    officers = [holder_of(match, attending) for match in _OFFICE_IN_LIST.finditer(text.rstrip(" ."))]
+    if officers:
+        text = _OFFICE_IN_LIST.sub("", text.rstrip(" .")).removeprefix("and ")
+    readings = [
+        [*officers, *reading]
+        for read in (_surnames_first, _run_together, _listed, _bare_names)
+        if (reading := read(text, attending))
+    ]
+    expected = trailing if count is None else count
+    exact = [*readings, [*officers, *_short_parts(text)]] if expected else []
+    return next((reading for reading in exact if len(reading) == expected), readings[0] if readings else officers)
+
+
+def is_name_list(text: str) -> bool:
+    """Return whether a text can be a list of names: apart from links and brackets, it has no ordinary words."""
+    bare = _BRACKETS.sub("", text)
+    return any(char.isupper() for char in bare) and _ORDINARY_WORD.search(bare) is None
+
+
+def split_count(text: str) -> tuple[str, int | None]:
+    """Split the count from the end of a list of names: "Ash, Elm and Fir (3)", "Ash, Elm ...... 2"."""
+    last = _COUNT_LAST.search(text)
+    return (text[: last.start()], whole(last["count"])) if last is not None else (text, None)
+
+
+def is_known(text: str, attending: Sequence[PersonText]) -> bool:
+    """Return whether a text is a short name with the surname of somebody who attends."""
+    words = fold(text).replace(".", " ").replace(",", " ").split()
+    return 0 < len(words) <= MAX_NAME_WORDS and any(surname(person.name) in words for person in attending)
+
+
+def holder_of(match: regex.Match[str], attending: Sequence[PersonText]) -> PersonText:
+    """Return who holds the office that `OFFICE` matched; the office itself is the name if the attendance is silent."""
+    role = "vice_chair" if match["vice"] else "chair"
+    holders = [person for person in attending if (person.position or "").lower() == match["office"].lower()]
+    if not holders and not match["leader"]:
+        holders = [person for person in attending if person.role == role]
+    holder = holders[0] if len(holders) == 1 else PersonText(name=match.group().strip(" ;,"))
+    return replace(
+        holder, raw=match.group().strip(" ;,"), start=match.start(), end=match.end(), role=None, position=None
+    )
+
+
+def _parts(text: str) -> list[str]:
+    return [part.strip(" .") for part in _SEPARATOR.split(text) if part.strip(" .")]
+
+
+def _listed(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
+    """Read an ordinary list, unless it leaves out bare surnames of people who attend."""
+    people, parts = parse_people(text.strip(" .")), _parts(text)
+    if len(people) < len(parts) and all(is_known(part, attending) for part in parts):
+        return []
+    return people if len(people) >= MIN_SHARE_OF_NAMES * len(parts) else []
+
+
+def _bare_names(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
+    """Read names without titles, most of which the attendance must confirm."""
+    people = _short_parts(text)
+    return people if sum(is_known(person.name, attending) for person in people) > len(people) / 2 else []
+
+
+def _short_parts(text: str) -> list[PersonText]:
+    """Read every part of a list as a name, if all are short enough and none has a title."""
+    parts = _parts(text)
+    plain = all(len(part.split()) <= MAX_NAME_WORDS and not part.startswith(("Councillor", "Cllr")) for part in parts)
+    return [PersonText(name=part, raw=part) for part in parts] if plain else []
+
+
+def _surnames_first(text: str, _attending: Sequence[PersonText]) -> list[PersonText]:
+    """Read "Ash, B. Elm, T.R.", in which the commas do not separate people."""
+    matches = list(_SURNAME_FIRST.finditer(text))
+    if sum(len(match.group()) for match in matches) < len(text.strip()):
+        return []
+    return [PersonText(name=match["name"], raw=match["name"]) for match in matches]
+
+
+def _run_together(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
+    """Split the names of two or more people who attend that close columns have joined: "Ann Ash Ben Elm"."""
+    if "," in text:
+        return []
+    names = sorted((person.name for person in attending if " " in person.name), key=len, reverse=True)
+    rest, found = text.strip(" ."), []
+    while name := next((name for name in names if f"{rest} ".replace(";", " ").startswith(f"{name} ")), None):
+        found.append(PersonText(name=name, raw=name))
+        rest = rest[len(name) :].lstrip(" ;")
+    return found if len(found) > 1 and not rest else []

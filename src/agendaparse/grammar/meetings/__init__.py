@@ -1,0 +1,1 @@
+"""The wording of agendas and minutes: bodies, venues, times and standing items."""

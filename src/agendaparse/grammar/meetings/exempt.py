@@ -1,0 +1,216 @@
+"""What agendas say of the public: grounds of an exemption, closed sessions, and the headings that items stand under."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.phrases import Phrases, words_of
+from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX
+from agendaparse.grammar.text import holds_any
+
+_BUSINESS = "item business agenda session matter report eitemau materion"
+GROUP_HEADINGS: tuple[tuple[bool, str, str, str], ...] = (
+    (False, f"unrestricted unclassified open available public agored cyhoeddus|{_BUSINESS}", "which are that likely to"
+     " be considered taken dealt with in the press", "and"),
+    (False, f"non|exempt restricted|{_BUSINESS}", "", ""),
+    (True, "exempt restricted confidential confidence private closed eithriedig esempt cyfrinachol heithrio"
+     f"|{_BUSINESS} information section gwybodaeth", "or and likely to be considered taken dealt with in wedi i u", ""),
+    (True, "exclude exclusion excluded|press public", "motion to of the and item business from during for which may be"
+     " are is likely", ""),
+    (False, "key|decision", "non", ""),
+    (False, "for|other matter item report|decision information discussion noting consideration monitoring", "", ""),
+    (False, "for|other matter item report|recommendation", "to", "to"),
+)  # fmt: skip
+"""Whether the items under a heading are exempt, the words it is known by, those beside them, and what leads on."""
+
+_SHUT = (
+    r"(?<!un|non[- ]?)(?:exempt|private|confidential|closed|restricted|exclu(?:ded|sion)"
+    r"|not\s+(?:open|for\s+publication)|in\s+camera)"
+)
+_PART_OF = regex.compile(
+    r"(?P<kind>part|section)\s+(?P<number>[1-4]|i{1,3}|iv|[a-d]|one|two|three|four)(?:\s+(?:items?|business))?"
+    rf"(?P<rest>\s*[:(–—-].{{0,120}}|\s(?:.{{0,90}}\b)?{_SHUT}.{{0,80}})?",
+    regex.IGNORECASE,
+)
+_ITEMS = regex.compile(r"(?<=items?)\s+\d+(?:\s*(?:[-–,&]|to|and)\s*\d+)*", regex.IGNORECASE)
+_CLOSED = regex.compile(_SHUT, regex.IGNORECASE)
+_OPEN = regex.compile(
+    r"\b(?:open|public|information|decision|discussion|noting|unrestricted|non-?exempt|monitoring|delegated|routine"
+    r"|performance|scrutiny|key|strategic)",
+    regex.IGNORECASE,
+)
+_PARAGRAPHS = r"paragraphs?\s*(?:no\.?\s*)?\(?\d{1,2}[a-z]?\)?(?:\s*(?:,|;|&|and|or|to|-|–)\s*\(?\d{1,2}[a-z]?\)?)*"
+_SCHEDULE = r"schedule\s*12\s*a"
+_ACT = (
+    r"(?:\s*(?:,|of|to)?\s*(?:the\s+)?local\s+government\s+(?:\(access\s+to\s+information\)\s+)?act"
+    r",?\s*(?:1972|1985)?(?:\s*\(as\s+amended\))?)?"
+)
+_PART = r"(?:,?\s*(?:of\s+)?part\s+(?:[1-7]|i{1,3}v?)(?:\s+(?:of|to))?)?"
+_GROUND = regex.compile(
+    rf"(?:{_PARAGRAPHS}{_PART}\s*(?:,|of|to|in|under)?\s*(?:the\s+)?(?:new\s+|revised\s+)?{_SCHEDULE}{_ACT}"
+    rf"|(?:part\s+(?:[1-7]|i{{1,3}})\s+(?:of|to)\s+(?:the\s+)?)?{_SCHEDULE}{_ACT}"
+    rf"(?:\s*(?:[,:–\-(]|under|by\s+virtue\s+of)?\s*{_PARAGRAPHS}\)?)?"
+    rf"|paragraff(?:au)?\s+\d{{1,2}}(?:\s*(?:,|a|ac)\s*\d{{1,2}})*.{{0,40}}?atodlen\s+12a)",
+    regex.IGNORECASE,
+)
+_MARK = regex.compile(
+    r"\b(?:not\s+for\s+publication|ddim\s+i'?w\s+gyhoeddi|(?:wholly|partly|part|fully)[\s\-]exempt"
+    rf"|exempt\s+(?:report|{APPENDIX}|{APPENDICES}|information|item)|part\s+(?:2|ii)\s+(?:report|item|exempt))\b"
+    r"|^\s*\(?(?:exempt|confidential|restricted|part\s+(?:2|ii|b)|eithriedig|cyfrinachol)\)?\s*[.:]?\s*$"
+    r"|\((?:exempt|confidential|restricted|part\s+(?:2|ii))\)|[-–—:]\s*(?:exempt|confidential)\s*$",
+    regex.IGNORECASE,
+)
+_DENIED = regex.compile(
+    r"\b(?:no|not|none|non-?|un-?)\s*(?:an?\s+)?(?:exempt|confidential)\b|\bno\s+exempt|n't\s+exempt|\bany\s+exempt"
+    r"|\bexempt\s+(?:information|items?|appendi\p{L}+)\s*[:\-–]?\s*(?:none|no|n/a)\b",
+    regex.IGNORECASE,
+)
+_EXCLUSION = regex.compile(
+    r"\bexclu(?:de|sion|ding)\b.{0,40}\b(?:press|public)\b|\b(?:press|public)\b.{0,60}\bexclu(?:ded|sion)\b"
+    r"|\bgwahardd\b.{0,40}\bcyhoedd\b",
+    regex.IGNORECASE | regex.DOTALL,
+)
+_FOLLOWING = regex.compile(
+    r"\b(?:following|remaining|remainder\s+of\s+the|next)\s+(?:\p{L}+\s+){0,3}?(?:items?|business|matters?|reports?|meeting)\b"
+    r"|\bitems?\s+(?:below|listed\s+below|\d)",
+    regex.IGNORECASE,
+)
+_CLOSED_TITLE = regex.compile(
+    r"^\W*(?:closed|confidential|in\s*camera|private|exempt)\s+(?:session|items?|business|matters?|meeting|minutes|report)\b"
+    r"|^\W*in\s*camera\b|\((?:closed|in\s+private|in\s+camera)\)\s*$",
+    regex.IGNORECASE,
+)
+_NEXT_MEETING = regex.compile(
+    r"(?:(?:to\s+)?(?:note|confirm|agree|set)\s+)?(?:the\s+)?"
+    r"(?:dates?(?:,?\s+(?:and\s+)?(?:time|venue|place)s?){0,2}\s+of\s+)?(?:the\s+)?"
+    r"(?:next|future)\s+meetings?(?:\s+of\s+the\s+[\p{L}\s]{3,40})?"
+    r"(?:\s*[-–—:,(]?\s*(?:(?:on|at|in|is|are|will|to\s+be|mon|tues?|wed|thurs?|fri|sat|sun)\b|\w+day\b|\d).{0,60})?",
+    regex.IGNORECASE,
+)
+_ANY = regex.compile(r"\b(?:if\s+any|any\s+exempt|any\s+confidential|if\s+required|if\s+necessary)\b", regex.IGNORECASE)
+_POSSIBLE = regex.compile(r"\bpossible\s+exclusion\b", regex.IGNORECASE)
+_BRACKET = regex.compile(r"[(\[][^()\[\]]*(?:\([^()]*\)[^()\[\]]*)*[)\]]")
+_MARKED = regex.compile(
+    r"[(\[]\s*(?:(?:wholly|partly|part|fully|contains?|likely\s+to\s+be)\s+)*(?:exempt|confidential|restricted|not\s+for\s+publication"
+    r"|part\s+(?:2|ii|b))\b[^()\[\]]{0,90}[)\]]",
+    regex.IGNORECASE,
+)
+_SENTENCE = regex.compile(r"[^.]+(?:\.(?!\s+\p{Lu})[^.]*)*\.?")
+_SAYS_SO = regex.compile(
+    r"\b(?:exempt|not\s+for\s+publication|confidential|by\s+virtue|reason|ground|disclosure|restricted|schedule)\b",
+    regex.IGNORECASE,
+)
+_GROUPS = Phrases(GROUP_HEADINGS)
+_NOTE = regex.compile(r"\s*\(.*$", regex.DOTALL)
+
+
+@dataclass(frozen=True, slots=True)
+class Ground:
+    """The ground of an exemption.
+
+    Attributes:
+        text: The ground as printed, enclosing brackets left out; empty where only a mark is printed.
+        printed: What of the text it takes up, brackets included.
+    """
+
+    text: str
+    printed: str
+
+
+def find_exemption(text: str) -> Ground | None:
+    """Find the ground or the mark of an exemption; a statement that nothing is exempt is none."""
+    if "12" not in text and not holds_any(text.lower(), _CUES):
+        return None
+    match = _GROUND.search(text)
+    if match is not None:
+        return Ground(" ".join(match.group().split()), match.group())
+    match = _MARK.search(text)
+    return None if match is None or _DENIED.search(text) else Ground("", match.group().strip())
+
+
+_CUES = ("exempt", "confidential", "restricted", "publication", "part", "eithriedig", "cyfrinachol", "gyhoeddi")
+
+
+def group_heading(text: str) -> tuple[str, bool] | None:
+    """Read a heading that agenda items stand under.
+
+    Args:
+        text: One line or heading.
+
+    Returns:
+        The heading as printed, without a note in brackets behind it, and whether its items are exempt; None
+        where the text is no such heading.
+    """
+    tidy = " ".join(text.split()).strip(" .:*")
+    if not 3 < len(tidy) < 140:
+        return None
+    bare = _NOTE.sub("", tidy).strip(" .:-–") or tidy
+    exempt = _GROUPS.read(words_of(_ITEMS.sub("", bare)))
+    if exempt is False and _CLOSED.search(tidy[len(bare) :]):  # "Key decisions (exempt)"
+        exempt = True
+    if exempt is None and (part := _PART_OF.fullmatch(tidy) or _PART_OF.fullmatch(bare)) is not None:
+        rest = (part["rest"] or "").strip(" :()–—-")
+        second = not rest and part["number"].lower() in ("2", "ii", "b", "two")
+        exempt = second or _CLOSED.search(rest) is not None
+        if rest and not exempt and part["kind"].lower() == "section" and not _OPEN.search(rest):
+            return None
+    return None if exempt is None else (bare, exempt)
+
+
+def find_ground(text: str) -> Ground | None:
+    """Find the ground of an exemption in a title or a paragraph under it.
+
+    Returns:
+        The bracket or the sentence the ground stands in; None where there is none.
+    """
+    found = find_exemption(text)
+    marked = _MARKED.search(text)
+    if marked is not None and (found is None or not found.text):
+        words = marked.group()[1:-1].strip()
+        return Ground(words if any(c.isdecimal() for c in words) else "", marked.group())
+    if found is None:
+        return None
+    start = text.index(found.printed)
+    for bracket in _BRACKET.finditer(text):
+        if bracket.start() <= start < bracket.end() and len(bracket.group()) > len(found.printed):
+            return Ground(bracket.group()[1:-1].strip(), bracket.group())
+    sentence = next((one for one in _SENTENCE.finditer(text) if one.start() <= start < one.end()), None)
+    if found.text and sentence is not None:
+        words = sentence.group().strip()
+        if _SAYS_SO.search(words) and (sentence.start() or len(words) < 0.98 * len(text) or _SAYS_SO.match(words)):
+            return Ground(words if sentence.start() else words.strip(" ."), words)
+    return found
+
+
+def without_ground(text: str, ground: Ground) -> str:
+    """Remove from a text the ground that `find_ground` found in it."""
+    return " ".join(text.replace(ground.printed, " ").split()).strip(" -–—:")
+
+
+def resolves_exclusion(title: str) -> bool:
+    """Whether an item is the resolution to exclude press and public, which is taken in public itself."""
+    return _EXCLUSION.search(title) is not None
+
+
+def closes_meeting(title: str, description: str) -> bool:
+    """Whether an item excludes the public for the items that follow it."""
+    if not resolves_exclusion(title) and not (_EXCLUSION.search(description) and len(title) < 60):
+        return False
+    if _ANY.search(title) or _ANY.search(description):
+        return False
+    if _FOLLOWING.search(f"{title} {description}"):
+        return True
+    if _POSSIBLE.search(title):  # asked before anything else is taken
+        return False
+    return resolves_exclusion(title) or is_closed_title(title)
+
+
+def is_always_open(title: str) -> bool:
+    """Whether an item is nothing that could be exempt, wherever it stands: the date of the next meeting."""
+    return _NEXT_MEETING.fullmatch(title.strip(" .:")) is not None
+
+
+def is_closed_title(title: str) -> bool:
+    """Whether a title says that the item itself is taken in closed session."""
+    return _CLOSED_TITLE.search(title) is not None and _ANY.search(title) is None

@@ -1,0 +1,190 @@
+"""How headings and opening sentences name the body that meets."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import LEAP_YEAR, find_dates
+from agendaparse.grammar.meetings.bodies import WELSH_HEADS, is_committee, is_council_name
+from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
+from agendaparse.grammar.names.words import CHAIR
+from agendaparse.grammar.text import fold
+
+MAX_HEADING_CHARS = 160
+MAX_HEADING_PARTS = 3  # between dashes
+
+_LABEL_WORDS = (
+    r"(?:(?:minutes|agenda|notes)\s+(?:of|for)|meeting(?:\s+(?:title|name|of))?|committee|body|title"
+    r"|name\s+of\s+(?:committee|meeting)|pwyllgor|cyfarfod)"
+)
+BODY_LABEL = regex.compile(rf"{_LABEL_WORDS}(?:\s*/\s*{_LABEL_WORDS})?\s*(?:[:\-–]+\s*|$)", regex.IGNORECASE)
+"""A label before the name of the body: "Meeting:", "Pwyllgor / Committee"."""
+
+_MEETING_OF = regex.compile(
+    r"""(?x) \b
+    (?i: (?: minutes? | notes ) \s+ of \s+ (?: an?\s+ | the\s+ )? meeting (?! \s+ of \b )
+       | (?: meeting | minutes? | notes | sitting | hearing | session | section | assembly | attend | agenda | summons
+           | decisions ) \s+ (?: of | for | ex\p{L}+ \s+ (?: of | from ) )                  # "Minutes extract from"
+       | decisions \s+ (?: taken | made ) \s+ by
+    ) \s+
+    (?: (?: the\s+ )? (?i: proceedings ) \s+ (?i: of | at ) \s+ )?
+    (?i: (?: a | the ) \s+ meeting \s+ of \s+ )? (?i: (?: the | an? ) \s+ )?
+    (?P<body> [\p{Lu}\d] [^.;:]{2,110}? (?: \s \( [^().;:]{1,40} \) (?: \s [A-H] \b )? )? )
+    (?= \s+ (?i: will | is | to | shall | has | on | at | in | held | which | that | are | be | \p{L}{3,6}day
+               | (?: public\s+ )? meeting ) \b
+      | \s* [,.;:(] | \s+ [-–—] \s | \s* $ )
+    """
+)
+_AT_MEETING = regex.compile(  # "Decisions made at Transport Committee meeting on 3 May"
+    r"\b(?:at|by)\s+(?:the\s+)?(?P<body>\p{Lu}[^.;:]{3,90}?)\s+meeting\s+(?:on|held)\b"
+)
+_BODY_MET = regex.compile(r"^(?:The\s+)?(?P<body>\p{Lu}[^.;:]{3,90}?)\s+(?:met|will\s+meet)\s+(?:at|in|on)\b")
+_WELSH_MEETING = regex.compile(  # "cyfarfod o'r Pwyllgor Cynllunio a gynhaliwyd yn"
+    r"\b(?i:[cg]yfarfod)\s+(?:o['’]r\s+|yr?\s+)?(?P<body>\p{Lu}[^.;:,]{2,90}?)"
+    r"(?=\s+(?i:a\s+gyn\p{L}+|yn|ar|am|nos|ddydd)\b|\s*[,.;:(]|\s*$)"
+)
+_NAME_WITH_COMMAS = regex.compile(  # "Planning, Protective Services and Licensing Committee"
+    rf"\p{{Lu}}[^.;:]{{3,110}}?\b(?i:{'|'.join(BODY_NOUNS)})\b(?=\s+(?i:held|will|on|at|in|to|by)\b|\s*[,.(]|\s*$)"
+)
+_SUBJECT_AFTER_NOUN = regex.compile(  # "Advisory Council" + " on Religious Education"
+    r"\s+(?i:on)\s+(?!\p{L}+(?i:day)\b)\p{Lu}[\p{L} &]{3,60}?(?=\s+(?i:held|will|on|at|in)\b|\s*[,.(]|\s*$)"
+)
+_ADDRESSED = regex.compile(  # "To: The Chair and Members of the Planning Committee"
+    r"(?i:to\s*:?\s.{0,40}?\b|the\s+)(?i:members\s+of\s+(?:the\s+)?)(?P<body>\p{Lu}[^.;:]{3,90}?)"
+    r"(?=:|$|\s+are\s+(?:hereby\s+)?(?:requested|summoned|invited|asked)\b)"
+)
+_DOCUMENT_SUFFIX = regex.compile(  # "Planning Committee Meeting", "Cabinet - Public Agenda"
+    r"""(?x)
+    (?: (?: \s* [-–—:|,] \s* | \s+ )
+        (?: (?: (?: public | open | draft | ordinary | extraordinary | special | full | supplement(?:ary|al) ) \s+ )*
+            (?: agenda | minutes | meeting | summons | notice\s+of\s+meeting | supplement )
+          | public | open | draft )
+    )+ \s* $
+    """,
+    regex.IGNORECASE,
+)
+_MEETING_KIND = regex.compile(
+    r"""(?x)
+      ^ (?: annual | ordinary | extra-?ordinary | special | emergency | budget ) \s+ (?= .* \b council $ )
+    | ^ \p{L}+ \s+ meeting \s+ of \s+ (?: the\s+ )?                  # "Monthly Meeting of Council"
+    | \s* \( [^()]* \b (?: meeting | quorum ) \b [^()]* \) $         # "Council Assembly (Ordinary Meeting)"
+    """,
+    regex.IGNORECASE,
+)
+_OFFICE = regex.compile(
+    rf"\b(?:clerk|secretary|solicitor|director|officer|{CHAIR}|leader|mayor|manager|head|member)s?\s+(?:to|of|for)\b"
+    r"|\b(?:chief|deputy)\s+executive\b(?!.*\b(?:committee|panel|board)\b)"
+    r"|\bexecutive\s+(?:director|officer|member)\b",
+    regex.IGNORECASE,
+)
+_PARTS = regex.compile(r"\s+[-–—]\s+|\s*[,|]\s*(?=\p{Lu}\p{L}*day\b)|\s*[–—]\s*")
+_LOCAL_KIND = regex.compile(
+    r"\b(?:parish|town|township|community|village|cymuned|tref|neighbourhood)\b", regex.IGNORECASE
+)
+_DECIDING_MEMBER = regex.compile(r"(?:cabinet|executive)\s+member\s+for\s+\p{Lu}.{3,80}", regex.IGNORECASE)
+_WHOLE_COUNCIL = regex.compile(r"\bcouncil$|^cyngor\b|\by cyngor\b")
+_BARE_NOUNS = frozenset(("committee", "sub-committee", "sub committee", "panel", "board"))
+
+
+def bodies_that_meet(text: str) -> Iterator[str]:
+    """The words after "meeting of", "minutes of" and the like. They are not checked to be the name of a body."""
+    sentences = (_AT_MEETING, _BODY_MET, _WELSH_MEETING)
+    for match in (*_MEETING_OF.finditer(text, overlapped=True), *(m for one in sentences for m in one.finditer(text))):
+        name = match["body"]
+        if not is_committee(name):
+            longer = _NAME_WITH_COMMAS.match(text, match.start("body"))
+            name = longer.group() if longer is not None else name
+        subject = _SUBJECT_AFTER_NOUN.match(text, match.start("body") + len(name))
+        if subject is not None and name.lower().endswith(("group", "advisory council", "commission")):
+            name += subject.group()
+        yield name.strip(" ,.-–")
+
+
+def addressed_body(text: str) -> str | None:
+    """The body whose members a letter is addressed to."""
+    match = _ADDRESSED.match(text)
+    return match["body"] if match is not None else None
+
+
+def body_in_heading(text: str, *, english: bool = False) -> str | None:
+    """The body that a heading names, alone or before a dash or a date ("COUNTY COUNCIL - THURSDAY, 13 FEBRUARY").
+
+    Args:
+        text: The heading.
+        english: Whether the English name is wanted where it has both a Welsh and an English one.
+    """
+    text = text.strip(" .,:-–")
+    if (bare := _DOCUMENT_SUFFIX.sub("", text)) != text:
+        text = without_meeting_kind(bare)
+    if len(text) > MAX_HEADING_CHARS or _OFFICE.search(text):
+        return None
+    first, slash, second = text.partition(" / ")
+    if slash and is_welsh(first) != is_welsh(second):
+        name = (first if is_welsh(first) != english else second).strip()
+        if is_committee(name):
+            return name
+    if dates := find_dates(text, default_year=LEAP_YEAR):
+        head = _DOCUMENT_SUFFIX.sub("", text[: dates[0].start].strip(" -–—,:"))
+        return head if is_committee(head) else None
+    body, _, owner = text.rpartition(", ")
+    if is_council_name(owner) and not is_council_name(text):
+        text = body
+    return text if is_committee(text) else _only_body_among(_PARTS.split(text))
+
+
+def _only_body_among(parts: list[str]) -> str | None:
+    parts = [part.strip() for part in parts if part.strip()]
+    named = [part for part in parts if is_committee(part) and not is_council_name(part)]
+    return named[0] if 1 < len(parts) <= MAX_HEADING_PARTS and len(named) == 1 else None
+
+
+def is_welsh(name: str) -> bool:
+    """Whether the name of a body is in Welsh."""
+    return fold(name).startswith(WELSH_HEADS)
+
+
+def without_meeting_kind(name: str) -> str:
+    """A body's name without the kind of its meeting: "Budget County Council" is "County Council"."""
+    return _MEETING_KIND.sub("", name)
+
+
+def without_owner(name: str, council: str) -> str:
+    """A committee's name without its council's: "Health Panel of Ashby Council", "Ashby Council's Health Panel".
+
+    If the rest names no committee ("Meeting of Ashby Council"), the result is the council.
+    """
+    owner = regex.escape(council)
+    pattern = rf"\s+of\s+(?:the\s+)?{owner}$|^(?:the\s+)?{owner}(?:['’]s?|\s*[-–—:,])?\s+"
+    rest = regex.sub(pattern, "", name, flags=regex.IGNORECASE)
+    if rest == name:
+        return name
+    return next((one for one in (rest, *bodies_that_meet(rest)) if is_committee(one)), council)
+
+
+def full_council_name(council: str) -> str:
+    """What a principal council calls itself when all its members meet."""
+    folded = fold(council)
+    if folded.endswith(" authority"):
+        return council
+    return "County Council" if "county council" in folded else "Cyngor" if folded.startswith("cyngor") else "Council"
+
+
+def is_local_council(name: str) -> bool:
+    """Whether a council is of the smallest tier, such as a parish, which meets under its own name."""
+    return _LOCAL_KIND.search(name) is not None
+
+
+def is_whole_council(name: str) -> bool:
+    """Whether the name of a body is that of a council in full session, and not of a committee."""
+    return _WHOLE_COUNCIL.search(fold(name)) is not None
+
+
+def is_bare_noun(name: str) -> bool:
+    """Whether a name says only what kind of body it is."""
+    return name.lower() in _BARE_NOUNS
+
+
+def is_deciding_member(text: str) -> bool:
+    """Whether a text names a cabinet member who takes decisions alone."""
+    return _DECIDING_MEMBER.fullmatch(text) is not None

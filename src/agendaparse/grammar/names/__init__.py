@@ -1,0 +1,1 @@
+"""Names of people, alone and in lists, with their titles, offices and jobs. Start at `parse`."""

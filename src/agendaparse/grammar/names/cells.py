@@ -1,0 +1,239 @@
+"""What one line or cell of a list of people holds: a name, a post, a heading, or the rest of the line above."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from functools import lru_cache
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.attendees import people_listed
+from agendaparse.grammar.names.job_titles import names_organisation, post_apart
+from agendaparse.grammar.names.parse import PersonText, is_job_title, opens_with_person, parse_people
+from agendaparse.grammar.names.person import (
+    HONORIFIC,
+    OFFICE,
+    PARTICLE,
+    STRONG,
+    build_person,
+    is_post_nominal,
+    name_shaped,
+)
+from agendaparse.grammar.names.words import CHAIR, JOB_WORDS, NEVER_NAMES, PARTIES, RARE_SURNAMES, SURNAMES_TOO
+from agendaparse.grammar.values import has_figures
+
+MAX_NAME_WORDS = 5
+MAX_PARTICLES = 2  # lower-case words in a name: "van der"
+_BRACKETS = regex.compile(r"\s*\([^()]*\)")
+_SURNAME_FIRST = regex.compile(  # "Ash, A.B.", "DE WITT, P.", "Elm, Mrs D. (Chair)"
+    rf"(?:(?P<office>{OFFICE})\s+)?(?P<surname>{PARTICLE}*\p{{Lu}}[\p{{L}}'’\-]+(?:\s\p{{Lu}}[\p{{L}}'’\-]+)?)\s?,\s*"
+    rf"(?P<initials>(?:{HONORIFIC}\s)?\p{{Lu}}(?:\.?\s?\p{{Lu}}){{0,2}}\.?)(?P<rest>(?:\s*[(\t].*|\s[-–].*|,\s.*)?)"
+)
+_NAME_END = regex.compile(r"\s*[(,;:\t]|\s[-–—]|[–—]|-\s|\s(?:and|&|in\s+the)\s")
+_OPEN_END = regex.compile(
+    r"""(?x) (?: [&(/] | [-–—]
+      | \b (?i: and | of | the | for | at | in | on | to | by | from | with )
+      | \b (?: County | District | Borough | Vice | Deputy )
+      | (?<=[,;]\s|\band\s|\b(?:Mrs?|Ms|Cllr|Councillor)\s) \p{Lu} \.? # "Cllrs B Ash, C" / "Elm"
+    ) $"""
+)
+_POSTCODE = regex.compile(r"\b\p{Lu}{1,2}\d\w? \d\p{Lu}{2}\b")  # of the venue
+_PAIRED_WORD = regex.compile(r"\S+\s(?:and|&)\s[^,;()]+")
+_NAME = regex.compile(rf"(?:{PARTICLE}*(?:\p{{Ll}}{{0,3}}['’\-]?\p{{Lu}}|ff)[\p{{L}}\p{{M}}'’‐.\-]*(?:\s|$))+")
+_TITLE_AT_END = regex.compile(rf"\b(?:{OFFICE}|{HONORIFIC}|Flt|Wg|Sqn|Lt|Rt)$")
+_SENTENCE = regex.compile(r"\b(?:was|were|is|are|had|has|have|that|would|should|will|\p{Ll}{3,}ed)\b")
+_TWO_NAMES = regex.compile(r"(?:[,;]|\s(?:and|&))\s+(?=(?P<next>[^,;]+))")
+_GROUP = regex.compile(
+    r"""(?ix) (?: (?:[\p{L}'’&.,\-]+\s){1,5} (?:group|party|ward|division)    # "Labour Group", "Alder Holt Ward"
+               | ward (?:\s\d{1,2}\b.*)?                                      # "Ward 3 - Alder Holt"
+               | (?:the\s)? (?:administration|opposition) (?:\s members)?
+    ) (?:\s*\(\d+\))? :?"""
+)
+_COUNT = regex.compile(r"\s*(?:\(\d+\))?\s*:?$")
+_COLUMN_HEADER = regex.compile(
+    r"(?:names?|job\s+title|title|role|position|post|designation|organisation|representing|portfolio|ward|party|"
+    r"department|status|initials)(?:\s*/\s*\p{L}+)?:?|councillor|member|officer",
+    regex.IGNORECASE,
+)
+_PRESIDES = regex.compile(rf"\b(?:{CHAIR}|mayor|provost|leader)\b", regex.IGNORECASE)
+
+
+def is_titled(text: str) -> bool:
+    """Whether a text starts with an office or honorific and a name, and is not a post: "Mayor of Hazelmoor"."""
+    if text.startswith("Deputy "):
+        return any(person.office and text.startswith(person.raw) for person in people_listed(text))
+    titled = STRONG.match(text)
+    return titled is not None and build_person(titled, 0, strong=True) is not None
+
+
+def is_titled_as_chair(text: str) -> bool:
+    """Whether a text mentions the chair, the mayor or the leader."""
+    return _PRESIDES.search(text) is not None
+
+
+@lru_cache(maxsize=1024)
+def is_name_cell(text: str) -> bool:
+    """Whether a text starts with something that can be a name, judged by its form. A surname alone counts."""
+    if is_titled(text) or _surname_first(text) is not None:
+        return True
+    name = _NAME_END.split(text, maxsplit=1)[0].strip(" .*")
+    words = [word for word in name.split() if not is_post_nominal(word)]
+    if not 0 < len(words) <= MAX_NAME_WORDS or (name.lower() in PARTIES and " " in name):
+        return False
+    if len(words) == 1 and (len(name) < 2 or (name.isupper() and len(name) < 5)):  # "RFO"
+        return False
+    common = [word for word in (one.lower().strip(".") for one in words) if len(word) > 1]
+    if common[-1:] and common[-1] in RARE_SURNAMES and is_job_title(text[len(name) :].strip(" ,()–-")):
+        common.pop()  # "Ann England, Solicitor"
+    if len(words) == 1 and _PAIRED_WORD.fullmatch(text):
+        common.append(text.split()[-1].lower())  # "Parks and Trees Officer"
+    if any((word in NEVER_NAMES or word in JOB_WORDS) and word not in SURNAMES_TOO for word in common):
+        return False
+    is_post = not common or common[0] in JOB_WORDS or common[-1] == "clerk"
+    return not is_post and _NAME.fullmatch(" ".join(words)) is not None
+
+
+def is_description(text: str) -> bool:
+    """Whether a text is no name, and so can be the post, organisation or ward of the person beside it."""
+    if is_name_cell(text) or name_shaped(_BRACKETS.sub("", text)):
+        return False
+    return is_job_title(text) or not parse_people(text, listed=True)
+
+
+@lru_cache(maxsize=1024)
+def is_prose(text: str) -> bool:
+    """Whether a text is a sentence, or lists several people with commas or "and"."""
+    plain = _BRACKETS.sub("", text)
+    if _SENTENCE.search(plain) and not is_job_title(plain):
+        return True
+    if _surname_first(text) is not None and plain.count(",") == 1:
+        return False
+    following = [found["next"] for found in _TWO_NAMES.finditer(plain)]
+    if not any(map(is_name_cell, following)):
+        return False
+    people = people_listed(text)
+    return len(people) > 1 or (is_name_cell(plain) and not any(person.position for person in people))
+
+
+def is_one_person(text: str) -> bool:
+    """Whether a text is one name, with or without a role or post after it."""
+    if not is_name_cell(text) or is_prose(text) or _POSTCODE.search(text):
+        return False
+    return sum(word.islower() for word in _NAME_END.split(text, maxsplit=1)[0].split()) <= MAX_PARTICLES
+
+
+def is_group_heading(text: str) -> bool:
+    """Whether a text is the name of a political group or a ward. "Ann Ward" and "Green" may be people."""
+    name = _COUNT.sub("", text).lower()
+    if name in PARTIES:
+        return name != "green" or name != text.lower()
+    if _GROUP.fullmatch(text) is None or is_titled(text) or ("," in text and is_name_cell(text)):
+        return False
+    words = name.split()
+    return words[-1] != "ward" or text == "WARD" or (len(words) > 1 and not is_name_cell(text))
+
+
+def may_be_ward(text: str) -> bool:
+    """Whether a text can be either a ward or a person: "Alder Holt Ward", "Mary Jane Ward"."""
+    return text.lower().endswith(" ward") and not is_titled(text) and len(text.split()[0].strip(".")) > 1
+
+
+def is_column_header(text: str) -> bool:
+    """Whether a text is a usual heading of a column in a list of people: "Name", "Job title"."""
+    return _COLUMN_HEADER.fullmatch(text) is not None
+
+
+def continues(above: str, below: str, *, full_names: bool, had_room: bool) -> bool:
+    """Whether a line is the continuation of the line above it.
+
+    Args:
+        above: The upper line.
+        below: The lower line.
+        full_names: Whether the list gives first names, so that a single word cannot be a whole name.
+        had_room: Whether the upper line had room for the first word of the lower one.
+    """
+    if above.count("(") > above.count(")"):
+        return ")" in below or not is_name_cell(below)
+    if below.startswith("("):
+        return True
+    if _surname_first(above) is not None or (is_titled_as_chair(above) and is_titled(below) and not is_prose(above)):
+        return above.endswith((" and", " &"))
+    if _TITLE_AT_END.search(above) and (is_name_cell(below) or is_prose(above)):
+        return is_prose(above) or not is_titled(below)
+    if _OPEN_END.search(above):
+        return not (above.endswith(("-", "–")) and above[-2:-1] == " " and is_name_cell(below) and " " in below)
+    if below[:1].islower() and not is_name_cell(below):
+        return True
+    if _SENTENCE.search(_BRACKETS.sub("", above)) and not is_job_title(above) and not is_name_cell(above):
+        return not above.endswith((".", ":", ":-"))
+    if had_room or above.endswith((".", ":", ";")) or is_titled(below) or below.endswith(":"):
+        return False
+    if is_prose(above) and is_prose(below) and above.endswith(","):
+        return True
+    if is_prose(above):
+        return _continues_list(above, below)
+    if not is_name_cell(below):
+        return _continues_post(above, below)
+    return full_names and _is_one_word(above) and " " not in _NAME_END.split(below, maxsplit=1)[0]
+
+
+def _continues_list(above: str, below: str) -> bool:
+    """Whether a line continues a list in running text, and is not a person or a sentence on a line of its own."""
+    if _SENTENCE.search(_BRACKETS.sub("", below)):
+        return _SENTENCE.search(_BRACKETS.sub("", above)) is not None
+    last = _TWO_NAMES.findall(_BRACKETS.sub("", above))[-1:]
+    first = _NAME_END.split(below, maxsplit=1)[0]
+    ends_with_name = above.endswith(")") or (bool(last) and not _is_one_word(last[0]) and is_name_cell(last[0]))
+    closed = regex.search(r"\s(?:and|&)\s[^,;]*$", _BRACKETS.sub("", above)) is not None
+    return not ((ends_with_name or closed) and " " in first and is_name_cell(below))
+
+
+def _continues_post(above: str, below: str) -> bool:
+    """Whether words that are no name continue the post at the end of the line above."""
+    if _SENTENCE.search(below) or people_listed(below) or has_figures(below[:3]):
+        return False
+    has_post = is_name_cell(above) and _NAME_END.search(_BRACKETS.sub("", above)) is not None
+    return has_post and (
+        above.endswith(",") or not is_job_title(below) or " " not in below or names_organisation(below)
+    )
+
+
+def _is_one_word(text: str) -> bool:
+    people = read_entry(text) if is_name_cell(text) else []
+    return len(people) == 1 and " " not in people[0].name and text.endswith(people[0].name)
+
+
+def read_entry(text: str) -> list[PersonText]:
+    """Read a cell that is known to start with a name. A tab separates the name from the cell beside it."""
+    inverted = _surname_first(text)
+    if inverted is not None:
+        return _read_inverted(inverted)
+    people = people_listed(text)
+    if people and (people[0].start == 0 or opens_with_person(people[0].raw)):
+        return people
+    office = "Councillors: "  # makes the grammar accept a surname alone, and names such as "June Park"
+    bare = parse_people(office + post_apart(text), listed=True)
+    return [replace(one, office=None) if not one.raw.startswith(one.office or "") else one for one in bare] or people
+
+
+def _surname_first(text: str) -> regex.Match[str] | None:
+    found = _SURNAME_FIRST.fullmatch(text) if "," in text else None
+    if found is None or is_post_nominal(found["initials"]) or _starts_another_name(found["rest"]):
+        return None
+    initials = found["initials"].split()[-1]
+    is_abbreviation = " " in found["surname"] and initials.isalpha() and len(initials) > 1  # "Ann Ash, CPO"
+    return None if is_abbreviation or (len(initials) == 3 and initials.isalpha()) else found
+
+
+def _starts_another_name(rest: str) -> bool:
+    """Whether the text after a name starts another name after a comma."""
+    return rest.startswith(",") and not is_job_title(rest[1:]) and not is_post_nominal(rest[1:].strip())
+
+
+def _read_inverted(found: regex.Match[str]) -> list[PersonText]:
+    """Read "Ash, A.B. (Chair)". The name keeps its printed order."""
+    initials = found["initials"]
+    name = f"{found['surname']}, {initials if initials.count('.') > 1 else initials.rstrip('.')}"
+    stand_in = f"{found['office'] or 'Mr'} Ash"  # the grammar reads the brackets and posts after a plain name
+    people = people_listed(stand_in + found["rest"])[:1]
+    raw = found.group().partition("\t")[0]
+    return [replace(one, name=name, honorific=None, raw=raw, end=len(raw)) for one in people]

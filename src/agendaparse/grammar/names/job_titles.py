@@ -1,0 +1,100 @@
+"""Job titles printed before a name without a comma."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.person import (
+    COUNCIL_LETTERS,
+    STRONG,
+    is_job_title,
+    is_post_nominal,
+    name_shaped,
+    parse_role,
+)
+from agendaparse.grammar.names.words import JOB_WORDS, NEVER_NAMES, ORGANISATIONS, SURNAMES_TOO
+
+ARTICLE: regex.Pattern[str] = regex.compile(r"(?:the|y)\s+", regex.IGNORECASE)
+"""The article before a job title or a role."""
+
+ATTENDING: regex.Pattern[str] = regex.compile(
+    r"(?:via|by\s+(?:zoom|teams|video|telephone)|remote(?:ly)?|virtual(?:ly)?|online|until|from|left|arrived|joined|part|"
+    r"(?:for\s+)?items?|apolog\w+|absent|present|observ\w+)\b.*",
+    regex.IGNORECASE | regex.DOTALL,
+)
+"""A note on how or how long somebody attended: "via Teams", "until item 6"."""
+_KEY_AND_POST = regex.compile(  # "(AA) Clerk"
+    r"\(\p{Lu}[\p{L}.]{0,5}\)\s+(?i:clerk|rfo|chair\w*|vice[\s-]chair\w*|secretary|treasurer|conven[eo]r)\b.{0,40}$"
+)
+_ONE_POST = regex.compile(r"[;:\t]|,\s+(?:\S+\s+){1,3}[(,]|\s[-–—]\s")  # punctuation of a line with several people
+_NOTE_LAST = regex.compile(r"\s\((?P<note>[^()]*)\)$")
+_MAX_NAME_LENGTH = 60  # characters in an organisation's name
+_SMALL_WORDS = ("", "and", "of", "for", "the", "on", "in")
+
+
+def name_after_title(segment: str) -> int:
+    """The index of a name that follows a post without a comma ("Deputy Clerk Ann Ash"); 0 if there is none."""
+    title, bracket, holder = segment.partition("(")
+    if bracket and is_job_title(title) and name_shaped(holder.partition(")")[0]):  # "Leisure Manager (Ian Platt)"
+        return len(title) + 1
+    words = title.split(" ")
+    for at in range(len(words) - 2, max(0, len(words) - 5), -1):
+        last = words[at - 1].lower().strip(".,")
+        title = " ".join(words[:at])
+        role = parse_role(title) is not None  # "Vice chair Olu Moss"
+        if role or last in JOB_WORDS or last.partition("-")[0] in JOB_WORDS:
+            return len(title) + 1 if (role or is_job_title(title)) and name_shaped(" ".join(words[at:])) else 0
+    return 0
+
+
+def post_apart(line: str) -> str:
+    """Insert a tab between a name and a post that follows it without punctuation.
+
+    For example "Adam Birch Secretary" and "Olu Moss Member of the Public". Use it only under an attendance label.
+    """
+    name, colon, post = line.partition(":")
+    if colon and STRONG.fullmatch(name.strip()) and " " in name.strip():  # "Councillor Ann Ash: Hazelmoor Trust"
+        return f"{name.strip()}\t{post.strip()}"
+    words = line.split() if _ONE_POST.search(line) is None else []
+    for at in range(2, min(5, len(words))):
+        name = " ".join(words[:at])
+        if name[-1] in ",;:" or not words[at - 1][0].isupper():
+            break
+        if _opens_post(words[at:], all(map(str.isupper, words[:at]))) and name_shaped(name):
+            return f"{name}\t{' '.join(words[at:])}"
+    return line
+
+
+def _opens_post(words: Sequence[str], in_capitals: bool) -> bool:
+    """Whether the words after a name start a post: "Parish Clerk", "MOD", "(AA) Clerk"."""
+    word, bare = words[0], words[0].strip("().").lower()
+    if not word[0].isupper():
+        return _KEY_AND_POST.match(" ".join(words)) is not None
+    if bare in SURNAMES_TOO:
+        return bare in JOB_WORDS or "".join(words[1:2]).strip("(),.").lower() in JOB_WORDS
+    if bare in JOB_WORDS or bare in NEVER_NAMES or parse_role(bare) is not None or "&" in word:
+        return len(word) > 1
+    return word.isalpha() and word.isupper() and 1 < len(word) < 5 and not in_capitals and not is_post_nominal(word)
+
+
+def bare_title(title: str) -> str:
+    """A post without its article and its note on attendance: "the Clerk (via Teams)" gives "Clerk"."""
+    return without_note(" ".join((ARTICLE.sub("", title, count=1) if ARTICLE.match(title) else title).split()))
+
+
+def without_note(title: str) -> str:
+    """A post without a note on how or how long its holder attended."""
+    note = _NOTE_LAST.search(title)
+    return title[: note.start()] if note is not None and ATTENDING.fullmatch(note["note"]) else title
+
+
+def names_organisation(text: str) -> bool:
+    """Whether words name an organisation, such as "Hazel Valley Police", and not a post."""
+    if len(text) > _MAX_NAME_LENGTH or is_job_title(text):
+        return False
+    if COUNCIL_LETTERS.fullmatch(text.strip()):
+        return True
+    words = [word.strip(",.&()") for word in text.split()]
+    named = all(word[:1].isupper() or word in _SMALL_WORDS for word in words)
+    return named and any(word.lower() in ORGANISATIONS for word in words)

@@ -1,0 +1,91 @@
+"""Find known attendees in text that names them without a title: "Ann Ash declared", "Proposed AA, seconded BE"."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from functools import lru_cache
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.attendees import surname
+from agendaparse.grammar.names.person import PersonText, same_person
+from agendaparse.grammar.names.words import HONORIFICS
+
+# After an article they name a body: "the DC", "a member of the PC".
+_INITIALS = regex.compile(
+    r"(?<![\p{L}\d&/.\-])(?<!\b(?:[Tt]he|[Aa]n?|[Oo]ur)\s)\p{Lu}(?:\.?\p{Lu}){1,3}(?![\p{L}\d&/\-])\.?(?=$|[\s,;:.)(])"
+)
+_KEY = regex.compile(r"\p{Lu}(?:\.?\s?\p{Lu}){1,3}\.?")
+
+
+def find_known(text: str, names: Sequence[PersonText], found: Sequence[PersonText] = ()) -> list[PersonText]:
+    """Find people who are named without office or title.
+
+    Args:
+        text: A paragraph.
+        names: People known to attend; a key of initials printed with them ("Peter Kirby (PK)") is in `notes`.
+        found: People already found in the text.
+
+    Returns:
+        All of them in printed order. Initials are replaced by the name of the one person they can mean.
+    """
+    people = list(found)
+    for person in names:
+        at = text.find(person.name) if " " in person.name else -1
+        while at >= 0:
+            end = at + len(person.name)
+            whole = not text[end : end + 1].isalnum() and not text[max(0, at - 1) : at].isalnum()
+            if whole and not _taken(people, at, end):
+                people.append(PersonText(name=person.name, raw=person.name, start=at, end=end))
+            at = text.find(person.name, end)
+    key = _key_of(tuple(names))
+    for match in _INITIALS.finditer(text) if key else ():
+        known = key.get(match.group().replace(".", ""))
+        end = match.start() + len(match.group().rstrip("."))
+        if known is not None and not _taken(people, match.start(), end):
+            raw = text[match.start() : end]
+            people.append(replace(known, role=None, position=None, raw=raw, start=match.start(), end=end, notes=()))
+    return sorted(people, key=lambda person: person.start)
+
+
+def _taken(people: Sequence[PersonText], start: int, end: int) -> bool:
+    return any(person.start < end and start < person.end for person in people)
+
+
+@lru_cache(maxsize=32)  # needed for every paragraph of the same minutes
+def _key_of(names: tuple[PersonText, ...]) -> dict[str, PersonText]:
+    """Map initials to people: the initials printed beside the names, or else those that only one person has."""
+    printed: dict[str, PersonText] = {}
+    own: dict[str, list[PersonText]] = {}
+    for person in names:
+        letters = _initials(person.name)
+        own.setdefault(letters, []).append(person)
+        for note in person.notes:
+            key = note.replace(".", "").replace(" ", "")
+            ends = letters[:1] == key[:1] and letters[-1:] == key[-1:]  # "P. Wood (PDW)"
+            if _KEY.fullmatch(note) and (ends or set(key) <= set(letters)):
+                printed[key] = person
+    if printed:
+        return printed
+    return {letters: people[0] for letters, people in own.items() if len(people) == 1 and len(letters) > 1}
+
+
+def _initials(name: str) -> str:
+    words = [word for word in regex.split(r"[\s\-]+", name) if word and word.lower() not in HONORIFICS]
+    return "".join(word[0].upper() if not word.isupper() or len(word) > 3 else word for word in words)
+
+
+def find_same(person: PersonText, others: Sequence[PersonText]) -> int | None:
+    """The index of the same person among others; None if there is none or several could be meant."""
+    name = surname(person.name)
+    evidence = [
+        (same_person(person, other), index) for index, other in enumerate(others) if surname(other.name) == name
+    ]
+    for kind in ("name", "initials", "surname"):
+        found = [index for match, index in evidence if match == kind]
+        if len(found) == 1:
+            return found[0]
+        if found:
+            exact = [index for index in found if others[index].name == person.name]
+            return exact[0] if exact else None
+    return None

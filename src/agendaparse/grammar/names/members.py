@@ -1,0 +1,138 @@
+"""The people in one line of a membership list, and the words that are printed beside them."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING, cast
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.membership import COUNCILLOR, Listed, is_party
+from agendaparse.grammar.names.parse import PersonText, opens_with_person, parse_people, parse_role
+from agendaparse.grammar.names.words import CHAIR
+
+if TYPE_CHECKING:
+    from agendaparse.models.meeting import MemberRole
+
+MIN_NAME_SHARE = 0.6  # of the letters of a line that lists several people
+MAX_STRAY_WORDS = 14  # a longer line without names is a paragraph, which ends a list
+
+_BRACKETS = regex.compile(r"\([^()]{0,80}(?:\)|$)")
+_LIST_WORDS = regex.compile(rf"\b(?:vice|deputy|{CHAIR}|members?|and|cllrs?|councillors?|the)\b", regex.IGNORECASE)
+_CHAIR_MARK = regex.compile(rf"\((?:vice[ -]?|deputy[ -])?(?:{CHAIR})\)", regex.IGNORECASE)
+_OPENS_WITH_CHAIR = regex.compile(rf"(?:vice[ -]?|deputy[ -])?(?:{CHAIR})\W+", regex.IGNORECASE)
+_SENTENCE = regex.compile(r"\b(?:is|are|was|were|will|has|have|may|must|should|please|can)\b")
+_DESCRIPTION = regex.compile(r"\s*[,(\t]|\s+[-–—]\s")
+_TELEPHONE = regex.compile(r"\d{5}")
+_INITIAL = regex.compile(r"\b\p{Lu}\b")
+_FOOTNOTE_MARK = regex.compile(r"[*†‡+^#]+")
+_VACANCY = regex.compile(r"\b(?:vacan(?:t|cy|cies)|tbc|to be (?:confirmed|appointed|advised))\b", regex.IGNORECASE)
+_CO_OPTED = regex.compile(
+    r"""(?x) \b (?: co-?\s?opt
+      | (?: church | diocesan | parent\s+governor | parent | independent | lay )
+        \s+ (?: representative | member | person ) \b
+    )""",
+    regex.IGNORECASE,
+)
+_NOT_A_MEMBER = regex.compile(r"\b(?:advis[eo]r|observer|clerk|secretary|(?<!chief\s)officer)\b", regex.IGNORECASE)
+_PROPER_OFFICER = regex.compile(
+    r"""(?x) (?: (?: interim | acting | deputy | assistant | executive | corporate ) \s+ )*
+    (?: chief\s+executive | (?: town\s+ | parish\s+ )? clerk | (?: proper | monitoring ) \s+ officer | general\s+counsel
+      | (?: managing\s+ )? director | head\s+of | (?: borough | city | county ) \s+ solicitor ) \b""",
+    regex.IGNORECASE,
+)
+_COLUMN_TITLE = regex.compile(
+    r"(?:names?|party|(?:political\s+)?group|wards?|divisions?|portfolios?|organisation|role|position|representing):?",
+    regex.IGNORECASE,
+)
+_AFTER_THE_LIST = regex.compile(
+    r"\b(?:despatch|publi(?:sh|cation)|agenda|contact|apolog|telephone|e-?mail|meeting)", regex.IGNORECASE
+)
+
+
+def members_in(text: str, *, office: str | None = None, trusted: bool = False) -> list[PersonText]:
+    """Read a line that consists of people; any other line gives nobody.
+
+    Args:
+        text: The line. Marks from other columns follow after tabs.
+        office: The office that a label gives to everyone ("Councillor"). With it a surname alone is a name.
+        trusted: Whether the line is in a list, where a name needs no title.
+    """
+    text = _FOOTNOTE_MARK.sub("", text)
+    people = _whole_line(text, parse_people(text, listed=trusted or office is not None))
+    if _TELEPHONE.search(text):  # an address follows the name
+        people = people[:1]
+    elif office is not None and not opens_with_person(text):
+        prefix = "Councillors "
+        prefixed = _whole_line(prefix + text, parse_people(prefix + text))
+        if len(prefixed) > len(people):
+            return [replace(one, office=office, raw=one.raw.removeprefix(prefix)) for one in prefixed]
+    return [one if one.office or one.honorific else replace(one, office=office) for one in people]
+
+
+def _whole_line(text: str, people: list[PersonText]) -> list[PersonText]:
+    """The people if the line is a list of them, or one person and a description: "Ann Ash, Elm Road School"."""
+    if not people or _SENTENCE.search(_BRACKETS.sub("", text)):
+        return []
+    first = people[0]
+    if first.position and f"({first.position}" not in first.raw:  # its "Planning and Green Spaces" is no person
+        people = [first, *(one for one in people[1:] if opens_with_person(one.raw) or one.position or one.role)]
+    rest = text
+    for person in reversed(people):
+        rest = f"{rest[: person.start]} {rest[person.end :]}"
+    unread = sum(map(str.isalpha, _LIST_WORDS.sub("", _BRACKETS.sub("", rest))))
+    if unread <= (1 - MIN_NAME_SHARE) * sum(map(str.isalpha, text)):
+        return people
+    return [first] if first.start == 0 and _DESCRIPTION.match(text, first.end) else []
+
+
+def role_of(person: PersonText, section: Listed) -> MemberRole | None:
+    """The role of a person in a section of the list; None for an adviser or a stand-in, who is no member."""
+    described = (*person.notes, person.position or "")
+    co_opted = any(map(_CO_OPTED.search, described))
+    if section == "advising" or (person.substituting_for is not None and section == "member"):
+        return None
+    if person.role in ("chair", "vice_chair", "substitute", "co_opted", "ex_officio"):
+        return cast("MemberRole", person.role)
+    if person.office is None and section != "co_opted" and _NOT_A_MEMBER.search(person.position or ""):
+        return None
+    return "co_opted" if section == "member" and co_opted else section
+
+
+def is_certain_member(text: str) -> bool:
+    """Whether a line names a member whatever is around it: a councillor, or someone marked as the chair."""
+    chair = _OPENS_WITH_CHAIR.match(text)
+    titled = opens_with_person(text[chair.end() if chair else 0 :]) and COUNCILLOR.search(text) is not None
+    return (titled or _CHAIR_MARK.search(text) is not None) and bool(members_in(text, trusted=True))
+
+
+def is_member_mark(text: str) -> bool:
+    """Whether a cell gives the role or the party of the person beside it."""
+    words = text.strip(" ()-–;,")
+    if is_party(words):
+        return True
+    return not words.endswith("s") and (parse_role(words) is not None or _CO_OPTED.search(words) is not None)
+
+
+def has_initials(text: str) -> bool:
+    """Whether a name is written with an initial."""
+    return _INITIAL.search(text) is not None
+
+
+def is_vacancy(text: str) -> bool:
+    """Whether a line stands for an empty seat."""
+    return len(text.split()) <= MAX_STRAY_WORDS and _VACANCY.search(text) is not None
+
+
+def is_column_title(text: str) -> bool:
+    """Whether a cell is the title of a column of a membership table."""
+    return _COLUMN_TITLE.fullmatch(text) is not None
+
+
+def is_proper_officer(text: str) -> bool:
+    """Whether a line is the job title under the signature of a summons."""
+    return _PROPER_OFFICER.match(text) is not None
+
+
+def ends_list(text: str) -> bool:
+    """Whether a line that names nobody shows that the list is over."""
+    return len(text.split()) > MAX_STRAY_WORDS or _AFTER_THE_LIST.search(text) is not None

@@ -1,0 +1,83 @@
+"""Names, offices and roles of people, and lists of them, as councils print them.
+
+Words count as a person only on evidence: an office ("Cllr."), an honorific ("Mr"), a role or post, or a place in a list
+of people. A wrong person is worse than a missing one.
+"""
+
+from __future__ import annotations
+
+from functools import lru_cache
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.lists import assemble
+from agendaparse.grammar.names.person import (
+    STRONG,
+    PersonText,
+    find_people,
+    is_job_title,
+    name_shaped,
+    parse_role,
+    same_person,
+)
+from agendaparse.grammar.names.segments import read_piece
+from agendaparse.grammar.names.split import split_list
+from agendaparse.grammar.values import has_figures
+
+__all__ = [
+    "PersonText",
+    "find_people",
+    "is_job_title",
+    "is_person_name",
+    "names_somebody",
+    "opens_with_person",
+    "parse_people",
+    "parse_person",
+    "parse_role",
+    "same_person",
+]
+
+
+def is_person_name(text: str) -> bool:
+    """Whether a text is exactly one person, judged by an office, an honorific or the form of the name."""
+    people = parse_people(text) if not has_figures(text) else []
+    if not people:
+        return name_shaped(text.strip(" .,;"))
+    return len(people) == 1 and people[0].raw.strip(" .,;") == text.strip(" .,;") and people[0].position is None
+
+
+def names_somebody(text: str) -> bool:
+    """Whether a text has the form of a name of two or three words. Use it only where people are expected."""
+    plain = regex.sub(r"\s*[(\[][^()\[\]]*[)\]]", "", text).strip()
+    people = parse_people(f"Councillor {plain}")
+    return len(people) == 1 and len(people[0].name) >= len(plain) - 1 and len(plain.split()) in (2, 3)
+
+
+def opens_with_person(text: str) -> bool:
+    """Whether a text starts with an office or an honorific and a name, as "Cllr Ash" does."""
+    return STRONG.match(text) is not None
+
+
+def parse_person(text: str) -> PersonText | None:
+    """Read a text that names one person; None if it names nobody or several people."""
+    people = parse_people(text, listed=True)
+    return people[0] if len(people) == 1 else None
+
+
+def parse_people(text: str, *, listed: bool = False) -> list[PersonText]:
+    """Read a list of people.
+
+    Args:
+        text: A list in running text or in lines, with separators ",", ";", "and", "&", "a" or line breaks; labels
+            before it ("PRESENT:") and sentence text after a name are skipped.
+        listed: Whether the context ("Present:") shows that it is a list, so that a name needs no other evidence.
+
+    Returns:
+        The people in printed order. An office printed once is given to every name it applies to.
+    """
+    return list(_people_in(text, listed))
+
+
+@lru_cache(maxsize=512)  # several stages parse the same line
+def _people_in(text: str, listed: bool) -> tuple[PersonText, ...]:
+    pieces = [read_piece(text, *bounds) for bounds in split_list(text)]
+    return tuple(assemble(text, pieces, listed=listed))

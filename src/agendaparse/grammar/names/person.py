@@ -1,0 +1,349 @@
+"""One person: the printed name with its office, honorifics, post-nominal letters, role and post."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import lru_cache
+from itertools import takewhile
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.words import (
+    CIVIL_HONORIFICS,
+    GENDERED,
+    HONORIFICS,
+    JOB_WORDS,
+    NEVER_NAMES,
+    OFFICE_KINDS,
+    OFFICES,
+    PLURAL_OFFICES,
+    POST_NOMINALS,
+    RARE_SURNAMES,
+    SHORTENED_NAMES,
+    SURNAMES_TOO,
+)
+from agendaparse.grammar.text import fold, holds_any
+from agendaparse.grammar.values import has_figures
+
+ROLES: tuple[tuple[str, str], ...] = (
+    ("chair", r"(?:vice|deputy)[\s\-]*chair\w*\s+in\s+the\s+chair|(?:co|joint)[\s\-]chair(?:man|person)?"),
+    (
+        "vice_chair",
+        r"(?:vice|v[./]?|deputy|depute|is|dirprwy)[\s\-]*(?:(?:chairman|chairwoman|chairperson){e<=2}|chair|conven[eo]r|[gc]adeirydd)",
+    ),
+    ("chair", r"(?:(?:in|yn)[\s\-]+(?:the|y)[\s\-]+(?:chair|gadair)|presid(?:ed|ing(?:\s+(?:officer|member))?))"),
+    ("chair", r"(?:(?:chairman|chairwoman|chairperson){e<=2}|chair|conven[eo]r|cadeirydd)"),
+    ("substitute", r"(?:as\s+)?(?:a\s+)?(?:named\s+)?(?:substitute|sub\.?|reserve|eilydd)(?:\s+member)?"),
+    ("co_opted", r"(?:co-?\s?opted|co-?\s?optee)(?:\s+(?:non-voting\s+)?member)?"),
+    ("ex_officio", r"ex[\s\-]officio(?:\s+member)?"),
+    ("member", r"(?:committee\s+)?member|non[\s-]?voting(?:\s+member)?"),
+)  # fmt: skip
+"""Roles of the data model and how they are printed; chair marks may be misspelt by two letters."""
+
+
+@dataclass(frozen=True, slots=True)
+class PersonText:
+    """A person as printed.
+
+    Attributes:
+        name: The name with its titles, without office and post-nominal letters.
+        office: The office in the singular ("Cllr."), or None.
+        post_nominals: Letters after the name.
+        honorific: The titles at the head of `name`, or None.
+        role: "chair", "vice_chair", "member", "substitute", "co_opted", "ex_officio" or None.
+        party: The party mark as printed, or None.
+        position: The job title, or None.
+        substituting_for: The member replaced, or None.
+        notes: Other text in brackets.
+        raw: The text the person was read from.
+        start: Where `raw` begins.
+        end: Where it ends.
+    """
+
+    name: str
+    office: str | None = None
+    post_nominals: tuple[str, ...] = ()
+    honorific: str | None = None
+    role: str | None = None
+    party: str | None = None
+    position: str | None = None
+    substituting_for: PersonText | None = None
+    notes: tuple[str, ...] = ()
+    raw: str = ""
+    start: int = 0
+    end: int = 0
+
+
+_OFFICE_KIND = rf"(?:(?:(?:{'|'.join(OFFICE_KINDS)}|dist\.?|cty\.?)\s+|[BCDPT]/)(?=counc|cl|coun\.))?"
+_MISPRINTED = r"c(?:llc)?[li]{2,4}r|counc[ie]l{1,3}[eo]r"  # "CllCllr", "ClIr", "Councilllor"
+_NO_OFFICE = r"(?![\p{L}.]|\s+(?i:councillor|cllr|alderman)\b)"  # "The Lord Mayor, Councillor Ash" without its comma
+OFFICE = rf"(?i:{_OFFICE_KIND}(?:{regex.any_of((*OFFICES, *PLURAL_OFFICES))}|{_MISPRINTED})){_NO_OFFICE}"
+# "The PC" and "Lowick PC" are a parish council, "PC Roe" is a constable.
+_PARISH = r"(?!PC\b(?<=(?:\p{Lu}\p{Ll}+|\bthe)[ ]PC))"
+_COUNTY = r"(?!Sir\b(?<=\b(?:[Cc]yngor|[Yy])[ ]Sir))"  # "Cyngor Sir Ashby", "Neuadd y Sir": no knight
+_CIVIC = r"(?!(?i:lord[ -](?:mayor|provost|lieutenant)))"  # no peer
+HONORIFIC = rf"{_PARISH}{_COUNTY}{_CIVIC}(?i:{regex.any_of(HONORIFICS)})(?:(?<!\.)\.(?=\s))?(?![\p{{L}}.'’\-])"
+_WORD = r"\p{Lu}[\p{L}\p{M}]*(?:['’\-‐][\p{L}\p{M}]+)*"
+_INITIAL = r"(?:Ll|Rh|Ch|Th|Dd|Ff|\p{Lu})\."
+_PREFIXED = r"(?:van|von|de|di|da|du|le|la|[ae]l-|ul-|[dlo]['’])(?=\p{Lu})"  # "vanPoorten", "al-Amin", "d'Souza"
+_DOUBLE_F = r"ff\p{Ll}{3,}(?=\s*(?:$|[,;.(\n\t]|and\b|&))"  # "ffrench"; elsewhere it is a Welsh word
+_TOKEN = (
+    rf"(?:(?:{_INITIAL}){{1,4}}(?:\p{{Lu}}\b)?(?!\p{{L}})|(?:{_PREFIXED})?{_WORD}(?:\.(?=\s+\p{{Lu}}))?|{_DOUBLE_F})"
+)
+_SMALL = "de del della van der den ter von da di du dos das la le ap ab ferch bin bint binti ibn al el ul".split()
+PARTICLE = rf"(?:(?:{'|'.join(_SMALL)})\s+)"
+"""A lower-case part of a surname, with the space after it."""
+_NICKNAME = r"(?:\s+[\"“‘]\p{Lu}[\p{L}]+[\"”’])?"
+_NAME = rf"{PARTICLE}{{0,2}}{_TOKEN}(?:\s+{PARTICLE}{{0,2}}{_TOKEN}{_NICKNAME}){{0,9}}"
+CORE = regex.compile(
+    rf"(?:(?:[Yy]\s+)?(?P<office>{OFFICE})\s*[:\-–]?\s*)?(?P<name>(?P<honorific>(?:{HONORIFIC}\s+){{0,3}}){_NAME})"
+)
+STRONG = regex.compile(
+    rf"(?<![\p{{L}}\-'’])(?:(?:[Yy]r?\s+)?(?P<office>{OFFICE})\s+(?P<name>(?P<honorific>(?:{HONORIFIC}\s+){{0,3}}){_NAME})"
+    rf"|(?P<name>(?P<honorific>(?:{HONORIFIC}\s+){{1,3}}){_NAME}))"
+)
+OFFICE_ALONE = regex.compile(rf"(?:the\s+|y\s+)?(?P<office>{OFFICE})\s*[:\-–]*", regex.IGNORECASE)
+_ROLE_PATTERNS = tuple(
+    (
+        role,
+        regex.compile(
+            rf"(?:the\s+|y\s+)?(?:acting\s+)?(?:{form})(?:\s+(?:of|for)\s+(?:the\s+|this\s+)?(?:meeting|committee|panel|council))?",
+            regex.IGNORECASE,
+        ),
+    )
+    for role, form in ROLES
+)
+_POST = {letters.upper() for letters in POST_NOMINALS}
+COUNCIL_LETTERS: regex.Pattern[str] = regex.compile(r"\p{Lu}{1,3}C")
+"""The initials of a council after a name: "Ann Ash KCC"."""
+_STATUTE = regex.compile(r"\b(?:Section|s\.?)\s?151\b", regex.IGNORECASE)  # the only number in a post
+_NAME_TOKEN = regex.compile(r"\S+")
+_NAME_START = regex.compile(rf"\p{{Lu}}|{_PREFIXED}|{_DOUBLE_F}")
+_JOB_PARTS = regex.compile(r"[/,]|(?<=\p{Ll})-(?=\p{Lu})")
+_APOSTROPHES = ("'", "’")
+_TITLES_ALONE = frozenset((*CIVIL_HONORIFICS, "dr", "sir", "dame", "rev"))
+# A role contains one of these even if it is misspelt. Most texts contain none and skip the patterns.
+_ROLE_STEMS = (
+    "ch",
+    "hair",
+    "conven",
+    "gad",
+    "adeir",
+    "presid",
+    "sub",
+    "reserve",
+    "eilydd",
+    "opt",
+    "officio",
+    "member",
+    "voting",
+)
+_POSSESSIVE = regex.compile(r"(\p{Lu}.*)['’]s")
+_INITIALS_CLOSED = regex.compile(r"(?:\p{Lu}\.)+")
+_COUNCILS = ("county", "district", "borough", "city")  # preceded by the council's name
+
+
+@lru_cache(maxsize=1024)
+def parse_role(text: str) -> str | None:
+    """The role that a text such as "(Chair)", "in the Chair" or "Vice Chariman" names; otherwise None."""
+    words = text.strip(" ()[]:,.-–")
+    if not 2 < len(words) < 50:
+        return None
+    lower = words.lower()
+    if not holds_any(lower, _ROLE_STEMS):
+        return None
+    return next((role for role, pattern in _ROLE_PATTERNS if pattern.fullmatch(words)), None)
+
+
+@lru_cache(maxsize=1024)
+def is_job_title(text: str) -> bool:
+    """Whether a text is a post, such as "Democratic Services Officer" or "Cabinet Member for Health"."""
+    words = text.strip(" .").split()
+    article = words[:1] == ["the"]
+    words = words[1:] if article or words[:1] == ["The"] else words
+    named = words and (words[0][0].isupper() or (article and words[-1] in JOB_WORDS))  # "the temporary clerk"
+    if not named or len(words) > 16 or has_figures(_STATUTE.sub("", text)):
+        return False
+    plain = [word.strip(",.&") for word in words]
+    if not any(
+        word.lower() in JOB_WORDS or any(part.lower() in JOB_WORDS for part in _JOB_PARTS.split(word)) for word in plain
+    ):
+        return False
+    return len(words) > 1 or words[0].lower().strip(",.") not in ("member", "proper", "prif")
+
+
+def find_people(text: str) -> list[PersonText]:
+    """Find the people that running text names with an office or an honorific, in printed order."""
+    return list(_people_in(text))
+
+
+@lru_cache(maxsize=512)  # motions, decisions and attendance search the same paragraph
+def _people_in(text: str) -> tuple[PersonText, ...]:
+    found: list[PersonText] = []
+    at = 0
+    while (match := STRONG.search(text, at)) is not None:
+        built = build_person(match, match.start(), strong=True)
+        at = match.end()
+        if built is not None:
+            found.append(built[0])
+            at = max(match.start() + built[1], match.start() + 1)  # "seconded by Cllr Elm. Cllr Fir spoke"
+    return tuple(found)
+
+
+def name_shaped(text: str) -> bool:
+    """Whether a text has the form of a full name: two to four capitalised words that are not common words."""
+    words = text.split()
+    if not 2 <= len(words) <= 4 or not all(word in _SMALL or _NAME_START.match(word) for word in words):
+        return False
+    bare = [word.strip(".,'’").lower() for word in words]
+    if any((word in NEVER_NAMES or word in JOB_WORDS) and word not in SURNAMES_TOO for word in bare if len(word) > 1):
+        return False
+    return len(bare[-1]) > 1 and not (bare[0] in SURNAMES_TOO and bare[-1] in SURNAMES_TOO)  # "Winter Hill"
+
+
+def is_post_nominal(token: str) -> bool:
+    """Whether a word is post-nominal letters, such as "OBE" or "JP"."""
+    letters = token.strip(",").replace(".", "")
+    return (letters.upper() in _POST and sum(c.isupper() for c in letters) * 2 >= len(letters) > 1) or letters == "Esq"
+
+
+def build_person(match: regex.Match[str], start: int, *, strong: bool) -> tuple[PersonText, int] | None:
+    """Build a person from a match of `CORE` or `STRONG`. Also return how many characters belong to the name."""
+    titles = match["honorific"].strip()
+    tokens = list(_NAME_TOKEN.finditer(match["name"], len(match["honorific"])))
+    words = [token.group() for token in tokens]
+    count = _name_length(words, strong=strong)
+    kept = _without_ending(words[:count])
+    if not _is_name(kept, strong=strong):
+        return None
+    letters = list(takewhile(is_post_nominal, words[count:])) if strong or count > 1 else []
+    letters = [] if _ends_name(words[count - 1]) else letters
+    last_end = tokens[count + len(letters) - 1].end() - (2 if _is_possessive(words[count - 1]) else 0)
+    name = " ".join(([*titles.split()] if titles else []) + kept)
+    office = singular_office(match["office"]) if match["office"] else None
+    used = match.start("name") - match.start() + last_end
+    raw = match.group()[:used].rstrip()
+    person = PersonText(
+        name=name, office=office, post_nominals=tuple(letters), honorific=titles or None,
+        raw=raw, start=start, end=start + len(raw),
+    )  # fmt: skip
+    return person, used
+
+
+def _name_length(words: Sequence[str], *, strong: bool) -> int:
+    """How many capitalised words belong to a name, before post-nominal letters, a common word or a full stop."""
+    for index, word in enumerate(words):
+        lower = word.lower().rstrip(".")
+        if index and is_post_nominal(word) and (strong or index > 1):
+            return index
+        if index > 1 and COUNCIL_LETTERS.fullmatch(word) and not words[index - 1].isupper():
+            return index
+        is_surname = lower in SURNAMES_TOO or (strong and lower in RARE_SURNAMES and index == len(words) - 1 < 2)
+        if lower in NEVER_NAMES and not is_surname and len(lower) > 1:
+            return index - 1 if _follows_council_name(words, index, strong=strong) else index
+        if lower in JOB_WORDS and not is_surname:
+            return index
+        if _ends_name(word):
+            return index + 1
+    return len(words)
+
+
+def _follows_council_name(words: Sequence[str], index: int, *, strong: bool) -> bool:
+    """Whether the word before `index` is a council's name, as in "B Ash Hazelmoor District Council"."""
+    starts_as_name = strong or len(words[0].rstrip(".")) == 1
+    is_council = words[index].lower().rstrip(".") in _COUNCILS and "".join(words[index + 1 :][:1]) in ("", "Council")
+    return index > 2 and starts_as_name and is_council
+
+
+def _is_possessive(word: str) -> bool:
+    return word[-1] == "s" and word[-2:-1] in _APOSTROPHES and _POSSESSIVE.fullmatch(word) is not None
+
+
+def _ends_name(word: str) -> bool:
+    """Whether a word is a possessive or ends a sentence."""
+    lower = word.lower().rstrip(".")
+    ends_sentence = word.endswith(".") and lower not in SHORTENED_NAMES and len(lower) > 1 and "." not in lower
+    return ends_sentence or _is_possessive(word)
+
+
+def _without_ending(words: Sequence[str]) -> list[str]:
+    """The words of a name without a possessive or a full stop; none if the last is an initial and no surname."""
+    last = words[-1] if words else ""
+    last = last[:-2] if last and _is_possessive(last) else last
+    if len(last.rstrip(".")) < 2 or _INITIALS_CLOSED.fullmatch(last):
+        return []
+    return [*words[:-1], last.rstrip(".")]
+
+
+def _is_name(words: Sequence[str], *, strong: bool) -> bool:
+    """Whether words are a name. Without an office or honorific they must be a full name and not a common phrase."""
+    if not words or words[-1].lower() in _TITLES_ALONE:
+        return False
+    first, last = words[0].lower(), words[-1].lower()
+    is_phrase = first in JOB_WORDS or (first in SURNAMES_TOO and last in SURNAMES_TOO)  # "Winter Hill"
+    return strong or (2 <= len(words) <= 5 and not is_phrase)
+
+
+def singular_office(office: str) -> str:
+    """An office as printed, in the singular."""
+    words = office.split()
+    last = words[-1].lower()
+    for size in (3, 2, 1):
+        phrase = " ".join(words[-size:]).lower()
+        found = PLURAL_OFFICES.get(phrase) or OFFICES.get(phrase)
+        if found is not None:
+            capitals = office.isupper() and len(last) > 1
+            head = words[:-size] if size <= len(words) else []
+            return " ".join([*head, found.upper() if capitals else found])
+    return office
+
+
+def is_plural_office(office: str) -> bool:
+    """Whether an office is in the plural, as "Cllrs" and "County Councillors" are."""
+    words = office.lower().split()
+    return " ".join(words) in PLURAL_OFFICES or (len(words) > 1 and words[-1] in PLURAL_OFFICES)
+
+
+def same_person(a: PersonText | str, b: PersonText | str) -> str | None:
+    """Compare two printed names.
+
+    Args:
+        a: One name, with or without titles.
+        b: The other.
+
+    Returns:
+        The evidence that they are one person: "name" (the same given name or initials), "initials" (initials
+        that fit) or "surname" (one is printed by surname alone); None where they differ.
+    """
+    first, second = (_parts(one if isinstance(one, str) else one.name) for one in (a, b))
+    if not first[1] or not second[1] or first[1][-1] != second[1][-1]:
+        return None
+    if first[0] and second[0] and first[0] != second[0]:
+        return None
+    left, right = first[1][:-1], second[1][:-1]
+    if left == right:
+        return "name" if left else "surname"
+    if not left or not right:
+        return "surname"
+    if all(x[0] == y[0] and (x == y or len(x) == 1 or len(y) == 1) for x, y in zip(left, right, strict=False)):
+        if len(left[0]) > 1 and len(right[0]) > 1:
+            return "name"
+        initials = all(len(x) == 1 for x in left + right)
+        return None if initials and len(left) != len(right) else "initials"
+    return None
+
+
+@lru_cache(maxsize=2048)  # each name of a list is compared with all others
+def _parts(name: str) -> tuple[str, list[str]]:
+    """The gender that an honorific shows, if any, and the folded words of a name without titles."""
+    last, _, initials = name.partition(", ")  # "Brown, G"
+    words = fold(f"{initials} {last}" if initials else name).replace(".", ". ").split()
+    gender = ""
+    while len(words) > 1 and (
+        words[0] in HONORIFICS or words[0].rstrip(".") in (*HONORIFICS, *OFFICES, *PLURAL_OFFICES)
+    ):
+        gender = gender or GENDERED.get(words[0].rstrip("."), "")
+        words.pop(0)
+    while len(words) > 1 and is_post_nominal(words[-1].upper()) and words[-1].rstrip(".").upper() in _POST:
+        words.pop()
+    return gender, [word.rstrip(".,") for word in words if word.rstrip(".,")]

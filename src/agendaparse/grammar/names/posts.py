@@ -1,0 +1,71 @@
+"""Names with the posts printed beside them, and the words that stand over those to ask."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.person import name_shaped
+from agendaparse.grammar.names.unlabelled import name_in_place
+from agendaparse.grammar.names.words import JOB_WORDS
+from agendaparse.grammar.reports.labels import label_field
+
+GROUP = regex.compile(
+    r"(?:(?:report|lead|corporate|relevant|contact|responsible|strategic|executive|service|key|other|and|&|/)\s*)*"
+    r"(?:authors?|officers?|directors?|contacts?|managers?|details)\s*(?:\(s\))?\s*:?",
+    regex.IGNORECASE,
+)
+"""Words over contacts that name nobody: "Report author:"."""
+
+
+WHOM_TO_ASK = regex.compile(
+    r"(?:(?:this|the)\s+report\s+(?:was|has\s+been)\s+(?:written|prepared|produced|compiled)\s+by"
+    r"|further\s+(?:information|details)\s+(?:can|may)\s+be\s+(?:obtained|had)\s+from"
+    r"|for\s+(?:further|more)\s+(?:information|details)[^.:@]{0,60}contact)\s*:?\s+(?P<who>\p{Lu}.+)",
+    regex.IGNORECASE | regex.DOTALL,
+)
+"""A sentence that says whom to ask about the report: "This report was written by Jo Reed, who can be ..."."""
+
+
+PLACE = regex.compile(  # what ends the line of an address
+    r"\b(?:street|road|square|avenue|crescent|terrace|floor|buildings?|offices?|centre)(?=,|$)", regex.IGNORECASE
+)
+
+
+_NO_NAME = regex.compile(r"[\d:]")
+
+
+def has_job(text: str) -> bool:
+    """Whether a text holds a word that job titles are made of."""
+    return any(word.strip(",.").lower() in JOB_WORDS for word in text.split())
+
+
+def is_name(text: str) -> bool:
+    """Whether a text is nothing but a person's name, by evidence or by its shape."""
+    if (
+        len(text) > 60
+        or not text[:1].isalpha()
+        or label_field(text) is not None
+        or PLACE.search(text)
+        or _NO_NAME.search(text)
+    ):
+        return False
+    return name_shaped(text) or name_in_place(text) is not None
+
+
+def named(text: str) -> tuple[str | None, str | None]:
+    """Name and post of a line, where it names one person."""
+    head, _, tail = text.partition(",")
+    if not tail or "(" in head:
+        match = regex.match(r"(.{3,50}?)\s+[-–—]\s+(.+)", text) or regex.match(
+            r"([^()]{3,50}?)\s*\(([^()]{4,})\)", text
+        )
+        if match is not None:
+            head, tail = match.group(1), match.group(2)
+    head = head.strip()
+    if is_name(head):
+        return head, tail.strip(" ,;") or None
+    return None, None
+
+
+def opens_contact(text: str) -> bool:
+    """Whether a line is a name, with or without the post behind it."""
+    return is_name(text) or (len(text) < 110 and named(text)[0] is not None)

@@ -1,0 +1,151 @@
+"""Split a list of people at the commas, "and"s and line breaks that separate two people."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.job_titles import names_organisation
+from agendaparse.grammar.names.person import (
+    HONORIFIC,
+    OFFICE,
+    OFFICE_ALONE,
+    STRONG,
+    is_job_title,
+    is_post_nominal,
+    name_shaped,
+    parse_role,
+)
+from agendaparse.grammar.names.words import CHAIR, NEVER_NAMES, PLURAL_OFFICES
+
+LABEL: regex.Pattern[str] = regex.compile(
+    r"(?P<label>[^:()\n]{2,60}?)\s*(?:\(\d{1,3}\)\s*)?(?::\s*[-–]?|\s[-–—])\s+(?=\S)|(?P<label>[^:()\n]{2,60}?):[-–]?"
+)
+_NEXT_CELL = regex.compile(r"[^\n]\t[^\n]*")
+BRACKETS: regex.Pattern[str] = regex.compile(r"\((?:[^()]|\([^()]*\)){0,300}\)|\[[^\[\]]{0,200}\]")
+_WITH = r"plus|[Aa]lso|(?:together|along)\s+with"
+_TITLE = rf"(?:{OFFICE}|{HONORIFIC})\s"
+_NAME_WORD = r"\p{Lu}[\p{L}.'’\-]*"
+_QUALIFIES_OFFICE = (
+    "County|District|Borough|City|Town|Parish|Ward|Community|Unitary|The|Mayor|Local|Portfolio|Cabinet|Lead"
+)
+_SEPARATORS = (
+    rf"(?<!\s)\s*[,;](?!\s*\()(?:\s*(?:and|&|AND|ac?|{_WITH})\s+|\s*)",  # "Ash, Elm", "Ash; and Elm"
+    rf"(?<!\s)\s+(?:and|&|AND|{_WITH})\s+",  # "Ash and Elm"
+    r"(?<!\s)\s+(?:ac?|a['’]r)\s+(?=\p{Lu})",  # Welsh: "Ash ac Elm"
+    r"(?<!\s)[^\S\n]*\n\s*",  # a line break
+    rf"(?<!\s)\s+/\s+(?={_TITLE})",  # "Cllr Ash / Cllr Elm"
+    rf"(?<=\))\s+(?={_NAME_WORD}(?:[ ]{_NAME_WORD}){{1,2}}(?:\s\(|[,\n]|$))",  # "Ann Ash (AA) Bo Elm (Head)"
+    rf"(?<=[)\]])\s+(?={_TITLE})",  # "Cllr Ash (Labour) Cllr Elm"
+    rf"(?<=\((?:(?i:vice|deputy)[\s-]*)?(?i:{CHAIR})\))\s+(?=\p{{Lu}})",  # "Ash (Chair) Elm"
+    # "Mayor Ann Ash Councillors Bo Elm, Cy Fir"
+    rf"(?<=\p{{Ll}}{{2}})(?<!\b(?:{_QUALIFIES_OFFICE}))\s+(?=(?:Councillors|Cllrs)\.?\s\p{{Lu}})",
+    # "Cllr Ann Ash Cllr Bo Elm"
+    r"(?=\s+(?:Councillor|Cllr|M(?:iss|rs?|s)|Dr)s?\b)"
+    rf"(?<=(?:Councillor|Cllr\.?|M(?:iss|rs?|s)\.?)\s(?:{_NAME_WORD}\s){{0,3}}\p{{Lu}}[\p{{L}}'’\-]{{2,}}"
+    r"(?<!\s(?:M(?:iss|rs)|Cllr|Councillor)))\s+(?=(?:(?:Councillor|Cllr)s?|M(?:iss|rs?|s)|Dr)\.?\s\p{Lu})",
+)
+_SEPARATOR = regex.compile("|".join(_SEPARATORS))
+_TITLE_END = regex.compile(
+    rf"\p{{Lu}}[\p{{L}}' ]{{2,40}}(?:\(|\s[-–—]\s(?:{HONORIFIC}\s|(?:\p{{Lu}}\.?\s?){{1,3}}\s?\p{{Lu}}\p{{L}}))"
+)
+_FIELD = regex.compile(rf"(?P<field>\p{{Lu}}[\p{{L}}&'’ ]{{2,40}})\({HONORIFIC}\s")
+_POST_AFTER = regex.compile(r"\s*,\s*\p{Lu}")
+_NEAR = 120  # characters examined on each side of a separator
+_HOLDER = regex.compile(rf"\s*(?:[,:]|and\b)\s*(?:{OFFICE}|{HONORIFIC})\s+\p{{Lu}}")  # "Deputy Mayor, Councillor R Elm"
+_INITIALS_AFTER = regex.compile(
+    r"(?<=\p{Ll}|\p{Lu}{3}),\s*(?P<initials>\p{Lu}\.?(?:\s?\p{Lu}\.?){0,2})(?=\s*(?:[,;(\n]|$|\s(?:and|&)\s))"
+)
+_GIVEN_BEFORE = regex.compile(r"(?<![\p{L}'’\-])(?P<given>\p{Lu}[\p{L}'’\-]*+\.?)\s+\p{Lu}[\p{L}'’\-]++$")
+_HONORIFIC = regex.compile(HONORIFIC)
+_TITLE_BEFORE = regex.compile(rf"{OFFICE}|{HONORIFIC}|(?i:from|present)")
+DASH: regex.Pattern[str] = regex.compile(r"\s+[-–—]\s*|\s*[–—]\s+|\s*-\s+")
+_LINE_ENDS_OPEN = regex.compile(r"(?:[,;&(]|\b(?:and|a|ac|for|of|the)|[-–—])\s*$", regex.IGNORECASE)
+
+
+def split_list(text: str) -> Iterator[tuple[int, int, str]]:
+    """Split a list outside brackets. Yield the start and end of each part, and the separator before it."""
+    closed = [match.span() for match in (*BRACKETS.finditer(text), *_NEXT_CELL.finditer(text))]
+    start, separator = 0, ""
+    for match in _SEPARATOR.finditer(text):
+        if any(low < match.start() < high for low, high in closed):
+            continue
+        mark = match.group().strip()
+        if mark == "," and (initials_after_surname(text, match.start()) or _field_follows(text, start, match)):
+            continue
+        if not mark:
+            if not _line_separates(text, start, match.start(), match.end()):
+                continue
+            mark = "\n"
+        elif mark[0] == ";":
+            mark = ";"
+        elif mark != ",":
+            if _is_inside_post(text, start, match.start(), match.end()):
+                continue
+            mark = "and"
+        if text[start : match.start()].strip():
+            yield start, match.start(), separator
+        start, separator = match.end(), mark
+    if text[start:].strip():
+        yield start, len(text), separator
+
+
+def initials_after_surname(text: str, at: int) -> str | None:
+    """The initials after the comma at `at`, as in "Brown, G, Brown, L"; None if there are none."""
+    initials = _INITIALS_AFTER.match(text, at)
+    given = _GIVEN_BEFORE.search(text[max(0, at - _NEAR) : at]) if initials is not None else None
+    if given is not None and _TITLE_BEFORE.fullmatch(given["given"]) is None:
+        return None  # "H Ash, D" / "Elm", "Olu Ash, CPO"
+    return initials["initials"] if initials is not None and not is_post_nominal(initials["initials"]) else None
+
+
+def _field_follows(text: str, start: int, comma: regex.Match[str]) -> bool:
+    """Whether a comma is inside a post that precedes its holder: "Director, Support Services (Ms B Fir)"."""
+    field = _FIELD.match(text, comma.end())
+    return field is not None and is_job_title(text[start : comma.start()]) and not is_job_title(field["field"])
+
+
+def _is_inside_post(text: str, start: int, end: int, resume: int) -> bool:
+    """Whether "and" is inside a post, as in "Head of Parks and Trees (J Ely)"."""
+    before = text[start:end].strip()
+    if "(" in before:
+        return False
+    if _TITLE_END.match(text, resume) is not None and is_job_title(before):
+        return True
+    last = DASH.split(before)[-1].strip()  # "J Elm – Police and Crime Commissioner"
+    if not last or any(word.lower() not in NEVER_NAMES for word in last.split()) or is_job_title(last):
+        return False
+    following = _SEPARATOR.split(text[resume : resume + _NEAR], maxsplit=1)[0].split("(")[0].strip()
+    whole = f"{last} and {following}"
+    return STRONG.search(following) is None and (is_job_title(whole) or names_organisation(whole))
+
+
+def _line_separates(text: str, start: int, end: int, resume: int) -> bool:
+    """Whether a line break separates two people or only wraps the line."""
+    before, after = text[start:end].strip(), text[resume : resume + _NEAR].lstrip()
+    if "\t" in before or "\t" in after.partition("\n")[0]:
+        return True
+    if not before or not after:
+        return False
+    if _LINE_ENDS_OPEN.search(before) or after[0] in "([" or (after[0].islower() and not STRONG.match(after)):
+        return False
+    last = before.split()[-1]
+    if (title := _HONORIFIC.match(f"{last} {after}")) is not None and title.end() > len(last) + 1:
+        return False  # "Flt" / "Sgt Ash"
+    if STRONG.match(after) or before[-1] in ")]:." or OFFICE_ALONE.fullmatch(before):
+        return True
+    next_part = _SEPARATOR.split(after, maxsplit=1)[0]
+    if all(map(DASH.search, (before.rpartition("\n")[2], after.partition("\n")[0]))):
+        return True  # "Chief Executive - J Ash" / "Head of Parks - B Elm"
+    if parse_role(next_part) or (is_job_title(next_part) and _HOLDER.match(after, len(next_part))):
+        return True
+    first, second = before.split(), next_part.split("(")[0].split()
+    if name_shaped(next_part) and _POST_AFTER.match(after, len(next_part)):
+        return not is_job_title(next_part)  # "Jane Ash, Business Manager"
+    if is_job_title(before):
+        return len(second) > 1 and not is_job_title(next_part)
+    if "," not in text and ";" not in text:
+        if len(first) > 1 and len(second) > 1:
+            return True
+        return any(token.lower().strip(":") in PLURAL_OFFICES for token in text.split())
+    return len(first) > 1 and len(second) > 1 and not is_job_title(next_part)

@@ -1,0 +1,1 @@
+"""Numbers as papers print them: list labels, item and page numbers, references and amounts."""

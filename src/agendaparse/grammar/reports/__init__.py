@@ -1,0 +1,1 @@
+"""The wording of officer reports: labels, headings, recommendations and contacts."""

@@ -1,0 +1,91 @@
+"""Labels of contact forms: what stands before a name, a job, a number or an address."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.reports.contacts import EMAIL_LABELS, TELEPHONE_LABELS, find_emails, find_telephones
+
+_ASIDE = (  # words that stand beside the one that makes a label, as in "For further enquiries on this agenda contact"
+    r"(?:please|for|to|from|of|on|about|further|more|any|all|general|information|details|enquir(?:y|ies)|quer(?:y|ies)"
+    r"|the|this|your|agenda|meeting|committee|lead|report|officers?|person|name|contact)"
+)
+_AREA = r"(?:parish|town|committee|democratic|governance|member|support|services|scrutiny|proper|chief)"
+KINDS: dict[str, str] = {
+    "name": rf"(?:{_ASIDE}\s+){{0,7}}(?:contacts?|ask\s+for|reply\s+to|enquiries|queries\s+to|further\s+information)"
+    rf"(?:\s+{_ASIDE}){{0,5}}|name|report(?:\s+author|ing\s+officer)|(?:swyddog\s+)?cyswllt|gofynnwch\s+am",
+    "role": rf"(?:(?:(?:locum|acting|deputy|assistant|parish|town|committee)\s+){{0,3}}(?:clerk|clerc)"
+    rf"|(?:{_AREA}\s+){{1,4}}(?:officer|administrator|co-?ordinator|manager|executive))"
+    r"(?:\s+to\s+the\s+(?:\p{L}+\s+)?council|\s*(?:/|&|and)\s*(?:rfo|responsible\s+financial\s+officer))?"
+    r"|(?:democratic|committee)\s+services|swyddog\s+pwyllgor",
+    "telephone": regex.any_of(TELEPHONE_LABELS),
+    "email": regex.any_of(EMAIL_LABELS),
+    "other": r"date|dyddiad|time|amser|venue|location|lleoliad|place|address|web(?:site)?|fax|minicom|textphone|dx"
+    r"|(?:(?:our|your|my)\s+)?ref",
+}
+"""What a label announces, and the forms that it has."""
+
+_ANY = "|".join(KINDS.values())
+_WHOLE = {kind: regex.compile(form, regex.IGNORECASE) for kind, form in KINDS.items()}
+LABEL = regex.compile(
+    rf"(?<![\p{{L}}\-@.])(?P<label>(?:{_ANY})(?:\s*/\s*(?:{_ANY}))?)(?:\s+(?:no|number|address))?"
+    r"\s*(?:\.?\s*[:;]|\.(?=\s)|\s[-–]\s)\s*[-–]?\s*",
+    regex.IGNORECASE,
+)
+LABEL_ALONE = regex.compile(
+    rf"(?P<label>(?:{_ANY})(?:\s*/\s*(?:{_ANY}))?)(?:\s+(?:no|number|address))?\s*\.?\s*(?:[:;][-–—]*)?",
+    regex.IGNORECASE,
+)
+_TEAM = regex.compile(r"(?:\p{Lu}[\p{L}&'’\-]*|and|&|of|the|for)(?:\s+(?:\p{Lu}[\p{L}&'’\-]*|and|&|of|the|for)){0,6}")
+_TEAM_WORDS = regex.compile(
+    r"\b(?:services?|team|support|office|section|department|unit|desk|administration)\b", regex.IGNORECASE
+)
+_POSTS = ("officer", "manager", "clerk", "administrator", "assistant", "advisor", "adviser")
+_LONGEST = 60  # letters of a team's name
+_OTHER_PEOPLE = regex.compile(
+    r"""
+    (?:financ\w+|legal)\s+(?:implications?\s+author|officer\s*:|comments?\s+by)     # Legal Implications Author
+    | comments\s+(?:for|of|from|on\s+behalf)\s                                    # Comments for ... prepared by
+    | (?:consultees?|reporting\s+to|contributors?|approved(?:\s+by)?|cleared\s+by)\s*(?::|$)
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_SLASH = regex.compile(r"\s*/\s*")
+
+
+def is_contact_line(text: str) -> bool:
+    """Whether a line opens with a contact's label or holds nothing but a number or an address."""
+    if _opening(text) not in (None, "other"):
+        return True
+    found = [*find_telephones(text), *find_emails(text)]
+    return bool(found) and sum(len(one.value) for one in found) * 2 > len(text)
+
+
+def names_contact(text: str) -> bool:
+    """Whether a line opens with the label before a contact's name."""
+    return _opening(text) == "name"
+
+
+def _opening(text: str) -> str | None:
+    match = LABEL.match(text) or LABEL_ALONE.fullmatch(text)
+    return kind_of_label(match["label"]) if match is not None else None
+
+
+def names_other_people(text: str) -> bool:
+    """Whether a line opens with the label of people who are not contacts, such as the report's legal adviser."""
+    return _OTHER_PEOPLE.match(text) is not None
+
+
+def kind_of_label(label: str) -> str:
+    """Say what a label announces: "name", "role", "telephone", "email" or "other"."""
+    for part in (label, *_SLASH.split(label)):
+        for kind, form in _WHOLE.items():
+            if form.fullmatch(part):
+                return kind
+    return "role" if label.lower().endswith(_POSTS) else "other"
+
+
+def is_team(text: str) -> bool:
+    """Say whether a short text is the name of a team ("Democratic Services"), and no post in one."""
+    if len(text) > _LONGEST or text.lower().endswith(_POSTS):
+        return False
+    return _TEAM.fullmatch(text) is not None and _TEAM_WORDS.search(text) is not None

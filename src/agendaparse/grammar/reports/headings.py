@@ -1,0 +1,272 @@
+"""Headings of officer reports: what the part under a heading is, by the words councils use for it.
+
+As with labels, most are put together from a few words in an order of each council's own; `COMPOSED` has those words.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from functools import lru_cache
+from typing import Literal
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.phrases import Phrases, words_of
+from agendaparse.grammar.reports.appendices import APPENDIX
+
+PartKind = Literal[
+    "recommendations", "reason", "summary", "purpose", "implications", "implication", "topic",
+    "appendices", "background_papers", "contacts", "contents",
+]  # fmt: skip
+"""What stands under a heading.
+
+`implications` is a group of them ("Key Implications"), `implication` one by its own words ("Legal Implications"),
+`topic` one only where others stand beside it ("Risk management").
+"""
+
+TOPICS = (
+    "finance financial resource legal democracy democratic hr personnel staff staffing workforce ict property"
+    " procurement equality diversity inclusion risk climate carbon environment environmental biodiversity"
+    " sustainable sustainability ecology ecological privacy safety crime safeguarding health wellbeing gdpr dpia"
+    " s151"
+)
+"""Words of the topics that name an implication where others stand beside it."""
+BESIDE_TOPICS = (
+    "it change community public sector human data protection social value money net section need well being"
+    " management opportunity right issue requirement relevant associated identified any level"
+)
+"""Words that may stand beside them."""
+WIDER_TOPICS = (
+    "people digital asset land contract commercial governance community disorder trade union consultation policy"
+    " corporate rural economic economy vat tax insurance treasury eia officer child poverty transport housing welsh"
+    " socio generation armed performance compliance capital revenue budget budgetary statutory constitution"
+    " constitutional customer member partner partnership value integrated combined"
+)
+"""Further words of the topics that advice or an assessment may be on."""
+ADVICE = "impact advice comment commentary consideration assessment statement consequence observation"
+"""What is given on a topic."""
+
+COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
+    ("contents", "content index cynnwys", "table of page", ""),
+    ("reason", "reason rationale justification", "summary conclusion evidence and for of behind the this officer"
+     " urgency", "recommendation recommended recommend decision proposal proposed"),
+    ("reason", "why rheswm", "is are the this dros", "recommendation decision"),
+    ("recommendations", "recommendation recommended recommend argymhelliad argymhellion", "officer proposed draft"
+     " summary of the key overall formal report detailed director s head service chief executive planning reason"
+     " decision resolution action and required sought that it is we therefore further also following this make to"
+     " cabinet committee council member board panel are staff", "for"),
+    ("recommendations", "required requested sought proposed suggested|decision resolution action motion", "the", ""),
+    ("recommendations", "required requested sought|decision action", "the of by from committee cabinet council board"
+     " panel member", ""),
+    ("recommendations", "recommendation|conclusion consideration option what", "and matter for are is the", ""),
+    ("recommendations", "geisir", "y penderfyniad a", ""),
+    ("recommendations", "taken made", "decision action to be", ""),
+    ("recommendations", "asked invited requested", "the cabinet council committee executive member board panel is"
+     " are to what being do decide approve", ""),
+    ("recommendations", "that", "the cabinet council committee executive", ""),
+    ("summary", "summary synopsis precis abstract crynodeb", "executive management brief report short overall"
+     " gweithredol of the this main key issue proposal", "( and"),
+    ("summary", "brief short", "summary report in", "of"),
+    ("purpose", "issue|decision", "for", ""),
+    ("reason", "reason rheswm|need angen", "the for a decision y dros yr am benderfyniad", ""),
+    ("purpose", "purpose", "the of this report paper item", "and or"),
+    ("purpose", "aim reason why what about pwrpas", "the for of is this report paper yr adroddiad", "necessary"
+     " needed being"),
+    ("background_papers", "background|paper document documentation reading material", "the following list schedule"
+     " source of and accessible supporting information", "( - and used relied consulted to for in available under"
+     " have were are"),
+    ("background_papers", "papurau", "cefndir", ""),
+    ("background_papers", "source reference relevant relied used referred", "document paper material", "on to in by"),
+    ("background_papers", "source", "of further more information", ""),
+    ("background_papers", "access", "to information", ""),
+    ("appendices", "appendix appendices annex annexe annexure attachment enclosure atodiad atodiadau", "list"
+     " schedule of supporting report use and name title no number ref attached to accompanying this the following"
+     " included are be published enclosed submitted document -", "( if background"),
+    ("appendices", "document documentation paper", "information supporting attached and reference the following are"
+     " to be published", "with"),
+    ("contacts", "contact author cyswllt", "report officer key lead s further detail point person information name"
+     " and for the document query this background job title post position to manylion contributor", ""),
+    ("contacts", "officer director", "lead responsible relevant", ""),
+    ("contacts", "contact further", "if you have would like any query enquiry question about this report need more for"
+     " information please or wish to inspect of the background paper on regarding", ""),
+    ("implications", "implication goblygiadau", "key other corporate general all any summary of the main wider"
+     " additional consideration and for arising from this report recommendation decision proposal council", ""),
+    ("implications", "implication|policy|resource", "and", ""),
+    ("implications", "implication|resource|other legal", "and", ""),
+    ("implications", "advice comment", "professional officer statutory supplementary from other section of", ""),
+    ("implications", "concurrent", "officer report comment", "of"),
+    ("implications", "consideration impact", "corporate other", ""),
+    ("implication", "director chief officer solicitor treasurer head 151 legal finance hr monitoring council|comment"
+     " commentary advice observation view statement", "of from by the corporate strategic executive interim deputy"
+     " assistant service group section s city borough county and", "of for"),
+    ("implication", f"{TOPICS} {WIDER_TOPICS}|{ADVICE}", f"{BESIDE_TOPICS} and of the", "( by from and"),
+    ("implication", "equality financial|analysis duty appraisal act", f"{BESIDE_TOPICS} and diversity impact", "("),
+    ("implication", "planning|advice comment impact", "the", ""),
+    ("implication", "human|right", "act 1998 the", ""),
+    ("implication", "disorder 17", "crime section s and act 1998 of the", "crime"),
+    ("implication", "eqia eqla", "", ""),
+    ("implication", "impact", "", "on"),
+    ("implication", "goblygiadau", "ariannol cyfreithiol staffio cydraddoldeb polisi risg amgylcheddol adnoddau i r"
+     " yr y ar", ""),
+    ("topic", TOPICS, f"{BESIDE_TOPICS} and", "("),
+    ("topic", "zero money protection 151 value|community net value data section social", "resource and for", "("),
+    ("topic", "impact level|assessment risk", "of", ""),
+)  # fmt: skip
+"""What stands under a heading, the words it is known by, those beside them, and what leads to any others behind."""
+ALONE = (
+    "content index cynnwys reason rationale justification recommendation recommended argymhelliad argymhellion"
+    " summary synopsis precis abstract crynodeb purpose appendix appendices annex annexe annexure attachment"
+    " enclosure atodiad atodiadau contact author implication goblygiadau impact"
+)
+"""Words that are a heading by themselves."""
+
+IMPLICATIONS = (
+    r"(?!.*\b(?:options?|(?:is|are)\s+(?:in|set|given|shown|contained))\b)(?:[^:]{0,110}\s)?implications?"
+    r"(?:\s+(?:of|for|on|or|and|&|/|\(|from|in|arising|with)\b?[^:]{0,90}|/[^:]{2,90}|,\s+including\s+[^:]{0,90}"
+    r"|\s*[-–—]\s+(?:monitoring|legal|finance|section|s\.?151|chief|head|director|treasurer|solicitor)\b[^:]{0,60})?"
+)
+"""Headings of one implication that say so."""
+GROUPS = (
+    r"implications\s+and\s+(?:risks?|considerations|comments).{0,30}"
+    rf"|{APPENDIX}\s+\w{{1,2}}\s*[:–-](?:\s*\w+)?\s*implications"
+)
+"""Headings that gather implications, besides those composed of the usual words."""
+
+CASE_PARTS: tuple[str, ...] = (
+    r"(?:the\s+)?(?:application\s+)?sites?(?:\s+(?:and\s+(?:its\s+)?(?:surroundings?|proposal|location)|description|location|details))?",
+    r"(?:the\s+)?(?:proposals?|proposed\s+development|application)(?:\s+details)?",
+    r"description(?:\s+of\s+(?:the\s+)?(?:site|proposal|development).{0,30})?",
+    r"(?:relevant\s+)?(?:planning|site)\s+(?:history|polic(?:y|ies)|considerations)",
+)
+"""Headings of the parts of a report on an application, which name no report."""
+
+_KINDS = Phrases(COMPOSED, f"{ALONE} {TOPICS} eqia eqla")
+_TOPICS = frozenset(words_of(TOPICS))
+_WIDE = Phrases([(True, f"{TOPICS} {WIDER_TOPICS}", f"{BESIDE_TOPICS} and the", "")], f"{TOPICS} {WIDER_TOPICS}")
+_GATHERS = regex.compile(GROUPS, regex.IGNORECASE)
+_IMPLIES = regex.compile(IMPLICATIONS, regex.IGNORECASE)
+_ASKED = regex.compile(
+    r"(?P<head>.*?\brecommend\w*)\s+(?:(?:to|for)\s+(?:the\s+)?(?P<to>(?!be\b|this\b)[^:]{3,120}?)(?:\s+to)?"
+    r"|that\s+(?:the\s+)?(?P<to>(?:\S+\s+){0,5}"
+    r"(?:\w*(?:committee|council|cabinet)|executive|panel|board|authority|leader|portfolio\s+holder|cabinet\s+member)))",
+    regex.IGNORECASE,
+)
+_LAW = regex.compile(  # that asks for the list of background papers
+    r"(?:\bunder\s+)?\bsection\s+100\s*\w?\b|(?:\bof\s+)?(?:\bthe\s+)?\blocal\s+government\b.*?\bact\b(?:\s+19\d\d)?",
+    regex.IGNORECASE,
+)
+_PREFIX = regex.compile(r"(?P<number>\d{1,2}(?:\.\d{1,2})*[a-z]?|[A-Z]|[IVX]{1,4})\s*\|\s*(?=\S)")
+_MISSPELT = re.compile(r"rec+om+end", re.IGNORECASE)
+_REMARK = regex.compile(r"(?<=\w)\s*\([^()]{40,}\)$")  # to whoever fills in the form
+_ASIDE = regex.compile(r"\((?P<says>[^()]+)\)$")  # "Description of Decision (Recommendations)"
+_TAIL = regex.compile(r"(?<![\s.:;\-–—*¹²³⁴-⁹])[\s.:;\-–—*¹²³⁴-⁹]+$")
+_RUN_IN = regex.compile(r"(?P<head>[^:?!\n]{3,130}?)\s*(?:\s[-–—]|:\s*[-–—]?)\s*(?P<rest>[^\w\s]*\w.*)", regex.DOTALL)
+_PLURAL = regex.compile(r"\s*(?:\(s\)|/s\b)", regex.IGNORECASE)  # "Recommendation(s)", "REASON/S"
+_OPENING = regex.compile(
+    r"""
+    (?:introduction|background|context|overview|headlines?|(?:the\s+|key\s+|main\s+)?issues?|detail|main\s+report)
+    (?:\s*(?:and|&|/)\s*\w+|\s+information)?          # Introduction and Background
+    | (?:cabinet\s+member[’']?s?\s+)?foreword\b.*     # Foreword - Councillor Ash
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_CASE_PART = regex.compile("|".join(CASE_PARTS), regex.IGNORECASE)
+
+
+@dataclass(frozen=True, slots=True)
+class HeadingText:
+    """What a heading says.
+
+    Attributes:
+        kind: What stands under it.
+        to: The body a recommendation is addressed to, or None.
+    """
+
+    kind: PartKind
+    to: str | None = None
+
+
+@lru_cache(maxsize=1024)
+def read_heading(text: str) -> HeadingText | None:
+    """Say what stands under a heading, by its words alone; None for a heading of the body.
+
+    Args:
+        text: The heading without its number; a colon or full stop at its end does not matter.
+    """
+    bare = _MISSPELT.sub("recommend", tidy_heading(_REMARK.sub("", text)))
+    if not 1 < len(bare) <= 150 or len(bare.split()) > 18:
+        return None
+    plain = _PLURAL.sub("", bare.replace("’", "'")).rstrip("? ")
+    asked = _ASKED.fullmatch(plain)
+    if asked is not None and _KINDS.read(words_of(asked["head"])) == "recommendations":
+        return None if text.endswith(".") else HeadingText("recommendations", asked["to"].strip())
+    rest = _LAW.sub("", plain)
+    rest = plain if rest == plain else rest.strip(" :()–-") or "background papers"
+    kind = _KINDS.read(words_of(rest))
+    if _GATHERS.fullmatch(rest):
+        kind = "implications"
+    elif kind is None and _IMPLIES.fullmatch(rest):
+        kind = "implication"
+    elif kind is None and (aside := _ASIDE.search(rest)) is not None:
+        kind = _KINDS.read(words_of(aside["says"]))
+    return None if kind is None else HeadingText(kind)
+
+
+def heading_kind(text: str) -> PartKind | None:
+    """What stands under a heading, by its words alone."""
+    says = read_heading(text)
+    return None if says is None else says.kind
+
+
+def is_implication_kind(text: str) -> bool:
+    """Say whether a cell names a kind of implication, as tables do: "Legal, Statutory and Procurement"."""
+    bare = tidy_heading(text)
+    if not 1 < len(bare) < 100:
+        return False
+    return heading_kind(bare) in ("implication", "topic") or _WIDE.read(words_of(bare)) is not None
+
+
+def names_topic(text: str) -> bool:
+    """Say whether a topic that implications are on is among the words of a heading: "Improving health"."""
+    return not _TOPICS.isdisjoint(words_of(text))
+
+
+def split_run_in(text: str) -> tuple[str, str] | None:
+    """Cut a paragraph whose heading runs on into it ("Executive Summary: The plan …"): heading and rest.
+
+    None where the words before the first colon (or dash) are no heading the vocabulary has.
+    """
+    match = _RUN_IN.match(text)
+    if match is None or not _LAW.sub("", match["head"]).strip(" :()"):
+        return None  # the law stands before the heading of the list it asks for
+    found = read_heading(match["head"])
+    return None if found is None else (match["head"].strip(), match["rest"].strip())
+
+
+def split_number(text: str) -> tuple[str | None, str]:
+    """Take the number off a heading that is set off by a bar: "2 | Recommendations"."""
+    match = _PREFIX.match(text)
+    return (match["number"], text[match.end() :]) if match else (None, text)
+
+
+def tidy_heading(text: str) -> str:
+    """A heading without the stop, colon or dash at its end."""
+    return _TAIL.sub("", text).strip()
+
+
+def combined_with_recommendations(heading: str) -> Literal["summary", "body"] | None:
+    """The other kind of text under a heading such as "Summary and Recommendations"; None for any other heading."""
+    words = words_of(heading)
+    if "and" not in words:
+        return None
+    return "summary" if "summary" in words else "body" if {"conclusion", "option", "matter"} & set(words) else None
+
+
+def opens_report_text(text: str) -> bool:
+    """Whether a heading is one that the text of a report may start with, so that it is not the title."""
+    return _OPENING.fullmatch(tidy_heading(text)) is not None or heads_case_part(text)
+
+
+def heads_case_part(text: str) -> bool:
+    """Say whether a heading is that of a part of a report on an application: "Site description"."""
+    return len(text) < 70 and _CASE_PART.fullmatch(text.strip(" .:")) is not None

@@ -1,0 +1,78 @@
+"""The commonest labels of reports, as signs of what a page is.
+
+They are asked of every page of a pack: `labels` knows many more and reads their values, at several times the cost.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.reports.appendices import APPENDICES
+
+# Labels of a report's title block, and those that stand at its end too; each counts once.
+TITLE_LABELS = tuple(
+    regex.either(form)
+    for form in (
+        r"^(?:joint )?report (?:of|by|author|title|subject)\b",
+        r"^report to\b",
+        r"^from\s*:|^by\s*(?::|$)",
+        r"^to\s*(?::|$)|^to (?:the )?(?:cabinet|council|committee|executive)\b",
+        r"^subject\b|^pwnc\b",
+        r"^status\b",
+        r"^(?:is this a )?key (?:or non-key )?decision\b",
+        r"^classification\b",
+        r"^(?:wards?|electoral divisions?)\b",
+        r"^(?:date of )?(?:meeting|committee)\b",
+        r"^decision maker\b",
+        r"^title\b(?! of (?:the )?(?:documents?|papers?)\b)|^teitl\b",
+        r"^date\b|^dyddiad\b",
+        r"^agenda item\b|^item no\b",
+        r"^adroddiad\b",
+        r"^(?:past|future) pathway\b",
+    )
+)
+END_LABELS = tuple(
+    regex.either(form)
+    for form in (
+        r"^(?:contact|lead|responsible|reporting) officer\b|^officer (?:contact|presenting)\b|^contact\b",
+        r"^background papers\b|^papurau cefndir\b",
+        rf"^{APPENDICES}\b",
+    )
+)
+"""Labels that stand at the end of a report at least as often as in its title block."""
+REPORT_LABELS = (
+    TITLE_LABELS
+    + END_LABELS
+    + tuple(
+        regex.either(form)
+        for form in (
+            r"^portfolio\b|^(?:lead )?cabinet member\b",
+            r"^purpose\b",
+            r"^for\s*:|^for (?:decision|information|noting|discussion)$",
+            r"^(?:\d+ ?\W? )?(?:officer )?recommendations?\b",
+            r"^executive summary\b|^summary\b",
+            r"^director(?:ate)?\b",
+            r"^(?:financial|legal) implications\b",
+            r"^application (?:no|number|ref|reference|type)\b",
+            r"^(?:proposal|proposed development|development)\b",
+            r"^(?:site|location|site address|address)\b",
+            r"^(?:applicant|agent)\b",
+        )
+    )
+)
+ANY_REPORT_LABEL = regex.either(*(pattern.pattern for pattern in REPORT_LABELS))
+REPORT_OF = regex.either(r"^(?:joint )?report (?:of|by|from)\b")
+"""How the line under a title begins that says whose report it is."""
+
+
+def title_label(text: str) -> int | None:
+    """Which label of a report's title block a text opens with, as a number; None where it opens with none."""
+    return next((i for i, pattern in enumerate(TITLE_LABELS) if pattern.match(text)), None)
+
+
+def label_count(texts: Sequence[str], *, besides: Sequence[regex.Pattern[str]] = ()) -> int:
+    """How many labels of a report, `besides` some, texts open with; one that comes again counts once."""
+    labelled = [text for text in texts if ANY_REPORT_LABEL.match(text)]  # few, so that few are asked for each label
+    asked = [pattern for pattern in REPORT_LABELS if pattern not in besides] if labelled else []
+    return sum(any(pattern.match(text) for text in labelled) for pattern in asked)

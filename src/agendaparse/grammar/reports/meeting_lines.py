@@ -1,0 +1,105 @@
+"""Bodies and days: what one line of a title block says of who meets when."""
+
+from __future__ import annotations
+
+import datetime as dt
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import find_dates, find_times
+from agendaparse.grammar.meetings.bodies import is_committee
+
+EDGE = " -–—,:;|.()"
+"""Marks around a value."""
+
+
+NONE = frozenset(("", "none", "n/a", "not applicable", "no", "na", "nil", "tbc", "-", "not required"))
+"""What stands behind a label where there is nothing to tell."""
+_MARKS_BEFORE_DATE = " -–—,:(|\t\n"
+_WORDS_BEFORE_DATE = frozenset(("on", "of", "at", "held", "meeting", "dated", "the", "its"))
+_ARTICLE = regex.compile(r"^the\s+(?=\S)", regex.IGNORECASE)
+_TO_BODY = regex.compile(r"(?<!\s)(?:,\s*|\s+)to\s+(?:(?:an?\s+|the\s+)?meeting\s+of\s+)?(?:the\s+)?", regex.IGNORECASE)
+_ITS_CLERK = regex.compile(r"\b(?:clerk|secretary|advis[eo]r)\s+to\s+(?:the\s+)?\w+$", regex.IGNORECASE)
+_LONGEST_AUTHOR = 300  # letters of a line that says whose a report is
+_CONJUNCTION = regex.compile(r"^(?:and|&|then)\s+")
+_MAX_BODY_WORDS = 14
+_LETTERS = regex.compile(r"\p{L}+")
+_DATE_WORDS = frozenset(("at", "on", "date", "of", "for", "meeting", "the", "dated", "held", "to", "be", "this"))
+
+
+class Addressed(NamedTuple):
+    """What one line says of whose a report is, and to whom and for which day it was written."""
+
+    author: str
+    committee: str | None = None
+    date: dt.date | None = None
+
+
+def addressed(text: str) -> Addressed:
+    """Cut "the Head of Parks to the Leisure Committee, 4 May 2031" into its author, body and day."""
+    author, committee, day = text, None, None
+    for match in _TO_BODY.finditer(text[:_LONGEST_AUTHOR]):
+        body, day = body_and_date(text[match.end() :])
+        if is_committee(as_name(body)) and not _ITS_CLERK.search(text):
+            author, committee = text[: match.start()], body
+            break
+    else:
+        before, day = body_and_date(text)
+        if day is not None and before:
+            author = before
+    if not author.casefold().startswith("the leader"):
+        author = _ARTICLE.sub("", author)
+    return Addressed(author, committee, day)
+
+
+def as_name(text: str) -> str:
+    """A name without its capitals."""
+    return text.title() if text.isupper() else text
+
+
+def body_and_date(text: str) -> tuple[str, dt.date | None]:
+    """The body and the date of "Cabinet - 30 January 2025"."""
+    dates = find_dates(text)
+    if not dates:
+        return text.strip(EDGE), None
+    first = dates[0]
+    before = before_date(text[: first.start])
+    return before, first.date
+
+
+def before_date(text: str) -> str:
+    """What stands before a date, without the marks and the small words that lead to it ("Cabinet, held on the")."""
+    text = text.rstrip(_MARKS_BEFORE_DATE)
+    while text:
+        head, _, last = text.rpartition(" ")
+        if last.casefold() not in _WORDS_BEFORE_DATE:
+            break
+        text = head.rstrip(_MARKS_BEFORE_DATE)
+    return text.strip(EDGE)
+
+
+def bodies_with_dates(text: str) -> list[tuple[str, dt.date | None]]:
+    """Read "Cabinet - 4 May 2031 and Council - 9 June 2031" as two meetings, or "Cabinet" as one without a date."""
+    dates = find_dates(text)
+    if not dates:
+        return [(body, None)] if is_committee(body := text.strip(EDGE)) else []
+    found: list[tuple[str, dt.date | None]] = []
+    start = 0
+    for date in dates:
+        body = _CONJUNCTION.sub("", before_date(text[start : date.start])) or (found[-1][0] if found else "")
+        if body and len(body.split()) <= _MAX_BODY_WORDS:
+            found.append((body, date.date))
+        start = date.end
+    return found
+
+
+def is_date_line(text: str) -> bool:
+    """Whether a line is a date, with or without a time, and nothing else."""
+    dates = find_dates(text)
+    if len(dates) != 1:
+        return False
+    rest = text[: dates[0].start] + " " + text[dates[0].end :]
+    for time in sorted(find_times(rest), key=lambda found: -found.start):
+        rest = rest[: time.start] + " " + rest[time.end :]
+    words = _LETTERS.findall(rest)
+    return all(word.casefold() in _DATE_WORDS for word in words)

@@ -1,0 +1,89 @@
+"""The lists at the end of a report, of appendices and of background papers: what in them names a paper."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.posts import named
+from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX
+from agendaparse.grammar.reports.contact_labels import is_contact_line
+from agendaparse.grammar.reports.contacts import find_emails, find_telephones
+
+NONE_LISTED = regex.compile(
+    r"(?:there\s+(?:are|were|is)\s+)?(?:no(?:ne|t\s+applicable|t\s+attached|thing)?|n/a|nil|dim)(?:\s+(?:background|papers?|documents?|"
+    rf"{APPENDIX}|{APPENDICES}|attached|used|applicable|for|this|report|specific|other|published|relevant|to|the|were|relied|upon|in|preparing|of|as|defined|by"
+    r"|than|those|referred|mentioned|in|identified|listed|required|that|require|listing|preparation|this|item)"
+    r"|[^.:]{0,80}act\s*1972)*\W*",
+    regex.IGNORECASE,
+)
+_NO_PAPERS = regex.compile(
+    r"(?:.{0,80}\s)?(?:there\s+are\s+)?no\s+(?:additional\s+)?(?:background\s+)?(?:papers|documents)\b.{0,160}", regex.I
+)
+_ATTACHED = regex.compile(
+    rf"(?P<name>(?:{APPENDIX}|{APPENDICES}|schedule|exhibit)\b.*?)(?:\s*[-–:|]?\s*\b(?P<there>yes|no|none|n/a))?\s*",
+    regex.IGNORECASE,
+)
+_ANSWER = regex.compile(r"(?P<name>.+?)\s*[-–:|]?\s*\b(?P<there>YES|NO|Yes|No|N/A)\s*")
+LEAD_IN = regex.compile(r".{0,400}[:]\s*")
+_STATEMENT = regex.compile(
+    r"(?:the\s+following\b.*|.*\b(?:section\s+100|local\s+government\s+act|access\s+to\s+information)\b.*|.*\bhave\s+been\s+(?:used|relied).*"
+    r"|.*\bwere\s+(?:used|relied|consulted).*)",
+    regex.IGNORECASE,
+)
+_LAW = regex.compile(r"\(?section\s+100\w?\s+(?:of\s+)?(?:the\s+)?local\s+government\s+act\s+1972\)?", regex.IGNORECASE)
+BEHIND_LIST = regex.compile(  # who signs, what became of the report, who helps to read it
+    r"(?:signed|signature)\s*[(._…]|call[\s-]*in\s+(?:ends|expires|period|deadline)\b"
+    r"|(?:signed|signature|date\s+of\s+publication|date\s+published|published)\s*(?:by\s*)?:|\W*(?:report\s+)?ends?\W*$"
+    r"|(?:file\s+|our\s+)?ref(?:erence)?\s*:|previous\s+minute\s+reference"
+    r"|the\s+decision\s+will\s+come\s+into\s+force|i\s+(?:approve|agree|confirm)\b"
+    r"|reasons?\s+for\s+(?:inclusion|exemption|being)\s+in\s+part\b"
+    r"|the\s+recommendations?(?:\(s\))?\s+set\s+out\s+above"
+    r"|(?:please\s+contact|if\s+you\s+(?:need|require|would\s+like|have)|this\s+(?:report|document)\s+(?:is|can\s+be))\b",
+    regex.IGNORECASE,
+)
+_STARTS = regex.compile(rf"(?=\b(?=\p{{Lu}}\p{{Ll}})(?i:{APPENDIX})\s+(?:\d{{1,2}}|[A-Z])\b\s*[-–:.])")
+
+
+def entries_parted(texts: Sequence[str]) -> list[str]:
+    """Texts cut where the name of another appendix begins."""
+    return [part.strip(" ;,") for text in texts for part in _STARTS.split(text) if any(map(str.isalpha, part))]
+
+
+def attached_name(text: str) -> str | None:
+    """The name of an appendix; None where the entry says that there is none."""
+    match = _ATTACHED.fullmatch(text) or _ANSWER.fullmatch(text)
+    if match is None or match["there"] is None:
+        return text.strip()
+    if match["there"].casefold() != "yes":
+        return None
+    return match["name"].strip(" -–:|") or None
+
+
+def opens_as_appendix(text: str) -> bool:
+    """Whether an entry opens with a word for what is attached."""
+    return _ATTACHED.fullmatch(text) is not None
+
+
+def lists_nothing(text: str) -> bool:
+    """Whether an entry says that there are no papers."""
+    return NONE_LISTED.fullmatch(text) is not None or (
+        _NO_PAPERS.fullmatch(text) is not None and len(text.split()) < 45
+    )
+
+
+def names_contact(text: str) -> bool:
+    """Whether an entry gives someone's telephone number or e-mail address instead of a paper."""
+    if not (find_emails(text) or find_telephones(text)):
+        return False
+    return is_contact_line(text) or named(text)[0] is not None or "contact" in text.casefold()
+
+
+def names_the_law(text: str) -> bool:
+    """Whether a line is the section of the Act that asks for the list."""
+    return _LAW.fullmatch(text) is not None
+
+
+def speaks_of_list(text: str) -> bool:
+    """Whether a sentence says what the list is: "The following papers were relied upon …"."""
+    return len(text.split()) > 9 and _STATEMENT.fullmatch(text) is not None

@@ -1,0 +1,174 @@
+"""The words that introduce a recommendation, and the body it is addressed to."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.bodies import is_committee
+
+_FLAGS = regex.IGNORECASE | regex.VERBOSE
+_MAX_LEAD_IN_CHARS = 400
+
+_NOT_A_BODY = frozenset(
+    ("members", "members of the committee", "members of the council", "all members", "committee members",
+     "councillors", "officers", "you", "it", "we", "i", "they", "report", "this report", "following")
+)  # fmt: skip
+
+_ASKED = r"(?:(?:being|respectfully|formally)\s+)?(?:asked|recommended|invited|requested|required|advised|urged)"
+_IS_ASKED = rf"(?:is|are|be)\s+(?:also\s+|therefore\s+|now\s+)?{_ASKED}"
+_BODY = r"(?P<body>(?:the\s+)?\p{Lu}[^:;.]{2,110}?)"
+_TO = r"(?:\s*,?\s*(?:\(?(?:either|subject\s+to[^:]{3,60})\)?\s*,?\s*)?to)"
+_DECIDE = r"(?:resolve|agree|approve|note|consider|recommend|endorse)"
+_FOLLOWING = r"(?:as\s+follows|the\s+following(?:\s+(?:recommendation|resolution|action|proposal)(?:s|\(s\))?)?)"
+_END = r"\s*(?::\s?)?[:\-–—]*"
+
+_LEAD_INS = (
+    regex.compile(
+        rf"""
+        (?:that\s+)?{_BODY}\s+{_IS_ASKED}{_TO}?           # Cabinet is asked to
+        (?:\s+{_DECIDE}(?:\s+and\s+{_DECIDE})?            # ... resolve
+           (?=\s*(?:that|to|{_FOLLOWING}|:){_END}\s*$))?
+        (?:\s*(?:that|to|{_FOLLOWING}))?{_END}            # ... that:
+        """,
+        _FLAGS,
+    ),
+    regex.compile(
+        rf"""
+        (?:it\s+is\s+(?:therefore\s+|further\s+)?|i\s+|we\s+|officers\s+)?recommend(?:ed)?\s+(?:to\s+)?(?:that\s+)?
+        {_BODY}(?:\s+(?:should\s+)?{_DECIDE}s?)?          # It is recommended that the Committee resolve
+        (?:\s+(?:to|that|{_FOLLOWING}))?\s*[:\-–—]+       # ... to:
+        """,
+        _FLAGS,
+    ),
+    regex.compile(
+        rf"""
+        (?:that\s+)?{_BODY}\s+(?:to\s+)?{_DECIDE}s?       # The Executive resolves, Cabinet to agree
+        (?:\s+(?:that|to|{_FOLLOWING}))?\s*:[\s\-–]*
+        """,
+        _FLAGS,
+    ),
+    regex.compile(
+        r"""
+        (?i:that)\s+(?P<body>(?:the\s+)?                  # That the Committee for Transport:
+          (?:(?i:cabinet|committee|council|executive|panel|board|sub-?committee|commission|leader|full|audit|planning
+                |policy|overview|members|mayor)|\p{Lu})[^:;.]{0,100}?)
+        (?:\s+(?:resolves?|agrees?))?(?:\s+(?:to|that))?\s*[:\-–—]*
+        """,
+        regex.VERBOSE,
+    ),
+    regex.compile(
+        rf"""
+        (?: (?:it\s+is\s+(?:therefore\s+|further\s+)?)?recommended(?:\s+that)?          # It is recommended that:
+          | that(?:\s+(?:it\s+be\s+)?(?:resolved|recommended)(?:\s+that)?)? | to         # That:
+          | (?:the\s+)?recommendations?\s+(?:is|are)(?:\s+that|\s+as\s+follows)?         # The recommendations are:
+          | (?:i|we|officers|this\s+report)\s+recommends?(?:\s+that)?                    # I recommend that
+          | resolved(?:\s+that)?
+        ){_END}
+        """,
+        _FLAGS,
+    ),
+)
+_WITH_INSERTION = regex.compile(
+    rf"""
+    (?:that\s+)?(?P<body>[^,.:]{{3,80}}?)\s*
+    (?: (?:,[^:]+,)?\s+(?:is|are)\s+{_ASKED}\b[^.:]*                 # Council, having read it, is asked to agree:
+      | (?:,[^:]+,)?\s+may\b[^:]*\bfollowing[^.:]*                   # The Panel may take the following steps:
+      | ,\s+(?:having|taking|after|subject\s+to|in\s+accordance)\b[^:]*    # That Cabinet, having read Appendix 2:
+    ):[\-–]?
+    """,
+    _FLAGS,
+)
+_PREAMBLE = regex.compile(
+    r"""
+    ^(?:for\s+the\s+reasons|having|after|subject\s+to|in\s+(?:the\s+)?light\s+of|further\s+to|taking)\b
+    [^:]{5,200}?,?\s+(?=it\s+is\s+recommended|(?<=,\s)(?:the\s+)?(?-i:\p{Lu})[^,:]{2,80}\s(?:is|are)\s)
+    """,
+    _FLAGS,
+)
+_RUN_IN_LEADS = (
+    regex.compile(rf"{_BODY}\s+{_IS_ASKED}{_TO}\s*[:\-–]?\s+(?=\S)", _FLAGS),  # Cabinet is asked to note ...
+    regex.compile(
+        rf"(?!that\b){_BODY}\s+{_IS_ASKED}\s+that\s*[:\-–]?\s+(?=\S)", _FLAGS
+    ),  # Council is recommended that ...
+    regex.compile(r"it\s+is\s+(?:therefore\s+)?recommended\s*(?:that\s*:|:)\s*(?=\S)", _FLAGS),
+    regex.compile(
+        r"""
+        [Ii]t\s+is\s+(?:therefore\s+)?recommended\s+that\s+(?:the\s+)?       # It is recommended that Cabinet notes ...
+        (?P<body>(?:\p{Lu}[\p{L}&,'’-]*\s+)*(?:Cabinet|Committee|Council|Executive|Panel|Board|Authority|Sub-Committee))
+        \s*[:\-–]?\s*(?=\p{Ll}|\()
+        """,
+        regex.VERBOSE,
+    ),
+)
+_RECOMMENDING = regex.compile(
+    rf"""
+    (?:that|to)\s
+    | (?:grant|refuse|approve|note|agree|authorise|delegate|endorse|adopt|confirm|defer|permit|consider|recommend)s?\b
+    | (?:approval|refusal|minded\s+to|conditional)\b.{{0,30}}(?:subject\s+to|conditions?|permission|approve|grant|$)
+    | [^.:]{{0,120}}\b{_IS_ASKED}\b
+    """,
+    _FLAGS,
+)
+_ARTICLE = regex.compile(r"^(?:that\s+)?(?:the\s+)?", regex.IGNORECASE)
+_QUALIFIER = regex.compile(r",\s+(?:having|taking|subject|in\s+accordance)\b.*", regex.IGNORECASE | regex.DOTALL)
+_BODY_WORDS = regex.compile(
+    r"""\b(?:cabinet|committee|council|executive|panel|board|authority|leader|mayor|assembly|commission|forum
+    |portfolio\s+holder|sub-?committee|partnership|trustees|governors|group|cyngor|pwyllgor|director|officer
+    |governing\s+body)s?\b""",
+    _FLAGS,
+)
+
+
+def read_lead_in(text: str) -> str | None:
+    """Read a paragraph that only introduces recommendations, such as "Cabinet is asked to:".
+
+    Returns:
+        The body that it addresses, "" if it names none, or None if the paragraph is not a lead-in.
+    """
+    if len(text) > _MAX_LEAD_IN_CHARS:
+        return None
+    text = _PREAMBLE.sub("", text.strip())
+    text = f"{text[:-1]}:" if text.endswith(";") else text
+    for pattern in _LEAD_INS:
+        if (match := pattern.fullmatch(text)) is not None:
+            body = match.groupdict().get("body") or ""
+            unpunctuated = text[:5].casefold() == "that " and text[-1] not in ":-–—"
+            if unpunctuated and not _is_addressee(body):
+                return None  # "That Members note the report" is a recommendation itself
+            return body_name(body) or ""
+    if (match := _WITH_INSERTION.fullmatch(text)) is not None and (named := body_name(match["body"])) is not None:
+        return named
+    name = text.removesuffix(":").rstrip()
+    return (body_name(name) or "") if text.endswith(":") and is_committee(_ARTICLE.sub("", name)) else None
+
+
+def split_lead_in(text: str) -> tuple[str, str]:
+    """Split a lead-in from the recommendation that follows it in the same sentence.
+
+    Returns:
+        The body addressed ("" for none) and the rest, which is the whole text if it has no lead-in.
+    """
+    for pattern in _RUN_IN_LEADS:
+        if (match := pattern.match(text)) is not None:
+            body = match.groupdict().get("body") or ""
+            if not body or body_name(body) is not None or _ARTICLE.sub("", body).strip().casefold() in _NOT_A_BODY:
+                return body_name(body) or "", text[match.end() :]  # but not "That the scheme be recommended to Council"
+    return "", text
+
+
+def reads_as_recommendation(text: str) -> bool:
+    """Whether text starts as recommendations do: "That ...", "To ...", "Approve ...", "Members are asked ..."."""
+    return _RECOMMENDING.match(text) is not None
+
+
+def body_name(text: str) -> str | None:
+    """The name of a body as it is addressed, without its article; None for "Members" and the like."""
+    name = _ARTICLE.sub("", _QUALIFIER.sub("", text).strip(" :-–,")).strip()
+    if not name or name.casefold() in _NOT_A_BODY or not _BODY_WORDS.search(name):
+        return None
+    return name
+
+
+def _is_addressee(text: str) -> bool:
+    """Whether text is nothing but a committee or its members."""
+    name = _ARTICLE.sub("", text)
+    return name.casefold() in _NOT_A_BODY or is_committee(name.removeprefix("Members of ").removeprefix("the "))

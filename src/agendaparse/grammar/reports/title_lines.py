@@ -1,0 +1,288 @@
+"""Classify the unlabelled lines at the head of a report: council, meeting, department, subject and so on."""
+
+from __future__ import annotations
+
+import datetime as dt
+from functools import lru_cache
+from typing import Literal
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
+from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.names.posts import is_name, named
+from agendaparse.grammar.numbers.pages import item_stamp
+from agendaparse.grammar.reports.contacts import find_emails, find_telephones
+from agendaparse.grammar.reports.labels import is_generic_title, is_release_status
+from agendaparse.grammar.reports.meeting_lines import EDGE, NONE, as_name, body_and_date, is_date_line
+from agendaparse.grammar.text import fold
+
+LineKind = Literal[
+    "council", "form", "release", "status", "item", "reference", "year", "date", "meeting", "address", "department",
+    "post", "author", "person", "subject",
+]  # fmt: skip
+"""What a line is.
+
+"form" names the type of document ("Committee Report"). "author" is certainly a person, with a title, an initial or a
+post; "person" only has the shape of a name. "subject" is anything else.
+"""
+
+_FLAGS = regex.IGNORECASE | regex.VERBOSE
+_NAMELESS_BODIES = ("committee", "committees", "sub-committee", "board", "panel", "forum", "authority", "pwyllgor")
+_MAX_LINE_CHARS = 300
+_MAX_BODY_WORDS = 10
+_MAX_DECISION_MAKER_WORDS = 20
+
+_COUNCIL_STYLE = regex.compile(
+    r"""
+    (?:(?:the|london|royal|metropolitan|corporation\s+of)\s+)*(?:borough|city|county|district|town(?:ship)?)\s+of(?:\s+[\p{L}&]+){1,4}
+    | cyngor\s.{3,40}\scouncil                                  # Cyngor Ambri / Ambry Council
+    """,
+    _FLAGS,
+)
+_STATUS = regex.compile(
+    r"""
+    (?:(?:matters?|items?|reports?)\s+)?for\s+(?:decision|information|monitoring|noting|discussion|approval|consideration)
+    (?:\s+only)?                                                # Matter for Decision
+    | (?:non[-\s]*)?(?:key|executive|urgent|ordinary)\s+decision    # Non-Key Decision
+    | matters?\s+for\s+(?:recommendation\s+to|decision\s+by|information\s+[-–]).{3,80}   # ... to Cabinet - Key Decision
+    """,
+    _FLAGS,
+)
+_PAPER_NUMBER = regex.compile(
+    r"""
+    \(?
+    (?:(?:(?:\p{L}+\s+)?(?:report|paper|decision)\s+)?(?:(?:no|number|ref|reference)\.?\s*:?\s*)?
+       (?P<ref>(?-i:[A-Z]{1,6})[-/\ ]?\d[\da-z]*(?:[/.\-][\da-z]+)*)      # CET/31/42, Report FIN 12
+     | (?:\p{L}+\s+)?(?:report|paper|decision)\s+(?:no|number|ref|reference)\.?\s*:?\s*
+       (?P<ref>[\w/.\-]*\d[\w/.\-]*)                                      # Paper No. 31-142
+    )\)?
+    """,
+    _FLAGS,
+)
+_YEAR = regex.compile(
+    r"""
+    (?:municipal|civic|council)\s+year\s+\d{4}\s*[-–/]\s*\d{2,4}(?:\s+report\s+no\b.{0,10})?   # Municipal Year 2031/32
+    | (?:(?:jan|febr)uary|march|april|may|june|july|august|(?:septem|octo|novem|decem)ber),?\s+\d{4}
+    """,
+    _FLAGS,
+)
+_ADDRESS = regex.compile(r"\b[A-Z]{1,2}\d[A-Z\d]?\s+\d[A-Z]{2}$|^(?i:(?:town|county|city)\s+hall|civic\s+centre),")
+_DEPARTMENT = regex.compile(
+    r"""
+    (?:[\p{L}’',&]+\s+){1,6}(?:directorate|department|division|services)     # Roads and Infrastructure Services
+    | (?:directorate|department|office)\s+(?:of|for)\s.{3,60}               # Department of Place
+    """,
+    _FLAGS,
+)
+_POST = regex.compile(
+    r"""
+    (?:(?:the|acting|interim|deputy|depute|assistant|associate|corporate|executive|strategic|service|group|managing)\s+)*
+    (?: (?:director|head|chief\s+officer|cabinet\s+member|lead\s+member|portfolio\s+holder)\s*(?:of\b|for\b|[:,(–-])
+        (?!.*\b(?:report|update|opinion|statement)\b).*                    # Executive Director: Communities
+      | chief\s+executive | monitoring\s+officer | (?:town|parish)\s+clerk
+    )
+    """,
+    _FLAGS,
+)
+_PORTFOLIO_HOLDER = regex.compile(
+    r"""
+    ^(?:County\s+)?(?:Councillor|Cllr)\b[^,;:]{3,50}[\s,(–-]\s?(?:the\s+)?
+    (?:(?:Deputy\s+)?Leader\b[^,]{0,20}\s(?:and|&)\s+)?
+    (?:Cabinet|Executive|Lead|Portfolio)\s+(?:Portfolio\s+)?(?:Member|Holder)\b     # Cllr Ash, Cabinet Member for ...
+    | \((?:Councillor|Cllr)\b[^()]{3,40}\)$                                        # Transport (Councillor Ash)
+    """,
+    _FLAGS,
+)
+_BEFORE_BODY = regex.compile(
+    r"""
+    ^(?: (?:(?:public|open)\s+)?(?:report\s+)?to\s*:?\s+(?:the\s+)?
+         (?:(?:chair\p{L}*|convener|mayor|leader)\s+and\s+)?(?:members|councillors)\s+of\s+  # To the Members of
+       | (?:(?:public|open)\s+)?report\s+(?:to|for)\s+                                    # Report to
+       | (?:an?\s+)?(?:meeting|record\s+of\s+decisions?)\s+of\s+                        # Meeting of
+    )?(?:the\s+)?
+    """,
+    _FLAGS,
+)
+_AFTER_BODY = regex.compile(
+    r"""
+    [-–—(]\s?for\s(?:decision|information|discussion)\b.*          # Finance Committee - For decision
+    | \s(?:to\sbe|date(?:\sof\smeeting)?)$ | /$                  # Cabinet to be [held on ...], Cabinet / [4 May]
+    | \b\d{1,2}(?:[.:]\d\d)?\s?[ap]\.?m\.?$                # Cabinet, 7.00pm [4 May]
+    """,
+    _FLAGS,
+)
+_PANEL_LETTER = regex.compile(r"(?<=\)) [A-H1-9]$")  # "Planning Committee (Major Applications) A"
+_BESIDE_DATE = regex.compile(r"\b(?:agenda\s+)?item\b.{0,10}$", regex.IGNORECASE)
+_ABOUT_A_BODY = regex.compile(  # "Review of the Pension Board", but not "Policy Review Committee"
+    r"""
+    \b(?:report|review|update|response|interview|appointments?|reference|minutes|recommendations?|feedback|work
+       |establishment|membership|effectiveness|future|role|presentation|nominations?|changes|introduction)
+    \s+(?:of|to|with|from|on|for|by)\s
+    """,
+    _FLAGS,
+)
+_DECIDES = regex.compile(
+    r"""\b(?:\w*committee|cabinet|council|executive|panel|board|commission|forum|group|party|partnership|authority
+    |assembly|body|meeting|scrutiny|planning|leader|mayor|member|councillor|holder|director|officer|head|trust\w*
+    |pwyllgor|cyngor|bwrdd)s?\b""",
+    _FLAGS,
+)
+_DECIDING_MEMBER = regex.compile(
+    r"""
+    (?:decision\s+(?:session|day|meeting)\s*[-–:]\s*)?
+    (?:(?:cabinet|executive|lead)\s+member|portfolio\s+holder|(?:deputy\s+)?leader)
+    (?:\s+(?:for|of)\s[^:]{3,80}|\s+(?:signing|decisions?|delegated\s+decisions?).{0,40})?  # Cabinet Member for Roads
+    | (?:\p{L}+\s+){1,4}executive\s+members?                                         # Environment Executive Members
+    """,
+    _FLAGS,
+)
+_CUT_OFF = regex.compile(r"(?:\b(?:and|of|the|for|to|on|in|with|at)|[&/–-]|\w,)$", regex.IGNORECASE)
+_ITEM_VALUE = regex.compile(r"(?P<item>[A-Z]?\d{1,3}[a-z]?)\b\W*(?P<release>.*)")
+_ITEM_PREFIX = regex.compile(
+    r"(?:agenda\s+)?item\s+(?:no\.?\s*)?(?P<item>\d{1,3}(?:\.\d)?[a-z]?)\s*[:–-]\s+(?P<title>\S.*)",
+    regex.IGNORECASE | regex.DOTALL,
+)
+_STARTS_WITH_BODY = regex.compile(
+    r"(?P<body>(?:\p{Lu}[\p{L}’']*,?\s+(?:(?:and|&|of)\s+)?){1,5}?(?:Committee|Panel|Board|Forum))\s+\p{L}"
+)
+_ON_SUBJECT = regex.compile(r"(?<!-)\son\s+(?!behalf\b|Sea\b|Thames\b|Trent\b)(?=\S+\s+\S)")
+
+
+@lru_cache(maxsize=1024)
+def line_kind(text: str) -> LineKind:
+    """Classify one line of a title block by its words."""
+    if len(text) > _MAX_LINE_CHARS:
+        return "subject"
+    if is_council_name(text) or _COUNCIL_STYLE.fullmatch(text):
+        return "council"
+    body, date = read_meeting_line(text)
+    if body is not None or date is not None:
+        return "date" if body is None else "meeting"
+    return _administrative_kind(text) or _author_kind(text) or "subject"
+
+
+def _administrative_kind(text: str) -> LineKind | None:
+    if is_release_status(text):
+        return "release"
+    if _STATUS.fullmatch(text):
+        return "status"
+    if item_stamp(text) is not None or not any(map(str.isalpha, text)):
+        return "item"
+    council, _, rest = text.partition(" – ")
+    if is_generic_title(rest if is_council_name(council) else text):  # "Hillshire Council – Record of Decision"
+        return "form"
+    if _PAPER_NUMBER.fullmatch(text):
+        return "reference"
+    return "year" if _YEAR.fullmatch(text) else None
+
+
+def _author_kind(text: str) -> LineKind | None:
+    if _POST.fullmatch(text) or names_portfolio_holder(text):
+        return "post"
+    if _ADDRESS.search(text) or find_emails(text) or find_telephones(text):
+        return "address"
+    if _DEPARTMENT.fullmatch(text) and not _ABOUT_A_BODY.search(text):
+        return "department"
+    name, post = named(text)
+    if name is not None and (_POST.fullmatch(post or "") or opens_with_person(text) or text[1:2] == "."):
+        return "author"
+    return "person" if is_name(text) else None
+
+
+@lru_cache(maxsize=1024)
+def read_meeting_line(text: str) -> tuple[str | None, dt.date | None]:
+    """Read a line that names a committee, the date of a meeting, or both, and nothing else.
+
+    Examples: "Cabinet - 4 May 2031", "To the Chair and Members of the Audit Committee", "Meeting to be held on
+    4 May 2031". A title that mentions a body or a date gives (None, None).
+    """
+    dates = find_dates(text)
+    if dates and is_date_line(_BESIDE_DATE.sub("", text)):
+        return None, dates[0].date
+    before, date = body_and_date(text)
+    after = text[dates[0].end :].strip(EDGE) if dates else ""
+    body = _body_name(before or after)
+    if date is not None and names_deciding_member(body):
+        return body, date
+    too_long = date is None and len(body.split()) > _MAX_BODY_WORDS
+    return (body, date) if _names_committee(body) and not too_long else (None, None)
+
+
+def _names_committee(text: str) -> bool:
+    name = as_name(_PANEL_LETTER.sub("", text))
+    if fold(name) in _NAMELESS_BODIES or not is_committee(name) or is_council_name(text) or _names_person(text):
+        return False
+    return not (_ABOUT_A_BODY.search(text) or is_generic_title(text.rpartition(" – ")[2]))
+
+
+def _names_person(text: str) -> bool:
+    return opens_with_person(text) and not fold(text).startswith(("mayor and ", "mayor & ", "mayor in "))
+
+
+def names_deciding_member(text: str) -> bool:
+    """Whether a line is the post of a member who can take decisions alone, or the name of their decision meeting."""
+    return _DECIDING_MEMBER.fullmatch(text) is not None and not _ABOUT_A_BODY.search(text)
+
+
+def read_decision_maker(value: str) -> str | None:
+    """Read the value of a label such as "Report to": a committee, or the post of someone who decides alone.
+
+    Returns None for a person's name, a sentence, or text cut off at the end of a line.
+    """
+    body = _body_name(body_and_date(value)[0])
+    if fold(body) in NONE or _names_person(body) or len(body.split()) > _MAX_DECISION_MAKER_WORDS:
+        return None
+    if body.endswith(":") or _STATUS.fullmatch(body) or is_release_status(body):
+        return None
+    short_name = len(body.split()) <= 5 and body[:1].isupper() and not (is_name(body) or any(map(str.isdecimal, body)))
+    return body if short_name or _DECIDES.search(body) else None
+
+
+def _body_name(text: str) -> str:
+    name = _AFTER_BODY.sub("", _BEFORE_BODY.sub("", text)).strip(" -–—,:;|.")
+    return f"{name})" if name.count("(") > name.count(")") else name
+
+
+def meeting_in_title(title: str) -> tuple[str | None, dt.date] | None:
+    """The committee and date in a title such as "Play Committee grant applications, 4 May 2031"."""
+    match, dates = _STARTS_WITH_BODY.match(title), find_dates(title)
+    if len(dates) == 1 and dates[0].end >= len(title.rstrip(". ")) and (match or "meeting" in title.casefold()):
+        return match["body"] if match else None, dates[0].date
+    return None
+
+
+def is_cut_off(text: str) -> bool:
+    """Whether text ends with a word or mark that needs a continuation, such as "and"."""
+    return _CUT_OFF.search(text[-8:]) is not None and len(text) > 3
+
+
+def names_portfolio_holder(text: str) -> bool:
+    """Whether a line names a councillor together with a portfolio."""
+    return _PORTFOLIO_HOLDER.search(text) is not None
+
+
+def read_paper_number(text: str) -> str | None:
+    """The number of a report, if a line is nothing else."""
+    match = _PAPER_NUMBER.fullmatch(text)
+    return match["ref"] if match else None
+
+
+def read_item_value(value: str) -> tuple[str, str] | None:
+    """Read "7" or "7 Public" after the label "Item" as a number and a release status; None if it is a title."""
+    match = _ITEM_VALUE.fullmatch(value)
+    if match is None or (match["release"] and not is_release_status(match["release"])):
+        return None
+    return match["item"], match["release"]
+
+
+def split_item_prefix(title: str) -> tuple[str | None, str]:
+    """Split "Agenda item 7: Skate park" into the number and the title."""
+    match = _ITEM_PREFIX.fullmatch(title)
+    return (match["item"], match["title"]) if match else (None, title)
+
+
+def split_subject(author: str) -> tuple[str, str | None]:
+    """Split "Director of Parks on the opening hours" into the author and the subject."""
+    match = _ON_SUBJECT.search(author)
+    return (author[: match.start()], author[match.end() :].rstrip(".")) if match else (author, None)

@@ -1,0 +1,1 @@
+"""The wording of tables: column headers, periods, statuses and colours."""

@@ -1,0 +1,217 @@
+"""The roles of the columns of a performance table, from their headers."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+from typing import Literal
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.periods import is_only_period, is_period
+from agendaparse.grammar.text import fold
+
+Role = Literal[
+    "ref", "group", "title", "status", "previous_status", "direction", "due", "lead", "partners", "target", "actual",
+    "tolerance", "previous", "commentary", "period", "other",
+]  # fmt: skip
+"""What a column is for. A "period" column is headed only by a quarter, month or year; an "other" column is a known
+one that has no field, such as a benchmark or the unit."""
+
+FIGURE = regex.compile(
+    r"[-+–−(£$€<>~]*\s*£?\s*\d[\d,.\s]*(?:%|[kmb]n?|p|pp|FTE)?\)?\*?|[-–—]|n/?a|nil|tbc", regex.IGNORECASE
+)
+
+HEADERS: dict[Role, tuple[str, ...]] = {
+    "ref": (
+        "item", "#", "pi", "rhif", "cyf", "cyfeirnod", "sn", "nr", "ni", "row", "kpi #",
+    ),
+    "title": (
+        "scheme", "scheme name", "description", "title", "name", "initiative", "commitment", "commitments",
+        "activity", "activities", "key activity", "key activities", "how will we do it", "success criteria",
+        "output", "outputs", "detail", "details", "camau", "gweithredu", "mesur", "dangosydd", "disgrifiad",
+        "work stream", "workstream", "risk description", "risk title", "issue", "programme", "audit", "audit title",
+        "target/action", "pledge", "promise", "step", "steps", "key steps", "short name", "metric", "metrics", "saving",
+        "proposal", "finding", "definition", "intervention",
+    ),
+    "group": (
+        "priorities", "themes", "objectives", "outcomes", "goals", "directorate", "service", "service area",
+        "department", "category", "section", "area", "portfolio", "workstrand", "ambition", "challenge",
+        "blaenoriaeth", "amcan", "thema", "division", "team", "area of focus", "focus area", "pillar", "mission",
+        "dept", "business unit", "strand", "topic", "cabinet portfolio",
+    ),
+    "status": (
+        "bragrating", "on target", "on track", "delivery confidence", "delivery confidence assessment", "r/a/g",
+        "icon", "target met", "target achieved", "current", "overall", "status update rag", "cag", "cog",
+        "how are we doing", "how are we performing", "how did we do", "are we on track", "are we on target",
+        "will we meet the target", "deliverability", "confidence", "ryg", "ragb", "rag+", "alert", "flag",
+    ),
+    "direction": (
+        "direction", "change", "travel", "movement", "d o t", "tuedd", "cyfeiriad teithio", "cyfeiriad",
+        "on previous quarter", "improvement", "improving?", "progress against last quarter", "performance direction",
+        "dir of travel", "better or worse", "better/worse",
+    ),
+    "due": (
+        "due", "when", "target completion", "date due", "milestone date", "date for completion", "timeline",
+        "planned date", "expected completion", "date to be completed", "due by", "by", "date", "timing",
+        "completion", "complete by", "date for implementation", "to be completed by", "agreed date", "original date",
+        "dyddiad", "erbyn pryd", "amserlen", "dyddiad cwblhau", "review date", "revised date", "forecast date",
+    ),
+    "lead": (
+        "leads", "who", "officer", "officers", "sro", "sponsor", "lead partner", "assigned to", "managed by",
+        "head of service", "director", "project manager", "led by", "arweinydd", "swyddog arweiniol",
+        "swyddog cyfrifol", "cyfrifoldeb", "pwy", "manager", "by who", "assignee", "accountability",
+    ),
+    "partners": (
+        "support", "supporting officers", "other agencies", "contributors", "supporting agencies", "partnership",
+        "working with", "who else", "partneriaid", "other lead officers", "support officer", "other leads",
+        "support from",
+    ),
+    "target": (
+        "targed", "tgt",
+    ),
+    "actual": (
+        "latest", "value", "ytd", "current position", "this quarter", "this period", "this month", "this year",
+        "current quarter", "current period", "achieved", "cumulative", "perfformiad", "gwirioneddol",
+        "latest quarter", "latest period", "reported value", "current figure", "last value", "latest position",
+    ),
+    "previous": (
+        "previous", "previous actual", "last report", "blaenorol", "previous figure", "previous data",
+        "previous position", "last reported",
+    ),
+    "commentary": (
+        "updates", "summary", "remarks", "explanation", "action taken", "actions taken", "achievements", "highlights",
+        "sylwadau", "cynnydd", "what have we done", "what we have done", "what did we do", "supporting information",
+        "additional information", "reason", "explanation of variance", "analysis", "outcome/progress", "sylwebaeth",
+        "diweddariad", "next milestones", "next milestone", "upcoming milestones", "key achievements", "headline",
+        "headlines", "rationale", "progress against action", "progress on action", "response", "where are we now",
+        "where we are now", "how far have we got", "current situation", "what has happened", "what has been done",
+        "what have we achieved", "what we have achieved", "latest news", "reason and action", "reasons and actions",
+        "explanation and action", "reason for variance and action", "corrective action", "remedial action",
+        "action being taken", "actions being taken",
+    ),
+}  # fmt: skip
+"""Exact headers in lower case, by role; those that `_PATTERNS` match are left out."""
+
+# If no header matches exactly, the first of these patterns that matches decides.
+_PATTERNS: tuple[tuple[Role, str], ...] = (
+    (
+        "previous_status",
+        r"\b(?:previous|prior|last|past)\b.*\b(?:b?rag|status|rating)\b"
+        r"|\b(?:b?rag|status|rating)\b.*\b(?:previous|prior|last (?:quarter|period|month|year|report|q))\b",
+    ),
+    ("other", r"^(?:preferred|desired|good) direction|\b(?:bigger|higher|high|smaller|lower) is\b|\bpolarity\b"),
+    ("direction", r"\bdirection of|\btrend\b|\btrajectory\b|\bdot\b|^(?:change|movement) (?:since|from|on)\b"),
+    (
+        "due",
+        r"\b(?:due|target|completion|end|delivery|deadline|implementation|finish) date\b|\bby when\b"
+        r"|\btime ?scales?\b|\btime ?frame\b|\bdeadline\b",
+    ),
+    (
+        "commentary",
+        r"\bmitigat|\bcontrols?\b|\bcomment|\bnarrative\b|\bprogress\b.*\b(?:update|report|to|made|since)\b|\bupdate\b|\bnotes?\b",
+    ),
+    ("target", r"^target risk$|^target (?:risk )?(?:score|rating|level|rag)\b"),
+    (
+        "other",
+        r"""(?x)
+          ^(?:good\ (?:performance|is|to\ be)|what\ is\ good|aim\ to|(?:high|low)\w*\ ?(?:or|/)\ ?(?:high|low))
+        | \bbenchmark | \bcomparator | \bquartile | \bneighbours?\b          # London benchmark
+        | \b(?:london|national|england|regional|scottish|welsh)\ (?:av|mean|median|result|value|perf|rank)
+        | \b(?:frequency|units?(?:\ of\ measure\w*)?|source|appetite)$      # Unit of measure
+        | \b(?:measure|indicator|k?pi|risk|action|target)\ type$ | ^type\ of\b
+        | ^(?:%\ )?(?:variance|variation|difference|gap|distance)\ (?:from|to|against)\b(?!.*\brag)
+        | \b(?:causes?|consequences?|triggers?|effects?)$(?<!\b(?:risk|description)\b.*\band\b.*|,.*)""",
+    ),
+    ("tolerance", r"^(?!target ?[/&a])(?:[\w/]+ ){0,3}(?:floor|tolerance|threshold|intervention level)(?: \S+)?$"),
+    ("group", r"\b(?:risk|action|project|saving)s? (?:category|area|theme|group)$"),
+    (
+        "status",
+        r"\bb?ragb?\b|\br/a/g\b|\bstatus\b|\btraffic light|\brating\b|\bstatws\b"
+        r"|\bscore$|\brisk level\b|\b(?:residual|net|inherent|gross|current) (?:risk|level)$",
+    ),
+    ("ref", r"^(?:(?!target|actual|total|current)\w+ ){0,2}(?:ref|reference|code|id|no|number)(?: (?:no|number))?$"),
+    ("partners", r"\bpartners?\b|\bsupported by\b|\bstakeholders?\b"),
+    ("lead", r"\blead\b|^who will (?:do|lead)\b|\bowner\b|\bresponsib|\baccountable\b|\bby whom\b"),
+    ("previous", r"\b(?:previous|prior|last) (?:quarter|year|period|month|outturn|result|value|performance)\b"),
+    ("target", r"\btargets?\b"),
+    (
+        "actual",
+        r"\bactual\b|\boutturn\b|\bresults?\b|\blatest (?:result|value|performance|data|figure)\b"
+        r"|\byear to date\b|\bcurrent performance\b|\bperformance\b(?!.*\b(?:measure|indicator))|\bytd\b|\bvalue$",
+    ),
+    (
+        "title",
+        r"^(?:\w+ ){0,2}risks?$"
+        r"|\b(?:actions?|measures?|indicators?|kpis?|pis?|milestones?|deliverables?|tasks?|projects?)\b"
+        r"|\brecommendations?\b|\bmetrics?\b|\b(?:description|title|name|proposals?|commitments?)$|^description of\b"
+        r"|^what\b|\bwe (?:will|need|said|plan)\b",
+    ),
+    ("group", r"\b(?:priority|theme|objective|outcome|aim|goal)\b"),
+    ("commentary", r"\bprogress\b|\bposition\b|\bevidence\b"),
+)
+_KEYWORDS = tuple((role, regex.compile(pattern)) for role, pattern in _PATTERNS)
+
+_UNIT = regex.compile(
+    r"\(?\s*(?:(?:all\s+)?(?:figures|amounts|values|sums|numbers)\s+(?:are\s+)?(?:shown\s+)?in\s+.{1,30}|£\s*['’]?(?:000s?|m|k|million|thousand)s?"
+    r"|£['’]?000s?|in\s+£.{0,12}|\(?£m?\)?)\s*\)?",
+    regex.IGNORECASE,
+)
+_BRACKETS = regex.compile(r"\([^()]*\)")
+_RAG_ASIDE = regex.compile(r"\(\s*(?:b?rag|r/a/g|red\W+amber\W+green)(?: status| rating| rated)?\s*\)")
+_SYNONYMS: dict[str, Role] = {fold(word): role for role, words in HEADERS.items() for word in words}
+_COMMON = frozenset(word for header in _SYNONYMS for word in regex.findall(r"[\p{L}\p{N}]+", header)) | frozenset(
+    """a accountable action agency agreed aim ambr an and annual arrow arrows body brag business change coch code
+    comment commentary comments contextual core corporate council deadline deliver deliverable deliverables delivery
+    dot dots end estimated evidence exception finish for form frame full goal going gwyrdd id in indicator
+    indicators involved is key kpi kpis level light lights line list local long made main management measure
+    measures member monthly narrative need no note notes number objective of operational or organisation
+    organisations our outturn owner partners person plan principal prior priority profiled project projects proposed
+    quarterly rate rating rec recommendation recommendations ref reference required responsibility responsible
+    result results risks said same scale senior short since so specific stakeholders statement statws strategic
+    strategy sub success summary supported table targets task tasks team term the theme time timeframe timescale
+    timescales to top traffic trajectory trend unique whom would yearly""".split()
+)
+"""Words that occur in headers, whatever the subject of the table."""
+_SPACES = regex.compile(r"[\s.:*?]+")
+
+
+@lru_cache(maxsize=2048)
+def column_role(header: str) -> Role | None:
+    """The role of a column according to its header, or None.
+
+    Args:
+        header: The header's text, levels joined: "By When", "RAG rating Latest", "Quarter 2 1st July - 30th Sept".
+    """
+    words = _SPACES.sub(" ", fold(header)).strip(" -–/|")
+    if not words:
+        return None
+    if words in _SYNONYMS:
+        return _SYNONYMS[words]
+    if _RAG_ASIDE.search(words):
+        return "status"
+    bare = _SPACES.sub(" ", _BRACKETS.sub(" ", words)).strip(" -–/|")
+    if bare in _SYNONYMS:
+        return _SYNONYMS[bare]
+    if is_only_period(bare or words):
+        return "period"
+    for role, pattern in _KEYWORDS:
+        if pattern.search(bare or words):
+            return role
+    if is_period(words) and len(words.split()) <= 12:
+        return "period"
+    return None
+
+
+def is_known_header(header: str) -> bool:
+    """Whether a header has a role and consists only of the usual header words."""
+    return column_role(header) not in (None, "period") and not names_set(header)
+
+
+def names_unit(text: str) -> bool:
+    """Whether a line beside a table gives the unit of its figures: "All figures in £m"."""
+    return _UNIT.fullmatch(text) is not None
+
+
+def names_set(header: str) -> bool:
+    """Whether the header of the first column names what the table is about ("Public Health KPIs"), or only its kind."""
+    words = regex.findall(r"\p{L}+", fold(_BRACKETS.sub(" ", header)))
+    return not _COMMON.issuperset(words)

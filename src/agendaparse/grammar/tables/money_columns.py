@@ -1,0 +1,210 @@
+"""Money in tables: which columns hold it, which rows are totals, and which cells are payments."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.amounts import SCALE, Amount, Unit, read_amount, unit_of
+
+MIN_SUMMED_ROWS = 2  # rows that must add up to an unlabelled amount before it counts as their total
+MIN_COUNT_COLUMNS = 2  # other columns of whole numbers that make a "Total" column a count
+PENNY = 0.005  # pounds by which a total may differ from the sum of its rows
+
+_IDENTIFIER_HEADER = regex.compile(
+    r"""(?ix)
+      \b(?: no | nos | num | number | ref | reference | code | id | rhif )\b    # "Cheque No.", "Number of homes"
+    | \b(?: date | qty | quantity | count | hours | days | votes )\b | \#
+    | ^(?: cheque | chq | siec | invoice | inv | voucher | minute | item | year | power )s? \.?$"""
+)
+_MONEY_HEADER = regex.compile(
+    r"""(?ix)
+    ^(?: (?: total | net | nett | gross | invoice | cheque | payment | grant | sub ) [\s-]* )?
+     (?: amount | amt | net | nett | gross | vat | cost | price | fee | sum | paid | payable | spend | expenditure
+       | income | payment | receipt | debit | credit | balance | gbp | swm | taw
+       | (?: paid | money ) \s (?: in | out )
+       | (?<= invoice\s | cheque\s | net\s | gross\s ) (?: value | total ) )s?  # "Invoice value"
+     (?: \W+ (?: paid | due | payable | awarded | requested | gbp | net | gross | amount
+               | (?: inc | ex | of )\w* \W* vat ) )* \W*$                       # "Amount (inc. VAT)"
+    """
+)
+_TOTAL_HEADER = regex.compile(
+    r"(?i)(?:sub[\s-]?)?(?:totals?|cyfanswm)(?:\W+(?:paid|due|payable|(?:inc|ex)\w*\W*vat))?\W*"
+)
+_COUNTS = regex.compile(r"(?i)\b(?:numbers?|no\.?)\s+of\b|\b(?:count|votes|headcount|fte)\b")
+_PAYEE_HEADER = regex.compile(r"(?i)\b(?:payees?|paid\s+to|payable\s+to|creditors?|cheques?|chq|invoices?|vouchers?)\b")
+_DIRECTION = regex.compile(
+    r"""(?ix) \b(?:
+      (?P<out> payments? | to\s+pay | paid | payable | cheques | invoices | bills | direct\s+debits
+             | (?: schedule | list ) \s+of\s+ (?: expenditure | accounts ) | (?: spend\w* | expenditure ) \s+over
+             | ^expenditure\W*$ | taliadau | talu )
+    | (?P<other> receipts? | income | received | balances? | budget | reconciliation | reserves | derbyniadau )
+    )(?!\w)"""
+)
+_NOT_PAID_HEADER = regex.compile(r"(?i)\b(?:vat|taw|balance|receipts?|income|credits?|in|budget|variance)\b")
+_PAID_HEADERS = (  # the column that has the amount paid, best first
+    regex.compile(r"(?i)\b(?:gross|total|cyfanswm|inc\w*\W*vat)\b"),
+    regex.compile(r"(?i)\b(?:amount|amt|payments?|paid|payable|debits?|out|expenditure|value|cost|sum|swm)\b"),
+    regex.compile(r"(?i)\bnett?\b"),
+)
+_TOTAL_LABEL = regex.compile(
+    r"""(?ix)
+      ^(?: (?: grand | sub | net | gross | monthly | running ) [\s-]* )? (?: totals? | cyfanswm )
+        (?: \W*$ | \W+ (?: payments? | paid | expenditure | spend | spent | receipts | income | cash | for | of | to
+                         | this | all | cheques | amount | value | costs? | due | payable | net | gross | \d+ )\b )
+    | \b (?: sub[\s-]? )? totals? \W*$                                          # "Staff costs total"
+    | ^balances? (?: \W*$ | \W+ (?: at | as | on | in | per | [bc] \W? f (?:wd)? | \d+ )\b )   # not "Balance of fee"
+    | \b(?: opening | closing | bank | cash | account | cashbook ) \s+ balances?\b
+    | \b(?: brought | carried ) \s+ (?: forward | fwd | down )\b | ^[bc]/f(?:wd)?\b"""
+)
+_WITH_VAT = regex.compile(r"(?i)\b(?:inc|ex|of)\w*\W*vat\b")
+_PENCE = regex.compile(r"\d\.\d\d(?!\d)")
+
+
+class MoneyCell(NamedTuple):
+    """What a cell of a table is, as far as money goes.
+
+    Attributes:
+        amount: Its number and unit; None for a text.
+        total: Whether its row is a total or a balance.
+        payment: Whether it is the amount paid in a row of a list of payments. A row has at most one such cell.
+    """
+
+    amount: Amount | None
+    total: bool = False
+    payment: bool = False
+
+
+def column_units(
+    headers: Sequence[str], rows: Sequence[Sequence[str]], captions: Sequence[str | None] = ()
+) -> list[Unit | None]:
+    """Return the unit of the bare numbers in each column.
+
+    Args:
+        headers: The header of each column; empty if the table has none.
+        rows: The cells.
+        captions: The table's title and notes.
+    """
+    return _Grid(headers, rows, captions).units
+
+
+def read_money(
+    headers: Sequence[str],
+    rows: Sequence[Sequence[str]],
+    captions: Sequence[str | None] = (),
+    context: Sequence[str | None] = (),
+) -> Iterator[list[MoneyCell]]:
+    """Classify the cells of a table, row by row.
+
+    Args:
+        headers: The header of each column; empty if the table has none.
+        rows: The cells.
+        captions: The table's title and notes.
+        context: Other text that may call it a list of payments, nearest first: the line above it, its item's title.
+    """
+    grid = _Grid(headers, rows, captions, context)
+    paid_column = grid.paid_column()
+    summed_column = paid_column if paid_column is not None else grid.last_money_column()
+    outgoing = True
+    since_total: list[float] = []
+    for row in rows:
+        amounts = [read_amount(text, unit) for text, unit in zip(row, grid.units, strict=False)]
+        labels = [text for text, amount in zip(row, amounts, strict=True) if text and amount is None]
+        if len(labels) == 1 and not any(amounts) and len(labels[0].split()) <= 3:  # a heading such as "Receipts"
+            outgoing = _lists_payments(labels, unknown=outgoing)
+        summed = amounts[summed_column] if summed_column is not None and summed_column < len(row) else None
+        pounds = summed.pounds if summed else None
+        total = _is_total(labels, pounds, since_total)
+        if total:
+            since_total.clear()
+        elif pounds is not None:
+            since_total.append(pounds)
+        paid = outgoing and not total and pounds is not None
+        yield [MoneyCell(amount, total, paid and column == paid_column) for column, amount in enumerate(amounts)]
+
+
+def _is_total(labels: Sequence[str], pounds: float | None, above: Sequence[float]) -> bool:
+    """Whether a row is a total, by its label or by arithmetic. "Total Gas Ltd" is a payee, unless the sum fits."""
+    if any(map(_TOTAL_LABEL.search, labels)):
+        return True
+    if pounds is None or len(above) < MIN_SUMMED_ROWS or (labels and "total" not in " ".join(labels).casefold()):
+        return False
+    return abs(sum(above) - pounds) < PENNY
+
+
+def _lists_payments(texts: Sequence[str | None], *, unknown: bool) -> bool:
+    """Whether the first text that speaks of money going out or of other money speaks only of the former."""
+    for text in filter(None, texts):
+        if directions := {found.lastgroup for found in _DIRECTION.finditer(text)}:
+            return directions == {"out"}
+    return unknown
+
+
+class _Grid:
+    """The columns of a table, and the unit of each."""
+
+    def __init__(
+        self,
+        headers: Sequence[str],
+        rows: Sequence[Sequence[str]],
+        captions: Sequence[str | None],
+        context: Sequence[str | None] = (),
+    ) -> None:
+        width = max([len(headers), *map(len, rows)])
+        self._headers = [*headers, *[""] * (width - len(headers))]
+        self._numbers = [
+            [row[column] for row in rows if column < len(row) and read_amount(row[column])] for column in range(width)
+        ]
+        self._captions = captions
+        names_payees = any(map(_PAYEE_HEADER.search, headers))
+        has_ledger_column = any(header.casefold().rstrip("s £()") == "payment" for header in headers)
+        self._payments = has_ledger_column or _lists_payments([*captions, *context], unknown=names_payees)
+        self.units = [self._unit(column) for column in range(width)]
+        unnamed = [column for column in range(width) if self._numbers[column] and not self._is_identifier(column)]
+        if self._payments and unnamed and self.last_money_column() is None:
+            self.units[unnamed[-1]] = self.units[unnamed[-1]] or "£"  # a list of payments in whole pounds
+
+    def last_money_column(self) -> int | None:
+        return next(reversed(self._money_columns()), None)
+
+    def paid_column(self) -> int | None:
+        """In a list of payments, the column with the amount paid: the gross amount if it also has net and VAT."""
+        headers = self._headers
+        columns = [one for one in self._money_columns() if not _NOT_PAID_HEADER.search(_WITH_VAT.sub("", headers[one]))]
+        if not self._payments or not columns:
+            return None
+        named = (column for pattern in _PAID_HEADERS for column in reversed(columns) if pattern.search(headers[column]))
+        return next(named, max(reversed(columns), key=lambda column: len(self._numbers[column])))
+
+    def _money_columns(self) -> list[int]:
+        return [column for column, unit in enumerate(self.units) if unit in SCALE and self._numbers[column]]
+
+    def _unit(self, column: int) -> Unit | None:
+        header, numbers = self._headers[column], self._numbers[column]
+        if printed := unit_of(header):
+            return printed
+        if self._is_identifier(column):
+            return None
+        table_unit = unit_of(*self._captions)
+        if _MONEY_HEADER.match(header) or (_TOTAL_HEADER.fullmatch(header) and not self._counts_things(column)):
+            return table_unit or "£"
+        if self._payments:  # whole numbers under no header are cheque or invoice numbers
+            return table_unit or "£" if self._looks_like_money(column) else None
+        return table_unit or ("£" if numbers and 2 * sum("£" in text for text in numbers) > len(numbers) else None)
+
+    def _is_identifier(self, column: int) -> bool:
+        return _IDENTIFIER_HEADER.search(self._headers[column]) is not None
+
+    def _looks_like_money(self, column: int) -> bool:
+        return any("£" in text or _PENCE.search(text) for text in self._numbers[column])
+
+    def _counts_things(self, total_column: int) -> bool:
+        """Whether a column headed "Total" adds up counts, such as homes by ward and size."""
+        if self._payments or self._looks_like_money(total_column) or any(map(_MONEY_HEADER.match, self._headers)):
+            return False
+        if any(_COUNTS.search(text) for text in (*self._captions, *self._headers) if text):
+            return True
+        others = [column for column, numbers in enumerate(self._numbers) if numbers and column != total_column]
+        counts = [one for one in others if not self._is_identifier(one) and not unit_of(self._headers[one])]
+        return len(counts) >= MIN_COUNT_COLUMNS and not any(map(self._looks_like_money, counts))

@@ -1,0 +1,239 @@
+"""The vocabulary of forward plans and work programmes: titles, column headers, dates and flags."""
+
+from __future__ import annotations
+
+import datetime
+from collections.abc import Iterable
+from functools import lru_cache
+from typing import Literal
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.tables.columns import column_role
+from agendaparse.grammar.tables.periods import quarter_of
+from agendaparse.grammar.text import fold
+
+PlanRole = Literal["title", "date", "decision_taker", "lead_officer", "kind", "key", "exempt", "summary", "other"]
+"""The role of a column of a register; "other" is a usual one that the model has no field for."""
+
+_PATTERNS: tuple[tuple[PlanRole, str], ...] = (
+    (
+        "other",
+        r"\b(?:reasons?|grounds?|why)\b.*\b(?:key|urgen)|\bpubli(?:sh|cation)|\bdeadline\b|\breports? due\b"
+        r"|\bdate added\b|^lead (?:member|councillor)|\brequested by\b|\bother committees\b",
+    ),
+    ("title", r"^(?:agenda )?(?:item|report|topic|title|subject)s?(?: title)? ?(?:and|&|/) ?(?!decision\b|date\b)\w"),
+    ("key", r"\bkey\b.*\b(?:non|status|reason|y/n|yes)|\bkey decision$|^(?:is it )?key$|^kd$|^penderfyniad allweddol$"),
+    (
+        "exempt",
+        r"\bexempt|\bprivate\b|\bconfidential\b|\bclosed\b|\brestricted\b|\bpart (?:i|1) or\b|\baccess$|^publicity$",
+    ),
+    (
+        "decision_taker",
+        r"\bdecision[ -](?:makers?|takers?|making|body|by)\b|\b(?:tak|mak)(?:es?|ing) the decision\b"
+        r"|\b(?:taken|made) by\b|^who (?:will |is to )?(?:decide|take|make)|^gwneuthurwr"
+        r"|^(?:(?:deciding |meeting/)?body|committee|cabinet/officer|meeting type)$",
+    ),
+    ("kind", r"\btype(?: of\b|$)|^kind$|^category$|^(?:nature|status) of\b|\bfor decision/information\b"),
+    (
+        "date",
+        r"\b(?:date|month) (?:of|for|when|on which)\b|^date\b|\bdates?$|^dyddiad\b|\bwhen\b.*\bdecision\b"
+        r"|\bdecision (?:due|expected|period|to be taken on)\b|^(?:meeting|month|cycle|when|timescale)s?$"
+        r"|^(?:committee|scrutiny|panel|board|commission) meeting$",
+    ),
+    (
+        "lead_officer",
+        r"\b(?:lead|responsible|accountable|originating|report(?:ing)?) (?:officer|author|director)|\bcontact\b"
+        r"|^(?:(?:service )?director|author|lead|officer|owner|presenter|swyddog)\b(?! of\b)|^report (?:of|by|from)\b"
+        r"|^head of service$|^further information$",
+    ),
+    (
+        "title",
+        r"^(?:(?:agenda|work|report|review|planned|proposed|key|name of|what is the) )*"
+        r"(?:(?:title|subject|matter|decision|item|topic|description of|teitl|eitem|pwnc|penderfyniad|policy/issue)s?\b"
+        r"|(?:issue|report|business|description)s?(?:$|/| name| for\b))"
+        r"|^agenda$|^(?!(?:lead|standing|portfolio|job) )\w+ (?:items?|topics?|title)$"
+        r"|^area (?:of|for) (?:scrutiny|review)$",
+    ),
+    (
+        "summary",
+        r"\b(?:summary|synopsis|purpose|outcomes?|objectives?|scope|outline|crynodeb|pwrpas)\b|\bwhat (?:is|will|do)\b"
+        r"|\breasons? for\b|^(?:what|aims?|details?|focus|comments|notes|reason|rationale|explanation|narrative)$"
+        r"|^additional information$|^(?:brief|details|role) ",
+    ),
+    (
+        "other",
+        r"\b(?:wards?|divisions?|member|portfolio|consult\w*|documents?|background|implications|representations)\b|\bscrutiny$"
+        r"|^(?:venue|time|invitees|attendees|witnesses|action|progress|format|call[ -]in|standing item|link to .*)$",
+    ),
+)
+"""Patterns of headers and labels by role; the first that matches decides."""
+
+_KEYWORDS = tuple((role, regex.compile(pattern)) for role, pattern in _PATTERNS)
+_SPACES = regex.compile(r"[\s.:*?]+")
+_BRACKETS = regex.compile(r"\([^()]*\)")
+
+_PLAN = (
+    r"work(?:ing)?[ -]?(?:plan|programme|program)|forward (?:work )?(?:plan|programme)|(?:business|work) planner"
+    r"|plan of key decisions|^(?:forthcoming|schedule of|notice of) .{0,40}\bkey decisions|blaenraglen|rhaglen waith"
+)
+_PLAN_NAMED = regex.compile(rf"\b(?:{_PLAN})\b", regex.IGNORECASE)
+_PLAN_TITLE = regex.compile(  # these may head a minute or a part of a report as well
+    rf"\b(?:{_PLAN}|forward agenda|forward look|schedule of (?:key )?decisions"
+    r"|notice of (?:key|forthcoming|intended|intention|executive)\b.{0,30}decisions?"
+    r"|forthcoming (?:key |executive )?decisions|key decisions? (?:notice|plan|schedule|document)|agenda plan(?:ner)?"
+    r"|meeting planner"
+    r"|programme of (?:work|business|meetings and business)"
+    r"|future (?:agenda items|meetings and items|work programme|business|items)"
+    r"|executive decision notice|cynllun gwaith)\b",
+    regex.IGNORECASE,
+)
+_ADMINISTRATIVE = regex.compile(
+    r"""^(?: audit\ trail | (?:document|version)\ (?:control|history) | version(?:\ (?:no|number))?
+           | background\ (?:papers|documents) | held\ at | (?:list\ of\ )?appendices
+           | (?:comments|advice)\ (?:sought|included) | date\ (?:final\ report\ )?sent\b.*
+           | (?:name\ of\ )?consultee | post\ held | cleared\ by | sign(?:ed)?[\ -]off\b.*
+           | (?:\w+\ )?(?:membership|distribution\ list)\b.* | (?:no|number)\ of\ copies
+           | (?:committee|reserve|substitute|co-opted)\ members | political\ (?:party|group) | party | attendance
+    )$""",
+    regex.VERBOSE,
+)
+_MONTH = r"(?:Jan|Feb|Mar|Apr|May|June?|July?|Aug|Sept?|Oct|Nov|Dec)[a-z]*\.?"
+_DAY = rf"(?:\d{{1,2}}(?:st|nd|rd|th)?\s+{_MONTH}\s+(?:20)?\d\d|\d{{1,2}}[./-]\d{{1,2}}[./-](?:20)?\d\d)"
+_AS_AT = regex.compile(
+    r"\b(?:(?:draft )?as (?:at|of|on)|correct (?:at|as at|as of)|(?:last |this )?(?:updated?|revised|reviewed|amended"
+    r"|published|issued|version|produced|prepared|dated)(?: on| at| as at)?|(?:update published|published date"
+    r"|date published|publication date|date of publication)(?: on)?|cyhoeddwyd)"
+    rf"\s*:?\s*[-–]?\s*(?:\p{{L}}+day,?\s+)?(?P<date>{_DAY})(?P<end>\s*[\])]?\s*\.?$)?",
+    regex.IGNORECASE,
+)
+_NOT_A_DAY = regex.compile(
+    r"\b(?:not before|no earlier|between|from|week (?:commencing|beginning)|w/c|provisional|tb[cda]"
+    r"|to be (?:fixed|confirmed)|before|by|after|on or after|or|onwards)\b",
+    regex.IGNORECASE,
+)
+_SEASON = regex.compile(
+    rf"(?:early |mid |late |end of )?(?:{_MONTH}|spring|summer|autumn|winter|q[1-4]|quarter [1-4])"
+    rf"(?:\s*(?:/|-|–|to|or|and)\s*{_MONTH})?\s+(?:20)\d\d(?:\s*[/–-]\s*(?:20)?\d\d)?(?:\s*\(.{{2,40}}\))?",
+    regex.IGNORECASE,
+)
+_MONTH_ALONE = regex.compile(rf"{_MONTH}(?:\s+'?(?:20)?\d\d)?", regex.IGNORECASE)
+_KEY_MARK = regex.compile(r"(?P<no>non[ -]?key|not (?:a )?key)(?: decision)?|key(?: decision)?", regex.IGNORECASE)
+_ANSWER = regex.compile(r"(?P<yes>yes|y$|key|ydy|✓|✔|\d$|para)|non|not|no\b|n$|n/a", regex.IGNORECASE)
+_ACCESS_MARK = regex.compile(
+    r"(?:fully |wholly )?(?P<closed>exempt|private|closed|confidential|restricted|part (?:ii|2|b))\b.{0,30}"
+    r"|(?P<part>part(?:ly|ially)?[ -]exempt|open ?/ ?part exempt|exempt in part)\b.{0,30}"
+    r"|(?P<open>open|public|non[ -]?exempt|not exempt|unrestricted|part (?:i|1|a))\b.{0,12}",
+    regex.IGNORECASE,
+)
+
+
+@lru_cache(maxsize=1024)
+def plan_role(header: str) -> PlanRole | None:
+    """The role of a column or label of a register, or None."""
+    if not header or len(header) > 90:
+        return None
+    words = _SPACES.sub(" ", fold(header)).strip(" -–/|")
+    if words.count(" / ") == 1:  # "Eitem / Item"
+        return next(filter(None, map(plan_role, words.split(" / "))), None)
+    bare = _SPACES.sub(" ", _BRACKETS.sub(" ", words)).strip(" -–/|") or words
+    found = next((role for role, form in _KEYWORDS if form.search(bare)), None) if len(bare.split()) <= 12 else None
+    return found or ("other" if column_role(bare) in ("ref", "group", "status") else None)
+
+
+def is_administrative(labels: Iterable[str]) -> bool:
+    """Whether headings or headers belong to an audit trail, a list of papers or a membership list.
+
+    "Background papers" alone does not count among headers, because forward plans have such a column too.
+    """
+    heading, *headers = (_SPACES.sub(" ", fold(label)).strip() if len(label) <= 60 else "" for label in labels)
+    headers = [text for n, text in enumerate(headers) if n == 0 or not text.startswith(("background", "appendices"))]
+    return any(_ADMINISTRATIVE.match(text) for text in (heading, *headers))
+
+
+def names_plan(text: str) -> bool:
+    """Whether a text has a name that only a work programme or forward plan has."""
+    return _PLAN_NAMED.search(text) is not None
+
+
+def is_plan_title(text: str) -> bool:
+    """Whether a short text names a work programme or forward plan."""
+    return len(text) <= 140 and _PLAN_TITLE.search(text) is not None
+
+
+def find_as_at(text: str) -> datetime.date | None:
+    """The date on which a plan says it was drawn up, updated or published, or None."""
+    match = _AS_AT.search(text)
+    if match is None:
+        return None
+    dates = find_dates(match["date"])
+    return dates[0].date if dates else None
+
+
+def strip_as_at(title: str) -> str:
+    """A title without its as-at note: "Work Plan 2019/20 (as at 28.11.2019)" is "Work Plan 2019/20"."""
+    note = _AS_AT.search(title)
+    return (title[: note.start()] if note is not None and note["end"] is not None else title).strip(" -–—:,;([")
+
+
+def read_day(text: str) -> datetime.date | None:
+    """The single date in a text ("Tuesday 5 March 2025, 7pm"); None for ranges and provisional dates."""
+    if not text or len(text) > 120:
+        return None
+    dates = find_dates(text)
+    days = {found.date for found in dates}
+    if len(days) != 1 or _NOT_A_DAY.search(text[: dates[0].start] + text[dates[0].end :]):
+        return None
+    return dates[0].date
+
+
+def is_meeting_date(text: str) -> bool:
+    """Whether a text is no more than a date, month or season for a meeting."""
+    if not text or len(text) > 60:
+        return False
+    dates = find_dates(text)
+    if dates:
+        rest = text[: dates[0].start] + text[dates[-1].end :]
+        return len(regex.findall(r"\p{L}{2,}", rest)) <= 4
+    return _SEASON.fullmatch(text.strip()) is not None
+
+
+def is_month(text: str) -> bool:
+    """Whether a text is the name of a month or quarter ("Sept", "June 31", "Q1"), as over columns of a programme."""
+    return _MONTH_ALONE.fullmatch(text.strip()) is not None or quarter_of(text) is not None
+
+
+def read_key(text: str, *, mark: bool = False) -> bool | None:
+    """Whether a cell says key ("Yes", "Key") or not ("No", "Non-key").
+
+    Args:
+        text: The cell or line.
+        mark: Whether it is a line among others, which must then be nothing but the mark.
+    """
+    words = text.strip(" .:-–()[]")
+    match = _KEY_MARK.fullmatch(words)
+    return match["no"] is None if match is not None else None if mark else _answer(words)
+
+
+def _answer(words: str) -> bool | None:
+    """Whether a cell answers yes or gives the ground for it; None if it says neither yes nor no."""
+    match = _ANSWER.match(words)
+    return match["yes"] is not None if match is not None else None
+
+
+def read_access(text: str, *, mark: bool = False) -> tuple[bool, bool | None]:
+    """Whether a text says who may read or hear an item, and whether it is taken in private.
+
+    Args:
+        text: The cell or line.
+        mark: Whether it is a line among others, which must then be nothing but the mark.
+
+    Returns:
+        Whether it says so; True for exempt, False for open, None for exempt in part.
+    """
+    words = text.strip(" .:-–()[]")
+    match = _ACCESS_MARK.fullmatch(words)
+    if match is not None:
+        return True, None if match["part"] else match["closed"] is not None
+    answer = None if mark else _answer(words)
+    return answer is not None, answer

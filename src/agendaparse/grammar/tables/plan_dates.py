@@ -1,0 +1,163 @@
+"""The dates of planned meetings, which work programmes often print without a year."""
+
+from __future__ import annotations
+
+import datetime
+from collections.abc import Sequence
+from itertools import pairwise
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import LEAP_YEAR, WEEKDAYS, find_dates
+from agendaparse.grammar.tables.periods import Period, find_period
+from agendaparse.grammar.tables.plan_columns import is_meeting_date, is_month, read_day
+from agendaparse.grammar.values import day, look_up, whole
+
+_ASIDE = regex.compile(
+    r"""(?<=\d.*) [\s,;(–-]+ (?:
+          (?:(?:reports?|papers?|agenda|final|draft)\ ){0,2}
+          (?:deadline|due|publi\w+|de?i?spatch\w*)\b                # 12 June (papers due 28 May)
+        | (?:was|previously|moved\ from|rescheduled\ from)\b        # 12 June (was 5 June)
+    ).*""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_SHORT_DATE = regex.compile(r"(?P<day>\d{1,2})/(?P<month>\d\d)")
+_TIME = regex.compile(r"\b\d{1,2}(?:[.:]\d\d)?\s?[ap]\.?m\b|\b\d\d:\d\d\b", regex.IGNORECASE)
+_MEETING_WORDS = regex.compile(
+    r"\b(?:meetings?|dates?|committee|commission|panel|board|cabinet|scrutiny|overview|sub|select|special|joint"
+    r"|additional|session|agenda|items?|for|of|the|on|at|and|provisional|one|two|three|four|five|six)\b",
+    regex.IGNORECASE,
+)
+_WORD = regex.compile(r"\p{L}{2,}")
+_UNSCHEDULED = regex.compile(
+    r"""\b(?: to\ be\ (?:scheduled|allocated|confirmed|programmed|arranged|determined|timetabled|agreed)
+            | un(?:scheduled|allocated) | tb[acd] | not\ yet\ \w+ | no\ date
+            | (?:future|potential|possible|suggested|reserve|standing|other)\ (?:\w+\ )?(?:items|topics|meetings|work)
+    )\b""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+MAX_LENGTH = 120  # characters of a cell or heading that gives a meeting's date
+MAX_OTHER_WORDS = 2  # beside a date without a year, apart from words such as "meeting"
+MAY = 5  # the month in which a municipal year begins
+ROLLOVER_MONTHS = 4  # a step back by more than this many months, within a list of meetings, starts a new year
+
+
+class _MonthDay(NamedTuple):
+    month: int
+    day: int
+    weekday: int | None
+
+
+def is_planned_date(text: str) -> bool:
+    """Whether a text gives only when a meeting is held: "Meeting 2: Tue 15 July, 7pm", "Autumn 2031"."""
+    if not text or len(text) > MAX_LENGTH:
+        return False
+    text = _ASIDE.sub("", text)
+    if is_meeting_date(text) or _SHORT_DATE.fullmatch(text):
+        return _month_day(text) is not None or not _SHORT_DATE.fullmatch(text)
+    dates = find_dates(text, default_year=LEAP_YEAR)
+    if len(dates) != 1:
+        return False
+    rest = _TIME.sub(" ", f"{text[: dates[0].start]} {text[dates[0].end :]}")
+    return len(_WORD.findall(_MEETING_WORDS.sub(" ", rest))) <= MAX_OTHER_WORDS
+
+
+def is_planned_time(text: str) -> bool:
+    """Whether a text is a meeting's date, or a month or quarter."""
+    return is_planned_date(text) or (len(text) <= 20 and is_month(text))
+
+
+def is_unscheduled(heading: str) -> bool:
+    """Whether a heading introduces items that have no meeting yet."""
+    return _UNSCHEDULED.search(heading) is not None
+
+
+def printed_date(text: str) -> datetime.date | None:
+    """The meeting's date if it is printed in full; a deadline or former date after it is ignored."""
+    return read_day(_ASIDE.sub("", text)) if len(text) <= MAX_LENGTH else None
+
+
+def infer_dates(texts: Sequence[str], titles: Sequence[str], written: datetime.date | None) -> dict[str, datetime.date]:
+    """Give a year to the dates printed without one.
+
+    The year comes from the first of these that gives one: the municipal or calendar year in a title, the nearest date
+    in the list that has its year, and the date on which the plan was written. A printed weekday must agree.
+
+    Args:
+        texts: The dates of a plan as printed, in order.
+        titles: The plan's title and other headings that may name its year, nearest first.
+        written: The date of the plan or of the meeting that receives it.
+
+    Returns:
+        The date of each text that lacked a year and could be given one.
+    """
+    full = {text: date for text in texts if (date := printed_date(text))}
+    known = {
+        text: _MonthDay(full[text].month, full[text].day, None) if text in full else _month_day(text) for text in texts
+    }
+    dates = {text: one for text, one in known.items() if one is not None}
+    if len(dates) == len(full):
+        return {}
+    offsets = dict(zip(dates, _year_offsets(list(dates.values())), strict=True))
+    period = next((found for title in titles if (found := find_period(title)) and found.whole_year), None)
+    inferred: dict[str, datetime.date] = {}
+    for text, one in dates.items():
+        if text in full:
+            continue
+        neighbour = min(full, key=lambda other: abs(texts.index(other) - texts.index(text)), default=None)
+        years = [
+            _year_in_period(one, offsets[text], period, list(dates.values())) if period else None,
+            full[neighbour].year + offsets[text] - offsets[neighbour] if neighbour else None,
+            _first_year(list(dates.values()), max(offsets.values()), written) + offsets[text] if written else None,
+        ]
+        candidates = (day(year, one.month, one.day) for year in years if year)
+        if date := next((date for date in candidates if date and one.weekday in (None, date.weekday())), None):
+            inferred[text] = date
+    return inferred
+
+
+def _month_day(text: str) -> _MonthDay | None:
+    """The month and day of a single definite date without a year."""
+    text = _ASIDE.sub("", text) if len(text) <= MAX_LENGTH else ""
+    if short := _SHORT_DATE.fullmatch(text):
+        date = day(LEAP_YEAR, whole(short["month"]), whole(short["day"]))
+        return _MonthDay(date.month, date.day, None) if date else None
+    found = find_dates(text, default_year=LEAP_YEAR)
+    if len(found) != 1 or found[0].year_from != "default":
+        return None
+    if read_day(f"{text[: found[0].start]} 1 May {LEAP_YEAR} {text[found[0].end :]}") is None:  # "Not before 1 July"
+        return None
+    return _MonthDay(found[0].date.month, found[0].date.day, look_up(WEEKDAYS, found[0].weekday))
+
+
+def _year_offsets(dates: Sequence[_MonthDay]) -> list[int]:
+    """For each date of a list in calendar order, how many new years have passed since the first."""
+    offsets = [0]
+    for before, date in pairwise(dates):
+        step = date.month - before.month
+        offsets.append(offsets[-1] + (step < -ROLLOVER_MONTHS) - (step > 12 - ROLLOVER_MONTHS and offsets[-1] > 0))
+    return offsets
+
+
+def _year_in_period(date: _MonthDay, offset: int, period: Period, dates: Sequence[_MonthDay]) -> int | None:
+    """The year of a date in a calendar or municipal year. April and May can be at either end; the order decides."""
+    if period.year is None:
+        return None
+    if period.month == 12:
+        return period.year + offset
+    starts_in_first_year = dates[0].month >= MAY or (dates[0].month == MAY - 1 and dates[-1] != dates[0])
+    if date.month in (MAY - 1, MAY):
+        return min(period.year - starts_in_first_year + offset, period.year)
+    return period.year - (date.month > MAY)
+
+
+def _first_year(dates: Sequence[_MonthDay], new_years: int, written: datetime.date) -> int:
+    """The year of the first date that puts the plan nearest to when it was written, preferring the future."""
+
+    def distance(year: int) -> int:
+        """In months; a plan that has already ended counts three times as far."""
+        now = 12 * written.year + written.month
+        start, end = 12 * year + dates[0].month, 12 * (year + new_years) + dates[-1].month
+        return max(start - now, 3 * (now - end), 0)
+
+    return min((written.year - 1, written.year, written.year + 1), key=distance)
