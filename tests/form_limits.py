@@ -24,7 +24,7 @@ from typing import Any
 from unittest.mock import patch
 
 from agendaparse import api
-from agendaparse.document import Cell, Document, LaidDocument, Page, Table
+from agendaparse.document import Cell, Document, DocumentLayout, Page, Table
 from agendaparse.layout import lay_out, stages
 from agendaparse.layout.decoration import decorate
 from agendaparse.models import AgendaPack
@@ -53,7 +53,7 @@ def pdf_within_limits(file: Path, form: str) -> AgendaPack:
     for page in document.pages if form in UNDRAWN else ():
         page.images = [replace(image, alt=None) for image in page.images]
 
-    def layout(document: Document) -> LaidDocument:
+    def layout(document: Document) -> DocumentLayout:
         laid = lay_out_without_colours(document) if form in COLOURLESS else lay_out(document)
         for cell in cells_in(laid) if form in OUTLINELESS else ():
             cell.drawings = [replace(shape, points=()) for shape in cell.drawings]
@@ -63,19 +63,19 @@ def pdf_within_limits(file: Path, form: str) -> AgendaPack:
         decorate(page)
         for run in page.runs if form in UNDRAWN else ():
             run.struck = False
-            linked = any(box.holds(run.box.mid_x, run.box.mid_y, 1.0) for box in links[page.number])
+            linked = any(box.contains(run.box.mid_x, run.box.mid_y, 1.0) for box in links[page.number])
             run.underlined = run.underlined and not linked
 
     with patch.object(api, "lay_out", layout), patch.object(stages, "decorate", unstruck):
         return api.assemble(document)
 
 
-def cells_in(laid: LaidDocument) -> Iterator[Cell]:
+def cells_in(laid: DocumentLayout) -> Iterator[Cell]:
     """Every cell of a document."""
     return (cell for page in laid.pages for item in page.items if isinstance(item, Table) for cell in item.cells)
 
 
-def lay_out_without_colours(document: Document) -> LaidDocument:
+def lay_out_without_colours(document: Document) -> DocumentLayout:
     """The document after layout, its tables without fills, drawings and the colours of type."""
     laid = lay_out(document)
     for cell in cells_in(laid):
@@ -85,7 +85,7 @@ def lay_out_without_colours(document: Document) -> LaidDocument:
     return laid
 
 
-def with_headings(laid: LaidDocument) -> LaidDocument:
+def with_headings(laid: DocumentLayout) -> DocumentLayout:
     """The document with plain words over the columns of a table marked as their heading."""
     for table in (item for page in laid.pages for item in page.items if isinstance(item, Table)):
         first = table.rows[0] if len(table.rows) > 1 else []

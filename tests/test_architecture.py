@@ -1,4 +1,4 @@
-"""The rooms of the package stand in a row: none imports, at the start or later, one that imports it."""
+"""Packages import in one direction: no cycles, and no stage imports a later one."""
 
 from __future__ import annotations
 
@@ -12,52 +12,52 @@ PACKAGE = Path(__file__).parents[1] / "src/agendaparse"
 
 
 def imported(node: ast.AST) -> set[str]:
-    """The rooms that code imports, wherever it does; what only the type checker reads does not count."""
+    """The packages that code imports anywhere, except for type checking only."""
     if isinstance(node, ast.If) and ast.unparse(node.test) == "TYPE_CHECKING":
         return set()
     if isinstance(node, ast.ImportFrom) and (node.module or "").startswith("agendaparse"):
         return {f"{node.module}.{alias.name}".split(".")[1] for alias in node.names} - {"__version__"}
-    return {room for child in ast.iter_child_nodes(node) for room in imported(child)}
+    return {package for child in ast.iter_child_nodes(node) for package in imported(child)}
 
 
-def test_no_room_looks_back() -> None:
-    rooms: dict[str, set[str]] = {}
+def test_there_is_no_import_cycle() -> None:
+    packages: dict[str, set[str]] = {}
     for path in PACKAGE.rglob("*.py"):
-        room = path.relative_to(PACKAGE).parts[0].removesuffix(".py")
-        rooms.setdefault(room, set()).update(imported(ast.parse(path.read_text("utf-8"))) - {room})
-    del rooms["__init__"]
-    assert list(TopologicalSorter(rooms).static_order())  # raises CycleError with the circle
+        package = path.relative_to(PACKAGE).parts[0].removesuffix(".py")
+        packages.setdefault(package, set()).update(imported(ast.parse(path.read_text("utf-8"))) - {package})
+    del packages["__init__"]
+    assert list(TopologicalSorter(packages).static_order())  # raises CycleError naming the cycle
 
 
-ROW = ["grammar", "document", "readers", "layout", "roles", "split", "extractors", "checks"]
-LOOKS = {
-    "bold", "italic", "underlined", "capitals", "centred", "indent", "lead", "strong", "look", "set_apart", "size",
-    "edge", "left", "top",
+STAGES = ["grammar", "document", "readers", "layout", "roles", "split", "extractors", "checks"]
+STYLE_ATTRIBUTES = {
+    "bold", "italic", "underlined", "capitals", "centred", "indent", "lead", "bold_spans", "emphasis", "emphasised",
+    "size", "number_left", "left", "top", "first_line_box",
 }  # fmt: skip
-TABLES = ("rag/", "workplans/", "printed_tables.py")  # rated tables, plans and heads of columns are read by their cells
+TABLES = ("rag/", "workplans/", "printed_tables.py")  # these read table cells directly
 
 
-def trees(room: str) -> dict[str, ast.Module]:
-    folder = PACKAGE / room
+def trees(package: str) -> dict[str, ast.Module]:
+    folder = PACKAGE / package
     return {path.relative_to(folder).as_posix(): ast.parse(path.read_text("utf-8")) for path in folder.rglob("*.py")}
 
 
-@pytest.mark.parametrize("room", ROW[ROW.index("roles") :])
-def test_data_flows_one_way(room: str) -> None:
-    asked = {name for tree in trees(room).values() for name in imported(tree)}
-    assert not asked & {"readers", *ROW[ROW.index(room) + 1 :]}
+@pytest.mark.parametrize("package", STAGES[STAGES.index("roles") :])
+def test_data_flows_one_way(package: str) -> None:
+    found = {name for tree in trees(package).values() for name in imported(tree)}
+    assert not found & {"readers", *STAGES[STAGES.index(package) + 1 :]}
 
 
-def test_extractors_do_not_ask_how_a_block_is_set() -> None:
-    asked = [
+def test_extractors_do_not_read_styles() -> None:
+    found = [
         f"{name}:{node.lineno} .{node.attr}"
         for name, tree in trees("extractors").items()
         for node in ast.walk(tree)
-        if isinstance(node, ast.Attribute) and node.attr in LOOKS and not name.startswith(TABLES)
+        if isinstance(node, ast.Attribute) and node.attr in STYLE_ATTRIBUTES and not name.startswith(TABLES)
     ]
-    assert asked == []
+    assert found == []
 
 
-def test_there_is_one_type_of_line() -> None:
+def test_there_is_one_type_of_block() -> None:
     classes = [node for tree in trees("").values() for node in ast.walk(tree) if isinstance(node, ast.ClassDef)]
     assert [one.name for one in classes if "Block" in map(ast.unparse, one.bases)] == []

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from typing import cast
 
 from agendaparse.corrections import Corrections, with_corrections
-from agendaparse.document import Document, LaidDocument, Note
+from agendaparse.document import Document, DocumentLayout, Notice
 from agendaparse.errors import UsageError
 from agendaparse.extractors.context import Context
 from agendaparse.layout import TableReader, lay_out, reread
@@ -77,7 +77,7 @@ def parse(
         opened = open_source(file)
         table_reader = camelot_reader(opened, password) if tables == "camelot" else None
 
-        def lay_out_pages(numbers: range | None) -> LaidDocument:
+        def lay_out_pages(numbers: range | None) -> DocumentLayout:
             document = read(
                 opened, password=password, engine=engine, ocr=ocr, pages=numbers, progress=progress, form=form
             )
@@ -102,7 +102,7 @@ def assemble(document: Document, second: TableReader | None = None) -> AgendaPac
     return gather(_laid_out(document, second))
 
 
-def gather(laid: LaidDocument, parts: tuple[PartName, ...] | None = None) -> AgendaPack:
+def gather(laid: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> AgendaPack:
     """Run the stages after layout, for the given parts or for all."""
     cut_openings(laid)
     label_pages(laid.pages)
@@ -119,20 +119,20 @@ def gather(laid: LaidDocument, parts: tuple[PartName, ...] | None = None) -> Age
     return checked(pack, labelled, [_diagnostic(note, ctx) for note in notes], ctx)
 
 
-def _laid_out(document: Document, table_reader: TableReader | None) -> LaidDocument:
+def _laid_out(document: Document, table_reader: TableReader | None) -> DocumentLayout:
     laid = lay_out(document)
     if table_reader is not None:
         reread(laid, table_reader)
     return laid
 
 
-def _context(laid: LaidDocument) -> Context:
-    printed = {page.number: page.printed for page in laid.pages if page.printed is not None}
+def _context(laid: DocumentLayout) -> Context:
+    printed = {page.number: page.printed_number for page in laid.pages if page.printed_number is not None}
     return Context(printed, laid.source.properties, paged=laid.paged, measured=laid.source.measured)
 
 
-def _diagnostic(note: Note, ctx: Context) -> Diagnostic:
-    where = () if note.page is None else (ctx.place(note.page, note.box),)
+def _diagnostic(note: Notice, ctx: Context) -> Diagnostic:
+    where = () if note.page is None else (ctx.cite_box(note.page, note.box),)
     return Diagnostic(code=note.code, message=note.message, where=where)
 
 

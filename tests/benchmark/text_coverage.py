@@ -19,7 +19,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from agendaparse.api import gather
-from agendaparse.document import LaidDocument, Table
+from agendaparse.document import DocumentLayout, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.layout import lay_out
 from agendaparse.models import AgendaPack
@@ -82,13 +82,13 @@ def _poppler_text(path: Path) -> str:
     return html.unescape(" ".join(re.findall(r"<word [^>]*>([^<]*)</word>", markup)))
 
 
-def _furniture_and_struck(laid: LaidDocument) -> Iterator[str]:
+def _furniture_and_struck(laid: DocumentLayout) -> Iterator[str]:
     for page in laid.pages:
         yield from (piece.text for piece in page.furniture)
         yield from (text for block in blocks_in(page.items) for text in block.struck)
 
 
-def _header_rows(laid: LaidDocument) -> Iterator[str]:
+def _header_rows(laid: DocumentLayout) -> Iterator[str]:
     """Rows at the top of a table that were also at the top of the table before it."""
     before: list[str] = []
     for table in (item for page in laid.pages for item in page.items if isinstance(item, Table)):

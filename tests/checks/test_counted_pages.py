@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.checks.counted_pages import check_counted_pages
-from agendaparse.document import Block, Box, Furniture, LaidPage
+from agendaparse.document import Block, Box, Furniture, PageLayout
 from agendaparse.extractors.context import Context
 from agendaparse.grammar.numbers.pages import counted_page
 from agendaparse.split import Paper
@@ -20,7 +20,7 @@ def said(*feet: str) -> list[str]:
         foot, _, other = foot.partition("/")
         furniture = [Furniture("page_number", foot, number, BOX, 0)] if foot else []
         text = f"Text of {foot}{other}"
-        pages.append(LaidPage(number, 595, 842, items=[Block("paragraph", text)], furniture=furniture))
+        pages.append(PageLayout(number, 595, 842, items=[Block("paragraph", text)], furniture=furniture))
     ctx = Context()
     check_counted_pages([Paper("report", None, None, pages)], ctx)
     assert all(d.code == "pages-out-of-count" for d in ctx.diagnostics)

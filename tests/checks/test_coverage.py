@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.checks.coverage import _is_formula, check_coverage
-from agendaparse.document import Block, LaidPage, Role
+from agendaparse.document import Block, PageLayout, Role
 from agendaparse.extractors.context import Context
 from agendaparse.models import AgendaItem, AgendaPack, Source
 from agendaparse.split import Paper
@@ -16,7 +16,7 @@ SOURCE = Source(name="pack.pdf", sha256="0" * 64, media_type="application/pdf", 
 def noted(*texts: str, held: str = "") -> list[str]:
     """Messages for a paper of these paragraphs, when the result holds one text."""
     blocks = [Block("paragraph", text, pages=(1,)) for text in texts]
-    paper = Paper("report", "Flood Relief", "5", [LaidPage(1, 595, 842)], list(blocks))
+    paper = Paper("report", "Flood Relief", "5", [PageLayout(1, 595, 842)], list(blocks))
     agenda = (AgendaItem(title=held),) if held else ()
     ctx = Context()
     check_coverage(AgendaPack(source=SOURCE, agenda=agenda), [paper], ctx)

@@ -254,7 +254,7 @@ def test_a_page_is_drawn_the_way_it_was_read() -> None:
         pdf.add_blank_page(page_size=(842, 595))
         pdf.add_blank_page(page_size=(14400, 7200))
         pdf.save(file := io.BytesIO())
-    pages = [Page(1, 595, 842, turned=90), Page(2, 14400, 7200)]
+    pages = [Page(1, 595, 842, ocr_rotation=90), Page(2, 14400, 7200)]
     drawn = dict(pictures(open_source(file.getvalue()), None, pages))
     sizes = [Image.open(io.BytesIO(b64decode(drawn[number].partition(",")[2]))).size for number in (1, 2)]
     assert sizes == [(893, 1263), (2000, 1000)]

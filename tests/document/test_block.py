@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from agendaparse.document import Block, Box, Cell, Role, Seat, Table
+from agendaparse.document import Block, Box, Cell, Position, Role, Table
 from agendaparse.document.texts import sources_of
 
 
@@ -11,10 +11,10 @@ def test_a_copy_begins_without_role_and_gives_its_own_to_its_sources() -> None:
     copy = title.copy()
     assert (copy.text, copy.bold, copy.role) == ("Trees", True, None)
     copy.text, copy.sources = "4. Trees", (number, *copy.sources)
-    copy.take(Role("item heading", second="paragraph"))
-    assert number.is_a("item heading")
-    assert title.may_be("paragraph")
-    assert not title.is_a("paragraph")
+    copy.set_role(Role("item heading", runner_up="paragraph"))
+    assert number.has_role("item heading")
+    assert title.may_have_role("paragraph")
+    assert not title.has_role("paragraph")
     assert title.text == "Trees"
 
 
@@ -25,10 +25,10 @@ def test_blocks_that_are_alike_are_two_sources_and_one_block_is_one() -> None:
 
 def test_what_stands_beside_a_block_is_kept_by_its_column() -> None:
     title, pages = Block(text="Trees").copy(), Block(text="3 - 8")
-    part = title.part("Trees")
-    title.hang("pages", pages)
-    assert [one.text for one in title.hung("pages")] == ["3 - 8"]
-    assert title.hung("contact") == part.hung("pages") == []
+    part = title.excerpt("Trees")
+    title.attach("pages", pages)
+    assert [one.text for one in title.attached("pages")] == ["3 - 8"]
+    assert title.attached("contact") == part.attached("pages") == []
     assert pages.role is None
 
 
@@ -39,6 +39,6 @@ def test_a_block_that_stands_for_a_table_is_cited_where_the_table_is() -> None:
 
 def test_rows_of_two_tables_that_are_alike_are_not_beside_each_other() -> None:
     one, other = Table([], "ruled"), Table([], "ruled")
-    assert Seat(one, 1, 0).beside(Seat(one, 1, 2))
-    assert not Seat(one, 1, 0).beside(Seat(other, 1, 2))
-    assert not Seat().beside(Seat())
+    assert Position(one, 1, 0).shares_row(Position(one, 1, 2))
+    assert not Position(one, 1, 0).shares_row(Position(other, 1, 2))
+    assert not Position().shares_row(Position())

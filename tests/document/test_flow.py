@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.document import Block, Box, Cell, LaidPage, Line, Page, Segment, Table, Tag
-from agendaparse.document.flow import boxes_by_page
+from agendaparse.document import Block, Box, Cell, Line, Page, PageLayout, Segment, Table, Tag
+from agendaparse.document.blocks import boxes_by_page
 from tests.layout.build import run
 
 
@@ -91,7 +91,7 @@ def test_leaves_of_a_tag_come_in_order() -> None:
 @pytest.mark.parametrize(("width", "height", "landscape"), [(842, 595, True), (595, 842, False), (600, 600, False)])
 def test_landscape(width: float, height: float, landscape: bool) -> None:
     assert Page(1, width, height).landscape is landscape
-    assert LaidPage(1, width, height).landscape is landscape
+    assert PageLayout(1, width, height).landscape is landscape
 
 
 def test_a_part_of_a_block_knows_the_lines_it_stands_in() -> None:
@@ -100,12 +100,12 @@ def test_a_part_of_a_block_knows_the_lines_it_stands_in() -> None:
         Line(1 + at // 2, [Segment(text, Box(10, 20 * at, 90, 20 * at + 10), [])]) for at, text in enumerate(words)
     ]
     block = Block("list_item", " ".join(words), label="4.", lines=lines, lead="Trees:", pages=(1, 2))
-    part = block.part("The elm stays.")
+    part = block.excerpt("The elm stays.")
     assert (part.text, part.label, part.lead, part.pages) == ("The elm stays.", None, "", (1, 2))
     assert part.lines == lines[1:]
-    assert block.part("Trees", lines[:1]).pages == (1,)
+    assert block.excerpt("Trees", lines[:1]).pages == (1,)
 
 
 def test_a_bullet_is_no_part_of_the_whole_text() -> None:
-    texts = [Block("list_item", "Trees", label=label).whole for label in ("4.", "•", None)]
+    texts = [Block("list_item", "Trees", label=label).full_text for label in ("4.", "•", None)]
     assert texts == ["4. Trees", "Trees", "Trees"]

@@ -25,7 +25,7 @@ def test_measures() -> None:
     [((10, 20), 0, True), ((30, 60), 0, True), ((9, 20), 0, False), ((9, 20), 1, True), ((20, 62), 1, False)],
 )
 def test_holds(point: tuple[float, float], slack: float, inside: bool) -> None:
-    assert UNIT.holds(*point, slack) is inside
+    assert UNIT.contains(*point, slack) is inside
 
 
 @pytest.mark.parametrize(
@@ -53,4 +53,4 @@ def test_around() -> None:
 @given(st.lists(boxes, min_size=1, max_size=5))
 def test_around_holds_every_corner(found: list[Box]) -> None:
     whole = Box.around(found)
-    assert all(whole.holds(box.x0, box.top) and whole.holds(box.x1, box.bottom) for box in found)
+    assert all(whole.contains(box.x0, box.top) and whole.contains(box.x1, box.bottom) for box in found)

@@ -14,7 +14,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from agendaparse.document import Block, Box, Cell, Document, Item, LaidPage, Page, Run, Style, Table
+from agendaparse.document import Block, Box, Cell, Document, Item, Page, PageLayout, Run, Style, Table
 from agendaparse.extractors import extract_agenda, extract_meeting, extract_membership
 from agendaparse.extractors.context import Context
 from agendaparse.layout import lay_out
@@ -68,7 +68,7 @@ def read_sheet(name: str) -> Sheet:
 def paper_of(text: str, kind: SectionKind = "front_sheet") -> Paper:
     """A paper of paragraphs and tables without geometry."""
     items = list(_items(text))
-    return Paper(kind, None, None, [LaidPage(1, 0.0, 0.0, items)], items)
+    return Paper(kind, None, None, [PageLayout(1, 0.0, 0.0, items)], items)
 
 
 def _items(text: str) -> Iterator[Item]:

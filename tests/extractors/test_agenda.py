@@ -367,7 +367,7 @@ def test_pages_in_the_margin_belong_to_the_title_beside_them() -> None:
 
     roads, pages, about = block("Roads", 120, 100, "3"), block("7 - 24", 52, 112), block("Report", 150, 124)
     found = entries_of([roads, pages, about])
-    assert [(entry.text, [one.text for one in entry.hung("pages")]) for entry in found] == [
+    assert [(entry.text, [one.text for one in entry.attached("pages")]) for entry in found] == [
         ("Roads", ["7 - 24"]),
         ("Report", []),
     ]

@@ -83,11 +83,11 @@ def test_nothing_cited() -> None:
 
 def test_notes() -> None:
     ctx = Context()
-    ctx.note("unclaimed-text", "Nobody read this.", WHOLE)
+    ctx.add_diagnostic("unclaimed-text", "Nobody read this.", WHOLE)
     (diagnostic,) = ctx.diagnostics
     assert (diagnostic.code, diagnostic.message, diagnostic.where[0].page) == ("unclaimed-text", "Nobody read this.", 3)
 
 
 def test_an_unknown_code_is_refused() -> None:
     with pytest.raises(ValidationError):
-        Context().note("no-such-code", "Oh.")
+        Context().add_diagnostic("no-such-code", "Oh.")

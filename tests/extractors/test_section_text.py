@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 import agendaparse
-from agendaparse.document import Block, Cell, LaidPage, Table
+from agendaparse.document import Block, Cell, PageLayout, Table
 from agendaparse.extractors import extract_blocks
 from agendaparse.extractors.context import Context
 from agendaparse.split import Paper
@@ -14,7 +14,7 @@ LONG = "The gutters of the pavilion were cleared in the spring. " * 4
 
 
 def blocks_of(*items, kind="other"):
-    return extract_blocks(Paper(kind, None, None, [LaidPage(1, 595, 842)], list(items)), Context())
+    return extract_blocks(Paper(kind, None, None, [PageLayout(1, 595, 842)], list(items)), Context())
 
 
 def cell(row, column, *texts, **options):

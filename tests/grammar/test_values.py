@@ -12,7 +12,7 @@ import agendaparse
 from agendaparse.grammar.dates import MONTHS, parse_date, parse_time
 from agendaparse.grammar.numbers.labels import parse_label, roman_value
 from agendaparse.grammar.text import normalise
-from agendaparse.grammar.values import clock, day, look_up, measure, whole
+from agendaparse.grammar.values import look_up, make_date, make_time, parse_float, parse_int
 
 TEXT_ROOMS = ("grammar", "layout", "split", "extractors", "checks")
 
@@ -23,7 +23,7 @@ TEXT_ROOMS = ("grammar", "layout", "split", "extractors", "checks")
      ("i", None), ("①", None), ("1.5", None), ("1_000", None), ("9" * 5000, None)],
 )  # fmt: skip
 def test_whole_numbers(text: str | None, value: int | None) -> None:
-    assert whole(text) == value
+    assert parse_int(text) == value
 
 
 @pytest.mark.parametrize(
@@ -31,7 +31,7 @@ def test_whole_numbers(text: str | None, value: int | None) -> None:
     [("12", 12.0), ("-0.5", -0.5), ("inf", None), ("-inf", None), ("nan", None), ("1e999", None), ("", None)],
 )  # fmt: skip
 def test_measures_have_an_end(text: str, value: float | None) -> None:
-    assert measure(text) == value
+    assert parse_float(text) == value
 
 
 @pytest.mark.parametrize("word", ["August", "AUGUST", "Auguſt", "auguſt"])
@@ -41,10 +41,10 @@ def test_words_are_found_in_any_letters(word: str) -> None:
 
 
 def test_what_no_calendar_and_no_clock_shows_is_none() -> None:
-    assert day(2024, 2, 30) is None
-    assert day(None, 2, 3) is None
-    assert clock(24, 0) is None
-    assert clock(7, None) is None
+    assert make_date(2024, 2, 30) is None
+    assert make_date(None, 2, 3) is None
+    assert make_time(24, 0) is None
+    assert make_time(7, None) is None
     assert parse_date("12 Aprİl 2024") == datetime.date(2024, 4, 12)
     assert parse_time("7.30 pm") == datetime.time(19, 30)
 

@@ -9,9 +9,9 @@ from agendaparse.document import (
     Block,
     Box,
     Document,
-    LaidPage,
     Link,
     Page,
+    PageLayout,
     Run,
     Shape,
     Style,
@@ -104,22 +104,22 @@ def document(*pages: Page, tags: Sequence[Tag] = ()) -> Document:
     return Document("test.pdf", "0" * 64, "application/pdf", pages=list(pages), tags=list(tags), page_count=len(pages))
 
 
-def laid(*pages: Page, tags: Sequence[Tag] = ()) -> list[LaidPage]:
+def laid(*pages: Page, tags: Sequence[Tag] = ()) -> list[PageLayout]:
     """The pages after layout."""
     return lay_out(document(*pages, tags=tags)).pages
 
 
-def blocks(laid_page: LaidPage) -> list[Block]:
+def blocks(laid_page: PageLayout) -> list[Block]:
     """The blocks of a page that stand in no table."""
     return [item for item in laid_page.items if isinstance(item, Block)]
 
 
-def texts(laid_page: LaidPage) -> list[str]:
+def texts(laid_page: PageLayout) -> list[str]:
     """Its blocks as texts, label first."""
     return [f"{b.label} {b.text}".strip() if b.label else b.text for b in blocks(laid_page)]
 
 
-def every_block(laid_page: LaidPage) -> list[Block]:
+def every_block(laid_page: PageLayout) -> list[Block]:
     """All its blocks, those in cells included."""
     found: list[Block] = []
     for item in laid_page.items:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.document import Box, Furniture, FurnitureKind, LaidPage, Page, Run, Shape
+from agendaparse.document import Box, Furniture, FurnitureKind, Page, PageLayout, Run, Shape
 from tests.layout.build import BODY, blocks, every_block, laid, page, rule, run, texts, upright, wrapped
 
 
@@ -13,12 +13,12 @@ def body(number: int = 1) -> list[Run]:
     return wrapped(f"Page text {number * 7919}. {BODY}", y=200, width=430)
 
 
-def pages(*furniture: list[Run], shapes: list[Shape] | None = None) -> list[LaidPage]:
+def pages(*furniture: list[Run], shapes: list[Shape] | None = None) -> list[PageLayout]:
     """A document of as many pages as lists, each with its own text below."""
     return laid(*[page([*own, *body(n)], number=n, shapes=shapes or ()) for n, own in enumerate(furniture, 1)])
 
 
-def found(laid_page: LaidPage, kind: FurnitureKind) -> list[Furniture]:
+def found(laid_page: PageLayout, kind: FurnitureKind) -> list[Furniture]:
     return [f for f in laid_page.furniture if f.kind == kind]
 
 
@@ -39,8 +39,8 @@ class TestStamps:
         first, second = laid(
             *[page([*own, *body(n)], number=n, width=842 if turned else 595) for n, own in enumerate(drawn, 18)]
         )
-        assert (first.printed, first.stamped_item) == ("16", "7")
-        assert (second.printed, second.stamped_item) == ("17", "7")
+        assert (first.printed_number, first.stamped_item) == ("16", "7")
+        assert (second.printed_number, second.stamped_item) == ("17", "7")
         assert found(first, "page_stamp")[0].rotation == turned
         assert len(blocks(first)) == 1
 
@@ -52,7 +52,7 @@ class TestStamps:
 
     def test_odd_and_even_pages_differ_by_nine_points(self) -> None:
         laid_pages = pages(*[[stamp(f"Page {n}", shift=9 * (n % 2))] for n in (1, 2, 3, 4)])
-        assert [p.printed for p in laid_pages] == ["1", "2", "3", "4"]
+        assert [p.printed_number for p in laid_pages] == ["1", "2", "3", "4"]
 
     def test_equal_figures_of_one_row_are_no_numbers(self) -> None:
         row = [run("851", x=300, y=40), run("851", x=400, y=40)]
@@ -64,29 +64,29 @@ class TestStamps:
         """Two papers number their own pages "Page 1", "Page 2"; the stamps count on through the pack."""
         own = [1, 2, 3, 1, 2, 3]
         laid_pages = pages(*[[run(f"Page {o}", x=275, y=780), stamp(f"Page {n}")] for n, o in enumerate(own, 5)])
-        assert [p.printed for p in laid_pages] == ["5", "6", "7", "8", "9", "10"]
+        assert [p.printed_number for p in laid_pages] == ["5", "6", "7", "8", "9", "10"]
         assert [found(p, "page_number")[0].value for p in laid_pages] == ["1", "2", "3", "1", "2", "3"]
 
     @pytest.mark.parametrize("form", ["{}", "- {} -", "Agenda Page {}", "Pack page {}"])
     def test_stamps_in_other_words(self, form: str) -> None:
         own = [1, 2, 1, 2]
         laid_pages = pages(*[[run(f"Page {o} of 2", y=780), stamp(form.format(n))] for n, o in enumerate(own, 5)])
-        assert [p.printed for p in laid_pages] == ["5", "6", "7", "8"]
+        assert [p.printed_number for p in laid_pages] == ["5", "6", "7", "8"]
         assert [found(p, "page_number")[0].value for p in laid_pages] == ["1", "2", "1", "2"]
 
     def test_bare_numbers_that_run_through_are_stamps(self) -> None:
         """Printed and scanned again, a stamp is drawn as the page is."""
         own = [1, 2, 1, 2]
         laid_pages = pages(*[[run(f"Page {o} of 2", y=760), run(str(n), y=800)] for n, o in enumerate(own, 5)])
-        assert [p.printed for p in laid_pages] == ["5", "6", "7", "8"]
+        assert [p.printed_number for p in laid_pages] == ["5", "6", "7", "8"]
 
     def test_the_number_of_a_heading_is_none_of_them(self) -> None:
         """Item 2 stands at the top of page 2; two papers have numbers of their own above those of the pack."""
         drawn = [[run(f"Page {n} of 4", y=800), *([run(str(n + 2), y=770)] if n < 3 else [])] for n in range(1, 5)]
         drawn[1] += [run("2", x=72, y=60), run("Weir", x=110, y=60)]
         laid_pages = pages(*drawn)
-        assert [p.printed for p in laid_pages] == ["1", "2", "3", "4"]
-        assert blocks(laid_pages[1])[0].whole == "2 Weir"
+        assert [p.printed_number for p in laid_pages] == ["1", "2", "3", "4"]
+        assert blocks(laid_pages[1])[0].full_text == "2 Weir"
 
     def test_item_and_page_in_one(self) -> None:
         numbers = ((5, 1), (5, 2), (6, 1))
@@ -95,13 +95,13 @@ class TestStamps:
 
     def test_a_stamp_over_a_footnote(self) -> None:
         laid_pages = pages(*[[run("1 KCC Budget Consultation", y=803), stamp(f"Page {n}")] for n in (1, 2)])
-        assert [p.printed for p in laid_pages] == ["1", "2"]
+        assert [p.printed_number for p in laid_pages] == ["1", "2"]
 
     def test_a_stamp_on_a_table_cell(self) -> None:
         """The turned stamp lies over "CSAP 5" and must not tear it."""
         cells = [run("CSAP", x=28, y=250), run("5", x=28, y=264)]
         (first, _) = pages([stamp("Page 19", turned=90), *cells], [stamp("Page 20", turned=90)])
-        assert first.printed == "19"
+        assert first.printed_number == "19"
         assert "CSAP" in " ".join(texts(first))
 
     @pytest.mark.parametrize(
@@ -113,7 +113,7 @@ class TestStamps:
         assert only.stamped_item == value
 
     def test_welsh_page_stamps(self) -> None:
-        assert [p.printed for p in pages(*[[stamp(f"Tudalen {n}")] for n in (1, 2)])] == ["1", "2"]
+        assert [p.printed_number for p in pages(*[[stamp(f"Tudalen {n}")] for n in (1, 2)])] == ["1", "2"]
 
     def test_a_heading_at_the_page_top_is_no_stamp(self) -> None:
         (only,) = pages([run("Item 7", y=60, bold=True)])
@@ -206,7 +206,7 @@ class TestTables:
     def heading(self) -> list[Run]:
         return [run(text, x=80 + 120 * i, y=60, bold=True) for i, text in enumerate(self.HEADING)]
 
-    def words(self, laid_page: LaidPage) -> set[str]:
+    def words(self, laid_page: PageLayout) -> set[str]:
         return {word for block in every_block(laid_page) for word in block.text.split()}
 
     @pytest.mark.parametrize(

@@ -48,7 +48,7 @@ def test_an_ordinal_is_joined_to_its_number(order: int) -> None:
     number, raised = run("1"), run("st", x=after("1"), y=95, size=7)
     rest = run("October", x=after("1", gap=10))
     assert texts(*([number, raised, rest] if order else [raised, rest, number])) == [["1st October"]]
-    assert raised.raised
+    assert raised.superscript
 
 
 def test_an_ordinal_between_words_of_several_sizes() -> None:

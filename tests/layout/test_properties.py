@@ -7,7 +7,7 @@ from collections import Counter
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from agendaparse.document import Block, Box, LaidPage, Link, Page, Run, Shape, Table, Tag
+from agendaparse.document import Block, Box, Link, Page, PageLayout, Run, Shape, Table, Tag
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.columns import blocks_in_columns, find_columns
 from agendaparse.layout.lines import lines_of
@@ -89,7 +89,7 @@ def runs_of(blocks: list[Block]) -> list[Run]:
     return [r for block in blocks for line in block.lines for r in line.runs]
 
 
-def in_page(laid_page: LaidPage) -> Counter[str]:
+def in_page(laid_page: PageLayout) -> Counter[str]:
     found = in_runs(runs_of(every_block(laid_page)))
     for furniture in laid_page.furniture:
         found.update(letters(furniture.text))

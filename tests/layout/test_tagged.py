@@ -69,7 +69,7 @@ def test_a_label_tagged_apart_from_its_paragraph() -> None:
     """Typesetters that lay lists out as grids tag the label and the text as two elements on one line."""
     runs = [marked("a)", 0), *wrapped(BODY, x=108, y=200)]
     for r in runs[1:]:
-        r.mark = 1
+        r.mcid = 1
     (only,) = laid(page(runs), tags=[tag("Div", 0), tag("Div", 1)])
     (block,) = blocks(only)
     assert (block.kind, block.label, block.text) == ("list_item", "a)", BODY)

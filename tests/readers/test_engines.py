@@ -87,7 +87,7 @@ def test_marks_and_styles_agree() -> None:
 
     def facts(page: Page) -> set[tuple[object, ...]]:
         return {
-            (word, run.mark, run.style.font, round(run.style.size), run.style.bold, run.style.colour)
+            (word, run.mcid, run.style.font, round(run.style.size), run.style.bold, run.style.colour)
             for run in page.runs
             for word in fold(run.text)
         }

@@ -113,14 +113,14 @@ def test_a_page_that_only_wraps_plain_text_is_read_as_that() -> None:
 
 def test_breaks_of_an_author_part_lines_of_one_paragraph() -> None:
     found = blocks("<p>From: Ada Pell, Leader<br>Ned Vane, Director</p><p>To: Cabinet</p>")
-    assert [(b.text, b.broken) for b in found] == [
+    assert [(b.text, b.after_line_break) for b in found] == [
         ("From: Ada Pell, Leader", False), ("Ned Vane, Director", True), ("To: Cabinet", False),
     ]  # fmt: skip
 
 
 def test_strong_words_are_told_where_not_all_is_strong() -> None:
     (mixed,) = blocks("<p>1. <b>Date:</b> 7 April <b>Ward:</b> Mill</p>")
-    assert (mixed.bold, mixed.strong) == (False, ("Date:", "Ward:"))
+    assert (mixed.bold, mixed.bold_spans) == (False, ("Date:", "Ward:"))
     (label,) = blocks("<p><b>Item No.</b> 7</p>")
     assert (label.bold, label.lead) == (False, "Item No.")
     (heading,) = blocks("<p>7 <b>Car parks</b></p>")

@@ -7,13 +7,13 @@ import time
 import pytest
 
 import agendaparse
-from agendaparse.document import Block, Document, LaidPage, Table
+from agendaparse.document import Block, Document, PageLayout, Table
 from agendaparse.layout import lay_out
 from agendaparse.readers import identify, read
 from agendaparse.readers.markdown import read_markdown
 
 
-def pages_of(text: str) -> list[LaidPage]:
+def pages_of(text: str) -> list[PageLayout]:
     return lay_out(read_markdown(text)).pages
 
 
@@ -195,7 +195,10 @@ def test_the_first_row_of_a_pipe_table_need_not_be_its_heading(text: str, header
 def test_breaks_part_the_paragraphs_of_a_pipe_table() -> None:
     (found,) = (item for item in read_markdown("| a | One.<br>Two. |\n| --- | --- |\n").items)
     assert isinstance(found, Table)
-    assert [(block.text, block.broken) for block in found.cells[1].blocks] == [("One.", False), ("Two.", False)]
+    assert [(block.text, block.after_line_break) for block in found.cells[1].blocks] == [
+        ("One.", False),
+        ("Two.", False),
+    ]
 
 
 LINES = """| **Priority** | **Done since the last**<br>**meeting** |
@@ -299,7 +302,7 @@ def test_stamps_in_cells_number_the_pages() -> None:
     one = head + "A 1\tDo this\tGreen\nA 2 Page 22\tDo that\tGreen\nA 3\tAnd this\tAmber\n"
     two = "Page 23 A 4\tThen rest\tGreen\nA 5\tFor a while\tRed\nA 6\tAnd go on\tRed\n"
     pages = pages_of(one + "\n" + two)
-    assert [page.printed for page in pages] == ["22", "23"]
+    assert [page.printed_number for page in pages] == ["22", "23"]
     tables = [item for page in pages for item in page.items if isinstance(item, Table)]
     assert [row[0].text for table in tables for row in table.rows] == ["Ref", "A 1", "A 2", "A 3", "A 4", "A 5", "A 6"]
 

@@ -31,7 +31,7 @@ def test_a_run_has_box_baseline_and_style() -> None:
 def test_rotation_is_that_of_the_text_matrix(matrix: str, rotation: int) -> None:
     (run,) = page_of(f"BT /F1 12 Tf {matrix} 300 400 Tm (Page 16) Tj ET").runs
     assert run.rotation == rotation
-    assert run.box.holds(300, 400, slack=2)
+    assert run.box.contains(300, 400, slack=2)
     assert (run.box.width > run.box.height) == (rotation in (0, 180))
 
 
@@ -73,14 +73,17 @@ def test_invisible_clipped_and_outlying_text_is_hidden() -> None:
 def test_clip_inside_a_form_moves_with_it() -> None:
     form = "q 0 0 100 20 re W n " + text("stamp", x=5, y=5) + "Q q 0 0 100 20 re W n " + text("gone", x=5, y=50) + "Q"
     page = page_of("/X Do", form=form, form_matrix=(1, 0, 0, 1, 400, 700))
-    assert [(run.text, run.hidden, run.form) for run in page.runs] == [("stamp", False, True), ("gone", True, True)]
+    assert [(run.text, run.hidden, run.in_xobject) for run in page.runs] == [
+        ("stamp", False, True),
+        ("gone", True, True),
+    ]
     assert page.runs[0].box.x0 == pytest.approx(405, abs=1)
 
 
 def test_marks_inside_a_form_are_not_those_of_the_page() -> None:
     form = "/P <</MCID 3>> BDC " + text("inner") + " EMC"
-    assert page_of("/X Do", form=form).runs[0].mark is None
-    assert page_of("/P <</MCID 8>> BDC /X Do EMC", form=form).runs[0].mark == 8
+    assert page_of("/X Do", form=form).runs[0].mcid is None
+    assert page_of("/P <</MCID 8>> BDC /X Do EMC", form=form).runs[0].mcid == 8
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ FILE = PACKS / "calderholt-report" / "report-untagged.pdf"
 
 def test_mark_is_parted_from_its_word() -> None:
     runs = read(FILE, pages=range(1, 2)).pages[0].runs
-    marks = [i for i, run in enumerate(runs) if run.raised]
+    marks = [i for i, run in enumerate(runs) if run.superscript]
     assert [runs[i].text for i in marks] == ["1", "1"]
     assert runs[marks[0] - 1].text.endswith("years.")
     assert runs[marks[0] - 1].box.x1 <= runs[marks[0]].box.x0 < runs[marks[0] + 1].box.x0
@@ -30,7 +30,7 @@ def test_text_shows_the_mark() -> None:
 @pytest.mark.parametrize("pack", ["wickmere-parish", "fenmarsh-report", "eastvale-kpi-boxes"])
 def test_plain_figures_stay(pack: str) -> None:
     (file, *_) = sorted((PACKS / pack).glob("*.pdf"))
-    assert not [run for page in read(file).pages for run in page.runs if run.raised]
+    assert not [run for page in read(file).pages for run in page.runs if run.superscript]
 
 
 @pytest.mark.parametrize(("edge", "count"), [(None, 1), (58.0, 2), (30.0, 1)])

@@ -257,7 +257,7 @@ def test_forms_that_contain_themselves() -> None:
         pdf.save(out)
     page = read(out.getvalue()).pages[0]
     assert page.runs[0].text == "inside"
-    assert page.runs[0].form
+    assert page.runs[0].in_xobject
 
 
 def test_a_damaged_page_is_a_problem_of_that_page() -> None:

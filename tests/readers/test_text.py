@@ -79,7 +79,7 @@ def test_page_marks_between_lines() -> None:
     words = "The council met and said many things about the weather and the state of the"
     text = f"{words}\n\nPage 1\n\nroads in the parish.\n\nMore was said.\n\nPage 2\n\nAll went home.\n"
     pages = lay_out(read(text.encode())).pages
-    assert [page.printed for page in pages] == [None, "1", "2"]
+    assert [page.printed_number for page in pages] == [None, "1", "2"]
     assert not any("Page" in item.text for page in pages for item in page.items if not isinstance(item, Table))
 
 
@@ -238,7 +238,7 @@ def test_pages_beside_titles_are_no_stamps() -> None:
     items = [f"{number}.    A matter of some weight {' ' * 20}Page {number}" for number in (1, 2, 6)]
     agenda = ["AGENDA", "", *items, "", *[PROSE] * 12]
     laid = lay_out(read_text("\n".join(agenda) + "\f" + PROSE + "\n\n\n\nPage 1\f"))
-    assert laid.pages[0].printed is None
+    assert laid.pages[0].printed_number is None
     assert sum(item.text.startswith("Page ") for item in laid.pages[0].items if isinstance(item, Block)) == 3
 
 
@@ -246,7 +246,7 @@ def test_numbers_of_the_pack_and_of_its_papers_that_lie_over_each_other() -> Non
     feet = ["1", "2", "31", " 2\n 4", "5", " 1\n 6", "71", " 2\n 8"]
     body = "\n".join(f"{word} was said here about the roads." for word in ("Much", "Little", "Enough") * 8)
     laid = lay_out(read_text("\f".join(f"{body}\n\n\n\n{' ' * 40}{foot}" for foot in feet) + "\f"))
-    assert [page.printed for page in laid.pages] == ["1", "2", "3", "4", "5", "6", "7", "8"]
+    assert [page.printed_number for page in laid.pages] == ["1", "2", "3", "4", "5", "6", "7", "8"]
     assert not any(item.text[:1].isdigit() for page in laid.pages for item in page.items if isinstance(item, Block))
 
 

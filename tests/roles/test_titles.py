@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from agendaparse.document import Box, Cell, Furniture, LaidPage, Style, Table
+from agendaparse.document import Box, Cell, Furniture, PageLayout, Style, Table
 from agendaparse.roles.papers.titles import main_heading
 from tests.split.build import TEXT, block, page
 
@@ -17,18 +17,18 @@ def test_main_heading() -> None:
 
 def test_a_label_with_its_value_names_no_paper() -> None:
     heads = [block(text, heading=True) for text in ("Cabinet – 4 May 2032", "Ward(s) affected: Quay", "Flood Relief")]
-    assert main_heading([LaidPage(1, 595, 842, [*heads])], "report") == "Flood Relief"
+    assert main_heading([PageLayout(1, 595, 842, [*heads])], "report") == "Flood Relief"
 
 
 def test_main_heading_of_a_report_and_of_minutes() -> None:
     heads = [block(text, heading=True) for text in ("Brackenshire District Council", "Report of:", "Flood Relief")]
-    report = LaidPage(1, 595, 842, [*heads])
+    report = PageLayout(1, 595, 842, [*heads])
     assert main_heading([report], "report") == "Flood Relief"
     assert main_heading([report], "front_sheet") == "Brackenshire District Council"
     heads = [block(text, heading=True) for text in ("COUNCIL - 23 JULY 2031", "REPORT OF THE STEWARD", "The Old Mill")]
-    assert main_heading([LaidPage(1, 595, 842, [*heads])], "report") == "The Old Mill"
-    assert main_heading([LaidPage(1, 595, 842, heads[:2])], "report") == "REPORT OF THE STEWARD"
-    minutes = LaidPage(1, 595, 842, [block("Present: Cllr. Collins"), block("Apologies", heading=True)])
+    assert main_heading([PageLayout(1, 595, 842, [*heads])], "report") == "The Old Mill"
+    assert main_heading([PageLayout(1, 595, 842, heads[:2])], "report") == "REPORT OF THE STEWARD"
+    minutes = PageLayout(1, 595, 842, [block("Present: Cllr. Collins"), block("Apologies", heading=True)])
     assert main_heading([minutes], "minutes") is None
 
 
@@ -43,16 +43,16 @@ def test_a_title_that_is_no_heading() -> None:
         ]
         return Table(cells, "ruled", ruled)
 
-    form = LaidPage(1, 595, 842, [grid(("Budget Amendment Form",), ("Proposer:", "Cllr Ash"))])
+    form = PageLayout(1, 595, 842, [grid(("Budget Amendment Form",), ("Proposer:", "Cllr Ash"))])
     assert main_heading([form], "other") == "Budget Amendment Form"
-    assert main_heading([LaidPage(1, 595, 842, [grid(("Proposer:", "Cllr Ash"))])], "other") is None
-    cover = LaidPage(1, 595, 842, [grid(("Forward plan",), ("20 May 2031",), ruled=False, size=24.0)])
+    assert main_heading([PageLayout(1, 595, 842, [grid(("Proposer:", "Cllr Ash"))])], "other") is None
+    cover = PageLayout(1, 595, 842, [grid(("Forward plan",), ("20 May 2031",), ruled=False, size=24.0)])
     assert main_heading([cover], "work_plan") == "Forward plan"
     head = Furniture("running_head", "APPENDIX F: SAVINGS", 1, Box(0, 0, 1, 1))
-    pages = [LaidPage(1, 842, 595, [grid(("Row", "2031"), ("1", "12"))], [head])]
+    pages = [PageLayout(1, 842, 595, [grid(("Row", "2031"), ("1", "12"))], [head])]
     assert main_heading(pages, "appendix") == "APPENDIX F: SAVINGS"
 
 
 def test_a_front_sheet_is_not_named_by_its_day() -> None:
     heads = [block("Thursday, 13 March 2031", heading=True), block("Summons to a Meeting", heading=True, level=2)]
-    assert main_heading([LaidPage(1, 595, 842, [*heads])], "front_sheet") == "Summons to a Meeting"
+    assert main_heading([PageLayout(1, 595, 842, [*heads])], "front_sheet") == "Summons to a Meeting"

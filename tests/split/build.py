@@ -9,10 +9,10 @@ from agendaparse.document import (
     Box,
     Cell,
     Document,
+    DocumentLayout,
     Furniture,
-    LaidDocument,
-    LaidPage,
     OutlineEntry,
+    PageLayout,
     Table,
 )
 
@@ -42,11 +42,13 @@ def page(
     heading: str | None = None,
     own: int | None = None,
     running_head: str | None = None,
-) -> LaidPage:
+) -> PageLayout:
     """One page: its texts, the stamps on it, and the furniture taken off it."""
     items = [block(heading, heading=True)] if heading else []
     items += [block(text) for text in texts]
-    made = LaidPage(number, 595, 842, list(items), printed=None if stamp is None else str(stamp), stamped_item=item)
+    made = PageLayout(
+        number, 595, 842, list(items), printed_number=None if stamp is None else str(stamp), stamped_item=item
+    )
     if notice:
         made.furniture.append(Furniture("blank_notice", "This page is intentionally left blank", number, BOX))
     if own is not None:
@@ -57,8 +59,10 @@ def page(
     return made
 
 
-def document(*pages: LaidPage, outline: Sequence[tuple[str, int, int | None]] = (), title: str = "") -> LaidDocument:
+def document(
+    *pages: PageLayout, outline: Sequence[tuple[str, int, int | None]] = (), title: str = ""
+) -> DocumentLayout:
     """A document of pages with bookmarks (title, level, page) and a title property."""
     source = Document("pack.pdf", "0" * 64, "application/pdf", properties={"Title": title}, page_count=len(pages))
     source.outline = [OutlineEntry(*entry) for entry in outline]
-    return LaidDocument(source, list(pages))
+    return DocumentLayout(source, list(pages))

@@ -35,6 +35,6 @@ def test_physical() -> None:
 
 def test_roman_stamps_are_labels_only() -> None:
     made = page(1)
-    made.printed = "iv"
+    made.printed_number = "iv"
     paging = read_paging([made])
     assert (paging.shift, paging.physical(1)) == (None, None)

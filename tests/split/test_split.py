@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from agendaparse.document import LaidPage
+from agendaparse.document import PageLayout
 from agendaparse.split import Paper, front_paper, label_pages, split
 from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, document, page, table
 
@@ -18,7 +18,7 @@ def shape(papers: list[Paper]) -> list[tuple[str, str | None, int, int]]:
     return [(p.kind, p.agenda_item, p.first_page, p.last_page) for p in papers]
 
 
-def pack() -> list[LaidPage]:
+def pack() -> list[PageLayout]:
     """Covering pages, minutes under item 1, a report with an appendix under item 5, a blank verso after each paper."""
     return [
         page(1, *AGENDA),
@@ -58,7 +58,7 @@ class TestWitnesses:
     def test_outline_alone(self) -> None:
         pages = pack()
         for each in pages:
-            each.printed = each.stamped_item = None
+            each.printed_number = each.stamped_item = None
         assert shape(split(document(*pages, outline=OUTLINE), {}).papers) == WHOLE
 
     def test_stamps_alone(self) -> None:
@@ -95,7 +95,7 @@ class TestWitnesses:
     def test_bookmarks_of_files_put_together(self, outline: list[tuple[str, int, int]]) -> None:
         pages = pack()
         for each in pages:
-            each.printed = each.stamped_item = None
+            each.printed_number = each.stamped_item = None
         titles = {"1": "Minutes of 1 July", "5": "Flood Relief"}
         assert shape(split(document(*pages, outline=outline), {}, titles).papers) == WHOLE
 
@@ -134,7 +134,7 @@ class TestWitnesses:
         )
         pages = [page(1, *AGENDA), page(2, *minutes, own=1), page(3, *REPORT, own=2), page(4, *TEXT, own=3)]
         label_pages(pages)
-        assert [each.printed for each in pages] == [None, "1", "2", "3"]
+        assert [each.printed_number for each in pages] == [None, "1", "2", "3"]
         assert [p.first_page for p in split(document(*pages), {}).papers] == [1, 2, 3]
 
     def test_what_follows_the_end_of_a_paper(self) -> None:
@@ -302,7 +302,7 @@ RANGES_AT_ALL = st.dictionaries(st.sampled_from(["1", "2", "5a", "7"]), st.tuple
 
 
 @st.composite
-def pages(draw: st.DrawFn) -> list[LaidPage]:
+def pages(draw: st.DrawFn) -> list[PageLayout]:
     count = draw(st.integers(1, 8))
     made = []
     for number in range(1, count + 1):
@@ -323,7 +323,7 @@ def pages(draw: st.DrawFn) -> list[LaidPage]:
 @given(pages(), OUTLINES, RANGES_AT_ALL)
 @settings(max_examples=300)
 def test_every_page_is_in_exactly_one_paper(
-    made: list[LaidPage], outline: list[tuple[str, int, int | None]], ranges: Ranges
+    made: list[PageLayout], outline: list[tuple[str, int, int | None]], ranges: Ranges
 ) -> None:
     laid = document(*made, outline=outline)
     front_paper(laid)

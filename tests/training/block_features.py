@@ -73,23 +73,23 @@ def _own(block: Block, size: float, left: float) -> Features:
         "person": opens_with_person(text),
         "attendance": attendance_label(text) is not None,
         "pages": find_page_range(text) is not None,
-        "opens a decision": opening_cue(text, set_apart=block.set_apart) is not None,
-        "holds a decision": bool(find_cues(text, set_apart=block.set_apart)),
+        "opens a decision": opening_cue(text, set_apart=block.emphasised) is not None,
+        "holds a decision": bool(find_cues(text, set_apart=block.emphasised)),
     }
-    holds |= {f"up to {most} words": block.words <= most for most in LENGTHS} | dict.fromkeys(signs_in(text), True)
+    holds |= {f"up to {most} words": block.word_count <= most for most in LENGTHS} | dict.fromkeys(signs_in(text), True)
     return {name: 1.0 for name, so in holds.items() if so}
 
 
 def _setting(block: Block) -> object:
-    return block.look, bool(block.lead), block.numeral is not None, round(block.left / INDENTED)
+    return block.emphasis, bool(block.lead), block.numeral is not None, round(block.left / INDENTED)
 
 
 def _series(blocks: Sequence[Block]) -> set[int]:
     """The blocks whose numbers are the longest series of the paper."""
     lines: list[Numbered] = []
     for at, block in enumerate(blocks):
-        label = parse_label(block.whole)
+        label = parse_label(block.full_text)
         if label is not None and label.kind != "bullet":
-            marks = frozenset(["apart"] if block.set_apart or block.lead else [])
+            marks = frozenset(["apart"] if block.emphasised or block.lead else [])
             lines.append(Numbered(at, label.value, *counted(label), marks, block.left, block.size, 0.1 + len(marks)))
     return {line.at for line in find_series(lines)[0]}

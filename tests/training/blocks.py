@@ -9,7 +9,7 @@ from statistics import fmean
 from typing import NamedTuple
 
 from agendaparse.api import gather
-from agendaparse.document import LaidDocument
+from agendaparse.document import DocumentLayout
 from agendaparse.document.texts import blocks_in
 from agendaparse.roles.papers.kinds import ranked
 from tests.gate.papers import papers
@@ -49,7 +49,7 @@ def labelled_blocks(keep: Path | None = None) -> dict[str, list[Sample]]:
     return found
 
 
-def samples_of(council: str, laid: LaidDocument, gold: Gold) -> Iterator[tuple[str, list[Sample]]]:
+def samples_of(council: str, laid: DocumentLayout, gold: Gold) -> Iterator[tuple[str, list[Sample]]]:
     """The blocks of one file for each role that its gold tells of."""
     sections = gather(laid).sections  # by which the rules give each block its role
     for role, task in TASKS.items():
@@ -62,7 +62,7 @@ def samples_of(council: str, laid: LaidDocument, gold: Gold) -> Iterator[tuple[s
         blocks = [block for page in pages for block in blocks_in(page.items) if sum(map(str.isalpha, block.text)) > 2]
         if blocks and (labels := task.label(gold, blocks)):
             found = block_features(blocks)
-            yield role, [Sample(council, found[at], so, blocks[at].is_a(*task.roles)) for at, so in labels.items()]
+            yield role, [Sample(council, found[at], so, blocks[at].has_role(*task.roles)) for at, so in labels.items()]
 
 
 def compare(samples: Sequence[Sample]) -> dict[str, Scores]:

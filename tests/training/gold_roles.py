@@ -64,7 +64,7 @@ def holding(texts: Sequence[str], blocks: Sequence[Block], places: range) -> Lab
     found: Labels = {}
     for at in places:
         own = _phrases(blocks[at].text)
-        if blocks[at].words >= FEWEST and not blocks[at].text.rstrip(" -–").endswith(":"):
+        if blocks[at].word_count >= FEWEST and not blocks[at].text.rstrip(" -–").endswith(":"):
             found[at] = 2 * len(own & every) > len(own) or any(2 * len(own & one) > len(one) for one in quoted)
     return found
 

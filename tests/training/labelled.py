@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from agendaparse.document import Block, LaidDocument, LaidPage
+from agendaparse.document import Block, DocumentLayout, PageLayout
 from agendaparse.layout import lay_out
 from agendaparse.readers import read
 from agendaparse.split import cut_openings
@@ -41,7 +41,7 @@ class Labelled:
     name: str
     body: str
     kind: str
-    pages: Sequence[LaidPage]
+    pages: Sequence[PageLayout]
     first: bool
     title: str | None = None
 
@@ -72,7 +72,7 @@ def sketches() -> Iterator[Labelled]:
     for at, part in enumerate(parts, 1):
         (said, *lines) = part.strip().split("\n")
         kind, _, place = said.partition(", ")
-        page = LaidPage(1, 595, 842, [Block("paragraph", line) for line in lines])
+        page = PageLayout(1, 595, 842, [Block("paragraph", line) for line in lines])
         title = place.partition(" outlined ")[2] or None
         yield Labelled(f"sketch {at}", f"sketch {at}", kind, [page], place.startswith("first"), title)
 
@@ -102,11 +102,11 @@ def _cuts(facts: Mapping[str, Any]) -> list[tuple[str, int, int | None]]:
     return [(filled.pop() if filled else "other", 1, None)]
 
 
-def laid_out(path: Path, keep: Path | None) -> LaidDocument | None:
+def laid_out(path: Path, keep: Path | None) -> DocumentLayout | None:
     """A file after layout, from the folder `keep` where it lies there; None where it cannot be read."""
     kept = keep / hashlib.sha256(path.read_bytes()).hexdigest()[:16] if keep else None
     if kept is not None and kept.exists():
-        found: LaidDocument = pickle.loads(kept.read_bytes())
+        found: DocumentLayout = pickle.loads(kept.read_bytes())
         return found
     try:
         laid = lay_out(read(path))

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from agendaparse.document import LaidPage
+from agendaparse.document import PageLayout
 from agendaparse.document.texts import opening_texts
 from agendaparse.extractors.context import Context
 from agendaparse.grammar.numbers.pages import counted_page
@@ -36,13 +36,13 @@ def check_counted_pages(papers: Iterable[Paper], ctx: Context) -> None:
         start = counted[-1].physical + 1
         if found:
             message = f"The page numbers run to {total}, but {' and '.join(found)}"
-            where = (ctx.place(counted[0].physical),)
+            where = (ctx.cite_box(counted[0].physical),)
             ctx.diagnostics.append(
                 Diagnostic(code="pages-out-of-count", message=message, where=where, counts={"pages": total})
             )
 
 
-def _documents(pages: Sequence[LaidPage]) -> Iterator[tuple[int, list[_Counted]]]:
+def _documents(pages: Sequence[PageLayout]) -> Iterator[tuple[int, list[_Counted]]]:
     """The pages that count up to one total, until they begin again."""
     total, counted = 0, list[_Counted]()
     for page in pages:

@@ -12,7 +12,7 @@ from agendaparse.document import Block
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, WEEKDAYS, find_dates, find_times
-from agendaparse.grammar.values import has_figures
+from agendaparse.grammar.values import has_digits
 from agendaparse.models import AgendaPack
 from agendaparse.models.texts import texts_in
 from agendaparse.split import Paper
@@ -65,12 +65,12 @@ def _check_paper(paper: Paper, result: Result, ctx: Context) -> Coverage:
     blocks = [block for block in paper.blocks if block.text and not _is_formula(block)]
     missing = result.lacks({block.text for block in blocks})
     lost = [block for block in blocks if block.text in missing]
-    words, unclaimed = sum(block.words for block in blocks), sum(block.words for block in lost)
+    words, unclaimed = sum(block.word_count for block in blocks), sum(block.word_count for block in lost)
     if lost:
-        start = " ".join(max(lost, key=lambda block: block.words).text.split()[:8])
+        start = " ".join(max(lost, key=lambda block: block.word_count).text.split()[:8])
         name = f"{paper.kind.replace('_', ' ')}{f' {paper.title!r}' if paper.title else ''}"
         message = f"{unclaimed} words of the {name} are in no typed record: “{start} …”"
-        ctx.note("unclaimed-text", message, lost, counts={"unclaimed": unclaimed, "words": words})
+        ctx.add_diagnostic("unclaimed-text", message, lost, counts={"unclaimed": unclaimed, "words": words})
     return Coverage() if paper.kind == "other" else Coverage(words, unclaimed)
 
 
@@ -119,7 +119,7 @@ def _is_in_result(text: str, pairs: set[tuple[str, str]], words: set[str]) -> bo
 @lru_cache(maxsize=4096)
 def _may_go(word: str) -> bool:
     """Whether a word may be part of a date, a time or what leads up to it."""
-    return word in _IN_DATES or has_figures(word) or _LEAD_INS.fullmatch(word) is not None
+    return word in _IN_DATES or has_digits(word) or _LEAD_INS.fullmatch(word) is not None
 
 
 def _is_list_of_names(text: str, words: set[str]) -> bool:

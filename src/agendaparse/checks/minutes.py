@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from agendaparse.checks.votes import check_votes
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import same_person
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 from agendaparse.models import Attendance, Diagnostic, MinuteItem, Minutes
 
 _PRESENT = frozenset({"present", "also_present", "officer"})
@@ -75,7 +75,7 @@ def _counter(number: str | None) -> tuple[str, int] | None:
     tail = number[at.end() :]
     if len(tail) == 1 and tail.isalpha():
         tail = ""  # 5a comes after 5
-    count = whole(at.group())
+    count = parse_int(at.group())
     return None if count is None else (number[: at.start()] + "#" + tail, count)
 
 

@@ -22,7 +22,7 @@ def check_outline(choice: Choice | None, paper: Paper, ctx: Context) -> list[Dia
         Diagnostic(
             code="outline-uncertain",
             message=f"{used} items were found in the {kind}, but another reading with {other} is about as likely.",
-            where=(ctx.place(paper.first_page),),
+            where=(ctx.cite_box(paper.first_page),),
             counts={"items": used, "alternative": other},
         )
     ]
@@ -38,7 +38,7 @@ def check_attendance(outline: Outline, paper: Paper, ctx: Context) -> list[Diagn
         Diagnostic(
             code="attendance-unaccounted",
             message=f"These words in the attendance list belong to no attendee: {shown}",
-            where=(ctx.place(paper.first_page),),
+            where=(ctx.cite_box(paper.first_page),),
             counts={"words": len(words)},
         )
     ]

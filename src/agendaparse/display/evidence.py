@@ -113,7 +113,9 @@ def _strips(file: Source, places: dict[Spot, list[Box]], password: str | None) -
 def _turned(file: Source, number: int, password: str | None) -> int:
     """Degrees that a scanned page was turned by to be read: only reading it anew can tell, which is done once."""
     if (file.sha256, number) not in _TURNED:
-        _TURNED[file.sha256, number] = read(file, password=password, pages=range(number, number + 1)).pages[0].turned
+        _TURNED[file.sha256, number] = (
+            read(file, password=password, pages=range(number, number + 1)).pages[0].ocr_rotation
+        )
     return _TURNED[file.sha256, number]
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from agendaparse.document import Block, Box, Item, LaidDocument, Line, Table
+from agendaparse.document import Block, Box, DocumentLayout, Item, Line, Table
 from agendaparse.errors import UsageError
 from agendaparse.readers import Source
 from agendaparse.readers.pdf import opened
@@ -32,7 +32,7 @@ Mark = tuple[str, Box, str]
 """A kind of `COLOURS`, its box in points, and a word or two to write beside it."""
 
 
-def page_marks(laid: LaidDocument, number: int) -> list[Mark]:
+def page_marks(laid: DocumentLayout, number: int) -> list[Mark]:
     """Everything layout found on a page, in the order it is drawn.
 
     Args:
@@ -52,7 +52,7 @@ def page_marks(laid: LaidDocument, number: int) -> list[Mark]:
     return sorted(marks, key=lambda mark: order.index(mark[0]))
 
 
-def page_text(laid: LaidDocument, number: int) -> str:
+def page_text(laid: DocumentLayout, number: int) -> str:
     """What layout read on a page, one block or table row a line, in reading order."""
     found = [f"{f.kind:<12} {f.text}" for page in laid.pages if page.number == number for f in page.furniture]
     for page in laid.pages:

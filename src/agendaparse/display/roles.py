@@ -11,7 +11,7 @@ from typing import NamedTuple
 from agendaparse.api import gather
 from agendaparse.display.fields import Fields
 from agendaparse.display.picture import Mark
-from agendaparse.document import Block, LaidDocument, LaidPage
+from agendaparse.document import Block, DocumentLayout, PageLayout
 from agendaparse.document.texts import blocks_in
 from agendaparse.errors import UsageError
 from agendaparse.grammar import lazy_regex as regex
@@ -53,7 +53,7 @@ class Taken(NamedTuple):
 class Roles:
     """What became of each block of a document."""
 
-    def __init__(self, laid: LaidDocument) -> None:
+    def __init__(self, laid: DocumentLayout) -> None:
         """Read the document to the end, by which every block gets its role."""
         self._laid = laid
         self._pack = gather(laid)
@@ -163,7 +163,7 @@ class Roles:
             f"for {other.replace('_', ' ')}: {signs[1] or 'nothing'})"
         )
 
-    def _holds(self, section: Section, page: LaidPage) -> bool:
+    def _holds(self, section: Section, page: PageLayout) -> bool:
         return section.first_page is None or section.first_page <= page.number <= (section.last_page or 0)
 
 
@@ -196,7 +196,7 @@ def _reason(taken: Taken) -> str:
     role = taken.block.role
     if role is None:
         return ""
-    return f"{role.why or 'not said'}{f'; else {role.second}' if role.second else ''}"
+    return f"{role.reason or 'not said'}{f'; else {role.runner_up}' if role.runner_up else ''}"
 
 
 def _kind(block: Block) -> str:
@@ -204,7 +204,7 @@ def _kind(block: Block) -> str:
 
 
 def _text(block: Block, width: int | None = None) -> str:
-    return shorten(block.whole, width, placeholder=" …") if width else " ".join(block.whole.split())
+    return shorten(block.full_text, width, placeholder=" …") if width else " ".join(block.full_text.split())
 
 
 def _look(block: Block) -> str:

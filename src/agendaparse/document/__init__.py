@@ -1,11 +1,10 @@
-"""The intermediate form every reader produces and every extractor reads.
+"""The types that readers return and layout works on: pages, runs of text, blocks and tables.
 
-Coordinates are PDF points from the top-left corner of the page as it is read (rotation applied). Pages count from 1.
-This room knows paper, not councils.
+Coordinates are PDF points from the top-left corner of the page, with its rotation applied. Pages count from 1. This
+package knows nothing about councils.
 """
 
-from agendaparse.document.content import Image, Link, Run, Shape, Style
-from agendaparse.document.flow import (
+from agendaparse.document.blocks import (
     Block,
     BlockKind,
     Cell,
@@ -16,10 +15,11 @@ from agendaparse.document.flow import (
     Segment,
     Table,
 )
+from agendaparse.document.content import Image, Link, Run, Shape, Style
 from agendaparse.document.geometry import Box
-from agendaparse.document.layout import LaidDocument, LaidPage
-from agendaparse.document.notice import Note
-from agendaparse.document.position import Seat
+from agendaparse.document.layout import DocumentLayout, PageLayout
+from agendaparse.document.notice import Notice
+from agendaparse.document.position import Position
 from agendaparse.document.role import Role
 from agendaparse.document.source import Document, OutlineEntry, Page
 from agendaparse.document.spans import Spans
@@ -31,20 +31,20 @@ __all__ = [
     "Box",
     "Cell",
     "Document",
+    "DocumentLayout",
     "Furniture",
     "FurnitureKind",
     "Image",
     "Item",
-    "LaidDocument",
-    "LaidPage",
     "Line",
     "Link",
-    "Note",
+    "Notice",
     "OutlineEntry",
     "Page",
+    "PageLayout",
+    "Position",
     "Role",
     "Run",
-    "Seat",
     "Segment",
     "Shape",
     "Spans",

@@ -9,9 +9,9 @@ from agendaparse.document.geometry import Box
 
 
 class Style(NamedTuple):
-    """How a run is set; equal styles are one shared object.
+    """The font and colour of a run. Equal styles are one shared object.
 
-    `font` is the PostScript name without subset prefix, `size` the effective size in points, `colour` 0xRRGGBB.
+    `font` is the PostScript name without its subset prefix, `size` the effective size in points, `colour` 0xRRGGBB.
     """
 
     font: str
@@ -23,22 +23,22 @@ class Style(NamedTuple):
 
 @dataclass(slots=True)
 class Run:
-    """Characters drawn in one go, in one style and direction.
+    """Consecutive characters in one style and direction.
 
     Attributes:
-        text: Unicode text; a space at either end is kept, it separates this run from its neighbour.
-        box: Extent on the page, from ascent to descent.
-        baseline: Distance of the baseline from the page top (from the page left for text turned by 90 or 270).
+        text: Unicode text. A space at either end is kept, because it separates the run from its neighbour.
+        box: Bounding box, from ascent to descent.
+        baseline: Distance of the baseline from the top of the page (from the left for text rotated by 90 or 270).
         style: Font, size, weight, slope and colour.
-        rotation: Direction of reading, degrees clockwise: 0, 90, 180 or 270, from the text matrix.
-        mark: Marked-content id that ties the run to the structure tree, or None.
-        form: Whether it was drawn by a form XObject (as publishing systems draw their stamps).
+        rotation: Reading direction in degrees clockwise: 0, 90, 180 or 270, from the text matrix.
+        mcid: The marked-content id that links the run to the structure tree, or None.
+        in_xobject: Whether a form XObject draws it, as with the stamps of publishing systems.
         struck: Whether a line is drawn through it.
         underlined: Whether a line is drawn under it.
-        raised: Whether it is a superscript.
-        askew: Whether it is set at an angle, as watermarks and the headings of narrow columns are.
-        link: Where the words lead to, once layout has joined links to runs.
-        hidden: Whether it is drawn in invisible mode or clipped away (such as the OCR layer of a scan).
+        superscript: Whether it is a superscript.
+        askew: Whether it is set at an angle, like a watermark or the header of a narrow column.
+        link: The target of its hyperlink, once layout has matched links to runs.
+        hidden: Whether it is drawn in invisible mode or clipped away, like the OCR layer of a scan.
         starts_column: Whether it is known to start a column, however narrow the gap before it.
     """
 
@@ -47,11 +47,11 @@ class Run:
     baseline: float
     style: Style
     rotation: int = 0
-    mark: int | None = None
-    form: bool = False
+    mcid: int | None = None
+    in_xobject: bool = False
     struck: bool = False
     underlined: bool = False
-    raised: bool = False
+    superscript: bool = False
     askew: bool = False
     hidden: bool = False
     link: str | None = None
@@ -73,28 +73,28 @@ class Shape:
     fill: int | None = None
     stroke: int | None = None
     points: tuple[tuple[float, float], ...] = ()
-    mark: int | None = None
+    mcid: int | None = None
     alt: str | None = None
 
 
 @dataclass(slots=True)
 class Image:
-    """A raster image, with its alternative text where the structure tree gives one.
+    """A raster image, with its alternative text if the structure tree has one.
 
-    Of one as small as an icon, `colour` is its main colour unless that is black or grey, and `outline` what is not
-    paper, in points on the page.
+    For an icon-sized image, `colour` is its main colour unless that is black or grey, and `outline` is the outline of
+    its foreground, in points on the page.
     """
 
     box: Box
     alt: str | None = None
-    mark: int | None = None
+    mcid: int | None = None
     colour: int | None = None
     outline: tuple[tuple[float, float], ...] = ()
 
 
 @dataclass(slots=True)
 class Link:
-    """A hyperlink: where it can be clicked, and where it leads (`uri`, or a physical page of this document)."""
+    """A hyperlink: its clickable area and its target (`uri`, or a PDF page of this document)."""
 
     box: Box
     uri: str | None = None

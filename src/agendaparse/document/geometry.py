@@ -1,4 +1,4 @@
-"""Boxes: the one place where coordinates are computed with."""
+"""Bounding boxes and the arithmetic on them."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 
 class Box(NamedTuple):
-    """A rectangle in points, origin top-left of the page as it is read; `x0 <= x1`, `top <= bottom`."""
+    """A rectangle in points from the top left of the rotated page; `x0 <= x1` and `top <= bottom`."""
 
     x0: float
     top: float
@@ -34,7 +34,7 @@ class Box(NamedTuple):
         """Vertical centre."""
         return (self.top + self.bottom) / 2
 
-    def holds(self, x: float, y: float, slack: float = 0.0) -> bool:
+    def contains(self, x: float, y: float, slack: float = 0.0) -> bool:
         """Whether the point lies inside, give or take `slack` points."""
         return self.x0 - slack <= x <= self.x1 + slack and self.top - slack <= y <= self.bottom + slack
 
@@ -52,13 +52,13 @@ class Box(NamedTuple):
         """Vertical extent shared with another box; negative is the gap between them."""
         return min(self.bottom, other.bottom) - max(self.top, other.top)
 
-    def stands_before(self, other: Box) -> bool:
-        """Whether another box stands to the right of it, in one row."""
+    def is_left_of(self, other: Box) -> bool:
+        """Whether another box is to the right of it, in the same row."""
         return other.x0 >= self.x1 - 2 and self.overlap_y(other) > 0.5 * min(self.height, other.height)
 
     @staticmethod
     def around(boxes: Iterable[Box]) -> Box:
-        """The smallest box that holds all of `boxes` (at least one)."""
+        """The smallest box that contains all of `boxes` (at least one)."""
         first, *others = boxes
         if not others:
             return first

@@ -1,29 +1,29 @@
-"""A document after layout: each page's text in reading order, its furniture apart."""
+"""A document after layout: the text of each page in reading order, with its furniture separated."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass, field
 
+from agendaparse.document.blocks import Furniture, Item
 from agendaparse.document.content import Image
-from agendaparse.document.flow import Furniture, Item
-from agendaparse.document.notice import Note
+from agendaparse.document.notice import Notice
 from agendaparse.document.source import Document
 
 
 @dataclass(slots=True)
-class LaidPage:
+class PageLayout:
     """One page after layout.
 
     Attributes:
-        number: Physical page, from 1.
-        items: Blocks and tables in reading order; one that runs over pages stands on its first.
-        furniture: What was taken out of the text.
-        printed: The pack's page number stamped on it ("16"), or None.
+        number: The PDF page, from 1.
+        items: Blocks and tables in reading order. One that spans pages belongs to its first.
+        furniture: The headers, footers and stamps that were removed from the text.
+        printed_number: The printed page that the pack stamps on it ("16"), or None.
         stamped_item: The agenda item stamped on it ("7"), or None.
-        blank: Whether it carries no text but furniture.
-        images: Pictures, with alternative text where known.
-        opening: What `opening_texts` gathered, for the next time it is asked.
-        begins: For a source without pages, whether the page was cut because a paper starts on it; otherwise None.
+        blank: Whether it has no text except furniture.
+        images: Its pictures, with alternative text if known.
+        opening: The cached result of `opening_texts`.
+        starts_paper: For a source without pages, whether the page was made because a paper starts here; otherwise None.
     """
 
     number: int
@@ -31,12 +31,12 @@ class LaidPage:
     height: float
     items: list[Item] = field(default_factory=list)
     furniture: list[Furniture] = field(default_factory=list)
-    printed: str | None = None
+    printed_number: str | None = None
     stamped_item: str | None = None
     blank: bool = False
     images: list[Image] = field(default_factory=list)
     opening: list[str] | None = field(default=None, init=False, repr=False, compare=False)
-    begins: bool | None = field(default=None, init=False, repr=False, compare=False)
+    starts_paper: bool | None = field(default=None, init=False, repr=False, compare=False)
 
     @property
     def landscape(self) -> bool:
@@ -45,14 +45,14 @@ class LaidPage:
 
 
 @dataclass(slots=True)
-class LaidDocument:
-    """The whole document after layout; `source` keeps properties and outline (its pages are emptied of runs)."""
+class DocumentLayout:
+    """The whole document after layout. `source` keeps its properties and bookmarks, but no runs."""
 
     source: Document
-    pages: list[LaidPage] = field(default_factory=list)
-    notes: list[Note] = field(default_factory=list)
+    pages: list[PageLayout] = field(default_factory=list)
+    notes: list[Notice] = field(default_factory=list)
 
     @property
     def paged(self) -> bool:
-        """Whether the pages are the source's own, and not only ends that a conversion left in the text."""
+        """Whether the source has real pages, not only page breaks that a conversion left in the text."""
         return self.source.paged and self.source.cited

@@ -1,4 +1,4 @@
-"""Doubts met on the way, before there is a pack to hold them."""
+"""Diagnostics raised before there is a pack to hold them."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from agendaparse.document.geometry import Box
 
 
 @dataclass(slots=True)
-class Note:
-    """A doubt met while reading, laying out or splitting; becomes a Diagnostic."""
+class Notice:
+    """A problem found while reading, laying out or splitting. It becomes a `Diagnostic`."""
 
     code: str
     message: str

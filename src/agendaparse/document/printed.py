@@ -1,7 +1,7 @@
-"""Text as it was printed: pieces of lines between wide gaps, and the rows they stand in.
+"""Text as it was printed: the segments of lines between wide gaps, grouped into rows.
 
-Layout joins pieces to paragraphs. Who reads lists of names, columns or votes asks for the pieces again; they are taken
-from the lines that blocks keep, so that nobody else pays for them.
+Layout joins segments into paragraphs. Code that reads columns of names or votes needs the segments again. They are
+computed on demand from the lines of a block.
 """
 
 from __future__ import annotations
@@ -9,15 +9,15 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from agendaparse.document.flow import Block
+from agendaparse.document.blocks import Block
 from agendaparse.document.geometry import Box
 
-SAME_ROW = 0.4  # of the height of a line: how far pieces of one row may stand above each other
+SAME_ROW = 0.4  # in line heights: the largest vertical offset between segments of one row
 
 
 @dataclass(frozen=True, slots=True)
-class Piece:
-    """What a reader sees as one: the words of a line between two wide gaps."""
+class PrintedSegment:
+    """The text of a line between two wide gaps, with its page and block."""
 
     text: str
     page: int
@@ -25,24 +25,24 @@ class Piece:
     block: Block
 
 
-def pieces_of(block: Block) -> list[Piece]:
-    """The pieces of a block, line by line; none where its source has no places."""
-    return [Piece(s.text, line.page, s.box, block) for line in block.lines for s in line.segments if s.text]
+def printed_segments(block: Block) -> list[PrintedSegment]:
+    """Return the segments of a block, line by line; none if its source has no geometry."""
+    return [PrintedSegment(s.text, line.page, s.box, block) for line in block.lines for s in line.segments if s.text]
 
 
-def rows_of(pieces: Iterable[Piece]) -> list[list[Piece]]:
-    """Pieces by the height they stand at, from the top of the first page down, each row from left to right."""
-    rows: list[list[Piece]] = []
-    for piece in sorted(pieces, key=lambda one: (one.page, one.box.mid_y)):
+def group_into_rows(segments: Iterable[PrintedSegment]) -> list[list[PrintedSegment]]:
+    """Group segments into rows, from the top of the first page down, each row from left to right."""
+    rows: list[list[PrintedSegment]] = []
+    for segment in sorted(segments, key=lambda one: (one.page, one.box.mid_y)):
         first = rows[-1][0] if rows else None
         if (
             first is not None
-            and first.page == piece.page
-            and piece.box.mid_y - first.box.mid_y <= SAME_ROW * min(first.box.height, piece.box.height)
+            and first.page == segment.page
+            and segment.box.mid_y - first.box.mid_y <= SAME_ROW * min(first.box.height, segment.box.height)
         ):
-            rows[-1].append(piece)
+            rows[-1].append(segment)
         else:
-            rows.append([piece])
+            rows.append([segment])
     for row in rows:
         row.sort(key=lambda one: one.box.x0)
     return rows

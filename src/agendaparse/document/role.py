@@ -1,4 +1,4 @@
-"""What a block is in its paper."""
+"""The function of a block in its paper."""
 
 from __future__ import annotations
 
@@ -6,12 +6,12 @@ from typing import NamedTuple
 
 
 class Role(NamedTuple):
-    """What a block was taken for; `agendaparse inspect --roles` shows it.
+    """The classification of a block, as `agendaparse inspect --roles` shows it.
 
-    `name` is a word of the field ("item heading", "decision", "recommendation"), `why` what decided it in a few words
-    of a reader, and `second` what it would have been else, where something else came near.
+    `name` is a term such as "item heading", "decision" or "recommendation". `reason` says in a few words what decided
+    it. `runner_up` is another role that came close, if any.
     """
 
     name: str
-    why: str = ""
-    second: str | None = None
+    reason: str = ""
+    runner_up: str | None = None

@@ -1,27 +1,30 @@
-"""A document as its reader found it, before layout."""
+"""A document as a reader returns it, before layout."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass, field
 from typing import Literal
 
+from agendaparse.document.blocks import Furniture, Item
 from agendaparse.document.content import Image, Link, Run, Shape
-from agendaparse.document.flow import Furniture, Item
 from agendaparse.document.geometry import Box
-from agendaparse.document.notice import Note
+from agendaparse.document.notice import Notice
 from agendaparse.document.tags import Tag
 
 TextLayer = Literal["native", "ocr", "mixed", "none"]
 
-PICTURED = 0.5  # share of a page its pictures cover
-SCANNED = 0.7  # the same, from which a page with typed text in its margins is a scan
-STAMP_MARGIN, STAMP_WORDS = 0.12, 30  # share of the page at each edge where stamps are, and their words at most
-LETTERS, TALLEST = 60, 40.0  # small drawings that make lines of text, and the height of one in points
+MIN_IMAGE_SHARE = 0.5  # share of a page that pictures must cover for it to be mostly images
+MIN_SCAN_SHARE = 0.7  # the same share, above which a page with typed text in its margins is a scan
+STAMP_MARGIN, STAMP_WORDS = 0.12, 30  # the share of the page at each edge that can have stamps, and their most words
+MIN_OUTLINED_GLYPHS, MAX_GLYPH_HEIGHT = (
+    60,
+    40.0,
+)  # the fewest small drawings that are outlined text, and their greatest height in points
 
 
 @dataclass(slots=True)
 class OutlineEntry:
-    """A bookmark: its title, depth (0 at the top) and the physical page it leads to, if any."""
+    """A bookmark: its title, depth (0 at the top) and the PDF page it leads to, if any."""
 
     title: str
     level: int
@@ -32,9 +35,9 @@ class OutlineEntry:
 class Page:
     """One page.
 
-    `label` is the page label of the PDF, not a printed stamp; `confidence` (0 to 100) is an OCR engine's, of a page
-    whose words were recognised, and `turned` the degrees that it was turned clockwise by for that. `invisible` is
-    text that was left out of `runs` because it has the colour of its background or is painted over.
+    `label` is the PDF's page label, not a printed stamp. For a page read by OCR, `confidence` (0 to 100) is the
+    engine's, and `ocr_rotation` is how far the page was turned clockwise, in degrees. `invisible` is text left out of
+    `runs` because it has the colour of its background or is painted over.
     """
 
     number: int
@@ -47,7 +50,7 @@ class Page:
     label: str | None = None
     problem: str | None = None
     confidence: float | None = None
-    turned: int = 0
+    ocr_rotation: int = 0
     invisible: list[Run] = field(default_factory=list)
 
     @property
@@ -56,59 +59,62 @@ class Page:
         return self.width > self.height
 
     @property
-    def pictured(self) -> bool:
+    def mostly_images(self) -> bool:
         """Whether pictures cover most of the page."""
         covered = sum(image.box.width * image.box.height for image in self.images)
-        return covered > PICTURED * self.width * self.height
+        return covered > MIN_IMAGE_SHARE * self.width * self.height
 
     @property
     def stamps(self) -> list[Run]:
         """The visible text of a scanned page, if it is no more than a few words in the margins ("Page 7")."""
         area = self.width * self.height
-        if sum(image.box.width * image.box.height for image in self.images) <= SCANNED * area:
+        if sum(image.box.width * image.box.height for image in self.images) <= MIN_SCAN_SHARE * area:
             return []
         visible = [run for run in self.runs if not run.hidden]
         side, end = STAMP_MARGIN * self.width, STAMP_MARGIN * self.height
         body = Box(side, end, self.width - side, self.height - end)
-        in_margins = not any(body.holds(run.box.mid_x, run.box.mid_y) and not run.askew for run in visible)
+        in_margins = not any(body.contains(run.box.mid_x, run.box.mid_y) and not run.askew for run in visible)
         return visible if in_margins and sum(len(run.text.split()) for run in visible) <= STAMP_WORDS else []
 
     @property
     def is_textless(self) -> bool:
         """Whether the page is a picture, or letters drawn as shapes, with no text but stamps."""
-        return (self.pictured or self.outlined) and self.confidence is None and len(self.runs) == len(self.stamps)
+        return (
+            (self.mostly_images or self.has_outlined_text)
+            and self.confidence is None
+            and len(self.runs) == len(self.stamps)
+        )
 
     @property
-    def outlined(self) -> bool:
-        """Whether letters are drawn on the page as shapes: words that are seen there, but are no text."""
-        letters = (shape for shape in self.shapes if shape.kind == "drawing" and shape.box.height <= TALLEST)
-        return not self.runs and sum(1 for _ in letters) >= LETTERS
+    def has_outlined_text(self) -> bool:
+        """Whether the page's letters are drawn as shapes, so that it has visible words but no text."""
+        letters = (shape for shape in self.shapes if shape.kind == "drawing" and shape.box.height <= MAX_GLYPH_HEIGHT)
+        return not self.runs and sum(1 for _ in letters) >= MIN_OUTLINED_GLYPHS
 
 
 @dataclass(slots=True)
 class Document:
-    """What a reader gives to layout.
+    """What a reader passes to layout.
 
-    Readers of forms without geometry (Markdown, HTML, text) leave `pages` without runs and fill `items` instead.
+    Readers of formats without geometry (Markdown, HTML) leave `pages` without runs and fill `items` instead.
 
     Attributes:
-        name: File name or other name of the source, for messages.
+        name: The file name or another name of the source, for messages.
         sha256: Hash of the bytes.
         media_type: Such as "application/pdf".
-        properties: Document information, keys as in the file without slash ("Title", "Producer", "Creator", …).
-        language: Natural language said by the file ("en-GB"), or None.
-        pages: Pages in physical order.
-        outline: Bookmarks in order, depth first.
-        tags: Roots of the structure tree.
-        page_count: Pages in the file, more than `pages` when only part was asked for.
-        items: Ready-made blocks and tables, for forms without geometry.
-        paged: Whether the source has pages; what is read from one that has none cites no page.
-        measured: Whether places on the pages are the source's own; those of plain text are not, and are not cited.
-        cited: Whether pages and places are the source's own and told; its reader may have set text that has none.
-        drawn: Whether it is known what is drawn on the pages beside words, such as the lines of tables.
-        furniture: What runs over and under the pages, where the source keeps it apart from their text; None where it
-            has to be found among it.
-        notes: What was doubtful about the file itself.
+        properties: Document information, with keys as in the file but without the slash ("Title", "Producer").
+        language: The language that the file declares ("en-GB"), or None.
+        pages: The pages in order.
+        outline: The bookmarks, depth first.
+        tags: The roots of the structure tree.
+        page_count: The number of pages in the file; more than `len(pages)` if only some were requested.
+        items: Ready-made blocks and tables, for formats without geometry.
+        paged: Whether the source has pages. If not, evidence cites no page.
+        measured: Whether coordinates come from the source. Those of plain text are estimates and are not cited.
+        cited: Whether pages and coordinates may be cited. False if the reader typeset the text itself.
+        drawn: Whether graphics, such as table borders, are known.
+        furniture: Headers and footers, if the format stores them separately; None if layout must find them.
+        notes: Problems with the file itself.
     """
 
     name: str
@@ -127,4 +133,4 @@ class Document:
     cited: bool = True
     drawn: bool = True
     furniture: list[Furniture] | None = None
-    notes: list[Note] = field(default_factory=list)
+    notes: list[Notice] = field(default_factory=list)

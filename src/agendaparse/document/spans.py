@@ -1,25 +1,25 @@
-"""Columns of cells whose source tells spans and no places: HTML and structure trees."""
+"""Assign columns to table cells that have spans but no coordinates, as in HTML and structure trees."""
 
 from __future__ import annotations
 
 
 class Spans:
-    """Places the cells of a table, row by row, beside those that reach down from above."""
+    """Places the cells of a table row by row, skipping columns that cells above span into."""
 
     def __init__(self) -> None:
-        """Begin above the first row."""
-        self._below: dict[int, int] = {}  # column -> rows below that a cell above still takes
+        """Start above the first row."""
+        self._below: dict[int, int] = {}  # column -> further rows that a cell above covers
         self._taken: set[int] = set()
         self._column = 0
 
     def begin_row(self) -> None:
-        """Go on to the next row."""
+        """Move to the next row."""
         self._taken = set(self._below)
         self._below = {column: left - 1 for column, left in self._below.items() if left > 1}
         self._column = 0
 
     def place(self, rowspan: int, colspan: int) -> int:
-        """The column of the row's next cell, which takes so many rows and columns."""
+        """Return the column of the row's next cell, which has these spans."""
         while self._column in self._taken:
             self._column += 1
         column = self._column

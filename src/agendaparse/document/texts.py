@@ -1,4 +1,4 @@
-"""The texts of laid-out pages: every block, those in table cells included."""
+"""Iterate over the blocks of pages, including those in table cells."""
 
 from __future__ import annotations
 
@@ -6,10 +6,10 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 
 from agendaparse.document import Role
-from agendaparse.document.flow import Block, Item, Table
-from agendaparse.document.layout import LaidPage
+from agendaparse.document.blocks import Block, Item, Table
+from agendaparse.document.layout import PageLayout
 
-OPENING = 45  # blocks of the first page that are looked at
+OPENING_BLOCKS = 45  # blocks at the top of a page that are used to classify it
 
 
 def blocks_in(items: Sequence[Item]) -> Iterator[Block]:
@@ -23,21 +23,21 @@ def blocks_in(items: Sequence[Item]) -> Iterator[Block]:
             yield item
 
 
-def opening_texts(page: LaidPage) -> list[str]:
-    """The first blocks of a page as texts, label first, those in table cells included; the split asks many times."""
+def opening_texts(page: PageLayout) -> list[str]:
+    """Return the text of a page's first blocks, with their labels. The result is cached on the page."""
     if page.opening is None:
-        blocks = islice(blocks_in(page.items), OPENING)
+        blocks = islice(blocks_in(page.items), OPENING_BLOCKS)
         page.opening = [f"{block.label} {block.text}" if block.label else block.text for block in blocks]
     return page.opening
 
 
 def sources_of(blocks: Iterable[Block]) -> tuple[Block, ...]:
-    """The blocks of the page that some were read from, each once."""
+    """Return the original blocks that these were copied from, each once."""
     return tuple({id(source): source for block in blocks for source in block.sources}.values())
 
 
-def note_role(blocks: Iterable[Block], role: Role) -> None:
-    """Give a role to the blocks of the page that some were read from, as far as they have none that says more."""
+def set_source_roles(blocks: Iterable[Block], role: Role) -> None:
+    """Set a role on the originals of these blocks, unless they already have a more specific one."""
     for source in sources_of(blocks):
-        if source.role is None or source.is_a("paragraph", "value"):
+        if source.role is None or source.has_role("paragraph", "value"):
             source.role = role

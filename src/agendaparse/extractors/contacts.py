@@ -96,7 +96,7 @@ def read_contacts(blocks: Sequence[Block], ctx: Context) -> list[Contact]:
 
 def _texts(block: Block) -> Iterator[str]:
     if not block.lines:
-        yield from (line.strip() for line in block.whole.split("\n") if line.strip())
+        yield from (line.strip() for line in block.full_text.split("\n") if line.strip())
     for line in block.lines:
         yield from (segment.text for segment in line.segments if segment.text)
 

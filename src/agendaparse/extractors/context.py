@@ -1,4 +1,4 @@
-"""What every extractor needs besides the text: citing where it stands, and saying what is doubtful."""
+"""What every extractor needs besides the text: making citations and adding diagnostics."""
 
 from __future__ import annotations
 
@@ -6,25 +6,25 @@ from collections.abc import Callable, Hashable, Iterable, Mapping
 from typing import Any, TypeVar
 
 from agendaparse.document import Block, Box, Cell, Line, Table
-from agendaparse.document.flow import boxes_by_page, lines_with
+from agendaparse.document.blocks import boxes_by_page, lines_with
 from agendaparse.models.common import Where
 from agendaparse.models.diagnostic import Diagnostic
 
 Citable = Block | Cell | Table | Line
-Place = tuple[int | None, Box | None]
+Location = tuple[int | None, Box | None]
 """A page and a box on it."""
 T = TypeVar("T")
 
 
 class Context:
-    """Shared by all extractors of one document.
+    """State shared by all extractors of one document.
 
     Attributes:
-        labels: Printed pack page by physical page.
-        properties: Document information of the file ("Title", …).
-        paged: Whether the source has pages; if not, evidence names the printed page alone.
-        measured: Whether the source has places on its pages; if not, evidence has no boxes.
-        diagnostics: Doubts said so far, in order.
+        labels: The printed page for each PDF page.
+        properties: The file's document information ("Title" and so on).
+        paged: Whether the source has pages. If not, evidence has only the printed page.
+        measured: Whether the source has coordinates. If not, evidence has no boxes.
+        diagnostics: The diagnostics added so far, in order.
     """
 
     def __init__(
@@ -35,119 +35,121 @@ class Context:
         paged: bool = True,
         measured: bool = True,
     ) -> None:
-        """Start without doubts."""
+        """Start with no diagnostics."""
         self.labels = labels or {}
         self.properties = properties or {}
         self.paged = paged
         self.measured = measured
         self.diagnostics: list[Diagnostic] = []
-        self._stands: dict[int, tuple[Citable, list[Place]]] = {}  # things by identity
-        self._known: dict[tuple[int | None, Box | None], Where] = {}
-        self._kept: dict[Hashable, Any] = {}
+        self._locations_by_id: dict[int, tuple[Citable, list[Location]]] = {}  # keyed by id()
+        self._citations: dict[tuple[int | None, Box | None], Where] = {}
+        self._cache: dict[Hashable, Any] = {}
 
     def fresh(self) -> Context:
         """A context for the same document without any diagnostics, for an alternative reading."""
         return Context(self.labels, self.properties, paged=self.paged, measured=self.measured)
 
-    def once(self, key: Hashable, make: Callable[[], T]) -> T:
-        """What `make` makes, made once for all extractors that ask for it by this key."""
-        if key not in self._kept:
-            self._kept[key] = make()
-        made: T = self._kept[key]
-        return made
+    def cached(self, key: Hashable, make: Callable[[], T]) -> T:
+        """Call `make` once for this key, and share the result between extractors."""
+        if key not in self._cache:
+            self._cache[key] = make()
+        result: T = self._cache[key]
+        return result
 
-    def guarded(self, extract: Callable[..., T], *given: object, about: Iterable[Citable] = ()) -> T | None:
-        """What an extractor makes of `given`; if it fails one record is lost, and that is said.
+    def guarded(self, extract: Callable[..., T], *arguments: object, about: Iterable[Citable] = ()) -> T | None:
+        """Call an extractor. If it raises, add an `extractor-failed` diagnostic and return None.
 
         Args:
-            extract: The extractor of the record.
-            given: What it is called with.
-            about: What the record is read from, to be cited where it is lost.
+            extract: The extractor of one record.
+            arguments: Its arguments.
+            about: What the record is read from, to cite in the diagnostic.
         """
         try:
-            return extract(*given)
+            return extract(*arguments)
         except Exception as error:
-            place = error.__traceback__
-            while place is not None and place.tb_next is not None:
-                place = place.tb_next
-            line = f"{place.tb_frame.f_code.co_name}:{place.tb_lineno}" if place else "?"
-            said = f"{extract.__name__.strip('_')} failed at {line}: {type(error).__name__}: {error}"
-            self.note("extractor-failed", said, about)
+            frame = error.__traceback__
+            while frame is not None and frame.tb_next is not None:
+                frame = frame.tb_next
+            line = f"{frame.tb_frame.f_code.co_name}:{frame.tb_lineno}" if frame else "?"
+            message = f"{extract.__name__.strip('_')} failed at {line}: {type(error).__name__}: {error}"
+            self.add_diagnostic("extractor-failed", message, about)
             return None
 
     def where(self, *things: Citable | Iterable[Citable], text: str | None = None) -> tuple[Where, ...]:
-        """Evidence for a value: one entry a page.
+        """Return the evidence for a value, with one entry for each page.
 
         Args:
-            things: Blocks, cells, tables or lines it was read from.
-            text: Words of it; then only the lines that hold them are cited, where they can be told.
+            things: The blocks, cells, tables or lines it was read from.
+            text: If given, only the lines that contain this text are cited.
         """
-        places: list[Place] = []
-        for thing in _flat(things):
+        locations: list[Location] = []
+        for thing in _flatten(things):
             if text:
-                _gather(thing, text, places)
+                _collect(thing, text, locations)
             else:
-                places.extend(self._places(thing))
-        return self._cited(places)
+                locations.extend(self._locations(thing))
+        return self._cite(locations)
 
-    def _cited(self, places: list[Place]) -> tuple[Where, ...]:
-        found = (self.place(page, box) for page, box in _by_page(places))
+    def _cite(self, locations: list[Location]) -> tuple[Where, ...]:
+        found = (self.cite_box(page, box) for page, box in _by_page(locations))
         return tuple(found) if self.paged and self.measured else tuple(dict.fromkeys(found))
 
-    def _places(self, thing: Citable) -> list[Place]:
-        """Where a thing stands, one entry a page; a paragraph is cited for every record that is read from it."""
-        kept = self._stands.get(id(thing))
-        if kept is None:
-            places: list[Place] = []
-            _gather(thing, None, places)
-            kept = self._stands[id(thing)] = thing, _by_page(places)
-        return kept[1]
+    def _locations(self, thing: Citable) -> list[Location]:
+        """Return the cached locations of a thing. A paragraph is cited by every record read from it."""
+        entry = self._locations_by_id.get(id(thing))
+        if entry is None:
+            locations: list[Location] = []
+            _collect(thing, None, locations)
+            entry = self._locations_by_id[id(thing)] = thing, _by_page(locations)
+        return entry[1]
 
-    def place(self, page: int | None, box: Box | None = None) -> Where:
-        """Evidence for what stands on a page; of pages that the source does not have only the printed label is told."""
-        known = self._known.get((page, box))
-        if known is None:  # many records stand in one place: a paragraph, its decision, the mover
+    def cite_box(self, page: int | None, box: Box | None = None) -> Where:
+        """Return the evidence for a box on a page. For a source without pages it has only the printed page."""
+        known = self._citations.get((page, box))
+        if known is None:  # many records share a location: a paragraph, its decision, the mover
             label = None if page is None else self.labels.get(page)
             measured = self.paged and self.measured
             known = Where(page=page if self.paged else None, label=label, bbox=box if measured else None)
-            self._known[page, box] = known
+            self._citations[page, box] = known
         return known
 
-    def note(
+    def add_diagnostic(
         self, code: str, message: str, *things: Citable | Iterable[Citable], counts: Mapping[str, int] | None = None
     ) -> None:
         """Add a diagnostic that cites the given things, with the numbers that its message mentions."""
-        places: list[Place] = []
-        for thing in _flat(things):  # often half a paper, of which nothing else is told: its places are not kept
-            _gather(thing, None, places)
-        self.diagnostics.append(Diagnostic(code=code, message=message, where=self._cited(places), counts=counts or {}))
+        locations: list[Location] = []
+        for thing in _flatten(things):  # not cached: this can be half a paper that no record cites
+            _collect(thing, None, locations)
+        self.diagnostics.append(
+            Diagnostic(code=code, message=message, where=self._cite(locations), counts=counts or {})
+        )
 
 
-def _by_page(places: list[Place]) -> list[Place]:
-    """One entry a page, its box around all that stands there."""
-    boxed = [(page, box) for page, box in places if page is not None and box is not None]
-    return boxes_by_page(boxed) if boxed else list(dict.fromkeys(places))
+def _by_page(locations: list[Location]) -> list[Location]:
+    """Merge locations into one bounding box for each page."""
+    boxed = [(page, box) for page, box in locations if page is not None and box is not None]
+    return boxes_by_page(boxed) if boxed else list(dict.fromkeys(locations))
 
 
-def _flat(things: Iterable[Citable | Iterable[Citable]]) -> Iterable[Citable]:
+def _flatten(things: Iterable[Citable | Iterable[Citable]]) -> Iterable[Citable]:
     for thing in things:
         if isinstance(thing, (Block, Cell, Table, Line)):
             yield thing
         else:
-            yield from _flat(thing)
+            yield from _flatten(thing)
 
 
-def _gather(thing: Citable, text: str | None, places: list[Place]) -> None:
-    """Add the places of a thing: those of its lines as they are, for all of them are put together once."""
+def _collect(thing: Citable, text: str | None, locations: list[Location]) -> None:
+    """Append the location of each line of a thing. The caller merges them."""
     if isinstance(thing, Cell):
         if not thing.blocks:
-            places.append((thing.page, thing.box))
+            locations.append((thing.page, thing.box))
         for block in thing.blocks:
-            _gather(block, text, places)
+            _collect(block, text, locations)
     elif isinstance(thing, Block) and thing.lines:
         lines = lines_with(thing.lines, text) if text else thing.lines
-        places.extend([(line.page, line.box) for line in lines])
+        locations.extend([(line.page, line.box) for line in lines])
     elif isinstance(thing, Line):
-        places.append((thing.page, thing.box))
+        locations.append((thing.page, thing.box))
     else:
-        places.extend(thing.where)
+        locations.extend(thing.where)

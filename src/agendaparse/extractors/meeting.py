@@ -31,7 +31,7 @@ def extract_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
     date = _date(found, ctx)
     note_sources(found.council, found.committee, ctx)
     lines = [line for _, lines in found.evidence() for line in lines]
-    pictures = [ctx.place(*body.place) for body in (found.council, found.committee) if body and body.place]
+    pictures = [ctx.cite_box(*body.place) for body in (found.council, found.committee) if body and body.place]
     return Meeting(
         council=found.council.name if found.council else None,
         committee=found.committee.name if found.committee else None,
@@ -55,7 +55,7 @@ def note_year(moment: MeetingDate, ctx: Context) -> None:
     date = moment.date
     if date.year_from == "default":
         message = f"{date.raw} has no year; {date.date.year} was inferred from the other dates in the paper."
-        ctx.note("date-year-inferred", message, moment.line)
+        ctx.add_diagnostic("date-year-inferred", message, moment.line)
 
 
 def _date(found: Announcement, ctx: Context) -> dt.date | None:
@@ -68,10 +68,10 @@ def _date(found: Announcement, ctx: Context) -> dt.date | None:
     printed = moment.date
     note_year(moment, ctx)
     if printed.weekday_mismatch:
-        ctx.note("date-weekday-mismatch", f"{printed.raw} is not a {printed.weekday}.", moment.line)
+        ctx.add_diagnostic("date-weekday-mismatch", f"{printed.raw} is not a {printed.weekday}.", moment.line)
     if title is not None and title.date != printed.date:
         message = f"The front sheet says {printed.date}, the document's title says {title.date}."
-        ctx.note("meeting-conflict", message, moment.line)
+        ctx.add_diagnostic("meeting-conflict", message, moment.line)
     return printed.date
 
 
@@ -97,16 +97,18 @@ def _note_source(field: str, body: Body | None, ctx: Context) -> None:
         return
     if body.source == "picture" and body.place is not None:
         message = f"{body.name!r} is the alternative text of a picture."
-        where = (ctx.place(*body.place),)
+        where = (ctx.cite_box(*body.place),)
         ctx.diagnostics.append(Diagnostic(code="alternative-text-used", message=message, where=where))
     elif body.source == "properties":
         _note_property(field, body.name, ctx)
     elif body.block is not None:
-        ctx.note("council-from-text", f"The heading names no council; the text mentions {body.name}.", body.block)
+        ctx.add_diagnostic(
+            "council-from-text", f"The heading names no council; the text mentions {body.name}.", body.block
+        )
 
 
 def _note_property(field: str, value: str, ctx: Context) -> None:
-    ctx.note("meeting-from-properties", f"The {field} ({value}) was read from the document's properties.")
+    ctx.add_diagnostic("meeting-from-properties", f"The {field} ({value}) was read from the document's properties.")
 
 
 def _contacts(found: Announcement, ctx: Context) -> tuple[Contact, ...]:

@@ -8,24 +8,24 @@ from agendaparse.grammar.capitals import name_case
 from agendaparse.grammar.text import fold
 from agendaparse.models import Meeting, Minutes, RagTable, Report
 
-# A committee that minutes call by no more than this is the one the pack is for.
-_BARE_BODIES = frozenset({"committee", "the committee", "sub-committee", "panel", "board", "council"})
+# In minutes, these generic names refer to the pack's own committee.
+_GENERIC_BODIES = frozenset({"committee", "the committee", "sub-committee", "panel", "board", "council"})
 
 
-def settle_meeting(meeting: Meeting | None) -> Meeting | None:
-    """The meeting with its names as names: "CABINET" was set in capitals for display."""
+def resolve_meeting(meeting: Meeting | None) -> Meeting | None:
+    """Convert the meeting's names from display capitals: "CABINET" becomes "Cabinet"."""
     if meeting is None:
         return None
-    return meeting.model_copy(update=_named(meeting, "council", "committee", "venue"))
+    return meeting.model_copy(update=_in_name_case(meeting, "council", "committee", "venue"))
 
 
-def settle_minutes(minutes: Sequence[Minutes], meeting: Meeting | None) -> tuple[Minutes, ...]:
-    """Minutes with their names as names; in a pack they are its council's where they do not say whose."""
-    return tuple(_settled(one, meeting) for one in minutes)
+def resolve_minutes(minutes: Sequence[Minutes], meeting: Meeting | None) -> tuple[Minutes, ...]:
+    """Convert names from display capitals, and take a missing council or committee from the pack."""
+    return tuple(_resolved(one, meeting) for one in minutes)
 
 
-def settle_tables(tables: Sequence[RagTable], reports: Sequence[Report]) -> tuple[RagTable, ...]:
-    """Rated tables with the title their report prints, where it is the only one under the item."""
+def resolve_tables(tables: Sequence[RagTable], reports: Sequence[Report]) -> tuple[RagTable, ...]:
+    """Give each RAG table the title of its report, if its item has only one report."""
     titles: dict[str, list[str]] = {}
     for report in reports:
         if report.agenda_item and report.title:
@@ -36,18 +36,18 @@ def settle_tables(tables: Sequence[RagTable], reports: Sequence[Report]) -> tupl
     )
 
 
-def _settled(minutes: Minutes, meeting: Meeting | None) -> Minutes:
-    changes = _named(minutes, "council", "committee", "venue")
+def _resolved(minutes: Minutes, meeting: Meeting | None) -> Minutes:
+    changes = _in_name_case(minutes, "council", "committee", "venue")
     if meeting is not None:
         if minutes.date is not None and minutes.date == meeting.date:
-            changes["agenda_item"] = None  # the minutes of this very meeting are no paper of it
+            changes["agenda_item"] = None  # the minutes of the meeting itself belong to no agenda item
         if minutes.council is None:
             changes["council"] = meeting.council
-        if meeting.committee and (minutes.committee is None or fold(minutes.committee) in _BARE_BODIES):
+        if meeting.committee and (minutes.committee is None or fold(minutes.committee) in _GENERIC_BODIES):
             changes["committee"] = meeting.committee
     return minutes.model_copy(update=changes)
 
 
-def _named(record: Meeting | Minutes, *fields: str) -> dict[str, str | None]:
+def _in_name_case(record: Meeting | Minutes, *fields: str) -> dict[str, str | None]:
     values = ((field, getattr(record, field)) for field in fields)
     return {field: name_case(value) for field, value in values if value}

@@ -146,5 +146,5 @@ def _without_needless_repeats(header: Sequence[str], header_rows: Sequence[Seque
 
 def _evidence(item: Item, ctx: Context) -> tuple[models.Where, ...]:
     """Like `Context.where` for one item, without the cache that pays off only for blocks cited many times."""
-    places = [ctx.place(page, box) for page, box in item.where]
+    places = [ctx.cite_box(page, box) for page, box in item.where]
     return tuple(places if len(places) == 1 else dict.fromkeys(places))

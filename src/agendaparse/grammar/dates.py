@@ -13,8 +13,8 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import holds_any
-from agendaparse.grammar.values import clock, day, look_up, whole
+from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.values import look_up, make_date, make_time, parse_int
 
 MONTHS: dict[str, int] = {
     "january": 1, "february": 2, "march": 3, "april": 4, "may": 5, "june": 6, "july": 7, "august": 8,
@@ -202,7 +202,7 @@ def _may_hold_date(text: str) -> bool:
 @lru_cache(maxsize=512)  # several readers ask for the dates of one paragraph
 def _dates_in(text: str, default_year: int | None) -> tuple[DateText, ...]:
     matches: list[regex.Match[str]] = []
-    if holds_any(text.casefold(), _MONTH_STEMS):
+    if contains_any(text.casefold(), _MONTH_STEMS):
         matches = [m for m in _DAY_FIRST.finditer(text) if _is_title(text, m) or not _a_number(text, m.start("day"))]
         matches += _DAY_IN_WORDS.finditer(text) if " of " in text or " OF " in text else ()
         matches += [m for m in _MONTH_FIRST.finditer(text) if not _overlaps(m, matches)]
@@ -247,7 +247,7 @@ def starts_with_date(text: str) -> bool:
     stripped = text.lstrip()
     match = _DAY_FIRST.match(stripped) or _MONTH_FIRST.match(stripped)
     if match is not None:
-        return 1 <= (whole(match["day"]) or 0) <= 31
+        return 1 <= (parse_int(match["day"]) or 0) <= 31
     match = _FIGURES.match(stripped)
     return match is not None and _plausible_figures(match) and _dated(match, 2000, "default") is not None
 
@@ -283,7 +283,7 @@ def parse_time(text: str) -> datetime.time | None:
 def _widened(text: str, single: TimeText) -> TimeText:
     """Take in the bare beginning of a range: "2.00 - 4.10 pm"."""
     start = _RANGE_START.search(text, max(0, single.start - 14), single.start)
-    value = clock(whole(start["hour"]), whole(start["minute"] or "0")) if start is not None else None
+    value = make_time(parse_int(start["hour"]), parse_int(start["minute"] or "0")) if start is not None else None
     if start is None or value is None or _a_number(text, start.start()):
         return single
     if value.hour < 12 <= single.time.hour and (later := value.replace(hour=value.hour + 12)) <= single.time:
@@ -295,7 +295,7 @@ def _clock(match: regex.Match[str]) -> datetime.time | None:
     """Give the time a match of `_TIME` stands for."""
     if match["word"] is not None:
         return look_up(TIME_WORDS, " ".join(match["word"].split()))
-    hour, minute = whole(match["hour"]) or 0, whole(match["minute"] or "0")
+    hour, minute = parse_int(match["hour"]) or 0, parse_int(match["minute"] or "0")
     if match["meridiem"] is not None:
         after_noon = look_up(MERIDIEMS, "".join(c for c in match["meridiem"] if c.isalpha()))
         if hour > 23 or (hour == 0 and after_noon):
@@ -306,14 +306,14 @@ def _clock(match: regex.Match[str]) -> datetime.time | None:
             return None
     if hour == 24 and minute == 0:
         hour = 0
-    return clock(hour, minute)
+    return make_time(hour, minute)
 
 
 def full_year(printed: str | None) -> int | None:
     """Give the full year for a printed one."""
     if printed is None:
         return None
-    figures = whole(printed.lstrip("'’"))
+    figures = parse_int(printed.lstrip("'’"))
     if figures is None or figures > 99:
         return figures
     return figures + (2000 if figures < CENTURY_PIVOT else 1900)
@@ -322,13 +322,13 @@ def full_year(printed: str | None) -> int | None:
 def _dated(match: regex.Match[str], year: int, year_from: str) -> DateText | None:
     """Make the entry for a match, or None where there is no such day."""
     month = match["month"]
-    number = whole(month) or look_up(MONTHS, month)
+    number = parse_int(month) or look_up(MONTHS, month)
     again = match.groupdict().get("again")
     if again is not None and look_up(MONTHS, again) != number:
         return None
     if match["year"] is not None:
         year = full_year(match["year"]) or year
-    date = day(year, number, whole(match["day"]) or _day_in_words(match["day"]))
+    date = make_date(year, number, parse_int(match["day"]) or _day_in_words(match["day"]))
     if date is None:
         return None
     weekday = match["weekday"]

@@ -113,12 +113,12 @@ def normalise(text: str) -> str:
     return _normalised(text)
 
 
-def holds_any(text: str, words: Iterable[str]) -> bool:
+def contains_any(text: str, words: Iterable[str]) -> bool:
     """Whether one of some words, or beginnings of words, stands in a text: a quick look before a dear pattern."""
     return any(map(text.__contains__, words))
 
 
-def whole_characters(text: str) -> str:
+def join_surrogates(text: str) -> str:
     """The text with the halves of its characters joined, as UTF-16 has them; a half alone is no character."""
     if _HALF.search(text) is None:
         return text
@@ -127,7 +127,7 @@ def whole_characters(text: str) -> str:
 
 @lru_cache(maxsize=4096)
 def _normalised(text: str) -> str:
-    text = whole_characters(text)
+    text = join_surrogates(text)
     text = _SOFT_AT_BREAK.sub("", text)
     text = _DROPPED.sub("", text)
     text = _LIGATURE.sub(lambda match: LIGATURES[match.group()], text)

@@ -1,7 +1,7 @@
-"""Values of text: a number, a measure, a word that a table knows. What is none gives None, whatever was typed.
+"""Conversions from text that return None instead of raising.
 
-Python's own ways raise on ordinary text: "²" is a digit that is no number, "İ" and "ſ" are matched by patterns that
-ignore case and are in no table of lower-case words, "inf" is a number without an end.
+Python's own conversions raise on ordinary text: `"²".isdigit()` is true but `int("²")` fails, "İ" and "ſ" match
+case-insensitive patterns but are in no table of lower-case words, and "inf" is a float.
 """
 
 from __future__ import annotations
@@ -12,23 +12,24 @@ from collections.abc import Mapping
 from typing import TypeVar
 
 T = TypeVar("T")
-MOST_FIGURES = 15  # more of them are no count, and past some thousands Python refuses to read them
-_TWINS = str.maketrans({"İ": "i", "ı": "i", "ſ": "s", "\u212a": "k"})  # what patterns that ignore case take for i, s, k
+MAX_DIGITS = 15  # longer numbers are not counts, and Python refuses very long ones
+# characters that case-insensitive patterns match as i, s and k
+_CASE_VARIANTS = str.maketrans({"İ": "i", "ı": "i", "ſ": "s", "\u212a": "k"})
 
 
-def whole(text: str | None) -> int | None:
-    """The whole number that a text is: "12", "-3"."""
-    figures = text.removeprefix("-") if text else ""
-    return int(text or "") if figures.isdecimal() and len(figures) <= MOST_FIGURES else None
+def parse_int(text: str | None) -> int | None:
+    """Parse a whole number such as "12" or "-3"."""
+    digits = text.removeprefix("-") if text else ""
+    return int(text or "") if digits.isdecimal() and len(digits) <= MAX_DIGITS else None
 
 
-def has_figures(text: str) -> bool:
-    """Whether any of its characters is a figure, that of a raised mark included: "Ash²" is no name."""
+def has_digits(text: str) -> bool:
+    """Whether the text has a digit, including a superscript: "Ash²" is not a name."""
     return any(map(str.isdigit, text))
 
 
-def measure(text: str | None) -> float | None:
-    """The number that a text is, with or without a decimal point; None for one without an end."""
+def parse_float(text: str | None) -> float | None:
+    """Parse a finite number, with or without a decimal point."""
     try:
         value = float(text or "")
     except ValueError:
@@ -37,25 +38,25 @@ def measure(text: str | None) -> float | None:
 
 
 def lower_case(word: str) -> str:
-    """The word in small letters, of those that patterns which ignore case took them for."""
-    return word.translate(_TWINS).lower()
+    """Convert to lower case in the way that case-insensitive patterns match."""
+    return word.translate(_CASE_VARIANTS).lower()
 
 
 def look_up(table: Mapping[str, T], word: str | None) -> T | None:
-    """What a table of lower-case words holds for a word in any case."""
+    """Look up a word, in any case, in a table of lower-case words."""
     return None if word is None else table.get(lower_case(word))
 
 
-def day(year: int | None, month: int | None, day_of_month: int | None) -> datetime.date | None:
-    """The date, where the calendar has it."""
+def make_date(year: int | None, month: int | None, day_of_month: int | None) -> datetime.date | None:
+    """Return the date, or None if it does not exist."""
     try:
         return datetime.date(year or 0, month or 0, day_of_month or 0)
     except ValueError:
         return None
 
 
-def clock(hour: int | None, minute: int | None) -> datetime.time | None:
-    """The time of day, where a clock shows it."""
+def make_time(hour: int | None, minute: int | None) -> datetime.time | None:
+    """Return the time of day, or None if it does not exist."""
     if hour is None or minute is None or not (0 <= hour < 24 and 0 <= minute < 60):
         return None
     return datetime.time(hour, minute)

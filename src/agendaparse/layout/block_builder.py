@@ -62,7 +62,7 @@ def make_block(
         capitals=in_capitals(text),
         indent=_indent(lines, label),
         lead=_lead(text, lines, label or "") if mixed else "",
-        strong=_strong(lines) if mixed else (),
+        bold_spans=_strong(lines) if mixed else (),
         struck=struck_texts(runs) if [run for run in runs if run.struck] else (),
         pages=tuple(dict.fromkeys([line.page for line in lines])) or (None,),
         tag=tag,

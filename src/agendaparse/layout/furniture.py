@@ -16,7 +16,7 @@ from agendaparse.grammar.numbers.pages import (
     item_stamp,
     page_stamp,
 )
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.strips import Strip, strips_of
 from agendaparse.layout.tables import DrawnPages
@@ -131,7 +131,7 @@ def _in_columns(strip: Strip, pieces: Mapping[float, int]) -> bool:
 
 def _mostly_marked(page: Page) -> bool:
     total = sum(len(run.text) for run in page.runs)
-    return total > 0 and sum(len(run.text) for run in page.runs if run.mark is not None) > 0.6 * total
+    return total > 0 and sum(len(run.text) for run in page.runs if run.mcid is not None) > 0.6 * total
 
 
 def _item_stamps(strips: Sequence[Strip]) -> Iterator[tuple[Strip, str | None]]:
@@ -142,7 +142,7 @@ def _item_stamps(strips: Sequence[Strip]) -> Iterator[tuple[Strip, str | None]]:
     for strip in strips:
         both = item_page_stamp(strip.text)
         value = both[0] if both else item_stamp(strip.text)
-        bare = strip.text.casefold().startswith("item") and not strip.run.form
+        bare = strip.text.casefold().startswith("item") and not strip.run.in_xobject
         if value is not None and not strip.marked and not bare:
             yield strip, value or None
 
@@ -159,10 +159,10 @@ def _page_numbers(strips: Sequence[Strip], tagged: set[int]) -> Iterator[tuple[S
         if strip.page in tagged and strip.marked:
             continue
         style = strip.run.style
-        key = (_DIGITS.sub("#", strip.text).replace(" ", ""), style.font, round(style.size), strip.run.form)
+        key = (_DIGITS.sub("#", strip.text).replace(" ", ""), style.font, round(style.size), strip.run.in_xobject)
         if (value := page_stamp(strip.text)) is not None:
             families[key].append((strip, value))
-        elif strip.run.form and (value := bare_page_number(strip.text)) is not None:
+        elif strip.run.in_xobject and (value := bare_page_number(strip.text)) is not None:
             over[key].append((strip, value))
     stamps = max((*families.values(), *over.values()), key=_agreement, default=[])
     agreed = _agreement(stamps)[0]
@@ -187,14 +187,14 @@ def _running_through(strips: Sequence[Strip], tagged: set[int]) -> list[tuple[St
         if strip.rotation == 0 and not (strip.page in tagged and strip.marked)
         if (value := bare_page_number(strip.text)) is not None
     ]
-    shifts = Counter((strip.page - (whole(value) or 0), strip.at_head) for strip, value in numbered)
+    shifts = Counter((strip.page - (parse_int(value) or 0), strip.at_head) for strip, value in numbered)
     (shift, at_head), count = next(iter(shifts.most_common(1)), ((0, False), 0))
     found = [
         (strip, value)
         for strip, value in numbered
-        if (strip.page - (whole(value) or 0), strip.at_head) == (shift, at_head)
+        if (strip.page - (parse_int(value) or 0), strip.at_head) == (shift, at_head)
     ]
-    own = {strip.page for strip, value in numbered if strip.page - (whole(value) or 0) != shift}
+    own = {strip.page for strip, value in numbered if strip.page - (parse_int(value) or 0) != shift}
     twice = sum(strip.page in own for strip, _ in found)
     pages = {strip.page for strip in strips}
     told = {strip.page for strip, _ in found}
@@ -208,8 +208,8 @@ def _running_through(strips: Sequence[Strip], tagged: set[int]) -> list[tuple[St
 
 def _agreement(family: Sequence[tuple[Strip, str]]) -> tuple[int, bool]:
     """How many numbers keep one distance from the physical page; and whether a form draws them, as stamps are."""
-    distances = Counter(strip.page - number for strip, value in family if (number := whole(value)) is not None)
-    return max(distances.values(), default=0), bool(family) and family[0][0].run.form
+    distances = Counter(strip.page - number for strip, value in family if (number := parse_int(value)) is not None)
+    return max(distances.values(), default=0), bool(family) and family[0][0].run.in_xobject
 
 
 def _own_numbers(strips: Sequence[Strip], tagged: set[int]) -> Iterator[tuple[Strip, FurnitureKind, str | None]]:
@@ -219,7 +219,7 @@ def _own_numbers(strips: Sequence[Strip], tagged: set[int]) -> Iterator[tuple[St
         if strip.rotation == 0 and (strip.page not in tagged or not strip.marked):
             number = bare_page_number(strip.text)
             if number is not None:
-                value = whole(number)
+                value = parse_int(number)
                 bare[strip.at_head, strip.page - (value or 0)].append((strip, value))
     last = max((strip.page for strip in strips), default=0)
     for family in bare.values():
@@ -303,7 +303,7 @@ def _counts_on(text: str, later: str, pages: int) -> bool:
     if text == later:
         return True
     pairs = zip(_DIGITS.findall(text), _DIGITS.findall(later), strict=False)  # a printed "#" may stand for figures
-    steps = [(whole(b) or 0) - (whole(a) or 0) for a, b in pairs if a != b]
+    steps = [(parse_int(b) or 0) - (parse_int(a) or 0) for a, b in pairs if a != b]
     return len(steps) == 1 and 0 < steps[0] <= pages
 
 

@@ -6,7 +6,7 @@ import re
 from functools import lru_cache
 
 from agendaparse.grammar.numbers.labels import parse_label, roman_value
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 
 MAX_NUMBER_CHARS = 12
 
@@ -63,4 +63,4 @@ def is_range(above: str, below: str) -> bool:
     first, last = _LAST_NUMBER.search(above[-8:]), _FIRST_NUMBER.match(below)
     if first is None or last is None:
         return False
-    return (whole(first.group()[-len(last.group()) :]) or 0) < (whole(last.group()) or 0)
+    return (parse_int(first.group()[-len(last.group()) :]) or 0) < (parse_int(last.group()) or 0)

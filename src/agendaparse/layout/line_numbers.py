@@ -12,9 +12,9 @@ from collections.abc import Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
-from agendaparse.document import Box, Line, Note, Page, Run
+from agendaparse.document import Box, Line, Notice, Page, Run
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 from agendaparse.layout.lines import lines_of
 
 MIN_NUMBERS = 3
@@ -36,7 +36,7 @@ class _Numbering(NamedTuple):
     step: int
 
 
-def remove_line_numbers(pages: Sequence[Page]) -> list[Note]:
+def remove_line_numbers(pages: Sequence[Page]) -> list[Notice]:
     """Take line numbers out of the runs of the pages, and return a note if there were any."""
     numberings = [numbering for page in pages if (numbering := _numbering(page))]
     proven = {n.page.number for n in numberings if _counts_lines_not_items(n)}
@@ -52,7 +52,7 @@ def remove_line_numbers(pages: Sequence[Page]) -> list[Note]:
         return []
     first = removed[0]
     message = f"Line numbers were left out of {len(removed)} page{'s' * (len(removed) > 1)}."
-    return [Note("line-numbers-removed", message, first.page.number, Box.around(run.box for run in first.numbers))]
+    return [Notice("line-numbers-removed", message, first.page.number, Box.around(run.box for run in first.numbers))]
 
 
 def _numbering(page: Page) -> _Numbering | None:
@@ -67,7 +67,7 @@ def _numbering(page: Page) -> _Numbering | None:
     left, right = min(box.x0 for box in body), max(box.x1 for box in body)
     for numbers in ([run for run in digits if run.box.x1 < left], [run for run in digits if run.box.x0 > right]):
         numbers.sort(key=lambda run: run.baseline)
-        steps = {below - above for above, below in pairwise(whole(one.text.strip()) or 0 for one in numbers)}
+        steps = {below - above for above, below in pairwise(parse_int(one.text.strip()) or 0 for one in numbers)}
         if len(numbers) >= MIN_NUMBERS and len(steps) == 1 and (step := steps.pop()) in STEPS:
             top, bottom = min(high, numbers[0].box.top), max(low, numbers[-1].box.bottom)
             lines = lines_of((run for run in words if top < run.baseline < bottom), page.number)
@@ -89,7 +89,7 @@ def _counts_lines_not_items(numbering: _Numbering) -> bool:
     if len(numbering.lines) < MIN_LINES:
         return False
     if numbering.step > 1:
-        return (whole(numbering.numbers[0].text.strip()) or 0) % numbering.step == 0
+        return (parse_int(numbering.numbers[0].text.strip()) or 0) % numbering.step == 0
     texts = [" ".join(segment.text for segment in line.segments) for line in numbering.lines]
     wrapped = sum(
         len(line.segments) == 1

@@ -119,7 +119,7 @@ def _word_space(runs: Sequence[Run]) -> float:
 
 
 def _segment(runs: list[Run]) -> Segment:
-    if len(runs) == 1 and not runs[0].struck and not runs[0].raised:
+    if len(runs) == 1 and not runs[0].struck and not runs[0].superscript:
         return Segment(_tidy(runs[0].text), runs[0].box, runs)
     return Segment(text_of(runs), Box.around([r.box for r in runs]), runs)
 
@@ -149,7 +149,7 @@ def text_of(runs: Iterable[Run]) -> str:
             continue
         if last is not None and not _touches(last, run):
             parts.append(" ")
-        parts.append(run.text.translate(_SUPERSCRIPT) if run.raised else run.text)
+        parts.append(run.text.translate(_SUPERSCRIPT) if run.superscript else run.text)
         last = run
     return _tidy("".join(parts))
 
@@ -163,7 +163,7 @@ def _tidy(text: str) -> str:
 
 def _touches(last: Run, run: Run) -> bool:
     gap = run.box.x0 - last.box.x1
-    limit = 0.35 if run.raised else WORD_GAP
+    limit = 0.35 if run.superscript else WORD_GAP
     return gap <= limit * max(last.style.size, run.style.size)
 
 
@@ -219,5 +219,5 @@ def _small(run: Run, other: Run) -> bool:
 def _raise_into(run: Run, rows: list[list[Run]]) -> None:
     """Give a small run to the row it is a superscript (or subscript) of."""
     best = min(rows, key=lambda row: abs(row[0].baseline - run.baseline))
-    run.raised = run.baseline < best[0].baseline - 0.5
+    run.superscript = run.baseline < best[0].baseline - 0.5
     best.append(run)

@@ -1,4 +1,4 @@
-"""The way from a `Document` to a `LaidDocument`."""
+"""The way from a `Document` to a `DocumentLayout`."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ from agendaparse.document import (
     Block,
     Box,
     Document,
+    DocumentLayout,
     Furniture,
     Item,
-    LaidDocument,
-    LaidPage,
-    Note,
+    Notice,
     Page,
+    PageLayout,
     Run,
     Table,
 )
@@ -42,13 +42,13 @@ from agendaparse.layout.tagged import TagFlow, join_labels, turned_lines
 SHEET = 4  # lines of a pasted sheet, at least
 
 
-def lay_out(document: Document) -> LaidDocument:
+def lay_out(document: Document) -> DocumentLayout:
     """Put a document in reading order.
 
     The runs of each page are used up: what comes back holds lines and cells instead, so that memory does not hold
     a page twice.
     """
-    laid = LaidDocument(document)
+    laid = DocumentLayout(document)
     if document.items:
         laid.pages = lay_out_conversion(document)
         return laid
@@ -59,11 +59,11 @@ def lay_out(document: Document) -> LaidDocument:
     return laid
 
 
-def _lay_out_pages(document: Document, laid: LaidDocument) -> None:
+def _lay_out_pages(document: Document, laid: DocumentLayout) -> None:
     for page in document.pages:
         if page.problem:
             code = "page-incomplete" if page.runs else "page-unreadable"
-            laid.notes.append(Note(code, page.problem, page.number))
+            laid.notes.append(Notice(code, page.problem, page.number))
         visible = [run for run in page.runs if not run.hidden]
         if len(visible) > len(page.stamps):  # else the hidden text is that of a scan
             page.runs = visible
@@ -112,13 +112,15 @@ def _forget_marks(document: Document) -> None:
 
     Without a structure tree the ids still tell body from margins, unless everything has one.
     """
-    if not document.tags and any(run.mark is None and not run.form for page in document.pages for run in page.runs):
+    if not document.tags and any(
+        run.mcid is None and not run.in_xobject for page in document.pages for run in page.runs
+    ):
         return
     claimed = {leaf for tag in document.tags for leaf in tag.leaves()}
     for page in document.pages:
         for run in page.runs:
-            if run.mark is not None and not run.form and (page.number, run.mark) not in claimed:
-                run.mark = None
+            if run.mcid is not None and not run.in_xobject and (page.number, run.mcid) not in claimed:
+                run.mcid = None
 
 
 def _afloat(item: Item) -> Item:
@@ -129,14 +131,14 @@ def _afloat(item: Item) -> Item:
     return replace(item, cells=cells, pages=(None,), box=None, method="source")
 
 
-def _textless(pages: Sequence[Page]) -> list[Note]:
+def _textless(pages: Sequence[Page]) -> list[Notice]:
     """One note for all pages that are pictures without text."""
     bare = [page.number for page in pages if page.is_textless]
     if not bare:
         return []
     listed = ", ".join(map(str, bare[:12])) + (" …" if len(bare) > 12 else "")
     what = f"page {listed} is a picture" if len(bare) == 1 else f"{len(bare)} pages ({listed}) are pictures"
-    return [Note("no-text-layer", f"{what} without text: nothing on them is in the result", bare[0])]
+    return [Notice("no-text-layer", f"{what} without text: nothing on them is in the result", bare[0])]
 
 
 def _block_afloat(block: Block) -> Block:
@@ -147,7 +149,7 @@ def _attach_links(page: Page) -> None:
     for link in page.links:
         if link.uri:
             for run in page.runs:
-                if link.box.holds(run.box.mid_x, run.box.mid_y, 1.0) or link.box.overlap(run.box) > 0.5 * (
+                if link.box.contains(run.box.mid_x, run.box.mid_y, 1.0) or link.box.overlap(run.box) > 0.5 * (
                     run.box.width * run.box.height
                 ):
                     run.link = link.uri
@@ -162,8 +164,8 @@ def _tagged_items(
     marked: dict[tuple[int, int], list[Run]] = defaultdict(list)
     for page in document.pages:
         for run in page.runs:
-            if run.mark is not None and not run.form:
-                marked[page.number, run.mark].append(run)
+            if run.mcid is not None and not run.in_xobject:
+                marked[page.number, run.mcid].append(run)
     pages = {page.number: page for page in document.pages}
     empty: list[Run] = []
 
@@ -282,17 +284,17 @@ def _box(item: Item) -> Box | None:
     return item.where[0][1] if item.where else None
 
 
-def _laid_page(page: Page, items: list[Item], furniture: list[Furniture]) -> LaidPage:
+def _laid_page(page: Page, items: list[Item], furniture: list[Furniture]) -> PageLayout:
     def stamped(kind: str) -> str | None:
         return next((f.value for f in furniture if f.kind == kind), None)
 
-    return LaidPage(
+    return PageLayout(
         page.number,
         page.width,
         page.height,
         items,
         furniture,
-        printed=stamped("page_stamp"),
+        printed_number=stamped("page_stamp"),
         stamped_item=stamped("item_stamp"),
         blank=not items,
         images=page.images,

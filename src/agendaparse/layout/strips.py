@@ -55,7 +55,7 @@ class Strip:
     @property
     def marked(self) -> bool:
         """Whether the structure tree claims any of it."""
-        return any(run.mark is not None for run in self.runs)
+        return any(run.mcid is not None for run in self.runs)
 
 
 def strips_of(page: Page, drawn: bool, measured: bool) -> Iterator[Strip]:
@@ -87,7 +87,7 @@ def strips_of(page: Page, drawn: bool, measured: bool) -> Iterator[Strip]:
             turned[run.rotation, round(run.baseline)].append(run)
     # A stamp may lie on a footnote: what a form draws is no part of the page's own lines.
     for stamped in (False, True):
-        lines = lines_of([run for run in upright if run.form is stamped], page.number)
+        lines = lines_of([run for run in upright if run.in_xobject is stamped], page.number)
         for row, line in enumerate(lines):
             for segment in line.segments:
                 at_head = segment.box.mid_y < page.height / 2

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from typing import TypeVar
 
 from agendaparse.checks.quality import merged_quality
-from agendaparse.extractors.resolve import settle_minutes
+from agendaparse.extractors.resolve import resolve_minutes
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
 from agendaparse.merge.agendas import doubt, find_item, lead_pack, merge_agendas, merge_meetings
@@ -157,7 +157,7 @@ def _filed(report: Report, agenda: Sequence[AgendaItem]) -> Report:
 def _under_minutes(minutes: Sequence[Minutes], agenda: Sequence[AgendaItem], lead: AgendaPack) -> tuple[Minutes, ...]:
     """The only minutes under the only item about minutes, where nothing else filed them; councils inherited."""
     items = [item.number for item in agenda if item.number and _MINUTES_ITEM.search(item.title)]
-    settled = settle_minutes(minutes, lead.meeting)
+    settled = resolve_minutes(minutes, lead.meeting)
     if len(settled) == len(items) == 1 and settled[0].agenda_item is None:
         return (settled[0].model_copy(update={"agenda_item": items[0]}),)
     return settled

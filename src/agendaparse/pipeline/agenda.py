@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from agendaparse.document import LaidDocument
+from agendaparse.document import DocumentLayout
 from agendaparse.extractors.context import Context
 from agendaparse.pipeline.kinds import likeliest_kind
 from agendaparse.roles.agenda import Agenda, ListedItem
@@ -44,7 +44,7 @@ class AgendaIndex:
         return max((item.last_page for item in self.agenda.listed), default=0)
 
 
-def index_agenda(laid: LaidDocument, ctx: Context) -> AgendaIndex:
+def index_agenda(laid: DocumentLayout, ctx: Context) -> AgendaIndex:
     """Label the agenda on the pages before the first paper.
 
     If its page ranges show that a paper starts within those pages, only the pages before that paper are used.

@@ -18,12 +18,12 @@ from agendaparse.extractors import (
     extract_work_plans,
 )
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.resolve import settle_meeting, settle_minutes, settle_tables
+from agendaparse.extractors.resolve import resolve_meeting, resolve_minutes, resolve_tables
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
 from agendaparse.models.pack import PartName
 from agendaparse.pipeline.label import LabelledPack, LabelledReport
-from agendaparse.split import Paper, revised
+from agendaparse.split import Paper, revise_papers
 
 
 def extract_pack(
@@ -32,7 +32,7 @@ def extract_pack(
     """Build the requested parts of the pack. Diagnostics go to `ctx`."""
     needs_agenda = "agenda" in parts or "reports" in parts  # a report has the pages of its item
     agenda = (ctx.guarded(extract_agenda, labelled.agenda, ctx) if needs_agenda else None) or ()
-    meeting = settle_meeting(ctx.guarded(extract_meeting, labelled.front, ctx))
+    meeting = resolve_meeting(ctx.guarded(extract_meeting, labelled.front, ctx))
     minutes = [ctx.guarded(extract_minutes, outline, paper, ctx) for paper, outline in labelled.minutes]
     sourced_reports = list(_reports(labelled.reports, agenda, ctx))
     reports = tuple(report for _, report in sourced_reports)
@@ -45,8 +45,8 @@ def extract_pack(
         meeting=meeting if "meeting" in parts else None,
         membership=members or (),
         agenda=agenda if "agenda" in parts else (),
-        minutes=settle_minutes([one for one in minutes if one is not None], meeting),
-        rag_tables=settle_tables(rag_tables or (), reports),
+        minutes=resolve_minutes([one for one in minutes if one is not None], meeting),
+        rag_tables=resolve_tables(rag_tables or (), reports),
         reports=reports if "reports" in parts else (),
         work_plans=work_plans or (),
         sections=tuple(_section(paper, ctx) for paper in papers if "sections" in parts),
@@ -75,7 +75,9 @@ def _with_report_titles(
     """A paper that is one report and has no bookmark is named by the report's title."""
     named = ((source.paper, report.title) for source, report in reports if source.part is source.paper)
     titles = {id(paper): title for paper, title in named if title and not paper.bookmarked}
-    return revised(papers, lambda paper: replace(paper, title=titles[id(paper)]) if id(paper) in titles else paper)
+    return revise_papers(
+        papers, lambda paper: replace(paper, title=titles[id(paper)]) if id(paper) in titles else paper
+    )
 
 
 def _source(document: Document) -> models.Source:
@@ -100,5 +102,5 @@ def _section(paper: Paper, ctx: Context) -> models.Section:
         first_page=paper.first_page if ctx.paged else None,
         last_page=paper.last_page if ctx.paged else None,
         blocks=ctx.guarded(extract_blocks, paper, ctx) or (),
-        where=tuple(dict.fromkeys(ctx.place(number, box) for number, box in boxes)),
+        where=tuple(dict.fromkeys(ctx.cite_box(number, box) for number, box in boxes)),
     )

@@ -21,7 +21,7 @@ from agendaparse.roles.agenda import ITEM, SUB_ITEM
 from agendaparse.roles.front import FrontSheet, label_front_sheet
 from agendaparse.roles.minutes import Outline, label_minutes
 from agendaparse.roles.report import ReportStructure, label_report
-from agendaparse.split import Paper, revised
+from agendaparse.split import Paper, revise_papers
 
 UNLABELLED_SUPPORT = 0.4  # the support of a kind that has no structure to find, such as `other`
 FEW = 2  # people or items that make a list
@@ -35,35 +35,35 @@ def resolve_kinds(papers: Sequence[Paper], ctx: Context, *, has_agenda: bool = T
         ctx: Collects the diagnostics.
         has_agenda: Whether agenda items were found. A lone front sheet without any must name the body that meets.
     """
-    resolved = revised(papers, lambda paper: _resolved(paper, ctx))
+    resolved = revise_papers(papers, lambda paper: _resolved(paper, ctx))
     printed = [paper for paper in resolved if paper.kind != "blank"]
     if len(printed) != 1:
         return resolved
     kind = _standalone_kind(printed[0], ctx, has_agenda)
-    return revised(resolved, lambda paper: paper if paper.kind == "blank" else replace(paper, kind=kind))
+    return revise_papers(resolved, lambda paper: paper if paper.kind == "blank" else replace(paper, kind=kind))
 
 
 def likeliest_kind(paper: Paper, ctx: Context) -> SectionKind:
     """Weigh the classifier's probability of each kind by how much structure the paper has as that kind."""
     if not _is_uncertain(paper):
         return paper.kind
-    return max(paper.likely, key=lambda kind: paper.likely[kind] * _support(paper, kind, ctx))
+    return max(paper.kind_probabilities, key=lambda kind: paper.kind_probabilities[kind] * _support(paper, kind, ctx))
 
 
 def _is_uncertain(paper: Paper) -> bool:
-    return len(paper.likely) > 1 and paper.kind in paper.likely and paper.parent is None
+    return len(paper.kind_probabilities) > 1 and paper.kind in paper.kind_probabilities and paper.parent is None
 
 
 def _resolved(paper: Paper, ctx: Context) -> Paper:
     if _is_unrecognised_report(paper, ctx):
-        return replace(paper, kind="report", likely={"report": 1.0})
+        return replace(paper, kind="report", kind_probabilities={"report": 1.0})
     if not _is_uncertain(paper):
         return paper
     best = likeliest_kind(paper, ctx)
-    other = next(kind for kind in paper.likely if kind != best)
+    other = next(kind for kind in paper.kind_probabilities if kind != best)
     message = f"Read as {best}, but it may be {other}.".replace("_", " ")
-    ctx.note("section-uncertain", message, list(paper.blocks)[:1])
-    return replace(paper, kind=best, likely={best: 1.0})
+    ctx.add_diagnostic("section-uncertain", message, list(paper.blocks)[:1])
+    return replace(paper, kind=best, kind_probabilities={best: 1.0})
 
 
 def _is_unrecognised_report(paper: Paper, ctx: Context) -> bool:
@@ -153,5 +153,5 @@ def _minutes_support(outline: Outline) -> float:
 def _front_sheet_support(sheet: FrontSheet) -> float:
     meeting = sheet.announcement
     announced = (meeting.date, meeting.time, meeting.venue) if meeting else ()
-    items = sum(entry.is_a(ITEM, SUB_ITEM) for entry in sheet.agenda.entries)
+    items = sum(entry.has_role(ITEM, SUB_ITEM) for entry in sheet.agenda.entries)
     return (sum(map(bool, announced)) + 2 * (items > FEW)) / 5

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import get_args
 
-from agendaparse.document import LaidDocument
+from agendaparse.document import DocumentLayout
 from agendaparse.errors import UsageError
 from agendaparse.models.pack import AgendaPack, PartName
 from agendaparse.split import front_paper
@@ -33,7 +33,7 @@ def checked_parts(parts: Iterable[str] | None) -> tuple[PartName, ...] | None:
     return tuple(part for part in ALL_PARTS if part in names)
 
 
-def lay_out_front(lay_out_pages: Callable[[range], LaidDocument]) -> LaidDocument:
+def lay_out_front(lay_out_pages: Callable[[range], DocumentLayout]) -> DocumentLayout:
     """Lay out more and more of the first pages, until they hold the whole front sheet or are the whole document."""
     count = FIRST_PAGES
     while True:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from agendaparse import limits
-from agendaparse.document import Document, Note
+from agendaparse.document import Document, Notice
 from agendaparse.errors import NotAPdfError, TooLargeError, UsageError
 from agendaparse.readers.server_messages import server_message
 from agendaparse.readers.source import Source, decode, decode_page
@@ -42,7 +42,7 @@ def read_conversion(source: Source, kind: str, pages: range | None = None) -> Do
         raise NotAPdfError.for_bytes(source.head, source.name or None)
     document.name, document.sha256, document.media_type = source.name, source.sha256, kind
     if source.name.lower().endswith(".pdf"):
-        document.notes.append(Note("not-as-named", f"{source.called} is named as a PDF but is {kind}."))
+        document.notes.append(Notice("not-as-named", f"{source.called} is named as a PDF but is {kind}."))
     if pages is not None and document.paged:
         document.pages = [page for page in document.pages if page.number in pages]
         document.items = [item for item in document.items if item.pages[0] is None or item.pages[0] in pages]

@@ -7,11 +7,11 @@ from collections.abc import Iterable, Iterator
 from lxml import etree
 from lxml import html as lxml_html
 
-from agendaparse.document import Box, Document, Note, Page, Run, Style
+from agendaparse.document import Box, Document, Notice, Page, Run, Style
 from agendaparse.errors import DamagedError
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import normalise
-from agendaparse.grammar.values import measure
+from agendaparse.grammar.values import parse_float
 from agendaparse.readers.html import tree_of
 from agendaparse.readers.scan.words import Word, confidence_of
 
@@ -95,7 +95,7 @@ def words_of(page: lxml_html.HtmlElement, *, turned: bool = True) -> Iterator[Wo
 def _said(element: lxml_html.HtmlElement) -> dict[str, list[float]]:
     """The figures that an element of hOCR says of itself, by name."""
     found = _FIGURES.findall(element.get("title") or "")
-    return {name: [measure(figure) or 0.0 for figure in figures.split()] for name, figures in found}
+    return {name: [parse_float(figure) or 0.0 for figure in figures.split()] for name, figures in found}
 
 
 def _box(said: dict[str, list[float]]) -> tuple[float, float, float, float] | None:
@@ -123,12 +123,12 @@ def read_alto(text: str) -> Document:
     document = Document("", "", "application/alto+xml", text_layer="ocr")
     unit = (root.findtext(".//{*}MeasurementUnit") or "pixel").strip()
     fonts = {
-        style.get("ID"): (measure(style.get("FONTSIZE")), (style.get("FONTSTYLE") or "").lower())
+        style.get("ID"): (parse_float(style.get("FONTSIZE")), (style.get("FONTSTYLE") or "").lower())
         for style in root.iter("{*}TextStyle")
     }
     for element in root.iter("{*}Page"):
         sides = zip(("WIDTH", "HEIGHT"), USUAL_PAGE, strict=True)
-        width, height = (side if (side := measure(element.get(name)) or 0) > 0 else usual for name, usual in sides)
+        width, height = (side if (side := parse_float(element.get(name)) or 0) > 0 else usual for name, usual in sides)
         scale = _UNITS.get(unit) or _scale(height)
         lost: list[str] = []
         lines = enumerate(element.iter("{*}TextLine"))
@@ -137,7 +137,7 @@ def read_alto(text: str) -> Document:
         if lost:
             page = document.page_count
             said = f"{len(lost)} words of page {page} have no place on it and were left out, from “{lost[0]}” on"
-            document.notes.append(Note("page-incomplete", said, page))
+            document.notes.append(Notice("page-incomplete", said, page))
     return document
 
 
@@ -145,11 +145,11 @@ def _alto_words(
     line: etree._Element, number: int, fonts: dict[str | None, tuple[float | None, str]], scale: float, lost: list[str]
 ) -> Iterator[Word]:
     """The words of a line; those that stand nowhere on the page are `lost`."""
-    top, height = measure(line.get("VPOS")), measure(line.get("HEIGHT"))
+    top, height = parse_float(line.get("VPOS")), parse_float(line.get("HEIGHT"))
     for word in line.iter("{*}String"):
         text = normalise(word.get("CONTENT") or "")
-        x, y = measure(word.get("HPOS")), measure(word.get("VPOS"))
-        width, tall = (max(measure(word.get(name)) or 0.0, 0.0) for name in ("WIDTH", "HEIGHT"))
+        x, y = parse_float(word.get("HPOS")), parse_float(word.get("VPOS"))
+        width, tall = (max(parse_float(word.get(name)) or 0.0, 0.0) for name in ("WIDTH", "HEIGHT"))
         if text and (x is None or y is None):
             lost.append(text)
         if not text or x is None or y is None:
@@ -160,7 +160,7 @@ def _alto_words(
         base = y + tall if top is None or height is None else top + height
         size = said[0] / scale if said[0] else (height or tall)
         text += "\u00ad" if word.get("SUBS_TYPE") == "HypPart1" else ""
-        sure = 100 * (measure(word.get("WC")) or 0.0)
+        sure = 100 * (parse_float(word.get("WC")) or 0.0)
         yield Word(text, x, y, x + width, y + tall, base, size, sure, number, "bold" in style, "italic" in style)
 
 
@@ -180,7 +180,7 @@ def _add_page(document: Document, width: float, height: float, scale: float, wor
     if found:
         sure = confidence_of([word for word in found if word.confidence])
         said = f" with a confidence of {sure:.0f}%" if sure else ""
-        document.notes.append(Note("ocr-used", f"The text of page {page.number} was recognised{said}.", page.number))
+        document.notes.append(Notice("ocr-used", f"The text of page {page.number} was recognised{said}.", page.number))
 
 
 def _scale(height: float) -> float:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import normalise
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 from agendaparse.readers.numerals import BULLET, written
 
 if TYPE_CHECKING:
@@ -43,7 +43,7 @@ class Lists:
 
     def enter(self, element: HtmlElement) -> None:
         """Open a list; one that begins with what stands under an item carries on the list before it."""
-        start = whole(element.get("start"))
+        start = parse_int(element.get("start"))
         first = 1 if start is None else start
         if "start" not in element.attrib and len(element) and element[0].tag in ("ol", "ul"):
             first = self._left_at.get(self.depth, first)
@@ -59,7 +59,7 @@ class Lists:
         if not self._open or not self._open[-1].kind:
             return BULLET
         current = self._open[-1]
-        value = whole(element.get("value"))
+        value = parse_int(element.get("value"))
         number = current.number if value is None else value
         current.number = number + 1
         if self._shortened:

@@ -15,7 +15,7 @@ from agendaparse.document import Box, OutlineEntry, Page, Run, Style
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.text_widths import length_of
-from agendaparse.grammar.values import measure
+from agendaparse.grammar.values import parse_float
 from agendaparse.readers.html_styles import Declared, Look, Styles, length, look_within
 
 if TYPE_CHECKING:
@@ -197,7 +197,7 @@ def _said_of_font(element: HtmlElement) -> Declared:
 
 
 def _box_of(element: HtmlElement) -> Box | None:
-    x0, top, x1, bottom = (measure(element.get(name)) for name in ("xmin", "ymin", "xmax", "ymax"))
+    x0, top, x1, bottom = (parse_float(element.get(name)) for name in ("xmin", "ymin", "xmax", "ymax"))
     if x0 is None or top is None or x1 is None or bottom is None:
         return None
     return Box(min(x0, x1), min(top, bottom), max(x0, x1), max(top, bottom))
@@ -228,7 +228,7 @@ def _run(words: str, look: Look, line: _Line, pixel: float) -> Run:
         return Run(words, box, line.left + DESCENT * size, style, look.rotation, link=look.link)
     x0, baseline = line.left + start, line.top + middle
     box = Box(x0, baseline - ASCENT * size, x0 + long, baseline + DESCENT * size)
-    return Run(words, box, baseline, style, look.rotation, raised=look.raised, link=look.link)
+    return Run(words, box, baseline, style, look.rotation, superscript=look.raised, link=look.link)
 
 
 def _fit(line: _Line, width: float) -> None:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.values import measure, whole
+from agendaparse.grammar.values import parse_float, parse_int
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
@@ -162,7 +162,7 @@ def length(said: Declared, name: str) -> float | None:
     match = _LENGTH.match(said.get(name, ""))
     if match is None:
         return None
-    value = measure(match.group(1))
+    value = parse_float(match.group(1))
     return None if value is None else value * (1.5 if match.group(2).lower() == "pt" else 1.0)
 
 
@@ -172,12 +172,12 @@ def transformed(said: Declared) -> tuple[float, int]:
     scale, degrees = 1.0, 0.0
     matrix = _MATRIX.search(text)
     if matrix is not None:
-        a, b = (measure(figure) for figure in [*matrix.group(1).split(","), ""][:2])
+        a, b = (parse_float(figure) for figure in [*matrix.group(1).split(","), ""][:2])
         if a is None or b is None:
             return 1.0, 0
         scale, degrees = math.hypot(a, b) or 1.0, math.degrees(math.atan2(b, a))
     elif (turned := _DEGREES.search(text)) is not None:
-        degrees = measure(turned.group(1)) or 0.0
+        degrees = parse_float(turned.group(1)) or 0.0
     return scale, round(degrees / 90) * 90 % 360
 
 
@@ -193,6 +193,6 @@ def read_colour(text: str) -> int | None:
         return int(digits if len(digits) == 6 else "".join(d * 2 for d in digits), 16)
     match = _RGB.search(text)
     if match:
-        red, green, blue = (min(whole(part) or 0, 255) for part in match.groups())
+        red, green, blue = (min(parse_int(part) or 0, 255) for part in match.groups())
         return red << 16 | green << 8 | blue
     return _NAMED.get(text.strip().lower())

@@ -9,7 +9,7 @@ from agendaparse import limits
 from agendaparse.document import Block, Box, Cell, Shape, Spans, Table
 from agendaparse.errors import TooLargeError
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 from agendaparse.readers.html_styles import read_colour
 
 if TYPE_CHECKING:
@@ -108,7 +108,7 @@ def rows_of(element: HtmlElement, in_head: bool = False) -> Iterator[tuple[list[
 
 def _span(cell: HtmlElement, name: str) -> int:
     value = (cell.get(name) or "1").strip()
-    return min(max(whole(value) or 1, 1), MAX_SPAN)
+    return min(max(parse_int(value) or 1, 1), MAX_SPAN)
 
 
 def _is_ruled(element: HtmlElement) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import warnings
 from collections.abc import Callable, Iterator, Sequence
 
-from agendaparse.document import LaidPage, Table
+from agendaparse.document import PageLayout, Table
 from agendaparse.errors import UsageError
 from agendaparse.extras import install_command
 from agendaparse.readers.source import Source
@@ -15,7 +15,7 @@ MARGIN = 2.0  # points around an area: camelot leaves out what lies on its edge
 
 def camelot_reader(
     source: Source, password: str | None = None
-) -> Callable[[Sequence[tuple[LaidPage, Table]]], Iterator[list[list[str]]]]:
+) -> Callable[[Sequence[tuple[PageLayout, Table]]], Iterator[list[list[str]]]]:
     """What gives the rows that camelot reads where tables stand; none where it finds no table or fails.
 
     Args:
@@ -33,7 +33,7 @@ def camelot_reader(
 
     content = source.content()
 
-    def rows(page: LaidPage, table: Table) -> list[list[str]]:
+    def rows(page: PageLayout, table: Table) -> list[list[str]]:
         if table.box is None:
             return []
         x0, top, x1, bottom = table.box

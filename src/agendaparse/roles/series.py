@@ -15,7 +15,7 @@ from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import Label, roman_value
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 
 MOST_LEFT_OUT = 25  # numbers a series may leave out between two lines
 FEWEST_ALONE = 3  # plain numbers ("1358") that make a series: one may be a year cut off its date
@@ -76,16 +76,16 @@ def counted(label: Label) -> tuple[str, float]:
         return "letter", float(ord(label.value[0].lower()) - 96) if len(label.value) == 1 else 0.0
     value = label.value.removesuffix(".0") if label.kind == "decimal" else label.value
     if label.count is None and (parted := _PARTED.fullmatch(value)) is not None:  # "5.1", "A1"
-        whole_part, part = parted["whole"], whole(parted["part"]) or 0
+        whole_part, part = parted["whole"], parse_int(parted["part"]) or 0
         if whole_part.isdecimal():
-            return "#", (whole(whole_part) or 0) + part / 100
+            return "#", (parse_int(whole_part) or 0) + part / 100
         return "A#", ord(whole_part) - 64 + part / 100
     form = _FIGURES.sub("#", value)
     if label.count is not None:  # of one series, misprinted stops and all
         return "#".join(_STOPS.split(form)), float(label.count)
     if "#" not in form:
         return form, 0.0
-    count = float(whole(_FIGURES.findall(value)[-1]) or 0)
+    count = float(parse_int(_FIGURES.findall(value)[-1]) or 0)
     lettered = _LETTER_BEHIND.search(value)
     if lettered is not None:
         form, count = _FIGURES.sub("#", value[: lettered.start()]), count + (ord(lettered["letter"].lower()) - 96) / 100
@@ -280,7 +280,7 @@ class Running:
 
 def figures_of(value: str) -> list[int]:
     """The integers in a number."""
-    return [whole(figure) or 0 for figure in _FIGURES.findall(value)]
+    return [parse_int(figure) or 0 for figure in _FIGURES.findall(value)]
 
 
 def running_series(values: Mapping[int, str]) -> list[Running]:

@@ -4,7 +4,7 @@ from agendaparse.split.assignment import file_minutes
 from agendaparse.split.cases import cases_in
 from agendaparse.split.openings import cut_openings
 from agendaparse.split.paging import label_pages
-from agendaparse.split.paper import Paper, revised
+from agendaparse.split.paper import Paper, revise_papers
 from agendaparse.split.papers import Split, first_announced, front_paper, split
 
 __all__ = [
@@ -16,6 +16,6 @@ __all__ = [
     "first_announced",
     "front_paper",
     "label_pages",
-    "revised",
+    "revise_papers",
     "split",
 ]

@@ -14,7 +14,7 @@ from agendaparse.grammar.text import fold
 from agendaparse.roles.papers.first_pages import is_distribution_list
 from agendaparse.roles.papers.last_pages import stands_for_a_paper
 from agendaparse.split.paging import Paging
-from agendaparse.split.paper import Paper, revised
+from agendaparse.split.paper import Paper, revise_papers
 
 HEAD_TEXTS = 16  # blocks at a paper's head among which its title stands
 SHORT_TITLE = 10  # letters of a title ("Minutes", "Finance") that other papers' headings hold too
@@ -74,7 +74,7 @@ def file_minutes(papers: Sequence[Paper], titles: Mapping[str, str], texts: Mapp
         numbers = on_minutes if single else [number for number, named in dates.items() if own & named]
         return replace(paper, agenda_item=numbers[0]) if len(numbers) == 1 else paper
 
-    return revised(papers, filed)
+    return revise_papers(papers, filed)
 
 
 def _dates(text: str) -> set[date]:

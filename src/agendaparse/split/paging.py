@@ -6,8 +6,8 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from agendaparse.document import LaidPage
-from agendaparse.grammar.values import whole
+from agendaparse.document import PageLayout
+from agendaparse.grammar.values import parse_int
 from agendaparse.roles.papers.continuity import own_number
 
 
@@ -31,18 +31,18 @@ class Paging:
         return page if 1 <= page <= self.pages else None
 
 
-def label_pages(pages: Sequence[LaidPage]) -> None:
+def label_pages(pages: Sequence[PageLayout]) -> None:
     """Take numbers that run on from behind a front sheet for those of the pack, where no stamp gives it any."""
     own = {page.number: number for page in pages if (number := own_number(page)) is not None}
     shifts = {page - number for page, number in own.items()}
-    if len(own) > 1 and len(shifts) == 1 and min(shifts) > 0 and not any(page.printed for page in pages):
+    if len(own) > 1 and len(shifts) == 1 and min(shifts) > 0 and not any(page.printed_number for page in pages):
         for page in pages:
-            page.printed = str(own[page.number]) if page.number in own else None
+            page.printed_number = str(own[page.number]) if page.number in own else None
 
 
-def read_paging(pages: Sequence[LaidPage]) -> Paging:
+def read_paging(pages: Sequence[PageLayout]) -> Paging:
     """The mapping that most stamps agree on."""
-    printed = ((page.number, whole(page.printed)) for page in pages if page.printed is not None)
+    printed = ((page.number, parse_int(page.printed_number)) for page in pages if page.printed_number is not None)
     shifts = Counter(number - value for number, value in printed if value is not None)
     shift = shifts.most_common(1)[0][0] if shifts else None
     return Paging(shift, pages[-1].number if pages else 0)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from agendaparse.document import Block, Item, LaidPage
+from agendaparse.document import Block, Item, PageLayout
 from agendaparse.document.texts import blocks_in
 from agendaparse.models.section import SectionKind
 
@@ -28,11 +28,11 @@ class Paper:
     kind: SectionKind
     title: str | None
     agenda_item: str | None
-    pages: list[LaidPage]
+    pages: list[PageLayout]
     items: list[Item] = field(default_factory=list)
     parent: Paper | None = None
     bookmarked: bool = False
-    likely: dict[SectionKind, float] = field(default_factory=dict)
+    kind_probabilities: dict[SectionKind, float] = field(default_factory=dict)
 
     @property
     def first_page(self) -> int:
@@ -72,7 +72,7 @@ class Paper:
         return replace(self, kind=kind, pages=pages, items=list(map(copy_item, self.items)))
 
 
-def revised(papers: Sequence[Paper], revise: Callable[[Paper], Paper]) -> list[Paper]:
+def revise_papers(papers: Sequence[Paper], revise: Callable[[Paper], Paper]) -> list[Paper]:
     """Apply a change to each paper, and point each appendix at the changed version of its report."""
     changed: dict[int, Paper] = {}
     for paper in papers:

@@ -6,8 +6,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import islice
 
-from agendaparse.document import Item, LaidDocument, LaidPage, Note
-from agendaparse.document.texts import OPENING, blocks_in
+from agendaparse.document import DocumentLayout, Item, Notice, PageLayout
+from agendaparse.document.texts import OPENING_BLOCKS, blocks_in
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.layout.tables import stitch
 from agendaparse.models.section import SectionKind
@@ -42,10 +42,10 @@ class Split:
 
     papers: list[Paper]
     paging: Paging
-    notes: list[Note] = field(default_factory=list)
+    notes: list[Notice] = field(default_factory=list)
 
 
-def _front_pages(laid: LaidDocument, listed_to: int) -> list[LaidPage]:
+def _front_pages(laid: DocumentLayout, listed_to: int) -> list[PageLayout]:
     """The pages before any item's papers begin: where an agenda is if there is one.
 
     `listed_to` is the last page that is known to list items, or 0.
@@ -72,7 +72,7 @@ def _front_pages(laid: LaidDocument, listed_to: int) -> list[LaidPage]:
     return [page for page in laid.pages if page.number < min(ends, default=page.number + 1)]
 
 
-def front_paper(laid: LaidDocument, before: int | None = None) -> Paper | None:
+def front_paper(laid: DocumentLayout, before: int | None = None) -> Paper | None:
     """The agenda's own paper, cut before the rest because the rest is cut by what it announces; None without one.
 
     Args:
@@ -86,10 +86,10 @@ def front_paper(laid: LaidDocument, before: int | None = None) -> Paper | None:
     if not {"front_sheet", "supplement_letter"} & set(likely):
         return None
     items = stitch([item for page in pages for item in page.items])
-    return Paper(next(iter(likely)), None, None, pages, items, likely=likely)
+    return Paper(next(iter(likely)), None, None, pages, items, kind_probabilities=likely)
 
 
-def _listed_to(laid: LaidDocument) -> int:
+def _listed_to(laid: DocumentLayout) -> int:
     return (last_agenda_page(laid.pages) if laid.paged else None) or 0
 
 
@@ -98,7 +98,7 @@ def _as_front_sheet(likely: dict[SectionKind, float]) -> dict[SectionKind, float
     return likely if {"minutes", "supplement_letter"} & set(likely) else {"front_sheet": 1.0}
 
 
-def first_announced(laid: LaidDocument, ranges: Mapping[str, tuple[int, int]]) -> int | None:
+def first_announced(laid: DocumentLayout, ranges: Mapping[str, tuple[int, int]]) -> int | None:
     """The page on which the first of the papers stands that the agenda announces; None where it cannot be told."""
     paging = read_paging(laid.pages)
     places = (paging.physical(first) for first, _ in ranges.values())
@@ -106,7 +106,7 @@ def first_announced(laid: LaidDocument, ranges: Mapping[str, tuple[int, int]]) -
 
 
 def split(
-    laid: LaidDocument,
+    laid: DocumentLayout,
     ranges: Mapping[str, tuple[int, int]],
     titles: Mapping[str, str] | None = None,
     agenda_end: int = 0,
@@ -141,7 +141,7 @@ def split(
 
 
 def _starts(
-    laid: LaidDocument,
+    laid: DocumentLayout,
     paging: Paging,
     ranges: Mapping[str, tuple[int, int]],
     titles: Mapping[str, str],
@@ -162,7 +162,7 @@ def _starts(
     ]
 
 
-def _unmarked_minutes(pages: Sequence[LaidPage], outlined: Sequence[Start]) -> list[Start]:
+def _unmarked_minutes(pages: Sequence[PageLayout], outlined: Sequence[Start]) -> list[Start]:
     """Minutes without a bookmark of their own: they share a file with the front sheet or with other minutes."""
     found: list[Start] = []
     first_item = min(start.page for start in outlined if start.item)
@@ -173,15 +173,15 @@ def _unmarked_minutes(pages: Sequence[LaidPage], outlined: Sequence[Start]) -> l
     return found
 
 
-def _is_complete(outlined: Sequence[Start], pages: Sequence[LaidPage]) -> bool:
+def _is_complete(outlined: Sequence[Start], pages: Sequence[PageLayout]) -> bool:
     """Whether the bookmarks are a publishing system's, which names every paper."""
     return any(start.item for start in outlined) and any(page.stamped_item for page in pages)
 
 
-def _cut(pages: Sequence[LaidPage], starts: Sequence[Start]) -> list[list[LaidPage]]:
+def _cut(pages: Sequence[PageLayout], starts: Sequence[Start]) -> list[list[PageLayout]]:
     """Runs of pages between starts; a page left blank by the publishing system is a run of its own."""
     begins = {start.page for start in starts}
-    runs: list[list[LaidPage]] = []
+    runs: list[list[PageLayout]] = []
     for page in pages:
         if not runs or page.number in begins or _has_notice(page) or _has_notice(runs[-1][-1]):
             runs.append([page])
@@ -190,11 +190,11 @@ def _cut(pages: Sequence[LaidPage], starts: Sequence[Start]) -> list[list[LaidPa
     return runs
 
 
-def _has_notice(page: LaidPage) -> bool:
+def _has_notice(page: PageLayout) -> bool:
     return page.blank and any(furniture.kind == "blank_notice" for furniture in page.furniture)
 
 
-def _paper(pages: list[LaidPage], starts: Sequence[Start], *, first: bool, paged: bool, front: bool) -> Paper:
+def _paper(pages: list[PageLayout], starts: Sequence[Start], *, first: bool, paged: bool, front: bool) -> Paper:
     here = [start for start in starts if start.page == pages[0].number]
     outlined = next((start for start in here if start.source == "outline"), None)
     title = outlined.title if outlined else None
@@ -216,11 +216,11 @@ def _paper(pages: list[LaidPage], starts: Sequence[Start], *, first: bool, paged
         item,
         pages,
         bookmarked=title is not None,
-        likely={kind: 1.0} if kind == "report" and "work_plan" in likely else likely,
+        kind_probabilities={kind: 1.0} if kind == "report" and "work_plan" in likely else likely,
     )
 
 
-def _kind_of_web_part(pages: Sequence[LaidPage]) -> dict[SectionKind, float] | None:
+def _kind_of_web_part(pages: Sequence[PageLayout]) -> dict[SectionKind, float] | None:
     """The kind of a part of a web page: "Minutes" heads minutes, a title and nothing under it is no paper."""
     blocks = [block for page in pages for block in blocks_in(page.items)]
     if blocks and blocks[0].text.strip(" :").lower() in ("minutes", "cofnodion"):
@@ -229,14 +229,14 @@ def _kind_of_web_part(pages: Sequence[LaidPage]) -> dict[SectionKind, float] | N
     return {"other": 1.0} if bare else None
 
 
-def _to_judge(pages: list[LaidPage], paged: bool) -> list[LaidPage]:
+def _to_judge(pages: list[PageLayout], paged: bool) -> list[PageLayout]:
     """The pages that tell what a paper is: where they are only makeshift, others as long as real ones are."""
     if paged:
         return pages
     sheets: list[list[Item]] = [[]]
     blocks = 0
     for item in (item for page in pages for item in page.items):
-        if blocks >= OPENING:
+        if blocks >= OPENING_BLOCKS:
             sheets.append([])
             blocks = 0
         sheets[-1].append(item)
@@ -245,14 +245,16 @@ def _to_judge(pages: list[LaidPage], paged: bool) -> list[LaidPage]:
     return [replace(pages[0], items=items, furniture=furniture, blank=not items) for items in sheets]
 
 
-def _item_of(pages: Sequence[LaidPage], here: Sequence[Start]) -> str | None:
+def _item_of(pages: Sequence[PageLayout], here: Sequence[Start]) -> str | None:
     """The agenda item of a run: the stamp on it, else what the agenda or the outline says of its first page."""
     stamped = next((page.stamped_item for page in pages if page.stamped_item), None)
     said = {start.source: start.item for start in here if start.item}
     return stamped or said.get("agenda") or said.get("outline") or said.get("title")
 
 
-def _kind(kind: SectionKind, pages: Sequence[LaidPage], title: str | None, *, first: bool, child: bool) -> SectionKind:
+def _kind(
+    kind: SectionKind, pages: Sequence[PageLayout], title: str | None, *, first: bool, child: bool
+) -> SectionKind:
     """The kind of a paper, with regard to what it calls itself and where it is filed."""
     if kind == "work_plan" and _is_cover_report(pages):
         kind = "report"
@@ -263,7 +265,7 @@ def _kind(kind: SectionKind, pages: Sequence[LaidPage], title: str | None, *, fi
     return kind
 
 
-def _is_cover_report(pages: Sequence[LaidPage]) -> bool:
+def _is_cover_report(pages: Sequence[PageLayout]) -> bool:
     """Whether a paper about a work programme is its cover report, with a title block and a recommendation."""
     first = next((page for page in pages if page.items), None)
     if first is None or not has_report_title_block(first):

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
-from agendaparse.document import Note
+from agendaparse.document import Notice
 from agendaparse.models.common import number_key
 from agendaparse.split.paging import Paging
 from agendaparse.split.paper import Paper
 
 
-def reconcile(papers: Sequence[Paper], paging: Paging, ranges: Mapping[str, tuple[int, int]]) -> Iterator[Note]:
+def reconcile(papers: Sequence[Paper], paging: Paging, ranges: Mapping[str, tuple[int, int]]) -> Iterator[Notice]:
     """Say where the announced ranges and the pages at hand disagree, seen from both sides.
 
     A front sheet published alone announces pages that are elsewhere: ranges that begin beyond the last page are
@@ -38,11 +38,11 @@ def reconcile(papers: Sequence[Paper], paging: Paging, ranges: Mapping[str, tupl
             at, but = held[0], f"its papers stand on pages {held[0] - paging.shift} to {held[-1] - paging.shift}"
             but = "" if agree else but
         if but:
-            yield Note(
+            yield Notice(
                 "page-range-mismatch", f"the agenda files pages {low} to {high} under item {item}, but {but}", at
             )
     for key, its in filed.items():
         told = next((one for one in its if one.bookmarked or any(page.stamped_item for page in one.pages)), None)
         if told is not None and key not in announced:
             message = f"item {told.agenda_item} has papers here, but the agenda announces no pages for it"
-            yield Note("page-range-mismatch", message, told.first_page)
+            yield Notice("page-range-mismatch", message, told.first_page)

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Literal
 
-from agendaparse.document import Block, LaidDocument, LaidPage, OutlineEntry
+from agendaparse.document import Block, DocumentLayout, OutlineEntry, PageLayout
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import number_key
@@ -44,7 +44,7 @@ class Start:
     headed: bool = False
 
 
-def outline_starts(laid: LaidDocument, titles: Mapping[str, str] | None = None) -> Iterator[Start]:
+def outline_starts(laid: DocumentLayout, titles: Mapping[str, str] | None = None) -> Iterator[Start]:
     """Starts from the bookmarks, where they are a pack's: "Agenda" first, then one for each item or file.
 
     In packs of other publishers bookmarks hold headings inside papers, which begin nothing.
@@ -85,7 +85,7 @@ def _belongs_to(number: str, item: str | None, keys: Collection[str]) -> bool:
     return item is not None and bool(keys) and key not in keys and key.rstrip("abcdefghij") == number_key(item)
 
 
-def _is_pack_outline(top: Sequence[OutlineEntry], laid: LaidDocument, known: Collection[str]) -> bool:
+def _is_pack_outline(top: Sequence[OutlineEntry], laid: DocumentLayout, known: Collection[str]) -> bool:
     titles = [entry.title.strip() for entry in top]
     if titles[0].casefold() in ("agenda", "rhaglen", "agenda frontsheet", "agenda front sheet"):
         return True
@@ -99,7 +99,7 @@ def _is_pack_outline(top: Sequence[OutlineEntry], laid: LaidDocument, known: Col
     return filed or ((packed or stamped) and numbered * 2 >= len(top)) or (named > 1 and named * 2 >= len(top))
 
 
-def stamp_starts(pages: Sequence[LaidPage], *, headed: bool = False) -> Iterator[Start]:
+def stamp_starts(pages: Sequence[PageLayout], *, headed: bool = False) -> Iterator[Start]:
     """A new paper where the stamped item changes, and after each blank verso.
 
     Args:
@@ -111,7 +111,7 @@ def stamp_starts(pages: Sequence[LaidPage], *, headed: bool = False) -> Iterator
     for page in pages:
         if page.stamped_item is not None and page.stamped_item != last:
             first = page.items[0] if page.items else None
-            if not headed or (isinstance(first, Block) and first.label is None and first.set_apart):
+            if not headed or (isinstance(first, Block) and first.label is None and first.emphasised):
                 yield Start(page.number, "stamp", page.stamped_item)
             last = page.stamped_item
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 
-from agendaparse.document import LaidPage
+from agendaparse.document import PageLayout
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.grammar.text import fold
@@ -42,7 +42,7 @@ COVER_WORDS = 60  # a first page with no more words than this is a cover
 class _OpenPaper:
     """The paper that the pages read so far end in."""
 
-    pages: list[LaidPage]
+    pages: list[PageLayout]
     item: str | None = None
     case: str | None = None
     appended: bool = False
@@ -55,7 +55,7 @@ class _OpenPaper:
     def is_cover(self) -> bool:
         """Whether all so far is the title page of the document or of an appendix."""
         first, *others = self.pages
-        if others or sum(block.words for block in blocks_in(first.items)) > COVER_WORDS:
+        if others or sum(block.word_count for block in blocks_in(first.items)) > COVER_WORDS:
             return False
         return first.number == 1 or is_appendix([first], None)
 
@@ -73,7 +73,7 @@ class _Scan:
         listed: Titles of the appendices that the pages so far have listed.
     """
 
-    pages: Sequence[LaidPage]
+    pages: Sequence[PageLayout]
     items: Mapping[str, str] | None
     paper: _OpenPaper | None = None
     listed: set[str] = field(default_factory=set)
@@ -97,11 +97,11 @@ class _Scan:
 
     def _has_own_head(self, index: int, case: str | None) -> bool:
         page, paper = self.pages[index], self.paper
-        if page.begins:  # a source without pages was cut where its papers start
+        if page.starts_paper:  # a source without pages was cut where its papers start
             return True
         if case is not None:
             return paper is None or self._is_new_case(paper, case) or own_number(page) == 1
-        if page.begins is not None:
+        if page.starts_paper is not None:
             return False
         if paper is None:
             return opens_document(page, None)
@@ -124,7 +124,7 @@ class _Scan:
         following = next(filter(None, map(own_number, self.pages[index + 1 :])), 1)
         return following == 1 and "display title" in head_features(page) and not is_signature(page)
 
-    def _follows_from_agenda(self, page: LaidPage, before: LaidPage, item: str | None) -> bool:
+    def _follows_from_agenda(self, page: PageLayout, before: PageLayout, item: str | None) -> bool:
         """Whether a page without a head of its own starts a paper: it names another item, or follows an end."""
         current = self.paper.item if self.paper else None
         if page_number_continues(before, page):
@@ -140,7 +140,7 @@ class _Scan:
         return not (self.paper and self.paper.appended) and is_sheet(before) and is_sheet(page)
 
 
-def title_starts(pages: Sequence[LaidPage], titles: Mapping[str, str] | None = None) -> Iterator[Start]:
+def title_starts(pages: Sequence[PageLayout], titles: Mapping[str, str] | None = None) -> Iterator[Start]:
     """Find pages that look like the first of a paper, or that are headed with an agenda item.
 
     Args:
@@ -154,7 +154,7 @@ def title_starts(pages: Sequence[LaidPage], titles: Mapping[str, str] | None = N
             yield start
 
 
-def _continues(paper: _OpenPaper, page: LaidPage) -> bool:
+def _continues(paper: _OpenPaper, page: PageLayout) -> bool:
     """Whether a page that looks like a start only repeats its appendix's label, or follows the paper's cover."""
     if has_report_title_block(page) or looks_like_minutes(page):
         return False
@@ -165,6 +165,6 @@ def _continues(paper: _OpenPaper, page: LaidPage) -> bool:
     return paper.is_cover and not labelled and "kind of paper named" not in head_features(page)
 
 
-def _names_agenda(page: LaidPage) -> bool:
+def _names_agenda(page: PageLayout) -> bool:
     """Whether the head of a page mentions the agenda. "Item 1" alone is the first entry of a schedule."""
     return any("agenda" in text.casefold() for text in opening_texts(page)[:CASE_HEAD])

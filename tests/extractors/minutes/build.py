@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from agendaparse.document import Block, Cell, Furniture, LaidPage, Table
-from agendaparse.document.flow import Item
+from agendaparse.document import Block, Cell, Furniture, PageLayout, Table
+from agendaparse.document.blocks import Item
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes import extract_minutes
 from agendaparse.grammar.numbers.labels import parse_label
@@ -35,7 +35,7 @@ def paper_of(*texts: str | Table, agenda_item: str | None = None, draft: bool = 
         else:
             items.extend(block(line) for line in text.splitlines() if line.strip())
     furniture = [Furniture("watermark", "DRAFT", 1, None)] if draft else []  # type: ignore[arg-type]
-    page = LaidPage(1, 0.0, 0.0, items, furniture)
+    page = PageLayout(1, 0.0, 0.0, items, furniture)
     return Paper("minutes", None, agenda_item, [page], items)
 
 

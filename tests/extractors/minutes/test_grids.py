@@ -90,7 +90,7 @@ def test_initials_stand_beside_what_each_has_to_do() -> None:
     actions = Cell(0, 2, [block("AA", 400, 140), block("BE", 400, 180)], page=1, box=box)
     number = Cell(0, 0, [block("1.", 40, 100)], page=1, box=box)
     found = passages_in(Table([number, text, actions], "ruled"), Grid(actions=2))
-    assert [[one.text for one in passage.hung("action")] for passage in found] == [[], ["AA"], ["BE"]]
+    assert [[one.text for one in passage.attached("action")] for passage in found] == [[], ["AA"], ["BE"]]
 
 
 def test_a_number_with_two_stops_in_a_cell_of_its_own() -> None:

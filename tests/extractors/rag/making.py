@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.document import Block, Box, Cell, Item, LaidPage, Shape, Table
+from agendaparse.document import Block, Box, Cell, Item, PageLayout, Shape, Table
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.rag import extract_rag_tables
 from agendaparse.models import RagTable
@@ -103,7 +103,7 @@ def stacked(above: Table, *below: Table) -> Table:
 
 def paper(*items: Item, kind: SectionKind = "appendix", title: str | None = None, item: str | None = "7") -> Paper:
     """A paper of these items."""
-    return Paper(kind, title, item, [LaidPage(1, 595, 842)], list(items))
+    return Paper(kind, title, item, [PageLayout(1, 595, 842)], list(items))
 
 
 def arrow(name: str) -> Shape:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.document import Block, Box, Cell, Furniture, Item, LaidPage, Table
+from agendaparse.document import Block, Box, Cell, Furniture, Item, PageLayout, Table
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.reports import extract_report
 from agendaparse.grammar.numbers.labels import parse_label
@@ -63,5 +63,5 @@ def report_of(
     found: list[Item], *, item: str | None = None, title: str | None = None, heads: Sequence[str] = ()
 ) -> Report:
     running = [Furniture("running_head", text, 1, Box(0, 0, 9, 9)) for text in heads]
-    paper = Paper("report", title, item, [LaidPage(1, 0.0, 0.0, found, running)], found)
+    paper = Paper("report", title, item, [PageLayout(1, 0.0, 0.0, found, running)], found)
     return extract_report(label_report(found, heads, title), paper, [], Context())

@@ -6,12 +6,12 @@ from collections.abc import Iterator
 
 import pytest
 
-from agendaparse.document import Block, Item, LaidDocument, Table
+from agendaparse.document import Block, DocumentLayout, Item, Table
 from agendaparse.layout import lay_out
 from agendaparse.readers import read
 
 
-def laid(text: str, form: str = "markdown") -> LaidDocument:
+def laid(text: str, form: str = "markdown") -> DocumentLayout:
     return lay_out(read(text.encode(), form=form))
 
 

@@ -22,12 +22,12 @@ class Paper:
     def write(self, x: float, baseline: float, words: str, style: Style = PLAIN, *, mark: int | None = None) -> Run:
         width = 0.5 * style.size * len(words.rstrip())
         box = Box(x, baseline - 0.76 * style.size, x + width, baseline + 0.22 * style.size)
-        self.page.runs.append(Run(words, box, baseline, style, mark=mark))
+        self.page.runs.append(Run(words, box, baseline, style, mcid=mark))
         return self.page.runs[-1]
 
     def turn(self, x: float, top: float, words: str, rotation: int = 90, *, form: bool = False) -> Run:
         box = Box(x - 2, top, x + 8, top + 5.0 * len(words))
-        self.page.runs.append(Run(words, box, x, PLAIN, rotation, form=form))
+        self.page.runs.append(Run(words, box, x, PLAIN, rotation, in_xobject=form))
         return self.page.runs[-1]
 
     def across(self, y: float, x0: float, x1: float, thick: float = 0.5) -> None:

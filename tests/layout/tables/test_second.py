@@ -6,7 +6,7 @@ import pytest
 
 import agendaparse
 from agendaparse import UsageError
-from agendaparse.document import LaidDocument, LaidPage
+from agendaparse.document import DocumentLayout, PageLayout
 from agendaparse.document.source import Document
 from agendaparse.layout import reread
 from agendaparse.layout.tables import find_ruled_tables
@@ -19,7 +19,7 @@ def laid(colour=None):
     if colour is not None:
         paper.area(300, 130, 450, 160, colour)
     (found,) = find_ruled_tables(paper.grid().fill().page, paper.page.runs)
-    return LaidDocument(Document("test.pdf", "0" * 64, "application/pdf"), [LaidPage(1, 595, 842, [found.table])])
+    return DocumentLayout(Document("test.pdf", "0" * 64, "application/pdf"), [PageLayout(1, 595, 842, [found.table])])
 
 
 def test_the_same_words_change_nothing():

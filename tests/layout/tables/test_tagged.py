@@ -41,8 +41,8 @@ class Tagger:
         marked = defaultdict(list)
         for number, paper in self.papers.items():
             for run in paper.page.runs:
-                if run.mark is not None:
-                    marked[number, run.mark].append(run)
+                if run.mcid is not None:
+                    marked[number, run.mcid].append(run)
         pages = {number: paper.page for number, paper in self.papers.items()}
         return TaggedTables(lambda page, mark: marked.get((page, mark), []), pages, roots)
 
@@ -155,7 +155,7 @@ def test_heading_rows_marked_as_artefacts_are_taken_in_and_their_repeats_claimed
     table = reader.table(first)
     assert said(table) == [*ROWS, ["1.3", "Bins", "Amber"]]
     assert all(cell.header for cell in table.rows[0])
-    assert reader.claimed == {id(run) for paper in papers for run in paper.page.runs if run.mark is None}
+    assert reader.claimed == {id(run) for paper in papers for run in paper.page.runs if run.mcid is None}
 
 
 def test_print_titles_tagged_on_every_page_are_said_once():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.document import Block, LaidDocument, Style, Table
+from agendaparse.document import Block, DocumentLayout, Style, Table
 from agendaparse.layout import lay_out
 from agendaparse.layout.aligned_tables.tables import find_headed_tables
 from agendaparse.layout.lines import lines_of
@@ -12,7 +12,7 @@ from agendaparse.readers.text import read_text
 from tests.layout.tables.pages import BOLD, PLAIN, Paper
 
 
-def laid_out(text: str) -> LaidDocument:
+def laid_out(text: str) -> DocumentLayout:
     return lay_out(read_text(text.strip("\n") + "\f"))
 
 

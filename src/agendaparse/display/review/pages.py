@@ -11,9 +11,9 @@ import pypdfium2
 
 from agendaparse.checks.coverage import Result
 from agendaparse.display.fields import Fields
-from agendaparse.document import Box, LaidDocument, Page
+from agendaparse.document import Box, DocumentLayout, Page
 from agendaparse.document.texts import blocks_in
-from agendaparse.grammar.values import has_figures
+from agendaparse.grammar.values import has_digits
 from agendaparse.models import AgendaPack
 from agendaparse.readers import FORMS, Source
 from agendaparse.readers.pdf import opened
@@ -32,7 +32,7 @@ Passage = tuple[list[float] | None, str, str]
 """Box in points or None, the text, and what became of it: "held", "lost" (no field holds it) or "furniture"."""
 
 
-def read_pages(laid: LaidDocument, pack: AgendaPack) -> list[dict[str, Any]]:
+def read_pages(laid: DocumentLayout, pack: AgendaPack) -> list[dict[str, Any]]:
     """Tell what was read on each page.
 
     Args:
@@ -44,7 +44,7 @@ def read_pages(laid: LaidDocument, pack: AgendaPack) -> list[dict[str, Any]]:
         number and size.
     """
     lost = _lost(laid, pack)
-    pages = {page.number: _page(page.number, page.printed, page.width, page.height) for page in laid.pages}
+    pages = {page.number: _page(page.number, page.printed_number, page.width, page.height) for page in laid.pages}
     for page in laid.pages:
         for furniture in page.furniture:
             pages[page.number]["passages"].append((_edges(furniture.box), furniture.text, "furniture"))
@@ -66,7 +66,7 @@ def read_pages(laid: LaidDocument, pack: AgendaPack) -> list[dict[str, Any]]:
     return [{**_page(None, None, 0, 0), "passages": passages}]
 
 
-def _lost(laid: LaidDocument, pack: AgendaPack) -> set[int]:
+def _lost(laid: DocumentLayout, pack: AgendaPack) -> set[int]:
     """The ids of blocks that no field holds. What only names the field of what follows ("Appendices") is held."""
     blocks = [block for page in laid.pages for block in blocks_in(page.items) if block.text]
     lacking = Result(pack).lacks({block.text for block in blocks})
@@ -83,7 +83,7 @@ def _lost(laid: LaidDocument, pack: AgendaPack) -> set[int]:
 def _names(text: str) -> bool:
     """Whether a text may say no more than what follows: "Appendices", "A G E N D A", "Cabinet is asked to:"."""
     words = text.split()
-    return not has_figures(text) and (
+    return not has_digits(text) and (
         len(words) <= LABEL or all(len(word) == 1 for word in words) or (text[-1] == ":" and len(words) <= LEAD_IN)
     )
 
@@ -117,7 +117,10 @@ def pictures(
                 picture = render_page(document, page.number, scale)
             except pypdfium2.PdfiumError:  # said in `page-unreadable`
                 continue
-            yield page.number, _packed(picture.rotate(-page.turned, expand=True) if page.turned else picture)
+            yield (
+                page.number,
+                _packed(picture.rotate(-page.ocr_rotation, expand=True) if page.ocr_rotation else picture),
+            )
             if progress is not None:
                 progress(done, len(pages))
 

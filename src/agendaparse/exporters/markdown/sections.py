@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from agendaparse.document.flow import is_bullet
+from agendaparse.document.blocks import is_bullet
 from agendaparse.exporters.markdown import syntax as md
 from agendaparse.models import AgendaPack, Section, SectionBlock
 from agendaparse.text.passages import passages_of

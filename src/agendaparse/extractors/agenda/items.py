@@ -64,7 +64,7 @@ def extract_agenda(agenda: Agenda, ctx: Context) -> tuple[AgendaItem, ...]:
     exclusion: _Closure | None = None
     for listed in agenda.outline:
         if isinstance(listed, Block):
-            if listed.is_a(PART):
+            if listed.has_role(PART):
                 group, closed_part = _group(listed, closed_part)
             else:
                 exclusion = exclusion or _closure(listed.text, [listed])
@@ -76,7 +76,9 @@ def extract_agenda(agenda: Agenda, ctx: Context) -> tuple[AgendaItem, ...]:
         item = _item(listed, details, group, [one for one in closures if one is not None], ctx)
         found.append(item)
         if item.withdrawn and any(entry.struck for entry in listed.entries):
-            ctx.note("struck-text-removed", f"Item {item.number or item.title!r} is struck through.", listed.blocks)
+            ctx.add_diagnostic(
+                "struck-text-removed", f"Item {item.number or item.title!r} is struck through.", listed.blocks
+            )
         if closes_meeting(item.title, item.description or ""):
             exclusion = _closure(item.description or "", listed.blocks)
     _note_gaps(agenda, ctx)
@@ -90,7 +92,7 @@ def _closure(text: str, blocks: Sequence[Block]) -> _Closure:
 
 def _group(entry: Block, before: _Closure | None) -> tuple[str, _Closure | None]:
     """The title of a part, and its closure if it is exempt. A ground named in the part before it still applies."""
-    text = entry.whole
+    text = entry.full_text
     title, closed = group_heading(text) or (text.strip(), False)
     if not closed:
         return title, None
@@ -131,7 +133,7 @@ def _read_details(listed: ListedItem, ctx: Context) -> _Details:
             _read_paragraph(under[0], details, ctx)
         under = under[used or 1 :]
     for entry in listed.entries:
-        if contacts := entry.hung(CONTACT):
+        if contacts := entry.attached(CONTACT):
             details.contacts.extend(read_contacts(contacts, ctx))
     return details
 
@@ -181,4 +183,4 @@ def _read_paragraph(entry: Block, details: _Details, ctx: Context) -> None:
 def _note_gaps(agenda: Agenda, ctx: Context) -> None:
     for before, after, missing in agenda.gaps:
         message = f"Between item {before.value} and item {after.value} there is no {', '.join(missing)}."
-        ctx.note("agenda-number-gap", message, [agenda.entries[one.at] for one in (before, after)])
+        ctx.add_diagnostic("agenda-number-gap", message, [agenda.entries[one.at] for one in (before, after)])

@@ -56,7 +56,8 @@ def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
 def _pages(paper: Paper, ctx: Context) -> tuple[Where, ...]:
     """The pages of the minutes; a paper without pages gives one entry."""
     places = (
-        ctx.place(page.number, Box(0.0, 0.0, page.width, page.height) if page.width else None) for page in paper.pages
+        ctx.cite_box(page.number, Box(0.0, 0.0, page.width, page.height) if page.width else None)
+        for page in paper.pages
     )
     return tuple(dict.fromkeys(places))
 
@@ -69,7 +70,9 @@ def _note_struck(outline: Outline, ctx: Context) -> None:
         if struck:
             words = "; ".join(f"“{text}”" for text in dict.fromkeys(t for passage in struck for t in passage.struck))
             place = f"In the minute “{title}”" if title else "In the minutes"
-            ctx.note("struck-text-removed", f"{place} struck-through words were left out: {words}", sources_of(struck))
+            ctx.add_diagnostic(
+                "struck-text-removed", f"{place} struck-through words were left out: {words}", sources_of(struck)
+            )
 
 
 def _items(outline: Outline, ctx: Context) -> tuple[MinuteItem, ...]:

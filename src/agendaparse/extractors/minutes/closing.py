@@ -36,7 +36,7 @@ def read_closing(outline: Outline, date: dt.date | None) -> Closing:
     """
     found = Closing()
     under = [passage for item in outline.items[-2:] for passage in item.body]
-    last = [p for at, p in enumerate(under, NEAR_THE_END - len(under)) if at >= 0 or p.is_a("closing")]
+    last = [p for at, p in enumerate(under, NEAR_THE_END - len(under)) if at >= 0 or p.has_role("closing")]
     titled = [p for h in outline.items if NEXT_MEETING.search(h.title or "") for p in [*h.sources, *h.body]]
     closed = [p for h in outline.items if _OF_CLOSE.search(h.title or "") for p in [*h.sources, *h.body]]
     said = [passage.text for passage in [*outline.closing, *last, *titled, *closed] if len(passage.text) < LONGEST]

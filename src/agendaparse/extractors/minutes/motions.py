@@ -15,7 +15,7 @@ def extract_motions(questions: Sequence[Question], ctx: Context) -> tuple[Motion
     for question in questions:
         if question.conflicts:
             message = f"A motion that was {question.outcome} is later given another outcome; the first is kept."
-            ctx.note("motion-outcome-conflict", message, question.conflicts)
+            ctx.add_diagnostic("motion-outcome-conflict", message, question.conflicts)
     return tuple(_motion(question, ctx) for question in questions)
 
 

@@ -18,7 +18,9 @@ from agendaparse.roles.minutes.passages import ACTION, CAPTION
 
 def read_tables(body: Sequence[Block], ctx: Context) -> tuple[Table, ...]:
     """The data tables of a minute."""
-    found = (table_record(one.table, next(iter(one.hung(CAPTION)), None), ctx) for one in body if one.table is not None)
+    found = (
+        table_record(one.table, next(iter(one.attached(CAPTION)), None), ctx) for one in body if one.table is not None
+    )
     return tuple(record for record in found if record is not None)
 
 
@@ -44,7 +46,7 @@ def read_actions(body: Sequence[Block], ctx: Context) -> tuple[Action, ...]:
         if above is not None and (owner := owner_below(passage.text)) is not None:
             found.append(Action(text=above.text, owner=owner, where=cite([above, passage], ctx)))
             continue
-        if column := passage.hung(ACTION):
+        if column := passage.attached(ACTION):
             found.extend(_beside(passage, column, ctx))
         found.extend(_record(one, [passage], ctx) for one in actions_in(passage.text, above.text if above else ""))
         above = passage

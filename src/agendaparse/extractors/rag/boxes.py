@@ -114,7 +114,7 @@ def _labelled_values(box: Box) -> Iterator[tuple[str, Cell]]:
         for block in cell.blocks:
             match = _LABELLED.fullmatch(block.text)
             if match is not None and _is_value(match["value"], match["name"]):
-                yield match["name"], replace(cell, blocks=[block.part(match["value"])])
+                yield match["name"], replace(cell, blocks=[block.excerpt(match["value"])])
         adjacent = ((cell.row + cell.rowspan, cell.column), (cell.row, cell.column + cell.colspan))
         values = (cells[position] for position in adjacent if position in cells)
         if (value := next((one for one in values if _is_value(one.text, cell.text)), None)) is not None:

@@ -75,7 +75,7 @@ class _RowBuilder:
         printed_ref = values.get("ref")
         if ref != (printed_ref and printed_ref.rstrip(".")):
             message = f"{printed_ref or 'a missing reference'!r} must be {ref!r} by the sequence"
-            self._ctx.note("ref-repaired", message, row.cells.get(self._fields.get("ref", -1)) or row.own)
+            self._ctx.add_diagnostic("ref-repaired", message, row.cells.get(self._fields.get("ref", -1)) or row.own)
         target, tolerance = self._target(row, self._fields.get("target"))
         return RagRow(
             ref=ref,
@@ -111,12 +111,14 @@ class _RowBuilder:
         if reading is None and values["status"] is None and (found := self._misplaced_status(row)) is not None:
             column, reading = found
             message = f"{name}: the status {reading.raw!r} is printed in the column {self._names[column]!r}"
-            self._ctx.note("status-from-wrong-column", f"{message}, and the status column is empty", row.cells[column])
+            self._ctx.add_diagnostic(
+                "status-from-wrong-column", f"{message}, and the status column is empty", row.cells[column]
+            )
             if not split_status(row.text(column))[1]:
                 values |= {role: reading.rest or None for role, index in self._fields.items() if index == column}
         elif reading is not None and reading.conflicts:
             message = f"{name}: the words say {reading.raw!r}, {', '.join(reading.conflicts)}"
-            self._ctx.note("status-conflict", message, row.cells[self._fields["status"]])
+            self._ctx.add_diagnostic("status-conflict", message, row.cells[self._fields["status"]])
         return reading
 
     def _misplaced_status(self, row: Row) -> tuple[int, Reading] | None:
@@ -167,7 +169,7 @@ class _RowBuilder:
             return coloured
         if len({*found.values()}) > 1:
             sources = ", ".join(f"{source} {direction!r}" for source, direction in found.items())
-            self._ctx.note("direction-conflict", f"{name}: the direction of travel is, by {sources}", cell)
+            self._ctx.add_diagnostic("direction-conflict", f"{name}: the direction of travel is, by {sources}", cell)
         return next(iter(found.values()), None)
 
     def _arrow_colours_show_direction(self) -> bool:

@@ -10,7 +10,7 @@ from itertools import islice
 from agendaparse.extractors.rag.tables import FoundTable
 from agendaparse.grammar.tables.columns import Role
 from agendaparse.grammar.tables.periods import dated_period_in, find_period, periods_in
-from agendaparse.grammar.text import fold, holds_any
+from agendaparse.grammar.text import contains_any, fold
 from agendaparse.split.paper import Paper
 
 _REPORTING: tuple[Role, ...] = ("commentary", "status", "actual")
@@ -56,7 +56,7 @@ class PeriodFinder:
     def _mentions(self) -> list[str]:
         """Every period with a year that the report names, in printed order."""
         texts = (block.text for paper in self._papers for block in paper.blocks)
-        periods = (one for text in texts if holds_any(text.casefold(), _PERIOD_WORDS) for one in periods_in(text))
+        periods = (one for text in texts if contains_any(text.casefold(), _PERIOD_WORDS) for one in periods_in(text))
         return [one for one in periods if (period := find_period(one)) and period.year]
 
     @cached_property

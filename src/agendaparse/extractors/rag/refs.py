@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 
 _FORM = regex.compile(r"(?P<head>(?:\p{L}[\p{L} ./_-]*?)?[ .:/_-]*(?:\d+\.)*)(?P<last>\d+)\.?")
 _NUMBERED = regex.compile(
@@ -48,7 +48,7 @@ def repair_refs(rows: Sequence[tuple[str, str | None]]) -> list[str | None]:
     shapes = [_FIGURES.sub("#", form["head"]).casefold() if form else None for form in forms]
     usual = max(filter(None, shapes), key=shapes.count, default=None)
     numbers = [
-        (form["head"], last) if form and shape == usual and (last := whole(form["last"])) is not None else None
+        (form["head"], last) if form and shape == usual and (last := parse_int(form["last"])) is not None else None
         for form, shape in zip(forms, shapes, strict=True)
     ]
     found: list[str | None] = [text.rstrip(".") or None for text in texts]

@@ -9,7 +9,7 @@ from agendaparse.document import Cell, Table
 from agendaparse.extractors.rag.status import directions, read_cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 
 _COUNT = regex.compile(r"(\d{1,4})\s*(?:\(\s*\d+(?:\.\d+)?\s*%\s*\))?")
 _NIL = regex.compile(r"[-–—]|nil|none|zero|", regex.IGNORECASE)
@@ -74,7 +74,7 @@ def _count(cell: Cell | None) -> int | None:
     if cell is None or _NIL.fullmatch(cell.text):
         return 0
     match = _COUNT.fullmatch(cell.text)
-    return whole(match[1]) if match else None
+    return parse_int(match[1]) if match else None
 
 
 def _words(text: str) -> set[str]:

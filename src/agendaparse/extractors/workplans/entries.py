@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block, Cell
-from agendaparse.document.flow import is_bullet
+from agendaparse.document.blocks import is_bullet
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.workplans.rows import PlanRow, cell_parts
 from agendaparse.grammar.dates import find_dates

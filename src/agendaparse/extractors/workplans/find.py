@@ -79,12 +79,12 @@ class _Finder:
             if self._title is None or fold(tidy_title(self._title.text)) != fold(tidy_title(block.text)):
                 self._title = block
             self._heading = self._title
-        elif block.kind == "heading" or ((block.set_apart or block.words <= 6) and self._starts_group(block)):
+        elif block.kind == "heading" or ((block.emphasised or block.word_count <= 6) and self._starts_group(block)):
             self._heading = block
 
     def _starts_group(self, block: Block) -> bool:
         in_plan = self._is_plan or self._title is not None
-        return in_plan and (is_planned_date(block.text) or (block.set_apart and is_administrative([block.text])))
+        return in_plan and (is_planned_date(block.text) or (block.emphasised and is_administrative([block.text])))
 
     def read_table(self, table: Table) -> None:
         """Add the rows of a table to the current plan, or start a new plan with them."""
@@ -175,7 +175,7 @@ def _is_plan_name(text: str) -> bool:
 
 def _is_plan_heading(block: Block) -> bool:
     return (
-        block.words <= MAX_TITLE_WORDS
+        block.word_count <= MAX_TITLE_WORDS
         and (block.kind == "heading" or block.bold or block.underlined or block.capitals)
         and not block.text.rstrip().endswith((".", ";", ","))
         and is_plan_title(block.text)

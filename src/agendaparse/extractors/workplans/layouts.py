@@ -108,11 +108,11 @@ def rows_under_headings(items: Sequence[Item], *, in_report: bool = False) -> li
 
 def _ends_list(block: Block, date: Block, *, in_report: bool) -> bool:
     """Whether a block follows a meeting's list. A heading that is less prominent than the date is an item."""
-    if block.set_apart and not block.label and (is_unscheduled(block.text) or is_administrative([block.text])):
+    if block.emphasised and not block.label and (is_unscheduled(block.text) or is_administrative([block.text])):
         return True
     if block.kind == "heading" and not block.label:
         return in_report or not 0 < date.level < block.level
-    return in_report and (block.words > MAX_ITEM_WORDS or "." in (block.numeral or ""))
+    return in_report and (block.word_count > MAX_ITEM_WORDS or "." in (block.numeral or ""))
 
 
 def _meeting_rows(date: Block, listed: Sequence[Block]) -> list[PlanRow]:
@@ -140,7 +140,7 @@ def labelled_rows(items: Sequence[Item]) -> list[PlanRow]:
             cards.append((block, []))
         elif cards and value.strip() and plan_role(label) is not None:
             cells = cards[-1][1]
-            cells += [Cell(len(cells) // 2, n, [block.part(text.strip())]) for n, text in enumerate((label, value))]
+            cells += [Cell(len(cells) // 2, n, [block.excerpt(text.strip())]) for n, text in enumerate((label, value))]
     rows = [row for title, cells in cards if cells for row in form_rows(Table(cells, "source"), title)]
     return rows if len(rows) > 1 else []
 

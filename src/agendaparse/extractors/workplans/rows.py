@@ -239,7 +239,7 @@ def cell_parts(cell: Cell, lines: int = 0) -> list[Cell]:
             parts.append(replace(block, label=None))
         else:
             groups = (printed[start:end] for start, end in pairwise([*starts, len(printed)]))
-            parts.extend(block.part(join_lines(line.text for line in group), group) for group in groups)
+            parts.extend(block.excerpt(join_lines(line.text for line in group), group) for group in groups)
     return [replace(cell, blocks=[part]) for part in parts]
 
 

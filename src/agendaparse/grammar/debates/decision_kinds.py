@@ -7,7 +7,7 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decision_cues import Verb
 from agendaparse.grammar.meetings.minutes_words import BODY
-from agendaparse.grammar.text import holds_any
+from agendaparse.grammar.text import contains_any
 
 DecisionKind = Literal["resolved", "recommended", "noted"]
 """The kinds of decision of the data model."""
@@ -89,7 +89,7 @@ def recommended_to(text: str) -> str | None:
 
 def _only_notes(text: str) -> bool:
     """Return whether all a decision does is note, receive or comment on something."""
-    if not holds_any(text[:OPENING_WINDOW].lower(), ("not", "receiv", "comment", "nod")):
+    if not contains_any(text[:OPENING_WINDOW].lower(), ("not", "receiv", "comment", "nod")):
         return False
     first = _NOTES.match(text.lstrip("“\"' "))
     if first is None or _PASSIVE_ACT.search(text, 0, first.end()):

@@ -14,7 +14,7 @@ from agendaparse.grammar.debates import decision_cues as patterns
 from agendaparse.grammar.debates.decision_cues import VERBS, Verb
 from agendaparse.grammar.meetings.minutes_words import BODY
 from agendaparse.grammar.sentences import sentence_end
-from agendaparse.grammar.text import holds_any
+from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import lower_case
 
 CUE_WINDOW = 260  # characters at the start of a paragraph in which an opening cue is looked for
@@ -94,7 +94,7 @@ def opening_cue(text: str, *, set_apart: bool = False) -> Cue | None:
         text: A paragraph without its number.
         set_apart: Whether it is a heading or bold, which makes a bare "Resolved" a cue.
     """
-    if not holds_any(text[:CUE_WINDOW].lower(), _STEMS):
+    if not contains_any(text[:CUE_WINDOW].lower(), _STEMS):
         return None
     if (match := patterns.IMPERSONAL.match(text)) is not None:
         accepted = _is_impersonal_cue(match, set_apart=set_apart)
@@ -112,7 +112,7 @@ def find_cues(text: str, *, set_apart: bool = False) -> tuple[Cue, ...]:
     """Return every cue of a paragraph: the one it starts with, and formal ones inside it."""
     first = opening_cue(text, set_apart=set_apart)
     found = [first] if first is not None else []
-    if holds_any(text.lower(), _FORMAL_WORDS):
+    if contains_any(text.lower(), _FORMAL_WORDS):
         inside = patterns.INSIDE.finditer(text, first.end if first is not None else 0)
         found += [_cue(match, match.start(), match.end(), opens=False) for match in inside if _is_inner_cue(match)]
     return tuple(found[1:] if found[1:] and found[0].whole else found)

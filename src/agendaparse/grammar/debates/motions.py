@@ -17,7 +17,7 @@ from agendaparse.grammar.debates.movers import people_in
 from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, question_named
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.sentences import sentence_end
-from agendaparse.grammar.text import holds_any
+from agendaparse.grammar.text import contains_any
 
 MotionKind = Literal["original", "amendment", "substantive", "procedural"]
 """The kinds of motion of the data model."""
@@ -176,7 +176,7 @@ def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
 def tells_move(text: str) -> bool:
     """Return whether a paragraph has words for moving or seconding: a cheap test before `find_moves`."""
     lower = text.lower()
-    if not holds_any(lower, _MOVE_STEMS):
+    if not contains_any(lower, _MOVE_STEMS):
         return False
     if _SECONDING.search(lower):
         return True

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 
 QuestionKind = Literal["motion", "original", "amendment", "substantive", "procedural"]
 """What the minutes call a question. A plain "motion" may be of any kind."""
@@ -134,4 +134,4 @@ def _ordinal(text: str) -> int | None:
         return None
     if match["word"]:
         return _ORDINALS.index(match["word"].lower()) + 1
-    return (whole(match["label"]) or 0) if match["label"].isdecimal() else ord(match["label"]) - ord("A") + 1
+    return (parse_int(match["label"]) or 0) if match["label"].isdecimal() else ord(match["label"]) - ord("A") + 1

@@ -14,7 +14,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.questions import Aim, Reference, aim_of, part_in, reference_in
 from agendaparse.grammar.debates.votes import Outcome, VoteText, outcome_of, parse_vote
 from agendaparse.grammar.sentences import sentences
-from agendaparse.grammar.text import holds_any
+from agendaparse.grammar.text import contains_any
 
 MAX_BARE_OUTCOME_WORDS = 4  # of a clause that states an outcome without naming a question: "This was carried."
 
@@ -170,12 +170,12 @@ class Result:
 @lru_cache(maxsize=2048)  # the outline, the decisions and the debate all ask for the same text
 def find_results(text: str) -> tuple[Result, ...]:
     """Return the clauses of a paragraph that put a question, count its votes or declare its outcome."""
-    if not holds_any(text.lower(), _STEMS):
+    if not contains_any(text.lower(), _STEMS):
         return ()
     results = (
         _result(clause, start + offset)
         for start, sentence in sentences(text)
-        if holds_any(sentence.lower(), _STEMS)
+        if contains_any(sentence.lower(), _STEMS)
         for offset, clause in _clauses(_NOT_ASSERTED.sub(lambda match: "~" * len(match.group()), sentence))
     )
     return tuple(_with_quoted_part(result, text) for result in results if result is not None)

@@ -10,7 +10,7 @@ from agendaparse.grammar.debates.questions import Reference, reference_in
 from agendaparse.grammar.debates.voters import is_name_list, split_count
 from agendaparse.grammar.debates.votes import NUMBER, SIDES, Side, parse_number
 from agendaparse.grammar.sentences import sentence_end, sentences
-from agendaparse.grammar.text import holds_any
+from agendaparse.grammar.text import contains_any
 
 LONGEST_ROLL = 3000  # characters of a paragraph that lists voters
 
@@ -150,7 +150,7 @@ def parse_division(text: str) -> list[SideText]:
 
 
 def _starts_like_heading(text: str) -> bool:
-    return holds_any(text[:HEADING_WINDOW].lower(), _STEMS)
+    return contains_any(text[:HEADING_WINDOW].lower(), _STEMS)
 
 
 def _is_heading(match: regex.Match[str]) -> bool:

@@ -9,7 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.text import fold
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 
 MAX_NAME_WORDS = 4
 MIN_SHARE_OF_NAMES = 0.6  # of the comma-separated parts of a list, for it to be a list of people
@@ -66,7 +66,7 @@ def is_name_list(text: str) -> bool:
 def split_count(text: str) -> tuple[str, int | None]:
     """Split the count from the end of a list of names: "Ash, Elm and Fir (3)", "Ash, Elm ...... 2"."""
     last = _COUNT_LAST.search(text)
-    return (text[: last.start()], whole(last["count"])) if last is not None else (text, None)
+    return (text[: last.start()], parse_int(last["count"])) if last is not None else (text, None)
 
 
 def is_known(text: str, attending: Sequence[PersonText]) -> bool:

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import holds_any
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.values import parse_int
 
 Side = Literal["ayes", "noes", "abstentions"]
 
@@ -132,7 +132,7 @@ class VoteText:
 def parse_number(text: str) -> int | None:
     """Return the value of a number in digits or words ("14", "fourteen", "thirty-one", "none")."""
     words = "-".join(text.lower().split()).strip("()-:.")
-    value = whole(words)
+    value = parse_int(words)
     return value if value is not None else NUMBER_WORDS.get(words)
 
 
@@ -182,7 +182,7 @@ def _score(text: str) -> dict[Side, int] | None:
 def _counts_by_side(text: str) -> dict[Side, int]:
     """Read a text both as "7 for, 2 against" and as "For 7, against 2", and keep the reading that explains more."""
     lower = text.lower()
-    sides = [side for side, stems in _SIDE_STEMS.items() if holds_any(lower, stems)]
+    sides = [side for side, stems in _SIDE_STEMS.items() if contains_any(lower, stems)]
     readings = [
         {side: match for side in sides if (match := patterns[side].search(text))}
         for patterns in (_COUNT_FIRST, _SIDE_FIRST)

@@ -9,7 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, parse_date, parse_time
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.reports.appendices import APPENDIX
-from agendaparse.grammar.text import holds_any
+from agendaparse.grammar.text import contains_any
 
 COMMITTEE_HEADS: tuple[str, ...] = (
     "committee", "sub-committee", "subcommittee", "sub committee", "cabinet", "council", "panel", "board",
@@ -178,14 +178,14 @@ def find_council_name(text: str) -> str | None:
     Returns:
         The first name, or None. "County Council" without a place is no name.
     """
-    if "ouncil" not in text and "OUNCIL" not in text and not holds_any(text, _OTHER_CUES):
+    if "ouncil" not in text and "OUNCIL" not in text and not contains_any(text, _OTHER_CUES):
         return None
     for match in _COUNCIL.finditer(text):
         for group in ("of", "welsh"):
             if match[group] is not None:
                 return " ".join(str(match[group]).split())
         before, _, name = match.group().rpartition(", ")  # "Ashby, Elm and Oak District Council"
-        listed = before and holds_any(name.lower(), (" and ", " & ")) and not is_place(before)
+        listed = before and contains_any(name.lower(), (" and ", " & ")) and not is_place(before)
         words = _BEFORE_NAME.sub("", match.group() if listed else name).split()
         named = [word.lower() for word in words[:2]] == ["city", "of"]
         while words and not named and words[0].lower().strip(",.'’") in NOT_A_PLACE:

@@ -9,7 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import TimeText, find_dates, find_times
 from agendaparse.grammar.meetings.minutes_words import CONCLUDED, SIGNATURE
 from agendaparse.grammar.meetings.times import find_meeting_times
-from agendaparse.grammar.values import day
+from agendaparse.grammar.values import make_date
 
 ENDS = 10  # the first hour at which a meeting ends: "at 9.30" is in the evening
 FARTHEST = 730  # days to the next meeting; a year beyond is misprinted
@@ -67,6 +67,6 @@ def next_day(text: str, after: dt.date | None) -> dt.date | None:
         if after is None or 0 < (found.date - after).days < FARTHEST:
             return found.date
         if found.year_from == "default" or found.date > after:
-            days = (day(after.year + later, found.date.month, found.date.day) for later in (0, 1))
+            days = (make_date(after.year + later, found.date.month, found.date.day) for later in (0, 1))
             return next((date for date in days if date is not None and date > after), None)
     return None

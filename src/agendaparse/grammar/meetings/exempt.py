@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX
-from agendaparse.grammar.text import holds_any
+from agendaparse.grammar.text import contains_any
 
 _BUSINESS = "item business agenda session matter report eitemau materion"
 GROUP_HEADINGS: tuple[tuple[bool, str, str, str], ...] = (
@@ -120,7 +120,7 @@ class Ground:
 
 def find_exemption(text: str) -> Ground | None:
     """Find the ground or the mark of an exemption; a statement that nothing is exempt is none."""
-    if "12" not in text and not holds_any(text.lower(), _CUES):
+    if "12" not in text and not contains_any(text.lower(), _CUES):
         return None
     match = _GROUND.search(text)
     if match is not None:

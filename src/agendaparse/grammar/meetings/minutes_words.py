@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import holds_any
+from agendaparse.grammar.text import contains_any
 
 BODY_NOUNS: tuple[str, ...] = (
     "Committee", "Sub-Committee", "Subcommittee", "Sub Committee", "Council", "Cabinet", "Executive", "Panel", "Board",
@@ -137,5 +137,5 @@ APOLOGIES_TITLE: regex.Pattern[str] = regex.compile(
 
 def item_reference(text: str) -> str | None:
     """Give the number of the agenda item a text names in brackets, or None."""
-    match = ITEM_REFERENCE.search(text) if holds_any(text.lower(), ("item", "agenda")) else None
+    match = ITEM_REFERENCE.search(text) if contains_any(text.lower(), ("item", "agenda")) else None
     return "".join(match["number"].split()) if match else None

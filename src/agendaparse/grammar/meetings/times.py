@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import TimeText, find_dates, find_times
-from agendaparse.grammar.values import clock, whole
+from agendaparse.grammar.values import make_time, parse_int
 
 MORNING = 9  # councils meet between nine in the morning and nine in the evening
 
@@ -41,7 +41,7 @@ def find_meeting_times(text: str, earliest: int = MORNING) -> list[TimeText]:
     found = find_times(text)
     taken = [(time.start, time.end) for time in found] + [(date.start, date.end) for date in find_dates(text)]
     for match in _BARE.finditer(text):
-        value = clock(whole(match["hour"]), whole(match["minute"] or "0"))
+        value = make_time(parse_int(match["hour"]), parse_int(match["minute"] or "0"))
         if value is not None and not any(match.start() < end and start < match.end() for start, end in taken):
             found.append(TimeText(value, match.group(), match.start(), match.end()))
     found = [_of_the_day(time, earliest) for time in found]

@@ -19,7 +19,7 @@ from agendaparse.grammar.names.person import (
     name_shaped,
 )
 from agendaparse.grammar.names.words import CHAIR, JOB_WORDS, NEVER_NAMES, PARTIES, RARE_SURNAMES, SURNAMES_TOO
-from agendaparse.grammar.values import has_figures
+from agendaparse.grammar.values import has_digits
 
 MAX_NAME_WORDS = 5
 MAX_PARTICLES = 2  # lower-case words in a name: "van der"
@@ -189,7 +189,7 @@ def _continues_list(above: str, below: str) -> bool:
 
 def _continues_post(above: str, below: str) -> bool:
     """Whether words that are no name continue the post at the end of the line above."""
-    if _SENTENCE.search(below) or people_listed(below) or has_figures(below[:3]):
+    if _SENTENCE.search(below) or people_listed(below) or has_digits(below[:3]):
         return False
     has_post = is_name_cell(above) and _NAME_END.search(_BRACKETS.sub("", above)) is not None
     return has_post and (

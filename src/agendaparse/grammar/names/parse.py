@@ -21,7 +21,7 @@ from agendaparse.grammar.names.person import (
 )
 from agendaparse.grammar.names.segments import read_piece
 from agendaparse.grammar.names.split import split_list
-from agendaparse.grammar.values import has_figures
+from agendaparse.grammar.values import has_digits
 
 __all__ = [
     "PersonText",
@@ -39,7 +39,7 @@ __all__ = [
 
 def is_person_name(text: str) -> bool:
     """Whether a text is exactly one person, judged by an office, an honorific or the form of the name."""
-    people = parse_people(text) if not has_figures(text) else []
+    people = parse_people(text) if not has_digits(text) else []
     if not people:
         return name_shaped(text.strip(" .,;"))
     return len(people) == 1 and people[0].raw.strip(" .,;") == text.strip(" .,;") and people[0].position is None

@@ -22,8 +22,8 @@ from agendaparse.grammar.names.words import (
     SHORTENED_NAMES,
     SURNAMES_TOO,
 )
-from agendaparse.grammar.text import fold, holds_any
-from agendaparse.grammar.values import has_figures
+from agendaparse.grammar.text import contains_any, fold
+from agendaparse.grammar.values import has_digits
 
 ROLES: tuple[tuple[str, str], ...] = (
     ("chair", r"(?:vice|deputy)[\s\-]*chair\w*\s+in\s+the\s+chair|(?:co|joint)[\s\-]chair(?:man|person)?"),
@@ -150,7 +150,7 @@ def parse_role(text: str) -> str | None:
     if not 2 < len(words) < 50:
         return None
     lower = words.lower()
-    if not holds_any(lower, _ROLE_STEMS):
+    if not contains_any(lower, _ROLE_STEMS):
         return None
     return next((role for role, pattern in _ROLE_PATTERNS if pattern.fullmatch(words)), None)
 
@@ -162,7 +162,7 @@ def is_job_title(text: str) -> bool:
     article = words[:1] == ["the"]
     words = words[1:] if article or words[:1] == ["The"] else words
     named = words and (words[0][0].isupper() or (article and words[-1] in JOB_WORDS))  # "the temporary clerk"
-    if not named or len(words) > 16 or has_figures(_STATUTE.sub("", text)):
+    if not named or len(words) > 16 or has_digits(_STATUTE.sub("", text)):
         return False
     plain = [word.strip(",.&") for word in words]
     if not any(

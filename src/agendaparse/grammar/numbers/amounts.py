@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.values import measure
+from agendaparse.grammar.values import parse_float
 
 Unit = Literal["£", "£000", "£m", "%"]
 """What a figure counts: pounds, thousands or millions of them, or hundredths."""
@@ -59,7 +59,7 @@ def read_amount(text: str, unit: Unit | None = None) -> Amount | None:
         return None
     if bool(said["open"]) != bool(said["close"]):
         return None
-    number = measure(said["figures"].replace(",", ""))
+    number = parse_float(said["figures"].replace(",", ""))
     if number is None:
         return None
     if said["open"] or any(sign and sign != "+" for sign in (said["sign"], said["sign2"], said["after"])):

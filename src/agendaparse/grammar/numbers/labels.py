@@ -12,7 +12,7 @@ from string import ascii_letters
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.names.words import SECOND_SURNAMES
-from agendaparse.grammar.values import look_up, whole
+from agendaparse.grammar.values import look_up, parse_int
 
 BULLETS: str = "•●○◦▪▫■□◼◾⬤⚫‣⁃∙·➢➤►▶▸✓✔❖◆◇♦★*¨Ø§ü"
 """Marks that are bullets when a space follows; characters of the private use area are bullets always."""
@@ -189,7 +189,9 @@ def _figure_place(value: str) -> tuple[int, int]:
     figures = value.rstrip(ascii_letters)
     letter = value[len(figures) :].lower()
     return (
-        (count, ord(letter[0]) - 96 if letter else 0) if (count := whole(figures)) is not None else (NOWHERE, NOWHERE)
+        (count, ord(letter[0]) - 96 if letter else 0)
+        if (count := parse_int(figures)) is not None
+        else (NOWHERE, NOWHERE)
     )
 
 

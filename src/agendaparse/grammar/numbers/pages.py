@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import holds_any
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.values import parse_int
 
 PAGE_WORDS: tuple[str, ...] = ("pages", "page", "pgs", "pg", "pp", "tudalennau", "tudalen", "tud")
 """Words before a page number, English and Welsh."""
@@ -119,7 +119,7 @@ def find_page_range(text: str) -> PageRange | None:
         it, else a mark that the papers are to follow; None where there is none of them.
     """
     lower = text.lower()
-    if not holds_any(lower, _CUES) and _P_NUMBER.search(lower) is None:
+    if not contains_any(lower, _CUES) and _P_NUMBER.search(lower) is None:
         return None
     matches = list(_BRACKETED.finditer(text))
     match = matches[-1] if matches else _BARE.search(text) or _ENDS_TITLE.search(text)
@@ -171,14 +171,14 @@ def bare_page_number(text: str) -> str | None:
     if match is None:
         return None
     number, of = match["number"], match["of"]
-    return None if of is not None and (whole(number) or 0) > (whole(of) or 0) else str(number)
+    return None if of is not None and (parse_int(number) or 0) > (parse_int(of) or 0) else str(number)
 
 
 def counted_page(text: str) -> tuple[int, int] | None:
     """Give the number of a page and how many there are, which a head or foot may say among other words."""
     stripped = text.strip()
     match = _COUNTED.search(stripped) or _BARE_NUMBER.fullmatch(stripped)
-    number, of = (whole(match["number"]), whole(match["of"])) if match is not None else (None, None)
+    number, of = (parse_int(match["number"]), parse_int(match["of"])) if match is not None else (None, None)
     return (number, of) if number is not None and of is not None and 0 < number <= of else None
 
 
@@ -201,7 +201,7 @@ def _range(match: regex.Match[str] | None) -> PageRange | None:
         return None
     said = match.groupdict()
     stretches = _ONE_SPAN.finditer(said.get("spans") or "")
-    spans = [(whole(one["first"]) or 0, whole(one["last"] or one["first"]) or 0) for one in stretches]
+    spans = [(parse_int(one["first"]) or 0, parse_int(one["last"] or one["first"]) or 0) for one in stretches]
     if any(not 0 < first <= last for first, last in spans):
         return None
     first, last = min((first for first, _ in spans), default=None), max((last for _, last in spans), default=None)

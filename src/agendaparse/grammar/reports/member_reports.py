@@ -9,7 +9,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, parse_date
 from agendaparse.grammar.names.parse import opens_with_person
-from agendaparse.grammar.text import holds_any
+from agendaparse.grammar.text import contains_any
 
 _TIER = r"(?:county|district|borough|ward|city|unitary|town|parish|local)"
 _MEMBER = r"(?:councillors?|cllrs?)"
@@ -47,7 +47,7 @@ class MemberReport(NamedTuple):
 def read_member_heading(lines: Sequence[str]) -> MemberReport | None:
     """Read the lines at the head of a report; None unless one of them is the heading of a councillor's report."""
     for line in lines:
-        match = _HEADING.fullmatch(line) if holds_any(line.casefold(), ("councillor", "cllr")) else None
+        match = _HEADING.fullmatch(line) if contains_any(line.casefold(), ("councillor", "cllr")) else None
         if match is None:
             continue
         candidates = [(match["who"] or "").strip(" ,-–"), *(_FROM.sub("", other) for other in lines if other != line)]

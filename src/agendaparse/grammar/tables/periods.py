@@ -14,7 +14,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, find_dates, full_year
 from agendaparse.grammar.text import fold
-from agendaparse.grammar.values import day, look_up, whole
+from agendaparse.grammar.values import look_up, make_date, parse_int
 
 MARCH = 3  # the last month of a financial year
 _NUMBER_WORDS = {
@@ -105,7 +105,7 @@ def find_period(text: str) -> Period | None:
     label = _label(text, tokens)
     financial = next(filter(None, map(_first_year, tokens)), None)
     months = [token for token in tokens if token["month"]]
-    month = (look_up(MONTHS, months[-1]["month"]) or whole(months[-1]["month"])) if months else None
+    month = (look_up(MONTHS, months[-1]["month"]) or parse_int(months[-1]["month"])) if months else None
     if month is not None and month <= 12 and months[-1]["year"]:
         return Period(label, full_year(months[-1]["year"]), month)
     month = next(filter(None, map(_last_month, tokens)), month if month and month <= 12 else None)
@@ -120,17 +120,17 @@ def find_period(text: str) -> Period | None:
 def _first_year(token: regex.Match[str]) -> int | None:
     """The year in which a financial year begins; None for "2030-35" and for other tokens."""
     first = full_year(token["first"])
-    return first if first is not None and (first + 1) % 100 == whole(token["second"]) else None
+    return first if first is not None and (first + 1) % 100 == parse_int(token["second"]) else None
 
 
 def _last_month(token: regex.Match[str]) -> int | None:
     """The calendar month in which a quarter, half or numbered month of the financial year ends."""
     if token["quarter"]:
-        elapsed = 3 * (whole(token["quarter"]) or look_up(_NUMBER_WORDS, token["quarter"]) or 0)
+        elapsed = 3 * (parse_int(token["quarter"]) or look_up(_NUMBER_WORDS, token["quarter"]) or 0)
     elif token["half"] is not None:
         elapsed = 12 if token["half"] == "2" else 6
     else:
-        elapsed = 12 if token["end"] else whole(token["count"]) or 0
+        elapsed = 12 if token["end"] else parse_int(token["count"]) or 0
     return (elapsed + MARCH - 1) % 12 + 1 if elapsed else None
 
 
@@ -157,13 +157,13 @@ def is_only_period(text: str) -> bool:
 def quarter_of(text: str) -> int | None:
     """The number of the quarter a text names, 1 to 4, or None."""
     match = _QUARTER.search(fold(text))
-    return whole(match[1] or match[2]) if match else None
+    return parse_int(match[1] or match[2]) if match else None
 
 
 def year_of(text: str) -> int | None:
     """The first four-digit year in a text, or None."""
     match = _FULL_YEAR.search(text)
-    return whole(match[0]) if match else None
+    return parse_int(match[0]) if match else None
 
 
 def periods_in(text: str) -> list[str]:
@@ -202,4 +202,4 @@ def last_day(period: str, *, reported: dt.date | None = None) -> dt.date | None:
     year = found.year
     if year is None and reported is not None:
         year = reported.year - (found.month > reported.month)
-    return day(year, found.month, calendar.monthrange(year, found.month)[1]) if year else None
+    return make_date(year, found.month, calendar.monthrange(year, found.month)[1]) if year else None

@@ -11,7 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, WEEKDAYS, find_dates
 from agendaparse.grammar.tables.periods import Period, find_period
 from agendaparse.grammar.tables.plan_columns import is_meeting_date, is_month, read_day
-from agendaparse.grammar.values import day, look_up, whole
+from agendaparse.grammar.values import look_up, make_date, parse_int
 
 _ASIDE = regex.compile(
     r"""(?<=\d.*) [\s,;(–-]+ (?:
@@ -110,7 +110,7 @@ def infer_dates(texts: Sequence[str], titles: Sequence[str], written: datetime.d
             full[neighbour].year + offsets[text] - offsets[neighbour] if neighbour else None,
             _first_year(list(dates.values()), max(offsets.values()), written) + offsets[text] if written else None,
         ]
-        candidates = (day(year, one.month, one.day) for year in years if year)
+        candidates = (make_date(year, one.month, one.day) for year in years if year)
         if date := next((date for date in candidates if date and one.weekday in (None, date.weekday())), None):
             inferred[text] = date
     return inferred
@@ -120,7 +120,7 @@ def _month_day(text: str) -> _MonthDay | None:
     """The month and day of a single definite date without a year."""
     text = _ASIDE.sub("", text) if len(text) <= MAX_LENGTH else ""
     if short := _SHORT_DATE.fullmatch(text):
-        date = day(LEAP_YEAR, whole(short["month"]), whole(short["day"]))
+        date = make_date(LEAP_YEAR, parse_int(short["month"]), parse_int(short["day"]))
         return _MonthDay(date.month, date.day, None) if date else None
     found = find_dates(text, default_year=LEAP_YEAR)
     if len(found) != 1 or found[0].year_from != "default":

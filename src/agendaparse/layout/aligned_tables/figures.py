@@ -14,7 +14,7 @@ from statistics import median_low
 
 from agendaparse.document import Block, Item, Line
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 from agendaparse.layout.aligned_tables.columns import Piece, Row, find_columns, rows_of
 from agendaparse.layout.aligned_tables.tables import make_table
 from agendaparse.layout.labels import split_label
@@ -150,7 +150,7 @@ def _figure_columns(body: Sequence[Row]) -> list[Interval]:
     full = [held[column] for column in columns if len(held[column]) >= MIN_ROWS]
     if len(full) == 1:
         # One column of rising whole numbers beside words is a table of contents.
-        numbers = [value for piece in full[0] if (value := whole(piece.text)) is not None]
+        numbers = [value for piece in full[0] if (value := parse_int(piece.text)) is not None]
         if len(numbers) >= 0.8 * len(full[0]) and numbers == sorted(numbers):
             return []
     return columns if full else []

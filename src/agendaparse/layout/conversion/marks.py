@@ -16,7 +16,7 @@ from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
 from agendaparse.grammar.numbers.labels import follows, parse_label
 from agendaparse.grammar.numbers.pages import bare_page_number, is_blank_notice, item_stamp, page_stamp
 from agendaparse.grammar.text import fold, normalise
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 from agendaparse.layout.conversion.found import Mark, Marks
 
 MAX_HEAD = 16  # words of a running head
@@ -82,7 +82,7 @@ def _take_alone(marks: Marks) -> None:
             items.append((number, value))
         elif (value := bare_page_number(text)) is not None:
             if text.strip(" -–—").isdecimal():
-                bare.append((number, whole(value) or 0))
+                bare.append((number, parse_int(value) or 0))
             else:
                 marks.take(number, Mark("page_number", text, value))
     if stamps or not _lists_items(items):
@@ -116,7 +116,7 @@ def _take_in_cells(marks: Marks) -> None:
         if isinstance(item, Table):
             found.extend((number, cell, value) for cell, value in _stamped_cells(item))
     alone = [(n, page) for n in range(len(marks.items)) for m in marks.at(n)
-             if m.kind == "page_stamp" and (page := whole(m.value)) is not None]  # fmt: skip
+             if m.kind == "page_stamp" and (page := parse_int(m.value)) is not None]  # fmt: skip
     every = sorted([*((n, value) for n, _, value in found), *alone], key=lambda pair: pair[0])
     rising = _rising(value for _, value in every)
     for number, cell, value in found:
@@ -146,7 +146,7 @@ def _stamp_in(cell: Cell) -> int | None:
         _, stamp = _unstamped(block)
         if stamp is not None:
             digits = _NUMBER.search(stamp)
-            return whole(digits.group()) if digits else None
+            return parse_int(digits.group()) if digits else None
     return None
 
 

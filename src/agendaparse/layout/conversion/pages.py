@@ -11,10 +11,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from agendaparse.document import Block, BlockKind, Box, Document, Furniture, Image, Item, LaidPage, Table
+from agendaparse.document import Block, BlockKind, Box, Document, Furniture, Image, Item, PageLayout, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import DASH_BULLETS
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 from agendaparse.layout.conversion.found import Mark
 from agendaparse.layout.conversion.marks import find_marks
 from agendaparse.layout.conversion.runs import parted_lines
@@ -40,15 +40,15 @@ class _Draft:
     closed: bool = False
 
 
-def lay_out_conversion(document: Document) -> list[LaidPage]:
+def lay_out_conversion(document: Document) -> list[PageLayout]:
     """The pages of a document that came as ready-made blocks.
 
     Pages are numbered by the source where it says where they end (`document.paged`), else by the marks of page ends
     that a conversion left in the text.
     """
-    whole = (item for item in document.items if not _is_empty(item))
+    parse_int = (item for item in document.items if not _is_empty(item))
     items = list(
-        _labelled(line for item in whole for line in ([item] if isinstance(item, Table) else parted_lines(item)))
+        _labelled(line for item in parse_int for line in ([item] if isinstance(item, Table) else parted_lines(item)))
     )
     furnished = find_marks(items)
     feet = furnished.stamps_stand_at_foot()
@@ -116,19 +116,19 @@ def _cut_sentence(before: Block, after: Block) -> bool:
     return after.text[:1].islower() and _OPEN.search(before.text) is not None
 
 
-def _page(draft: _Draft, number: int) -> LaidPage:
+def _page(draft: _Draft, number: int) -> PageLayout:
     """The page, its items told where they stand."""
     items = [placed(item, number) for item in draft.items]
     furniture = [Furniture(mark.kind, mark.text, number, NOWHERE, value=mark.value) for mark in draft.marks]
     printed = {f.value for f in furniture if f.kind == "page_stamp" and f.value}
     stamped = [f.value for f in furniture if f.kind == "item_stamp" and f.value]
-    return LaidPage(
+    return PageLayout(
         number,
         0.0,
         0.0,
         items,
         furniture,
-        printed=printed.pop() if len(printed) == 1 else None,
+        printed_number=printed.pop() if len(printed) == 1 else None,
         stamped_item=stamped[0] if stamped else None,
         blank=not items,
         images=draft.images,
@@ -156,7 +156,7 @@ def _labelled(items: Iterable[Item]) -> Iterator[Item]:
             continue
         block = _with_label(item, last)
         if block.label is not None and _BARE_NUMBER.fullmatch(block.label):
-            last = whole(block.label) or last
+            last = parse_int(block.label) or last
         yield block
 
 
@@ -179,7 +179,7 @@ def _with_label(block: Block, last: int | None) -> Block:
         if not _is_mark(block.label) and not _is_mark(label):
             return block
         bare = _BARE_NUMBER.fullmatch(label) is not None
-        if bare and (last is None or whole(label) not in (1, last + 1)):
+        if bare and (last is None or parse_int(label) not in (1, last + 1)):
             return block
         if _is_mark(label):  # two bullets, one of them printed
             return replace(block, text=text)

@@ -29,7 +29,9 @@ def parted_lines(item: Item) -> list[Item]:
         return [item]
     people = _COUNCILLORS.search(text)
     if people is not None and is_committee(text[: people.start()]):
-        return [replace(item, text=part, lead="", strong=()) for part in (text[: people.start() - 1], people.group())]
+        return [
+            replace(item, text=part, lead="", bold_spans=()) for part in (text[: people.start() - 1], people.group())
+        ]
     dates = find_dates(text)
     if not dates:
         return [item]
@@ -43,4 +45,4 @@ def parted_lines(item: Item) -> list[Item]:
     if behind is None or ":" in over or (over and not over.split()[-1][0].isupper()):  # "Date:", "held on", a dash
         return [item]
     cuts = [over, text[date.start : end], *_LABEL.split(text[behind.end() :])]
-    return [replace(item, text=part.strip(), lead="", strong=()) for part in cuts if part]
+    return [replace(item, text=part.strip(), lead="", bold_spans=()) for part in cuts if part]

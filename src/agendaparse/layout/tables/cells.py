@@ -88,7 +88,7 @@ def _turned_inside(run: Run, cell: Box) -> bool:
     """Whether turned text belongs to a cell: stamps are drawn by forms and pay no heed to the lines."""
     box = run.box
     return (
-        not run.form
+        not run.in_xobject
         and cell.x0 - 2 <= box.x0
         and box.x1 <= cell.x1 + 2
         and cell.top - 2 <= box.top

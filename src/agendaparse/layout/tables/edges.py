@@ -79,7 +79,7 @@ def _is_icon_background(shape: Shape, filled: Iterable[Shape]) -> bool:
     """Whether a small area lies on a much wider one of the same colour, so that its edges cannot be seen."""
     box = shape.box
     return max(box.width, box.height) <= ICON_SIZE and any(
-        other.fill == shape.fill and other.box.width > 2 * box.width and other.box.holds(box.mid_x, box.mid_y)
+        other.fill == shape.fill and other.box.width > 2 * box.width and other.box.contains(box.mid_x, box.mid_y)
         for other in filled
     )
 

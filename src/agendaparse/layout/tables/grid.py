@@ -349,7 +349,7 @@ class DrawnPages:
         Running heads have one line at most, and the border of a page has two upright ones.
         """
         grids, loose = self.on(page)
-        if any(grid.box.holds(words.mid_x, words.mid_y) and could_be_table(grid) for grid in grids):
+        if any(grid.box.contains(words.mid_x, words.mid_y) and could_be_table(grid) for grid in grids):
             return True
         rules = (s.box for s in page.shapes if s.kind == "rule" and s.box.height > s.box.width)
         if len({round(rule.x0 / SNAP) for rule in rules if rule.top <= words.mid_y <= rule.bottom}) > 2:

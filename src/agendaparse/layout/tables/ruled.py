@@ -49,7 +49,7 @@ def find_ruled_tables(
 
 
 def _inside(box: Box, taken: Sequence[Box]) -> bool:
-    return any(other.holds(box.mid_x, box.mid_y, 2.0) for other in taken)
+    return any(other.contains(box.mid_x, box.mid_y, 2.0) for other in taken)
 
 
 def is_table(found: FoundTable) -> bool:

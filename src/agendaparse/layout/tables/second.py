@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 
-from agendaparse.document import Block, Box, Cell, LaidDocument, LaidPage, Note, Table
+from agendaparse.document import Block, Box, Cell, DocumentLayout, Notice, PageLayout, Table
 
 Rows = list[list[str]]
-TableReader = Callable[[Sequence[tuple[LaidPage, Table]]], Iterator[Rows]]
+TableReader = Callable[[Sequence[tuple[PageLayout, Table]]], Iterator[Rows]]
 """Gives the rows that another program reads where these tables stand."""
 
 
-def reread(laid: LaidDocument, reader: TableReader) -> None:
+def reread(laid: DocumentLayout, reader: TableReader) -> None:
     """Let another program read the cells of every table that stands on one page, and tell where it differs.
 
     Where both see the same grid, our cells keep their places and colours and take its words. Tables whose cells are
@@ -32,7 +32,7 @@ def reread(laid: LaidDocument, reader: TableReader) -> None:
         if not kept:
             page.items[next(i for i, item in enumerate(page.items) if item is table)] = _table(rows, table, page.number)
         taken = "ours is kept for its colours" if kept else "its cells are taken"
-        laid.notes.append(Note("table-uncertain", f"camelot reads {told}; {taken}", page.number, table.box))
+        laid.notes.append(Notice("table-uncertain", f"camelot reads {told}; {taken}", page.number, table.box))
 
 
 def _texts(table: Table) -> Rows:

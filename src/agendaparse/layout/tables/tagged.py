@@ -145,7 +145,7 @@ class TaggedTables:
             drawn, first = places.drawn.get(page), places.first_row(page)
             if drawn is None or not first or page not in self._pages:
                 continue
-            unmarked = [run for run in self._pages[page].runs if run.mark is None]
+            unmarked = [run for run in self._pages[page].runs if run.mcid is None]
             over = table_of(drawn, unmarked, page).table.cells
             cells = [replace(cell, header=True) for cell in over if cell.row + cell.rowspan <= first]
             said = [cell.text for cell in cells if cell.text]

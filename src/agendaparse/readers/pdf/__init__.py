@@ -15,7 +15,7 @@ import pikepdf
 import pypdfium2
 import pypdfium2.raw as c
 
-from agendaparse.document import Box, Document, Note, Page, Tag
+from agendaparse.document import Box, Document, Notice, Page, Tag
 from agendaparse.document.source import TextLayer
 from agendaparse.errors import DamagedError, EncryptedError, UsageError
 from agendaparse.limits import MAX_PAGES
@@ -60,7 +60,7 @@ def read_pdf(
     if password is not None:  # bytes from a terminal that are no text would fail deep inside the libraries
         password = password.encode("utf-8", "replace").decode("utf-8").replace("\0", "?")
     with using_pdfium(), ExitStack() as stack:
-        notes: list[Note] = []
+        notes: list[Notice] = []
         structure = _open_structure(source, password, notes)
         if structure is not None:
             stack.enter_context(structure)
@@ -151,7 +151,7 @@ def _unread(document: c.FPDF_DOCUMENT, number: int, problem: str) -> Page:
     return Page(number, width, height, problem=problem)
 
 
-def _open_structure(source: Source, password: str | None, notes: list[Note]) -> pikepdf.Pdf | None:
+def _open_structure(source: Source, password: str | None, notes: list[Notice]) -> pikepdf.Pdf | None:
     """The file in pikepdf, which knows the structure tree; None where it cannot open it."""
 
     def opened(password: str) -> pikepdf.Pdf:
@@ -165,17 +165,17 @@ def _open_structure(source: Source, password: str | None, notes: list[Note]) -> 
     except pikepdf.PasswordError:
         return None  # PDFium will say so
     except STRUCTURE_ERRORS as error:
-        notes.append(Note("document-repaired", f"The structure of the file could not be read: {_short(error)}"))
+        notes.append(Notice("document-repaired", f"The structure of the file could not be read: {_short(error)}"))
         return None
     warnings = [warning for warning in structure.get_warnings() if "a common error handled correctly" not in warning]
     if warnings:
-        notes.append(Note("document-repaired", f"The file is damaged and was repaired: {_short(warnings[0])}"))
+        notes.append(Notice("document-repaired", f"The file is damaged and was repaired: {_short(warnings[0])}"))
     return structure
 
 
 @contextmanager
 def opened(
-    source: Source, password: str | None, structure: pikepdf.Pdf | None, notes: list[Note]
+    source: Source, password: str | None, structure: pikepdf.Pdf | None, notes: list[Notice]
 ) -> Iterator[pypdfium2.PdfDocument]:
     """Hold the file open in PDFium, rebuilt by pikepdf where PDFium cannot open it itself.
 
@@ -199,7 +199,7 @@ def opened(
             if error.err_code in (c.FPDF_ERR_PASSWORD, c.FPDF_ERR_SECURITY):
                 raise EncryptedError(source.name or None, password_given=password is not None) from error
             document = _rebuilt(source, structure, error)
-            notes.append(Note("document-repaired", "The file is damaged and was rebuilt before it could be read."))
+            notes.append(Notice("document-repaired", "The file is damaged and was rebuilt before it could be read."))
     try:
         yield document
     finally:
@@ -233,24 +233,24 @@ def _short(warning: object) -> str:
     return str(warning).rpartition(": ")[2]
 
 
-def _unmapped_text(pages: list[Page]) -> Iterator[Note]:
+def _unmapped_text(pages: list[Page]) -> Iterator[Notice]:
     """One note for the pages whose fonts do not map their glyphs to characters, and which OCR did not read."""
     if pages:
         listed = ", ".join(str(page.number) for page in pages[:MOST_NAMED]) + " …" * (len(pages) > MOST_NAMED)
         message = f"The fonts on page{'s' * (len(pages) > 1)} {listed} have no character map; the text needs OCR."
-        yield Note("no-text-layer", message, pages[0].number)
+        yield Notice("no-text-layer", message, pages[0].number)
 
 
-def _invisible_text(pages: list[Page]) -> Iterator[Note]:
+def _invisible_text(pages: list[Page]) -> Iterator[Notice]:
     """A note for each page with words that were left out. It does not quote them: they may have been redacted."""
     for page in pages:
         words = sum(any(map(str.isalnum, word)) for run in page.invisible for word in run.text.split())
         if words:
             message = f"Page {page.number} has {words} invisible or covered word{'s' * (words > 1)}, left out."
-            yield Note("invisible-text-removed", message, page.number, Box.around(run.box for run in page.invisible))
+            yield Notice("invisible-text-removed", message, page.number, Box.around(run.box for run in page.invisible))
 
 
-def _enclosed(structure: pikepdf.Pdf | None) -> Iterator[Note]:
+def _enclosed(structure: pikepdf.Pdf | None) -> Iterator[Notice]:
     """A note that names the files inside the file."""
     try:
         names = sorted(structure.attachments) if structure is not None and "/Names" in structure.Root else []
@@ -258,18 +258,18 @@ def _enclosed(structure: pikepdf.Pdf | None) -> Iterator[Note]:
         return
     if names:
         more = f" and {len(names) - MOST_NAMED} more" if len(names) > MOST_NAMED else ""
-        yield Note(
+        yield Notice(
             "files-enclosed", f"The PDF has attachments, which are not parsed: {', '.join(names[:MOST_NAMED])}{more}"
         )
 
 
-def _tags(structure: pikepdf.Pdf | None, source: Source, pages: range | None, notes: list[Note]) -> list[Tag]:
+def _tags(structure: pikepdf.Pdf | None, source: Source, pages: range | None, notes: list[Notice]) -> list[Tag]:
     if structure is None:
         return []
     try:
         return read_tags(structure, source, pages)
     except STRUCTURE_ERRORS as error:
-        notes.append(Note("document-repaired", f"The structure tree is damaged and was not used: {_short(error)}"))
+        notes.append(Notice("document-repaired", f"The structure tree is damaged and was not used: {_short(error)}"))
         return []
 
 
@@ -292,7 +292,7 @@ def _language(structure: pikepdf.Pdf | None) -> str | None:
     return (str(language).strip() or None) if isinstance(language, pikepdf.String) else None
 
 
-def _recognised(document: pypdfium2.PdfDocument, read: list[Page], garbled: set[int], *, anew: bool) -> list[Note]:
+def _recognised(document: pypdfium2.PdfDocument, read: list[Page], garbled: set[int], *, anew: bool) -> list[Notice]:
     """Read pages that are pictures, and those whose text is of no use, by OCR."""
     wanted = [page for page in read if needs_reading(page, garbled=page.number in garbled, anew=anew)]
     if not wanted or missing():
@@ -302,7 +302,7 @@ def _recognised(document: pypdfium2.PdfDocument, read: list[Page], garbled: set[
     return list(read_scans(document, wanted, anew=anew))
 
 
-def _read_text_pictures(document: pypdfium2.PdfDocument, pages: list[Page], *, ocr: bool) -> list[Note]:
+def _read_text_pictures(document: pypdfium2.PdfDocument, pages: list[Page], *, ocr: bool) -> list[Notice]:
     """Read tables and text that are pasted as pictures by OCR, or report them."""
     pictures = find_text_pictures(document, pages)
     if pictures and ocr and not missing():
@@ -323,9 +323,9 @@ def _text_layer(pages: list[Page]) -> TextLayer:
 def _page_layer(page: Page) -> TextLayer | None:
     if page.confidence is not None:
         return "ocr"
-    scanned = page.pictured
+    scanned = page.mostly_images
     if any(not run.hidden for run in (own_text(page) if scanned else page.runs)):
         return "native"
     if any(run.hidden for run in page.runs):
         return "ocr"
-    return "none" if scanned or page.outlined else None
+    return "none" if scanned or page.has_outlined_text else None

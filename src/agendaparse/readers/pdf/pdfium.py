@@ -316,9 +316,9 @@ class PageScanner:
     def _image(self, page: c.FPDF_PAGE, handle: int, container: Matrix, form: int | None) -> Image:
         box = self._bounds(handle, container)
         if not is_small(box):
-            return Image(box, mark=_mark(handle, form))
+            return Image(box, mcid=_mark(handle, form))
         colour, outline = look_at(self._document, page, handle, box)
-        return Image(box, mark=_mark(handle, form), colour=colour, outline=outline)
+        return Image(box, mcid=_mark(handle, form), colour=colour, outline=outline)
 
     def _bounds(self, handle: int, container: Matrix) -> Box:
         native.get_bounds(handle, *self._edges_at)
@@ -334,7 +334,7 @@ class PageScanner:
         count = native.count_segments(handle)
         bounds = self._bounds(handle, container)
         if count <= 6 and min(bounds.width, bounds.height) <= RULE_THICKNESS:
-            yield Shape("rule", bounds, fill, stroke, mark=mark)
+            yield Shape("rule", bounds, fill, stroke, mcid=mark)
             return
         native.get_matrix(handle, self._numbers_at)
         matrix = compose(self._numbers, container)

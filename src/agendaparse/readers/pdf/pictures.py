@@ -34,27 +34,27 @@ def describe_pictures(pages: Iterable[Page], tags: Iterable[Tag]) -> None:
 def _icons(page: Page) -> list[Shape]:
     """Small pictures as drawings, where their colour, outline or text may tell something."""
     icons: list[Shape] = []
-    described = {shape.mark for shape in page.shapes if shape.alt}
+    described = {shape.mcid for shape in page.shapes if shape.alt}
     for image in page.images:
-        if (image.outline or image.alt) and image.mark not in described and is_small(image.box):
+        if (image.outline or image.alt) and image.mcid not in described and is_small(image.box):
             x0, top, x1, bottom = image.box
             outline = image.outline or ((x0, top), (x1, top), (x1, bottom), (x0, bottom))
-            icons.append(Shape("drawing", image.box, image.colour, None, outline, image.mark, image.alt))
+            icons.append(Shape("drawing", image.box, image.colour, None, outline, image.mcid, image.alt))
     return icons
 
 
 def _describe(page: Page, marks: set[int], alt: str) -> None:
-    pictures = [image for image in page.images if image.mark in marks]
+    pictures = [image for image in page.images if image.mcid in marks]
     if pictures:
         for image in pictures:
             image.alt = alt
         return
     drawn: list[Box] = []
     for shape in page.shapes:
-        if shape.mark in marks:
+        if shape.mcid in marks:
             drawn.append(shape.box)
             shape.alt = alt if shape.kind == "drawing" else None
-    drawn += [run.box for run in page.runs if run.mark in marks]
+    drawn += [run.box for run in page.runs if run.mcid in marks]
     if drawn:
         page.images.append(Image(Box.around(drawn), alt, min(marks)))
 

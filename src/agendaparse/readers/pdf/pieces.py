@@ -74,12 +74,12 @@ def merge(last: Run, run: Run, edges: Sequence[Edge] = ()) -> bool:
     """
     if (
         last.style is not run.style
-        or last.mark != run.mark
+        or last.mcid != run.mcid
         or last.rotation
         or run.rotation
-        or last.form != run.form
+        or last.in_xobject != run.in_xobject
         or last.hidden != run.hidden
-        or last.raised != run.raised
+        or last.superscript != run.superscript
         or run.starts_column
         or abs(last.baseline - run.baseline) > 0.2
     ):
@@ -110,5 +110,5 @@ def straight_shape(points: list[tuple[float, float]], fill: int | None, stroke: 
     xs, ys = zip(*points, strict=True)
     box = Box(min(xs), min(ys), max(xs), max(ys))
     if min(box.width, box.height) <= RULE_THICKNESS:
-        return Shape("rule", box, fill, stroke, mark=mark)
-    return Shape("area" if fill is not None else "frame", box, fill, stroke, mark=mark)
+        return Shape("rule", box, fill, stroke, mcid=mark)
+    return Shape("area" if fill is not None else "frame", box, fill, stroke, mcid=mark)

@@ -180,7 +180,7 @@ def _joined(last: Run, run: Run) -> bool:
 
 def _joined_turned(last: Run, run: Run) -> bool:
     """The same for text that is turned."""
-    if abs(last.baseline - run.baseline) > 0.2 or last.form != run.form or last.mark != run.mark:
+    if abs(last.baseline - run.baseline) > 0.2 or last.in_xobject != run.in_xobject or last.mcid != run.mcid:
         return False
     gap = {
         90: run.box.top - last.box.bottom,

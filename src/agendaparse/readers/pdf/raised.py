@@ -35,7 +35,7 @@ def parted(run: Run, raw: str, start: int, characters: TextPage, upright: Matrix
         for first, last, raised in ((at, low, False), (low, high, True)):
             box = _ink(run, raw, (first, last), start, characters, upright)
             if box is not None:
-                part = replace(run, text=clean(raw[first:last]), box=box, raised=raised)
+                part = replace(run, text=clean(raw[first:last]), box=box, superscript=raised)
                 parts.append((part, raw[first:last], start + first))
         at = high
     return parts

@@ -6,14 +6,14 @@ from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace
 
-from agendaparse.document import Note, Page, Run
+from agendaparse.document import Notice, Page, Run
 from agendaparse.errors import DamagedError
 from agendaparse.readers.pdf.guard import BOMB
 from agendaparse.readers.scan.need import is_garbled
 from agendaparse.readers.source import Source
 
 
-def read_again(source: Source, password: str | None, pages: list[Page], *, every: bool) -> Iterator[Note]:
+def read_again(source: Source, password: str | None, pages: list[Page], *, every: bool) -> Iterator[Notice]:
     """Put pdfplumber's words on pages in the place of PDFium's where they are the better ones, and say so.
 
     Args:
@@ -42,13 +42,13 @@ def read_again(source: Source, password: str | None, pages: list[Page], *, every
                 pages[pages.index(page)] = other
                 if not every:
                     note = "PDFium could not read this page; pdfplumber did."
-                    yield Note("second-engine-used", note, page.number)
+                    yield Notice("second-engine-used", note, page.number)
 
 
 def _is_invisible(run: Run, page: Page) -> bool:
     """Whether pdfplumber's run is text that PDFium found to be invisible."""
     return any(
-        other.box.holds(run.box.mid_x, run.box.mid_y) and run.text.strip() in other.text for other in page.invisible
+        other.box.contains(run.box.mid_x, run.box.mid_y) and run.text.strip() in other.text for other in page.invisible
     )
 
 

@@ -13,7 +13,7 @@ from typing import Self
 
 import pypdfium2.raw as c
 
-from agendaparse.grammar.text import whole_characters
+from agendaparse.grammar.text import join_surrogates
 from agendaparse.readers.pdf import native
 
 REMOVED = "\0"
@@ -136,4 +136,4 @@ def clean(text: str) -> str:
     """Turn PDFium's characters into text: it gives U+0002 or U+FFFE for a line-end hyphen, and emoji as surrogates."""
     if text.isprintable():
         return text
-    return whole_characters(text).translate(_CONTROLS)
+    return join_surrogates(text).translate(_CONTROLS)

@@ -81,7 +81,7 @@ def _fills_around(runs: Sequence[Run], shapes_before: Sequence[int], page: Page)
 def _covers(box: Box, run: Run) -> bool:
     size = run.style.size
     if run.rotation:
-        return box.holds(run.box.mid_x, run.box.mid_y)
+        return box.contains(run.box.mid_x, run.box.mid_y)
     tall = box.top <= run.baseline - X_HEIGHT * size and box.bottom >= run.baseline
     return tall and box.overlap_x(run.box) >= min(MIN_COVERED_EMS * size, run.box.width / 2)
 
@@ -100,7 +100,7 @@ def _is_plain(run: Run, background: int, page: Page) -> bool:
     if background % 0x010101 and len(run.text.split()) == 1:
         return False
     middle = run.box.mid_x, run.box.mid_y
-    return not any(image.box.holds(*middle) for image in page.images) and not any(
+    return not any(image.box.contains(*middle) for image in page.images) and not any(
         shape.kind == "drawing" and shape.box.overlap(run.box) for shape in page.shapes
     )
 

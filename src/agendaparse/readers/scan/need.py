@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.document import Box, Note, Page, Run
+from agendaparse.document import Box, Notice, Page, Run
 from agendaparse.grammar import lazy_regex as regex
 
 GLANCES, PLAIN = (12, 40), 2  # runs looked at first, and the commonest words among them that show a language
@@ -49,7 +49,7 @@ def needs_reading(page: Page, *, garbled: bool = False, anew: bool = False) -> b
         return False
     own = own_text(page)
     if not own or own[0].hidden:
-        if not (page.pictured or page.outlined) or not all(run.hidden for run in own):
+        if not (page.mostly_images or page.has_outlined_text) or not all(run.hidden for run in own):
             return False
         return anew or not own or _is_poor(_text(own))
     return garbled or _is_gibberish(own)
@@ -58,13 +58,13 @@ def needs_reading(page: Page, *, garbled: bool = False, anew: bool = False) -> b
 def own_text(page: Page) -> list[Run]:
     """The runs of a page without its stamps, which are put on scans too."""
     stamped = bool(page.stamps)
-    return [run for run in page.runs if not run.form and (run.hidden or not stamped)]
+    return [run for run in page.runs if not run.in_xobject and (run.hidden or not stamped)]
 
 
-def picture_not_read(page: Page, box: Box, reason: str) -> Note:
+def picture_not_read(page: Page, box: Box, reason: str) -> Notice:
     """The note for a picture of a table or of text whose words are not in the result."""
     message = f"Page {page.number} has a picture that looks like a table or text. It was not read: {reason}."
-    return Note("picture-not-read", message, page.number, box)
+    return Notice("picture-not-read", message, page.number, box)
 
 
 def reads_better(picture: Sequence[Run], layer: Sequence[Run]) -> bool:

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 import cv2
 import numpy as np
 
-from agendaparse.document import Box, Note, Page, Shape
+from agendaparse.document import Box, Notice, Page, Shape
 from agendaparse.readers.scan.bullets import find_bullets
 from agendaparse.readers.scan.dust import cleaned
 from agendaparse.readers.scan.engine import OcrEngine, Pixels
@@ -36,7 +36,7 @@ MARKS = 65.0  # the same for what is no letter and no figure
 BULLETS = frozenset("•●▪■·*-–—°o»>")
 
 
-def read_page(number: int, pixels: Pixels, dpi: int, engine: OcrEngine) -> tuple[Page, list[Note]]:
+def read_page(number: int, pixels: Pixels, dpi: int, engine: OcrEngine) -> tuple[Page, list[Notice]]:
     """Read the picture of a page.
 
     Args:
@@ -80,11 +80,11 @@ def read_page(number: int, pixels: Pixels, dpi: int, engine: OcrEngine) -> tuple
         [*set_runs(words, seen.plain, marks, dpi), *(turned.run(dpi) for turned in seen.sideways)],
         [*_shapes(seen, dpi), *icons],
         confidence=round(confidence_of(words), 1) if words else None,
-        turned=degrees,
+        ocr_rotation=degrees,
     )
     said = ((" ".join(word.text for word in stamp), _placed(_around(stamp), dpi)) for stamp in stamps)
     return page, [
-        Note("unclaimed-text", f"A stamp on page {number} reads “{text}”.", number, box) for text, box in said
+        Notice("unclaimed-text", f"A stamp on page {number} reads “{text}”.", number, box) for text, box in said
     ]
 
 

@@ -11,7 +11,7 @@ from dataclasses import replace
 import numpy as np
 import pypdfium2
 
-from agendaparse.document import Box, Note, Page
+from agendaparse.document import Box, Notice, Page
 from agendaparse.limits import MAX_OCR_PIXELS
 from agendaparse.readers.pdf.rendering import render_page, scale_within
 from agendaparse.readers.scan.engine import EngineError, OcrEngine
@@ -29,7 +29,7 @@ MIN_PICTURE_CONFIDENCE = 80.0  # below this, a picture's words would do more har
 
 def read_scans(
     document: pypdfium2.PdfDocument, pages: Sequence[Page], engine: OcrEngine | None = None, *, anew: bool = False
-) -> Iterator[Note]:
+) -> Iterator[Notice]:
     """Give pages the words and lines of their pictures.
 
     The engine runs as processes of its own, so threads are enough to keep all processors at work; only a few
@@ -48,7 +48,7 @@ def read_scans(
     if engine is None or not pages:
         return
     jobs = _jobs()
-    waiting: deque[tuple[Page, Future[tuple[Page, list[Note]]]]] = deque()
+    waiting: deque[tuple[Page, Future[tuple[Page, list[Notice]]]]] = deque()
     with ThreadPoolExecutor(jobs, thread_name_prefix="agendaparse-ocr") as pool:
         for page in pages:
             try:
@@ -63,12 +63,12 @@ def read_scans(
             yield from _finish(*waiting.popleft(), engine, anew)
     for language in sorted(engine.lacking) if isinstance(engine, Tesseract) else ():
         package = f"tesseract-ocr-{language.lower().replace('_', '-')}"
-        yield Note("ocr-language-missing", f"The language {language!r} is not installed; on Debian it is {package}.")
+        yield Notice("ocr-language-missing", f"The language {language!r} is not installed; on Debian it is {package}.")
 
 
 def read_pictures(
     document: pypdfium2.PdfDocument, pictures: Sequence[tuple[Page, Box]], engine: OcrEngine | None = None
-) -> Iterator[Note]:
+) -> Iterator[Notice]:
     """Add the words and rules of pasted pictures to the pages of real text that they are on.
 
     Args:
@@ -90,12 +90,12 @@ def read_pictures(
         except Exception as error:  # as for a page: a failure costs the picture, not the document
             yield picture_not_read(page, box, f"OCR failed ({error})")
             continue
-        if read is None or read.turned or (read.confidence or 0) < MIN_PICTURE_CONFIDENCE:
+        if read is None or read.ocr_rotation or (read.confidence or 0) < MIN_PICTURE_CONFIDENCE:
             yield picture_not_read(page, box, "OCR could not make out its words")
             continue
         _paste(read, page, box.x0 - BORDER_PT, box.top - BORDER_PT)
         message = f"A picture on page {page.number} was read by OCR with a confidence of {read.confidence:.0f}%."
-        yield Note("ocr-used", message, page.number, box)
+        yield Notice("ocr-used", message, page.number, box)
 
 
 def _paste(picture: Page, page: Page, left: float, top: float) -> None:
@@ -119,25 +119,25 @@ def _jobs() -> int:
     return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
 
 
-def _finish(page: Page, future: Future[tuple[Page, list[Note]]], engine: OcrEngine, anew: bool) -> Iterator[Note]:
+def _finish(page: Page, future: Future[tuple[Page, list[Notice]]], engine: OcrEngine, anew: bool) -> Iterator[Notice]:
     try:
         read, stamps = future.result()
     except Exception as error:  # a defect of ours, too, costs the page and not the document
         why = error if isinstance(error, EngineError) else f"{type(error).__name__}: {error}"
-        yield Note("ocr-failed", f"The text of page {page.number} could not be recognised: {why}", page.number)
+        yield Notice("ocr-failed", f"The text of page {page.number} could not be recognised: {why}", page.number)
         return
     layer = own_text(page)
     if read.confidence is None or (layer and not anew and not reads_better(read.runs, layer)):
         return
     # What the publishing system printed on a scan is in its picture too.
-    stamped = page.stamps or [run for run in page.runs if run.form and not run.hidden]
-    printed = [] if read.turned else stamped
+    stamped = page.stamps or [run for run in page.runs if run.in_xobject and not run.hidden]
+    printed = [] if read.ocr_rotation else stamped
     page.runs = [run for run in read.runs if not any(_lies_on(run.box, other.box) for other in printed)] + printed
-    page.width, page.height, page.turned = read.width, read.height, read.turned
+    page.width, page.height, page.ocr_rotation = read.width, read.height, read.ocr_rotation
     page.shapes, page.confidence = read.shapes, read.confidence
     yield from stamps
     sure = f"with a confidence of {page.confidence:.0f}%"
-    yield Note("ocr-used", f"The text of page {page.number} was recognised by {engine.name} {sure}.", page.number)
+    yield Notice("ocr-used", f"The text of page {page.number} was recognised by {engine.name} {sure}.", page.number)
 
 
 def _lies_on(box: Box, other: Box) -> bool:

@@ -12,7 +12,7 @@ from itertools import chain, islice
 from typing import TYPE_CHECKING
 
 from agendaparse import limits
-from agendaparse.document import Box, Document, Furniture, FurnitureKind, Note, Tag
+from agendaparse.document import Box, Document, Furniture, FurnitureKind, Notice, Tag
 from agendaparse.errors import DamagedError, TooLargeError
 from agendaparse.grammar.text import normalise
 from agendaparse.readers.source import HEAD_SIZE, Source, decode, decode_page, identify
@@ -55,7 +55,7 @@ def read_word(source: Source) -> Document:
     tally = Tally(source.called)
     with source.stream() as stream:
         _Reader(Package(stream, tally)).read(document)
-    document.notes += [Note("content-not-read", problem) for problem in islice(tally.problems, MAX_PROBLEMS)]
+    document.notes += [Notice("content-not-read", problem) for problem in islice(tally.problems, MAX_PROBLEMS)]
     return document
 
 
@@ -93,11 +93,11 @@ class _Reader:
         ]
         document.pages = sheets.pages
         if not any(page.runs for page in sheets.pages):
-            document.notes.append(Note("no-text-layer", "The file has no text, and pictures in it are not read."))
+            document.notes.append(Notice("no-text-layer", "The file has no text, and pictures in it are not read."))
             document.text_layer = "none"
         if story.words.invisible:
             message = f"{story.words.invisible} words in white on white paper were left out."
-            document.notes.append(Note("invisible-text-removed", message))
+            document.notes.append(Notice("invisible-text-removed", message))
         document.tags = [whole]
         document.furniture = furniture
         document.language = self._styles.language

@@ -172,7 +172,7 @@ def _put(line: _Line, tag: Tag, piece: Piece, edge: float) -> None:
                 style,
                 struck=piece.struck,
                 underlined=piece.look.underlined,
-                raised=piece.look.raised,
+                superscript=piece.look.raised,
                 link=piece.link,
             )
         )

@@ -64,7 +64,7 @@ class Sheets:
     def _put(self, strip: Strip, page: Page, down: float) -> None:
         strip.lower(down)
         for run, tag in zip(strip.runs, strip.tags, strict=True):
-            run.mark = self._mark(tag, page.number)
+            run.mcid = self._mark(tag, page.number)
         page.runs += strip.runs
         page.shapes += strip.shapes
 

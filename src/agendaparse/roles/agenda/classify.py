@@ -60,7 +60,7 @@ def _list_start(entries: Sequence[Block], first: int, heading: int | None) -> in
             break
         if membership:
             start = at + 1
-        if (entry.pages[-1] != entries[first].pages[0] and not group_heading(entry.whole)) or _names_meeting(entry):
+        if (entry.pages[-1] != entries[first].pages[0] and not group_heading(entry.full_text)) or _names_meeting(entry):
             start = at + 1
     return start
 
@@ -72,7 +72,7 @@ def _labels_members(entries: Sequence[Block], at: int) -> bool:
 
 def _names_meeting(entry: Block) -> bool:
     """Whether an entry above the items repeats the committee or the date of the meeting."""
-    if entry.label is not None or is_paged(entry) or not entry.set_apart:
+    if entry.label is not None or is_paged(entry) or not entry.emphasised:
         return False
     return is_committee(entry.text.removesuffix(" Agenda").removesuffix(" AGENDA")) or starts_with_date(entry.text)
 
@@ -87,7 +87,7 @@ class EntryClassifier:
         self.numbers = {one.at: one for one in series}
         self.first, self.last = series[0].at, series[-1].at
         self.start = _list_start(entries, self.first, heading)
-        self.in_table = any(entries[one.at].seat.table is not None for one in series)
+        self.in_table = any(entries[one.at].position.table is not None for one in series)
         self.titles = TitleStyle(entries, [one.at for one in series])
         self.mastheads = set(self._mastheads())
         self.contacts = any(names_contact(entry.text) for entry in entries[self.first : self.last])
@@ -107,23 +107,23 @@ class EntryClassifier:
                 self.item = None
             elif number := self.numbers.get(at):
                 why = "its number carries on the series" if number.value else "stands in a list of titles"
-                entry.take(Role(ITEM, why))
+                entry.set_role(Role(ITEM, why))
                 entry.number = item_number(number.value, self._level(number.value)) if number.value else None
             elif why := self._part(at):
-                entry.take(Role(PART, why, ITEM if entry.label else DESCRIPTION))
+                entry.set_role(Role(PART, why, ITEM if entry.label else DESCRIPTION))
             elif self._heads_column(entry):
-                entry.take(Role(HEAD, "says what a column holds"))
+                entry.set_role(Role(HEAD, "says what a column holds"))
             elif self._is_unnumbered(at):
-                entry.take(Role(ITEM, "set as the items with numbers", DESCRIPTION))
+                entry.set_role(Role(ITEM, "set as the items with numbers", DESCRIPTION))
             elif at < self.last and self._closes(entry):
-                entry.take(Role(EXCLUSION, "excludes the public from what follows", DESCRIPTION))
+                entry.set_role(Role(EXCLUSION, "excludes the public from what follows", DESCRIPTION))
             elif self.item is not None and (any(map(str.isalnum, entry.text)) or entry.struck):
-                entry.take(Role(DESCRIPTION, "stands under an item"))
-            self.headed = self.headed or entry.is_a(PART, HEAD)
-            self.paged = is_paged(entry) or (self.paged and not entry.is_a(ITEM))
-            lettered = entry.is_a(DESCRIPTION) and (entry.label or "").strip("().").isalpha()
-            self.in_points = entry.is_a(DESCRIPTION) and (lettered or self.in_points)
-            self.item = entry if entry.is_a(ITEM) else None if entry.is_a(PART, EXCLUSION) else self.item
+                entry.set_role(Role(DESCRIPTION, "stands under an item"))
+            self.headed = self.headed or entry.has_role(PART, HEAD)
+            self.paged = is_paged(entry) or (self.paged and not entry.has_role(ITEM))
+            lettered = entry.has_role(DESCRIPTION) and (entry.label or "").strip("().").isalpha()
+            self.in_points = entry.has_role(DESCRIPTION) and (lettered or self.in_points)
+            self.item = entry if entry.has_role(ITEM) else None if entry.has_role(PART, EXCLUSION) else self.item
 
     def _mastheads(self) -> Iterator[int]:
         """The positions of the heading of a second meeting whose agenda follows that of the first."""
@@ -150,10 +150,10 @@ class EntryClassifier:
         return self.item is None or not resolves_exclusion(self.item.text)
 
     def _heads_column(self, entry: Block) -> bool:
-        if entry.label or entry.hung(CONTACT) or entry.text.endswith(":"):
+        if entry.label or entry.attached(CONTACT) or entry.text.endswith(":"):
             return False
         column = is_column_heading(entry.text)
-        return column is not None and (column != "other" or entry.seat.table is not None)
+        return column is not None and (column != "other" or entry.position.table is not None)
 
     def _part(self, at: int) -> str:
         """The reason why an entry is the heading of a part; empty if it is none."""
@@ -175,17 +175,17 @@ class EntryClassifier:
         if not worded or is_agenda_heading(entry.text) or entry.text.endswith(".") or self.titles.is_at_right(entry):
             return False
         following = next((i for i in range(at + 1, self.last + 1) if not is_bracketed(self.entries[i].text)), None)
-        stands_out = entry.bold or entry.underlined or entry.capitals or entry.seat.wide
+        stands_out = entry.bold or entry.underlined or entry.capitals or entry.position.wide
         return following in self.numbers and stands_out and (not self.titles.like(entry) or self._is_group(at))
 
     def _is_group(self, at: int) -> bool:
         """Whether a heading in the style of the titles is no item, and so must head the items after it."""
-        return self.has_ranges and not self.entries[at].seat.aside and not self._is_unnumbered(at)
+        return self.has_ranges and not self.entries[at].position.follows_in_row and not self._is_unnumbered(at)
 
     def _is_unnumbered(self, at: int) -> bool:
         """Whether an entry without a number is an item."""
         entry, text = self.entries[at], self.entries[at].text
-        if entry.label is not None or entry.seat.wide or not is_short(text, MAX_TITLE_WORDS) or is_bracketed(text):
+        if entry.label is not None or entry.position.wide or not is_short(text, MAX_TITLE_WORDS) or is_bracketed(text):
             return False
         if (
             self.in_points
@@ -204,18 +204,20 @@ class EntryClassifier:
         alike = self.titles.strong and self.titles.like(entry)
         if self.has_ranges and not (is_paged(entry) or is_standing_title(text) or is_last_title(text)):
             return False
-        if at > self.last and entry.seat.table is None:  # "Date of next meeting", set as the numbered titles are
+        if at > self.last and entry.position.table is None:  # "Date of next meeting", set as the numbered titles are
             return alike and (is_last_title(text) or is_standing_title(text))
-        if entry.seat.table is not None and not entry.seat.aside and self.in_table:
-            return alike or (bool(entry.hung(PAGES)) and (self.item is None or self.paged or not self.titles.strong))
-        return entry.seat.table is None and alike and self.titles.aligned(entry) is True
+        if entry.position.table is not None and not entry.position.follows_in_row and self.in_table:
+            return alike or (
+                bool(entry.attached(PAGES)) and (self.item is None or self.paged or not self.titles.strong)
+            )
+        return entry.position.table is None and alike and self.titles.aligned(entry) is True
 
     def _opens_list(self, entry: Block) -> bool:
         """Whether an unnumbered paragraph before the first numbered item is an item."""
         first = self.entries[self.first]
-        if entry.seat.table is not None:
-            standing = is_standing_title(entry.text) and first.seat.table is not None
-            return not entry.seat.aside and (entry.seat.table is first.seat.table or standing)
+        if entry.position.table is not None:
+            standing = is_standing_title(entry.text) and first.position.table is not None
+            return not entry.position.follows_in_row and (entry.position.table is first.position.table or standing)
         aligned = self.titles.aligned(entry)
         return aligned is not False and (is_standing_title(entry.text) or (self.headed and aligned is True))
 
@@ -224,17 +226,19 @@ class EntryClassifier:
         entry, last = self.entries[at], self.entries[self.last]
         if is_paged(entry) and (entry.label is not None or not ends_agenda(entry.text)):
             return False
-        if self._is_unnumbered(at) or (entry.seat.table is not None and entry.seat.table is last.seat.table):
+        if self._is_unnumbered(at) or (
+            entry.position.table is not None and entry.position.table is last.position.table
+        ):
             return False
-        if entry.seat.table is not None:
-            described = last.seat.table is not None and self.titles.aligned(entry) is not False
+        if entry.position.table is not None:
+            described = last.position.table is not None and self.titles.aligned(entry) is not False
             return not (described and not ends_agenda(entry.text) and self.titles.belongs(at))
         if self._dates_item(at):
             return False
         noted = ends_agenda(entry.text) and not (self.contacts and names_contact(entry.text))
-        if last.seat.table is not None or noted or names_part(entry) or self._is_signature(at):
+        if last.position.table is not None or noted or names_part(entry) or self._is_signature(at):
             return True
-        if entry.seat.aside or (entry.label is not None and read_number(entry.label) is None):
+        if entry.position.follows_in_row or (entry.label is not None and read_number(entry.label) is None):
             return False
         return self.titles.left_of(entry, self.item or last) or not self.titles.belongs(at)
 

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from agendaparse.document import Block, Box, Cell, Item, Seat, Table
+from agendaparse.document import Block, Box, Cell, Item, Position, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.agenda_words import is_column_heading
 from agendaparse.grammar.meetings.venues import is_place
@@ -44,7 +44,7 @@ PAGES, CONTACT = "pages", "contact"  # columns attached to an entry
 def is_paged(entry: Block) -> bool:
     """Whether a page range is printed in or beside an entry."""
     found = find_page_range(entry.text)
-    return bool(entry.hung(PAGES)) or (found is not None and found.first is not None)
+    return bool(entry.attached(PAGES)) or (found is not None and found.first is not None)
 
 
 def item_number(value: str, level: int) -> Label:
@@ -59,7 +59,7 @@ def level_of(entry: Block) -> int:
 
 def in_place_of(entry: Block, block: Block) -> Block:
     """An entry with the text of another block; its position and attached columns stay."""
-    return replace(block, role=None, sources=entry.sources, seat=entry.seat, beside=entry.beside)
+    return replace(block, role=None, sources=entry.sources, position=entry.position, side_blocks=entry.side_blocks)
 
 
 def entries_of(items: Iterable[Item]) -> list[Block]:
@@ -97,11 +97,11 @@ def _with_page_column(known: LooseColumns | None, table: Table, roles: dict[int,
 def _without_leader(entry: Block) -> Block:
     """An entry without the dots that lead to its page number; a number after them becomes its pages."""
     leader = _LEADER.search(entry.text) if ".." in entry.text or "…" in entry.text or ". ." in entry.text else None
-    if leader is None or not (leader["pages"] or entry.hung(PAGES)):
+    if leader is None or not (leader["pages"] or entry.attached(PAGES)):
         return entry
     title = replace(entry, text=entry.text[: leader.start()], lead="", bold=entry.bold or bool(entry.lead))
     if leader["pages"]:
-        title.hang(PAGES, entry.part(leader["pages"]))
+        title.attach(PAGES, entry.excerpt(leader["pages"]))
     return title
 
 
@@ -109,12 +109,14 @@ def _attach_loose_pages(entries: Sequence[Block]) -> list[Block]:
     """Move a paragraph that is only a range, such as "7 - 18" set flush right, beside the entry above it."""
     kept: list[Block] = []
     for entry in entries:
-        span = _BARE_RANGE.fullmatch(entry.whole)
-        if kept and not entry.whole and entry.hung(PAGES) and not entry.struck:  # all that a leader has left
-            kept[-1].hang(PAGES, *entry.hung(PAGES))
+        span = _BARE_RANGE.fullmatch(entry.full_text)
+        if kept and not entry.full_text and entry.attached(PAGES) and not entry.struck:  # all that a leader has left
+            kept[-1].attach(PAGES, *entry.attached(PAGES))
             kept[-1].sources += entry.sources
-        elif kept and span and int(span[1]) <= int(span[2]) and not any(one.hung(PAGES) for one in (entry, kept[-1])):
-            kept[-1].hang(PAGES, entry)
+        elif (
+            kept and span and int(span[1]) <= int(span[2]) and not any(one.attached(PAGES) for one in (entry, kept[-1]))
+        ):
+            kept[-1].attach(PAGES, entry)
             kept[-1].sources += entry.sources
         else:
             kept.append(entry)
@@ -155,25 +157,25 @@ def _table_entries(table: Table, roles: dict[int, str], head: set[int]) -> Itera
         if not cells or index in head:
             continue
         wide = len(cells) == 1 and table.width > 1 and cells[0].colspan >= table.width
-        yield from _row_entries(cells, roles, Seat(table, index, wide=wide))
+        yield from _row_entries(cells, roles, Position(table, index, wide=wide))
 
 
-def _row_entries(cells: Sequence[Cell], roles: dict[int, str], seat: Seat) -> list[Block]:
+def _row_entries(cells: Sequence[Cell], roles: dict[int, str], position: Position) -> list[Block]:
     """The entries of one row; the first has its number, its pages and its contacts."""
     held: dict[str, list[Block]] = defaultdict(list)
     for place, cell in enumerate(cells):
-        role = "title" if seat.wide else role_of_cell(cell, place, cells, roles)
+        role = "title" if position.wide else role_of_cell(cell, place, cells, roles)
         held[role] = cell.blocks[:1] if role == "number" else [*held[role], *cell.blocks]
-    made = [block.copy(seat._replace(place=place)) for place, block in enumerate(held["title"])]
+    made = [block.copy(position._replace(row_index=place)) for place, block in enumerate(held["title"])]
     for number in held["number"]:
         if made and can_take_number(made[0]):
             made[0] = with_number(number.copy(), made[0])
             continue
-        made.insert(0, replace(number.copy(seat._replace(wide=False)), label=_printed(number), text=""))
+        made.insert(0, replace(number.copy(position._replace(wide=False)), label=_printed(number), text=""))
         for below in made[1:2]:  # a lettered sub-item begins in the row of its number
-            below.sources, below.seat = (*below.sources, number), seat._replace(place=1)
+            below.sources, below.position = (*below.sources, number), position._replace(row_index=1)
     for role in (PAGES, CONTACT) if made else ():
-        made[0].hang(role, *(block.copy() for block in held[role]))
+        made[0].attach(role, *(block.copy() for block in held[role]))
         made[0].sources += tuple(held[role])
     return made
 
@@ -190,10 +192,10 @@ def _is_address(entry: Block) -> bool:
 def with_number(number: Block, entry: Block) -> Block:
     """An entry labelled with the number printed beside it."""
     return replace(
-        entry, kind="list_item", label=_printed(number), text=entry.whole,
+        entry, kind="list_item", label=_printed(number), text=entry.full_text,
         lines=[*number.lines, *entry.lines],
         struck=number.struck + entry.struck, pages=tuple(dict.fromkeys(number.pages + entry.pages)),
-        sources=entry.sources + number.sources, beside=number.beside + entry.beside,
+        sources=entry.sources + number.sources, side_blocks=number.side_blocks + entry.side_blocks,
     )  # fmt: skip
 
 
@@ -218,7 +220,7 @@ def _add_loose(entries: list[Block], blocks: Sequence[Block], columns: LooseColu
         for role, part, origin in column:
             owner = _owner(found, part)
             if owner is not None and role != "other" and is_column_heading(part.text) != "pages":
-                owner.hang(role, part)
+                owner.attach(role, part)
                 owner.sources += (origin,)
     entries.extend(found)
     return columns
@@ -237,7 +239,7 @@ def _add_title(found: list[Block], block: Block, origin: Block) -> None:
 
 def side_by_side(number: Block, block: Block) -> bool:
     """Whether a number is on the line on which a block starts."""
-    a, b = number.top, block.top
+    a, b = number.first_line_box, block.first_line_box
     if a is None or b is None:
         return a is b
     return number.pages[0] == block.pages[0] and abs(a.top - b.top) < a.height and b.x0 > a.x0
@@ -248,10 +250,10 @@ def _owner(found: Sequence[Block], part: Block) -> Block | None:
 
     Text above all entries of its page belongs to the last entry of the page before.
     """
-    box = part.top
+    box = part.first_line_box
     best: Block | None = None
     for entry in found:
-        place = entry.top
+        place = entry.first_line_box
         if place is None or box is None or entry.pages[0] != part.pages[0]:
             continue
         if place.top <= box.mid_y and (entry.label or best is None or place.top > box.top - 2):
@@ -272,11 +274,13 @@ def _lettered_case(block: Block) -> Block:
 def _split_entry(entry: Block, below: Block | None) -> Iterator[Block]:
     """Split an entry where its style changes or a point is set beside the title."""
     block, point = point_beside(_lettered_case(entry))
-    points_below = below is not None and below.label is None and not below.seat.wide and not below.centred
+    points_below = below is not None and below.label is None and not below.position.wide and not below.centred
     left = text_left(below) if below is not None and points_below and entry.label is not None else None
     if point is None and left is not None:  # the points below are set at a tab
         block, point = tabbed_at(block, left) or (block, None)
     first, *others = split_by_style(block)
     yield entry if first is entry else in_place_of(entry, first)
     for piece in [*others, *([point] if point is not None else [])]:
-        yield replace(piece, role=None, sources=entry.sources, seat=entry.seat._replace(place=1), beside=())
+        yield replace(
+            piece, role=None, sources=entry.sources, position=entry.position._replace(row_index=1), side_blocks=()
+        )

@@ -23,12 +23,22 @@ _PART_LETTER = regex.compile(r"[A-L][.)]?\s+(?=\p{Lu})")
 def names_part(entry: Block) -> bool:
     """Whether an entry is the heading of a part by its words, or by a cell across the whole table."""
     lettered = entry.label is not None and entry.capitals and not any(map(str.isdecimal, entry.label))
-    text = entry.whole
+    text = entry.full_text
     if (entry.label is not None and not lettered) or not is_short(text, MAX_PART_WORDS) or is_agenda_heading(text):
         return False
     if group_heading(text) is not None:
-        return entry.seat.table is None or entry.seat.wide or entry.seat.table.width == 1 or not entry.beside
-    return entry.seat.wide and not entry.seat.aside and is_short(text, MAX_TITLE_WORDS) and not text.endswith(".")
+        return (
+            entry.position.table is None
+            or entry.position.wide
+            or entry.position.table.width == 1
+            or not entry.side_blocks
+        )
+    return (
+        entry.position.wide
+        and not entry.position.follows_in_row
+        and is_short(text, MAX_TITLE_WORDS)
+        and not text.endswith(".")
+    )
 
 
 def is_plain_heading(entry: Block) -> bool:
@@ -36,16 +46,16 @@ def is_plain_heading(entry: Block) -> bool:
     return (
         entry.kind == "heading"
         and entry.label is None
-        and entry.seat.table is None
+        and entry.position.table is None
         and is_short(entry.text, MAX_TITLE_WORDS)
     )
 
 
 def is_lettered_part(entries: Sequence[Block], at: int) -> bool:
     """Whether a lettered heading is followed by numbered items: "A. Formal Matters" / "1. Apologies"."""
-    entry, letter = entries[at], _PART_LETTER.match(entries[at].whole)
+    entry, letter = entries[at], _PART_LETTER.match(entries[at].full_text)
     below = (entries[at + 1].label or "") if at + 1 < len(entries) else ""
-    if letter is None or entry.hung(PAGES) or not below[:1].isdecimal():
+    if letter is None or entry.attached(PAGES) or not below[:1].isdecimal():
         return False
     opens = letter.group()[1] in ".)" and below.rstrip(".)") == "1"
     return opens or entry.bold or entry.kind == "heading"

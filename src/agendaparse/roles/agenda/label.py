@@ -84,7 +84,7 @@ class Agenda:
     @property
     def item_blocks(self) -> list[Block]:
         """The blocks of its items, in printed order."""
-        items = (entry for entry in self.entries if entry.is_a(ITEM, SUB_ITEM, DESCRIPTION))
+        items = (entry for entry in self.entries if entry.has_role(ITEM, SUB_ITEM, DESCRIPTION))
         return [block for entry in items for block in entry.sources]
 
 
@@ -121,16 +121,16 @@ def _lists_only_some(entries: Sequence[Block], series: Sequence[Numbered]) -> bo
 def _copy_roles(entries: Sequence[Block]) -> None:
     """Copy roles to the printed blocks. A block with a title and its description counts as the title."""
     for entry in entries:
-        if entry.role is not None and entry.is_a(ITEM, SUB_ITEM):
-            entry.take(entry.role)
+        if entry.role is not None and entry.has_role(ITEM, SUB_ITEM):
+            entry.set_role(entry.role)
     for column in (PAGES, CONTACT):
-        for block in sources_of(one for entry in entries if entry.role for one in entry.hung(column)):
+        for block in sources_of(one for entry in entries if entry.role for one in entry.attached(column)):
             block.role = Role(column, "stands in that column beside an item")
 
 
 def _without_repeat(entries: Sequence[Block]) -> Sequence[Block]:
     """Drop a second pass through the same items, such as the notes that follow a list of contents."""
-    printed = [(at, fold(one.whole)) for at, one in enumerate(entries) if (one.label or "")[:1].isdecimal()]
+    printed = [(at, fold(one.full_text)) for at, one in enumerate(entries) if (one.label or "")[:1].isdecimal()]
     before: set[str] = set()
     for place, (at, text) in enumerate(printed):
         if text in before:

@@ -39,7 +39,7 @@ class ListedItem:
     @property
     def blocks(self) -> list[Block]:
         """Its entries and what is printed beside them."""
-        return [block for entry in self.entries for block in (entry, *entry.beside)]
+        return [block for entry in self.entries for block in (entry, *entry.side_blocks)]
 
     @property
     def last_page(self) -> int:
@@ -55,7 +55,7 @@ def list_items(entries: Sequence[Block]) -> list[ListedItem | Block]:
     listed: list[ListedItem | Block] = []
     parent: str | None = None
     for group, found in zip(groups, ranges, strict=True):
-        if group[0].is_a(PART, EXCLUSION):
+        if group[0].has_role(PART, EXCLUSION):
             listed.append(group[0])
             continue
         item = _item(group, _first_and_last(found, starts))
@@ -71,9 +71,9 @@ def list_items(entries: Sequence[Block]) -> list[ListedItem | Block]:
 def _groups(entries: Sequence[Block]) -> Iterator[list[Block]]:
     group: list[Block] = []
     for entry in entries:
-        if entry.is_a(DESCRIPTION):
+        if entry.has_role(DESCRIPTION):
             group.append(entry)
-        elif entry.is_a(ITEM, SUB_ITEM, PART, EXCLUSION):
+        elif entry.has_role(ITEM, SUB_ITEM, PART, EXCLUSION):
             if group:
                 yield group
             group = [entry]
@@ -88,14 +88,14 @@ def _item(group: Sequence[Block], pages: tuple[int, int] | None) -> ListedItem:
     if ground is not None:
         title = without_ground(title, ground) or title
     number = head.number.value if head.number is not None else None
-    level = level_of(head) or int(head.is_a(SUB_ITEM))
+    level = level_of(head) or int(head.has_role(SUB_ITEM))
     return ListedItem(group, number, number, level, _TRAILING_DASH.sub("", title) or title, ground, pages)
 
 
 def _page_range(group: Sequence[Block]) -> PageRange | None:
     """The first range in the heading, else beside the item, else in the text under it."""
     head, *under = group
-    beside = [block.whole for entry in group for block in entry.hung(PAGES)]
+    beside = [block.full_text for entry in group for block in entry.attached(PAGES)]
     found = (
         find_page_range(head.text or " ".join(head.struck)),
         *map(parse_pages_cell, [" ".join(beside), *beside]),  # a narrow column wraps "(Pages 5 -" / "24)"

@@ -13,7 +13,7 @@ from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.meetings.agenda_words import is_standing_title
 from agendaparse.grammar.numbers.labels import Label, counts_on, parse_label, roman_value
 from agendaparse.grammar.numbers.minute_numbers import MINUTE_NUMBER, is_minute_number
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 from agendaparse.layout.block_builder import make_block
 from agendaparse.roles.agenda.columns import is_item_number
 from agendaparse.roles.agenda.entries import can_take_number, in_place_of, is_paged, side_by_side, with_number
@@ -58,7 +58,9 @@ def read_number(raw: str) -> tuple[Label, str] | None:
     """
     text = _ITEM_WORD.sub("", raw.strip().strip("*").strip())
     if part := _BRACKETED_PART.fullmatch(text):
-        figure = whole(part[2]) or roman_value(part[2])  # "3(ii)"; "(c)" is a letter, of which no list has a hundred
+        figure = parse_int(part[2]) or roman_value(
+            part[2]
+        )  # "3(ii)"; "(c)" is a letter, of which no list has a hundred
         label = parse_label(f"{part[1]}.{figure}" if 0 < figure < 50 else f"{part[1]}{part[2]}")
         return (label, f"{part[1]}({part[2]})") if label else None
     if match := _LETTERED.fullmatch(text):
@@ -148,7 +150,7 @@ def _numbered(entries: Sequence[Block], read: Sequence[tuple[int, Label, str]]) 
     running = running_figures({at: number for at, _, number in read if "/" in number})
     found: list[Numbered] = []
     for at, label, number in read:
-        block, box = entries[at], entries[at].top
+        block, box = entries[at], entries[at].first_line_box
         marks = frozenset(name for name in ("bold", "underlined", "capitals") if getattr(block, name))
         size = block.style.size if block.style else 0.0
         weight = ITEM if entries[at].label is not None else WEAK
@@ -220,18 +222,18 @@ def _letters_like_initials(entries: Sequence[Block]) -> None:
     """Make labels of consecutive "A. Treasurer", "B. Secretary"; one alone could be a name."""
     run: list[tuple[Block, regex.Match[str]]] = []
     for entry in entries:
-        match = _INITIAL_LETTER.match(entry.whole) if entry.kind != "heading" else None
+        match = _INITIAL_LETTER.match(entry.full_text) if entry.kind != "heading" else None
         if match is None:
             continue
         run = [*run, (entry, match)] if match["value"] == chr(ord("A") + len(run)) else []
         for one, found in run if len(run) >= FEWEST_ALONE else ():
-            text = one.whole[found.end() :] if one.label is None else one.text
+            text = one.full_text[found.end() :] if one.label is None else one.text
             one.kind, one.label, one.text = "list_item", found["label"], text
 
 
 def _counted_lines(entry: Block) -> list[Block]:
     """Split an entry whose lines count up, which is a list typed with line breaks."""
-    lines = entry.lines if entry.seat.table is None else []
+    lines = entry.lines if entry.position.table is None else []
     starts: list[tuple[int, str]] = []
     for at, line in enumerate(lines):
         mark = _MARK.match(line.text)
@@ -256,7 +258,11 @@ def _without_first_points(entries: Sequence[Block]) -> Iterator[Block]:
         below = takewhile(lambda label: not label[0].isdecimal(), labels)
         if point is not None and any(counts_on(point[1].strip("("), label.strip("(")) for label in below):
             yield replace(entry, text="")
-            entry.label, entry.text, entry.seat = point[1], entry.text[point.end() :], entry.seat._replace(place=1)
+            entry.label, entry.text, entry.position = (
+                point[1],
+                entry.text[point.end() :],
+                entry.position._replace(row_index=1),
+            )
         yield entry
 
 
@@ -266,9 +272,11 @@ def with_running_numbers(entries: Sequence[Block]) -> list[Block]:
     joined: list[Block] = []
     for entry in _without_first_points([part for one in entries for part in _counted_lines(one)]):
         above = joined[-1] if joined else None
-        alone = above is not None and above.seat.table is None and not above.struck and is_item_number(above.whole)
+        alone = (
+            above is not None and above.position.table is None and not above.struck and is_item_number(above.full_text)
+        )
         if above is not None and alone and can_take_number(entry) and side_by_side(above, entry):
-            joined[-1] = replace(with_number(above, entry), seat=above.seat)
+            joined[-1] = replace(with_number(above, entry), position=above.position)
         else:
             joined.append(entry)
     return joined

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from agendaparse.document import Block, Line, Run, Segment
-from agendaparse.document.flow import lines_with
+from agendaparse.document.blocks import lines_with
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, is_date_cut
 from agendaparse.grammar.numbers.pages import find_page_range
@@ -34,7 +34,7 @@ def text_left(block: Block) -> float | None:
 
 def runs_on(before: Block, block: Block) -> bool:
     """Whether a block is the next line of the previous one: same style, same edge, normal leading."""
-    a, b = (before.lines[-1].box if before.lines else None), block.top
+    a, b = (before.lines[-1].box if before.lines else None), block.first_line_box
     if a is None or b is None or before.pages[-1] != block.pages[0]:
         return False
     if not 0 < b.top - a.top <= MAX_LEADING * max(a.height, 1.0):
@@ -44,7 +44,7 @@ def runs_on(before: Block, block: Block) -> bool:
     if look(before.lines[-1]) != look(block.lines[0]) or before.text.endswith((".", "?", "!", ":", ":-")):
         return False
     left = text_left(before)
-    edges = {round(box.x0) for box in (a, before.top) if box is not None}
+    edges = {round(box.x0) for box in (a, before.first_line_box) if box is not None}
     if left is not None:
         edges.add(round(left))
     if not any(abs(edge - b.x0) <= ALIGNED for edge in edges):
@@ -84,8 +84,8 @@ def split_by_style(block: Block) -> list[Block]:
         label, words = None, rest
     last_line = lines_with(block.lines, title)[-1:]
     lines = block.lines[: block.lines.index(last_line[0]) + 1] if last_line else []  # with that of the number
-    first = replace(block.part(title, lines), kind=block.kind, label=block.label, bold=bold, underlined=underlined)
-    second = replace(block.part(words), label=label, bold=False, underlined=False)
+    first = replace(block.excerpt(title, lines), kind=block.kind, label=block.label, bold=bold, underlined=underlined)
+    second = replace(block.excerpt(words), label=label, bold=False, underlined=False)
     return [replace(one, capitals=in_capitals(one.text)) for one in (first, second)]
 
 

@@ -33,15 +33,15 @@ def mark_sub_items(entries: Sequence[Block], *, some: bool = False) -> None:
     """
     items: list[list[Block]] = []
     for entry in entries:
-        if entry.is_a(ITEM):
+        if entry.has_role(ITEM):
             items.append([entry])
-        elif entry.is_a(DESCRIPTION):
+        elif entry.has_role(DESCRIPTION):
             items[-1].append(entry)
     for item in items:
         series = _lettered(item, some=some)
         for at in series if series and _are_items(item, series) else ():
             label = _label(item[at])
-            item[at].take(Role(SUB_ITEM, "lettered, and could stand on the agenda alone", DESCRIPTION))
+            item[at].set_role(Role(SUB_ITEM, "lettered, and could stand on the agenda alone", DESCRIPTION))
             item[at].number = replace(label, depth=level_of(item[0]) + 1) if label else None
         _mark_by_number(item)
         _mark_by_pages(item)
@@ -52,7 +52,7 @@ def _mark_by_number(item: Sequence[Block]) -> None:
     prefix = f"{item[0].numeral}."
     for entry in item[1:]:
         if "." in prefix[:-1] and (entry.numeral or "").startswith(prefix) and not _is_note(entry):
-            entry.take(Role(SUB_ITEM, "its number extends that of the item", DESCRIPTION))
+            entry.set_role(Role(SUB_ITEM, "its number extends that of the item", DESCRIPTION))
             entry.number = item_number(entry.numeral or "", level_of(item[0]) + 1)
 
 
@@ -64,7 +64,7 @@ def _mark_by_pages(item: Sequence[Block]) -> None:
     paged = False
     title: Block | None = None
     for entry in item:
-        if not entry.is_a(DESCRIPTION):
+        if not entry.has_role(DESCRIPTION):
             paged, title = False, None
         elif title is None and entry.bold and not _is_only_pages(entry):
             title = entry
@@ -72,7 +72,7 @@ def _mark_by_pages(item: Sequence[Block]) -> None:
             continue
         title = title or entry
         if paged and not _is_only_pages(title):
-            title.take(Role(SUB_ITEM, "has pages of its own", DESCRIPTION))
+            title.set_role(Role(SUB_ITEM, "has pages of its own", DESCRIPTION))
             title.number = item_number(title.numeral, level_of(item[0]) + 1) if title.numeral else None
         paged, title = True, None
 
@@ -108,7 +108,7 @@ def _lettered(entries: list[Block], *, some: bool) -> list[int]:
 
 def _are_items(entries: list[Block], series: list[int]) -> bool:
     points = [entries[at] for at in series]
-    if any(entry.hung(PAGES) or find_page_range(entry.text) or find_reference(entry.text) for entry in points):
+    if any(entry.attached(PAGES) or find_page_range(entry.text) or find_reference(entry.text) for entry in points):
         return True
     if series[0] > 1 and is_interests_title(entries[0].text):
         return False

@@ -46,12 +46,12 @@ class TitleStyle:
         mine, edge = text_left(entry), text_left(title)
         if mine is None or edge is None or mine >= edge - ALIGNED:
             return False
-        described = (text_left(one) for one in self._listed if one.is_a(DESCRIPTION))
+        described = (text_left(one) for one in self._listed if one.has_role(DESCRIPTION))
         return round(mine) not in {round(left) for left in described if left is not None}
 
     def is_at_right(self, entry: Block) -> bool:
         """Whether a paragraph starts right of the middle, like "For Decision" under its item."""
-        left, boxes = text_left(entry), [box for title in self._titles if (box := title.top) is not None]
+        left, boxes = text_left(entry), [box for title in self._titles if (box := title.first_line_box) is not None]
         return left is not None and bool(boxes) and left > (min(b.x0 for b in boxes) + max(b.x1 for b in boxes)) / 2
 
     def belongs(self, at: int) -> bool:

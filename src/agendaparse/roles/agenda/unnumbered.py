@@ -38,7 +38,7 @@ def _listed(entries: Sequence[Block], certain: Sequence[int], names_part: Callab
     alike = [at for at in alike if at <= certain[-1] or not is_note(entries[at].text)]
     if alike and alike[-1] > certain[-1] and _is_name(entries[alike[-1]].text):
         alike.pop()  # the signatory; between titles "PLAYGROUND REPAIRS" is one, and no name
-    if not first.set_apart:
+    if not first.emphasised:
         alike = [at for place, at in enumerate(alike, certain[0]) if at == place]
         return alike if alike and alike[-1] >= certain[-1] else []
     return (
@@ -61,7 +61,7 @@ def _is_like(entry: Block, first: Block) -> bool:
         or text.startswith("To ")
     ):
         return False
-    if entry.seat.table is not None or abs(entry.left - first.left) > 2 or bool(entry.label) != bool(first.label):
+    if entry.position.table is not None or abs(entry.left - first.left) > 2 or bool(entry.label) != bool(first.label):
         return False
     return (entry.bold, entry.capitals) == (first.bold, first.capitals)
 
@@ -77,7 +77,7 @@ def _titled(entry: Block) -> bool:
         or not text[0].isalnum()
         or len(text.split()) > MAX_TITLE_WORDS
         or is_bracketed(text)
-        or entry.seat.aside
+        or entry.position.follows_in_row
     ):
         return False
     return entry.label is None or not any(map(str.isalnum, entry.label))

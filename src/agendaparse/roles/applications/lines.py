@@ -41,9 +41,9 @@ def block_lines(block: Block, text: str | None = None) -> Iterator[Line]:
         return
     if text is None:
         is_house_number = (block.label or "").isdecimal() and address_score(block.text[:MAX_STREET]) > 0
-        text = block.whole if is_house_number else block.text
+        text = block.full_text if is_house_number else block.text
     for field, value in (pair for entry in _entries(block, text) for pair in split_labelled(entry)):
-        yield Line(value, field, block, block.set_apart)
+        yield Line(value, field, block, block.emphasised)
 
 
 def _entries(block: Block, text: str) -> Iterator[str]:

@@ -22,7 +22,7 @@ from agendaparse.grammar.applications.outcomes import (
 )
 from agendaparse.grammar.applications.references import Reference, find_references
 from agendaparse.grammar.applications.subjects import address_score
-from agendaparse.grammar.text import holds_any
+from agendaparse.grammar.text import contains_any
 from agendaparse.roles.applications.drafts import ApplicationText, Draft, heading_references
 from agendaparse.roles.applications.lines import Line, block_lines, text_of, with_values
 
@@ -56,7 +56,7 @@ def body_of(council: str | None, committee: str | None, preamble: Sequence[Block
     regulatory = REGULATORY_BODY.search(committee or heading) is not None
     if CONSULTEE.search(f"{council or heading} {committee or ''}"):
         return Body(regulatory, consultee=True)
-    clerk = any(holds_any(block.text.lower(), ("parish clerk", "town clerk", "(clerk)")) for block in preamble)
+    clerk = any(contains_any(block.text.lower(), ("parish clerk", "town clerk", "(clerk)")) for block in preamble)
     return Body(regulatory, consultee=clerk and council is None)
 
 
@@ -73,7 +73,7 @@ def label_applications(
         body: The body that met.
     """
     text = " ".join([title, *(block.table.text if block.table else block.text for block in blocks)])
-    if not (body.regulatory or "/" in title or holds_any(text.lower(), _KEYWORDS)) or OTHER_BUSINESS.match(title):
+    if not (body.regulatory or "/" in title or contains_any(text.lower(), _KEYWORDS)) or OTHER_BUSINESS.match(title):
         return []
     lines = with_values(_lines(blocks, resolutions))
     drafts = _split(with_values(block_lines(heading, title)) if heading and title else [], lines)
@@ -95,7 +95,7 @@ def _lines(blocks: Sequence[Block], resolutions: Sequence[Resolution]) -> Iterat
         n: number for number, one in enumerate(resolutions) for n in range(one.start, max(one.end, one.start + 1))
     }
     for n, block in enumerate(blocks):
-        for part in (block, *block.beside):
+        for part in (block, *block.side_blocks):
             yield from (line._replace(decision=inside.get(n)) for line in block_lines(part))
 
 

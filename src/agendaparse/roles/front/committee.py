@@ -163,7 +163,7 @@ def _heading_at(lines: Sequence[Block], *, english: bool) -> Body | None:
 def _is_one_heading(lines: Sequence[Block]) -> bool:
     """Whether lines are in one style, close below each other, and none is a council's name."""
     for above, line in pairwise(lines):
-        a, b = above.top, line.top
+        a, b = above.first_line_box, line.first_line_box
         if a is None or b is None or above.first_page != line.first_page or _style(line) != _style(above):
             return False
         if not 0 < b.top - a.top < MAX_HEADING_STEP * a.height:

@@ -115,7 +115,7 @@ def _respaced(body: Body, front: Front) -> Body:
 
 def _lists_member(line: Block) -> bool:
     """Whether a line is in the membership, where other councils are named beside their representatives."""
-    return any(block.is_a("member") for block in (line, *line.sources))
+    return any(block.has_role("member") for block in (line, *line.sources))
 
 
 def _named_councils(front: Front) -> Iterator[Body]:
@@ -127,7 +127,7 @@ def _named_councils(front: Front) -> Iterator[Body]:
             continue
         if is_council_kind(text):  # "ASHBY" / "PARISH COUNCIL", with an address beside them
             above = [*front.ahead[:number][-1:], *(one for one in front.ahead if front.below(one) is line)]
-            above = [one for one in above if " " in text or one.look == line.look]  # "Council" may be the body
+            above = [one for one in above if " " in text or one.emphasis == line.emphasis]  # "Council" may be the body
             first = next((one for one in above if is_council_name(f"{one.text} {text}")), None)
             if first is not None:
                 yield Body(f"{first.text} {text}", "printed", [first, line])

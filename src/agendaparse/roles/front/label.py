@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Protocol
 
-from agendaparse.document import Block, Item, LaidPage, Table
+from agendaparse.document import Block, Item, PageLayout, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.roles.agenda import Agenda, read_agenda
 from agendaparse.roles.front.announcement import Announcement, find_announcement
@@ -22,7 +22,7 @@ class PaperLike(Protocol):
         """The section kind, such as "front_sheet"."""
 
     @property
-    def pages(self) -> Sequence[LaidPage]:
+    def pages(self) -> Sequence[PageLayout]:
         """Its pages."""
 
     @property

@@ -7,9 +7,22 @@ from dataclasses import dataclass, field, replace
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from agendaparse.document import Block, Box, Furniture, Image, Item, LaidPage, Line, Role, Run, Seat, Segment, Table
-from agendaparse.document.position import ALONE
-from agendaparse.document.texts import blocks_in, note_role
+from agendaparse.document import (
+    Block,
+    Box,
+    Furniture,
+    Image,
+    Item,
+    Line,
+    PageLayout,
+    Position,
+    Role,
+    Run,
+    Segment,
+    Table,
+)
+from agendaparse.document.position import STANDALONE
+from agendaparse.document.texts import blocks_in, set_source_roles
 from agendaparse.grammar.meetings.agenda_words import is_supplement_heading
 from agendaparse.grammar.reports.contact_labels import LABEL, is_contact_line
 from agendaparse.grammar.text import join_lines
@@ -37,7 +50,7 @@ def is_ahead(line: Block) -> bool:
 
 def set_role(line: Block, name: str) -> None:
     """Give a role to the block that a line is from, unless it already has one."""
-    note_role([line], Role(name, "read on the front sheet"))
+    set_source_roles([line], Role(name, "read on the front sheet"))
 
 
 @dataclass(slots=True)
@@ -54,7 +67,7 @@ class Front:
     """
 
     lines: list[Block] = field(default_factory=list)
-    pages: Sequence[LaidPage] = ()
+    pages: Sequence[PageLayout] = ()
     letter: bool = False
     listed: bool = False
     statements: list[Statement] | None = None
@@ -106,12 +119,16 @@ class Front:
 
     def right_of(self, line: Block) -> Block | None:
         """The line to the right of a line, such as the value beside a label."""
-        behind = [one for one in self.lines if line.seat.beside(one.seat) and one.seat.column > line.seat.column]
+        behind = [
+            one
+            for one in self.lines
+            if line.position.shares_row(one.position) and one.position.column > line.position.column
+        ]
         if behind:
-            return min(behind, key=lambda one: one.seat.column)
-        if line.top is None:
+            return min(behind, key=lambda one: one.position.column)
+        if line.first_line_box is None:
             return self.after(line)
-        found = min(filter(line.stands_before, self.lines), key=lambda o: o.left, default=None)
+        found = min(filter(line.is_left_of, self.lines), key=lambda o: o.left, default=None)
         above = found  # a label may be vertically centred on its value
         while above is not None and self.left_of(above) in (None, line):
             found, above = above, next((one for one in self.lines if is_directly_below(one, found)), None)
@@ -119,7 +136,7 @@ class Front:
 
     def left_of(self, line: Block) -> Block | None:
         """The line to the left of a line, such as the label of a value."""
-        return next((one for one in self.lines if one.stands_before(line)), None)
+        return next((one for one in self.lines if one.is_left_of(line)), None)
 
     def values_of(self, line: Block, end: int) -> Iterator[tuple[str, Block]]:
         """The candidate values of a label that ends at `end`: the rest of its line, else the text beside or below."""
@@ -131,25 +148,29 @@ class Front:
 
     def below(self, line: Block) -> Block | None:
         """The next line in the same column."""
-        box, seat = line.top, line.seat
-        if box is None and seat.table is not None:
-            own = [one for one in self.lines if one.seat.table is seat.table]
+        box, position = line.first_line_box, line.position
+        if box is None and position.table is not None:
+            own = [one for one in self.lines if one.position.table is position.table]
             following = self.after(line)
-            if following is not None and following.seat == line.seat:
+            if following is not None and following.position == line.position:
                 return following
-            return next((one for one in own if one.seat.row > seat.row and one.seat.column == seat.column), None)
+            return next(
+                (one for one in own if one.position.row > position.row and one.position.column == position.column), None
+            )
         if box is None:
             return self.after(line)
         style = line.style
         centred = ON_GRID if style is not None and style.font == GRID_FONT else ALIGNED
         best: Block | None = None
         for other in self.lines:
-            if other.first_page != line.first_page or other.top is None or other is line:
+            if other.first_page != line.first_page or other.first_line_box is None or other is line:
                 continue
-            step = other.top.top - box.top
-            if not 0.4 * box.height < step <= BELOW * box.height or not _same_column(box, other.top, centred):
+            step = other.first_line_box.top - box.top
+            if not 0.4 * box.height < step <= BELOW * box.height or not _same_column(
+                box, other.first_line_box, centred
+            ):
                 continue
-            if best is None or best.top is None or other.top.top < best.top.top:
+            if best is None or best.first_line_box is None or other.first_line_box.top < best.first_line_box.top:
                 best = other
         return best
 
@@ -163,7 +184,7 @@ class Front:
 
 def is_directly_below(above: Block, line: Block) -> bool:
     """Whether a line is directly under another."""
-    a, b = above.top, line.top
+    a, b = above.first_line_box, line.first_line_box
     if a is None or b is None or above.first_page != line.first_page or abs(a.x0 - b.x0) > ALIGNED:
         return False
     return 0 < b.top - a.top <= BELOW / 2 * a.height
@@ -173,7 +194,7 @@ def _same_column(box: Box, other: Box, centred: float) -> bool:
     return abs(box.x0 - other.x0) <= ALIGNED or abs(box.mid_x - other.mid_x) <= centred or abs(box.x1 - other.x1) <= 2
 
 
-def front_matter(pages: Sequence[LaidPage], items: Iterable[Item], agenda: Agenda, *, letter: bool) -> Front:
+def front_matter(pages: Sequence[PageLayout], items: Iterable[Item], agenda: Agenda, *, letter: bool) -> Front:
     """Collect the lines around the list of items.
 
     Args:
@@ -193,10 +214,10 @@ def front_matter(pages: Sequence[LaidPage], items: Iterable[Item], agenda: Agend
         return block.lines[line].page, block.lines[line].box.mid_y
 
     found: list[Block] = []
-    for block, seat in blocks:
+    for block, position in blocks:
         ahead = not listed or place(block, 0) < place(listed[0], 0)
         if id(block) not in used and (ahead or place(block, 0) > place(listed[-1], -1)):
-            found.extend(_lines(block, AHEAD if ahead else BEHIND, seat))
+            found.extend(_lines(block, AHEAD if ahead else BEHIND, position))
     return Front(found, pages, letter, bool(listed), down=list(by_columns(found)))
 
 
@@ -210,7 +231,7 @@ def by_columns(lines: Sequence[Block]) -> Iterator[Block]:
 
 
 def _in_next_column(line: Block, other: Block) -> bool:
-    a, b = line.top, other.top
+    a, b = line.first_line_box, other.first_line_box
     if a is None or b is None or line.first_page != other.first_page or abs(a.mid_y - b.mid_y) > BELOW / 2 * a.height:
         return False
     return a.x1 < b.x0 or b.x1 < a.x0
@@ -223,29 +244,33 @@ def _down_columns(lines: list[Block]) -> list[Block]:
     for line in sorted(lines, key=lambda line: line.left):
         if not columns or line.left > right:
             columns.append([])
-        right = max(right, line.top.x1 if line.top else 0.0)
+        right = max(right, line.first_line_box.x1 if line.first_line_box else 0.0)
         columns[-1].append(line)
     labels = [[line for line in column if line.text.endswith(":")] for column in columns]
     if any(2 * len(own) > len(column) for own, column in zip(labels, columns, strict=True)):
         return lines
-    return [line for column in columns for line in sorted(column, key=lambda line: line.top.top if line.top else 0.0)]
+    return [
+        line
+        for column in columns
+        for line in sorted(column, key=lambda line: line.first_line_box.top if line.first_line_box else 0.0)
+    ]
 
 
 def lines_of_items(items: Iterable[Item]) -> list[Block]:
     """The printed lines of items that are no front sheet."""
-    return [line for block, seat in _seated(items) for line in _lines(block, AHEAD, seat)]
+    return [line for block, position in _seated(items) for line in _lines(block, AHEAD, position)]
 
 
-def _seated(items: Iterable[Item]) -> Iterator[tuple[Block, Seat]]:
+def _seated(items: Iterable[Item]) -> Iterator[tuple[Block, Position]]:
     for item in items:
         if isinstance(item, Table):
             cells = (cell for row in item.rows for cell in row)
-            yield from ((block, Seat(item, cell.row, cell.column)) for cell in cells for block in cell.blocks)
+            yield from ((block, Position(item, cell.row, cell.column)) for cell in cells for block in cell.blocks)
         else:
-            yield item, ALONE
+            yield item, STANDALONE
 
 
-def _lines(block: Block, role: Role, seat: Seat) -> Iterator[Block]:
+def _lines(block: Block, role: Role, position: Position) -> Iterator[Block]:
     """Each printed line of a block, split at wide gaps, as a block of its own."""
     text = f"{block.label} {block.text}" if block.label else block.text
     parts: list[tuple[str, list[Line]]] = [] if block.lines else [(part.strip(), []) for part in text.split("\n")]
@@ -254,7 +279,7 @@ def _lines(block: Block, role: Role, seat: Seat) -> Iterator[Block]:
         parts += [(one.text, [line if len(segments) == 1 else Line(line.page, [one])]) for one in segments]
     for text, lines in parts:
         if text:
-            made = block.copy(seat)
+            made = block.copy(position)
             made.text, made.label, made.lines, made.role = text, None, lines, role
             made.pages = (lines[0].page,) if lines else block.pages
             yield made

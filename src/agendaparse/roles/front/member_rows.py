@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import groupby
 
 from agendaparse.document import Block, Box
-from agendaparse.document.printed import Piece, rows_of
+from agendaparse.document.printed import PrintedSegment, group_into_rows
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import OF_ONE, read_list_label
 from agendaparse.grammar.names.parse import opens_with_person, parse_people
@@ -37,11 +37,11 @@ _SEPARATOR = regex.compile(r"[,;]\s|\s(?:and|&)\s")
 _BRACKETS = regex.compile(r"\([^()]*\)?")
 
 
-def rows_of_lines(lines: Sequence[Block]) -> list[list[Piece]]:
+def rows_of_lines(lines: Sequence[Block]) -> list[list[PrintedSegment]]:
     """The rows from top to bottom, each from left to right. Punctuation and numbers between columns are dropped."""
-    printed = [piece for row in rows_of(_pieces(lines)) for piece in row]
+    printed = [piece for row in group_into_rows(_pieces(lines)) for piece in row]
     pieces = (replace(piece, text=_LIST_NUMBER.sub("", piece.text)) for piece in _join_wrapped(printed))
-    return rows_of(piece for piece in pieces if any(map(str.isalpha, piece.text)))
+    return group_into_rows(piece for piece in pieces if any(map(str.isalpha, piece.text)))
 
 
 def in_one_column(a: Box, b: Box) -> bool:
@@ -49,22 +49,26 @@ def in_one_column(a: Box, b: Box) -> bool:
     return abs(a.x0 - b.x0) <= SAME_EDGE or abs(a.mid_x - b.mid_x) <= SAME_EDGE / 2
 
 
-def _pieces(lines: Sequence[Block]) -> Iterator[Piece]:
+def _pieces(lines: Sequence[Block]) -> Iterator[PrintedSegment]:
     """Each line with its box. Lines without geometry are placed on a grid by their table row and column."""
     top = 0.0
-    for _, row in groupby(lines, key=lambda one: (id(one.seat.table), one.seat.row) if one.seat.table else id(one)):
+    for _, row in groupby(
+        lines, key=lambda one: (id(one.position.table), one.position.row) if one.position.table else id(one)
+    ):
         depth: Counter[int] = Counter()
         for line in row:
-            x, y = COLUMN_WIDTH * line.seat.column, top + LINE_HEIGHT * depth[line.seat.column]
-            depth[line.seat.column] += 1
-            yield Piece(line.text, line.first_page or 0, line.top or Box(x, y, x + 1, y + LINE_HEIGHT), line)
+            x, y = COLUMN_WIDTH * line.position.column, top + LINE_HEIGHT * depth[line.position.column]
+            depth[line.position.column] += 1
+            yield PrintedSegment(
+                line.text, line.first_page or 0, line.first_line_box or Box(x, y, x + 1, y + LINE_HEIGHT), line
+            )
         top += LINE_HEIGHT * depth.most_common(1)[0][1]
 
 
-def _join_wrapped(pieces: Sequence[Piece]) -> list[Piece]:
+def _join_wrapped(pieces: Sequence[PrintedSegment]) -> list[PrintedSegment]:
     """Join each line to the one it continues. The joined piece keeps the box of its first line."""
-    joined: list[Piece] = []
-    last_lines: list[Piece] = []
+    joined: list[PrintedSegment] = []
+    last_lines: list[PrintedSegment] = []
     for piece in pieces:
         recent = range(len(joined))[: -LOOK_BACK - 1 : -1]
         index = next((index for index in recent if _is_below(piece, last_lines[index])), None)
@@ -79,18 +83,18 @@ def _join_wrapped(pieces: Sequence[Piece]) -> list[Piece]:
     return joined
 
 
-def _is_below(piece: Piece, above: Piece) -> bool:
+def _is_below(piece: PrintedSegment, above: PrintedSegment) -> bool:
     """Whether a piece is on the next line of the same column, allowing for a hanging indent."""
     step = piece.box.top - above.box.top
     if piece.page != above.page or not above.box.height / 2 < step <= MAX_WRAP_STEP * above.box.height:
         return False
     if not piece.block.lines:
-        return piece.block.seat == above.block.seat
+        return piece.block.position == above.block.position
     hanging = above.box.x0 < piece.box.x0 < above.box.x1 or piece.block.sources[0] is above.block.sources[0]
     return in_one_column(piece.box, above.box) or (hanging and piece.box.overlap_x(above.box) > 0)
 
 
-def _continues(above: Piece, piece: Piece) -> bool:
+def _continues(above: PrintedSegment, piece: PrintedSegment) -> bool:
     text = piece.text
     if above.text.count("(") > above.text.count(")") or text.startswith(("and ", "& ")):
         return True
@@ -104,7 +108,7 @@ def _continues(above: Piece, piece: Piece) -> bool:
     return label is None or (label.role in OF_ONE and ":" not in text)  # "Ann Ash - Vice-" / "Chair"
 
 
-def _wraps_label(above: Piece, piece: Piece) -> bool:
+def _wraps_label(above: PrintedSegment, piece: PrintedSegment) -> bool:
     """Whether two lines of one paragraph are one label in a narrow column: "Independent" / "Persons"."""
     if above.block.sources[0] is not piece.block.sources[0] or " " in piece.text or above.text.endswith(":"):
         return False
@@ -112,11 +116,11 @@ def _wraps_label(above: Piece, piece: Piece) -> bool:
     return label is not None and not label.rest and not label.is_heading
 
 
-def _breaks_name(above: Piece, piece: Piece) -> bool:
+def _breaks_name(above: PrintedSegment, piece: PrintedSegment) -> bool:
     """Whether a line ends in the middle of a name: "Ann Ash, Bo Elm and Ida" / "Yew"."""
     if above.text.endswith((".", ":", ";", ")")) or opens_with_person(piece.text):
         return False
-    if piece.block.set_apart and not above.block.set_apart:
+    if piece.block.emphasised and not above.block.emphasised:
         return False
     before, after = (_SEPARATOR.split(_BRACKETS.sub("", one.text).strip()) for one in (above, piece))
     if len(before) == 1:
@@ -125,9 +129,9 @@ def _breaks_name(above: Piece, piece: Piece) -> bool:
     return has_fragment and bool(parse_people(above.text, listed=True)) and " " in before[-2].strip()
 
 
-def _fills_cell(above: Piece, piece: Piece) -> bool:
+def _fills_cell(above: PrintedSegment, piece: PrintedSegment) -> bool:
     """Whether two lines are all that a table cell holds, and the first is no full name."""
-    seat = piece.block.seat
-    if seat.table is None or seat != above.block.seat or parse_people(above.text, listed=True):
+    position = piece.block.position
+    if position.table is None or position != above.block.position or parse_people(above.text, listed=True):
         return False
-    return any(cell.text == f"{above.text} {piece.text}" for cell in seat.table.rows[seat.row])
+    return any(cell.text == f"{above.text} {piece.text}" for cell in position.table.rows[position.row])

@@ -12,7 +12,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Block
-from agendaparse.document.printed import Piece
+from agendaparse.document.printed import PrintedSegment
 from agendaparse.grammar.attendance.membership import OF_ONE, Listed, ListLabel, read_list_label
 from agendaparse.grammar.names.members import (
     ends_list,
@@ -68,12 +68,12 @@ class _Section:
     office: str | None = None
     trusted: bool = False
     left: float = 0.0
-    rows: list[list[Piece]] = field(default_factory=list)
+    rows: list[list[PrintedSegment]] = field(default_factory=list)
     strays: int = 0
     fallback: _Section | None = None
     order: tuple[int, float] = (0, 0.0)
 
-    def people(self, piece: Piece) -> list[PersonText]:
+    def people(self, piece: PrintedSegment) -> list[PersonText]:
         return members_in(piece.text, office=self.office, trusted=self.trusted)
 
 
@@ -86,7 +86,7 @@ class _List:
     headed: bool = False
     page: int = 0
 
-    def section_at(self, piece: Piece) -> _Section | None:
+    def section_at(self, piece: PrintedSegment) -> _Section | None:
         return next((one for one in reversed(self.active) if one.left <= piece.box.mid_x), None)
 
 
@@ -102,7 +102,7 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
     return []
 
 
-def _read_lists(rows: Sequence[list[Piece]]) -> list[_List]:
+def _read_lists(rows: Sequence[list[PrintedSegment]]) -> list[_List]:
     lists = [_List()]
     for index, row in enumerate(rows):
         labels = _labels_in(row)
@@ -115,7 +115,7 @@ def _read_lists(rows: Sequence[list[Piece]]) -> list[_List]:
     return lists
 
 
-def _labels_in(row: Sequence[Piece]) -> dict[int, ListLabel]:
+def _labels_in(row: Sequence[PrintedSegment]) -> dict[int, ListLabel]:
     """The labels of a row by position. "Labour" or "Chair" after a name describes that person and is no label."""
     labels: dict[int, ListLabel] = {}
     for index, piece in enumerate(row):
@@ -123,24 +123,26 @@ def _labels_in(row: Sequence[Piece]) -> dict[int, ListLabel]:
         if label is None:
             continue
         follows_name = any(members_in(before.text, trusted=True) for before in row[:index])
-        under_name = label.role in OF_ONE and len(row) == 1 and not piece.block.set_apart
+        under_name = label.role in OF_ONE and len(row) == 1 and not piece.block.emphasised
         if ":" in piece.text or not (under_name or (follows_name and is_member_mark(piece.text))):
             labels[index] = label
     return labels
 
 
-def _can_start(current: _List, row: Sequence[Piece], labels: dict[int, ListLabel]) -> bool:
+def _can_start(current: _List, row: Sequence[PrintedSegment], labels: dict[int, ListLabel]) -> bool:
     if any(label.starts_list for label in labels.values()) or _resumes(current, row, labels):
         return True
     return any(is_certain_member(piece.text) for piece in row)
 
 
-def _resumes(current: _List, row: Sequence[Piece], labels: dict[int, ListLabel]) -> bool:
+def _resumes(current: _List, row: Sequence[PrintedSegment], labels: dict[int, ListLabel]) -> bool:
     """Whether a label continues a list that a note on the same page interrupted, as "Substitutes" after "Quorum"."""
     return bool(labels) and row[0].page == current.page and any(section.rows for section in current.sections)
 
 
-def _read_row(found: _List, row: Sequence[Piece], labels: dict[int, ListLabel], below: Sequence[Piece]) -> None:
+def _read_row(
+    found: _List, row: Sequence[PrintedSegment], labels: dict[int, ListLabel], below: Sequence[PrintedSegment]
+) -> None:
     if not labels and not found.active:
         first = next(piece for piece in row if is_certain_member(piece.text))
         _activate(found, _Section(left=0.0 if first is row[0] else first.box.x0 - SAME_EDGE))
@@ -157,7 +159,9 @@ def _read_row(found: _List, row: Sequence[Piece], labels: dict[int, ListLabel], 
             _add_row(found, section, [cell for _, cell in group], below)
 
 
-def _new_section(found: _List, label: ListLabel, piece: Piece, row: Sequence[Piece], labels_in_row: int) -> _Section:
+def _new_section(
+    found: _List, label: ListLabel, piece: PrintedSegment, row: Sequence[PrintedSegment], labels_in_row: int
+) -> _Section:
     """The section of a label. It inherits what the label leaves open from the section above it."""
     above = found.section_at(piece) or _Section()
     above = above.fallback or above
@@ -177,7 +181,7 @@ def _new_section(found: _List, label: ListLabel, piece: Piece, row: Sequence[Pie
     return section
 
 
-def _runs_beside(section: _Section, started: Sequence[_Section], row: Sequence[Piece]) -> bool:
+def _runs_beside(section: _Section, started: Sequence[_Section], row: Sequence[PrintedSegment]) -> bool:
     """Whether a section continues in its own column when new ones start in a row."""
     if section.left < started[0].left:
         return True
@@ -186,7 +190,7 @@ def _runs_beside(section: _Section, started: Sequence[_Section], row: Sequence[P
     return started[0].role in OF_ONE or not section.rows or (len(row) > 1 and section.left > row[0].box.x1)
 
 
-def _left_edge(found: _List, label: Piece, row: Sequence[Piece], labels_in_row: int) -> float:
+def _left_edge(found: _List, label: PrintedSegment, row: Sequence[PrintedSegment], labels_in_row: int) -> float:
     """Where the column of a label begins. The first label of a row takes all that is left of it too."""
     edge = label.box.x0 - SAME_EDGE
     in_later_column = labels_in_row == 1 and any(abs(one.left - edge) <= SAME_EDGE for one in found.active if one.left)
@@ -199,7 +203,7 @@ def _activate(found: _List, section: _Section) -> None:
         found.sections.append(section)
 
 
-def _add_row(found: _List, section: _Section, cells: list[Piece], below: Sequence[Piece]) -> None:
+def _add_row(found: _List, section: _Section, cells: list[PrintedSegment], below: Sequence[PrintedSegment]) -> None:
     """Give a section its share of a row, or end the section if that names nobody."""
     ended = is_contact_line(cells[0].text) or (ends_list(cells[0].text) and not section.people(cells[0]))
     if not ended and any(_is_listed(section, cell, below) for cell in cells):
@@ -215,7 +219,7 @@ def _add_row(found: _List, section: _Section, cells: list[Piece], below: Sequenc
             found.active.remove(section)
 
 
-def _is_listed(section: _Section, cell: Piece, below: Sequence[Piece]) -> bool:
+def _is_listed(section: _Section, cell: PrintedSegment, below: Sequence[PrintedSegment]) -> bool:
     """Whether a cell names members. A name without a title must be set like the list and be no signature."""
     if not section.people(cell):
         return False
@@ -224,15 +228,15 @@ def _is_listed(section: _Section, cell: Piece, below: Sequence[Piece]) -> bool:
     if any(is_proper_officer(one.text) and in_one_column(one.box, cell.box) for one in below[:1]):
         return False
     if not section.rows:
-        return not section.strays or not cell.block.set_apart or opens_with_person(cell.text)
+        return not section.strays or not cell.block.emphasised or opens_with_person(cell.text)
     previous = section.rows[-1][0]
     bottom = previous.block.lines[-1].box.bottom if previous.block.lines else cell.box.top
     if cell.page != previous.page or cell.box.top - bottom > MAX_GAP * cell.box.height:
-        return opens_with_person(cell.text) or bool(previous.block.seat.table and previous.page == cell.page)
-    return not cell.block.set_apart or previous.block.set_apart
+        return opens_with_person(cell.text) or bool(previous.block.position.table and previous.page == cell.page)
+    return not cell.block.emphasised or previous.block.emphasised
 
 
-def _is_neutral(section: _Section, cells: Sequence[Piece]) -> bool:
+def _is_neutral(section: _Section, cells: Sequence[PrintedSegment]) -> bool:
     """Whether a row without names still belongs to the list: a vacancy, column titles, the rest of a portfolio."""
     first = cells[0]
     if is_vacancy(first.text) or is_column_title(first.text):
@@ -255,7 +259,7 @@ def _members(found: _List) -> list[ListedMember]:
     return [member for (name, role), member in members.items() if role != "member" or name not in officers]
 
 
-def _name_cells(section: _Section) -> Iterator[Piece]:
+def _name_cells(section: _Section) -> Iterator[PrintedSegment]:
     """The names of a section, column by column, each with the role or party printed beside it after a tab."""
     columns = _columns(section.rows)
     for column in (one for one in columns if _holds_names(section, one, columns)):
@@ -267,11 +271,11 @@ def _name_cells(section: _Section) -> Iterator[Piece]:
             yield replace(cell, text="\t".join([cell.text, *marks]))
 
 
-def _columns(rows: Sequence[Sequence[Piece]]) -> list[list[Piece]]:
+def _columns(rows: Sequence[Sequence[PrintedSegment]]) -> list[list[PrintedSegment]]:
     """Cluster cells by alignment. Cells that never share a row are one column, however they are aligned."""
     if all(len(row) == 1 for row in rows):
         return [[row[0] for row in rows]]
-    columns: list[list[Piece]] = []
+    columns: list[list[PrintedSegment]] = []
     for cell in (cell for row in rows for cell in row):
         box = cell.box
         column = next(
@@ -284,7 +288,9 @@ def _columns(rows: Sequence[Sequence[Piece]]) -> list[list[Piece]]:
     return sorted(columns, key=lambda column: column[0].box.x0)
 
 
-def _holds_names(section: _Section, column: Sequence[Piece], columns: Sequence[Sequence[Piece]]) -> bool:
+def _holds_names(
+    section: _Section, column: Sequence[PrintedSegment], columns: Sequence[Sequence[PrintedSegment]]
+) -> bool:
     """Whether a column lists people. Wards and organisations can look like names, but are not written like them."""
     if len(columns) == 1 or any(_is_titled(cell) for cell in column):
         return True
@@ -296,9 +302,9 @@ def _holds_names(section: _Section, column: Sequence[Piece], columns: Sequence[S
     return 4 * len(named) >= 3 * len(column) and _mostly_initials(column) == _mostly_initials(columns[0])
 
 
-def _is_titled(cell: Piece) -> bool:
+def _is_titled(cell: PrintedSegment) -> bool:
     return is_certain_member(cell.text) or (opens_with_person(cell.text) and bool(members_in(cell.text)))
 
 
-def _mostly_initials(column: Sequence[Piece]) -> bool:
+def _mostly_initials(column: Sequence[PrintedSegment]) -> bool:
     return 2 * sum(has_initials(cell.text) for cell in column) > len(column)

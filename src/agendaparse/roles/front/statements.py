@@ -72,7 +72,11 @@ def _statements(front: Front) -> list[Statement]:
 
 def _continues(before: Statement, last: Block, text: str, lines: Sequence[Block]) -> bool:
     """Whether a paragraph continues the statement before it."""
-    if before.lines[-1].seat != lines[0].seat or len(before.text) > MAX_OPEN_CHARS or _ENDED.search(last.text.rstrip()):
+    if (
+        before.lines[-1].position != lines[0].position
+        or len(before.text) > MAX_OPEN_CHARS
+        or _ENDED.search(last.text.rstrip())
+    ):
         return False
     if _OPEN_END.search(last.text.rstrip()) is not None or _CONTINUATION.match(text) is not None:
         return True

@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 
 from agendaparse.grammar.dates import WEEKDAYS, DateText, find_dates
-from agendaparse.grammar.values import day, look_up, whole
+from agendaparse.grammar.values import look_up, make_date, parse_int
 from agendaparse.roles.front.lines import Front
 
 NEAR = 100  # days between a meeting and most days that its papers name: the meetings before and after, payments, events
@@ -23,7 +23,7 @@ def _days(front: Front, properties: Mapping[str, str]) -> Iterator[dt.date]:
     for text in (*(block.text for block in front.texts), *margins, properties.get("Title", "")):
         yield from (found.date for found in find_dates(text))
     made = properties.get("CreationDate", "").removeprefix("D:")
-    if (created := day(whole(made[:4]), whole(made[4:6]), whole(made[6:8]))) is not None:
+    if (created := make_date(parse_int(made[:4]), parse_int(made[4:6]), parse_int(made[6:8]))) is not None:
         yield created
 
 
@@ -35,7 +35,7 @@ def in_its_year(found: DateText, days: Collection[dt.date]) -> DateText | None:
         days: Days that the papers name.
     """
     years = {known.year + step for known in days for step in (-1, 0, 1)}
-    dates = [date for year in years if (date := day(year, found.date.month, found.date.day)) is not None]
+    dates = [date for year in years if (date := make_date(year, found.date.month, found.date.day)) is not None]
     if found.weekday is not None:
         dates = [date for date in dates if date.weekday() == look_up(WEEKDAYS, found.weekday)]
     near = {date: sum(abs((known - date).days) <= NEAR for known in days) for date in dates}

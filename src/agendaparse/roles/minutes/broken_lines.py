@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
-from agendaparse.document import Block, Line, Seat
+from agendaparse.document import Block, Line, Position
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.names.parse import is_job_title, opens_with_person
@@ -62,7 +62,7 @@ def note_rows(blocks: Sequence[Block]) -> None:
     blocks = [block for block in blocks if any(map(str.isalnum, block.text))]  # brackets join two names
     for before, first, second, after in zip([None, *blocks], blocks, blocks[1:], [*blocks[2:], None], strict=False):
         three = (before and _on_one_line(before, first)) or (after and _on_one_line(second, after))
-        if not first.hung(VALUE) and not three and _on_one_line(first, second):
+        if not first.attached(VALUE) and not three and _on_one_line(first, second):
             pair(first, second)
 
 
@@ -90,7 +90,9 @@ def _split(block: Block, margins: Margins) -> list[Block]:
     parts = []
     for first, end in pairwise([0, *breaks, len(lines)]):
         part = passage_of(make_block(lines[first:end], kind=block.kind, level=block.level, tag=block.tag))
-        parts.append(replace(part, centred=block.centred, seat=Seat(hanging=block.seat.hanging and not first)))
+        parts.append(
+            replace(part, centred=block.centred, position=Position(hanging=block.position.hanging and not first))
+        )
     return parts
 
 

@@ -40,7 +40,7 @@ def choose_reading(blocks: Sequence[Block], assign_roles: Callable[[list[Block]]
     """
     by_rules = [copy(block) for block in blocks]
     assign_roles(by_rules)
-    is_form = any(block.is_a(ITEM_HEADING) for block in blocks)
+    is_form = any(block.has_role(ITEM_HEADING) for block in blocks)
     challengers = [] if is_form else _challengers(blocks, by_rules)
     choice = choose_outline(blocks, _proposal_of(by_rules), challengers, is_usual_title=STANDING_ITEMS.search)
     if choice.rules_won:
@@ -61,14 +61,14 @@ def _proposal_of(labelled: Sequence[Block]) -> Proposal:
             title=block.text[: look_of(block).end] or block.text,
         )
         for index, block in enumerate(labelled)
-        if block.is_a(ITEM_HEADING)
+        if block.has_role(ITEM_HEADING)
     )
     return Proposal("rules", tuple(headings))
 
 
 def _challengers(blocks: Sequence[Block], labelled: Sequence[Block]) -> list[Proposal]:
     """The outlines that the styles propose; `labelled` shows where the title block and the attendance are."""
-    attendance = next((index for index, block in enumerate(labelled) if block.is_a(LABEL)), -1)
+    attendance = next((index for index, block in enumerate(labelled) if block.has_role(LABEL)), -1)
     within_items = blocks_within_items(blocks)
 
     def is_excluded(candidate: Candidate) -> bool:
@@ -78,7 +78,7 @@ def _challengers(blocks: Sequence[Block], labelled: Sequence[Block]) -> list[Pro
         follows_cue = index > 0 and blocks[index - 1].table is None and only_decides(blocks[index - 1])
         if candidate.number is not None:
             return follows_cue and candidate.number.parts[-1] == 1  # the first clause of a decision
-        lists_people = labelled[index].is_a(LABEL) and not _has_sentence(blocks[index : index + 2])
+        lists_people = labelled[index].has_role(LABEL) and not _has_sentence(blocks[index : index + 2])
         return index <= attendance or lists_people or _needs_number(candidate.title)
 
     return propose_by_style(blocks, is_excluded)
@@ -105,14 +105,14 @@ def _needs_number(title: str) -> bool:
 
 def _mark_heading(block: Block, heading: Candidate, source: str) -> None:
     """Make a block an item heading, with the number as its label and the rest as its text."""
-    printed = block.whole
+    printed = block.full_text
     start = heading.number.end if heading.number else 0
     lead_end = len(printed) - len(block.text) + len(block.lead)
     block.text, block.lead = printed[start:], printed[start:lead_end] if block.lead else ""
     block.kind = block.kind if block.lead else "heading"
     block.label = printed[:start].strip() or None
     block.number = _as_label(heading.number, block.label or "") if heading.number else None
-    block.take(Role(ITEM_HEADING, f"one of the {source}", "paragraph"))
+    block.set_role(Role(ITEM_HEADING, f"one of the {source}", "paragraph"))
 
 
 def _as_label(number: HeadingNumber, printed: str) -> Label:

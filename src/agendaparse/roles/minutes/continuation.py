@@ -97,7 +97,7 @@ class Continuation:
             return self._judge_table(block)
         if not block.text:  # struck through, or a page number
             return _Verdict.UNSURE
-        if block.is_a("closing"):
+        if block.has_role("closing"):
             return _Verdict.STOP
         if is_action(block.text):  # each clause may have its own
             return _Verdict.UNSURE if self._labels else _Verdict.STOP
@@ -194,7 +194,7 @@ class Continuation:
             return _Verdict.INCLUDE
         if not self._is_displayed:
             return _Verdict.INCLUDE if text.startswith("That ") and not self._unsure else _Verdict.UNSURE
-        if self._is_plain_after_bold(block) or (block.set_apart and _is_caption(block)):
+        if self._is_plain_after_bold(block) or (block.emphasised and _is_caption(block)):
             return _Verdict.UNSURE
         if is_operative(text) or (not self._unsure and (self._is_indented(block) or self._reads_on(block))):
             return _Verdict.INCLUDE
@@ -210,9 +210,9 @@ class Continuation:
     def _reads_on(self, block: Block) -> bool:
         """Whether a block is one more sentence in the style of the last, with nothing to set it apart."""
         last = self._blocks[-1] if self._blocks else self.opener
-        if block.look != last.look or block.italic != last.italic or block.text[0] in "([":
+        if block.emphasis != last.emphasis or block.italic != last.italic or block.text[0] in "([":
             return False
-        return is_finished(block.text) and block.words >= MIN_SENTENCE_WORDS and not last.bullet
+        return is_finished(block.text) and block.word_count >= MIN_SENTENCE_WORDS and not last.bullet
 
     def _is_wrapped_line(self, block: Block) -> bool:
         """Whether a block is the rest of a sentence that a page break or a manual line break cut off."""
@@ -251,4 +251,4 @@ def starts_list(block: Block) -> bool:
 
 
 def _is_caption(block: Block) -> bool:
-    return block.table is None and block.words <= MAX_CAPTION_WORDS and not is_finished(block.text)
+    return block.table is None and block.word_count <= MAX_CAPTION_WORDS and not is_finished(block.text)

@@ -98,7 +98,7 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
         return []
     if block.role is DECIDED:  # the "Decision" field of a notice
         members = list(takewhile(lambda below: below.role is DECIDED, body[index + 1 :]))
-        return [Decision(Cue("resolved", 0, 0), block, block.whole, index, index + 1 + len(members), members)]
+        return [Decision(Cue("resolved", 0, 0), block, block.full_text, index, index + 1 + len(members), members)]
     if (listed := _listed_under_body(body, index, starts)) is not None:
         return [listed]
     cues = [cue for cue in cues_in(block) if not (cue.present_tense and _is_motion_text(body, index))]
@@ -188,12 +188,12 @@ def _is_wrapped_noun(body: Sequence[Block], index: int) -> bool:
     if (
         index == 0
         or block.label is not None
-        or block.set_apart
+        or block.emphasised
         or not block.text.startswith(("Decision", "Resolution"))
     ):
         return False
     above = body[index - 1]
-    return above.table is None and not above.set_apart and above.text[-1:].isalpha() and is_narrative(above.text)
+    return above.table is None and not above.emphasised and above.text[-1:].isalpha() and is_narrative(above.text)
 
 
 def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list[Decision]:
@@ -220,7 +220,7 @@ def _set_roles(body: Sequence[Block], decisions: Sequence[Decision]) -> None:
     """Record on the source blocks which of them belong to a decision, for `inspect --roles`."""
     included = {id(block) for one in decisions for block in sources_of([one.first, *one.members])}
     for block in sources_of(body):
-        if id(block) in included and not block.is_a("decision", "item heading"):
+        if id(block) in included and not block.has_role("decision", "item heading"):
             block.role = Role("decision", "introduces or continues a decision", "paragraph")
-        elif id(block) not in included and block.is_a("decision"):
+        elif id(block) not in included and block.has_role("decision"):
             block.role = Role("paragraph", "its cue is narrative or quoted", "decision")

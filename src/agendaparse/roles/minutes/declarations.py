@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Cell, Role, Table
-from agendaparse.document.texts import note_role
+from agendaparse.document.texts import set_source_roles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.declarations import (
     NAMED_INTEREST,
@@ -78,7 +78,7 @@ def _in_declarations_item(body: Sequence[Block], names: Sequence[PersonText], *,
 
 def _in_passage(passage: Block, names: Sequence[PersonText], *, strict: bool) -> Iterator[Found]:
     for declaration in find_declarations(passage.text, strict=strict, names=names):
-        note_role([passage], Role("declaration", "somebody declares an interest"))
+        set_source_roles([passage], Role("declaration", "somebody declares an interest"))
         yield declaration, passage.sources
 
 

@@ -97,7 +97,7 @@ def _blocks_of(row: Sequence[Cell]) -> _Row:
     """The label of a row, without a letter before it, and the blocks beside or below it."""
     blocks = [block for cell in row for block in cell.blocks if block.text.strip() or block.label]
     while blocks[1:] and _ROW_LETTER.fullmatch((blocks[0].text or blocks[0].label or "").strip()):
-        if blocks[0].whole[0].isdecimal() and len(blocks) == 2:  # the number of an item, beside its title
+        if blocks[0].full_text[0].isdecimal() and len(blocks) == 2:  # the number of an item, beside its title
             break
         blocks = blocks[1:]
     return blocks
@@ -109,7 +109,7 @@ def _has_label(row: _Row, label: regex.Pattern[str]) -> bool:
 
 def _number_in(row: _Row) -> Label | None:
     """The number in a row such as "Agenda item | 5"."""
-    return _number(row[1].whole) if len(row) == 2 and _has_label(row, _NUMBER) else None
+    return _number(row[1].full_text) if len(row) == 2 and _has_label(row, _NUMBER) else None
 
 
 def _number(text: str) -> Label | None:
@@ -121,19 +121,21 @@ def _number(text: str) -> Label | None:
 
 
 def _is_numbered_title(row: _Row) -> bool:
-    return bool(row[0].label and row[0].text) if len(row) == 1 else len(row) == 2 and _number(row[0].whole) is not None
+    return (
+        bool(row[0].label and row[0].text) if len(row) == 1 else len(row) == 2 and _number(row[0].full_text) is not None
+    )
 
 
 def _heading(blocks: Sequence[Block], number: Label | None = None) -> Block:
     """The heading that some blocks make; without `number`, a number that they start with is used."""
-    texts = [block.whole for block in blocks]
+    texts = [block.full_text for block in blocks]
     if number is None and len(texts) > 1 and (number := _number(texts[0])) is not None:
         del texts[0]
     elif number is None and (blocks[0].label or "").endswith("."):
         number, texts[0] = passage_of(blocks[0]).number, blocks[0].text
-    heading = Block("heading", " ".join(texts).strip(), sources=tuple(blocks), bold=True, seat=HANGING)
+    heading = Block("heading", " ".join(texts).strip(), sources=tuple(blocks), bold=True, position=HANGING)
     heading.label, heading.number = number.raw if number else None, number
-    heading.take(SUBJECT)
+    heading.set_role(SUBJECT)
     return heading
 
 
@@ -144,9 +146,9 @@ def _values(blocks: Sequence[Block], label: str | None) -> list[Block]:
     for passage in passages:
         passage.kind, passage.bold = "paragraph", False
         if is_decision and not says_nothing(passage.text):
-            passage.take(DECIDED)
+            passage.set_role(DECIDED)
     if label and passages and not is_decision:
-        passages[0].text = f"{label} {passages[0].whole}"
+        passages[0].text = f"{label} {passages[0].full_text}"
         passages[0].label = passages[0].number = None
     return passages
 

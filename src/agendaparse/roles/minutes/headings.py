@@ -89,10 +89,10 @@ def mark_headings(lines: Sequence[Block], first: int, known: Set[int]) -> None:
         chain = _with_parts(chain, printed, lines)
     for before, title in pairwise([None, *chain]):
         if title is not None:
-            lines[title.at].take(Role("item heading", _why(title, before), "paragraph"))
+            lines[title.at].set_role(Role("item heading", _why(title, before), "paragraph"))
             if not title.value and lines[title.at].number is not None:
                 line = lines[title.at]
-                line.text, line.label, line.number = line.whole, None, None
+                line.text, line.label, line.number = line.full_text, None, None
 
 
 def _with_parts(chain: Sequence[Numbered], printed: Sequence[Numbered], lines: Sequence[Block]) -> list[Numbered]:
@@ -101,7 +101,7 @@ def _with_parts(chain: Sequence[Numbered], printed: Sequence[Numbered], lines: S
     parts = (
         part
         for part in printed
-        if part.weight >= EMPHASISED and part.value not in items and lines[part.at].set_apart
+        if part.weight >= EMPHASISED and part.value not in items and lines[part.at].emphasised
         if (item := items.get(part.value.partition(".")[0])) is not None and item.marks - part.marks <= {"capitals"}
     )
     return sorted([*chain, *parts], key=lambda title: title.at)
@@ -134,9 +134,9 @@ def _numbered(lines: Sequence[Block], at: int, look: Look, known: Set[int]) -> N
     below = lines[at + 1] if at + 1 < len(lines) else None
     weight = EMPHASISED if marks and not sentence else NOT_EMPHASISED
     weight += USUAL_TITLE if STANDING_ITEMS.search(title[:80]) and not _CLAUSE.match(title) else 0.0
-    weight += NUMBER_IN_MARGIN if line.seat.hanging else 0.0
+    weight += NUMBER_IN_MARGIN if line.position.hanging else 0.0
     weight += BRACKETED if label.style == "(" else 0.0
-    if not (run_in or sentence or line.seat.hanging) and below is not None:
+    if not (run_in or sentence or line.position.hanging) and below is not None:
         if below.number is None:
             weight += DECISION_UNDER if opening_cue(below.text) else 0.0
         elif not below.number.value.startswith(f"{label.value}.") and (marks or below.number.kind == label.kind):
@@ -144,7 +144,7 @@ def _numbered(lines: Sequence[Block], at: int, look: Look, known: Set[int]) -> N
     weight += DECIDED if decided or labels_decision(title) else 0.0
     weight += KNOWN if at in known else 0.0
     form, count = counted(label)
-    beside = line.seat.hanging or len(line.lead) > 2
+    beside = line.position.hanging or len(line.lead) > 2
     return Numbered(at, label.value, form, count, marks, line.indent, line.size, weight, beside)
 
 
@@ -192,7 +192,7 @@ def _with_unnumbered(
         return chain
     first, last = chain[0], chain[-1]
     known = [t for t in unnumbered if t.marks and t.weight > USUAL_TITLE]
-    labelled = max((at for at in range(first.at) if lines[at].is_a(LABEL)), default=-1)
+    labelled = max((at for at in range(first.at) if lines[at].has_role(LABEL)), default=-1)
     # "MINUTES" right over item 1 heads them all.
     over = first.at if first.at and lines[first.at - 1].lead else first.at - 1
     ahead = [t for t in known if labelled < t.at < over and t.marks >= first.marks]
@@ -218,6 +218,8 @@ def _with_leading_numbers(
     alike = [
         t for t in numbered if (t.marks, round(t.indent / INDENTED)) in looks and t.weight > 0 and t.at > chain[0].at
     ]
-    worded = [t.at for t in alike if (label := lines[t.at].number) and not label.style and not lines[t.at].seat.hanging]
+    worded = [
+        t.at for t in alike if (label := lines[t.at].number) and not label.style and not lines[t.at].position.hanging
+    ]
     found = [replace(title, value="") if title.at in worded else title for title in alike]
     return sorted({title.at: title for title in [*found, *chain]}.values(), key=lambda title: title.at)

@@ -30,8 +30,10 @@ def join_passages(blocks: Sequence[Block]) -> list[Block]:
     for block in _pair_by_height(blocks):
         if pending is not None:
             right = block.indent > 0 and pending.indent > block.indent + FAR
-            above_title = pending.set_apart and block.set_apart and not pending.whole.isdecimal()  # no page number
-            if above_title or pending.stands_before(block):
+            above_title = (
+                pending.emphasised and block.emphasised and not pending.full_text.isdecimal()
+            )  # no page number
+            if above_title or pending.is_left_of(block):
                 unlabel_title(block)
             if block.label is None and block.table is None and block.text and not right:
                 _take_number(block, pending)
@@ -43,7 +45,7 @@ def join_passages(blocks: Sequence[Block]) -> list[Block]:
             pending = block if block.label else None
             found += [block] if block.struck and not block.label else []
         elif before is not None and (_was_split(before, block) or _names_seconder(before, block)):
-            before.text, before.lead = f"{before.text} {block.whole}", ""
+            before.text, before.lead = f"{before.text} {block.full_text}", ""
             before.sources += block.sources
         else:
             found.append(block)
@@ -54,7 +56,7 @@ def join_passages(blocks: Sequence[Block]) -> list[Block]:
 
 def _take_number(block: Block, number: Block) -> None:
     """Make a standalone number the label of a block."""
-    block.label, block.number, block.seat = number.label, number.number, block.seat._replace(hanging=True)
+    block.label, block.number, block.position = number.label, number.number, block.position._replace(hanging=True)
     block.sources = number.sources + block.sources
     block.struck = (*number.struck, *block.struck)
 
@@ -87,7 +89,7 @@ def _position(block: Block) -> tuple[int, int] | None:
 
 def _was_split(before: Block, block: Block) -> bool:
     """Whether a sentence was split before a year, or after a person's title: "Mrs J Ash, Mr / Elm, Mr Oak"."""
-    if block.table is not None or before.table is not None or before.set_apart:
+    if block.table is not None or before.table is not None or before.emphasised:
         return False
     if block.label is None and _YEAR.match(block.text):  # "held on 3rd July / 2023 in the Mill Hall"
         return before.text[-1:].isalpha()
@@ -95,7 +97,7 @@ def _was_split(before: Block, block: Block) -> bool:
     if counted and block.label is None and block.text[:1].islower():  # hangs beside its number
         return before.text[-1:] not in ".:;!?" and not only_decides(before)
     initial = block.label is None or (block.number is not None and block.number.kind == "letter")
-    return initial and _NAME_OPENED.search(before.text) is not None and block.whole[:1].isupper()
+    return initial and _NAME_OPENED.search(before.text) is not None and block.full_text[:1].isupper()
 
 
 def _names_seconder(before: Block, block: Block) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from agendaparse.document import Item, LaidPage
+from agendaparse.document import Item, PageLayout
 from agendaparse.grammar.debates.movers import movers_alone
 from agendaparse.grammar.meetings.minutes_words import EXCLUSION, EXEMPT, READMITTED
 from agendaparse.grammar.names.parse import PersonText
@@ -19,7 +19,7 @@ from agendaparse.roles.minutes.paragraphs import group_paragraphs
 
 
 def label_minutes(
-    items: Sequence[Item], pages: Sequence[LaidPage] = (), properties: Mapping[str, str] | None = None
+    items: Sequence[Item], pages: Sequence[PageLayout] = (), properties: Mapping[str, str] | None = None
 ) -> Outline:
     """Find the structure of one set of minutes.
 

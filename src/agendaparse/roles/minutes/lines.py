@@ -65,14 +65,14 @@ def assign_roles(lines: Sequence[Block], listed: Set[int] = frozenset()) -> None
         lines: The blocks in reading order.
         listed: The positions of the blocks that are in attendance lists.
     """
-    has_headings = any(line.is_a(ITEM_HEADING) for line in lines)
+    has_headings = any(line.has_role(ITEM_HEADING) for line in lines)
     after_label = _assign_own_roles(lines, listed)
     if not has_headings:
         known = _headings_by_reference(lines)
         mark_headings(lines, after_label, known)
         for at in known:
             if lines[at].role is None:
-                lines[at].take(Role(ITEM_HEADING, "names an item of the agenda"))
+                lines[at].set_role(Role(ITEM_HEADING, "names an item of the agenda"))
     _assign_remaining_roles(lines)
 
 
@@ -86,33 +86,35 @@ def _assign_own_roles(lines: Sequence[Block], listed: Set[int]) -> int:
         if role is None and at in listed:
             role = Role(NAMES, "stands in a list of names")
         if role is not None:
-            line.take(role)
-        if not after_label and line.is_a(LABEL):
+            line.set_role(role)
+        if not after_label and line.has_role(LABEL):
             after_label = at + 1
     return after_label
 
 
 def _headings_by_reference(lines: Sequence[Block]) -> set[int]:
     """The blocks above a reference such as "(Item 3)", and a single heading such as "Item 5 Trees"."""
-    known = {at for at, (line, below) in enumerate(pairwise(lines)) if below.is_a("item reference") and _may_head(line)}
+    known = {
+        at for at, (line, below) in enumerate(pairwise(lines)) if below.has_role("item reference") and _may_head(line)
+    }
     named = [at for at, line in enumerate(lines) if _names_item(line)]
-    if len(named) == 1 and not any(line.number and line.set_apart for at, line in enumerate(lines) if at not in named):
+    if len(named) == 1 and not any(line.number and line.emphasised for at, line in enumerate(lines) if at not in named):
         known.update(named)
     return known
 
 
 def _assign_remaining_roles(lines: Sequence[Block]) -> None:
     """Assign the roles of group headings and of body text."""
-    first_heading = next((at for at, line in enumerate(lines) if line.is_a(ITEM_HEADING)), len(lines))
+    first_heading = next((at for at, line in enumerate(lines) if line.has_role(ITEM_HEADING)), len(lines))
     for at, line in enumerate(lines):
         if line.role is not None and line.role.name not in PLAIN:
             continue
         if line.role is None and _is_group_heading(lines, at, started=first_heading < at):
-            line.take(Role("group heading", "stands over the headings of items"))
-        elif at and lines[at - 1].is_a("group heading") and line.text[:1] + line.text[-1:] == "()":
-            line.take(Role("group note", "stands under the heading of a group"))
+            line.set_role(Role("group heading", "stands over the headings of items"))
+        elif at and lines[at - 1].has_role("group heading") and line.text[:1] + line.text[-1:] == "()":
+            line.set_role(Role("group note", "stands under the heading of a group"))
         else:
-            line.take(business_role(line))
+            line.set_role(business_role(line))
 
 
 def _names_item(line: Block) -> bool:
@@ -137,7 +139,7 @@ def _own_role(lines: Sequence[Block], at: int, *, labelled: bool) -> Role | None
     at_margin = line.label is None and not line.centred and line.indent > MARGIN and len(line.text) <= MAX_OWNER_CHARS
     if at_margin and OWNER.fullmatch(line.text):
         return Role(ACTION, "a name at the right margin")
-    if line.seat.aside:
+    if line.position.follows_in_row:
         return Role(VALUE, "stands beside its label")
     if is_closing(line.text):
         return Role("closing")
@@ -150,7 +152,7 @@ def _own_role(lines: Sequence[Block], at: int, *, labelled: bool) -> Role | None
         return Role(ACTION)
     if not labelled and _TITLE.match(line.text):
         return Role("title")
-    title = line.text if line.set_apart else line.lead  # "COUNCILLORS' REPORTS: none"
+    title = line.text if line.emphasised else line.lead  # "COUNCILLORS' REPORTS: none"
     if len(line.text) <= MAX_HEADING_CHARS and opens_with_person(line.text) and not STANDING_ITEMS.search(title):
         return Role("paragraph", "opens with a person")
     return None
@@ -184,10 +186,10 @@ def _introduces_sentence(lines: Sequence[Block], at: int, end: int) -> bool:
     line = lines[at]
     if end < len(line.text):
         return SENTENCE_WORD.search(line.text, end) is not None
-    if line.kind == "heading" and line.seat.hanging:  # as all items of the table are headed
+    if line.kind == "heading" and line.position.hanging:  # as all items of the table are headed
         return True
     below = lines[at + 1] if at + 1 < len(lines) else None
-    if below is None or below.set_apart or below.text[:1].islower():  # "Apologies: | were sent by"
+    if below is None or below.emphasised or below.text[:1].islower():  # "Apologies: | were sent by"
         return False
     is_sentence = SENTENCE_WORD.search(below.text) is not None or says_nobody(below.text)
     return item_reference(below.text) is not None or is_sentence
@@ -202,9 +204,9 @@ def _may_head(line: Block) -> bool:
 def _is_group_heading(lines: Sequence[Block], at: int, *, started: bool) -> bool:
     """Whether a block is the heading of a group of items."""
     line = lines[at]
-    if line.label is not None or len(line.text) > MAX_HEADING_CHARS or not (line.set_apart or line.lead[:5].isupper()):
+    if line.label is not None or len(line.text) > MAX_HEADING_CHARS or not (line.emphasised or line.lead[:5].isupper()):
         return False
-    over = any(below.is_a("item heading") for below in lines[at + 1 : at + 2])
+    over = any(below.has_role("item heading") for below in lines[at + 1 : at + 2])
     if GROUP_HEADING.match(line.text.strip(" :")):
         return over or (not only_decides(line) and (not started or line.capitals or line.kind == "heading"))
     return over and started and line.capitals and line.centred

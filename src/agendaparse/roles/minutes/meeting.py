@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from agendaparse.document import Block, Item, LaidPage
+from agendaparse.document import Block, Item, PageLayout
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
@@ -85,7 +85,9 @@ class MinutesHeading:
         return self.moment.date.date if self.moment else self.title_date
 
 
-def find_minutes_heading(outline: Outline, pages: Sequence[LaidPage], properties: Mapping[str, str]) -> MinutesHeading:
+def find_minutes_heading(
+    outline: Outline, pages: Sequence[PageLayout], properties: Mapping[str, str]
+) -> MinutesHeading:
     """Read the heading of minutes.
 
     Args:

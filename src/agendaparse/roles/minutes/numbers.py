@@ -56,7 +56,7 @@ def number_by_series(blocks: Sequence[Block]) -> None:
             found.add(series.form)
             for at, block in enumerate(blocks):
                 counted = _count_like(block, printed[at][0], series)
-                if counted is not None and (at in series.counts or emphasised or block.set_apart):
+                if counted is not None and (at in series.counts or emphasised or block.emphasised):
                     _set_number(block, *counted)
 
 
@@ -67,12 +67,12 @@ def number_titles(blocks: Sequence[Block]) -> None:
     """
     by_style: dict[TextStyle, list[Candidate]] = defaultdict(list)
     for index, (title, below) in enumerate(pairwise(blocks)):
-        if not title.set_apart or title.table is not None or below.table is not None or title.seat.hanging:
+        if not title.emphasised or title.table is not None or below.table is not None or title.position.hanging:
             continue
-        number = parse_heading_number(below.whole)
+        number = parse_heading_number(below.full_text)
         if number is None or (title.label or "0")[-1] in ".):" or states_decision(title.text):
             continue
-        if not _is_subdivision(below) and (not below.set_apart or states_decision(below.text)):
+        if not _is_subdivision(below) and (not below.emphasised or states_decision(below.text)):
             by_style[style_of(title)].append(Candidate(index, number, title.text, style_of(title), title.indent))
     for sequence in map(best_sequence, by_style.values()):
         steps = [continuity(before.number, after.number) for before, after in pairwise(sequence)]
@@ -105,14 +105,14 @@ def _move_number_up(title: Block, paragraph: Block, number: HeadingNumber | None
 def _count_like(block: Block, value: str | None, series: Running) -> tuple[str, int] | None:
     """A block's number and its running integer, if it belongs to a series; an emphasised one may be misprinted."""
     integers = figures_of(value or "")
-    other = block.set_apart and len(integers) - 1 != len(series.others) > 1
-    misprinted = _MISPRINTED.match(block.whole) if other else None
+    other = block.emphasised and len(integers) - 1 != len(series.others) > 1
+    misprinted = _MISPRINTED.match(block.full_text) if other else None
     if misprinted is not None:  # "01.18..05"
         value, integers = misprinted["value"], figures_of(misprinted["value"])
     if value is None or len(integers) - 1 != len(series.others):
         return None
     count = integers.pop(series.place)
-    return (value, count) if tuple(integers) == series.others or block.set_apart else None
+    return (value, count) if tuple(integers) == series.others or block.emphasised else None
 
 
 def _printed_number(block: Block) -> tuple[str | None, bool]:
@@ -125,7 +125,7 @@ def _printed_number(block: Block) -> tuple[str | None, bool]:
     standalone = _STANDALONE.fullmatch(label or block.text)
     if standalone is not None or label is not None:  # a cell of its own: "C 10/034"
         return (standalone["value"] if standalone else None), True
-    emphasised = block.set_apart or bool(block.lead) or block.seat.hanging
+    emphasised = block.emphasised or bool(block.lead) or block.position.hanging
     match = _NUMBER.match(block.text)
     if match is None:
         return None, emphasised
@@ -138,7 +138,7 @@ def _set_number(block: Block, value: str, count: int) -> None:
     if block.bullet:
         block.label = None
     if block.number is not None and block.number.value != value:  # "03.18" of "03.18 03"
-        block.text, block.label, block.number = block.whole, None, None
+        block.text, block.label, block.number = block.full_text, None, None
     if block.number is not None:
         block.number = replace(block.number, count=count)
     else:

@@ -118,15 +118,15 @@ def _grouped(blocks: Sequence[Block]) -> Outline:
     group: str | None = None
     for block in blocks:
         last = outline.items[-1] if outline.items else None
-        if block.is_a("item heading"):
+        if block.has_role("item heading"):
             outline.items.append(_headed(block, group))
-        elif block.is_a("group note"):
+        elif block.has_role("group note"):
             outline.groups.append(block)
-        elif block.is_a("group heading"):
+        elif block.has_role("group heading"):
             group = block.text.strip(" :")
             outline.groups.append(block)
         elif (
-            block.is_a("item reference")
+            block.has_role("item reference")
             and last is not None
             and last.reference is None
             and len(last.body) <= MAX_BLOCKS_BEFORE_REFERENCE
@@ -142,7 +142,7 @@ def _headed(block: Block, group: str | None) -> Heading:
     """The item that a heading starts; text that runs on after the title becomes the first block of its body."""
     end = look_of(block).end
     title = PAGE_REFERENCE.sub("", ITEM_REFERENCE.sub("", block.text[:end]).rstrip())
-    title = title.strip(" :–—-" if block.set_apart else " :.…–—-")
+    title = title.strip(" :–—-" if block.emphasised else " :.…–—-")
     rest = PAGE_REFERENCE.sub("", block.text[end:]).lstrip(" :.…–—-" if end else " ").rstrip(" :–—-")
     label, _, subject = title.partition(":")
     if label_field(label) == "title" and (subject.strip() or rest):  # "Subject: Library Opening Hours"
@@ -152,7 +152,7 @@ def _headed(block: Block, group: str | None) -> Heading:
     )
     if rest:
         run_in = Block(text=rest, sources=block.sources, struck=block.struck, indent=block.indent)
-        run_in.hang(ACTION, *block.hung(ACTION))
+        run_in.attach(ACTION, *block.attached(ACTION))
         run_in.role = business_role(run_in)
         heading.body.append(run_in)
     return heading
@@ -163,7 +163,7 @@ def _without_headings(outline: Outline) -> None:
     business = (
         index
         for index, block in enumerate(outline.preamble)
-        if block.label or block.is_a("decision") or (len(block.text) > MAX_PREAMBLE_CHARS and block.role is None)
+        if block.label or block.has_role("decision") or (len(block.text) > MAX_PREAMBLE_CHARS and block.role is None)
     )
     start = next(business, len(outline.preamble))
     if outline.preamble[start:]:
@@ -177,7 +177,7 @@ def _take_closing(outline: Outline) -> None:
     start = len(body)
     for index in range(len(body) - 1, max(-1, len(body) - MAX_CLOSING_BLOCKS), -1):
         block = body[index]
-        closes = block.is_a("closing")
+        closes = block.has_role("closing")
         if block.table is not None or (block.bullet and not closes):
             break
         if closes or (
@@ -194,7 +194,7 @@ def _caption_tables(body: Sequence[Block]) -> None:
     """Use the heading, or the line ending in a colon, above each table as its caption."""
     for above, block in pairwise(body):
         short = above.table is None and len(above.text) < MAX_CAPTION_CHARS and not above.bullet
-        if block.table is not None and short and (above.set_apart or above.text.rstrip().endswith(":")):
-            block.hang(CAPTION, above)
-            if above.is_a("paragraph"):
-                above.take(Role(CAPTION, "stands over a table", "paragraph"))
+        if block.table is not None and short and (above.emphasised or above.text.rstrip().endswith(":")):
+            block.attach(CAPTION, above)
+            if above.has_role("paragraph"):
+                above.set_role(Role(CAPTION, "stands over a table", "paragraph"))

@@ -19,12 +19,12 @@ def take_owners(body: Sequence[Block]) -> list[Block]:
             interrupted.sources += block.sources
             continue
         interrupted = None
-        match = OWNER.fullmatch(block.text) if block.is_a(ACTION) and block.indent > MARGIN else None
+        match = OWNER.fullmatch(block.text) if block.has_role(ACTION) and block.indent > MARGIN else None
         above = found[-1] if found else None
         if match is None or above is None or above.table is not None or above.indent > MARGIN:
             found.append(block)
         else:
-            above.hang(ACTION, Block(text=match["owner"]))
+            above.attach(ACTION, Block(text=match["owner"]))
             above.sources += block.sources
             interrupted = above
     return found

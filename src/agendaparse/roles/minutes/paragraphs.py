@@ -27,7 +27,7 @@ class Paragraph:
     def text(self) -> str:
         """Its text without its own number."""
         first, *rest = self.passages
-        head = first.text if self.label is not None else first.whole
+        head = first.text if self.label is not None else first.full_text
         return " ".join(part for part in (head, texts(rest)) if part)
 
 
@@ -93,6 +93,6 @@ def _introduces_list(block: Block) -> bool:
 def _starts_unnumbered_paragraph(block: Block, last: Label | None, above: Block | None) -> bool:
     if block.bullet or block.label is not None:
         return False
-    if last is None and not block.broken:
+    if last is None and not block.after_line_break:
         return True
     return opening_of(block) is not None and not (above and _LEAD_IN.search(above.text))

@@ -35,24 +35,24 @@ def _read_label(label: str) -> Label | None:
 def unlabel_title(passage: Block) -> None:
     """Put a leading number back into the text of a title that gets its number from the margin: "14 Orchard Way"."""
     if passage.label is not None and passage.text and passage.label[-1].isalnum() and not passage.bullet:
-        passage.text, passage.lead = passage.whole, passage.lead and f"{passage.label} {passage.lead}"
+        passage.text, passage.lead = passage.full_text, passage.lead and f"{passage.label} {passage.lead}"
         passage.label = passage.number = None
 
 
 def pair(first: Block, second: Block) -> None:
     """Record that two blocks share a row, as a name and a job title do."""
-    first.hang(VALUE, second)
-    second.seat = second.seat._replace(place=1)
+    first.attach(VALUE, second)
+    second.position = second.position._replace(row_index=1)
 
 
 def cues_in(passage: Block) -> tuple[Cue, ...]:
     """The decision cues in a block."""
-    return find_cues(passage.text, set_apart=passage.set_apart)
+    return find_cues(passage.text, set_apart=passage.emphasised)
 
 
 def opening_of(passage: Block) -> Cue | None:
     """The decision cue that a block starts with, or None."""
-    return opening_cue(passage.text, set_apart=passage.set_apart)
+    return opening_cue(passage.text, set_apart=passage.emphasised)
 
 
 def only_decides(passage: Block) -> bool:
@@ -62,4 +62,4 @@ def only_decides(passage: Block) -> bool:
 
 def texts(passages: Iterable[Block]) -> str:
     """The text of several blocks, with their printed labels."""
-    return " ".join(passage.whole for passage in passages if passage.whole)
+    return " ".join(passage.full_text for passage in passages if passage.full_text)

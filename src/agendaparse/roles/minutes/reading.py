@@ -88,7 +88,7 @@ def _mark_titles(passages: Sequence[Block], body_size: int) -> None:
     """Note emphasis that layout misses: larger type in a cell or a long title, and a title with a plain reference."""
     for passage in passages:
         ignore_reference_style(passage)
-        if passage.seat.hanging and passage.size >= LARGER * body_size > 0 and not passage.lead:
+        if passage.position.hanging and passage.size >= LARGER * body_size > 0 and not passage.lead:
             passage.kind = "heading"
 
 
@@ -123,23 +123,23 @@ def passages_in(table: Table, grid: Grid | None = None) -> list[Block]:
                 passage = passage_of(block)
                 if label is not None:
                     unlabel_title(passage)
-                    passage.label, passage.number, passage.seat = label.text, cell_number(label.text), HANGING
+                    passage.label, passage.number, passage.position = label.text, cell_number(label.text), HANGING
                     passage.sources += tuple(label.blocks)
                     label = None
                 if first is None:
                     first = passage
                     if passage.number is not None and table.width > 1:
-                        passage.seat = HANGING
+                        passage.position = HANGING
                 found.append(passage)
         if grid.titled and first is not None and first.number is None and len(found) > first_at + 1:
-            first.kind, first.seat, first.label = "heading", HANGING, None
+            first.kind, first.position, first.label = "heading", HANGING, None
             for passage in found[first_at + 1 :]:
                 passage.number = None  # it numbers a list within the item
         elif first is not None and len(found) == first_at + 2 and actions is None:
             pair(first, found[-1])
         if label is not None:
             number = parse_label(f"{label.text} X")
-            found.append(Block(label=label.text, sources=tuple(label.blocks), number=number, seat=HANGING))
+            found.append(Block(label=label.text, sources=tuple(label.blocks), number=number, position=HANGING))
     return found
 
 
@@ -147,11 +147,11 @@ def _put_action(passages: Sequence[Block], cell: Cell) -> None:
     """Attach the contents of an action cell to the blocks beside it, each name to the block level with it."""
     owners = owners_at(cell) if len(passages) > 1 else []
     if not owners:
-        passages[-1].hang(ACTION, Block(text=separate_lines(cell), sources=tuple(cell.blocks)))
-    tops = [(passage.top.top, passage) for passage in passages if passage.top is not None]
+        passages[-1].attach(ACTION, Block(text=separate_lines(cell), sources=tuple(cell.blocks)))
+    tops = [(passage.first_line_box.top, passage) for passage in passages if passage.first_line_box is not None]
     for top, owner in owners:
         beside = next((p for at, p in reversed(tops) if at <= top + LEVEL), passages[0])
-        beside.hang(ACTION, Block(text=owner, sources=tuple(cell.blocks)))
+        beside.attach(ACTION, Block(text=owner, sources=tuple(cell.blocks)))
 
 
 def _is_number(text: str) -> bool:

@@ -58,7 +58,7 @@ def is_label_within_item(text: str) -> bool:
 
 def blocks_within_items(blocks: Sequence[Block]) -> set[int]:
     """The positions of the numbered blocks that the paper as a whole shows to be parts of items."""
-    labels = Counter(block.text for block in blocks if block.label and block.set_apart)
+    labels = Counter(block.text for block in blocks if block.label and block.emphasised)
     recurring = {text for text, count in labels.items() if count > 1 and labels_decision(text)}
     return _numbered_paragraphs(blocks) | {index for index, block in enumerate(blocks) if block.text in recurring}
 
@@ -77,7 +77,7 @@ def _numbered_paragraphs(blocks: Sequence[Block]) -> set[int]:
             parts = tuple(figures_of(label.value))
             if parts[0] in headings:
                 siblings[parts[:-1]].append(index)
-        elif block.set_apart and (number := parse_heading_number(block.whole)) is not None:
+        elif block.emphasised and (number := parse_heading_number(block.full_text)) is not None:
             headings.update(number.parts)
     return {
         index
@@ -88,4 +88,4 @@ def _numbered_paragraphs(blocks: Sequence[Block]) -> set[int]:
 
 
 def _is_title(block: Block) -> bool:
-    return block.set_apart and bool(block.text) and not is_label_within_item(block.text)
+    return block.emphasised and bool(block.text) and not is_label_within_item(block.text)

@@ -72,7 +72,7 @@ def ignore_reference_style(block: Block) -> None:
     title = block.text[:start].rstrip()
     block.capitals = in_capitals(title)
     if block.lead.rstrip() == title:
-        block.bold, block.underlined, block.lead = bool(block.strong), not block.strong, ""
+        block.bold, block.underlined, block.lead = bool(block.bold_spans), not block.bold_spans, ""
 
 
 def _lead_end(line: Block) -> int:

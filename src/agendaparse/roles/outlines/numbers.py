@@ -12,7 +12,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.numbers.labels import roman_value
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 
 MAX_NUMBER_CHARS = 48  # how much of a text is searched for its number
 
@@ -106,7 +106,7 @@ def _parse(text: str) -> HeadingNumber | None:
 
 
 def _shape_and_parts(value: str) -> tuple[str, tuple[int, ...]]:
-    parts = [whole(digits) or 0 for digits in _DIGITS.findall(value)]
+    parts = [parse_int(digits) or 0 for digits in _DIGITS.findall(value)]
     if (subdivision := _SUBDIVISION.search(value)) is not None:
         parts.append(ord(subdivision["letter"].lower()) - ord("a") + 1)
         value = value[: subdivision.start()]

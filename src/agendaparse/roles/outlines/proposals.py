@@ -66,7 +66,7 @@ def describe_heading(blocks: Sequence[Block], index: int, *, numbered: bool = Tr
     if number is not None and label and (own := parse_heading_number(label)) is not None:
         number = own  # "VIII" before "20 mph Zones" is not "VIII 20"
     title = title[number.end :] if number else title
-    return Candidate(index, number, title.strip(), style_of(block), block.edge or 0.0)
+    return Candidate(index, number, title.strip(), style_of(block), block.number_left or 0.0)
 
 
 def propose_by_style(blocks: Sequence[Block], exclude: Callable[[Candidate], bool] = lambda _: False) -> list[Proposal]:
@@ -135,7 +135,7 @@ def _unnumbered_outlines(candidates: Sequence[Candidate], blocks: Sequence[Block
     groups: dict[TextStyle, list[Candidate]] = defaultdict(list)
     for one in candidates:
         block = blocks[one.index]
-        has_list_label = block.label is not None and (block.seat.hanging or not block.label[-1].isalnum())
+        has_list_label = block.label is not None and (block.position.hanging or not block.label[-1].isalnum())
         if not has_list_label and len(one.title) <= MAX_UNNUMBERED_CHARS:  # "14 Orchard Way" may be a title
             groups[one.style].append(describe_heading(blocks, one.index, numbered=False))
     for members in groups.values():

@@ -54,9 +54,9 @@ def style_of(block: Block) -> TextStyle:
     style = block.style
     found = TextStyle(
         size=block.size,
-        bold=block.bold or (run_in and bool(block.strong or not block.lines)),
+        bold=block.bold or (run_in and bool(block.bold_spans or not block.lines)),
         italic=block.italic,
-        underlined=(block.underlined and not block.links) or (run_in and bool(block.lines) and not block.strong),
+        underlined=(block.underlined and not block.links) or (run_in and bool(block.lines) and not block.bold_spans),
         capitals=len(title) >= MIN_CAPITALS_CHARS and (title.isupper() if run_in else block.capitals),
         colour=style.colour if style is not None and not block.links else 0,
     )

@@ -65,15 +65,15 @@ def _right_margin(blocks: Sequence[Block]) -> float:
 
 
 def _continues(title: Block, block: Block, margin: float) -> bool:
-    if not (title.set_apart and title.lines and block.lines and title.text and block.whole):
+    if not (title.emphasised and title.lines and block.lines and title.text and block.full_text):
         return False
     if not (_is_next_line(title.lines[-1], block.lines[0]) and _has_style_of(title, block)):
         return False
-    number = parse_heading_number(title.whole)
+    number = parse_heading_number(title.full_text)
     if number is None or _starts_new_entry(title, block):
         return False
     left = min(title.left, title.indent)
-    if not left - MAX_HANGING_INDENT * title.seat.hanging - ALIGNMENT <= block.left <= left + MAX_HANGING_INDENT:
+    if not left - MAX_HANGING_INDENT * title.position.hanging - ALIGNMENT <= block.left <= left + MAX_HANGING_INDENT:
         return False
     unfinished = _OPEN_END.search(title.text) is not None or title.text.count("(") > title.text.count(")")
     same_page = title.lines[-1].page == block.lines[0].page  # otherwise the spacing is no evidence
@@ -100,16 +100,16 @@ def _has_style_of(title: Block, block: Block) -> bool:
 
 def _starts_new_entry(title: Block, block: Block) -> bool:
     """Whether the label of a block is a list label or the next number, rather than a year or house number."""
-    if title.text.count("(") > title.text.count(")") and block.whole.count(")") > block.whole.count("("):
+    if title.text.count("(") > title.text.count(")") and block.full_text.count(")") > block.full_text.count("("):
         return False  # "(Agenda Item" over "7)"
     if block.label is not None and (block.label not in "-–—" if block.bullet else _LIST_LABEL.fullmatch(block.label)):
         return True
-    first, second = parse_heading_number(title.whole), parse_heading_number(block.whole)
+    first, second = parse_heading_number(title.full_text), parse_heading_number(block.full_text)
     if first is None or second is None:
         return False
     step = step_between(first, second)
     in_sequence = step is not None and 0 <= step <= MAX_SMALL_STEP
-    return in_sequence or block.seat.hanging or (block.label or "").endswith(".")
+    return in_sequence or block.position.hanging or (block.label or "").endswith(".")
 
 
 def _joined(title: Block, block: Block) -> Block:
@@ -121,12 +121,18 @@ def _joined(title: Block, block: Block) -> Block:
         pages=tuple(dict.fromkeys((*title.pages, *block.pages))),
         struck=title.struck + block.struck,
         sources=title.sources + block.sources,
-        beside=title.beside + block.beside,
+        side_blocks=title.side_blocks + block.side_blocks,
     )
     if block.lead:  # body text runs on after the title
         lead = text[: len(text) - len(block.text) + len(block.lead)]
         return replace(
-            joined, kind=block.kind, lead=lead, strong=block.strong, bold=False, underlined=False, capitals=False
+            joined,
+            kind=block.kind,
+            lead=lead,
+            bold_spans=block.bold_spans,
+            bold=False,
+            underlined=False,
+            capitals=False,
         )
     return joined
 
@@ -140,14 +146,14 @@ def attach_numbers(blocks: Sequence[Block]) -> list[Block]:
     shapes = {
         index: number.shape
         for index, (block, title) in enumerate(pairwise(blocks))
-        if len(block.whole) <= MAX_LABEL_CHARS and (number := parse_heading_number(block.whole)) is not None
-        if number.end == len(block.whole) and _is_title_for(block, title, body)
+        if len(block.full_text) <= MAX_LABEL_CHARS and (number := parse_heading_number(block.full_text)) is not None
+        if number.end == len(block.full_text) and _is_title_for(block, title, body)
     }
     counts = Counter(shapes.values())
     result: list[Block] = []
     for index, block in enumerate(blocks):
         if index - 1 in shapes and counts[shapes[index - 1]] > 1:
-            result.append(_with_number(block, block.whole, blocks[index - 1].whole, [result.pop()]))
+            result.append(_with_number(block, block.full_text, blocks[index - 1].full_text, [result.pop()]))
         else:
             result.append(block)
     return result
@@ -160,13 +166,13 @@ def _is_title_for(number: Block, title: Block, body: TextStyle) -> bool:
         or not (title.text and style_of(title).stands_out_from(body))
     ):
         return False
-    if title.seat.hanging and title.label is not None:  # it has a number in the margin already
+    if title.position.hanging and title.label is not None:  # it has a number in the margin already
         return False
-    if number.stands_before(title):
+    if number.is_left_of(title):
         return True
-    may_be_page_number = number.whole.isdecimal() and bool(number.lines) and not number.set_apart
+    may_be_page_number = number.full_text.isdecimal() and bool(number.lines) and not number.emphasised
     return not may_be_page_number and (
-        title.label is None or (title.label.isdecimal() and not number.whole.isdecimal())
+        title.label is None or (title.label.isdecimal() and not number.full_text.isdecimal())
     )
 
 
@@ -178,7 +184,7 @@ def _with_number(title: Block, text: str, number: str, fragments: Sequence[Block
         lead=title.lead and text[: len(text) - len(title.text) + len(title.lead)],
         label=number,
         number=cell_number(number),
-        seat=title.seat._replace(hanging=True, edge=fragments[0].edge),
+        position=title.position._replace(hanging=True, number_left=fragments[0].number_left),
         sources=tuple(source for one in fragments if one is not title for source in one.sources) + title.sources,
     )
 
@@ -222,19 +228,19 @@ def _join_number(upper: _Fragment, following: Sequence[Block], *, repeated: bool
     position = next((at for at, block in enumerate(following) if _is_directly_below(upper.block, block)), None)
     if position is None:
         return None
-    word, _, rest = following[position].whole.partition(" ")
+    word, _, rest = following[position].full_text.partition(" ")
     lower = _Fragment(following[position], word, rest)
     number = _unwrapped(upper.word, lower.word, repeated=repeated)
     if number is None:
         return None
     fragments = (upper.block, lower.block)
-    beside = next((block for block in following if upper.block.stands_before(block)), None)
+    beside = next((block for block in following if upper.block.is_left_of(block)), None)
     if not upper.rest and lower.rest and position == 0:  # the title is level with the second part
         return [_with_number(lower.block, lower.rest, number, fragments)], 1
     if upper.rest and position == 0:
         title, used = _with_number(upper.block, upper.rest, number, fragments), 1
     elif not upper.rest and beside is not None:
-        title, used = _with_number(beside, beside.whole, number, fragments), 2
+        title, used = _with_number(beside, beside.full_text, number, fragments), 2
     else:
         return None
     if not lower.rest:

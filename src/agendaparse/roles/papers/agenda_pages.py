@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import islice, takewhile
 
-from agendaparse.document import LaidPage
+from agendaparse.document import PageLayout
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
@@ -30,7 +30,7 @@ COVER_HEAD = 12  # blocks in which a cover says what it is
 _NUMBER = regex.compile(r"\d{1,3}(?:\s?\.\d{1,2})?[a-z]?[.)]?(?:\s+|$)")
 
 
-def last_agenda_page(pages: Sequence[LaidPage]) -> int | None:
+def last_agenda_page(pages: Sequence[PageLayout]) -> int | None:
     """The last page known to hold the list of items, if the document starts with a front sheet."""
     printed = (page for page in pages if page.items)
     cover = next((page for page in pages if page.items), None)
@@ -48,7 +48,7 @@ def last_agenda_page(pages: Sequence[LaidPage]) -> int | None:
     return None
 
 
-def _is_cover(page: LaidPage) -> bool:
+def _is_cover(page: PageLayout) -> bool:
     """Whether a first page can be that of a front sheet: it has a date and does not call itself minutes."""
     texts = opening_texts(page)
     head = takewhile(lambda text: not _NUMBER.match(text) or find_dates(text), texts[:COVER_HEAD])
@@ -57,11 +57,11 @@ def _is_cover(page: LaidPage) -> bool:
     return any(map(find_dates, texts))
 
 
-def _is_supplement(cover: LaidPage) -> bool:
+def _is_supplement(cover: PageLayout) -> bool:
     return any(map(is_supplement_heading, opening_texts(cover)[:COVER_HEAD]))
 
 
-def _starts_list(page: LaidPage, *, announced: bool, supplement: bool) -> bool:
+def _starts_list(page: PageLayout, *, announced: bool, supplement: bool) -> bool:
     titles = list(_numbered_titles(page))
     if not titles or ((supplement or _has_page_range(page)) and not has_report_title_block(page)):
         return bool(titles)
@@ -70,7 +70,7 @@ def _starts_list(page: LaidPage, *, announced: bool, supplement: bool) -> bool:
     return (paged and standing > 0) or (announced and standing >= MIN_STANDING_TITLES)
 
 
-def _end_of_list(page: LaidPage, following: Iterator[LaidPage]) -> int:
+def _end_of_list(page: PageLayout, following: Iterator[PageLayout]) -> int:
     for other in following:
         if other.stamped_item or not _has_page_range(other) or looks_like_minutes(other):
             break
@@ -78,10 +78,10 @@ def _end_of_list(page: LaidPage, following: Iterator[LaidPage]) -> int:
     return page.number
 
 
-def _numbered_titles(page: LaidPage) -> Iterator[str]:
+def _numbered_titles(page: PageLayout) -> Iterator[str]:
     """The text after each number, in the same block or in the next."""
     after_number = False
-    for text in (block.whole for block in blocks_in(page.items)):
+    for text in (block.full_text for block in blocks_in(page.items)):
         number = _NUMBER.match(text)
         title = text[number.end() :] if number else text if after_number else ""
         after_number = number is not None and not title
@@ -89,6 +89,6 @@ def _numbered_titles(page: LaidPage) -> Iterator[str]:
             yield title
 
 
-def _has_page_range(page: LaidPage) -> bool:
+def _has_page_range(page: PageLayout) -> bool:
     ranges = (find_page_range(block.text) for block in blocks_in(page.items))
     return any(found is not None and found.first is not None and found.raw.startswith("(") for found in ranges)

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from agendaparse.document import LaidPage
+from agendaparse.document import PageLayout
 from agendaparse.roles.papers import continuity
 from agendaparse.roles.papers.first_pages import (
     appendix_names,
@@ -57,7 +57,7 @@ WEIGHTS = {
 }
 
 
-def opens_document(page: LaidPage, before: LaidPage | None) -> bool:
+def opens_document(page: PageLayout, before: PageLayout | None) -> bool:
     """Whether a paper starts on a page.
 
     Args:
@@ -67,7 +67,7 @@ def opens_document(page: LaidPage, before: LaidPage | None) -> bool:
     return sum(WEIGHTS[signal] for signal in start_signals(page, before)) >= THRESHOLD
 
 
-def start_signals(page: LaidPage, before: LaidPage | None) -> list[str]:
+def start_signals(page: PageLayout, before: PageLayout | None) -> list[str]:
     """The signals for and against a paper starting on a page, as keys of `WEIGHTS`."""
     if before is not None and (signal := _decisive_signal(page, before)):
         return [signal]
@@ -81,7 +81,7 @@ def start_signals(page: LaidPage, before: LaidPage | None) -> list[str]:
     return [*head, *_breaks(page, before)]
 
 
-def _objections(page: LaidPage, before: LaidPage | None) -> Iterator[str]:
+def _objections(page: PageLayout, before: PageLayout | None) -> Iterator[str]:
     """Reasons why labels at the head of a page may be part of a report's body instead of its title block."""
     if before is None or is_appendix([page], None) or not has_report_title_block(page):
         return
@@ -93,7 +93,7 @@ def _objections(page: LaidPage, before: LaidPage | None) -> Iterator[str]:
         yield from _breaks(page, before)
 
 
-def _decisive_signal(page: LaidPage, before: LaidPage) -> str | None:
+def _decisive_signal(page: PageLayout, before: PageLayout) -> str | None:
     if heads_further_minutes(page):  # two meetings of one evening share their page numbers
         return "minutes heading and attendance"
     if continuity.page_number_continues(before, page):
@@ -105,7 +105,7 @@ def _decisive_signal(page: LaidPage, before: LaidPage) -> str | None:
     return "head repeated" if continuity.repeats_head(before, page) else None
 
 
-def _has_title_block(page: LaidPage, before: LaidPage | None) -> bool:
+def _has_title_block(page: PageLayout, before: PageLayout | None) -> bool:
     """Whether the page has the head of minutes, a report, a plan or an appendix, and the classifier agrees."""
     heads = {
         "minutes": looks_like_minutes(page),
@@ -121,14 +121,14 @@ def _has_title_block(page: LaidPage, before: LaidPage | None) -> bool:
     return heads[kind] if kind in heads else appended and _is_new_appendix(page, before)
 
 
-def _is_new_appendix(page: LaidPage, before: LaidPage | None) -> bool:
+def _is_new_appendix(page: PageLayout, before: PageLayout | None) -> bool:
     """An appendix's running head may first appear on its second page, where it starts nothing."""
     if before is None or not running_heads([page]):
         return True
     return running_heads([page]) != running_heads([before]) and not appendix_names(page) & appendix_names(before)
 
 
-def _breaks(page: LaidPage, before: LaidPage) -> Iterator[str]:
+def _breaks(page: PageLayout, before: PageLayout) -> Iterator[str]:
     """Signals that the two pages were produced separately, or together."""
     if continuity.own_number(page) == 1:
         yield "page one"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import pairwise
 
-from agendaparse.document import LaidPage
+from agendaparse.document import PageLayout
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.reports.case_labels import CASE_NUMBER, CASE_OVER, FACTS_OF_A_CASE
@@ -14,7 +14,7 @@ HEAD = 20  # blocks at the head of a page among which the facts of a case stand
 FACTS = 3  # facts besides the number that make the head of a case
 
 
-def case_of(page: LaidPage) -> str | None:
+def case_of(page: PageLayout) -> str | None:
     """Give the number of the application whose report begins at the head of a page; None where none does."""
     return case_number(opening_texts(page)[:HEAD])
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections import Counter
 from itertools import islice
 
-from agendaparse.document import Block, LaidPage, Table
+from agendaparse.document import Block, PageLayout, Table
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.values import whole
+from agendaparse.grammar.values import parse_int
 
 REPEATED_HEAD_BLOCKS = 5  # leading blocks that are equal when a title block is printed again
 STYLE_SAMPLE_BLOCKS = 40  # blocks of a page that its typefaces are counted over
@@ -20,41 +20,43 @@ _PARAGRAPH_NUMBER = regex.compile(r"\(?(\d{1,3})(?:\.\d{1,2})*[.):]?")
 _FONT_VARIANT = regex.compile(r"[-,].*|(?:ps|mt|bold|italic|oblique|regular|\s)+", regex.IGNORECASE)
 
 
-def own_number(page: LaidPage) -> int | None:
+def own_number(page: PageLayout) -> int | None:
     """The page number that the paper itself prints, as opposed to the pack's stamp."""
-    return next((whole(f.value) for f in page.furniture if f.kind == "page_number" and f.value != page.printed), None)
+    return next(
+        (parse_int(f.value) for f in page.furniture if f.kind == "page_number" and f.value != page.printed_number), None
+    )
 
 
-def page_number_continues(before: LaidPage, page: LaidPage) -> bool:
+def page_number_continues(before: PageLayout, page: PageLayout) -> bool:
     """Whether the paper's own page number is one more than on the page before."""
     previous, number = own_number(before), own_number(page)
     return previous is not None and number == previous + 1
 
 
-def part_number_continues(before: LaidPage, page: LaidPage) -> bool:
+def part_number_continues(before: PageLayout, page: PageLayout) -> bool:
     """Whether the page's first decimal paragraph number follows the last one before it: "8.0" after "7.2"."""
     last, first = _decimal_numbers(before)[-1:], _decimal_numbers(page)[:1]
     if not last or not first:
         return False
     previous, following = last[0], first[0]
-    step = (whole(following[0]) or 0) - (whole(previous[0]) or 0)
+    step = (parse_int(following[0]) or 0) - (parse_int(previous[0]) or 0)
     if step == 0:
         return len(following) == len(previous) and following != previous
     return step == 1 and following[1] in "01"
 
 
-def starts_inside_text(page: LaidPage) -> bool:
+def starts_inside_text(page: PageLayout) -> bool:
     """Whether the page starts in the middle of a sentence, of a list or of the numbered paragraphs."""
     first = page.items[0] if page.items else None
     if not isinstance(first, Block):
         return False
     if first.label is None:
-        return first.text[:1].islower() and first.words >= SENTENCE_WORDS
+        return first.text[:1].islower() and first.word_count >= SENTENCE_WORDS
     number = _PARAGRAPH_NUMBER.fullmatch(first.label)
     return number is None or number[1] != "1"
 
 
-def repeats_head(before: LaidPage, page: LaidPage) -> bool:
+def repeats_head(before: PageLayout, page: PageLayout) -> bool:
     """Whether both pages start with the same blocks, as when a summary sheet's title block is repeated."""
     texts = opening_texts(page)
     return len(texts) > REPEATED_HEAD_BLOCKS and (
@@ -62,24 +64,24 @@ def repeats_head(before: LaidPage, page: LaidPage) -> bool:
     )
 
 
-def repeats_form(before: LaidPage, page: LaidPage) -> bool:
+def repeats_form(before: PageLayout, page: PageLayout) -> bool:
     """Whether both pages hold a table with the same row labels. A forward plan prints one for each decision."""
     return any(len(labels) > 1 for labels in _row_labels(before) & _row_labels(page))
 
 
-def running_text(page: LaidPage) -> set[str]:
+def running_text(page: PageLayout) -> set[str]:
     """The page's running heads and feet without their digits."""
     texts = (f.text for f in page.furniture if f.kind in ("running_head", "running_foot"))
     return {letters for text in texts if (letters := "".join(filter(str.isalpha, text)))}
 
 
-def paper_size_changes(before: LaidPage, page: LaidPage) -> bool:
+def paper_size_changes(before: PageLayout, page: PageLayout) -> bool:
     """Whether the sheets differ in size. Turning the page to landscape does not count."""
     sides = zip(sorted((before.width, before.height)), sorted((page.width, page.height)), strict=True)
     return any(abs(one - other) > PAPER_SIZE_POINTS for one, other in sides)
 
 
-def body_type(page: LaidPage) -> tuple[str, int] | None:
+def body_type(page: PageLayout) -> tuple[str, int] | None:
     """The font family and size of most of the page's text; None for a source without styles."""
     characters: Counter[tuple[str, int]] = Counter()
     for block in islice(blocks_in(page.items), STYLE_SAMPLE_BLOCKS):
@@ -91,10 +93,10 @@ def body_type(page: LaidPage) -> tuple[str, int] | None:
     return families.most_common(1)[0][0] if families else None
 
 
-def _decimal_numbers(page: LaidPage) -> list[list[str]]:
+def _decimal_numbers(page: PageLayout) -> list[list[str]]:
     labels = (block.label or "" for block in blocks_in(page.items))
     return [label.strip("().:").split(".") for label in labels if _DECIMAL_NUMBER.fullmatch(label)]
 
 
-def _row_labels(page: LaidPage) -> set[tuple[str, ...]]:
+def _row_labels(page: PageLayout) -> set[tuple[str, ...]]:
     return {tuple(row[0].text for row in item.rows if row) for item in page.items if isinstance(item, Table)}

@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Sequence
 from math import log1p
 
-from agendaparse.document import LaidPage, Table
+from agendaparse.document import PageLayout, Table
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates, find_times
@@ -23,7 +23,7 @@ PAGES = 4  # pages read for the body, and the last one
 _NUMBERED = regex.compile(r"\(?(?:\d{1,3}|[a-z])[.):]?\s+\S", regex.IGNORECASE)
 
 
-def features(pages: Sequence[LaidPage], *, first: bool, title: str | None = None) -> dict[str, float]:
+def features(pages: Sequence[PageLayout], *, first: bool, title: str | None = None) -> dict[str, float]:
     """What speaks for one kind or another, each as a number from 0 to about 1.
 
     Args:
@@ -54,7 +54,7 @@ def features(pages: Sequence[LaidPage], *, first: bool, title: str | None = None
     return found | _looks(read, [*texts, *more])
 
 
-def _looks(pages: Sequence[LaidPage], texts: Sequence[str]) -> dict[str, float]:
+def _looks(pages: Sequence[PageLayout], texts: Sequence[str]) -> dict[str, float]:
     """How the text is set: its length, short lines, tables and figures."""
     body = "".join(texts)
     tables = sum(1 for page in pages[:PAGES] for item in page.items if isinstance(item, Table))

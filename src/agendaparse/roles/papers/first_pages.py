@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import islice, zip_longest
 
-from agendaparse.document import Block, LaidPage, Table
+from agendaparse.document import Block, PageLayout, Table
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import tells_present
@@ -69,26 +69,26 @@ def heads_minutes(text: str) -> bool:
     return says(" ".join(text.split()[:OPENING_WORDS]), "minutes title")
 
 
-def heads_further_minutes(page: LaidPage) -> bool:
+def heads_further_minutes(page: PageLayout) -> bool:
     """Whether a minutes heading is at the very top of the page, with those present just below it."""
     texts = opening_texts(page)[:HEAD_BLOCKS]
     heading = next((at for at, text in enumerate(texts[:TITLE_BLOCKS]) if says(text, "minutes title")), None)
     return heading is not None and any(map(tells_present, texts[heading + 1 :]))
 
 
-def looks_like_minutes(page: LaidPage) -> bool:
+def looks_like_minutes(page: PageLayout) -> bool:
     """Whether the page is headed as minutes, or with a body and a date, and lists those present."""
     texts = opening_texts(page)
     headed = any(says(text, "minutes title") for text in texts[: TITLE_BLOCKS + 1]) or _names_meeting(texts)
     return headed and any(map(tells_present, texts[:ATTENDANCE_BLOCKS]))
 
 
-def has_report_title_block(page: LaidPage) -> bool:
+def has_report_title_block(page: PageLayout) -> bool:
     """Whether the page starts with the labels of a report, or with a body, a date and a report's first heading."""
     return _title_labels(page) >= TITLE_BLOCK_LABELS or _is_headed_as_report(opening_texts(page))
 
 
-def has_plan_title(page: LaidPage) -> bool:
+def has_plan_title(page: PageLayout) -> bool:
     """Whether the page is titled as a work plan and lists business, in a table or under meeting dates."""
     if not any(map(names_plan, opening_texts(page)[:2])):
         return False
@@ -96,7 +96,7 @@ def has_plan_title(page: LaidPage) -> bool:
     return len(dated) > 1 or any(isinstance(item, Table) for item in page.items[:4])
 
 
-def ends_report(page: LaidPage) -> bool:
+def ends_report(page: PageLayout) -> bool:
     """Whether the page's labels belong to a report's end matter, such as an audit trail.
 
     The heading of that matter then comes before the second label, whereas a title block has its labels first.
@@ -111,11 +111,11 @@ def ends_report(page: LaidPage) -> bool:
     return False
 
 
-def head_features(page: LaidPage) -> Iterator[str]:
+def head_features(page: PageLayout) -> Iterator[str]:
     """The ways in which the top of a page resembles the start of a paper. None of them proves it."""
     blocks = list(islice(blocks_in(page.items), TITLE_BLOCKS))
-    lines = [block.text for block in blocks if block.label is None and block.words <= TITLE_WORDS]
-    if not blocks or not lines or blocks[0].words > 2 * TITLE_WORDS:
+    lines = [block.text for block in blocks if block.label is None and block.word_count <= TITLE_WORDS]
+    if not blocks or not lines or blocks[0].word_count > 2 * TITLE_WORDS:
         return
     if any(not _KIND_SIGNS.isdisjoint(signs_in(line)) for line in lines):
         yield "kind of paper named"
@@ -131,7 +131,7 @@ def head_features(page: LaidPage) -> Iterator[str]:
         yield "report labels"
 
 
-def is_appendix(pages: Sequence[LaidPage], title: str | None) -> bool:
+def is_appendix(pages: Sequence[PageLayout], title: str | None) -> bool:
     """Whether the pages call themselves an appendix or annex, in their bookmark or at their head."""
     if title and names_appendix(title):
         return True
@@ -142,36 +142,36 @@ def is_appendix(pages: Sequence[LaidPage], title: str | None) -> bool:
     return any(heads_appendix(text) and len(text) < APPENDIX_HEADING_CHARACTERS for text in heads)
 
 
-def is_distribution_list(page: LaidPage, title: str | None = None) -> bool:
+def is_distribution_list(page: PageLayout, title: str | None = None) -> bool:
     """Whether a page, or its bookmark, is titled as the list of those who are sent the pack."""
-    titles = (title or "", *(block.text for block in islice(blocks_in(page.items), 3) if block.set_apart))
+    titles = (title or "", *(block.text for block in islice(blocks_in(page.items), 3) if block.emphasised))
     return any(len(text.split()) <= SHORT_WORDS and _DISTRIBUTION_LIST.search(text) for text in titles)
 
 
-def names_report(page: LaidPage) -> bool:
+def names_report(page: PageLayout) -> bool:
     """Whether the head of a page says whose report it is or which body it is for, as most title blocks do."""
     return any(map(_REPORT_IDENTITY.match, opening_texts(page)[:LABEL_BLOCKS]))
 
 
-def appendix_names(page: LaidPage) -> set[str]:
+def appendix_names(page: PageLayout) -> set[str]:
     """The appendices that the head of a page or its running head names, folded: "appendix a"."""
     texts = [*opening_texts(page)[:3], *running_heads([page])]
     return {fold(found.name) for text in texts if (found := read_appendix(text)) is not None}
 
 
-def running_heads(pages: Sequence[LaidPage]) -> list[str]:
+def running_heads(pages: Sequence[PageLayout]) -> list[str]:
     """The running heads of the pages, without page numbers."""
     return [f.text for page in pages for f in page.furniture if f.kind == "running_head"]
 
 
-def asks_as_report(pages: Sequence[LaidPage]) -> bool:
+def asks_as_report(pages: Sequence[PageLayout]) -> bool:
     """Whether a paper filed under an agenda item is a report: it names its author or makes a recommendation."""
     first = next((page for page in pages if page.items), None)
     texts = _texts_for_labels(first) if first else []
     return any(map(_ASKS.search, texts)) and label_count(texts) >= FEW_LABELS
 
 
-def heads_item(page: LaidPage, known: Mapping[str, str]) -> str | None:
+def heads_item(page: PageLayout, known: Mapping[str, str]) -> str | None:
     """The agenda item whose number or title heads a page.
 
     Args:
@@ -190,15 +190,15 @@ def heads_item(page: LaidPage, known: Mapping[str, str]) -> str | None:
 
 
 def _is_display_title(block: Block) -> bool:
-    return block.label is None and (block.set_apart or block.centred) and read_heading(block.text) is None
+    return block.label is None and (block.emphasised or block.centred) and read_heading(block.text) is None
 
 
-def _title_labels(page: LaidPage) -> int:
+def _title_labels(page: PageLayout) -> int:
     """Count the labels at the head of a page, except those that are as common at the end of a report."""
     return label_count(_texts_for_labels(page)[:LABEL_BLOCKS], besides=END_LABELS)
 
 
-def _texts_for_labels(page: LaidPage) -> list[str]:
+def _texts_for_labels(page: PageLayout) -> list[str]:
     """The first blocks of a page, without tables whose column headers read like the labels of a title block."""
     headers = [_header_row(item) for item in page.items if isinstance(item, Table) and _is_register(item)]
     items = [item for item in page.items if not (isinstance(item, Table) and _header_row(item) in headers)]

@@ -9,7 +9,7 @@ from importlib.resources import files
 from math import exp
 from typing import cast
 
-from agendaparse.document import LaidPage
+from agendaparse.document import PageLayout
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.models.section import SectionKind
@@ -20,7 +20,7 @@ UNCLEAR = 0.4  # share of the evidence that does not make a paper of a kind whic
 COVER = "supplement_letter"  # a letter inside a pack covers nothing
 
 
-def kinds_of(pages: Sequence[LaidPage], *, first: bool, title: str | None = None) -> list[tuple[SectionKind, float]]:
+def kinds_of(pages: Sequence[PageLayout], *, first: bool, title: str | None = None) -> list[tuple[SectionKind, float]]:
     """The kinds a run of pages may be, each with its share of the evidence, likeliest first.
 
     Args:
@@ -35,7 +35,7 @@ def kinds_of(pages: Sequence[LaidPage], *, first: bool, title: str | None = None
 
 
 def told_by(
-    kind: SectionKind, other: SectionKind, pages: Sequence[LaidPage], *, first: bool, title: str | None = None
+    kind: SectionKind, other: SectionKind, pages: Sequence[PageLayout], *, first: bool, title: str | None = None
 ) -> list[tuple[str, float]]:
     """What speaks for one kind rather than another, each with its weight, the strongest first; below 0 against it."""
     found, by = features(pages, first=first, title=title), weights()
@@ -61,12 +61,12 @@ def weights() -> dict[str, dict[str, float]]:
     return found
 
 
-def kind_of(pages: Sequence[LaidPage], *, first: bool, title: str | None = None) -> SectionKind:
+def kind_of(pages: Sequence[PageLayout], *, first: bool, title: str | None = None) -> SectionKind:
     """The likeliest kind of a run of pages; see `likely_kinds`."""
     return kinds_of(pages, first=first, title=title)[0][0]
 
 
-def likely_kinds(pages: Sequence[LaidPage], *, first: bool, title: str | None = None) -> dict[SectionKind, float]:
+def likely_kinds(pages: Sequence[PageLayout], *, first: bool, title: str | None = None) -> dict[SectionKind, float]:
     """The kind of a run of pages with its share of the evidence, and the next one where they are close.
 
     Args:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from agendaparse.document import Block, LaidPage, Table
+from agendaparse.document import Block, PageLayout, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.paper_words import says
@@ -27,19 +27,19 @@ _HELD_BACK = regex.compile(
 )
 
 
-def closes_minutes(page: LaidPage) -> bool:
+def closes_minutes(page: PageLayout) -> bool:
     """Whether minutes close at the end of a page."""
     texts = [block.text for block in blocks_in(page.items)]
     return any(says(text, "closed") or _SIGNED_BY.match(text) for text in texts[-LAST:])
 
 
-def ends_paper(page: LaidPage) -> bool:
+def ends_paper(page: PageLayout) -> bool:
     """Whether a page ends as minutes or a report do: the close of the meeting, background papers or a contact."""
     texts = [block.text for block in blocks_in(page.items)][-LAST:]
     return closes_minutes(page) or any(label.match(text) for text in texts for label in (*END_LABELS, _BACKGROUND))
 
 
-def is_left_over(page: LaidPage) -> bool:
+def is_left_over(page: PageLayout) -> bool:
     """Whether there is no more on a page than the last words of the paper before it: a signature, no heading."""
     blocks = list(blocks_in(page.items))
     few = sum(len(block.text.split()) for block in blocks) <= LEFT_OVER
@@ -48,18 +48,18 @@ def is_left_over(page: LaidPage) -> bool:
     )
 
 
-def is_signature(page: LaidPage) -> bool:
+def is_signature(page: PageLayout) -> bool:
     """Whether a page holds only the signature of the paper before it."""
     return is_left_over(page) and any(_SIGNED.search(block.text) for block in blocks_in(page.items))
 
 
-def listed_appendices(page: LaidPage) -> set[str]:
+def listed_appendices(page: PageLayout) -> set[str]:
     """Titles of the appendices that a page lists: "Appendix 1 - Corporate Risk Register"."""
-    found = (read_appendix(block.whole) for block in blocks_in(page.items))
+    found = (read_appendix(block.full_text) for block in blocks_in(page.items))
     return {fold(one.title) for one in found if one is not None and LEAST < len(one.title) < MOST}
 
 
-def is_sheet(page: LaidPage) -> bool:
+def is_sheet(page: PageLayout) -> bool:
     """Whether a page is a sheet of its own: a heading, a table, and next to nothing besides."""
     first = page.items[0] if page.items else None
     loose = [item for item in page.items if isinstance(item, Block) and item.kind != "heading"]
@@ -67,7 +67,7 @@ def is_sheet(page: LaidPage) -> bool:
     return headed and len(loose) <= BESIDES and any(isinstance(item, Table) for item in page.items)
 
 
-def stands_for_a_paper(page: LaidPage) -> bool:
+def stands_for_a_paper(page: PageLayout) -> bool:
     """Whether a page says no more than that a paper is not published."""
     texts = [block.text for block in blocks_in(page.items)]
     few = sum(len(text.split()) for text in texts) <= NOTICE_WORDS

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import islice, takewhile
 
-from agendaparse.document import Block, LaidPage, Table
+from agendaparse.document import Block, PageLayout, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.attendance.labels import tells_present
 from agendaparse.grammar.dates import find_dates
@@ -27,7 +27,7 @@ _OF_TITLE_BLOCK: frozenset[Field] = frozenset(
 )
 
 
-def main_heading(pages: Sequence[LaidPage], kind: SectionKind | None = None, *, ranked: bool = True) -> str | None:
+def main_heading(pages: Sequence[PageLayout], kind: SectionKind | None = None, *, ranked: bool = True) -> str | None:
     """The heading that names a paper: the largest among the first blocks of its first page with text.
 
     A council's own name or a label over a report names no paper; behind those present, minutes name their items.
@@ -57,7 +57,7 @@ def main_heading(pages: Sequence[LaidPage], kind: SectionKind | None = None, *, 
     return min(headings, key=place).text
 
 
-def _unmarked(page: LaidPage, blocks: Sequence[Block]) -> str | None:
+def _unmarked(page: PageLayout, blocks: Sequence[Block]) -> str | None:
     """A title that is no heading: it runs over an appendix, heads a form, or stands in a table made for layout."""
     over = next((f.text for f in page.furniture if f.kind == "running_head" and read_appendix(f.text)), None)
     first = page.items[0]

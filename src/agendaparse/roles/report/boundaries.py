@@ -44,7 +44,9 @@ def stays_in(section: Section, piece: Block, sections: Sequence[Section], follow
         return False
     if section.number is not None and (piece.kind != "heading" or (kind, piece.text[-1]) == ("implication", ":")):
         return True  # a bold line in a numbered section, such as the name of the officer who gives the advice
-    return not section.run_in and kind in ("background_papers", "contacts") and piece.look < section.heading.look
+    return (
+        not section.run_in and kind in ("background_papers", "contacts") and piece.emphasis < section.heading.emphasis
+    )
 
 
 def closes_recommendations(section: Section, piece: Block, following: Flow) -> bool:
@@ -53,7 +55,7 @@ def closes_recommendations(section: Section, piece: Block, following: Flow) -> b
         return False
     if _is_commentary(section, piece, following) or _is_plain_heading(section, piece, following):
         return True
-    if piece.words > _MAX_NAME_LINE_WORDS:
+    if piece.word_count > _MAX_NAME_LINE_WORDS:
         return False
     if WHOM_TO_ASK.match(piece.text):
         return True
@@ -68,14 +70,14 @@ def last_clause(section: Section) -> Block | None:
 
 
 def _is_in_list(section: Section, piece: Block) -> bool:
-    if piece.seat.aside or _is_sub_number(piece, section):
+    if piece.position.follows_in_row or _is_sub_number(piece, section):
         return True
     if section.kind == "appendices":
-        return known_heading(piece) is None and heads_appendix(piece.text) and piece.words > 1
+        return known_heading(piece) is None and heads_appendix(piece.text) and piece.word_count > 1
     if section.kind != "contacts":
         return False
     text = piece.text
-    in_grid = piece.seat.grid in ("contacts", "labels")
+    in_grid = piece.position.grid in ("contacts", "labels")
     return in_grid or GROUP.fullmatch(text) is not None or label_field(text) in BACK_FIELDS or is_name(text)
 
 
@@ -88,7 +90,7 @@ def _is_in_recommendations(section: Section, piece: Block, sections: Sequence[Se
     """Whether a heading-like block is a bold clause, a lead-in, or a subheading between clauses."""
     own, known = section.heading, known_heading(piece)
     if known is not None and known.kind == "recommendations" and not section.run_in:
-        return known.to is None and (own is None or piece.look < own.look)
+        return known.to is None and (own is None or piece.emphasis < own.emphasis)
     if known is not None or own is None or opens_report_text(piece.text):
         return False
     if read_lead_in(piece.text):  # "The Council is asked to:"
@@ -99,17 +101,17 @@ def _is_in_recommendations(section: Section, piece: Block, sections: Sequence[Se
         return True  # "GRANT subject to conditions"
     if _subheads_clause(section, following):
         return True
-    if section.run_in or piece.look >= own.look or piece.level <= own.level:
+    if section.run_in or piece.emphasis >= own.emphasis or piece.level <= own.level:
         return False
     others = (other.heading for other in sections if other.kind != "recommendations")
-    return not any(heading is not None and heading.look == piece.look for heading in others)
+    return not any(heading is not None and heading.emphasis == piece.emphasis for heading in others)
 
 
 def _is_bold_clause(section: Section, piece: Block, sections: Sequence[Section]) -> bool:
     if _is_sub_number(piece, section):
         return True
     numbered = next((one.heading for one in reversed(sections) if one.heading and one.number), None)
-    if numbered is not None and counts_on(numbered.label, piece.label) and piece.look == numbered.look:
+    if numbered is not None and counts_on(numbered.label, piece.label) and piece.emphasis == numbered.emphasis:
         return False
     clause = last_clause(section)
     if (piece.label or "").startswith("(") or (clause is not None and counts_on(clause.label, piece.label)):
@@ -147,16 +149,26 @@ def _subheads_clause(section: Section, following: Flow) -> bool:
 def _is_commentary(section: Section, piece: Block, following: Flow) -> bool:
     """Whether a paragraph at the margin follows the last clause and asks for nothing itself."""
     last = section.pieces[-1]
-    if piece.words < _MIN_COMMENTARY_WORDS or last.numeral is None or last.text.endswith((":", ";", ",", " and")):
+    if piece.word_count < _MIN_COMMENTARY_WORDS or last.numeral is None or last.text.endswith((":", ";", ",", " and")):
         return False
-    if piece.edge is None or last.edge is None or piece.edge > last.edge + 1 or piece.seat.aside:
+    if (
+        piece.number_left is None
+        or last.number_left is None
+        or piece.number_left > last.number_left + 1
+        or piece.position.follows_in_row
+    ):
         return False
     return not (piece.text.endswith(":") or reads_as_recommendation(piece.text) or _clauses_resume(section, following))
 
 
 def _is_plain_heading(section: Section, piece: Block, following: Flow) -> bool:
     """Whether a short line that nothing emphasises starts the next section, as in plain text."""
-    if is_heading(piece) or piece.bullet or piece.words > _MAX_PLAIN_HEADING_WORDS or not piece.text[-1:].isalpha():
+    if (
+        is_heading(piece)
+        or piece.bullet
+        or piece.word_count > _MAX_PLAIN_HEADING_WORDS
+        or not piece.text[-1:].isalpha()
+    ):
         return False
     if opens_report_text(piece.text):
         return True
@@ -164,7 +176,7 @@ def _is_plain_heading(section: Section, piece: Block, following: Flow) -> bool:
     if not isinstance(below, Block) or below.label is not None or not section.pieces[-1].text.endswith("."):
         return False
     asks = reads_as_recommendation(piece.text) or reads_as_recommendation(below.text)
-    return below.words >= _MIN_COMMENTARY_WORDS and not asks
+    return below.word_count >= _MIN_COMMENTARY_WORDS and not asks
 
 
 def _clauses_resume(section: Section, following: Flow) -> bool:

@@ -39,7 +39,7 @@ def find_captions(flow: Flow) -> dict[int, Caption]:
             caption.title = above
             caption.explicit = _CAPTION.fullmatch(above.text) is not None or above.tag == "Caption"
             if caption.explicit:
-                above.take(Role("table caption", "stands over a table, and calls itself its title", "heading"))
+                above.set_role(Role("table caption", "stands over a table, and calls itself its title", "heading"))
         for below in flow[index + 1 : index + 4]:
             if not isinstance(below, Block) or not _is_note(below, body):
                 break
@@ -63,10 +63,10 @@ def _is_note(piece: Block, body: float) -> bool:
         return True
     style = piece.style
     small = body > 0 and style is not None and style.size <= body - 0.8
-    return small and piece.label is None and not is_heading(piece) and piece.words <= 60
+    return small and piece.label is None and not is_heading(piece) and piece.word_count <= 60
 
 
 def _is_caption(piece: Block) -> bool:
-    if piece.words > 30:
+    if piece.word_count > 30:
         return False
     return is_heading(piece) or _CAPTION.fullmatch(piece.text) is not None or piece.tag == "Caption"

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from agendaparse.document import Block, Cell, Item, Line, Seat, Table
+from agendaparse.document import Block, Cell, Item, Line, Position, Table
 from agendaparse.document.position import GridKind
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.labels import is_protective_marking, label_field
@@ -40,13 +40,13 @@ def flow_of(items: Sequence[Item]) -> Flow:
                 continue
             if (head := _framed_heading(item)) is not None:
                 row += 1
-                flow.append(replace(piece_of(head, Seat(row=row, grid=kind)), kind="heading"))
+                flow.append(replace(piece_of(head, Position(row=row, grid=kind)), kind="heading"))
                 continue
             for cells in item.rows:
                 row += 1
                 if (paired := _paired(cells)) is not None:
                     for number, block in paired:
-                        piece = piece_of(block, Seat(row=row, grid=kind, edge=_left(cells)))
+                        piece = piece_of(block, Position(row=row, grid=kind, number_left=_left(cells)))
                         flow.append(replace(piece, label=number))
                         row += 1
                     continue
@@ -58,14 +58,14 @@ def flow_of(items: Sequence[Item]) -> Flow:
         elif (item.text or item.label) and not is_protective_marking(item.text):
             last = flow[-1] if flow else None
             piece = piece_of(item)
-            if isinstance(last, Block) and last.seat.grid is None and last.stands_before(piece):
+            if isinstance(last, Block) and last.position.grid is None and last.is_left_of(piece):
                 if _labels(last, piece):
                     flow[-1] = _labelled(last, piece)
                     continue
-                piece.seat = Seat(row=last.seat.row, place=last.seat.place + 1)
+                piece.position = Position(row=last.position.row, row_index=last.position.row_index + 1)
             else:
                 row += 1
-                piece.seat = Seat(row=row)
+                piece.position = Position(row=row)
             flow.append(piece)
     mark_plain_headings(flow)
     mark_label_rows(flow)
@@ -84,9 +84,9 @@ def _at_head(flow: Flow) -> bool:
     return len(flow) <= _TITLE_BLOCK and all(
         isinstance(item, Block)
         and (
-            item.tells
-            or item.answers
-            or not (is_numbered(item) or item.words > 40 or (known_heading(item) and is_heading(item)))
+            item.field_label
+            or item.value_of
+            or not (is_numbered(item) or item.word_count > 40 or (known_heading(item) and is_heading(item)))
         )
         for item in flow
     )
@@ -101,13 +101,13 @@ def _open_labels(table: Table, row: int, flow: Flow) -> int:
         filled = [blocks for blocks in full if blocks]
         if len(filled) == 2 and len(filled[0]) == 1 and _labels(piece_of(filled[0][0]), filled[1][0]):
             number, (first, *rest) = filled[0][0], filled[1]  # a numbered clause of the section in the row above
-            seat = Seat(row=row, column=1, place=1, grid="labels")
-            numbered = _labelled(piece_of(number, seat), piece_of(first, seat))
-            opened.append([[numbered, *(piece_of(block, seat) for block in rest)]])
+            position = Position(row=row, column=1, row_index=1, grid="labels")
+            numbered = _labelled(piece_of(number, position), piece_of(first, position))
+            opened.append([[numbered, *(piece_of(block, position) for block in rest)]])
             continue
         opened.append(
             [
-                [piece_of(b, Seat(row=row, column=column, place=place, grid="labels")) for b in blocks]
+                [piece_of(b, Position(row=row, column=column, row_index=place, grid="labels")) for b in blocks]
                 for place, (column, blocks) in enumerate((c.column, b) for c, b in zip(cells, full, strict=True) if b)
             ]
         )
@@ -148,11 +148,11 @@ def _open_cell(cell: Cell, kind: GridKind, row: int, place: int, cells: Sequence
     for i, block in enumerate(block for block in cell.blocks if block.text or block.label):
         if (alone or labelled) and i:
             row += 1
-        piece = piece_of(block, Seat(row=row, column=cell.column, place=place, grid=kind))
+        piece = piece_of(block, Position(row=row, column=cell.column, row_index=place, grid=kind))
         last = flow[-1] if flow else None
-        if isinstance(last, Block) and last.seat.row == row and kind in ("text", "layout") and _labels(last, piece):
+        if isinstance(last, Block) and last.position.row == row and kind in ("text", "layout") and _labels(last, piece):
             flow[-1] = _labelled(last, piece)
-            labelled, place = cell is cells[-1], last.seat.place
+            labelled, place = cell is cells[-1], last.position.row_index
         else:
             flow.append(piece)
     return row
@@ -196,12 +196,12 @@ def _labels(last: Block, piece: Block) -> bool:
         return last.label is not None
     return (
         last.label is None
-        and last.seat.grid in (None, "text", "layout")
+        and last.position.grid in (None, "text", "layout")
         and _BARE_NUMBER.fullmatch(last.text) is not None
     )
 
 
 def _labelled(last: Block, piece: Block) -> Block:
     """The text with the number that stands left of it."""
-    seat = last.seat._replace(edge=last.edge, grid=piece.seat.grid)
-    return replace(piece, label=last.label or last.text, seat=seat, sources=piece.sources + last.sources)
+    position = last.position._replace(number_left=last.number_left, grid=piece.position.grid)
+    return replace(piece, label=last.label or last.text, position=position, sources=piece.sources + last.sources)

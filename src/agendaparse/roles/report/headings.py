@@ -32,7 +32,7 @@ def mark_plain_headings(flow: Flow) -> None:
     found += [
         piece for above, piece, _ in short if (kind_headed(above), kind_headed(piece)) == ("implications", "topic")
     ]
-    edges = {row[0].edge or 0.0 for row in rows if is_heading(row[0])}
+    edges = {row[0].number_left or 0.0 for row in rows if is_heading(row[0])}
     found += [piece for _, piece, below in short if _slopes(piece, below) and any(_near(piece, x0) for x0 in edges)]
     for piece in found:
         piece.kind = "heading"
@@ -46,7 +46,7 @@ def _counted(short: Sequence[tuple[Block, Block]], flow: Flow) -> list[Block]:
     told = [piece for piece, _ in short if id(piece) in first or (plain and is_heading(piece))]
     found: list[Block] = []
     for piece, below in short:
-        listed = counts_on(piece.label, below.label) and below.words < _PARAGRAPH
+        listed = counts_on(piece.label, below.label) and below.word_count < _PARAGRAPH
         text_under = id(piece) in first or id(piece) in over_table or not listed
         turn, *last = (figures_of(stem(one.numeral)) for one in (piece, *found[-1:]))
         again = id(piece) not in first and bool(last) and turn <= last[0]  # in a list of its own
@@ -58,19 +58,24 @@ def _counted(short: Sequence[tuple[Block, Block]], flow: Flow) -> list[Block]:
 def _is_short(piece: Block) -> bool:
     """Whether a line has the words of a heading: few, and no sentence."""
     text = piece.text
-    if piece.words > _MOST or len(piece.lines) > 2 or piece.bullet or piece.seat.grid not in (None, "layout", "text"):
+    if (
+        piece.word_count > _MOST
+        or len(piece.lines) > 2
+        or piece.bullet
+        or piece.position.grid not in (None, "layout", "text")
+    ):
         return False
     return text[:1].isupper() and (text[-1].isalnum() or text[-1] in ")?")
 
 
 def _near(piece: Block, x0: float) -> bool:
     """Whether a piece begins at an edge."""
-    return abs((piece.edge or 0.0) - x0) <= 3
+    return abs((piece.number_left or 0.0) - x0) <= 3
 
 
 def _is_plain(piece: Block) -> bool:
     """Whether nothing but its words tells a heading."""
-    return piece.kind != "heading" and not any(piece.look[1:]) and not piece.italic
+    return piece.kind != "heading" and not any(piece.emphasis[1:]) and not piece.italic
 
 
 def _slopes(piece: Block, below: Block) -> bool:
@@ -86,7 +91,7 @@ def _counts_under(piece: Block, heading: Block) -> bool:
 def _counts_with(piece: Block, heading: Block) -> bool:
     """Whether a number stands where that of a heading does, and counts at its level."""
     same = stem(piece.numeral).count(".") == stem(heading.numeral).count(".")
-    return same and _near(piece, heading.edge or 0.0) and piece.look == heading.look
+    return same and _near(piece, heading.number_left or 0.0) and piece.emphasis == heading.emphasis
 
 
 def _parts(above: Block, piece: Block, below: Block) -> bool:
@@ -98,4 +103,4 @@ def _parts(above: Block, piece: Block, below: Block) -> bool:
         or (known_heading(piece) is None and named(piece.text)[0])
     ):
         return False
-    return is_numbered(below) or below.words >= _PARAGRAPH or below.text[-1:] == "."
+    return is_numbered(below) or below.word_count >= _PARAGRAPH or below.text[-1:] == "."

@@ -85,8 +85,8 @@ def _from_paragraphs(section: Section) -> list[Passage]:
     known = 0
     in_list = section.kind == "implications"
     for row in rows_of(section.pieces):
-        first, beside = row[0], " ".join(piece.whole for piece in row[1:])
-        in_cell = first.seat.grid is not None and first.words <= LONG_LINE
+        first, beside = row[0], " ".join(piece.full_text for piece in row[1:])
+        in_cell = first.position.grid is not None and first.word_count <= LONG_LINE
         split = (first.text, beside) if beside or in_cell else run_in_topic(first)
         listed = in_list and is_numbered(first)
         if split is not None and is_implication_kind(split[0]) and (beside or in_cell or is_numbered(first)):

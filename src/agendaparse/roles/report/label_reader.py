@@ -43,25 +43,30 @@ class LabelReader:
 
     def _marked_label(self, index: int, piece: Block) -> bool:
         """Take what was told before: a label of the title block, or what answers one."""
-        if piece.answers is not None:
-            entry = self.told.get(id(piece.answers))
+        if piece.value_of is not None:
+            entry = self.told.get(id(piece.value_of))
             if entry is not None:
-                entry.add(piece, piece.whole)
+                entry.add(piece, piece.full_text)
             return entry is not None
-        if piece.tells is None:
+        if piece.field_label is None:
             return False
         section = None if self.head else self.section
         if section is not None and (section.kind == "contacts" or names_other_people(section.words or "")):
-            return piece.tells.field == "key_decision" and self._enter(piece, piece.tells)
-        return self._enter(piece, piece.tells)
+            return piece.field_label.field == "key_decision" and self._enter(piece, piece.field_label)
+        return self._enter(piece, piece.field_label)
 
     def _labels(self, index: int, piece: Block) -> bool:
         """Take a label behind the title block: with its value behind it, beside it, or below in a few words."""
-        if piece.bullet or piece.seat.grid == "labels" or piece.words > _MOST:
+        if piece.bullet or piece.position.grid == "labels" or piece.word_count > _MOST:
             return False
         following = self.flow[index + 1 :]
-        place = piece.seat.place
-        beside = [*takewhile(lambda one: isinstance(one, Block) and (one.seat.place > place or one.broken), following)]
+        place = piece.position.row_index
+        beside = [
+            *takewhile(
+                lambda one: isinstance(one, Block) and (one.position.row_index > place or one.after_line_break),
+                following,
+            )
+        ]
         read = read_answered(piece.text) or read_label(piece.text)
         if read is None and self.head and beside and known_heading(piece) is None:
             read = read_unknown_label(piece.text)
@@ -92,7 +97,7 @@ class LabelReader:
             )
             == 1
         )  # several tell of sites, or of members
-        said = read.value.count(" ") + 1 + sum(one.words for one in beside if isinstance(one, Block))
+        said = read.value.count(" ") + 1 + sum(one.word_count for one in beside if isinstance(one, Block))
         local = read.field != "wards" or not opens_with_person(read.value)
         local = local and (read.field != "date" or is_meeting_date_label(read.label))
         return local and once and said <= _AT_END.get(read.field, 0) and self._enter(piece, read, beside)
@@ -102,7 +107,7 @@ class LabelReader:
         below = takewhile(lambda one: isinstance(one, Block) and not is_heading(one), following)
         values = [one for one in below if isinstance(one, Block)]
         again = sum(isinstance(one, Block) and one.text == piece.text for one in self.flow) > 1
-        if again or not 0 < sum(value.words for value in values) <= _AT_END.get(read.field, 0):
+        if again or not 0 < sum(value.word_count for value in values) <= _AT_END.get(read.field, 0):
             return False
         if not is_numbered(values[0]):
             return self._enter(piece, read, values)
@@ -117,13 +122,13 @@ class LabelReader:
             self.section = None
         elif self.section is not None and not self.section.items:
             self.section.labelled = True
-        for label, value in split_labels(read.value, piece.strong):
+        for label, value in split_labels(read.value, piece.bold_spans):
             field = read.field if label is None else label_field(label) or "other"
             self.told[id(piece)] = Entry(label or read.label, field, piece, back=not self.head)
             self.told[id(piece)].add(piece, value)
             self.found.labels.append(self.told[id(piece)])
         for one in values:
-            one.answers = piece  # type: ignore[union-attr]
+            one.value_of = piece  # type: ignore[union-attr]
         return True
 
     def _release(self, index: int, piece: Block) -> bool:

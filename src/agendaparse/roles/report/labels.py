@@ -47,7 +47,7 @@ def mark_labels(rows: Sequence[Cells]) -> None:
     for index, cells in enumerate(rows):
         if over:
             for cell in cells:
-                left = [column for column in over if column <= cell[0].seat.column]
+                left = [column for column in over if column <= cell[0].position.column]
                 _answer(cell, over[max(left, default=min(over))])
             over = {}
             continue
@@ -64,14 +64,14 @@ class _Grid:
         self.text = False  # whether the parts of the report have begun
         pieces = [piece for cells in rows for cell in cells for piece in cell]
         labels = [piece for piece in pieces if label_field(piece.text) is not None]
-        others = [piece for piece in pieces if piece not in labels and piece.words > 1]
+        others = [piece for piece in pieces if piece not in labels and piece.word_count > 1]
         self.bold = bool(labels) and _share(labels) > 0.7 and (not others or _share(others) < 0.5)
         reads = [read for piece in pieces if (read := read_label(piece.text)) is not None]
         self.known = bool(reads)
         self.titled = any(read.field == "title" for read in reads)
         firsts = [cells[0][0] for cells in rows if len(cells) > 1]
         told = sum(self._label(piece) is not None for piece in firsts)
-        short = all(piece.words <= _LONGEST and piece.text[-1:] != "." for piece in firsts)
+        short = all(piece.word_count <= _LONGEST and piece.text[-1:] != "." for piece in firsts)
         self.column = 2 * told >= len(firsts) or (short and told >= 2)
 
     def heads(self, index: int) -> dict[int, Block]:
@@ -87,7 +87,7 @@ class _Grid:
             return {}
         for cell, label in zip(cells, told, strict=True):
             _mark(cell, label)
-        return {cell[0].seat.column: cell[0] for cell in cells}
+        return {cell[0].position.column: cell[0] for cell in cells}
 
     def _are_column_labels(self, cells: Cells, labels: Sequence[LabelText], below: Cells) -> bool:
         """Whether a row of labels is answered by the row below it."""
@@ -100,14 +100,16 @@ class _Grid:
     def read_row(self, cells: Cells) -> None:
         """Read labels and values from left to right."""
         if len(cells) == 1 and len(cells[0]) == 1 and (answered := read_answered(cells[0][0].text)) is not None:
-            cells[0][0].tells = answered
+            cells[0][0].field_label = answered
             return
         self.text = self.text or (
-            len(cells) == 1 and any(piece.words > LONG_LINE and self._label(piece) is None for piece in cells[0])
+            len(cells) == 1 and any(piece.word_count > LONG_LINE and self._label(piece) is None for piece in cells[0])
         )
         if len(cells) == 1 and self.text:
             for piece in cells[0]:
-                piece.seat = piece.seat._replace(grid="text")  # a part of the report in the frame of its title block
+                piece.position = piece.position._replace(
+                    grid="text"
+                )  # a part of the report in the frame of its title block
             return
         open_label: Block | None = None
         filled = False
@@ -130,15 +132,15 @@ class _Grid:
             open_label, filled = self._read_cell(cell), False
             if len(cells) == 1 and _is_no_label(cell, titled=self.titled):
                 for piece in cell:
-                    piece.tells = piece.answers = None
+                    piece.field_label = piece.value_of = None
 
     def _opens(self, cell: Sequence[Block], before: Block, answered: bool, *, last: bool) -> bool:
         """Whether a cell right of a label has a label itself and is not its value."""
         label = self._whole(cell) or self._label(cell[0])
         if label is None or (last and not label.marked and not label.value and len(cell) == 1):
             return False  # "Decision type: | Key"
-        assert before.tells is not None
-        if not answered and label.value and (before.tells.field == "title" or label.field == "other"):
+        assert before.field_label is not None
+        if not answered and label.value and (before.field_label.field == "title" or label.field == "other"):
             return False  # a title may have a colon of its own: "Corporate Plan: Year 2"
         return answered or (label.known and (label.marked or (self.bold and _strong(cell[0]))))
 
@@ -150,23 +152,23 @@ class _Grid:
             bare = label is not None and not label.known and not label.value and index + 1 == len(cell)
             if bare and not (self.bold and piece.bold):
                 label = None
-            plain = piece.broken and _strong(cell[0]) and not _strong(piece)
-            above = cell[index - 1].tells if index else None
+            plain = piece.after_line_break and _strong(cell[0]) and not _strong(piece)
+            above = cell[index - 1].field_label if index else None
             if above is not None and above.field == "title" and not above.value and label is not None and label.value:
                 label = None  # a title may start with words that are a label elsewhere
             if index and (cell[index - 1].text.endswith(",") or plain):
                 label = None  # "Ada Brook," / "Executive Director - Place"
             if label is not None and (index == 0 or label.value or label.known):
-                piece.tells = label
+                piece.field_label = label
                 open_label = piece
             elif open_label is not None:
-                piece.answers = open_label
-        asked = (piece for piece in cell if piece.tells is not None)
-        return next((piece for piece in asked if f"{piece.tells.label}{piece.tells.value}"[-1:] == "?"), None)  # type: ignore[union-attr]
+                piece.value_of = open_label
+        labelled = ((piece, piece.field_label) for piece in cell if piece.field_label is not None)
+        return next((piece for piece, found in labelled if f"{found.label}{found.value}".endswith("?")), None)
 
     def _whole(self, cell: Sequence[Block]) -> LabelText | None:
         """The label that all words of a cell are."""
-        label = read_label(" ".join(piece.whole for piece in cell))
+        label = read_label(" ".join(piece.full_text for piece in cell))
         if len(cell) == 1 and (label is None or label.value):
             label = self._label(cell[0])
         return label if label is not None and not label.value else None
@@ -202,10 +204,10 @@ class _Grid:
             and not piece.lines
             and piece.kind != "heading"
             and read.value[:1].isupper()
-            and piece.words <= _LONGEST
+            and piece.word_count <= _LONGEST
         ):
             return read
-        if text.endswith("?") and piece.words <= _LONGEST_QUESTION:
+        if text.endswith("?") and piece.word_count <= _LONGEST_QUESTION:
             return LabelText(text, "other", "", known=False)
         return self._by_look(piece, unknown) if self.known else None
 
@@ -216,7 +218,7 @@ class _Grid:
             return LabelText(lead, "other", text[len(lead) :].lstrip(" :.-–"), known=False)
         if not (self.bold and piece.bold):
             return None
-        short = piece.words <= _LONGEST and not _is_value(text)
+        short = piece.word_count <= _LONGEST and not _is_value(text)
         return unknown or (LabelText(text.rstrip(" :"), "other", "", known=False) if short else None)
 
 
@@ -244,16 +246,16 @@ def _is_answered_by_boxes(cells: Cells) -> bool:
 def _answer(cell: Sequence[Block], label: Block) -> None:
     """Give a cell to its label."""
     for piece in cell:
-        piece.answers = label
+        piece.value_of = label
 
 
 def _mark(cell: Sequence[Block], label: LabelText | None) -> None:
     """Mark a cell that is one label; further paragraphs of it hang on the first."""
     first, *rest = cell
-    first.tells = label
+    first.field_label = label
     first.sources = (*first.sources, *(block for piece in rest for block in piece.sources))
     for piece in rest:
-        piece.text, piece.label, piece.answers = "", None, first
+        piece.text, piece.label, piece.value_of = "", None, first
 
 
 def _is_no_label(cell: Sequence[Block], *, titled: bool) -> bool:
@@ -261,7 +263,7 @@ def _is_no_label(cell: Sequence[Block], *, titled: bool) -> bool:
 
     `titled` says that the title has a label, and is no line without.
     """
-    told = cell[0].tells
+    told = cell[0].field_label
     if told is None or told.field != "other":
         return False
     if len(cell) == 1 and not told.value:

@@ -31,24 +31,24 @@ def mark_label_rows(flow: Flow) -> None:
         for cells in rows:
             for column, cell in enumerate(cells):
                 for piece in cell:
-                    piece.seat = piece.seat._replace(column=column)
+                    piece.position = piece.position._replace(column=column)
         mark_labels(rows)
         for piece in lines:
-            if piece.tells is not None or piece.answers is not None:
-                piece.seat = piece.seat._replace(grid="labels")
+            if piece.field_label is not None or piece.value_of is not None:
+                piece.position = piece.position._replace(grid="labels")
 
 
 def _runs(flow: Flow) -> Iterator[list[Block]]:
     """The lines before the body, those between two tables together."""
     run: list[Block] = []
     for item in flow[:_MOST]:
-        if isinstance(item, Table) or item.seat.grid not in (None, "layout"):
+        if isinstance(item, Table) or item.position.grid not in (None, "layout"):
             if run:
                 yield run
             run = []
         elif (
-            not item.seat.place
-            and not (run and item.seat.row == run[-1].seat.row)
+            not item.position.row_index
+            and not (run and item.position.row == run[-1].position.row)
             and not _is_inside(item, run)
             and _opens_body(item, beside=_beside(item, flow))
         ):
@@ -61,25 +61,29 @@ def _runs(flow: Flow) -> Iterator[list[Block]]:
 
 def _is_inside(piece: Block, run: Sequence[Block]) -> bool:
     """Whether a piece stands in the column of values, as a list of appendices does."""
-    return any(one.seat.place for one in run) and (piece.edge or 0.0) > (run[0].edge or 0.0) + _INDENT
+    return (
+        any(one.position.row_index for one in run)
+        and (piece.number_left or 0.0) > (run[0].number_left or 0.0) + _INDENT
+    )
 
 
 def _opens_body(piece: Block, *, beside: bool) -> bool:
     """Whether the body begins with a piece: a number, the heading of a part, a paragraph."""
-    if is_numbered(piece) or piece.bullet or piece.words > _LONG:
+    if is_numbered(piece) or piece.bullet or piece.word_count > _LONG:
         return True
     return known_heading(piece) is not None and not beside
 
 
 def _beside(piece: Block, flow: Flow) -> bool:
     return any(
-        isinstance(other, Block) and other.seat.row == piece.seat.row and other.seat.place for other in flow[:_MOST]
+        isinstance(other, Block) and other.position.row == piece.position.row and other.position.row_index
+        for other in flow[:_MOST]
     )
 
 
 def _value_edge(rows: Sequence[Sequence[Block]]) -> float | None:
     """The left edge that the values of most rows share, in pieces of their own or behind a gap in one line."""
-    found = [row[1].edge if len(row) > 1 else _behind_gap(row[0]) for row in rows]
+    found = [row[1].number_left if len(row) > 1 else _behind_gap(row[0]) for row in rows]
     edges = Counter(round(x0 / _NEAR) for x0 in found if x0 is not None)
     if not edges:
         return None
@@ -98,10 +102,10 @@ def _joined(rows: Sequence[list[Block]], edge: float | None) -> list[Cells]:
     """Rows as cells; a line that stands in the column of values alone, or ends the label above it, is no new row."""
     joined: list[Cells] = []
     for row in rows:
-        in_values = edge is not None and (row[0].edge or 0.0) > edge - 2 * _NEAR
-        larger = bool(joined) and row[0].look[0] > joined[-1][0][0].look[0]
+        in_values = edge is not None and (row[0].number_left or 0.0) > edge - 2 * _NEAR
+        larger = bool(joined) and row[0].emphasis[0] > joined[-1][0][0].emphasis[0]
         in_values = in_values and not row[0].text.endswith(":")
-        if joined and (row[0].broken or (not row[0].lines and _names_another(joined[-1][0][0], row[0]))):
+        if joined and (row[0].after_line_break or (not row[0].lines and _names_another(joined[-1][0][0], row[0]))):
             joined[-1][-1].extend(row)
         elif len(row) == 1 and joined and len(joined[-1]) > 1 and _ends_label(joined[-1][0][-1], row[0]):
             joined[-1][0].extend(row)
@@ -114,10 +118,17 @@ def _joined(rows: Sequence[list[Block]], edge: float | None) -> list[Cells]:
 
 def _ends_label(above: Block, piece: Block) -> bool:
     """Whether a line right below a label without a colon has the rest of it: "Corporate Plan" / "Priority Area:"."""
-    if above.text[-1:] in (":", "?") or piece.text[-1:] not in (":", "?") or not above.lines or piece.top is None:
+    if (
+        above.text[-1:] in (":", "?")
+        or piece.text[-1:] not in (":", "?")
+        or not above.lines
+        or piece.first_line_box is None
+    ):
         return False
     last = above.lines[-1].box
-    return abs(piece.top.x0 - last.x0) < _NEAR and 0 <= piece.top.top - last.bottom < last.height / 2
+    return (
+        abs(piece.first_line_box.x0 - last.x0) < _NEAR and 0 <= piece.first_line_box.top - last.bottom < last.height / 2
+    )
 
 
 def _names_another(above: Block, piece: Block) -> bool:

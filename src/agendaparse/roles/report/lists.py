@@ -36,7 +36,7 @@ def entries_in(table: Table, listed: str) -> list[tuple[Block, str | None]]:
     if listed == "appendices":
         paired = any(len(row) > 1 for row in rows)
         named = [row for row in rows if not _is_head(row) and not (paired and len(row) == 1)]
-        return [(row[0].blocks[0].part(" ".join(cell.text for cell in row)), None) for row in named]
+        return [(row[0].blocks[0].excerpt(" ".join(cell.text for cell in row)), None) for row in named]
     rows = [row for row in rows if len(row) > 1 or not _is_head(row)]
     place = 0
     if rows and _is_head(rows[0]):

@@ -25,7 +25,9 @@ def choose_main_headings(flow: Flow) -> tuple[set[int], Contest]:
         The identities of the numbered main headings, and the outcome of the comparison.
     """
     start, _ = find_extent(flow)
-    blocks = [item for item in flow[start:] if isinstance(item, Block) and item.text and not item.seat.aside]
+    blocks = [
+        item for item in flow[start:] if isinstance(item, Block) and item.text and not item.position.follows_in_row
+    ]
     by_rules = Proposal("rules", tuple(describe_heading(blocks, index) for index in _top_level(blocks)))
     challengers = propose_by_style(blocks, lambda candidate: _is_not_heading(candidate, blocks[candidate.index]))
     choice = choose_outline(blocks, by_rules, challengers, is_usual_title=_is_usual_title)
@@ -43,8 +45,8 @@ def _top_level(blocks: Sequence[Block]) -> list[int]:
     numbered = [i for i in headings if _has_top_level_number(blocks[i])]
     if len(numbered) > 1:
         return numbered
-    looks = Counter(blocks[index].look for index in headings if _is_usual_title(blocks[index].text))
-    return [index for index in headings if not looks or blocks[index].look == looks.most_common(1)[0][0]]
+    looks = Counter(blocks[index].emphasis for index in headings if _is_usual_title(blocks[index].text))
+    return [index for index in headings if not looks or blocks[index].emphasis == looks.most_common(1)[0][0]]
 
 
 def _has_top_level_number(block: Block) -> bool:
@@ -53,7 +55,7 @@ def _has_top_level_number(block: Block) -> bool:
 
 def _is_not_heading(candidate: Candidate, block: Block) -> bool:
     """Whether an emphasised block is a clause, a sentence or part of a form."""
-    if block.seat.grid in ("form", "contacts", "labels") or block.bullet or block.words > _MAX_TITLE_WORDS:
+    if block.position.grid in ("form", "contacts", "labels") or block.bullet or block.word_count > _MAX_TITLE_WORDS:
         return True
     if block.label and not _has_top_level_number(block):
         return True

@@ -71,8 +71,8 @@ def _listed_appendices(section: Section, rest: list[Block]) -> Iterator[str]:
     """The appendices under a heading, in lines or in a table. Other blocks are added to `rest`."""
     any_named = any(map(_starts_with_appendix, section.pieces))
     for group in _entries(section, rest):
-        first, in_table = group[0], group[0].seat.grid == "list"
-        text = " ".join(piece.text if _is_appendix(piece) else piece.whole for piece in group).strip()
+        first, in_table = group[0], group[0].position.grid == "list"
+        text = " ".join(piece.text if _is_appendix(piece) else piece.full_text for piece in group).strip()
         listed = in_table or first.label is not None or _starts_with_appendix(first)
         unlisted = not listed and (any_named or len(text.split()) > _MAX_NAME_WORDS)
         if unlisted or LEAD_IN.fullmatch(text) or _is_sentence(first, text, listed=listed):
@@ -95,7 +95,7 @@ def _is_appendix(piece: Block) -> bool:
 
 
 def _starts_with_appendix(piece: Block) -> bool:
-    return piece.words > 1 and opens_as_appendix(piece.text)
+    return piece.word_count > 1 and opens_as_appendix(piece.text)
 
 
 def _entries(section: Section, rest: list[Block]) -> Iterator[list[Block]]:
@@ -105,11 +105,11 @@ def _entries(section: Section, rest: list[Block]) -> Iterator[list[Block]]:
     start = next((index for index, row in enumerate(rows) if not _introduces_list(row, section)), len(rows))
     if start < end and len(rows[start]) == 1 and NONE_LISTED.fullmatch(rows[start][0].text):
         end, (none,) = start, rows.pop(start)
-        if none.words > _MAX_NONE_WORDS and section.kind == "background_papers":
+        if none.word_count > _MAX_NONE_WORDS and section.kind == "background_papers":
             rest.append(none)
     rest.extend(piece for row in rows[end:] for piece in row)
     for row in rows[:end]:
-        entries = [row] if len({piece.seat.place for piece in row}) > 1 else [[piece] for piece in row]
+        entries = [row] if len({piece.position.row_index for piece in row}) > 1 else [[piece] for piece in row]
         yield from (entry for entry in entries if not NONE_LISTED.fullmatch(" ".join(piece.text for piece in entry)))
 
 
@@ -139,7 +139,7 @@ class _PaperList:
             if _is_column_header(entry):
                 has_header = True
             elif others:
-                self.add(first, first.whole if has_header else " ".join(one.whole for one in entry))
+                self.add(first, first.full_text if has_header else " ".join(one.full_text for one in entry))
                 if self.rest and self.rest[-1] is first:
                     self.rest.extend(others)
             elif not _is_appendix(first):

@@ -19,8 +19,8 @@ def paragraphs_of(pieces: Sequence[Block]) -> list[Paragraph]:
     scheme = _scheme(pieces)
     row: int | None = None
     for piece in pieces:
-        beside = row == piece.seat.row and piece.seat.place > 0 and bool(found)
-        row = piece.seat.row
+        beside = row == piece.position.row and piece.position.row_index > 0 and bool(found)
+        row = piece.position.row
         if beside:
             _carry_on(found[-1], piece)
         elif piece.label is not None and scheme is not None and _kind(piece) == scheme:
@@ -28,7 +28,7 @@ def paragraphs_of(pieces: Sequence[Block]) -> list[Paragraph]:
         elif piece.label is not None:
             if not found:
                 found.append(Paragraph(None, [], piece))
-            found[-1].bullets.append(piece.whole)
+            found[-1].bullets.append(piece.full_text)
             found[-1].blocks.extend(piece.sources)
         elif found and _belongs(piece, found, scheme):
             found[-1].texts.append(piece.text)
@@ -41,9 +41,9 @@ def paragraphs_of(pieces: Sequence[Block]) -> list[Paragraph]:
 def _carry_on(paragraph: Paragraph, piece: Block) -> None:
     """What stands beside a paragraph in its row is read on with it."""
     if paragraph.bullets:
-        paragraph.bullets[-1] = f"{paragraph.bullets[-1]} {piece.whole}"
+        paragraph.bullets[-1] = f"{paragraph.bullets[-1]} {piece.full_text}"
     else:
-        paragraph.texts.append(piece.whole)
+        paragraph.texts.append(piece.full_text)
     paragraph.blocks.extend(piece.sources)
 
 
@@ -72,20 +72,20 @@ def _belongs(piece: Block, found: Sequence[Paragraph], scheme: str | None) -> bo
     In a part whose every paragraph is numbered it does; where a list of numbers stands among plain paragraphs, only
     text set in from the number does.
     """
-    if piece.broken and not found[-1].bullets:
+    if piece.after_line_break and not found[-1].bullets:
         return True
     if found[-1].number is None:
         return False
     if scheme == "decimal" or found[0].number is not None:
         return True
     at = found[-1].first
-    if piece.edge is None or at.edge is None or piece.lines[0].page != at.lines[-1].page:
+    if piece.number_left is None or at.number_left is None or piece.lines[0].page != at.lines[-1].page:
         return False
-    return piece.edge > at.edge + _DEEPER
+    return piece.number_left > at.number_left + _DEEPER
 
 
 def text_of(pieces: Sequence[Block]) -> str:
     """The words of pieces in order, letters kept, paragraph numbers and bullets left out."""
     return " ".join(
-        text for piece in pieces if (text := piece.text if _kind(piece) in ("decimal", "number") else piece.whole)
+        text for piece in pieces if (text := piece.text if _kind(piece) in ("decimal", "number") else piece.full_text)
     )

@@ -77,7 +77,7 @@ def _names_contact(entry: Entry) -> bool:
 
 def _value_parts(piece: Block, text: str) -> Iterator[str]:
     """Split a value at line ends, at semicolons and between two names."""
-    lines = [line.text for line in piece.lines] if text == piece.whole and piece.lines else [text]
+    lines = [line.text for line in piece.lines] if text == piece.full_text and piece.lines else [text]
     if len(lines) > 1 and named(lines[0])[0] is None and named(f"{lines[0]} {lines[1]}")[0] is not None:
         lines[:2] = [f"{lines[0]} {lines[1]}"]  # the line ends inside the name
     for line in lines:
@@ -89,8 +89,8 @@ def _section_columns(section: Section) -> Iterator[list[TextLine]]:
     """The lines under a heading: in reading order if each row is one person, otherwise column by column."""
     rows = [values for row in _contact_rows(section) if (values := _without_label(row))]
     pieces = [piece for row in rows for piece in row]
-    places = sorted({piece.seat.place for piece in pieces})
-    columns = [[piece for piece in pieces if piece.seat.place == place] for place in places]
+    places = sorted({piece.position.row_index for piece in pieces})
+    columns = [[piece for piece in pieces if piece.position.row_index == place] for place in places]
     for column in [pieces] if all(map(_is_one_person, rows)) else columns:
         yield [part for piece in column for line in _printed_lines(piece) for part in _split_fields(line, piece)]
 
@@ -128,7 +128,7 @@ def _split_fields(line: str, piece: Block) -> Iterator[TextLine]:
 
 
 def _printed_lines(piece: Block) -> list[str]:
-    lines = [line.text for line in piece.lines] if is_entire(piece) and piece.lines else piece.whole.split("\n")
+    lines = [line.text for line in piece.lines] if is_entire(piece) and piece.lines else piece.full_text.split("\n")
     return [lines[0].removeprefix(piece.label or "").strip(), *lines[1:]]
 
 

@@ -6,8 +6,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import lru_cache
 
-from agendaparse.document import Block, Seat, Table
-from agendaparse.document.position import ALONE
+from agendaparse.document import Block, Position, Table
+from agendaparse.document.position import STANDALONE
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import (
     HeadingText,
@@ -18,7 +18,7 @@ from agendaparse.grammar.reports.headings import (
     split_run_in,
     tidy_heading,
 )
-from agendaparse.grammar.values import has_figures
+from agendaparse.grammar.values import has_digits
 
 _LEADER = regex.compile(r"\s*(?:\.\s?){4,}\s*|\s*(?:…\s?){2,}")
 _LETTER = regex.compile(r"\p{L}{2}")
@@ -32,9 +32,9 @@ _PARAGRAPH_NUMBER = regex.compile(r"\(?\d{1,3}(?:\.\d{1,3}){0,4}[a-z]?[.):]?")
 Flow = list[Block | Table]
 
 
-def piece_of(block: Block, seat: Seat = ALONE) -> Block:
+def piece_of(block: Block, position: Position = STANDALONE) -> Block:
     """A block of the page as a piece: a copy without the dots that lead to a page number."""
-    piece = block.copy(seat)
+    piece = block.copy(position)
     if "...." in piece.text or ". . ." in piece.text or "……" in piece.text:
         piece.text = _LEADER.sub(" ", piece.text).strip()
     if piece.label and _OF_AGENDA.match(piece.label):  # "Agenda item 7: Skate park" counts no paragraph
@@ -58,12 +58,12 @@ def is_footnote(piece: Block) -> bool:
     if not piece.lines and _RAISED.match(piece.text):
         return True
     start = piece.label or piece.sources[0].text[:2]
-    if not has_figures(start[:1]) or not piece.lines:
+    if not has_digits(start[:1]) or not piece.lines:
         return False
     runs = [run for run in piece.lines[0].runs if run.text.strip()][:2]
-    if len(runs) < 2 or not has_figures(runs[0].text.strip()[:1]):
+    if len(runs) < 2 or not has_digits(runs[0].text.strip()[:1]):
         return False
-    return runs[0].raised or runs[0].style.size <= 0.75 * runs[1].style.size
+    return runs[0].superscript or runs[0].style.size <= 0.75 * runs[1].style.size
 
 
 def known_heading(piece: Block) -> HeadingText | None:
@@ -98,7 +98,7 @@ def rows_of(pieces: Sequence[Block]) -> Iterator[list[Block]]:
     """The pieces by visual row."""
     group: list[Block] = []
     for piece in pieces:
-        if group and piece.seat.row != group[0].seat.row:
+        if group and piece.position.row != group[0].position.row:
             yield group
             group = []
         group.append(piece)
@@ -119,17 +119,18 @@ def same_text(piece: Block, text: str, label: str | None = None) -> Block:
 def is_heading(piece: Block) -> bool:
     """Whether a piece is a heading, by tag, style or words."""
     text = piece.text
-    if not text or piece.seat.grid == "form" or piece.bullet or not _LETTER.search(text):
+    if not text or piece.position.grid == "form" or piece.bullet or not _LETTER.search(text):
         return False
     if piece.kind == "heading":
-        return not _ADDRESS.search(text) and piece.words <= 32
-    if piece.words > 14:
+        return not _ADDRESS.search(text) and piece.word_count <= 32
+    if piece.word_count > 14:
         return False
     if piece.lead and _BRACKETED.fullmatch(text.removeprefix(piece.lead)):
         return True  # a reference behind it is not bold
     strong = piece.bold or piece.underlined
     if strong and (
-        (piece.seat.grid == "text" and text[-1] not in ".:;,?") or (piece.seat.grid == "layout" and is_numbered(piece))
+        (piece.position.grid == "text" and text[-1] not in ".:;,?")
+        or (piece.position.grid == "layout" and is_numbered(piece))
     ):
         return True
     if strong and text[-1] in ".:" and not piece.links:

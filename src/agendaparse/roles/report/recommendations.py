@@ -42,7 +42,7 @@ def find_recommendations(sections: Sequence[Section], decision_maker: str | None
     found: list[RecommendationText] = []
     for draft in drafts:
         parts = _without_paragraph_number([part for part in draft.parts if part.text])
-        text = " ".join(part.whole for part in parts)
+        text = " ".join(part.full_text for part in parts)
         if text and not (_NO_RECOMMENDATION.fullmatch(text) or is_date_line(text)):
             named = decision_maker is not None and _starts_with_name(draft.parts[0].text, decision_maker)
             to = draft.to or (decision_maker if named else None)
@@ -75,7 +75,7 @@ def _split_by_body(section: Section) -> list[_Draft]:
 def _lead_in_body(piece: Block, *, started: bool) -> str | None:
     """The body that a lead-in addresses, "" if it names none, or None if the block is not a lead-in."""
     lettered_clause = started and piece.numeral is not None and not is_numbered(piece)
-    if piece.bullet or lettered_clause or piece.words > _MAX_LEAD_IN_WORDS:
+    if piece.bullet or lettered_clause or piece.word_count > _MAX_LEAD_IN_WORDS:
         return None
     return None if piece.text == "That" else read_lead_in(piece.text)  # the clauses complete its sentence
 
@@ -100,8 +100,8 @@ def _without_paragraph_number(parts: list[Block]) -> list[Block]:
     inner = parse_label(first.text)
     if inner is None or not any(counts_on(inner.raw, part.label) for part in parts[1:]):
         return [same_text(first, first.text), *parts[1:]]
-    seat = first.seat._replace(edge=next(part.edge for part in parts[1:] if part.label))
-    return [replace(first, text=first.text[inner.end :], label=inner.raw.strip(), seat=seat), *parts[1:]]
+    position = first.position._replace(number_left=next(part.number_left for part in parts[1:] if part.label))
+    return [replace(first, text=first.text[inner.end :], label=inner.raw.strip(), position=position), *parts[1:]]
 
 
 def _clauses(parts: Sequence[Block]) -> list[Passage]:
@@ -116,7 +116,7 @@ def _clauses(parts: Sequence[Block]) -> list[Passage]:
         elif clauses and not _is_subheading(part, following):
             clauses[-1].append(part)
     return [
-        Passage(first.numeral or "", " ".join([first.text, *(p.whole for p in rest)]), sources_of([first, *rest]))
+        Passage(first.numeral or "", " ".join([first.text, *(p.full_text for p in rest)]), sources_of([first, *rest]))
         for first, *rest in clauses
     ]
 
@@ -127,7 +127,7 @@ def _outermost(parts: Sequence[Block]) -> list[Block]:
     last: Label | None = None
     for part in (part for part in parts if part.numeral is not None):
         label = parse_label(f"{part.label} x", last) or parse_label(f"{part.label}. x", last)
-        deeper = bool(found) and (part.edge or 0.0) > (found[0].edge or 0.0) + _SUB_CLAUSE_INDENT_PT
+        deeper = bool(found) and (part.number_left or 0.0) > (found[0].number_left or 0.0) + _SUB_CLAUSE_INDENT_PT
         if label is not None and not deeper and (last is None or _numbering(label) == _numbering(last)):
             found.append(part)
             last = label
@@ -141,5 +141,5 @@ def _numbering(label: Label) -> str:
 
 def _is_subheading(part: Block, following: Block | None) -> bool:
     """Whether a short line with a colon introduces the clauses below it."""
-    short = part.numeral is None and part.words <= _MAX_SUBHEADING_WORDS and part.text.endswith(":")
+    short = part.numeral is None and part.word_count <= _MAX_SUBHEADING_WORDS and part.text.endswith(":")
     return short and following is not None and following.numeral is not None

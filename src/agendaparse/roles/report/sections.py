@@ -138,5 +138,5 @@ def _rank(section: Section) -> tuple[float, ...]:
     assert section.heading is not None
     block = section.heading
     if not block.lines:  # levels are a matter of luck in a conversion: capitals go before them
-        return (block.capitals, -(block.level or 9) if block.kind == "heading" else -9, *block.look)
-    return (-block.level if (block.tag or "").startswith("H") else -9, *block.look)
+        return (block.capitals, -(block.level or 9) if block.kind == "heading" else -9, *block.emphasis)
+    return (-block.level if (block.tag or "").startswith("H") else -9, *block.emphasis)

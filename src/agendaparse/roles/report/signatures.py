@@ -31,7 +31,7 @@ def take_signatures(flow: Flow) -> list[Signature]:
         used = [*lines, *below]
     used = [*used, *(piece for one in found for piece in one.pieces)]
     for piece in used:
-        piece.take(Role("signature", "names who signs, and their office"))
+        piece.set_role(Role("signature", "names who signs, and their office"))
     flow[:] = [item for item in flow if not any(item is piece for piece in used)]
     return found
 
@@ -66,7 +66,7 @@ def _at_end(flow: Flow) -> tuple[list[Signature], list[Block]]:
             told = before is not None and (heading_kind(before.text) == "contacts" or label_field(before.text))
             if found and before is not None and not told:  # no line says whom the next one names: the contact
                 below = [piece for row in rows[start:end] for piece in row]
-                return found, [*below, before] if _SIGNED.fullmatch(before.text) and before.words < 4 else below
+                return found, [*below, before] if _SIGNED.fullmatch(before.text) and before.word_count < 4 else below
         last = rows[end - 1]
         above = heading_kind(rows[end - 2][-1].text) if end > 1 else None
         if len(last) == 1 and above != "contacts" and _is_role(last[0]) and _says_author_again(last[0], flow):
@@ -89,7 +89,13 @@ def _signed(rows: Sequence[Sequence[Block]]) -> tuple[list[Signature], int]:
         else:
             break
     last = rows[-1] if rows else []
-    if not found and len(last) == 1 and not last[0].label and last[0].words <= 5 and opens_with_person(last[0].text):
+    if (
+        not found
+        and len(last) == 1
+        and not last[0].label
+        and last[0].word_count <= 5
+        and opens_with_person(last[0].text)
+    ):
         return [Signature(last[0].text, None, last)], len(rows) - 1  # a member under their report
     return found, index
 
@@ -105,7 +111,7 @@ def _may_stand_below(row: Sequence[Block]) -> bool:
 def _says_author_again(piece: Block, flow: Flow) -> bool:
     """Whether an office that stands alone is the one that the title block names."""
     head = (item for item in flow[:_TITLE_BLOCK] if isinstance(item, Block) and item is not piece)
-    return any(item.seat.place and item.text == piece.text for item in head)
+    return any(item.position.row_index and item.text == piece.text for item in head)
 
 
 def _opens_back_matter(first: Block) -> bool:
@@ -118,12 +124,12 @@ def _opens_back_matter(first: Block) -> bool:
 
 
 def _is_name(piece: Block) -> bool:
-    return piece.label is None and piece.seat.grid != "labels" and piece.words <= 6 and is_name(piece.text)
+    return piece.label is None and piece.position.grid != "labels" and piece.word_count <= 6 and is_name(piece.text)
 
 
 def _is_role(piece: Block) -> bool:
     text = piece.text
-    if piece.label is not None or piece.words > 14 or find_emails(text) or find_telephones(text):
+    if piece.label is not None or piece.word_count > 14 or find_emails(text) or find_telephones(text):
         return False
     return is_job_title(text) or has_job(text)
 
@@ -132,7 +138,7 @@ def _name_and_role(piece: Block) -> tuple[str, str] | None:
     """The name and the office in one paragraph, beside or below each other."""
     signed = _SIGNED.fullmatch(piece.text)
     text = signed["who"] if signed is not None else piece.text
-    if piece.label is not None or piece.words > 18 or text.endswith("."):
+    if piece.label is not None or piece.word_count > 18 or text.endswith("."):
         return None
     name, role = named(text)
     lines = [line.text for line in piece.lines]

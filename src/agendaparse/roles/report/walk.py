@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection
 from dataclasses import replace
 from itertools import zip_longest
 
-from agendaparse.document import Block, Role, Seat, Table
+from agendaparse.document import Block, Position, Role, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.posts import opens_contact
 from agendaparse.grammar.numbers.labels import counts_on
@@ -55,7 +55,7 @@ def segment(flow: Flow, main_headings: Collection[int] = ()) -> Segments:
     page: int | None = None
     letterhead = _letterhead(flow)
     for piece in (item for item in flow[:letterhead] if isinstance(item, Block)):
-        piece.take(Role("title block", "stands in the letterhead", "heading" if is_heading(piece) else None))
+        piece.set_role(Role("title block", "stands in the letterhead", "heading" if is_heading(piece) else None))
         walker.found.loose.append(piece)
     for index, item in enumerate(flow[letterhead:], letterhead):
         if isinstance(item, Table):
@@ -67,7 +67,7 @@ def segment(flow: Flow, main_headings: Collection[int] = ()) -> Segments:
             continue
         page = item.pages[-1]
         if is_footnote(item):
-            item.take(Role("footnote", "opens with a raised figure"))
+            item.set_role(Role("footnote", "opens with a raised figure"))
             walker.found.footnotes.append(item)
         else:
             walker.piece(index, item)
@@ -105,7 +105,7 @@ def _letterhead(flow: Flow) -> int:
             below = [piece for piece in flow[index + 1 : index + 4] if isinstance(piece, Block)]
             told = [read for piece in below if (read := read_label(piece.text)) is not None and read.marked]
             return index if len(told) > 1 else 0
-        if (item.tells is not None and item.tells.known) or known_heading(item) is not None:
+        if (item.field_label is not None and item.field_label.known) or known_heading(item) is not None:
             return 0
     return 0
 
@@ -129,7 +129,7 @@ class _Walker(LabelReader):
             self._open(section)
         self._take(table)
         for place, (block, url) in enumerate(entries_in(table, section.kind) if section.kind in _LISTS else (), 1):
-            self._take(replace(piece_of(block, Seat(row=-place, grid="list")), links=(url,) if url else ()))
+            self._take(replace(piece_of(block, Position(row=-place, grid="list")), links=(url,) if url else ()))
 
     def piece(self, index: int, piece: Block) -> None:
         """Give a piece to the first that takes it, and note on its blocks what it became."""
@@ -137,7 +137,7 @@ class _Walker(LabelReader):
             if takes(self, index, piece):
                 role = self._role_of(piece)
                 second = "heading" if is_heading(piece) and "heading" not in role else None
-                piece.take(Role(role, "has no label" if role == "title block" else why, second))
+                piece.set_role(Role(role, "has no label" if role == "title block" else why, second))
                 return
 
     def _role_of(self, piece: Block) -> str:
@@ -147,7 +147,7 @@ class _Walker(LabelReader):
             return "report label"
         if self.found.loose and self.found.loose[-1] is piece:
             return "title block"
-        if piece.answers is not None:
+        if piece.value_of is not None:
             return "value"
         if self.section is None:
             return "release status"
@@ -157,12 +157,12 @@ class _Walker(LabelReader):
     def _under(self, index: int, piece: Block) -> bool:
         """What stands under the open heading, or opens a part that no heading names."""
         section = self.section
-        if piece.seat.grid == "contacts" and (section is None or section.kind != "contacts"):
+        if piece.position.grid == "contacts" and (section is None or section.kind != "contacts"):
             self._open(Section("contacts"))
         elif self.head and section is not None and _ended_beside(section, piece):
             self.section = None
         elif section is not None and (
-            (piece.seat.grid == "form" and section.kind not in _WITH_FORMS)
+            (piece.position.grid == "form" and section.kind not in _WITH_FORMS)
             or _after_run_in(section, piece)
             or closes_recommendations(section, piece, self.following(index))
         ):
@@ -176,7 +176,7 @@ class _Walker(LabelReader):
         said = [fold(text) for text in (*(one.text for one in (*self.found.loose, *labels)), *title)]
         again = fold(piece.text)
         return bool(self.found.sections) and any(
-            one == again or (piece.words > 2 and one.startswith(again)) for one in said
+            one == again or (piece.word_count > 2 and one.startswith(again)) for one in said
         )
 
     def breaks_in(self, index: int) -> bool:
@@ -198,13 +198,13 @@ class _Walker(LabelReader):
     def _reaches(self, index: int, piece: Block) -> bool:
         """Open the contacts at a report's foot, which no heading names: a name, and below it how to reach them."""
         below = self.flow[index + 1] if index + 1 < len(self.flow) else None
-        if self.head or not isinstance(below, Block) or piece.label is not None or piece.seat.place:
+        if self.head or not isinstance(below, Block) or piece.label is not None or piece.position.row_index:
             return False
         if not is_heading(piece) and (
             index < len(self.flow) - _FOOT or (self.section and self.section.kind == "contacts")
         ):
             return False
-        if below.words > 12 or not (find_emails(below.text) or find_telephones(below.text)):
+        if below.word_count > 12 or not (find_emails(below.text) or find_telephones(below.text)):
             return False
         if not opens_contact(piece.text):
             return False
@@ -327,7 +327,7 @@ class _Walker(LabelReader):
         section, rest = self.section, piece.text.removeprefix(piece.lead).strip()
         if self.head or section is None or section.heading is None or section.number or section.kind not in _PARTED:
             return False
-        near = piece.edge is not None and abs(piece.edge - (section.heading.edge or 0.0)) <= 3
+        near = piece.number_left is not None and abs(piece.number_left - (section.heading.number_left or 0.0)) <= 3
         if not near or piece.label or not piece.lead.endswith(":") or piece.lead.count(" ") > 6 or rest == piece.text:
             return False
         opened = Section("body", piece, None, piece.lead.rstrip(": "), run_in=True, level=section.level)
@@ -336,12 +336,12 @@ class _Walker(LabelReader):
 
     def _loose(self, piece: Block, *, in_block: bool) -> bool:
         """A line of the title block that nothing labels, or the first paragraph of the body."""
-        long = not in_block and (piece.words > 30 or (piece.words > 12 and piece.text.endswith(".")))
+        long = not in_block and (piece.word_count > 30 or (piece.word_count > 12 and piece.text.endswith(".")))
         if in_block or (not long and not is_numbered(piece) and not piece.bullet):
             self.found.loose.append(piece)
             return True
         loose = self.found.loose
-        over = len(loose) > 1 and is_heading(loose[-1]) and loose[-1].seat.row + 1 >= piece.seat.row
+        over = len(loose) > 1 and is_heading(loose[-1]) and loose[-1].position.row + 1 >= piece.position.row
         head = loose.pop() if over else None
         self._open(Section("body", head, *heading_words(head)) if head else Section("body"), piece)
         return True
@@ -358,9 +358,9 @@ def _after_run_in(section: Section, piece: Block) -> bool:
 def _ended_beside(section: Section, piece: Block) -> bool:
     """Whether a part is told in one row of a title block, beside its heading, and a piece begins the next row."""
     heading = section.heading
-    if heading is None or not heading.seat.grid == piece.seat.grid == "labels" or piece.seat.aside:
+    if heading is None or not heading.position.grid == piece.position.grid == "labels" or piece.position.follows_in_row:
         return False
-    return any(one.seat.aside and one.seat.row == heading.seat.row for one in section.pieces)
+    return any(one.position.follows_in_row and one.position.row == heading.position.row for one in section.pieces)
 
 
 STEPS: tuple[tuple[Callable[[_Walker, int, Block], bool], str], ...] = (

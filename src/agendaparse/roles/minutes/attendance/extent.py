@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Block
-from agendaparse.document.printed import pieces_of
+from agendaparse.document.printed import printed_segments
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import is_label, label_before_names
 from agendaparse.grammar.names.cells import is_prose
@@ -35,9 +35,12 @@ def listed_in(passages: Sequence[Block]) -> set[int]:
         elif passage.label is None and _is_label_with_name(passage.text):
             in_list, first = True, passage
             found.add(at)
-        elif in_list and (passage.seat.aside or all(map(_is_entry, _lines_of(passage)))):
+        elif in_list and (passage.position.follows_in_row or all(map(_is_entry, _lines_of(passage)))):
             first = first or passage
-            in_list = passage.seat.aside or (passage.set_apart, not passage.label) == (first.set_apart, not first.label)
+            in_list = passage.position.follows_in_row or (passage.emphasised, not passage.label) == (
+                first.emphasised,
+                not first.label,
+            )
             if in_list:
                 found.add(at)
         else:
@@ -50,7 +53,7 @@ def _lines_of(passage: Block) -> list[str]:
     source = passage.sources[0] if len(passage.sources) == 1 else None
     if source is None or source.label or source.text != passage.text:
         return [passage.text]
-    lines = [piece.text for piece in pieces_of(source) if not piece.text.startswith("(")]
+    lines = [piece.text for piece in printed_segments(source) if not piece.text.startswith("(")]
     is_column = bool(lines) and all(len(line) <= MAX_ENTRY_LENGTH for line in lines) and not is_prose(lines[0])
     return lines if is_column else [passage.text]
 

@@ -82,7 +82,7 @@ class _ListReader:
         """Whether a label with its names is beside or inside a list that continues below: "Clerk: Ann Ash"."""
         if self._list is None or not statement.text[end:].strip():
             return False
-        if statement.block.seat.aside and (self._list.lines or not _OFFICE_LABEL.match(statement.text)):
+        if statement.block.position.follows_in_row and (self._list.lines or not _OFFICE_LABEL.match(statement.text)):
             return True
         return self._list.kind == "present" and _ONE_OFFICER.search(statement.text[:end]) is not None
 
@@ -145,11 +145,11 @@ class _ListReader:
             return
         if self._read_sentences(line) or self._list is None or (self._list.kind == "public" and not line.is_names):
             return
-        if self._list.interrupted and not self._list.lines and (line.block.set_apart or _is_bare_name(line.text)):
+        if self._list.interrupted and not self._list.lines and (line.block.emphasised or _is_bare_name(line.text)):
             self._close()  # a heading that names somebody
         elif self._continues_list(self._list, at):
             self._list.add(line)
-        elif self._list.lines and line.block.set_apart and not parse_people(line.text):
+        elif self._list.lines and line.block.emphasised and not parse_people(line.text):
             self._close()
 
     def _read_sentences(self, line: Statement) -> bool:
@@ -176,22 +176,25 @@ class _ListReader:
         if line.is_names or current.is_unfinished:
             return True
         if not current.lines:
-            return line.block.seat.aside or is_surname_alone(line.text)
-        if line.block.seat.aside and current.lines[-1].block.sources == self._statements[at - 1].block.sources:
+            return line.block.position.follows_in_row or is_surname_alone(line.text)
+        if (
+            line.block.position.follows_in_row
+            and current.lines[-1].block.sources == self._statements[at - 1].block.sources
+        ):
             return True
         if current.lines[-1].is_entry:
             is_post = is_job_title(line.text) or parse_role(line.text) is not None
-            return is_post and "\t" not in current.lines[-1].text and not line.block.set_apart
-        return bool(current.office) and len(line.text) < MAX_CONTINUATION and not line.block.set_apart
+            return is_post and "\t" not in current.lines[-1].text and not line.block.emphasised
+        return bool(current.office) and len(line.text) < MAX_CONTINUATION and not line.block.emphasised
 
     def _is_heading(self, at: int, above: Statement) -> bool:
         """Whether a line in the form of a name is rather a heading or a stray word, judged by the line above it."""
         line, *below = self._statements[at : at + 2]
         if " " not in line.text and not above.is_entry:
             return True
-        if not line.block.set_apart or above.block.set_apart or "," in line.text or not _is_bare_name(line.text):
+        if not line.block.emphasised or above.block.emphasised or "," in line.text or not _is_bare_name(line.text):
             return False
-        return not any(one.is_entry and one.block.set_apart for one in below)
+        return not any(one.is_entry and one.block.emphasised for one in below)
 
     def _starts_unlabelled_list(self, at: int) -> bool:
         """Whether councillors are listed below the title with no label, in one line or one to a line."""
@@ -219,7 +222,7 @@ class _ListReader:
 
 
 def _has_names_beside(line: Statement) -> bool:
-    return any(parse_people(one.text) or names_somebody(one.text) for one in line.block.hung(VALUE))
+    return any(parse_people(one.text) or names_somebody(one.text) for one in line.block.attached(VALUE))
 
 
 def _is_bare_name(text: str) -> bool:

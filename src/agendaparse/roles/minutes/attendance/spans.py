@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from itertools import groupby, pairwise
 
 from agendaparse.document import Block, Cell, Table
-from agendaparse.document.printed import Piece, rows_of
+from agendaparse.document.printed import PrintedSegment, group_into_rows
 from agendaparse.document.texts import blocks_in, sources_of
 from agendaparse.grammar import lazy_regex as regex
 
@@ -81,7 +81,7 @@ class Row:
 def printed_rows(passages: Sequence[Block]) -> list[Row]:
     """The rows as they are printed, without paragraph numbers; none if the source has no geometry."""
     numbers = {passage.label for passage in passages if _is_numbered(passage)}
-    pieces: dict[int, tuple[Piece, bool]] = {}  # by segment, because passages can share a block
+    pieces: dict[int, tuple[PrintedSegment, bool]] = {}  # by segment, because passages can share a block
     for block in _page_blocks(passages):
         for line in block.lines:
             for segment in line.segments:
@@ -89,11 +89,11 @@ def printed_rows(passages: Sequence[Block]) -> list[Row]:
                 is_number = first_word in numbers and segment is block.lines[0].segments[0]
                 if text := rest if is_number else segment.text:
                     bold = block.underlined or all(run.style.bold for run in segment.runs if run.text.strip(" :-–"))
-                    pieces.setdefault(id(segment), (Piece(text, line.page, segment.box, block), bold))
+                    pieces.setdefault(id(segment), (PrintedSegment(text, line.page, segment.box, block), bold))
     is_bold = {id(piece): bold for piece, bold in pieces.values()}
     rows: list[Row] = []
-    above: Piece | None = None
-    for row in rows_of(piece for piece, _ in pieces.values()):
+    above: PrintedSegment | None = None
+    for row in group_into_rows(piece for piece, _ in pieces.values()):
         spans = [Span(one.text, one.box.x0, one.box.x1, (one.block,), is_bold[id(one)]) for one in row]
         first = row[0]
         same_page = above is not None and above.page == first.page

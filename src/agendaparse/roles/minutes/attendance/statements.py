@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 from itertools import dropwhile, zip_longest
 
 from agendaparse.document import Block, Role
-from agendaparse.document.position import ASIDE
-from agendaparse.document.texts import note_role
+from agendaparse.document.position import SECOND_IN_ROW
+from agendaparse.document.texts import set_source_roles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label, label_before_names, split_at_labels
 from agendaparse.grammar.names.attendees import INITIALLED, people_listed
@@ -96,7 +96,7 @@ def classify_lines(lines: Iterable[Statement]) -> list[Statement]:
     found: list[Statement] = []
     for line, below in zip_longest(parts, parts[1:]):
         label = attendance_label(line.text) or _label_without_colon(line.text)
-        if label is None and line.block.set_apart and below is not None and not below.block.set_apart:
+        if label is None and line.block.emphasised and below is not None and not below.block.emphasised:
             label = attendance_label(f"{line.text}:")  # "Clerk" above "Ann Ash"
         if label is not None and label[0] == "apologies" and is_qualified_apology(line.text[label[1] :]):
             found.append(Statement(line.block))  # a sentence: not everybody it names is absent
@@ -120,7 +120,7 @@ def has_verb(text: str) -> bool:
 def note_roles(statements: Sequence[Statement]) -> None:
     """Record on the page's blocks which of them are names under a label, for `agendaparse inspect`."""
     labelled = dropwhile(lambda one: one.label is None, statements)
-    note_role((one.block for one in labelled if one.is_names), Role(NAMES, "names under a label of attendance"))
+    set_source_roles((one.block for one in labelled if one.is_names), Role(NAMES, "names under a label of attendance"))
 
 
 def names_councillors(text: str) -> bool:
@@ -178,7 +178,7 @@ def _split_line(line: Block) -> Iterator[Block]:
         rest = _CONTACT_DETAILS.sub("", rest) if "@" in rest else rest
         texts = [*_split_sentences(rest), *(one["sentence"] for one in asides)]
         yield from (line if part == line.text else replace(line, text=part) for part in texts if part)
-        yield from (replace(line, text=f"Public: {one['who']}", seat=ASIDE) for one in public if one["who"])
+        yield from (replace(line, text=f"Public: {one['who']}", position=SECOND_IN_ROW) for one in public if one["who"])
 
 
 def _split_sentences(text: str) -> Iterator[str]:

@@ -130,7 +130,7 @@ class EventReader:
             return index + 1
         count = len(self._events)
         label_is_count = (block.label or "").isdecimal() and block.text.lower().startswith(("vote", "abst"))
-        end = self._read_text(block.whole if label_is_count else block.text, index)
+        end = self._read_text(block.full_text if label_is_count else block.text, index)
         moved = any(isinstance(event, Moved) for event in self._events[count:])
         if len(self._events) > count:
             self._last_event = end - 1

@@ -113,7 +113,9 @@ def _headings_in(block: Block) -> tuple[str, Sequence[SideText], str]:
     """Return the text before the headings of sides in a block, the headings, and the text after their names."""
     if block.table is not None:
         return "", (), ""
-    text = block.whole if block.label is not None and block.label.isdecimal() else block.text  # "1 Member abstained"
+    text = (
+        block.full_text if block.label is not None and block.label.isdecimal() else block.text
+    )  # "1 Member abstained"
     if (found := find_roll(text)) is not None:
         return text[: found.start].strip(), found.sides, text[found.end :].strip()
     column = parse_division_column(text)
@@ -135,7 +137,7 @@ def _are_new(roll: Roll, headings: Sequence[SideText]) -> bool:
 
 def _add_side(roll: Roll, heading: SideText, block: Block, attending: Sequence[PersonText]) -> RollSide:
     side = roll.side(heading)
-    side.box = block.top
+    side.box = block.first_line_box
     side.votes.add(block.sources, heading.count)
     add_voters(side.votes, heading.names, block.sources, attending)
     return side
@@ -164,9 +166,9 @@ def _add_names(side: RollSide, block: Block, attending: Sequence[PersonText]) ->
     else:
         lacks_names = not votes.voters or is_known(text.split(",")[0], attending)
     if block.number is not None and block.number.kind == "letter" and block.number.value.isupper():
-        text = block.whole  # an initial
+        text = block.full_text  # an initial
     return lacks_names and add_voters(votes, text, block.sources, attending)
 
 
 def _names_in(table: Table) -> str:
-    return "; ".join(block.whole for cell in table.cells for block in cell.blocks if block.text)
+    return "; ".join(block.full_text for cell in table.cells for block in cell.blocks if block.text)

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from itertools import pairwise, takewhile
 
 from agendaparse.document import Block, Box, Cell, Table
-from agendaparse.document.printed import Piece, rows_of
+from agendaparse.document.printed import PrintedSegment, group_into_rows
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.roll_calls import SideText, parse_division_column, parse_side
@@ -126,7 +126,7 @@ def _is_vote_in_words(cell: Cell) -> bool:
 
 def _text_of(cell: Cell) -> str:
     """Return the text of a cell with its paragraphs kept apart; a tick that was taken for a bullet is text too."""
-    texts = [block.whole for block in cell.blocks if block.whole]
+    texts = [block.full_text for block in cell.blocks if block.full_text]
     if len(texts) > 1 and parse_side(texts[0]) is not None:
         return f"{texts[0].rstrip(':')}: {'; '.join(texts[1:])}"
     joined = " ".join(texts) if any(text.endswith(",") for text in texts) else "; ".join(texts)
@@ -138,7 +138,9 @@ def _aligned_marks(body: Sequence[Block], start: int) -> tuple[Table | None, int
     if sum(_is_cell(block) and parse_side(block.text) is not None for block in body[start : start + 4]) < 2:
         return None, start
     blocks = sources_of(takewhile(_is_cell, body[start:]))
-    rows = rows_of(Piece(block.text, block.lines[0].page, block.lines[0].box, block) for block in blocks)
+    rows = group_into_rows(
+        PrintedSegment(block.text, block.lines[0].page, block.lines[0].box, block) for block in blocks
+    )
     while rows and len(rows[-1]) < 2:  # a member without a mark was out of the room
         rows.pop()
     sides = [one.box for one in (rows[0] if rows else ()) if (side := parse_side(one.text)) and not side.names]

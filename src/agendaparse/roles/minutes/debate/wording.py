@@ -75,4 +75,4 @@ def _interrupts(block: Block) -> bool:
         return True
     if block.bullet or is_operative(block.text):
         return False
-    return bool(find_results(block.text) or parse_side(block.whole) or _CAPTION.fullmatch(block.text))
+    return bool(find_results(block.text) or parse_side(block.full_text) or _CAPTION.fullmatch(block.text))

@@ -40,14 +40,14 @@ def find_extent(flow: Flow) -> tuple[int, int]:
             end -= end > certain and isinstance(above, Block) and is_heading(above) and not is_heading(item)
             break
         end = index + 1
-        if isinstance(item, Table) or _is_typical(item) or (item.seat.aside and certain == index):
+        if isinstance(item, Table) or _is_typical(item) or (item.position.follows_in_row and certain == index):
             certain = end
     return certain, min(end, certain + _MAX_TRAILING_LINES)
 
 
 def _is_typical(piece: Block) -> bool:
     """Whether a block is something that only a title block holds."""
-    if piece.tells is not None or piece.answers is not None:
+    if piece.field_label is not None or piece.value_of is not None:
         return True
     return line_kind(piece.text) in ("meeting", "date", "council") or _label_field(piece) in _MAIN_FIELDS
 
@@ -70,11 +70,11 @@ def _is_section_heading(flow: Flow, index: int) -> bool:
     """Whether a block is a heading that a report's text starts with, or its first numbered heading."""
     piece, below = flow[index], flow[index + 1] if index + 1 < len(flow) else None
     assert isinstance(piece, Block)
-    if piece.seat.aside or piece.answers is not None or piece.tells is not None:
+    if piece.position.follows_in_row or piece.value_of is not None or piece.field_label is not None:
         return False
     if (kind_headed(piece) or run_in_kind(piece)) in _OPENING_SECTIONS:
         return True
-    if not is_heading(piece) or (isinstance(below, Block) and below.seat.aside):
+    if not is_heading(piece) or (isinstance(below, Block) and below.position.follows_in_row):
         return False
     return piece.numeral in _FIRST_NUMBERS or opens_report_text(piece.text) or kind_headed(piece) == "contacts"
 
@@ -83,7 +83,7 @@ def _starts_body(flow: Flow, index: int, margin: float) -> bool:
     """Whether a block is the first numbered paragraph, bullet or sentence of the body."""
     piece, above = flow[index], flow[index - 1] if index else None
     assert isinstance(piece, Block)
-    if not piece.text or piece.seat.aside or piece.answers is not None or piece.tells is not None:
+    if not piece.text or piece.position.follows_in_row or piece.value_of is not None or piece.field_label is not None:
         return False
     at_margin = piece.left < margin + _VALUE_INDENT_PT
     if is_numbered(piece):  # an address may start with a number
@@ -91,6 +91,6 @@ def _starts_body(flow: Flow, index: int, margin: float) -> bool:
         return (piece.numeral in _FIRST_NUMBERS and at_margin) or _MAIN_FIELDS.isdisjoint(map(_label_field, following))
     if above is not None and _label_field(above) == "title" and label_field(above.text):
         return False
-    sentence = piece.words > _SENTENCE_WORDS and piece.text.endswith(".")
-    prose = not piece.set_apart and (sentence or piece.words > _PROSE_WORDS)
+    sentence = piece.word_count > _SENTENCE_WORDS and piece.text.endswith(".")
+    prose = not piece.emphasised and (sentence or piece.word_count > _PROSE_WORDS)
     return at_margin and (prose or piece.bullet)

@@ -110,7 +110,7 @@ def read_fields(segments: Segments, running_heads: Sequence[str], listed_title: 
     segments = replace(segments, labels=not_title)
     labels = segments.head_labels
     for line in identity.title_blocks:
-        line.take(Role("title", "follows its label" if line.answers else "is set as the title"))
+        line.set_role(Role("title", "follows its label" if line.value_of else "is set as the title"))
     prefix, title = split_item_prefix(identity.title or "")
     item, item_title = split_item_prefix(f"item {_first(labels, 'agenda_item')}")  # "Agenda item 7: Skate park"
     status, release = _status(labels, identity.committee)
@@ -141,11 +141,11 @@ def unused_lines(segments: Segments, block: TitleBlock) -> list[Block]:
 
 def _is_used(line: Block, block: TitleBlock) -> bool:
     text = line.text
-    if line.is_a("title") or text == block.title or (block.author is not None and block.author in text):
+    if line.has_role("title") or text == block.title or (block.author is not None and block.author in text):
         return True
     if line_kind(text) in ("council", "form", "release") or is_date_line(text) or item_stamp(text):
         return True
-    if block.reference is not None and block.reference in line.whole and line.words <= 4:
+    if block.reference is not None and block.reference in line.full_text and line.word_count <= 4:
         return True
     committee = (block.committee or "").casefold()
     return bool(committee) and committee in text.casefold() and len(text) < len(committee) + 60
@@ -198,7 +198,7 @@ def _with_fallbacks(identity: Identity, segments: Segments, running_heads: Seque
     date = identity.date or _labelled_meeting(at_end)[1] or _signing_date(segments.sections)
     committee = identity.committee
     if committee is None and date is None:
-        titles = (meeting_in_title(line.text) for line in segments.loose if line.may_be("heading"))
+        titles = (meeting_in_title(line.text) for line in segments.loose if line.may_have_role("heading"))
         committee, date = next(filter(None, titles), (None, None))
     if committee is None:
         meetings = [read_meeting_line(text) for text in running_heads]
@@ -247,7 +247,7 @@ def _printed_lines(blocks: Sequence[Block]) -> list[str]:
 
 def _reference(segments: Segments) -> str | None:
     in_key_decision = (find_reference(entry.value) for entry in segments.labels if entry.kind == "key_decision")
-    in_lines = (find_reference(line.whole) for line in segments.loose)
+    in_lines = (find_reference(line.full_text) for line in segments.loose)
     paper_numbers = map(read_paper_number, _printed_lines(segments.loose))
     found = (_first(segments.head_labels, "reference"), *in_key_decision, *in_lines, *paper_numbers)
     return next(filter(None, found), None)
@@ -260,7 +260,7 @@ def _item_value(labels: Sequence[Entry]) -> tuple[str, str] | None:
 
 def _agenda_item(segments: Segments, identity: Identity) -> str | None:
     labelled = _item_value(segments.head_labels)
-    before_title = (block.numeral for block in identity.title_blocks[:1] if not block.answers)
+    before_title = (block.numeral for block in identity.title_blocks[:1] if not block.value_of)
     stamps = map(item_stamp, _printed_lines(segments.loose))
     found = (labelled[0] if labelled else _first(segments.head_labels, "agenda_item"), *before_title, *stamps)
     return next(filter(None, found), None)
@@ -274,7 +274,7 @@ def _author(segments: Segments, title: str | None) -> str | None:
         author, subject = split_subject(addressed(value).author)
         return author if subject == title else addressed(value).author
     people = (line.text for line in segments.loose if not labels and opens_with_person(line.text))
-    posts = (line.text for line in segments.loose if line_kind(line.text) == "post" and not line.is_a("title"))
+    posts = (line.text for line in segments.loose if line_kind(line.text) == "post" and not line.has_role("title"))
     return next(people, None) or next((post for post in posts if not names_portfolio_holder(post)), None)
 
 

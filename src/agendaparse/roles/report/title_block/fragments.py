@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
 from agendaparse.document import Block, Box, Line, Run, Table
-from agendaparse.document.flow import Segment
+from agendaparse.document.blocks import Segment
 from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.text import join_lines, normalise
@@ -69,10 +69,10 @@ class Fragment:
     def to_block(self) -> Block:
         """The fragment as a block of the flow."""
         source = self.blocks[0]
-        piece = source.part(self.text, self.lines)
+        piece = source.excerpt(self.text, self.lines)
         piece.sources, piece.role = tuple(self.blocks), None
         piece.bold, piece.lead, piece.capitals = self.bold, self.lead, self.text.isupper()
-        piece.strong = source.strong
+        piece.bold_spans = source.bold_spans
         if self.bold or source.kind == "heading":
             piece.kind = "heading"
         return piece

@@ -14,7 +14,7 @@ from itertools import accumulate, pairwise
 from operator import add
 from typing import Literal
 
-from agendaparse.document import Block, Seat
+from agendaparse.document import Block, Position
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.label_words import SPOKEN
@@ -325,13 +325,13 @@ def _to_blocks(pairs: Sequence[_Pair], loose: Sequence[Fragment]) -> list[Block]
     ordered = in_reading_order([*by_label, *loose])
     for row, fragment in enumerate(ordered, -len(ordered)):  # the rows of the flow count from 1
         block = fragment.to_block()
-        block.seat = Seat(row=row, grid="labels" if fragment in by_label else None)
+        block.position = Position(row=row, grid="labels" if fragment in by_label else None)
         blocks.append(block)
         if fragment in by_label:
-            block.tells = by_label[fragment].label
+            block.field_label = by_label[fragment].label
             for paragraph in _paragraphs(by_label[fragment].values):
                 value = paragraph.to_block()
-                value.answers, value.seat = block, Seat(row=row, column=1, place=1, grid="labels")
+                value.value_of, value.position = block, Position(row=row, column=1, row_index=1, grid="labels")
                 blocks.append(value)
     return blocks
 

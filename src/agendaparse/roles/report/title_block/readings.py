@@ -87,7 +87,7 @@ def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> _R
     repeated = [kind for kind in _MAIN_FIELDS if sum(entry.kind == kind for entry in entries) > 1]
     penalty = (
         _UNEXPLAINED * (unexplained + len(repeated))
-        + _UNKNOWN_LABEL * sum(entry.at.tells is not None and not entry.at.tells.known for entry in entries)
+        + _UNKNOWN_LABEL * sum(entry.at.field_label is not None and not entry.at.field_label.known for entry in entries)
         + sum(_MISFIT if entry.value else _UNEXPLAINED for entry in misfits)
         + _MISFIT * (is_cut_off(identity.title or "") + sum(map(_starts_with_council, identity.lines)))
     )
@@ -104,7 +104,7 @@ def _needs_no_label(item: object) -> bool:
     """Whether a line is complete as it is, such as the council's name or "Committee Report"."""
     if not isinstance(item, Block):
         return False
-    return not item.whole or (line_kind(item.text) not in _NEEDS_LABEL and "@" not in item.text)
+    return not item.full_text or (line_kind(item.text) not in _NEEDS_LABEL and "@" not in item.text)
 
 
 def _fits(entry: Entry) -> bool:

@@ -63,7 +63,7 @@ def choose_lines(
         listed_title: The title in the bookmarks or on the agenda.
         has_site: Whether the report is on an application and gives its site.
     """
-    candidates = [line for line in lines if need_title and (line.tells or may_be_title(line, committee))]
+    candidates = [line for line in lines if need_title and (line.field_label or may_be_title(line, committee))]
     smallest = min((line.size for line in candidates), default=0)
     titles: list[tuple[Block | None, float]] = [
         (line, _title_score(line, smallest, listed_title)) for line in candidates
@@ -83,13 +83,13 @@ def choose_lines(
 def may_be_title(line: Block, committee: str | None = None) -> bool:
     """Whether a line could be the title. A body's name could, as in a report about the Youth Forum."""
     kind = line_kind(line.text)
-    if kind not in _TITLE_SCORES or line.words > _MAX_TITLE_WORDS or label_field(line.text) in _MAIN_LABELS:
+    if kind not in _TITLE_SCORES or line.word_count > _MAX_TITLE_WORDS or label_field(line.text) in _MAIN_LABELS:
         return False
     body, date = read_meeting_line(line.text)
     if committee is not None and fold(body or line.text) == fold(committee):
         return False
     return kind != "meeting" or (
-        is_heading(line) and date is None and line.words > 1 and is_committee(as_name(line.text))
+        is_heading(line) and date is None and line.word_count > 1 and is_committee(as_name(line.text))
     )
 
 
@@ -109,7 +109,7 @@ def full_title(first: Block, lines: Sequence[Block]) -> tuple[str, list[Block]]:
 
 
 def _title_score(line: Block, smallest_size: int, listed_title: str | None) -> float:
-    score = _LABELLED_SCORE if line.tells is not None else _TITLE_SCORES[line_kind(line.text)]
+    score = _LABELLED_SCORE if line.field_label is not None else _TITLE_SCORES[line_kind(line.text)]
     if not is_heading(line) or line.text.startswith("("):
         score = max(score - _PLAIN_PENALTY, 0.1)
     if listed_title and _overlap(line.text, listed_title) >= _MIN_LISTED_OVERLAP:
@@ -120,7 +120,7 @@ def _title_score(line: Block, smallest_size: int, listed_title: str | None) -> f
 def _meeting_lines(lines: Sequence[Block]) -> Iterator[tuple[Block, float]]:
     """The lines that may say who the report goes to. A member's post does only if the date follows it."""
     for line, below in zip_longest(lines, lines[1:]):
-        if line.tells is not None:
+        if line.field_label is not None:
             continue
         if line_kind(line.text) == "meeting":
             yield line, _COMMITTEE_SCORE + _WITH_DATE_BONUS * (read_meeting_line(line.text)[1] is not None)
@@ -135,9 +135,14 @@ def _overlap(one: str, other: str) -> float:
 
 
 def _continues_title(above: Block, line: Block) -> bool:
-    if not above.lines or line.top is None or line.look != above.look or line.seat.row != above.seat.row + 1:
+    if (
+        not above.lines
+        or line.first_line_box is None
+        or line.emphasis != above.emphasis
+        or line.position.row != above.position.row + 1
+    ):
         return False
-    a, b = above.lines[-1].box, line.top
+    a, b = above.lines[-1].box, line.first_line_box
     aligned = abs(a.x1 - b.x1) < _EDGE_PT or abs((a.x0 + a.x1) - (b.x0 + b.x1)) < 2 * _EDGE_PT
     adjacent = b.top <= a.bottom + a.height
     return aligned and adjacent and abs(a.x0 - b.x0) >= _EDGE_PT and line_kind(line.text) in ("subject", "person")

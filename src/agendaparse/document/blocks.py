@@ -1,4 +1,4 @@
-"""What layout makes of a page: lines, blocks of text, tables, and the furniture taken out of them."""
+"""The results of layout: lines, blocks of text, tables and page furniture."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Literal
 
 from agendaparse.document.content import Run, Shape, Style
 from agendaparse.document.geometry import Box
-from agendaparse.document.position import ALONE, Seat
+from agendaparse.document.position import STANDALONE, Position
 from agendaparse.document.role import Role
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
@@ -37,7 +37,7 @@ FurnitureKind = Literal[
 
 @dataclass(slots=True)
 class Segment:
-    """Part of a line without a wide gap in it: what a reader sees as one piece, such as a column's share of a line."""
+    """A part of a line without a wide gap, such as one column's share of the line."""
 
     text: str
     box: Box
@@ -46,20 +46,20 @@ class Segment:
 
 @dataclass(slots=True)
 class Line:
-    """Runs on one baseline, left to right, cut into segments where a wide gap or a column edge lies between them."""
+    """Runs on one baseline, left to right, split into segments at wide gaps and column edges."""
 
     page: int
     segments: list[Segment]
 
     @property
     def box(self) -> Box:
-        """Extent of the line."""
+        """The bounding box of the line."""
         segments = self.segments
         return segments[0].box if len(segments) == 1 else Box.around([s.box for s in segments])
 
     @property
     def text(self) -> str:
-        """The line's words, struck-through ones left out."""
+        """The text of the line, without struck-through words."""
         segments = self.segments
         return segments[0].text if len(segments) == 1 else " ".join([s.text for s in segments if s.text])
 
@@ -71,36 +71,36 @@ class Line:
 
 @dataclass(slots=True)
 class Block:
-    """A heading, paragraph or list item: the one type of line that all rooms pass on.
+    """A heading, paragraph or list item: the unit of text that every stage after layout works on.
 
-    Layout says how it is printed. `roles` works on copies, which it joins and cuts, and fills in `role` and the rest.
+    Layout fills in how it is printed. `roles` works on copies, which it may join or split, and fills in `role` and the
+    attributes after it.
 
     Attributes:
-        kind: What it is by tag or style.
-        text: Its words as data-model.md wants them: joined over lines and pages, without furniture, without `label`,
-            without struck-through words.
-        label: Printed number or bullet that opens it, as printed ("1.", "(a)", "•"), or None.
-        lines: Where the words stand; empty for sources without geometry.
-        level: Depth of a heading (1 the highest) or nesting of a list item (1 the outermost); 0 for a paragraph.
-        style: The style most of its characters have.
-        bold, italic, underlined, capitals: Whether all of it (bar punctuation) is so set.
-        centred: Whether it stands centred between the margins.
-        indent: Left edge of its text in points from the page's left edge.
-        lead: Bold or underlined words at its head where the rest is plain.
-        strong: Each stretch of bold words in it where not all of it is bold.
-        broken: Whether only a line break of its author parts it from the block before it, for sources without geometry.
-        struck: Texts in it that are struck through.
-        pages: Physical pages it stands on; (None,) for sources without pages.
-        tag: Role in the structure tree, or None where geometry alone was the witness.
-        links: Where words of it lead to.
-        role: What it is in its paper.
-        sources: The blocks of the page that it was read from.
-        number: Its label, read; None for a bullet.
-        seat: Where it stands among others.
-        beside: What the columns beside it say of it, each with the role of its column.
-        tells: The label of a form or title block that it is or opens with, read.
-        answers: The label whose value it is.
-        table: The table that it stands for among lines of text, or None.
+        kind: Its type, from its tag or style.
+        text: Its text, joined across lines and pages, without furniture, `label` or struck-through words.
+        label: The number or bullet it starts with, as printed ("1.", "(a)", "•"), or None.
+        lines: Its printed lines; empty for sources without geometry.
+        level: Depth of a heading (1 is the highest) or nesting of a list item (1 is the outermost); 0 for a paragraph.
+        style: The style of most of its characters.
+        bold, italic, underlined, capitals: Whether all of it, punctuation aside, has that style.
+        centred: Whether it is centred between the margins.
+        indent: Left edge of its text, in points from the left edge of the page.
+        lead: The bold or underlined words at its start, if the rest is plain.
+        bold_spans: Each span of bold words, if not all of it is bold.
+        after_line_break: Whether only a manual line break separates it from the block before (no geometry only).
+        struck: The struck-through texts in it.
+        pages: The PDF pages it is on; (None,) for sources without pages.
+        tag: Its type in the structure tree, or None if it was found from geometry alone.
+        links: The targets of its hyperlinks.
+        role: Its function in its paper.
+        sources: The blocks of the page that it was copied from.
+        number: Its parsed label; None for a bullet.
+        position: Its position in a table or row.
+        side_blocks: Blocks in the columns beside it, each with the role of its column.
+        field_label: The label of a form or title block that it starts with ("Wards affected:"), parsed.
+        value_of: The label block whose value it is.
+        table: The table that it is a placeholder for in a list of blocks, or None.
     """
 
     kind: BlockKind = "paragraph"
@@ -116,8 +116,8 @@ class Block:
     centred: bool = False
     indent: float = 0.0
     lead: str = ""
-    strong: tuple[str, ...] = ()
-    broken: bool = False
+    bold_spans: tuple[str, ...] = ()
+    after_line_break: bool = False
     struck: tuple[str, ...] = ()
     pages: tuple[int | None, ...] = (None,)
     tag: str | None = None
@@ -125,15 +125,15 @@ class Block:
     role: Role | None = None
     sources: tuple[Block, ...] = field(default=(), compare=False, repr=False)
     number: Label | None = field(default=None, compare=False)
-    seat: Seat = field(default=ALONE, compare=False, repr=False)
-    beside: tuple[Block, ...] = field(default=(), compare=False, repr=False)
-    tells: LabelText | None = field(default=None, compare=False)
-    answers: Block | None = field(default=None, compare=False, repr=False)
+    position: Position = field(default=STANDALONE, compare=False, repr=False)
+    side_blocks: tuple[Block, ...] = field(default=(), compare=False, repr=False)
+    field_label: LabelText | None = field(default=None, compare=False)
+    value_of: Block | None = field(default=None, compare=False, repr=False)
     table: Table | None = field(default=None, compare=False, repr=False)
 
     @property
     def where(self) -> list[tuple[int | None, Box | None]]:
-        """Page and box on each page it stands on."""
+        """The page and bounding box for each page it is on."""
         if not self.lines:
             return self.table.where if self.table is not None else [(page, None) for page in self.pages]
         if len(self.lines) == 1:
@@ -142,12 +142,12 @@ class Block:
 
     @property
     def first_page(self) -> int | None:
-        """Physical page it begins on."""
+        """The PDF page it starts on."""
         return self.pages[0]
 
     @property
-    def top(self) -> Box | None:
-        """Extent of its first line; None for sources without geometry."""
+    def first_line_box(self) -> Box | None:
+        """The bounding box of its first line; None for sources without geometry."""
         return self.lines[0].box if self.lines else None
 
     @property
@@ -156,13 +156,13 @@ class Block:
         return self.lines[0].box.x0 if self.lines else self.indent
 
     @property
-    def edge(self) -> float | None:
-        """Left edge, also of a number that stood in a block of its own; None without geometry."""
-        return self.seat.edge if self.seat.edge is not None else self.left if self.lines else None
+    def number_left(self) -> float | None:
+        """Left edge, including a number that was a separate block; None without geometry."""
+        return self.position.number_left if self.position.number_left is not None else self.left if self.lines else None
 
     @property
     def size(self) -> int:
-        """Type size in whole points; 0 where it is unknown."""
+        """Font size in whole points; 0 if unknown."""
         return round(self.style.size) if self.style else 0
 
     @property
@@ -178,69 +178,69 @@ class Block:
         return self.label.strip().strip("().:[]").rstrip(".").strip()
 
     @property
-    def words(self) -> int:
-        """How many words it has."""
+    def word_count(self) -> int:
+        """The number of words in its text."""
         return self.text.count(" ") + 1 if self.text else 0
 
     @property
-    def look(self) -> tuple[int, bool, bool, bool]:
-        """What sets it apart, strongest first: size, capitals, weight, underline."""
+    def emphasis(self) -> tuple[int, bool, bool, bool]:
+        """Its emphasis as a sortable key, strongest first: size, capitals, bold, underline."""
         return self.size, self.capitals, self.bold, self.underlined
 
     @property
-    def whole(self) -> str:
-        """Its words with the number or letter printed before them; bullets are left out."""
+    def full_text(self) -> str:
+        """Its text with its number or letter in front. Bullets are left out."""
         return f"{self.label} {self.text}".strip() if self.label and not self.bullet else self.text
 
     @property
-    def set_apart(self) -> bool:
-        """Whether all of it is set as headings are."""
+    def emphasised(self) -> bool:
+        """Whether all of it is styled like a heading."""
         return self.kind == "heading" or self.bold or self.underlined or (self.capitals and len(self.text) > 3)
 
-    def stands_before(self, other: Block) -> bool:
-        """Whether another block begins to the right of its first line."""
-        a, b = self.top, other.top
-        return a is not None and b is not None and self.lines[0].page == other.lines[0].page and a.stands_before(b)
+    def is_left_of(self, other: Block) -> bool:
+        """Whether another block starts to the right of its first line."""
+        a, b = self.first_line_box, other.first_line_box
+        return a is not None and b is not None and self.lines[0].page == other.lines[0].page and a.is_left_of(b)
 
-    def copy(self, seat: Seat = ALONE) -> Block:
-        """The block to work on; this one stays as it is printed, so that its paper can be read as another kind."""
+    def copy(self, position: Position = STANDALONE) -> Block:
+        """Return a copy to label. The original is unchanged, so that its paper can be labelled as another kind."""
         copy = Block(*_printed(self))
-        copy.sources, copy.seat, copy.table = (self,), seat, self.table
+        copy.sources, copy.position, copy.table = (self,), position, self.table
         return copy
 
-    def take(self, role: Role) -> None:
-        """Note what it was taken for, on the blocks it was read from too."""
+    def set_role(self, role: Role) -> None:
+        """Record its role, also on the blocks it was copied from."""
         self.role = role
         for source in self.sources:
             source.role = role
 
-    def is_a(self, *roles: str) -> bool:
-        """Whether it was taken for one of these."""
+    def has_role(self, *roles: str) -> bool:
+        """Whether it has one of these roles."""
         return self.role is not None and self.role.name in roles
 
-    def may_be(self, role: str) -> bool:
-        """Whether it was taken for that, or would have been else."""
-        return self.role is not None and role in (self.role.name, self.role.second)
+    def may_have_role(self, role: str) -> bool:
+        """Whether this is its role or the runner-up."""
+        return self.role is not None and role in (self.role.name, self.role.runner_up)
 
-    def hang(self, role: str, *blocks: Block) -> None:
-        """Put blocks beside it that stand in a column of its row, such as that of pages or of actions."""
-        self.beside += tuple(replace(block, role=Role(role)) for block in blocks)
+    def attach(self, role: str, *blocks: Block) -> None:
+        """Attach blocks from another column of its row, such as page ranges or actions."""
+        self.side_blocks += tuple(replace(block, role=Role(role)) for block in blocks)
 
-    def hung(self, role: str) -> list[Block]:
-        """What stands beside it in one column."""
-        return [block for block in self.beside if block.is_a(role)]
+    def attached(self, role: str) -> list[Block]:
+        """The attached blocks that have this role."""
+        return [block for block in self.side_blocks if block.has_role(role)]
 
-    def part(self, text: str, lines: Sequence[Line] | None = None) -> Block:
-        """Some of its words as a block of their own, without number.
+    def excerpt(self, text: str, lines: Sequence[Line] | None = None) -> Block:
+        """Return part of its text as a block without a number.
 
         Args:
-            text: The words.
-            lines: Where they stand, if the caller knows it; else the lines that hold them are looked for.
+            text: The text of the excerpt.
+            lines: The lines that contain it. By default they are searched for.
         """
         lines = lines_with(self.lines, text) if lines is None else lines
         pages = tuple(dict.fromkeys(line.page for line in lines)) or self.pages
         return replace(
-            self, kind="paragraph", text=text, label=None, lines=list(lines), lead="", strong=(), pages=pages
+            self, kind="paragraph", text=text, label=None, lines=list(lines), lead="", bold_spans=(), pages=pages
         )
 
 
@@ -250,9 +250,9 @@ _printed = attrgetter(*_FIELDS[: _FIELDS.index("role")])
 
 @dataclass(slots=True)
 class Cell:
-    """A table cell; one that spans rows or columns stands once, at its top left.
+    """A table cell. One that spans rows or columns appears once, at its top left.
 
-    `fill` is the background colour 0xRRGGBB or None for none or white; `drawings` are icons drawn inside it.
+    `fill` is the background colour as 0xRRGGBB, or None for none or white. `drawings` are the icons inside it.
     """
 
     row: int
@@ -269,8 +269,8 @@ class Cell:
 
     @property
     def text(self) -> str:
-        """Its words, paragraphs parted by one space; numbers and letters of list items kept, bullets not."""
-        if self._text is None:  # every rule about tables asks for it
+        """Its paragraphs joined by spaces, with the numbers and letters of list items but no bullets."""
+        if self._text is None:  # cached: every table rule reads it
             texts = (f"{b.label} {b.text}" if b.label and not is_bullet(b.label) else b.text for b in self.blocks)
             self._text = " ".join([text.strip() for text in texts if text])
         return self._text
@@ -287,10 +287,10 @@ class Table:
 
     Attributes:
         cells: In printed order, row by row; `row` and `column` count from 0.
-        method: The witness: "tagged", "ruled", "aligned" or "source" (Markdown, HTML).
-        ruled: Whether lines or fills are drawn around its cells (a grid for readers, not for layout).
-        pages: Physical pages it stands on.
-        box: Extent on its first page.
+        method: How it was detected: "tagged", "ruled", "aligned" or "source" (Markdown, HTML).
+        ruled: Whether lines or fills are drawn around its cells.
+        pages: The PDF pages it is on.
+        box: Its bounding box on its first page.
     """
 
     cells: list[Cell]
@@ -301,7 +301,7 @@ class Table:
 
     @cached_property
     def rows(self) -> list[list[Cell]]:
-        """Cells by row; a row holds only the cells that begin in it."""
+        """The cells by row. A row has only the cells that start in it."""
         count = max((cell.row for cell in self.cells), default=-1) + 1
         rows: list[list[Cell]] = [[] for _ in range(count)]
         for cell in self.cells:
@@ -317,12 +317,12 @@ class Table:
 
     @property
     def text(self) -> str:
-        """All words of the table, cell by cell."""
+        """The text of all cells, row by row."""
         return " ".join(cell.text for row in self.rows for cell in row if cell.text)
 
     @property
     def where(self) -> list[tuple[int | None, Box | None]]:
-        """Page and box on each page it stands on."""
+        """The page and bounding box for each page it is on."""
         boxed = [(cell.page, cell.box) for cell in self.cells if cell.page is not None and cell.box is not None]
         return boxes_by_page(boxed) if boxed else [(page, None) for page in self.pages]
 
@@ -332,9 +332,9 @@ Item = Block | Table
 
 @dataclass(slots=True)
 class Furniture:
-    """Text that belongs to the page, not to the document: kept as evidence, never part of the text.
+    """A header, footer, stamp or other text that belongs to the page. It is evidence, not part of the text.
 
-    `value` is what a stamp or page number says ("16" for "Page 16", "7" for "Agenda Item 7"), else None.
+    `value` is the number in a stamp or page number ("16" for "Page 16", "7" for "Agenda Item 7"), or None.
     """
 
     kind: FurnitureKind
@@ -347,14 +347,14 @@ class Furniture:
 
 @lru_cache(maxsize=256)
 def is_bullet(label: str) -> bool:
-    """Whether a printed label is a mark without meaning of its own ("•", "-", the "o" of word processors)."""
+    """Whether a printed label is a bullet: "•", "-" or the "o" that word processors use."""
     return label == "o" or not any(c.isalnum() for c in label)
 
 
 def lines_with(lines: Sequence[Line], text: str) -> Sequence[Line]:
-    """The fewest consecutive lines whose words hold `text`; all of them where it cannot be told."""
-    wanted = _squeezed(text)
-    texts = [_squeezed(line.text) for line in lines]
+    """Return the fewest consecutive lines that contain `text`, or all lines if it is not found."""
+    wanted = _letters_only(text)
+    texts = [_letters_only(line.text) for line in lines]
     at = "".join(texts).find(wanted)
     if at < 0 or not wanted:
         return lines
@@ -366,8 +366,8 @@ def lines_with(lines: Sequence[Line], text: str) -> Sequence[Line]:
     return found or lines
 
 
-@lru_cache(maxsize=4096)  # the same lines are searched for every name they hold
-def _squeezed(text: str) -> str:
+@lru_cache(maxsize=4096)  # the same lines are searched for every name in them
+def _letters_only(text: str) -> str:
     """Letters and digits only, so that line ends and hyphens do not matter."""
     return _NO_LETTERS.sub("", fold(text))
 
@@ -375,7 +375,7 @@ def _squeezed(text: str) -> str:
 def boxes_by_page(
     pairs: Iterator[tuple[int, Box]] | list[tuple[int, Box]],
 ) -> list[tuple[int | None, Box | None]]:
-    """One enclosing box a page, pages in order of appearance."""
+    """Return one bounding box for each page, in order of appearance."""
     found: dict[int, list[Box]] = {}
     for page, box in pairs:
         boxes = found.get(page)
