@@ -6,7 +6,7 @@ import pytest
 
 from agendaparse.document import Block
 from agendaparse.layout import lay_out
-from agendaparse.readers.text import read_text
+from agendaparse.readers.text.reader import read_text
 
 PROSE = """\
 The clerk read a letter from the county about the bridge, which will be shut in the summer

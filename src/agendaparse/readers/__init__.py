@@ -105,7 +105,7 @@ def read(
         raise EncryptedError(source.name or None, remedy="Open it in Word with its password and save it without one.")
     if kind not in FORMS.values():
         raise refusal(source, kind)
-    from agendaparse.readers.conversions import read_conversion
+    from agendaparse.readers.text_formats import read_conversion
 
     return read_conversion(source, kind, pages)
 

@@ -12,7 +12,7 @@ from agendaparse.errors import DamagedError
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.values import parse_float
-from agendaparse.readers.html import tree_of
+from agendaparse.readers.html.reader import tree_of
 from agendaparse.readers.scan.words import Word, confidence_of
 
 A4_HEIGHT = 842.0  # points, where the file does not say how large a dot is

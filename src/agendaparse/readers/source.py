@@ -15,7 +15,7 @@ from unicodedata import category
 from agendaparse import limits
 from agendaparse.errors import SourceError, TooLargeError, UsageError
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.readers.web_archive import is_web_archive, page_in, to_utf8
+from agendaparse.readers.html.web_archive import is_web_archive, page_in, to_utf8
 
 SourceLike = str | os.PathLike[str] | bytes | BinaryIO
 

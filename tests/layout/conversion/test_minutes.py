@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from agendaparse.document import Table
 from agendaparse.layout import lay_out
-from agendaparse.readers.text import read_text
+from agendaparse.readers.text.reader import read_text
 
 MINUTES = """\
  Item             Discussion and decision                            Action

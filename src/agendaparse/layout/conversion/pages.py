@@ -15,9 +15,9 @@ from agendaparse.document import Block, BlockKind, Box, Document, Furniture, Ima
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import DASH_BULLETS
 from agendaparse.grammar.values import parse_int
-from agendaparse.layout.conversion.found import Mark
-from agendaparse.layout.conversion.marks import find_marks
-from agendaparse.layout.conversion.runs import parted_lines
+from agendaparse.layout.conversion.found_furniture import Mark
+from agendaparse.layout.conversion.furniture import find_marks
+from agendaparse.layout.conversion.merged_lines import parted_lines
 from agendaparse.layout.conversion.tables import mend_table
 from agendaparse.layout.headings import mark_headings
 from agendaparse.layout.labels import is_label, split_label

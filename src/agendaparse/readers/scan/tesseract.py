@@ -14,7 +14,7 @@ from pathlib import Path
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.hocr import pages_of, words_of
-from agendaparse.readers.html import tree_of
+from agendaparse.readers.html.reader import tree_of
 from agendaparse.readers.scan.engine import EngineError, Pixels, Shape
 from agendaparse.readers.scan.words import Word
 

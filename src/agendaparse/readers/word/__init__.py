@@ -122,7 +122,7 @@ class _Reader:
         elif kind == "application/zip":
             yield from self._embedded_document(data, name, Section(left=left, right=right), tag)
         elif kind == "text/html":
-            from agendaparse.readers.html import read_html  # slow to load and seldom needed
+            from agendaparse.readers.html.reader import read_html  # slow to load and seldom needed
 
             page = read_html(decode_page(data, tally.name) or "")
             if page.pages:

@@ -11,9 +11,9 @@ import pytest
 
 import agendaparse
 from agendaparse.models import AgendaPack
-from agendaparse.readers.html_meeting import attendance_kind
+from agendaparse.readers.html.meeting_page import attendance_kind
 
-PAGES = Path(__file__).parents[2] / "fixtures" / "forms" / "pages"
+PAGES = Path(__file__).parents[3] / "fixtures" / "forms" / "pages"
 
 NAMES = ("publisher", "portal", "attendance", "parish")
 

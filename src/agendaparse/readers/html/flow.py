@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING
 from agendaparse.document import Block, BlockKind, Item, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
-from agendaparse.readers.html_inline import Piece, make_block, text_of, without_entities
-from agendaparse.readers.html_lists import Lists, printed_label
-from agendaparse.readers.html_meeting import (
+from agendaparse.readers.html.inline import Piece, make_block, text_of, without_entities
+from agendaparse.readers.html.lists import Lists, printed_label
+from agendaparse.readers.html.meeting_page import (
     MeetingItem,
     agenda_blocks,
     attendance_in,
@@ -20,8 +20,8 @@ from agendaparse.readers.html_meeting import (
     minutes_blocks,
     summary_of,
 )
-from agendaparse.readers.html_styles import Look, look_within
-from agendaparse.readers.html_tables import cells_in_order, goes_on, is_layout, make_table
+from agendaparse.readers.html.styles import Look, look_within
+from agendaparse.readers.html.tables import cells_in_order, goes_on, is_layout, make_table
 from agendaparse.readers.numerals import BULLET
 
 if TYPE_CHECKING:

@@ -10,7 +10,7 @@ from itertools import groupby
 from agendaparse.document import Block, BlockKind, Style
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import in_capitals, join_lines, normalise
-from agendaparse.readers.html_styles import Look
+from agendaparse.readers.html.styles import Look
 
 PIXEL = 2 / 3  # points
 

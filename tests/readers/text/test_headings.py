@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.readers.text_headings import heading_rows
+from agendaparse.readers.text.headings import heading_rows
 
 PROSE = "The council met and said many things about the weather and the state of the roads in the"
 MORE = "parish, and went home at nine."

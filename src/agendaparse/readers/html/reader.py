@@ -11,12 +11,12 @@ from agendaparse.document import Document
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import find_council_name
 from agendaparse.grammar.text import normalise
-from agendaparse.readers.html_flow import HtmlFlow
-from agendaparse.readers.html_inline import unescaped
-from agendaparse.readers.html_nesting import DEEPEST, flattened
-from agendaparse.readers.html_placed import read_placed
-from agendaparse.readers.html_styles import spread
-from agendaparse.readers.text import read_text
+from agendaparse.readers.html.flow import HtmlFlow
+from agendaparse.readers.html.inline import unescaped
+from agendaparse.readers.html.nesting import DEEPEST, flattened
+from agendaparse.readers.html.positioned import read_placed
+from agendaparse.readers.html.styles import spread
+from agendaparse.readers.text.reader import read_text
 
 _DECLARATION = regex.compile(r"^\s*<\?xml[^>]*\?>")
 _TOO_DEEP = f"boolean({'/*' * DEEPEST})"

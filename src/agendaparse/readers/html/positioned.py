@@ -16,7 +16,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.text_widths import length_of
 from agendaparse.grammar.values import parse_float
-from agendaparse.readers.html_styles import Declared, Look, Styles, length, look_within
+from agendaparse.readers.html.styles import Declared, Look, Styles, length, look_within
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement

@@ -12,9 +12,9 @@ import agendaparse
 from agendaparse.document import Block, Table
 from agendaparse.errors import NotAPdfError
 from agendaparse.readers import read
-from agendaparse.readers.html import read_html
+from agendaparse.readers.html.reader import read_html
 
-MEETING_PAGE = Path(__file__).parents[2] / "fixtures" / "forms" / "meeting-page.html"
+MEETING_PAGE = Path(__file__).parents[3] / "fixtures" / "forms" / "meeting-page.html"
 
 
 def blocks(text: str) -> list[Block]:

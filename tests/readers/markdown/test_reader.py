@@ -10,7 +10,7 @@ import agendaparse
 from agendaparse.document import Block, Document, PageLayout, Table
 from agendaparse.layout import lay_out
 from agendaparse.readers import identify, read
-from agendaparse.readers.markdown import read_markdown
+from agendaparse.readers.markdown.reader import read_markdown
 
 
 def pages_of(text: str) -> list[PageLayout]:

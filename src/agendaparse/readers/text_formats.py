@@ -7,7 +7,7 @@ import re
 from agendaparse import limits
 from agendaparse.document import Document, Notice
 from agendaparse.errors import NotAPdfError, TooLargeError, UsageError
-from agendaparse.readers.server_messages import server_message
+from agendaparse.readers.html.error_pages import server_message
 from agendaparse.readers.source import Source, decode, decode_page
 
 _MARKUP = re.compile(r"<(?:script|style)[^<]*|<[^<>]*>|;base64,[\w+/]+")
@@ -67,15 +67,15 @@ def _check_size(text: str, kind: str, name: str) -> None:
 
 def _read(text: str, kind: str) -> Document:
     if kind == "text/markdown":
-        from agendaparse.readers.markdown import read_markdown
+        from agendaparse.readers.markdown.reader import read_markdown
 
         return read_markdown(text)
     if kind in ("text/html", "application/pdf2xml+xml"):  # `pdftohtml -xml` says in elements what it says in HTML
-        from agendaparse.readers.html import read_html
+        from agendaparse.readers.html.reader import read_html
 
         return read_html(text)
     if kind == "text/plain":
-        from agendaparse.readers.text import read_text
+        from agendaparse.readers.text.reader import read_text
 
         return read_text(text)
     from agendaparse.readers.hocr import read_alto, read_hocr

@@ -6,7 +6,7 @@ import pytest
 
 import agendaparse
 from agendaparse.errors import NotAPdfError
-from agendaparse.readers.server_messages import server_message
+from agendaparse.readers.html.error_pages import server_message
 
 
 @pytest.mark.parametrize(

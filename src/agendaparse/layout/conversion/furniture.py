@@ -17,7 +17,7 @@ from agendaparse.grammar.numbers.labels import follows, parse_label
 from agendaparse.grammar.numbers.pages import bare_page_number, is_blank_notice, item_stamp, page_stamp
 from agendaparse.grammar.text import fold, normalise
 from agendaparse.grammar.values import parse_int
-from agendaparse.layout.conversion.found import Mark, Marks
+from agendaparse.layout.conversion.found_furniture import Mark, Marks
 
 MAX_HEAD = 16  # words of a running head
 COLUMN_SHARE = 0.3  # of the rows: a column with more "Page N" than this lists pages

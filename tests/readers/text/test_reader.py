@@ -10,7 +10,7 @@ import agendaparse
 from agendaparse.document import Block, Table
 from agendaparse.layout import lay_out
 from agendaparse.readers import read
-from agendaparse.readers.text import read_text
+from agendaparse.readers.text.reader import read_text
 from fixtures.forms.text import TEXTS, converted, text
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored

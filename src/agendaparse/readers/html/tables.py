@@ -10,7 +10,7 @@ from agendaparse.document import Block, Box, Cell, Shape, Spans, Table
 from agendaparse.errors import TooLargeError
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
-from agendaparse.readers.html_styles import read_colour
+from agendaparse.readers.html.styles import read_colour
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement

@@ -17,11 +17,10 @@ from markdown_it.utils import EnvType, OptionsDict
 
 from agendaparse.document import Document
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.readers.bare import is_bare
-from agendaparse.readers.html import read_html
-from agendaparse.readers.html_flow import PARTED, WRAPPED
-from agendaparse.readers.html_tables import check_table_size
-from agendaparse.readers.markdown_tables import (
+from agendaparse.readers.html.flow import PARTED, WRAPPED
+from agendaparse.readers.html.reader import read_html
+from agendaparse.readers.html.tables import check_table_size
+from agendaparse.readers.markdown.tables import (
     FENCE,
     drawn_end,
     drawn_rows,
@@ -35,7 +34,8 @@ from agendaparse.readers.markdown_tables import (
     whole_lines,
 )
 from agendaparse.readers.numerals import BULLET
-from agendaparse.readers.text import read_text
+from agendaparse.readers.text.pseudo_markdown import is_bare
+from agendaparse.readers.text.reader import read_text
 
 # A parser ends an HTML table at an empty line.
 _HTML_TABLE = regex.compile(r"<table\b(?:(?!<table\b).)*?</table\s*>", regex.IGNORECASE | regex.DOTALL)

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, Item, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.readers.html_tables import rows_of
+from agendaparse.readers.html.tables import rows_of
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement

@@ -11,9 +11,9 @@ from agendaparse.document import Box, Document, Page, Run, Style
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import ZERO_WIDTH
 from agendaparse.grammar.text_widths import GRID_FONT, printed_length
-from agendaparse.readers.bare import as_columns
-from agendaparse.readers.text_headings import heading_rows, right_margin
-from agendaparse.readers.text_raw import is_flow, with_columns
+from agendaparse.readers.text.headings import heading_rows, right_margin
+from agendaparse.readers.text.pseudo_markdown import as_columns
+from agendaparse.readers.text.side_labels import is_flow, with_columns
 
 WIDTH, HEIGHT, SIZE = 6.0, 12.0, 10.0  # points of a character and of its type
 TAB = 8

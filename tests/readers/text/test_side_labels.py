@@ -7,7 +7,7 @@ import pytest
 import agendaparse
 from agendaparse.document import Block
 from agendaparse.layout import lay_out
-from agendaparse.readers.text import read_text
+from agendaparse.readers.text.reader import read_text
 
 MINUTES = """Marlbeck Town Council
 Minutes of the Parks Committee held on 4 May 2032 at 7.00 pm

@@ -1,0 +1,1 @@
+"""Read plain text, such as the output of `pdftotext`. Start at `reader.read_text`."""
