@@ -14,11 +14,13 @@ from agendaparse.display.picture import Mark
 from agendaparse.document import Block, DocumentLayout, PageLayout
 from agendaparse.document.texts import blocks_in
 from agendaparse.errors import UsageError
+from agendaparse.extractors.rag import cell_roles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.meetings.paper_words import signs_in
 from agendaparse.grammar.reports.headings import read_heading
+from agendaparse.layout.tables import stitch
 from agendaparse.models import Section
 from agendaparse.roles.papers.kinds import kinds_of, told_by
 
@@ -57,6 +59,15 @@ class Roles:
         """Read the document to the end, by which every block gets its role."""
         self._laid = laid
         self._pack = gather(laid)
+        if self._pack.rag_tables:
+            self._label_rag_cells()
+
+    def _label_rag_cells(self) -> None:
+        """Give the cells of RAG tables their roles, which extraction does not record."""
+        items = [item for page in self._laid.pages for item in page.items]
+        roles = cell_roles(stitch(items))
+        for block in blocks_in(items):
+            block.role = block.role or roles.get(id(block))
 
     @cached_property
     def _fields(self) -> Fields:

@@ -5,7 +5,8 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.document import Box, Style
-from tests.extractors.rag.making import COLOURS, heading, paragraph, read_one, read_tables, table
+from agendaparse.extractors.rag import cell_roles, has_rag_table
+from tests.extractors.rag.making import COLOURS, heading, paper, paragraph, read_one, read_tables, table
 
 
 def fields(found, names):
@@ -271,3 +272,12 @@ def test_colours_that_are_not_ratings(lines):
 )
 def test_period(above, period):
     assert read_one(*above, rows("Action ; RAG", "Dig ; G")).period == period
+
+
+def test_detection_and_cell_roles_need_no_models():
+    scorecard = rows("Measure ; RAG", "Lamps lit ; Green", "Bins emptied ; Red")
+    assert has_rag_table(paper(scorecard))
+    assert not has_rag_table(paper(rows("Measure ; Cost", "Lamps lit ; 12", "Bins emptied ; 40")))
+    green = scorecard.rows[1][1].blocks[0]
+    assert cell_roles([scorecard])[id(green)][:2] == ("status", "its column is headed “RAG”")
+    assert green.role is None

@@ -5,18 +5,19 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from agendaparse.document import Table
+from agendaparse.document import Item, Table
+from agendaparse.document.role import Role
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.rag.build import build_table
 from agendaparse.extractors.rag.legend import read_key
 from agendaparse.extractors.rag.period import PeriodFinder
 from agendaparse.extractors.rag.structure import read_structure
-from agendaparse.extractors.rag.tables import find_tables
+from agendaparse.extractors.rag.tables import FoundTable, find_tables
 from agendaparse.extractors.rag.totals import Totals, read_totals
 from agendaparse.models.rag import RagTable
 from agendaparse.split.paper import Paper
 
-__all__ = ["extract_rag_tables", "holds_status"]
+__all__ = ["cell_roles", "extract_rag_tables", "has_rag_table", "holds_status"]
 
 NOT_READ = frozenset({"front_sheet", "minutes", "blank"})
 """Papers that report no performance. An action list in minutes belongs to the minutes."""
@@ -25,6 +26,29 @@ NOT_READ = frozenset({"front_sheet", "minutes", "blank"})
 def holds_status(table: Table) -> bool:
     """Whether a table rates its rows or counts such ratings, and so is not an ordinary table."""
     return bool(read_totals(table)) or read_structure(table) is not None
+
+
+def has_rag_table(paper: Paper) -> bool:
+    """Whether a paper has a RAG table. This builds no models and changes nothing."""
+    return paper.kind not in NOT_READ and bool(_found_tables(paper.items))
+
+
+def cell_roles(items: Sequence[Item]) -> dict[int, Role]:
+    """The field that each block of a RAG table supplies, and why, for `agendaparse inspect`; keyed by `id(block)`."""
+    roles: dict[int, Role] = {}
+    for structure in (found.structure for found in _found_tables(items)):
+        for name, column in structure.fields.items():
+            header = structure.heading.columns[column]
+            reason = f"its column is headed “{header}”" if header else "the position and content of its column"
+            blocks = (block for row in structure.rows if column in row.cells for block in row.cells[column].blocks)
+            roles |= dict.fromkeys(map(id, blocks), Role(name.replace("_", " "), reason))
+    return roles
+
+
+def _found_tables(items: Sequence[Item]) -> list[FoundTable]:
+    if not any(isinstance(item, Table) for item in items):
+        return []
+    return [found for found in find_tables(items, read_key(items)) if isinstance(found, FoundTable)]
 
 
 def extract_rag_tables(papers: Sequence[Paper], ctx: Context) -> tuple[RagTable, ...]:
@@ -50,7 +74,7 @@ def _tables_of_item(papers: Sequence[Paper], ctx: Context) -> Iterator[RagTable]
         if paper.parent is None:
             totals = []
         report = paper if paper.kind == "report" else paper.parent
-        for found in find_tables(paper, key):
+        for found in find_tables(paper.items, key):
             if isinstance(found, Totals):
                 totals.append(found)
                 continue

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from agendaparse.document import Block, Table
+from agendaparse.document import Block, Item, Table
 from agendaparse.extractors.rag.boxes import join_boxes
 from agendaparse.extractors.rag.continuation import TableParts
 from agendaparse.extractors.rag.grid import CONTINUED, find_heading, names_columns
@@ -72,10 +72,10 @@ class _Candidate:
     boxes: list[tuple[Table, RagStructure]] = field(default_factory=list)
 
 
-def find_tables(paper: Paper, key: Key) -> list[FoundTable | Totals]:
-    """The RAG tables of a paper and the totals printed in it, in order."""
+def find_tables(items: Sequence[Item], key: Key) -> list[FoundTable | Totals]:
+    """The RAG tables and the printed totals among a paper's blocks and tables, in order."""
     found: list[FoundTable | Totals] = []
-    for candidate in _candidates(paper, key):
+    for candidate in _candidates(items, key):
         structure, parts = candidate.structure, [candidate.table]
         if len(candidate.boxes) > 1:
             parts = [table for table, _ in candidate.boxes]
@@ -92,13 +92,13 @@ def find_tables(paper: Paper, key: Key) -> list[FoundTable | Totals]:
     return found
 
 
-def _candidates(paper: Paper, key: Key) -> list[_Candidate]:
+def _candidates(items: Sequence[Item], key: Key) -> list[_Candidate]:
     """Group the tables of a paper: consecutive boxes under one heading, and the parts of a continued table."""
     candidates: list[_Candidate] = []
     headings: list[Block] = []  # nearest first
     between: list[Block] = []  # the text since the last table
     last_boxes: _Candidate | None = None
-    for item in paper.items:
+    for item in items:
         if isinstance(item, Block):
             if not _is_stray(item, headings):
                 between.append(item)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import datetime
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from itertools import islice
 
 from agendaparse.extractors.context import Context
@@ -16,10 +17,15 @@ from agendaparse.grammar.tables.plan_dates import infer_dates
 from agendaparse.models.workplan import RegisterEntry, WorkPlan
 from agendaparse.split.paper import Paper
 
-__all__ = ["extract_work_plans"]
+__all__ = ["extract_work_plans", "has_work_plan"]
 
 NOT_READ = frozenset({"front_sheet", "minutes", "blank", "supplement_letter"})
 OPENING_BLOCKS = 60  # of a paper, in which its date is looked for
+
+
+def has_work_plan(paper: Paper) -> bool:
+    """Whether a paper has a plan when it is read as a work plan. This builds no models and changes nothing."""
+    return bool(find_plans(replace(paper, kind="work_plan")))
 
 
 def extract_work_plans(papers: Sequence[Paper], ctx: Context) -> tuple[WorkPlan, ...]:
