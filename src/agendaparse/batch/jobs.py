@@ -87,7 +87,7 @@ class Job:
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """What became of a file; the fields are columns of `files`, but for the last two.
+    """What became of a file; the fields are columns of `files`, except `pictured` and `left`.
 
     `pictured` says that pages of it wait for OCR, `left` that it cannot be a paper.
     """
@@ -106,6 +106,7 @@ class Outcome:
     form: str | None = None
     pictured: bool = False
     left: bool = False
+    needs_review: bool | None = None
 
     @property
     def retry(self) -> bool:

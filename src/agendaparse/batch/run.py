@@ -46,6 +46,7 @@ class Summary:
         empty: Sources that do not exist, or in which nothing could be read.
         upgraded: How many of the parsed files replace the result of an older parser.
         reassigned: How many of the skipped files were filed under the council that the user named.
+        needs_review: How many of the parsed files need review.
     """
 
     parsed: int = 0
@@ -60,6 +61,7 @@ class Summary:
     empty: tuple[str, ...] = ()
     upgraded: int = 0
     reassigned: int = 0
+    needs_review: int = 0
 
     def count(self, outcome: Outcome) -> None:
         """Count the final outcome of a file."""
@@ -67,6 +69,7 @@ class Summary:
             self.parsed += 1
             self.pages += outcome.pages or 0
             self.pictured += outcome.pictured
+            self.needs_review += bool(outcome.needs_review)
         elif outcome.status == "duplicate":
             self.duplicates += 1
         elif outcome.left and outcome.form:

@@ -91,7 +91,10 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome:
         setup.store.write(json_name(sha, version), text)
         form = _FORMS.get(pack.source.media_type)
         pictured = form == "pdf" and any(doubt.code == "no-text-layer" for doubt in pack.diagnostics)
-        outcome = Outcome(job, "parsed", version, pages=pack.source.page_count, form=form, pictured=pictured)
+        outcome = Outcome(
+            job, "parsed", version, pages=pack.source.page_count, form=form, pictured=pictured,
+            needs_review=None if pack.quality is None else pack.quality.needs_review,
+        )  # fmt: skip
     outcome = _measured(outcome, attempt, time.monotonic() - started)
     setup.store.write(staged_name(job.id), outcome.to_json())
     return outcome

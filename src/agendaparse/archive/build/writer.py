@@ -61,11 +61,14 @@ def write_chunk(
         tables = tables_of(pack, setting)
         for name, table in tables.items():
             parts[name].append(table)
-        source = pack.source
+        source, quality = pack.source, pack.quality
         kept.append(
             {
                 **row,
                 "pages": source.page_count,
+                "needs_review": quality and quality.needs_review,
+                "review_reasons": quality and list(quality.reasons),
+                "coverage": quality and quality.coverage,
                 "text_layer": source.text_layer,
                 "language": source.language,
                 "producer": source.producer,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pyarrow as pa
 
-from agendaparse.archive.definitions.columns import DAY, MOMENT, NUMBER, SECONDS, TEXT, TEXTS, table_of
+from agendaparse.archive.definitions.columns import DAY, DECIMAL, MOMENT, NUMBER, SECONDS, TEXT, TEXTS, YES_NO, table_of
 
 FILES = table_of(
     "files",
@@ -36,6 +36,13 @@ FILES = table_of(
         ("seconds", SECONDS, "How long the parse took."),
         ("peak_mb", NUMBER, "Most memory its process used, in megabytes."),
         ("pages", NUMBER, "Number of physical pages."),
+        (
+            "needs_review",
+            YES_NO,
+            "Whether a person should check the result. Null if the file was not parsed, or by a version before 0.2.",
+        ),
+        ("review_reasons", TEXTS, "The codes of the diagnostics that call for review, most serious first."),
+        ("coverage", DECIMAL, "Share of the printed words that typed records hold, from 0 to 1."),
         ("text_layer", TEXT, "`native`, `ocr`, `mixed` or `none`."),
         ("language", TEXT, "Language of the text."),
         ("producer", TEXT, "Program that made the file."),
