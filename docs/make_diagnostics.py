@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from agendaparse.diagnostics import CATALOGUE
+from agendaparse.diagnostics import SUBJECTS
 from agendaparse.errors import EXIT_CODES
 
 PAGE = Path(__file__).with_name("diagnostics.md")
@@ -15,17 +15,15 @@ def page() -> str:
     lines = [
         "# Diagnostics and exit codes",
         "",
-        "Made from the catalogue in `agendaparse.diagnostics` by `python docs/make_diagnostics.py`;",
-        "`agendaparse explain CODE` says the same in the terminal.",
-        "",
-        "| code | severity | meaning | what to do |",
-        "| --- | --- | --- | --- |",
-        *(f"| `{e.code}` | {e.severity} | {e.meaning} | {e.remedy} |" for e in CATALOGUE.values()),
-        "",
-        "| exit code | error | meaning | what to do |",
-        "| --- | --- | --- | --- |",
-        *(f"| {e.code} | {e.name} | {e.meaning} | {e.remedy} |" for e in EXIT_CODES),
+        "A diagnostic reports something uncertain, repaired or inconsistent in a result. A `warning` or an `error`",
+        "sets `quality.needs_review`; an `info` does not. `agendaparse explain CODE` prints one entry of this page,",
+        "which is generated from `agendaparse.diagnostics` by `python docs/make_diagnostics.py`.",
     ]
+    for subject, entries in SUBJECTS.items():
+        lines += ["", f"## {subject}", "", "| code | severity | meaning | what to do |", "| --- | --- | --- | --- |"]
+        lines += [f"| `{entry.code}` | {entry.severity} | {entry.meaning} | {entry.remedy} |" for entry in entries]
+    lines += ["", "## Exit codes", "", "| exit code | error | meaning | what to do |", "| --- | --- | --- | --- |"]
+    lines += [f"| {entry.code} | {entry.name} | {entry.meaning} | {entry.remedy} |" for entry in EXIT_CODES]
     return "\n".join(lines) + "\n"
 
 

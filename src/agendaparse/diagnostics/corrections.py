@@ -1,0 +1,25 @@
+"""Diagnostics from applying saved corrections."""
+
+from agendaparse.diagnostics.entry import CatalogueEntry
+
+ENTRIES = (
+    CatalogueEntry(
+        "correction-agreed",
+        "info",
+        "A saved correction is no longer needed, because the parser now returns the corrected value.",
+        "Nothing.",
+    ),
+    CatalogueEntry(
+        "correction-outdated",
+        "warning",
+        "The parser's value has changed since the correction was saved, but still differs from it. The correction "
+        "was applied.",
+        "Compare the three values with the page given in `where`, and save the correction again.",
+    ),
+    CatalogueEntry(
+        "correction-unplaced",
+        "warning",
+        "The record that a saved correction refers to is not in the result, so the correction was not applied.",
+        "Run `agendaparse review` on the paper with these corrections, and correct the fact again.",
+    ),
+)

@@ -1,0 +1,30 @@
+"""The type of a catalogue entry."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Literal
+
+Severity = Literal["info", "warning", "error"]
+"""How much a diagnostic matters.
+
+`info`: a choice worth knowing about. `warning`: a value may be wrong, or the document contradicts itself. `error`:
+something printed is missing from the result.
+"""
+
+
+@dataclass(frozen=True, slots=True)
+class CatalogueEntry:
+    """What a diagnostic code means.
+
+    Attributes:
+        code: The kebab-case code.
+        severity: Its default severity.
+        meaning: What was found, in a sentence or two.
+        remedy: What the user should do about it.
+    """
+
+    code: str
+    severity: Severity
+    meaning: str
+    remedy: str

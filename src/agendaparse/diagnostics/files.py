@@ -1,0 +1,128 @@
+"""Diagnostics from reading a file and laying out its pages."""
+
+from agendaparse.diagnostics.entry import CatalogueEntry
+from agendaparse.extras import install_command
+
+ENTRIES = (
+    CatalogueEntry(
+        "document-repaired",
+        "warning",
+        "The PDF's internal structure was damaged and had to be rebuilt. Pages or objects may be missing.",
+        "Compare `source.page_count` with what you expect, and download the file again if they differ.",
+    ),
+    CatalogueEntry(
+        "page-unreadable",
+        "error",
+        "A page could not be read, so nothing on it is in the result. The other pages were parsed.",
+        "Open the page given in `where` in a PDF viewer. If it is damaged, ask the council for another copy.",
+    ),
+    CatalogueEntry(
+        "page-incomplete",
+        "warning",
+        "Part of a page is damaged or exceeds a size limit. The rest of the page is in the result.",
+        "Compare the result with the page given in `where`.",
+    ),
+    CatalogueEntry(
+        "second-engine-used",
+        "info",
+        "PDFium could not read a page or decode its characters, so pdfplumber read it instead.",
+        "Nothing. If the text of the page looks wrong, ask the council for another copy.",
+    ),
+    CatalogueEntry(
+        "no-text-layer",
+        "error",
+        "A page is an image with no text layer, so nothing on it is in the result.",
+        f"Run `{install_command('ocr')}`, install Tesseract (Debian: `apt-get install tesseract-ocr`) and "
+        "parse again without --no-ocr.",
+    ),
+    CatalogueEntry(
+        "ocr-failed",
+        "error",
+        "A page is an image and OCR failed on it, so nothing on it is in the result.",
+        "Run `tesseract` on an image of the page given in `where` to see its error.",
+    ),
+    CatalogueEntry(
+        "ocr-language-missing",
+        "warning",
+        "A requested OCR language is not installed. Pages were read in the remaining languages, if any.",
+        "Install it (Welsh on Debian: `apt-get install tesseract-ocr-cym`), or change AGENDAPARSE_OCR_LANGUAGES.",
+    ),
+    CatalogueEntry(
+        "ocr-used",
+        "warning",
+        "The text of a page was recognised by OCR, so letters and digits may be wrong.",
+        "Check names, numbers and dates against the page before you rely on them.",
+    ),
+    CatalogueEntry(
+        "pages-skipped",
+        "info",
+        "Only some pages were requested. The others are not in the result.",
+        "Parse without a page limit to get the whole document.",
+    ),
+    CatalogueEntry(
+        "pages-out-of-count",
+        "warning",
+        'Printed page numbers such as "2 of 3" show that a page is missing, repeated or out of order.',
+        "Compare the page given in `where`, and those after it, with the council's own copy.",
+    ),
+    CatalogueEntry(
+        "files-enclosed",
+        "error",
+        "The PDF has embedded files, as a portfolio does. Their content is not in the result.",
+        "Save them from a PDF viewer, then parse them separately or together.",
+    ),
+    CatalogueEntry(
+        "not-as-named",
+        "warning",
+        "The file is named as a PDF but contains text or HTML. It may be a web server's error page.",
+        "Open the file in a web browser. If it is not the document, download it again.",
+    ),
+    CatalogueEntry(
+        "language-unsupported",
+        "warning",
+        "The text is not in English. Numbers, dates and tables are read, but most other records are not.",
+        "Look for the English edition, which Welsh councils publish alongside the Welsh one.",
+    ),
+    CatalogueEntry(
+        "invisible-text-removed",
+        "info",
+        "Invisible text (in the background colour, or covered by a box) was left out.",
+        "Nothing, if you want what is printed. A PDF viewer can still select the text in the area given in `where`.",
+    ),
+    CatalogueEntry(
+        "line-numbers-removed",
+        "info",
+        "A page has line numbers in its margin, as drafts do. They were left out of the text.",
+        "Nothing. If they are item numbers, report the page as a bug.",
+    ),
+    CatalogueEntry(
+        "picture-not-read",
+        "warning",
+        "A page has an image that appears to contain a table or text. Its words are not in the result.",
+        "Look at the image given in `where`. Legible images are read if OCR is installed and --no-ocr is not given.",
+    ),
+    CatalogueEntry(
+        "content-not-read",
+        "error",
+        "Part of a Word file or web page is damaged, nested too deeply or of an unsupported type.",
+        "Open the file to see what is missing. Saving it again, or as a PDF, usually makes it readable.",
+    ),
+    CatalogueEntry(
+        "struck-text-removed",
+        "info",
+        "Struck-through words (tracked changes, withdrawn items) were left out of the text.",
+        "If the removed words matter, read `struck` on the motion, or the page.",
+    ),
+    CatalogueEntry(
+        "alternative-text-used",
+        "info",
+        "A value comes from the alternative text of an image, such as a logo, and is not printed as text.",
+        "Look at the image if the value matters. Alternative text can be out of date.",
+    ),
+    CatalogueEntry(
+        "table-uncertain",
+        "warning",
+        "A table's column or row boundaries are not drawn and were inferred. Cells may be misplaced.",
+        "Compare the table with the page given in `where`.",
+    ),
+)

@@ -1,0 +1,108 @@
+"""Diagnostics about the split into papers, the meeting, its agenda and its minutes."""
+
+from agendaparse.diagnostics.entry import CatalogueEntry
+
+ENTRIES = (
+    CatalogueEntry(
+        "files-disagree",
+        "warning",
+        "Files of the same meeting disagree. The value from the front sheet, or from the fuller copy, is used.",
+        "Compare the files given in `where`. The later one may be a correction.",
+    ),
+    CatalogueEntry(
+        "document-repeated",
+        "info",
+        "A paper occurs in two files, for example in the pack and on its own. It is counted once.",
+        "Nothing. `where` gives the files.",
+    ),
+    CatalogueEntry(
+        "page-range-mismatch",
+        "warning",
+        "The page ranges in the agenda do not match the printed page numbers or the papers themselves.",
+        "Use `sections` to find a paper. The agenda item's `pages` has the range as printed.",
+    ),
+    CatalogueEntry(
+        "section-uncertain",
+        "warning",
+        "The kind of a paper, or where it starts or ends, was decided on weak evidence.",
+        "Check the section's `kind` and first page against the document.",
+    ),
+    CatalogueEntry(
+        "council-from-text",
+        "info",
+        "The front sheet names no council, so the name was taken from the body of the document.",
+        "Check the name if the document mentions other councils.",
+    ),
+    CatalogueEntry(
+        "meeting-from-properties",
+        "info",
+        "A detail of the meeting is not printed and was taken from the title in the file's properties.",
+        "Nothing. Note that `where` gives no page for this value.",
+    ),
+    CatalogueEntry(
+        "meeting-conflict",
+        "warning",
+        "The document gives two different dates, times or names for the meeting. The front sheet's is used.",
+        "Check the date, time and committee against the council's web page for the meeting.",
+    ),
+    CatalogueEntry(
+        "date-weekday-mismatch",
+        "warning",
+        "The printed day of the week does not match the printed date. The date is used.",
+        "Check the date against the council's calendar of meetings.",
+    ),
+    CatalogueEntry(
+        "date-year-inferred",
+        "warning",
+        "The meeting's date is printed without a year. The year was taken from other dates in the paper.",
+        "Check the year against the council's calendar of meetings.",
+    ),
+    CatalogueEntry(
+        "date-unreadable",
+        "warning",
+        "The text where a date or time is expected could not be parsed. The value is null.",
+        "Read the text on the page given in `where`.",
+    ),
+    CatalogueEntry(
+        "agenda-number-gap",
+        "info",
+        "The agenda's item numbers skip or repeat a number.",
+        "Check the numbering on the front sheet. If it has no gap, an item was missed.",
+    ),
+    CatalogueEntry(
+        "minute-number-gap",
+        "warning",
+        "The minute numbers skip or repeat a number.",
+        "Check the numbering on the page. Exempt minutes are often published separately.",
+    ),
+    CatalogueEntry(
+        "attendance-conflict",
+        "warning",
+        "One person is recorded as both present and absent. Both entries are returned.",
+        "Read the minutes to decide which is right. Each entry's `where` gives its source.",
+    ),
+    CatalogueEntry(
+        "vote-count-mismatch",
+        "warning",
+        "The number of names on one side of a vote differs from the printed count. Both are returned.",
+        "Count the names on the page given in `where`.",
+    ),
+    CatalogueEntry(
+        "vote-outcome-mismatch",
+        "warning",
+        "A motion's outcome is not what a simple majority of its votes gives. Both are returned.",
+        "Read the vote on the page given in `where`. The motion may have needed more than a simple majority.",
+    ),
+    CatalogueEntry(
+        "voter-on-two-sides",
+        "warning",
+        "One name is printed on more than one side of a recorded vote. It is returned on each.",
+        "Check the names on the page given in `where`. Two members may have the same name.",
+    ),
+    CatalogueEntry(
+        "motion-outcome-conflict",
+        "warning",
+        "The minutes give a second, different outcome for a motion. The first is used.",
+        "Read the debate on the page given in `where`. Another motion may have been missed.",
+    ),
+)

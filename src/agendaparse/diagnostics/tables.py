@@ -1,0 +1,44 @@
+"""Diagnostics about RAG (red, amber, green) tables and work plans."""
+
+from agendaparse.diagnostics.entry import CatalogueEntry
+
+ENTRIES = (
+    CatalogueEntry(
+        "rag-summary-mismatch",
+        "warning",
+        "The printed totals of a RAG table differ from the count of its rows.",
+        "Count the rows on the page. Either the council's total is wrong or a status was misread.",
+    ),
+    CatalogueEntry(
+        "ref-repaired",
+        "info",
+        "A printed reference was clearly mistyped or broken, and was repaired. `ref_raw` has it as printed.",
+        "Compare `ref` with `ref_raw`.",
+    ),
+    CatalogueEntry(
+        "plan-year-inferred",
+        "info",
+        "A work programme prints dates without a year. The year was taken from its title, its other dates or the "
+        "date of the meeting. `date_raw` has the date as printed.",
+        "Compare `date` with `date_raw` if the programme spans more than one year.",
+    ),
+    CatalogueEntry(
+        "status-from-wrong-column",
+        "warning",
+        "A row's status is printed outside the status column, and was read from there.",
+        "Compare the row's `cells` with the page.",
+    ),
+    CatalogueEntry(
+        "status-conflict",
+        "warning",
+        "A row's word, colour and icon give different statuses. `status_source` says which was used.",
+        "Look at the cell on the page given in `where`.",
+    ),
+    CatalogueEntry(
+        "direction-conflict",
+        "warning",
+        "A row's words, arrow and the arrow's alternative text give different directions of travel. They take "
+        "precedence in that order.",
+        "Look at the arrow on the page given in `where`.",
+    ),
+)
