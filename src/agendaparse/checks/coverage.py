@@ -12,6 +12,7 @@ from agendaparse.document import Block
 from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, WEEKDAYS, find_dates, find_times
+from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.values import has_digits
 from agendaparse.models import AgendaPack
 from agendaparse.models.texts import texts_in
@@ -24,7 +25,7 @@ _WORD = regex.compile(r"[^\W_]+")
 _LEAD_INS = regex.compile(
     r"\b(?:minutes|meeting|held|commenc\w+|start\w*|time|date|dated|despatched|published|clos\w+|conclud\w+|finish\w*|"
     r"ended|was|at|on|as|of|the|and|be|to|next|tel(?:ephone)?|e-?mail|ask for|direct dial|ext(?:ension)?|from|for|"
-    r"present|members?|councillors|cllrs|apologies|absence|were|received|tendered|given|chair\w*|"
+    rf"present|members?|{CLLRS}|apologies|absence|were|received|tendered|given|chair\w*|"
     r"a|above|in|regular|you|are|hereby|summoned|attend)\b",
     regex.IGNORECASE,
 )

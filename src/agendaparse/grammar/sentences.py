@@ -5,15 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import SHORT_TITLE
 
 _SENTENCE_END = regex.compile(
-    r"""
+    rf"""
     (?=[.!?])
-    (?<!\b(?:Cllrs?|[CG]yng|Mrs?|Ms|Dr|Nos?|St|Rev|Esq|Ltd|Co|e\.g|i\.e|etc|paras?|pp?|v|Ll|Rh|\p{Lu}))
+    (?<!\b(?:{SHORT_TITLE}|Nos?|St|Rev|Esq|Ltd|Co|e\.g|i\.e|etc|paras?|pp?|v|Ll|Rh|\p{{Lu}}))
     [.!?]["”’)]*
-    (?= \s+[\p{Lu}“"]           # "... was lost. The Chair"
+    (?= \s+[\p{{Lu}}“"]           # "... was lost. The Chair"
       | \s*$
-      | (?<=\p{Ll}[.!?])\s+\d   # "... was lost. 4 voted for it"
+      | (?<=\p{{Ll}}[.!?])\s+\d   # "... was lost. 4 voted for it"
     )""",
     regex.VERBOSE,
 )

@@ -5,10 +5,11 @@ from __future__ import annotations
 import re
 
 from agendaparse.document import Line, Segment
+from agendaparse.grammar.names.titles import ANY_TITLE
 
 JOINS = re.compile(
     r"\b(?:and|or|of|the|an?|to|in|for|by|with|from|at|on)$|&$"
-    r"|(?<=\S )(?:Cllrs?|Councillors?|M(?:r|rs|s|iss)|Dr)\.?(?: [A-Z]\.?)*$"
+    rf"|(?<=\S ){ANY_TITLE}\.?(?: [A-Z]\.?)*$"
 )
 """A word at the end of a line that needs another after it, or a name without its surname."""
 LEAST = 1.12  # times the mean character width: how wide a word may be drawn

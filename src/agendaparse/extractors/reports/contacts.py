@@ -9,12 +9,13 @@ from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import find_people, parse_people
 from agendaparse.grammar.names.posts import named
+from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.reports.contact_labels import is_team
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import Contact, Person
 from agendaparse.roles.report.structure import ReportStructure, TextLine
 
-_COUNCILLOR = regex.compile(r"(?:Councillor|Cllr)\b")
+_COUNCILLOR = regex.compile(rf"{CLLR}\b")
 
 
 def contact_officers(structure: ReportStructure, ctx: Context) -> tuple[Contact, ...]:

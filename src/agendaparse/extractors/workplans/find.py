@@ -23,6 +23,7 @@ from agendaparse.extractors.workplans.rows import Header, PlanRow, find_header, 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import is_council_name
 from agendaparse.grammar.names.parse import is_person_name
+from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.tables.plan_columns import is_administrative, is_plan_title, strip_as_at
 from agendaparse.grammar.tables.plan_dates import is_planned_date, is_planned_time, is_unscheduled
 from agendaparse.grammar.text import fold
@@ -35,7 +36,7 @@ TITLE_BLOCKS = 20  # at the start of a report, among which its title is printed
 _TAKEN = regex.compile(r"\bdelegated\b|(?<!\bbe )\b(?:taken|made)\b|\brecord of\b", regex.IGNORECASE)
 """In the heading of a register of past decisions."""
 _BY_COUNCIL = regex.compile(r"^(?P<council>.{4,60}?)\s*[-–—:]\s*(?P<title>.+)$")
-_COUNCILLOR = regex.compile(r"(?:councillor|cllr|alderman)\b\.?\s*(?P<name>.+)", regex.IGNORECASE)
+_COUNCILLOR = regex.compile(rf"{CLLR}\b\.?\s*(?P<name>.+)", regex.IGNORECASE)
 
 
 @dataclass

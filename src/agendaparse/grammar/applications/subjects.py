@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import ANY_CLLR
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _POSTCODE = regex.compile(r"\b[A-Z]{1,2}\d[A-Z\d]? ?\d[A-Z]{2}\b|\b(?:[NS][EW]?|[EW]C?)\d{1,2}$")
@@ -63,7 +64,7 @@ _ASIDE = regex.compile(
     _FLAGS,
 )
 _NOT_A_SITE = regex.compile(
-    r"\b(?:acts?|applica(?:nt|tion)s?|ward|report|item|committee|planning|licensing|hearing|major|minor|cllrs?)\b",
+    rf"\b(?:acts?|applica(?:nt|tion)s?|ward|report|item|committee|planning|licensing|hearing|major|minor|{ANY_CLLR})\b",
     regex.I,
 )
 _TRIM = " ,;:.–—-"

@@ -9,6 +9,7 @@ from itertools import zip_longest
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people, parse_people, parse_role
+from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLRS
 from agendaparse.grammar.sentences import sentences
 
 _VERB = regex.compile(
@@ -44,7 +45,7 @@ _NONE = regex.compile(
     regex.IGNORECASE,
 )
 _COLLECTIVE = regex.compile(
-    r"^(?:(?:all|several|some|those|both|various|other|the\s+following|the|each)\s+)*(?:(?:[\p{L}'’-]+\s+){0,3}?)(?:members?|councillors|cllrs|committee|board|"
+    rf"^(?:(?:all|several|some|those|both|various|other|the\s+following|the|each)\s+)*(?:(?:[\p{{L}}'’-]+\s+){{0,3}}?)(?:members?|{CLLRS}|committee|board|"
     r"trustees|aelodau)\b",
     regex.IGNORECASE,
 )
@@ -80,7 +81,7 @@ _HOLDS = regex.compile(
 )
 _APPLICATION = regex.compile(r"[^\s/]{0,20}\d/\S{0,20}\d")  # its number
 _NEXT_MEMBER = regex.compile(
-    r"(?:;|\s(?:and|&))\s+(?=(?:Cllrs?|Councillors?|Cyng|Mr|Mrs|Ms)\b[^;]{3,40}\s(?:[-–—]|re)\s)"
+    rf"(?:;|\s(?:and|&))\s+(?={ANY_TITLE}\b[^;]{{3,40}}\s(?:[-–—]|re)\s)"
 )  # each with an interest
 _LISTED = regex.compile(
     r"(?P<who>.{3,80}?)\s*(?:[–—:]|-(?!\p{L})|(?<=\s)-|,(?=\s(?i:agenda\s+)?(?i:item|minute|personal|prejudicial|pecuniary|non-pecuniary|disclosable)\b)|(?P<of>\b(?:in\s+respect\s+of|regarding|(?<=\p{L}\.?\s)re|ynghylch|parthed)\b))\s*(?P<what>.{4,})$"
@@ -89,7 +90,7 @@ _DECLARED_INTEREST = regex.compile(r"(?:also\s+)?declared\s+an?\s+(?:[\p{L}-]+\s
 _DISCLAIMER = regex.compile(  # "... and stated that he had no pecuniary interest"
     r"(?<=\binterest\b.*),?\s+(?:and|but)\s+(?:\p{Ll}+\s+){0,6}no\s.*"
 )
-_OFFICE_BEFORE = regex.compile(r"(?:(?:Councillors?|Cllrs?):?\s*)?")
+_OFFICE_BEFORE = regex.compile(rf"(?:{ANY_CLLR}:?\s*)?")
 _PREAMBLE = regex.compile(r"^(?:In|For|With|During)\s[^,]{3,80},\s*")  # "In the interest of openness, "
 _FOLLOWING = regex.compile(r"\bthe\s+following\b", regex.IGNORECASE)
 MIN_NAME_SHARE = 0.6  # share of the text before an interest that must be the name

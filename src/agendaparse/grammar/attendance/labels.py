@@ -10,6 +10,7 @@ from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import ANY_CLLR
 
 AttendanceKind = Literal[
     "present",
@@ -69,7 +70,8 @@ _POSTS = _CHAIRS | frozenset("member councillor clerk clerc officer official sec
 """Posts of one person. Without a colon they describe a name and do not head a list."""
 _NEVER_FIRST = frozenset("of to for by from and with a as at on secretary was were is are".split())
 _OF_OTHERS = regex.compile(  # "District & County Councillors", "Other members"
-    r"\bother\b|\bnon\smembers?\b|\b(?:county|district|borough|city|unitary|ward)\s(?:(?:county|district|borough)\s)?(?:councillors?|cllrs|members?)"
+    rf"""(?ix) \bother\b | \bnon\smembers?\b
+    | \b (?:county|district|borough|city|unitary|ward) \s (?:(?:county|district|borough)\s)? (?:{ANY_CLLR}|members?)"""
 )
 _WORD = regex.compile(r"(?:[\s&/]*|-)(?P<word>\p{L}+)(?:\([sS]\))?")
 _MARK = regex.compile(

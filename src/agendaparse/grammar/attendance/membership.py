@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Literal, NamedTuple, TypeAlias
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.person import parse_role, singular_office
+from agendaparse.grammar.names.titles import ANY_CLLR, CLLRS
 from agendaparse.grammar.names.words import CHAIR, PARTIES
 from agendaparse.grammar.text import fold
 
@@ -23,7 +24,7 @@ SECTION = regex.compile(
     r"|(?P<advising>(?:(?:technical|professional|independent|legal|investment)\s+)*advis[eo]rs?|observers?|officers?"
     r"|in\s+attendance)"
     r"|(?P<ex_officio>ex[\s\-]officio(?:\s+members?)?)"
-    r"|(?P<member>(?:(?:non-?\s?)?voting\s+|elected\s+|committee\s+)?members?|councillors|cllrs\.?)",
+    rf"|(?P<member>(?:(?:non-?\s?)?voting\s+|elected\s+|committee\s+)?members?|{CLLRS}\.?)",
     regex.IGNORECASE,
 )
 OF_ONE: tuple[Listed, ...] = ("chair", "vice_chair")
@@ -34,7 +35,7 @@ _PARTY_HEAD = regex.compile(
     r"(?:\s*[-–]\s*\d{1,3}\s+(?i:members))?\s*(?:\((?P<count>\d{1,3})\)\s*(?P<colon>:?)|(?P<colon>:)|$)\s*"
 )
 _WHOM = regex.compile(r"\s*(?:the\s+)?membership", regex.IGNORECASE)
-COUNCILLOR = regex.compile(r"\b(?:councillors?|cllrs?|cynghor\p{L}+|alderman)\b", regex.IGNORECASE)
+COUNCILLOR = regex.compile(rf"\b{ANY_CLLR}\b", regex.IGNORECASE)
 
 
 _HEADING = regex.compile(

@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.reports.nil_values import says_nothing
 
 FEW = 4  # words of those who are to act
@@ -34,7 +35,7 @@ _DUE = regex.compile(
     r"\b(?:by|before|due:?)\s+(?P<due>(?:the\s+)?(?:end\s+of\s+)?(?:\d{1,2}(?:st|nd|rd|th)?\s+)?\p{Lu}\p{Ll}+(?:\s+\d{4})?|next\s+meeting)\s*\.?$"
 )
 _OWNER = regex.compile(
-    r"(?P<owner>(?:Cllr|Councillor|Mr|Mrs|Ms|Dr|The|Parish|Town)?\.?\s*[\p{Lu}/&][\p{L}'’./&-]*"
+    rf"(?P<owner>(?:{ANY_TITLE}|The|Parish|Town)?\.?\s*[\p{{Lu}}/&][\p{{L}}'’./&-]*"
     r"(?:\s+(?:(?:and|of|for)\s+(?:the\s+)?)?[\p{Lu}/&][\p{L}'’./&-]*){0,5})\s*(?:to\b|[-–—:])\s*"
 )
 _BRACKETED = regex.compile(  # "... to be invited (PB & CW)"

@@ -9,6 +9,7 @@ from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
+from agendaparse.grammar.names.titles import ANY_TITLE, SHORT_TITLE
 
 Verb = Literal["resolved", "agreed", "approved", "recommended", "noted"]
 
@@ -80,7 +81,7 @@ WITH_SUBJECT: regex.Pattern[str] = regex.compile(
 )
 """A cue with the deciding body as its subject at the start of a paragraph: "The Committee resolved:-"."""
 
-_TITLE_STOP = r"(?<=\b(?:\p{L}|Cllrs?|Cyng|Mrs?|Ms|Dr|Ald))\."
+_TITLE_STOP = rf"(?<=\b(?:\p{{L}}|{SHORT_TITLE}))\."
 INSIDE: regex.Pattern[str] = regex.compile(
     rf"""
     (?<!\p{{L}}) (?=[iunbordaUNBIORDAP])  # one look ahead is cheaper than all the looks behind
@@ -138,7 +139,7 @@ _RESULTS = r"""
 TRAILER: regex.Pattern[str] = regex.compile(
     rf"""
       (?<=[.;:)]\s|[.;:)]\s\() (?:{_MOVERS}|{_RESULTS})                 # "... be paid. Proposed by"
-    | (?<=\s\() (?: (?i:{_MOVERS})(?=\s+by\b|\s*:|\s+(?:Cllrs?|Councillors?|Ald\w*|Mrs?|Ms|Miss|Dr)\b) | {_RESULTS} )
+    | (?<=\s\() (?: (?i:{_MOVERS})(?=\s+by\b|\s*:|\s+{ANY_TITLE}\b) | {_RESULTS} )
       (?=[^()]*\)(?:[.;]?$|\.\s))  # "to object (Proposed Cllr Ash)", not "(Proposed Submission)"
     | (?<=[\p{{Ll}}\d)]\s) {_MOVERS}\s*:(?=.{{2,60}}\b(?:2nd|[Ss]ec))   # "to pay the clerk Prop: AA 2nd: BE"
       # "to object (5 for, 2 against)"

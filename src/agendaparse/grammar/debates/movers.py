@@ -9,6 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.voters import OFFICE, holder_of, is_known
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people, same_person
+from agendaparse.grammar.names.titles import ANY_TITLE
 
 _CAPITALISED_KEYWORD = regex.compile(  # would be read as part of the name before it: "Cllr Ash Seconded: Cllr Elm"
     r"\b(?:Seconded|Seconder|Second|Sec|Proposed|Proposer|Prop|Moved|Mover|Vote|Voting|Voted|For|Against|Carried|"
@@ -16,7 +17,7 @@ _CAPITALISED_KEYWORD = regex.compile(  # would be read as part of the name befor
 )
 _BY_OFFICE = regex.compile(
     rf"""
-      (?<=\b(?i:moved|proposed|seconded)\s+by\s+) {OFFICE} (?!\s+of\b|\s*[,(]\s*(?:Councillor|Cllr|Alderman|Mrs?)\b)
+      (?<=\b(?i:moved|proposed|seconded)\s+by\s+) {OFFICE} (?!\s+of\b|\s*[,(]\s*{ANY_TITLE}\b)
     | (?<![\p{{L}}-]|(?<!\band)(?<=\p{{L}})\s) {OFFICE}
       (?i:(?=\s*,?\s*(?:(?:then|also|duly|formally)\s+)?(?:moved|proposed|seconded)\b))
     """,

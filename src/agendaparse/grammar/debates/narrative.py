@@ -7,6 +7,7 @@ plan"). Narrative is in the past tense ("The Chair thanked officers").
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import ANY_TITLE
 
 _OPERATIVE_VERB = r"""
     (?: accept|acknowledge|adopt|agree|allocate|amend|appoint|approve|ask|authori[sz]e|award|believe|call|commend|commit
@@ -40,10 +41,10 @@ _PAST_TENSE = regex.compile(
     regex.VERBOSE,
 )
 _SPEAKER = regex.compile(
-    r"""
+    rf"""
     [(\[]?
-    (?: (?:Councillors?|Cllrs?|Alderman|Mrs?|Ms|Miss|Dr|Members|Officers|He|She|They|It|There)\b
-      | (?:The|An?|One|Several|Some)\s+(?:\p{Lu}[\p{L}-]+\s+){0,2}
+    (?: (?:{ANY_TITLE}|Members|Officers|He|She|They|It|There)\b
+      | (?:The|An?|One|Several|Some)\s+(?:\p{{Lu}}[\p{{L}}-]+\s+){{0,2}}
         (?:Chair\w*|Mayor|Provost|Conven[eo]r|Leader|Speaker|Members?|Officer|Director|Head|Clerk|[Mm]otion|[Aa]mendment
           |proposer|mover|debate|meeting|following\s+[Mm]embers)\b
       | (?:Following|During|After|Speaking|Seconding|On\s+being|Upon|Arising|At\s+this|Thereafter)\b

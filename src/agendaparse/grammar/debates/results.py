@@ -13,6 +13,7 @@ from functools import lru_cache
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.questions import Aim, Reference, aim_of, part_in, reference_in
 from agendaparse.grammar.debates.votes import Outcome, VoteText, outcome_of, parse_vote
+from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 
@@ -92,12 +93,12 @@ _AFTER_SECONDER = regex.compile(  # "Proposed by Cllr Ash, seconded by Cllr Elm 
     _FLAGS,
 )
 _ACCEPTED = regex.compile(
-    r"""
-      \b(?:proposer|mover|seconder|councillors?|cllrs?|mrs?|ms|dr|leader|she|he)\b[^;]{0,120}?
+    rf"""
+      \b(?:proposer|mover|seconder|{ANY_TITLE}|leader|she|he)\b[^;]{{0,120}}?
       (?<!not\s)\b(?:accepted|agreed\s+to(?:\s+(?:accept|incorporate|include))?)\s+(?:the|this|that)\s+(?:\w+\s+)?amendment
-    | \bamendment\b[^;]{0,60}?\bwas\s+(?:\w+ly\s+)?(?:accepted|agreed(?:\s+to)?)\s+
-      (?:by\s+(?:the\s+)?(?:original\s+)?(?:proposer|mover|councillors?|cllrs?|leader)|as\s+(?:a\s+)?friendly)\b
-    | \bamendment\b[^;]{0,60}?\bwas\s+(?:accepted\s+and\s+)?incorporated\b
+    | \bamendment\b[^;]{{0,60}}?\bwas\s+(?:\w+ly\s+)?(?:accepted|agreed(?:\s+to)?)\s+
+      (?:by\s+(?:the\s+)?(?:original\s+)?(?:proposer|mover|{ANY_CLLR}|leader)|as\s+(?:a\s+)?friendly)\b
+    | \bamendment\b[^;]{{0,60}}?\bwas\s+(?:accepted\s+and\s+)?incorporated\b
     """,
     _FLAGS,
 )

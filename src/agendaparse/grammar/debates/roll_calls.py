@@ -9,6 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.questions import Reference, reference_in
 from agendaparse.grammar.debates.voters import is_name_list, split_count
 from agendaparse.grammar.debates.votes import NUMBER, SIDES, Side, parse_number
+from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.sentences import sentence_end, sentences
 from agendaparse.grammar.text import contains_any
 
@@ -32,7 +33,7 @@ _HEADING = regex.compile(
     (?: ^ | (?<=[.;:,)–-]\s|\band\s|\bvoted\s) | (?<=\s)(?=(?-i:[FA])[a-z]+\b[^:()]{{0,16}}[:(]) )
     (?:(?P<count>{NUMBER})\s+(?![-–]))?                                 # 4 Councillors voted in favour
     (?:the\s+following\s+(?:(?P<count>{NUMBER})\s+)?)?
-    (?P<subject> (?:(?:there|those|members?|councillors?|cllrs?|votes?)\s+){{0,2}}
+    (?P<subject> (?:(?:there|those|members?|{ANY_CLLR}|votes?)\s+){{0,2}}
                  (?:(?:who\s+)?(?:voting|voted|cast|recorded)\s+)? )
     {_SIDE}
     (?:\s+from\s+voting(?:\s+on)?)? (?:\s+(?:of\s+)?(?:the\s+)?(?P<question>{_QUESTION}))?
@@ -46,7 +47,7 @@ _HEADING = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _NAMES_FIRST = regex.compile(  # "Councillors Ash and Elm voted against the motion."
-    rf"\(?(?P<names>(?:Councillors?|Cllrs?|Alderm[ae]n)\b.{{2,900}}?)\s+(?:(?:all\s+)?voted\s+|(?=abstained)){_SIDE}"
+    rf"\(?(?P<names>{ANY_CLLR}\b.{{2,900}}?)\s+(?:(?:all\s+)?voted\s+|(?=abstained)){_SIDE}"
     rf"(?:\s+from\s+(?:voting|the\s+vote))?(?:\s+(?:of\s+|on\s+)?the\s+(?P<question>{_QUESTION}))?[.)]*",
     regex.IGNORECASE | regex.VERBOSE,
 )

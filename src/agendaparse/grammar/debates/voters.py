@@ -8,6 +8,7 @@ from dataclasses import replace
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.parse import PersonText, parse_people
+from agendaparse.grammar.names.titles import ANY_CLLR, MEMBER_TITLES
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import parse_int
 
@@ -25,7 +26,7 @@ _SEPARATOR = regex.compile(r"[,;&]|\band\b|\n")
 _COUNT_LAST = regex.compile(r"(?<![\s.…_(=–—-])[\s.…_(=–—-]++(?:total\W*)?(?P<count>\d{1,3})[\s).]*$", regex.IGNORECASE)
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _ORDINARY_WORD = regex.compile(  # a lower-case word that no list of names contains
-    r"(?<![\p{L}'’-])(?!(?:and|the|of|d[aeiu]|de[lnr]|v[ao]n|l[ae]|a[bpl]|bin|el|ul|councillors?|cllrs?)\b)\p{Ll}{2,}\b(?!['’-])"
+    rf"(?<![\p{{L}}'’-])(?!(?:and|the|of|d[aeiu]|de[lnr]|v[ao]n|l[ae]|a[bpl]|bin|el|ul|(?i:{ANY_CLLR}))\b)\p{{Ll}}{{2,}}\b(?!['’-])"
 )
 _SURNAME_FIRST = regex.compile(  # "Ash, T.R."
     r"[\s;,]{0,8}+(?P<name>(?:\p{L}[\p{L}'’-]{1,30}+\s){0,2}?\p{Lu}[\p{L}'’-]{1,30}+,"
@@ -108,7 +109,7 @@ def _bare_names(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
 def _short_parts(text: str) -> list[PersonText]:
     """Read every part of a list as a name, if all are short enough and none has a title."""
     parts = _parts(text)
-    plain = all(len(part.split()) <= MAX_NAME_WORDS and not part.startswith(("Councillor", "Cllr")) for part in parts)
+    plain = all(len(part.split()) <= MAX_NAME_WORDS and not part.startswith(tuple(MEMBER_TITLES)) for part in parts)
     return [PersonText(name=part, raw=part) for part in parts] if plain else []
 
 

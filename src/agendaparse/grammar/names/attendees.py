@@ -11,6 +11,7 @@ from agendaparse.grammar.names.job_titles import post_apart
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.person import HONORIFIC, name_shaped
 from agendaparse.grammar.names.segments import is_key
+from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS, MEMBER_TITLES
 from agendaparse.grammar.names.words import SECOND_SURNAMES
 from agendaparse.grammar.text import fold
 
@@ -23,7 +24,6 @@ INITIALLED = regex.compile(rf"{_INITIALS}(?:\s+[-–—]\s[^\n]{{3,80}}|(?:{_NEX
 _WORD = r"(?!M(?:r|rs|s|iss)\b)\p{Lu}[\p{L}'’\-]"
 _TITLED = rf"{HONORIFIC}\s[^(),;]{{3,40}}?"
 _LISTED = r"\p{Lu}[\p{L}'’\-]+(?:\s\((?:[^()]{0,40}\b)?(?i:chair\w*|spokes\w+|leader|mayor)\))?"
-_MANY = {"Alderman": "Aldermen", "Councillor": "Councillors", "Cllr": "Cllrs"}
 
 
 def _where(holds: Callable[[regex.Match[str]], bool], form: str) -> Callable[[regex.Match[str]], str]:
@@ -35,10 +35,10 @@ _INITIALS_AND_SURNAME = regex.compile(r"(?:\p{Lu}{2}[ ]|(?:\p{Lu}(?:\.[ ]?|[ ]))
 _REWRITES: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], str]], ...] = (
     (regex.compile(r",\s*,"), ","),
     (regex.compile(r"[*†‡]+"), ""),  # refers to a footnote
-    (regex.compile(r"\b(Councillor|Cllr)\(s\)", regex.IGNORECASE), r"\1s"),
+    (regex.compile(rf"\b({CLLR})\(s\)", regex.IGNORECASE), lambda match: MEMBER_TITLES.get(match[1], f"{match[1]}s")),
     (  # "Councillors A Ash B Elm C Fir"
         regex.compile(
-            rf"(?=\p{{Lu}}{{1,2}}[ .])(?<=(?:^|[,;:]|\s&|\b(?:and|Councillors|Cllrs\.?|M(?:r|rs|s|iss)\.?))[ ]*)"
+            rf"(?=\p{{Lu}}{{1,2}}[ .])(?<=(?:^|[,;:]|\s&|\b(?:and|{CLLRS}\.?|M(?:r|rs|s|iss)\.?))[ ]*)"
             rf"{_INITIALS_AND_SURNAME.pattern}(?:[ ]{_INITIALS_AND_SURNAME.pattern})+",
             regex.MULTILINE,
         ),
@@ -46,14 +46,14 @@ _REWRITES: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], st
     ),
     (  # "Councillors A and B Ash"
         regex.compile(
-            r"\b(?P<first>\p{Lu}\.?)\s(?:and|&)\s(?<=(?:^|,\s|(?:Councillors|Cllrs\.?):?\s)\S+\s\S+\s)"
+            rf"\b(?P<first>\p{{Lu}}\.?)\s(?:and|&)\s(?<=(?:^|,\s|(?:{CLLRS}\.?):?\s)\S+\s\S+\s)"
             r"(?=\p{Lu}\.?\s(?P<surname>\p{Lu}[\p{L}'’\-]+)(?:$|[,.;]|\sand\b))"
         ),
         r"\g<first> \g<surname>, ",
     ),
     (  # "Cyng. / Cllrs. Ash a/and Elm (clerc / clerk)"
         regex.compile(
-            r"\b(?:cyng\w*\.?(?:\s+sir)?|clerc|a|ac)\s*/\s*(?=(?:county\s+)?(?:councillors?|cllrs?|clerk|and)\b)",
+            rf"\b(?:cyng\w*\.?(?:\s+sir)?|clerc|a|ac)\s*/\s*(?=(?:county\s+)?(?:{ANY_CLLR}|clerk|and)\b)",
             regex.IGNORECASE,
         ),
         "",
@@ -99,9 +99,9 @@ _REWRITES: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], st
     ),
     (  # "Alderman Ash, Elm and Fir": the plural is meant
         regex.compile(
-            rf"\b(?P<office>Alderman|Councillor|Cllr)(?=\s{_LISTED}(?:(?:,|(?<=\)))\s{_LISTED})+,?\s(?:and|&)\s{_LISTED}\s*(?:[;\n]|\.?$))"
+            rf"\b(?P<office>{CLLR})(?=\s{_LISTED}(?:(?:,|(?<=\)))\s{_LISTED})+,?\s(?:and|&)\s{_LISTED}\s*(?:[;\n]|\.?$))"
         ),
-        lambda one: _MANY[one["office"]],
+        lambda one: MEMBER_TITLES.get(one["office"], one["office"]),
     ),
 )
 """Abbreviated or irregular forms in lists, and the regular form that each is rewritten to."""

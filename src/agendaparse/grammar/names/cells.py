@@ -18,6 +18,7 @@ from agendaparse.grammar.names.person import (
     is_post_nominal,
     name_shaped,
 )
+from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.names.words import CHAIR, JOB_WORDS, NEVER_NAMES, PARTIES, RARE_SURNAMES, SURNAMES_TOO
 from agendaparse.grammar.values import has_digits
 
@@ -30,10 +31,10 @@ _SURNAME_FIRST = regex.compile(  # "Ash, A.B.", "DE WITT, P.", "Elm, Mrs D. (Cha
 )
 _NAME_END = regex.compile(r"\s*[(,;:\t]|\s[-–—]|[–—]|-\s|\s(?:and|&|in\s+the)\s")
 _OPEN_END = regex.compile(
-    r"""(?x) (?: [&(/] | [-–—]
+    rf"""(?x) (?: [&(/] | [-–—]
       | \b (?i: and | of | the | for | at | in | on | to | by | from | with )
       | \b (?: County | District | Borough | Vice | Deputy )
-      | (?<=[,;]\s|\band\s|\b(?:Mrs?|Ms|Cllr|Councillor)\s) \p{Lu} \.? # "Cllrs B Ash, C" / "Elm"
+      | (?<=[,;]\s|\band\s|\b{ANY_TITLE}\s) \p{{Lu}} \.? # "Cllrs B Ash, C" / "Elm"
     ) $"""
 )
 _POSTCODE = regex.compile(r"\b\p{Lu}{1,2}\d\w? \d\p{Lu}{2}\b")  # of the venue

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, cast
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import COUNCILLOR, Listed, is_party
 from agendaparse.grammar.names.parse import PersonText, opens_with_person, parse_people, parse_role
+from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.names.words import CHAIR
 
 if TYPE_CHECKING:
@@ -17,7 +18,7 @@ MIN_NAME_SHARE = 0.6  # of the letters of a line that lists several people
 MAX_STRAY_WORDS = 14  # a longer line without names is a paragraph, which ends a list
 
 _BRACKETS = regex.compile(r"\([^()]{0,80}(?:\)|$)")
-_LIST_WORDS = regex.compile(rf"\b(?:vice|deputy|{CHAIR}|members?|and|cllrs?|councillors?|the)\b", regex.IGNORECASE)
+_LIST_WORDS = regex.compile(rf"\b(?:vice|deputy|{CHAIR}|members?|and|{ANY_CLLR}|the)\b", regex.IGNORECASE)
 _CHAIR_MARK = regex.compile(rf"\((?:vice[ -]?|deputy[ -])?(?:{CHAIR})\)", regex.IGNORECASE)
 _OPENS_WITH_CHAIR = regex.compile(rf"(?:vice[ -]?|deputy[ -])?(?:{CHAIR})\W+", regex.IGNORECASE)
 _SENTENCE = regex.compile(r"\b(?:is|are|was|were|will|has|have|may|must|should|please|can)\b")

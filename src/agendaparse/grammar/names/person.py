@@ -8,6 +8,7 @@ from functools import lru_cache
 from itertools import takewhile
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.names.words import (
     CIVIL_HONORIFICS,
     GENDERED,
@@ -76,7 +77,7 @@ class PersonText:
 
 _OFFICE_KIND = rf"(?:(?:(?:{'|'.join(OFFICE_KINDS)}|dist\.?|cty\.?)\s+|[BCDPT]/)(?=counc|cl|coun\.))?"
 _MISPRINTED = r"c(?:llc)?[li]{2,4}r|counc[ie]l{1,3}[eo]r"  # "CllCllr", "ClIr", "Councilllor"
-_NO_OFFICE = r"(?![\p{L}.]|\s+(?i:councillor|cllr|alderman)\b)"  # "The Lord Mayor, Councillor Ash" without its comma
+_NO_OFFICE = rf"(?![\p{{L}}.]|\s+(?i:{CLLR})\b)"  # "The Lord Mayor, Councillor Ash" without its comma
 OFFICE = rf"(?i:{_OFFICE_KIND}(?:{regex.any_of((*OFFICES, *PLURAL_OFFICES))}|{_MISPRINTED})){_NO_OFFICE}"
 # "The PC" and "Lowick PC" are a parish council, "PC Roe" is a constable.
 _PARISH = r"(?!PC\b(?<=(?:\p{Lu}\p{Ll}+|\bthe)[ ]PC))"

@@ -27,6 +27,7 @@ from agendaparse.grammar.names.person import (
     parse_role,
 )
 from agendaparse.grammar.names.split import BRACKETS, DASH, LABEL, initials_after_surname
+from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
 from agendaparse.grammar.names.words import (
     CHAIR,
     JOB_WORDS,
@@ -36,7 +37,7 @@ from agendaparse.grammar.names.words import (
 _INSTEAD = (  # between a substitute and the member replaced
     r"(?:(?:as\s+)?(?:a\s+)?sub(?:stitute|\.)?(?:\s+member)?\s+for|substitut(?:ing|ed)\s+for|"
     r"in\s+(?:the\s+)?place\s+of|replac(?:ing|ed)|deputising\s+for|on\s+behalf\s+of|yn\s+lle|"
-    r"vice(?=\s+(?:cllr|councillor|mr|mrs|ms)\b))"
+    rf"vice(?=\s+{ANY_TITLE}\b))"
 )
 LEAD_WORDS: frozenset[str] = frozenset({"present", "from", "apologies", "absent", "attendance", "and", "also", "by"})
 """Words that may come before the first person of a list."""
@@ -92,7 +93,7 @@ _KEY = regex.compile(r"\s*|\p{Lu}[\p{L}.'’ ]{0,5}\p{Lu}\p{Ll}?")
 _KEY_IN_BRACKETS = regex.compile(rf"\((?P<key>{_KEY.pattern})\)\.?")
 _BODY_FIRST = regex.compile(r"(?:(?:and\s+)?from\s+)?(?:\p{Lu}{2,5}|\p{Lu}\p{Ll}{3,})")  # "ABC Cllrs Ash and Elm"
 _POST_NEXT = regex.compile(r"\s*\(|\s+[-–—]|[–—]|-\s")
-_COUNCILLOR_AFTER = regex.compile(r"(?:\p{Lu}\p{Ll}+\s+)?(?:Councillor|Cllr\.?)")
+_COUNCILLOR_AFTER = regex.compile(rf"(?:\p{{Lu}}\p{{Ll}}+\s+)?(?:{CLLR}\.?)")
 _OF_WHOM = regex.compile(
     r"(?:representing|from)\s+(?:the\s+)?\p{Lu}[\p{L}&'’ -]+|\p{Lu}\p{L}+\s(?:County|District|Borough|City)\sCouncil"
 )  # "Ann Ash representing Hazelmoor Trust"

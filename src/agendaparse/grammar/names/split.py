@@ -16,6 +16,7 @@ from agendaparse.grammar.names.person import (
     name_shaped,
     parse_role,
 )
+from agendaparse.grammar.names.titles import ANY_TITLE, CLLR, CLLRS
 from agendaparse.grammar.names.words import CHAIR, NEVER_NAMES, PLURAL_OFFICES
 
 LABEL: regex.Pattern[str] = regex.compile(
@@ -39,11 +40,11 @@ _SEPARATORS = (
     rf"(?<=[)\]])\s+(?={_TITLE})",  # "Cllr Ash (Labour) Cllr Elm"
     rf"(?<=\((?:(?i:vice|deputy)[\s-]*)?(?i:{CHAIR})\))\s+(?=\p{{Lu}})",  # "Ash (Chair) Elm"
     # "Mayor Ann Ash Councillors Bo Elm, Cy Fir"
-    rf"(?<=\p{{Ll}}{{2}})(?<!\b(?:{_QUALIFIES_OFFICE}))\s+(?=(?:Councillors|Cllrs)\.?\s\p{{Lu}})",
+    rf"(?<=\p{{Ll}}{{2}})(?<!\b(?:{_QUALIFIES_OFFICE}))\s+(?={CLLRS}\.?\s\p{{Lu}})",
     # "Cllr Ann Ash Cllr Bo Elm"
-    r"(?=\s+(?:Councillor|Cllr|M(?:iss|rs?|s)|Dr)s?\b)"
-    rf"(?<=(?:Councillor|Cllr\.?|M(?:iss|rs?|s)\.?)\s(?:{_NAME_WORD}\s){{0,3}}\p{{Lu}}[\p{{L}}'’\-]{{2,}}"
-    r"(?<!\s(?:M(?:iss|rs)|Cllr|Councillor)))\s+(?=(?:(?:Councillor|Cllr)s?|M(?:iss|rs?|s)|Dr)\.?\s\p{Lu})",
+    rf"(?=\s+{ANY_TITLE}\b)"
+    rf"(?<=(?:{CLLR}\.?|M(?:iss|rs?|s)\.?)\s(?:{_NAME_WORD}\s){{0,3}}\p{{Lu}}[\p{{L}}'’\-]{{2,}}"
+    rf"(?<!\s(?:M(?:iss|rs)|{CLLR})))\s+(?={ANY_TITLE}\.?\s\p{{Lu}})",
 )
 _SEPARATOR = regex.compile("|".join(_SEPARATORS))
 _TITLE_END = regex.compile(

@@ -11,6 +11,7 @@ from string import ascii_letters
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
+from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.names.words import SECOND_SURNAMES
 from agendaparse.grammar.values import look_up, parse_int
 
@@ -96,7 +97,7 @@ _ADDRESS = regex.compile(r"\d{1,3}\p{L}?\s+\p{Lu}")  # "19 High Street"
 _YEAR = regex.compile(r"(?:19|20)\d\d")
 _FIRST_WORD = regex.compile(r"[^\s,;:()]+")
 _NAME_REST = regex.compile(
-    rf"\p{{Lu}}\.|\p{{Lu}}[\p{{L}}'’\-]+(?:\s+(?:{SECOND_SURNAMES})\b)?(?:\s*[,;(].*|\s+(?:and|&)\s+(?:(?:Mrs?|Ms|Miss|Dr|Cllrs?|Councillors?)\b|\p{{Lu}}\.).*)?$"
+    rf"\p{{Lu}}\.|\p{{Lu}}[\p{{L}}'’\-]+(?:\s+(?:{SECOND_SURNAMES})\b)?(?:\s*[,;(].*|\s+(?:and|&)\s+(?:{ANY_TITLE}\b|\p{{Lu}}\.).*)?$"
 )
 
 

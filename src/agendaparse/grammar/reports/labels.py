@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.reports.label_words import COMPOSED, LABELS, SPOKEN, Field
@@ -65,7 +66,7 @@ _DEFINED = regex.compile(r"\s+as\s+defined\s.*", regex.IGNORECASE)  # "Is this a
 _QUOTES = str.maketrans("", "", '“”"')
 _MARK = regex.compile(r"\s*(?:[:?]\s*[-–]?|[-–—](?=\s))\s*")
 _LEADS = regex.compile(r"(?:cabinet|executive|lead|portfolio)\s+(?:members?|holders?)\s+for\s.+", regex.IGNORECASE)
-_MEMBER_NAME = regex.compile(r"councillor|cllr|member", regex.IGNORECASE)
+_MEMBER_NAME = regex.compile(rf"{CLLR}|member", regex.IGNORECASE)
 _LONGEST = 70  # letters of a label
 _RANK = regex.compile(
     r"\b(?:assistant|associate|deputy|interim|acting|corporate|executive|strategic|group|managing)$", regex.I

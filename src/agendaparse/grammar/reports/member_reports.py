@@ -9,10 +9,11 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, parse_date
 from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.names.titles import ANY_CLLR, MEMBER_TITLE_WORDS
 from agendaparse.grammar.text import contains_any
 
 _TIER = r"(?:county|district|borough|ward|city|unitary|town|parish|local)"
-_MEMBER = r"(?:councillors?|cllrs?)"
+_MEMBER = ANY_CLLR
 _REPORT = r"(?:(?:monthly|annual|quarterly|written|short|brief)\s+)?(?:reports?|updates?|newsletter)"
 _PERIOD = rf"(?:\d{{1,2}}(?:st|nd|rd|th)?\s+)?(?:{regex.any_of(MONTHS)}|spring|summer|autumn|winter)\.?"
 _HEADING = regex.compile(
@@ -47,7 +48,7 @@ class MemberReport(NamedTuple):
 def read_member_heading(lines: Sequence[str]) -> MemberReport | None:
     """Read the lines at the head of a report; None unless one of them is the heading of a councillor's report."""
     for line in lines:
-        match = _HEADING.fullmatch(line) if contains_any(line.casefold(), ("councillor", "cllr")) else None
+        match = _HEADING.fullmatch(line) if contains_any(line.casefold(), MEMBER_TITLE_WORDS) else None
         if match is None:
             continue
         candidates = [(match["who"] or "").strip(" ,-–"), *(_FROM.sub("", other) for other in lines if other != line)]

@@ -11,6 +11,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.names.parse import opens_with_person
 from agendaparse.grammar.names.posts import is_name, named
+from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.grammar.reports.labels import is_generic_title, is_release_status
@@ -86,11 +87,11 @@ _POST = regex.compile(
     _FLAGS,
 )
 _PORTFOLIO_HOLDER = regex.compile(
-    r"""
-    ^(?:County\s+)?(?:Councillor|Cllr)\b[^,;:]{3,50}[\s,(–-]\s?(?:the\s+)?
-    (?:(?:Deputy\s+)?Leader\b[^,]{0,20}\s(?:and|&)\s+)?
+    rf"""
+    ^(?:County\s+)?{CLLR}\b[^,;:]{{3,50}}[\s,(–-]\s?(?:the\s+)?
+    (?:(?:Deputy\s+)?Leader\b[^,]{{0,20}}\s(?:and|&)\s+)?
     (?:Cabinet|Executive|Lead|Portfolio)\s+(?:Portfolio\s+)?(?:Member|Holder)\b     # Cllr Ash, Cabinet Member for ...
-    | \((?:Councillor|Cllr)\b[^()]{3,40}\)$                                        # Transport (Councillor Ash)
+    | \({CLLR}\b[^()]{{3,40}}\)$                                        # Transport (Councillor Ash)
     """,
     _FLAGS,
 )

@@ -8,11 +8,12 @@ from agendaparse.document import Item, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, find_times
 from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.names.titles import CLLR
 
 MAX_WORDS = 40  # of lines that stand over a paper
 
 _OPENS = regex.compile(r"\s+(?=\p{Lu})")
-_COUNCILLORS = regex.compile(r"(?<= )(?:Councillor|Cllr)\b.*")
+_COUNCILLORS = regex.compile(rf"(?<= ){CLLR}\b.*")
 _LABEL = regex.compile(r"(?<=[\p{L}\d]) (?=\p{Lu}\p{Ll}+(?: (?:for|by|on|of|date))?: )")
 
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.numbers.labels import Label, parse_label
 from agendaparse.grammar.numbers.pages import bare_page_number, item_stamp, page_stamp
 from agendaparse.grammar.reports.headings import read_heading
@@ -30,7 +31,7 @@ _NO_TITLE = regex.compile(
     r"[^@]*@\S+|https?:|www\."
     r"|(?:Page\s*\|?\s*)?\d+(?:\s+of\s+\d+)?$"
     r"|.*\b\d{1,2}(?:st|nd|rd|th)?\s+(?:of\s+)?\p{Lu}\p{L}+,?\s+\d{4}$|.*\d{1,2}[.:]\d\d\s*[ap]\.?m"
-    r"|(?:Cllrs?|Councillors?|Mr|Mrs|Ms|Miss|Dr|Sir|Dame|Lord|Lady|Prof|Alderman|The\s+Mayor)\b"
+    rf"|(?:{ANY_TITLE}|Sir|Dame|Lord|Lady|Prof|The\s+Mayor)\b"
     r"|There\s+(?:is|are|was|were)\b|\(.*\)$|.*\.{4}|.*;|.*: |.*\bCllrs?\b",
     regex.IGNORECASE,
 )

@@ -11,6 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.outcomes import Outcome, Verdict, read_decision, sentences
 from agendaparse.grammar.applications.references import Reference, find_references, linked_references
 from agendaparse.grammar.applications.subjects import Subject, address_score, clean, split_subject, starts_proposal
+from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.roles.applications.lines import Line
 
 _BEFORE_REFERENCE = regex.compile(
@@ -21,7 +22,7 @@ _NARRATIVE = regex.compile(
     r"\b(?:was|were|had|has|have|is|are|be|would|will|declared|considered|presented|spoke|noted|reported)\b", regex.I
 )
 _NOT_A_DESCRIPTION = regex.compile(
-    r"^(?:the|this|an?|mr|mrs|ms|councillors?|cllrs?|members|note|see)\b|\b(?:report|officer|pages?|item)\b", regex.I
+    rf"^(?:the|this|an?|{ANY_TITLE}|members|note|see)\b|\b(?:report|officer|pages?|item)\b", regex.I
 )
 _MENTION = regex.compile(r"\b(?:of|under|to|on|following|permission|approved|previous)\s*$", regex.IGNORECASE)
 _APPLIED_FOR = regex.compile(

@@ -22,12 +22,13 @@ from agendaparse.grammar.applications.outcomes import (
 )
 from agendaparse.grammar.applications.references import Reference, find_references
 from agendaparse.grammar.applications.subjects import address_score
+from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.text import contains_any
 from agendaparse.roles.applications.drafts import ApplicationText, Draft, heading_references
 from agendaparse.roles.applications.lines import Line, block_lines, text_of, with_values
 
 HEADING_BLOCKS = 6  # at the start of minutes, which name the body that met
-_ATTENDANCE = regex.compile(r"\b(?:present|in attendance|councillors?|cllrs?)\b", regex.IGNORECASE)
+_ATTENDANCE = regex.compile(rf"\b(?:present|in attendance|{ANY_CLLR})\b", regex.IGNORECASE)
 _KEYWORDS = ("plann", "licen", "applica", "cynllunio")
 
 

@@ -14,12 +14,13 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.names.parse import is_job_title, opens_with_person
 from agendaparse.grammar.names.person import name_shaped
+from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.plain_text import grid_had_room, is_on_grid
 from agendaparse.roles.minutes.passages import VALUE, pair, passage_of
 
 _OPEN_END = regex.compile(
-    r"(?:[,;&(/]|[-–—]|\b(?:and|of|the|for|at|in|on|to|by|from|a|an|with|mr|mrs|ms|miss|dr|cllrs?|councillors?|alderman|held|"
+    rf"(?:[,;&(/]|[-–—]|\b(?:and|of|the|for|at|in|on|to|by|from|a|an|with|{ANY_TITLE}|held|"
     r"county|district|borough|city|town|parish|ward|community|unitary))\s*\.?$",
     regex.IGNORECASE,
 )

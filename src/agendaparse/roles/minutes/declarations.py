@@ -18,10 +18,11 @@ from agendaparse.grammar.attendance.declarations import (
 )
 from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE, DECLARATIONS_TITLE
 from agendaparse.grammar.names.parse import PersonText, is_person_name, parse_people, same_person
+from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.roles.minutes.reading import passages_in
 
 _MEMBER_HEADER = regex.compile(
-    r"""(?ix) (?: name | (?:name\s+of\s+)? (?:the\s+)? (?:members?|councillors?|cllrs?) | y\s+cynghorydd | aelod )
+    rf"""(?ix) (?: name | (?:name\s+of\s+)? (?:the\s+)? (?:members?|{ANY_CLLR}) | y\s+cynghorydd | aelod )
     (?: ['’]s\s+name | \(s\) | \s*/\s*officer | \s+name )? :?"""
 )
 _INTEREST_HEADER = regex.compile(r"interest|nature|reason|type|fuddiant|buddiant", regex.IGNORECASE)

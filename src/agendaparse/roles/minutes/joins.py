@@ -9,13 +9,14 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
+from agendaparse.grammar.names.titles import ANY_CLLR, SHORT_TITLE
 from agendaparse.roles.minutes.passages import only_decides, unlabel_title
 
 MAX_HEAD_BLOCKS = 5  # blocks at the top of a page that may be its running head
 MAX_HEAD_CHARS = 90  # characters of a running head
 LEVEL = 3.0  # points by which the heights of two level lines may differ
 FAR = 36.0  # points; a label is never this far to the right of its text
-_NAME_OPENED = regex.compile(r"(?:(?:,|\band|&)\s(?:Sir|Dame|Lord|Lady|Councillors?)|\s(?:Mrs?|Ms|Miss|Dr|Cllrs?)\.?)$")
+_NAME_OPENED = regex.compile(rf"(?:(?:,|\band|&)\s(?:Sir|Dame|Lord|Lady|{ANY_CLLR})|\s(?:{SHORT_TITLE}|Miss)\.?)$")
 _MOVED_BY = r"(?:proposed|moved|seconded|proposer|mover|seconder|prop|sec)\b\.?(?:\s+by\b)?"
 _MOVED = regex.compile(rf"(?:it\s+was\s+)?{_MOVED_BY}\s*[:–-]?\s*[^.:;]{{3,60}}[,.]?", regex.IGNORECASE)
 _SECONDED = regex.compile(r"(?:and\s+)?(?:seconded|seconder|sec)\b", regex.IGNORECASE)

@@ -22,6 +22,7 @@ from agendaparse.grammar.names.cells import (
 )
 from agendaparse.grammar.names.job_titles import name_after_title
 from agendaparse.grammar.names.person import STRONG
+from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
 from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, Row, Span
 from agendaparse.roles.minutes.attendance.statements import is_unknown_label
 
@@ -32,11 +33,11 @@ MIN_SORTED = 4  # names from which alphabetical order is evidence of the reading
 WORD_MARGIN = 4  # characters allowed for the space before a word and for the varying width of letters
 _DITTOS = frozenset(('"', "“", "”", "''", "’’", ",,", "„", "-do-", "do.", "ditto"))
 _POST_SEPARATOR = regex.compile(r",\s\p{Lu}\p{Ll}|\s[-–—]\s")
-_MORE_PEOPLE = regex.compile(r"[;(]|\b(?:Councillors?|Cllrs?|Mrs?|Ms|Dr)\b")
+_MORE_PEOPLE = regex.compile(rf"[;(]|\b{ANY_TITLE}\b")
 _BUSINESS_HEADER = regex.compile(  # of the table that holds the minutes themselves
     r"(?:(?:item|action|point|what|who|when|minute|subject|no\.)s?[\s/]*){2,}", regex.IGNORECASE
 )
-_OFFICE_CELL = regex.compile(r"councillor|cllr\.?|alderman|mrs?\.?|ms|miss|dr\.?", regex.IGNORECASE)
+_OFFICE_CELL = regex.compile(rf"{CLLR}\.?|mrs?\.?|ms|miss|dr\.?", regex.IGNORECASE)
 
 
 @dataclass(slots=True)

@@ -13,6 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.parse import is_job_title, names_somebody, parse_people, parse_role
+from agendaparse.grammar.names.titles import CLLR, CLLRS
 from agendaparse.roles.minutes.attendance.name_list import NameList, add_list
 from agendaparse.roles.minutes.attendance.roster import Roster
 from agendaparse.roles.minutes.attendance.sentences import MENTIONS_ATTENDANCE, NOBODY, read_sentences
@@ -29,8 +30,7 @@ from agendaparse.roles.minutes.passages import VALUE
 MAX_CONTINUATION = 80  # characters of a line that may continue a list of councillors without being a list itself
 _STATES_PRESENCE = regex.compile(r"present|attend|sederunt|presennol|chair", regex.IGNORECASE)
 _OFFICE_LABEL = regex.compile(
-    r"(?:(?:county|district|borough|city|unitary)\s+)?(?:councillors|cllrs\.?|councillor(?=\(s\)|\s*:)|cllr\.?(?=\s*:))"
-    r"|aldermen",
+    rf"(?:(?:county|district|borough|city|unitary)\s+)?(?:{CLLRS}\.?|{CLLR}\.?(?=\(s\)|\s*:))",
     regex.IGNORECASE,
 )
 _CHAIR_LABEL = regex.compile(

@@ -15,6 +15,7 @@ from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_lab
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.cells import is_one_person, is_prose, is_titled_as_chair
 from agendaparse.grammar.names.parse import is_job_title, parse_role
+from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.roles.minutes.attendance.grid import GridCell, read_grid
 from agendaparse.roles.minutes.attendance.lists import read_lists
 from agendaparse.roles.minutes.attendance.marks import (
@@ -34,7 +35,7 @@ from agendaparse.roles.minutes.attendance.statements import Statement, classify_
 
 MAX_PASSAGES = 250  # a longer block is running text whose headings were not found; only its paragraphs are read
 _TITLE_WORD = regex.compile(r"\b(?:council|committee|minutes?|meeting|held|\d{4})\b", regex.IGNORECASE)
-_ATTENDANCE_WORD = regex.compile(r"pres[ie]|attend|apolog|absen|chair|cllr|councillor|member|mayor|clerk|:\s", regex.I)
+_ATTENDANCE_WORD = regex.compile(rf"pres[ie]|attend|apolog|absen|chair|{ANY_CLLR}|member|mayor|clerk|:\s", regex.I)
 _BETWEEN_NAMES = regex.compile(r"(?:[,;]\s*(?:and\s+)?|\s+(?:and|&)\s+)(?![^()]*\))")
 
 

@@ -11,15 +11,16 @@ from agendaparse.grammar.attendance.substitutions import MENTIONS_SUBSTITUTE, fi
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people, is_job_title, parse_people
+from agendaparse.grammar.names.titles import ANY_CLLR, CLLR
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.status import status_by_note, status_of
 
 MENTIONS_ATTENDANCE = regex.compile(
-    r"""(?ix) apolog | ymddiheur | unable\s+to | virtual | remote | online | \bvia\b | video | telephone | \balso\b
+    rf"""(?ix) apolog | ymddiheur | unable\s+to | virtual | remote | online | \bvia\b | video | telephone | \balso\b
     | attend | absent | substitut | \bplace\b | deputi | behalf | replac | eilydd | chair | presid | gadair | observer
     | \breserve | \balternate | \b(?:was|were)\s+(?:not\s+)?present\b | \bjoined\s+the\s+meeting\b
-    | \sfor\s+(?:cllr|councillor)"""
+    | \sfor\s+{CLLR}"""
 )
 NOBODY = regex.compile(r"\b(?:none|no\s+apologies|there\s+were\s+no|nil|dim)\b", regex.IGNORECASE)
 _REMOTE = regex.compile(
@@ -54,7 +55,7 @@ _CLAUSE_BREAK = regex.compile(
 )
 _NEW_SUBJECT = regex.compile(  # "Apologies came from Cllr Ash, and Cllr Elm attended online"
     r"(?:;|,\s+and)\s+(?<=(?i:apolog).*)"
-    r"(?=(?:Councillors?|Cllrs?)\b[^,;()]{3,60}\s(?:attended|joined|was|were)\b(?<!\bwho\s\w+))"
+    rf"(?={ANY_CLLR}\b[^,;()]{{3,60}}\s(?:attended|joined|was|were)\b(?<!\bwho\s\w+))"
 )
 _FROM = regex.compile(
     r"""(?ix) (?: (?:apolog(?:y|ies)|ymddiheuriadau) \b [^.:]{0,80}? | ^ for \s+ absence \b [^.:]{0,30}? )
@@ -64,7 +65,7 @@ _FROM = regex.compile(
 )
 _REASON = regex.compile(
     r"\s*,?\s+(?:who\s+(?:was|were|is|are|had|has)|due\s+to|because|owing\s+to|as\s+(?:he|she|they)\s)\b"
-    r"[^,;()]*?(?=$|[,;]|\s+and\s+(?:from\s+)?(?:Councillors?|Cllrs?)\b)",
+    rf"[^,;()]*?(?=$|[,;]|\s+and\s+(?:from\s+)?{ANY_CLLR}\b)",
     regex.IGNORECASE,
 )
 _SENT_APOLOGIES = regex.compile(r"\s(?:had\s+)?(?:sent|gave|tendered|submitted)\s+(?:his|her|their)\s+apologies\b")

@@ -15,6 +15,7 @@ from agendaparse.grammar.names.attendees import INITIALLED, people_listed
 from agendaparse.grammar.names.job_titles import names_organisation, post_apart
 from agendaparse.grammar.names.parse import parse_people
 from agendaparse.grammar.names.person import is_job_title, parse_role
+from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLR
 from agendaparse.grammar.names.words import PARTIES
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.roles.minutes.passages import NAMES
@@ -38,8 +39,8 @@ _SENTENCE_AFTER_LIST = regex.compile(  # "PRESENT: Cllrs Ash and Elm. There were
     regex.IGNORECASE,
 )
 _SENTENCE_IN_BRACKETS = regex.compile(
-    r"""(?x) \s* \( (?P<sentence>
-        (?:Cllrs?|Councillors?|Mr|Mrs|Ms|Miss|Dr)\b [^()]{3,80}?
+    rf"""(?x) \s* \( (?P<sentence>
+        {ANY_TITLE}\b [^()]{{3,80}}?
         \s (?:attended|joined) \b [^()]*              # "(Cllr Fir attended by Zoom)"
       | (?i:absent|apologies) \s* : [^()]+            # "(Absent: Cllr Fir)"
     ) \)"""
@@ -50,7 +51,7 @@ _QUALIFIED_APOLOGY = regex.compile(
 _FIRST_WORD = regex.compile(r"\p{L}+\.?")
 _BEFORE_COLON = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\s|$|-)")
 _MEMBER_WORDS = regex.compile(
-    r"member|councillor|cllr|alderm|representative|governor|\bward\b|group|party|mayor|clerk", regex.IGNORECASE
+    rf"member|{CLLR}|alderm|representative|governor|\bward\b|group|party|mayor|clerk", regex.IGNORECASE
 )
 _NOT_ATTENDING = regex.compile(r"\b(?:contact|cop(?:y|ies)|circulat\w+|distribut\w+|late(?:ness)?)\b", regex.IGNORECASE)
 _VERB = regex.compile(
@@ -60,7 +61,7 @@ _VERB = regex.compile(
     | ^ \p{L}{4,} (?:odd|wyd) \s+ (?:yr?|gan|i|[bf]od) \b      # Welsh starts with the verb: "Croesawodd y Cyng. Ash"
     """
 )
-_COUNCILLORS = regex.compile(r"(?:cllrs?|councill?ors?|cynghorwyr)\b", regex.IGNORECASE)
+_COUNCILLORS = regex.compile(rf"(?:{ANY_CLLR}|councilors?)\b", regex.IGNORECASE)
 
 Label = tuple[AttendanceKind, int]
 """What a label announces, and the index at which it ends."""
