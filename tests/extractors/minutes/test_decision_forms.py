@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.extractors.minutes.build import minutes_of, table
 
 
@@ -75,3 +77,36 @@ def test_a_notice_with_a_column_of_decisions() -> None:
         "That the mill be let.",
         "That the road be mended.",
     ]
+
+
+@pytest.mark.parametrize("bold", ["**", ""])
+@pytest.mark.parametrize(
+    "form",
+    [
+        table(["**2.**", "**MINUTES**"], ["", "**RESOLVED:**\nThat they be signed."], ruled=False),
+        table(["**2.**", "**MINUTES**"], ["Decision", "That they be signed."]),
+        table(["Agenda item", "2"], ["Title", "MINUTES"], ["Decision", "That they be signed."]),
+    ],
+)
+def test_one_item_set_as_a_form_does_not_hide_the_others(form, bold):
+    before = f"**Present**\nCllr Ash\n{bold}1. APOLOGIES{bold}\nThere were none."
+    after = f"{bold}3. WEIR{bold}\nRESOLVED: That it be repaired.\n{bold}4. URGENT BUSINESS{bold}\nThere was none."
+    items = minutes_of(before, form, after).items
+    assert [(item.number, item.title, len(item.resolutions)) for item in items] == [
+        ("1", "APOLOGIES", 0),
+        ("2", "MINUTES", 1),
+        ("3", "WEIR", 1),
+        ("4", "URGENT BUSINESS", 0),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("sentence", "count"),
+    [
+        ("Ashby Council has agreed to pay half of the cost.", 0),
+        ("The Cabinet had resolved to sell the mill.", 0),
+        ("The Sub-Committee has decided to grant the licence.", 1),
+    ],
+)
+def test_an_earlier_decision_is_narrative(sentence, count):
+    assert len(minutes_of("**1. Weir**", sentence).items[0].resolutions) == count

@@ -185,3 +185,19 @@ def test_numbers_wrapped_in_a_narrow_column(upper, lower, value):
         for one in (*item_at(100 * n, upper, title), run(lower.format(n), 72, 100 * n + 14, bold=True))
     ]
     assert placed(runs) == [(value.format(n), title) for n, title in enumerate(TITLES, 1)]
+
+
+@pytest.mark.parametrize(
+    ("unnumbered", "is_item"),
+    [
+        ("EXCLUSION OF THE PRESS AND PUBLIC", True),
+        ("MAYOR'S ANNOUNCEMENTS", True),
+        ("Exclusion of the press and public", False),  # not set like the items
+        ("DECLARATIONS OF INTEREST", False),  # item 1 deals with them
+        ("PROPOSAL", False),
+    ],
+)
+def test_an_unnumbered_procedural_item_among_numbered_ones(unnumbered, is_item):
+    titles = ["1. DECLARATIONS OF INTEREST", "2. LIBRARY HOURS", unnumbered, "3. SALE OF LAND"]
+    found = headings("\n".join(f"**{title}**\n{TEXT}" for title in titles))
+    assert [number for number, _ in found] == (["1", "2", None, "3"] if is_item else ["1", "2", "3"])

@@ -75,7 +75,7 @@ WITH_SUBJECT: regex.Pattern[str] = regex.compile(
           | (?P<individual> Leader(?:\s+of\s+the\s+Council)? | Mayor
               | (?:Cabinet|Executive|Lead|Portfolio)\s+(?:Member|Holder)(?:\s+for\s+[\p{{L}},\ &]{{3,80}}?)? )
           | (?<=[Tt]he\s)(?:sub-)?(?:council|committee|board|panel|cabinet|forum|meeting) ) )
-    :?\s+ (?:(?:has|have|had)\s+)?
+    :?\s+ (?:(?P<perfect>has|have|had)\s+)?
     (?i:{_QUALIFIERS}(?P<verb>{_VERB})\b{_AFTER})""",
     regex.VERBOSE,
 )

@@ -212,13 +212,20 @@ def _is_cue_with_subject(match: regex.Match[str]) -> bool:
         return False
     if match["verb"].isupper():
         return True
-    if match["individual"]:
+    if match["individual"] or _reports_earlier_decision(match):
         return False
     if _verb(match) == "resolved":
         return True
     rest = _rest(match)
     introduces = _is_punctuated(match) or not rest or _DECISION_START.match(rest) is not None
     return introduces and (not _subject_is_plural(match) or _is_one_sentence(match.string))
+
+
+def _reports_earlier_decision(match: regex.Match[str]) -> bool:
+    """Check "The Council has agreed to" and "had resolved to". A notice says "has decided" of its own decision."""
+    if match["perfect"] is None or _is_punctuated(match):
+        return False
+    return match["perfect"] == "had" or _verb(match) != "resolved"
 
 
 def _is_inner_cue(match: regex.Match[str]) -> bool:

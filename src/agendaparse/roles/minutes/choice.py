@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from copy import copy
 from dataclasses import replace
 
@@ -16,6 +16,7 @@ from agendaparse.roles.minutes.lines import ACTION_LINE, ITEM_HEADING, is_closin
 from agendaparse.roles.minutes.passages import LABEL, only_decides
 from agendaparse.roles.minutes.subheadings import blocks_within_items, labels_decision, states_decision
 from agendaparse.roles.minutes.titles import SENTENCE_WORD, look_of
+from agendaparse.roles.minutes.unnumbered import find_unnumbered_items
 from agendaparse.roles.outlines import (
     Candidate,
     Choice,
@@ -27,8 +28,10 @@ from agendaparse.roles.outlines import (
     propose_by_style,
 )
 
+AssignRoles = Callable[[list[Block]], None]
 
-def choose_reading(blocks: Sequence[Block], assign_roles: Callable[[list[Block]], None]) -> tuple[list[Block], Choice]:
+
+def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[list[Block], Choice]:
     """Label the blocks of minutes according to the best outline.
 
     Args:
@@ -38,18 +41,42 @@ def choose_reading(blocks: Sequence[Block], assign_roles: Callable[[list[Block]]
     Returns:
         The labelled blocks of the winning reading, and how it compares with the others.
     """
-    by_rules = [copy(block) for block in blocks]
-    assign_roles(by_rules)
-    is_form = any(block.has_role(ITEM_HEADING) for block in blocks)
-    challengers = [] if is_form else _challengers(blocks, by_rules)
+    by_rules = _labelled(blocks, (), assign_roles)
+    challengers = _challengers(blocks, by_rules)
+    if subjects := _proposal_of(blocks).headings:
+        challengers = _around_forms(blocks, subjects, challengers, assign_roles)
     choice = choose_outline(blocks, _proposal_of(by_rules), challengers, is_usual_title=STANDING_ITEMS.search)
-    if choice.rules_won:
-        return by_rules, choice
-    by_style = [copy(block) for block in blocks]
-    for heading in choice.best.headings:
-        _mark_heading(by_style[heading.index], heading, choice.best.source)
-    assign_roles(by_style)
-    return by_style, choice
+    unnumbered = find_unnumbered_items(blocks, choice.best.headings)
+    if not choice.rules_won:
+        return _labelled(blocks, [choice.best, unnumbered], assign_roles), choice
+    for heading in unnumbered.headings:
+        _mark_heading(by_rules[heading.index], heading, unnumbered.source)
+    return by_rules, choice
+
+
+def _labelled(blocks: Sequence[Block], outlines: Iterable[Proposal], assign_roles: AssignRoles) -> list[Block]:
+    """Label copies of the blocks, with the headings of some outlines as the item headings."""
+    copies = [copy(block) for block in blocks]
+    for outline in outlines:
+        for heading in outline.headings:
+            if not copies[heading.index].has_role(ITEM_HEADING):
+                _mark_heading(copies[heading.index], heading, outline.source)
+    assign_roles(copies)
+    return copies
+
+
+def _around_forms(
+    blocks: Sequence[Block], subjects: Sequence[Candidate], by_style: Iterable[Proposal], assign_roles: AssignRoles
+) -> list[Proposal]:
+    """Outlines that add other headings to the subjects of forms, because only some items may be set as forms."""
+    unmarked = [replace(block, role=None) if block.has_role(ITEM_HEADING) else copy(block) for block in blocks]
+    assign_roles(unmarked)
+    numbered = subjects[0].number is not None
+    proposals = []
+    for proposal in (replace(_proposal_of(unmarked), source="headings outside the forms"), *by_style):
+        others = [one for one in proposal.headings if blocks[one.index].role is None and (one.number or not numbered)]
+        proposals.append(replace(proposal, headings=tuple(sorted([*subjects, *others], key=lambda one: one.index))))
+    return proposals
 
 
 def _proposal_of(labelled: Sequence[Block]) -> Proposal:

@@ -58,7 +58,7 @@ def read_form(table: Table, *, among_forms: bool = False) -> list[Block] | None:
     rows = [blocks for row in table.rows if (blocks := _blocks_of(row))]
     decides = any(_has_label(row, _DECISION) for row in rows)
     subjects = [index for index, row in enumerate(rows) if _is_subject(row)]
-    if decides and not subjects and _is_numbered_title(rows[0]):
+    if decides and not subjects and _is_numbered_title(rows[0]) and (table.ruled or _has_decision_cell(table)):
         subjects = [0]
     if not (decides and subjects) and not (among_forms and (decides or subjects)):
         return None
@@ -69,6 +69,11 @@ def read_form(table: Table, *, among_forms: bool = False) -> list[Block] | None:
     for subject, (start, end) in zip(subjects, pairwise([*starts, len(rows)]), strict=True):
         blocks += _read_one_form(rows[start:end], rows[subject])
     return blocks
+
+
+def _has_decision_cell(table: Table) -> bool:
+    """Whether "Decision" has a cell to itself. In ordinary minutes laid out in a table it starts a cell of text."""
+    return any(_DECISION.fullmatch(cell.text.strip()) for cell in table.cells)
 
 
 def _is_subject(row: _Row) -> bool:
@@ -133,7 +138,9 @@ def _heading(blocks: Sequence[Block], number: Label | None = None) -> Block:
         del texts[0]
     elif number is None and (blocks[0].label or "").endswith("."):
         number, texts[0] = passage_of(blocks[0]).number, blocks[0].text
-    heading = Block("heading", " ".join(texts).strip(), sources=tuple(blocks), bold=True, position=HANGING)
+    heading = Block("heading", " ".join(texts).strip(), sources=tuple(blocks), bold=True)
+    heading.style, heading.capitals, heading.indent = blocks[-1].style, blocks[-1].capitals, blocks[-1].indent
+    heading.position = HANGING._replace(number_left=blocks[0].number_left)
     heading.label, heading.number = number.raw if number else None, number
     heading.set_role(SUBJECT)
     return heading
