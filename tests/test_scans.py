@@ -15,7 +15,7 @@ import pytest
 
 import agendaparse
 from agendaparse.models import AgendaPack
-from agendaparse.readers.scan import at_hand
+from agendaparse.readers.scan import availability
 from fixtures.render.degrade import scanned
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored
@@ -39,7 +39,9 @@ SCANS: dict[str, dict[str, object]] = {
     "westmere-forward-plan": OFFICE,  # landscape, fed in sideways
 }
 
-needs_engine = pytest.mark.skipif(at_hand.missing() is not None, reason=f"{at_hand.missing()} is not installed")
+needs_engine = pytest.mark.skipif(
+    availability.ocr_missing() is not None, reason=f"{availability.ocr_missing()} is not installed"
+)
 
 
 def rendered(name: str) -> tuple[str, Path]:

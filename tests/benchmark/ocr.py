@@ -29,8 +29,8 @@ import numpy as np
 import pypdfium2
 
 from agendaparse.readers import read
+from agendaparse.readers.scan.image import direction_of, grey_of, levelled, render
 from agendaparse.readers.scan.page import read_page
-from agendaparse.readers.scan.picture import direction_of, grey_of, levelled, render
 from agendaparse.readers.scan.rules import find_drawn, marks_of
 from agendaparse.readers.scan.tesseract import find_tesseract
 from tests.benchmark.bench import degrade, peak_mb

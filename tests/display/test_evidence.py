@@ -12,7 +12,7 @@ from agendaparse.display.evidence import MARGIN, MARKER
 from agendaparse.display.picture import SCALE
 from agendaparse.errors import UsageError
 from agendaparse.models import Person
-from agendaparse.readers.scan import at_hand
+from agendaparse.readers.scan import availability
 from fixtures.render.degrade import scanned
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored
@@ -69,7 +69,7 @@ def test_what_an_archive_gives_is_proved_from_its_own_files(tmp_path: Path) -> N
         agendaparse.show_evidence(FIXTURES / "packs/wickmere-parish/agenda.pdf", hits[0])
 
 
-@pytest.mark.skipif(at_hand.missing() is not None, reason="there is no OCR")
+@pytest.mark.skipif(availability.ocr_missing() is not None, reason="there is no OCR")
 def test_a_scan_that_was_turned_is_marked_where_it_was_read() -> None:
     data = scanned(stored(load("westmere-forward-plan"), "forward-plan-untagged.pdf").read_bytes(), stamp=False)
     entry = agendaparse.parse(data, pages=range(1, 2)).work_plans[0].entries[0]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.readers.scan.at_hand import missing
+from agendaparse.readers.scan.availability import ocr_missing
 from tests.corpus import has_text
 from tests.gate.floors import held, read_floors, shares
 from tests.gate.papers import Paper, papers
@@ -22,7 +22,7 @@ def _fallen(scores: dict[str, float], floors: dict[str, float]) -> dict[str, tup
 
 @pytest.mark.parametrize("paper", [one for one in PAPERS if not one.wide], ids=lambda paper: paper.name)
 def test_scores_hold_their_floors(paper: Paper) -> None:
-    if (lacking := missing()) and paper.path.suffix == ".pdf" and not has_text(paper.path):
+    if (lacking := ocr_missing()) and paper.path.suffix == ".pdf" and not has_text(paper.path):
         pytest.skip(f"{paper.name} is a scan, and {lacking} is not installed")
     recorded = read_floors().get(paper.name)
     assert recorded, f"{paper.name} has no floors: run `make floors`"

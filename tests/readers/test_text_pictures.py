@@ -7,10 +7,10 @@ import pytest
 
 import agendaparse
 from agendaparse.readers import read
-from agendaparse.readers.scan import at_hand
+from agendaparse.readers.scan import availability
 from tests.readers.pdf_pages import pdf_of, text
 
-needs_engine = pytest.mark.skipif(at_hand.missing() is not None, reason="OCR is not installed")
+needs_engine = pytest.mark.skipif(availability.ocr_missing() is not None, reason="OCR is not installed")
 
 ROWS = [
     ("Ref", "Action", "RAG", "Progress"),

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 from agendaparse.archive.open import archive_needed
 from agendaparse.corrections import load_corrections
 from agendaparse.errors import UsageError
-from agendaparse.readers.scan.at_hand import INSTALL, missing
+from agendaparse.readers.scan.availability import INSTALL, ocr_missing
 from agendaparse.version import PARSER_VERSION
 
 if TYPE_CHECKING:
@@ -81,11 +81,11 @@ def run_batch(
         from agendaparse.batch.jobs import Budget, Setup
         from agendaparse.batch.progress import suitable
         from agendaparse.batch.run import CHUNK, Run
-    if ocr and engine == "local" and (lacking := missing()):
+    if ocr and engine == "local" and (lacking := ocr_missing()):
         raise UsageError(f"Reading pictures lacks {lacking}.", remedy=INSTALL)
     listed = list(lines)
     store = open_store(out, create=True, **(storage or {}))
-    reads = ocr or (ocr is None and missing() is None)
+    reads = ocr or (ocr is None and ocr_missing() is None)
     setup = Setup(
         store, f"{version}+ocr" if reads else version, Budget(timeout, memory), "auto" if ocr is None else ocr, parser,
         corrections={} if corrections is None else load_corrections(corrections), council=council,

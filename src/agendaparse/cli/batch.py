@@ -12,7 +12,7 @@ from agendaparse.cli.options import CorrectionsOption, OcrOption
 from agendaparse.cli.output import exit_codes
 from agendaparse.display.console import harmless
 from agendaparse.errors import NOTHING_READ
-from agendaparse.readers.scan.at_hand import INSTALL, missing
+from agendaparse.readers.scan.availability import INSTALL, ocr_missing
 
 
 def batch(
@@ -83,9 +83,8 @@ def batch(
             typer.echo(f"Not papers, and left: {kinds}.")
         if summary.pictured:
             some = "1 paper has" if summary.pictured == 1 else f"{summary.pictured} papers have"
-            typer.echo(
-                f"{some} pages that are pictures and wait for OCR. {INSTALL if missing() else 'Leave --no-ocr out.'}"
-            )
+            remedy = INSTALL if ocr_missing() else "Leave --no-ocr out."
+            typer.echo(f"{some} pages that are pictures and wait for OCR. {remedy}")
         if summary.empty and not summary.interrupted:
             typer.echo(harmless(f"Nothing could be read in {', '.join(map(repr, summary.empty))}."))
     if summary.interrupted:

@@ -12,9 +12,9 @@ from typing import Literal
 from agendaparse.document import Document
 from agendaparse.errors import EncryptedError, UsageError
 from agendaparse.readers.containers import ENCRYPTED, look_inside
-from agendaparse.readers.others import refusal
 from agendaparse.readers.second_tables import camelot_reader
 from agendaparse.readers.source import Source, SourceLike, identify, open_source
+from agendaparse.readers.unsupported import refusal
 
 __all__ = [
     "FORMS",

@@ -2,8 +2,8 @@ from __future__ import annotations
 
 import cv2
 
-from agendaparse.readers.scan.marks import marks_on
-from agendaparse.readers.scan.picture import grey_of
+from agendaparse.readers.scan.components import marks_on
+from agendaparse.readers.scan.image import grey_of
 from agendaparse.readers.scan.stamps import find_emblems, without_emblems
 from tests.readers.scan.draw import DPI, blank, word, write
 

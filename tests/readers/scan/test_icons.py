@@ -4,9 +4,9 @@ import cv2
 import numpy as np
 import pytest
 
+from agendaparse.readers.scan.components import Rect, marks_on
 from agendaparse.readers.scan.icons import find_icons
-from agendaparse.readers.scan.marks import Rect, marks_on
-from agendaparse.readers.scan.picture import grey_of
+from agendaparse.readers.scan.image import grey_of
 from agendaparse.readers.scan.words import Word
 from tests.readers.scan.draw import DPI, Pixels, blank, word
 

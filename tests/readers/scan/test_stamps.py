@@ -4,8 +4,8 @@ import cv2
 import numpy as np
 import pytest
 
-from agendaparse.readers.scan.marks import marks_on
-from agendaparse.readers.scan.picture import grey_of
+from agendaparse.readers.scan.components import marks_on
+from agendaparse.readers.scan.image import grey_of
 from agendaparse.readers.scan.stamps import part_stamps
 from tests.readers.scan.draw import Pixels, blank, word, write
 

@@ -30,8 +30,8 @@ from agendaparse.readers.pdf.pictures import describe_pictures
 from agendaparse.readers.pdf.second import read_again
 from agendaparse.readers.pdf.tagtree import read_tags
 from agendaparse.readers.pdf.text_pictures import find_text_pictures
-from agendaparse.readers.scan.at_hand import INSTALL, missing
-from agendaparse.readers.scan.need import is_garbled, needs_reading, own_text, picture_not_read
+from agendaparse.readers.scan.availability import INSTALL, ocr_missing
+from agendaparse.readers.scan.selection import is_garbled, needs_ocr, picture_not_read, runs_without_stamps
 from agendaparse.readers.source import Source
 
 __all__ = ["read_pdf"]
@@ -55,7 +55,7 @@ def read_pdf(
     """Read a PDF; see `agendaparse.readers.read`."""
     if engine not in ("auto", "pdfium", "pdfplumber"):
         raise UsageError(f"Unknown engine {engine!r}.", remedy="Choose one of: auto, pdfium, pdfplumber.")
-    if ocr is True and (lacking := missing()):
+    if ocr is True and (lacking := ocr_missing()):
         raise UsageError(f"OCR is not available: {lacking} is not installed.", remedy=INSTALL)
     if password is not None:  # bytes from a terminal that are no text would fail deep inside the libraries
         password = password.encode("utf-8", "replace").decode("utf-8").replace("\0", "?")
@@ -294,10 +294,10 @@ def _language(structure: pikepdf.Pdf | None) -> str | None:
 
 def _recognised(document: pypdfium2.PdfDocument, read: list[Page], garbled: set[int], *, anew: bool) -> list[Notice]:
     """Read pages that are pictures, and those whose text is of no use, by OCR."""
-    wanted = [page for page in read if needs_reading(page, garbled=page.number in garbled, anew=anew)]
-    if not wanted or missing():
+    wanted = [page for page in read if needs_ocr(page, garbled=page.number in garbled, anew=anew)]
+    if not wanted or ocr_missing():
         return []
-    from agendaparse.readers.scan.reading import read_scans  # loads OpenCV: only for those who need it
+    from agendaparse.readers.scan.runner import read_scans  # loads OpenCV: only for those who need it
 
     return list(read_scans(document, wanted, anew=anew))
 
@@ -305,8 +305,8 @@ def _recognised(document: pypdfium2.PdfDocument, read: list[Page], garbled: set[
 def _read_text_pictures(document: pypdfium2.PdfDocument, pages: list[Page], *, ocr: bool) -> list[Notice]:
     """Read tables and text that are pasted as pictures by OCR, or report them."""
     pictures = find_text_pictures(document, pages)
-    if pictures and ocr and not missing():
-        from agendaparse.readers.scan.reading import read_pictures
+    if pictures and ocr and not ocr_missing():
+        from agendaparse.readers.scan.runner import read_pictures
 
         return list(read_pictures(document, pictures))
     return [picture_not_read(page, box, "OCR is not installed" if ocr else "OCR is off") for page, box in pictures]
@@ -324,7 +324,7 @@ def _page_layer(page: Page) -> TextLayer | None:
     if page.confidence is not None:
         return "ocr"
     scanned = page.mostly_images
-    if any(not run.hidden for run in (own_text(page) if scanned else page.runs)):
+    if any(not run.hidden for run in (runs_without_stamps(page) if scanned else page.runs)):
         return "native"
     if any(run.hidden for run in page.runs):
         return "ocr"

@@ -9,7 +9,7 @@ from dataclasses import replace
 from agendaparse.document import Notice, Page, Run
 from agendaparse.errors import DamagedError
 from agendaparse.readers.pdf.guard import BOMB
-from agendaparse.readers.scan.need import is_garbled
+from agendaparse.readers.scan.selection import is_garbled
 from agendaparse.readers.source import Source
 
 

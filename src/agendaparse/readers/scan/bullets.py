@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from statistics import median
 
+from agendaparse.readers.scan.components import Marks
 from agendaparse.readers.scan.engine import Pixels
-from agendaparse.readers.scan.marks import Marks
 from agendaparse.readers.scan.words import Word, by_line
 
 SMALL, LARGE = 0.2, 0.55  # of the type size: a full stop is smaller, a letter larger or not as full

@@ -7,8 +7,8 @@ from collections.abc import Iterable
 import cv2
 import numpy as np
 
+from agendaparse.readers.scan.components import Rect
 from agendaparse.readers.scan.engine import Pixels
-from agendaparse.readers.scan.marks import Rect
 
 DARKER = 14  # shades between paper and the faintest fill
 COLOURED = 20  # difference between the channels of a tint and those of paper

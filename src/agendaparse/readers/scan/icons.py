@@ -8,9 +8,9 @@ import cv2
 import numpy as np
 
 from agendaparse.document import Box, Shape
+from agendaparse.readers.scan.components import Marks, Rect
 from agendaparse.readers.scan.engine import Pixels
 from agendaparse.readers.scan.fills import Colour
-from agendaparse.readers.scan.marks import Marks, Rect
 from agendaparse.readers.scan.words import Word
 
 SMALLEST, LARGEST = 4.5, 26.0  # points either way

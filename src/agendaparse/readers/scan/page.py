@@ -11,18 +11,18 @@ import numpy as np
 
 from agendaparse.document import Box, Notice, Page, Shape
 from agendaparse.readers.scan.bullets import find_bullets
-from agendaparse.readers.scan.dust import cleaned
+from agendaparse.readers.scan.components import Rect, marks_on
+from agendaparse.readers.scan.denoise import cleaned
 from agendaparse.readers.scan.engine import OcrEngine, Pixels
 from agendaparse.readers.scan.fills import Colour, fill_of, find_fills, paper_of, whitened
 from agendaparse.readers.scan.icons import find_icons
-from agendaparse.readers.scan.marks import Rect, marks_on
-from agendaparse.readers.scan.mend import mend
-from agendaparse.readers.scan.picture import direction_of, grey_of, levelled, turned
+from agendaparse.readers.scan.image import direction_of, grey_of, levelled, turned
+from agendaparse.readers.scan.postprocess import mend
+from agendaparse.readers.scan.retry import look_again
+from agendaparse.readers.scan.rotated_text import Turned, read_turned
 from agendaparse.readers.scan.rules import Drawn, find_drawn, ink_of, marks_of
-from agendaparse.readers.scan.second_look import look_again
-from agendaparse.readers.scan.setting import set_runs
-from agendaparse.readers.scan.sideways import Turned, read_turned
 from agendaparse.readers.scan.stamps import find_emblems, part_stamps, without_emblems
+from agendaparse.readers.scan.styles import set_runs
 from agendaparse.readers.scan.words import Word, confidence_of
 
 MARGIN = 10  # pixels of white an engine wants around words

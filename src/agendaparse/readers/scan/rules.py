@@ -9,8 +9,8 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from agendaparse.readers.scan.components import Rect, closed
 from agendaparse.readers.scan.engine import Pixels
-from agendaparse.readers.scan.marks import Rect, closed
 
 LONG = 0.3  # inches; a shorter stroke may be part of a letter
 SHORT = 0.11  # inches a line between two rows of a table has at least

@@ -8,7 +8,7 @@ from statistics import median
 import cv2
 import numpy as np
 
-from agendaparse.readers.scan.marks import Marks, Rect
+from agendaparse.readers.scan.components import Marks, Rect
 from agendaparse.readers.scan.words import Word
 
 TALL = 1.35  # times the height of the page's words: slanted words need room

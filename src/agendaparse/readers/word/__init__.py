@@ -16,16 +16,16 @@ from agendaparse.document import Box, Document, Furniture, FurnitureKind, Notice
 from agendaparse.errors import DamagedError, TooLargeError
 from agendaparse.grammar.text import normalise
 from agendaparse.readers.source import HEAD_SIZE, Source, decode, decode_page, identify
-from agendaparse.readers.word.foreign import from_items, paragraph
+from agendaparse.readers.word.embedded import from_items, paragraph
 from agendaparse.readers.word.lines import Strip
-from agendaparse.readers.word.names import R, W, unwrapped, value
-from agendaparse.readers.word.numbers import Numbers
+from agendaparse.readers.word.markup import R, W, unwrapped, value
+from agendaparse.readers.word.numbering import Numbers
 from agendaparse.readers.word.package import Package, Tally
+from agendaparse.readers.word.pages import Sheets
+from agendaparse.readers.word.runs import Words
 from agendaparse.readers.word.sections import Section, sections_of
-from agendaparse.readers.word.sheets import Sheets
 from agendaparse.readers.word.story import Story
 from agendaparse.readers.word.styles import Styles
-from agendaparse.readers.word.words import Words
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element

@@ -13,8 +13,8 @@ from dataclasses import dataclass, field
 
 from agendaparse.document import Box, Run, Shape, Tag
 from agendaparse.grammar.text_widths import length_of
+from agendaparse.readers.word.runs import LINE, PAGE, TAB, Piece
 from agendaparse.readers.word.styles import Look, Said
-from agendaparse.readers.word.words import LINE, PAGE, TAB, Piece
 
 ASCENT, DESCENT = 0.76, 0.22  # of the type size, as in what is read from PDFs
 LEADING = 1.17  # height of a line of single spacing, in type sizes

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
-from agendaparse.readers.word.names import R, W, is_on, points, said, value
+from agendaparse.readers.word.markup import R, W, is_on, points, said, value
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element

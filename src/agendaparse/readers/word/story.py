@@ -9,11 +9,11 @@ from agendaparse import limits
 from agendaparse.document import Tag
 from agendaparse.errors import TooLargeError
 from agendaparse.readers.word.lines import Strip, set_paragraph
-from agendaparse.readers.word.names import W, is_on, number, said, unwrapped
-from agendaparse.readers.word.numbers import Number
+from agendaparse.readers.word.markup import W, is_on, number, said, unwrapped
+from agendaparse.readers.word.numbering import Number
+from agendaparse.readers.word.runs import LINE, Piece, Words
 from agendaparse.readers.word.styles import Look, Said, add, paragraph_said
 from agendaparse.readers.word.tables import WHITE, TableSetter, only_cell
-from agendaparse.readers.word.words import LINE, Piece, Words
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element

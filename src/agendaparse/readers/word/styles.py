@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from agendaparse.document import Style
-from agendaparse.readers.word.names import W, is_on, number, points, said, value
+from agendaparse.readers.word.markup import W, is_on, number, points, said, value
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element

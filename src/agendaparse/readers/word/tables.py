@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Box, Shape, Tag
 from agendaparse.readers.word.lines import Strip
-from agendaparse.readers.word.names import W, is_on, number, points, said, unwrapped, value
+from agendaparse.readers.word.markup import W, is_on, number, points, said, unwrapped, value
 from agendaparse.readers.word.styles import Styles, colour
 
 if TYPE_CHECKING:

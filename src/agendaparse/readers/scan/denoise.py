@@ -5,8 +5,8 @@ from __future__ import annotations
 import cv2
 import numpy as np
 
+from agendaparse.readers.scan.components import Marks, closed
 from agendaparse.readers.scan.engine import Pixels
-from agendaparse.readers.scan.marks import Marks, closed
 
 GRAINY = 3.5  # shades plain paper scatters by; more hides thin lines and makes letters ragged
 WINDOW = 15  # pixels that grain is measured over

@@ -10,7 +10,7 @@ from agendaparse.extras import install_command
 INSTALL = f"Run {install_command('ocr')} and install Tesseract (Debian: apt-get install tesseract-ocr)."
 
 
-def missing() -> str | None:
+def ocr_missing() -> str | None:
     """What reading pictures lacks on this machine, in words; None when all is there."""
     lacking = [] if shutil.which("tesseract") else ["the command `tesseract`"]
     lacking += [f"the module `{name}`" for name in ("numpy", "cv2") if find_spec(name) is None]

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from lxml import etree
 
 from agendaparse.document import Block, Item, Table
-from agendaparse.readers.word.names import W
+from agendaparse.readers.word.markup import W
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element

@@ -10,8 +10,8 @@ import numpy as np
 
 from agendaparse.document import Box, Run, Style
 from agendaparse.readers.pdf.pieces import ASCENT, DESCENT
+from agendaparse.readers.scan.components import Marks, Rect, closed, marks_on
 from agendaparse.readers.scan.engine import OcrEngine, Pixels
-from agendaparse.readers.scan.marks import Marks, Rect, closed, marks_on
 from agendaparse.readers.scan.words import Word
 
 APART = 0.62  # of the type size: what stands closer belongs together

@@ -14,9 +14,9 @@ from pikepdf import Dictionary, Name, Pdf
 import agendaparse
 from agendaparse.errors import UsageError
 from agendaparse.readers import read
-from agendaparse.readers.scan import at_hand
+from agendaparse.readers.scan import availability
 from agendaparse.readers.scan.engine import EngineError, Pixels, Shape
-from agendaparse.readers.scan.reading import read_scans
+from agendaparse.readers.scan.runner import read_scans
 from agendaparse.readers.scan.words import Word
 from fixtures.render.damage import image_only
 from fixtures.render.degrade import scanned
@@ -24,7 +24,9 @@ from fixtures.render.manifest import load
 from fixtures.render.stored import stored
 from tests.readers.scan.draw import GOOD, POOR, word
 
-needs_engine = pytest.mark.skipif(at_hand.missing() is not None, reason=f"{at_hand.missing()} is not installed")
+needs_engine = pytest.mark.skipif(
+    availability.ocr_missing() is not None, reason=f"{availability.ocr_missing()} is not installed"
+)
 
 
 @cache
@@ -86,7 +88,7 @@ def test_a_scan_of_the_same_pages_is_the_same_bytes() -> None:
 
 
 def test_without_the_engine_the_pack_says_what_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(at_hand.shutil, "which", lambda _: None)
+    monkeypatch.setattr(availability.shutil, "which", lambda _: None)
     data = image_only(untagged("wickmere-parish"), dpi=60)
     pack = agendaparse.parse(data)
     assert pack.source.text_layer == "none"
@@ -159,5 +161,5 @@ def test_born_digital_pages_start_no_engine(monkeypatch: pytest.MonkeyPatch) -> 
     def called(*_: object) -> None:
         raise AssertionError("an engine was started")
 
-    monkeypatch.setattr("agendaparse.readers.scan.reading.read_scans", called)
+    monkeypatch.setattr("agendaparse.readers.scan.runner.read_scans", called)
     assert agendaparse.parse(untagged("wickmere-parish")).source.text_layer == "native"

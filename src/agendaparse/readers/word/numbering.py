@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from agendaparse.readers.numerals import BULLET, written
-from agendaparse.readers.word.names import W, is_on, number, said, unwrapped, value
+from agendaparse.readers.word.markup import W, is_on, number, said, unwrapped, value
 from agendaparse.readers.word.styles import Said, Styles, paragraph_said
 
 if TYPE_CHECKING:

@@ -2,8 +2,8 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.readers.scan.marks import Rect, marks_on
-from agendaparse.readers.scan.picture import grey_of
+from agendaparse.readers.scan.components import Rect, marks_on
+from agendaparse.readers.scan.image import grey_of
 from tests.readers.scan.draw import blank, word, write
 
 RULE = Rect(50, 106, 400, 108)

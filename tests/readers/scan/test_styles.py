@@ -4,9 +4,9 @@ import cv2
 import numpy as np
 import pytest
 
-from agendaparse.readers.scan.marks import Marks, marks_on
-from agendaparse.readers.scan.picture import grey_of
-from agendaparse.readers.scan.setting import set_runs
+from agendaparse.readers.scan.components import Marks, marks_on
+from agendaparse.readers.scan.image import grey_of
+from agendaparse.readers.scan.styles import set_runs
 from tests.readers.scan.draw import DPI, Pixels, blank, word, write
 
 

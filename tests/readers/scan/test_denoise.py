@@ -4,8 +4,8 @@ import cv2
 import numpy as np
 import pytest
 
-from agendaparse.readers.scan.dust import GRAINY, cleaned, find_specks, grain_of
-from agendaparse.readers.scan.picture import grey_of
+from agendaparse.readers.scan.denoise import GRAINY, cleaned, find_specks, grain_of
+from agendaparse.readers.scan.image import grey_of
 from tests.readers.scan.draw import DPI, Pixels, blank, write
 
 

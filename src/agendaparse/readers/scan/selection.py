@@ -37,7 +37,7 @@ def is_garbled(page: Page) -> bool:
     return len(_SENSELESS.findall(text)) > GARBLED * len(text)
 
 
-def needs_reading(page: Page, *, garbled: bool = False, anew: bool = False) -> bool:
+def needs_ocr(page: Page, *, garbled: bool = False, anew: bool = False) -> bool:
     """Whether the words of a page are only to be had from its picture.
 
     Args:
@@ -47,7 +47,7 @@ def needs_reading(page: Page, *, garbled: bool = False, anew: bool = False) -> b
     """
     if page.problem:
         return False
-    own = own_text(page)
+    own = runs_without_stamps(page)
     if not own or own[0].hidden:
         if not (page.mostly_images or page.has_outlined_text) or not all(run.hidden for run in own):
             return False
@@ -55,7 +55,7 @@ def needs_reading(page: Page, *, garbled: bool = False, anew: bool = False) -> b
     return garbled or _is_gibberish(own)
 
 
-def own_text(page: Page) -> list[Run]:
+def runs_without_stamps(page: Page) -> list[Run]:
     """The runs of a page without its stamps, which are put on scans too."""
     stamped = bool(page.stamps)
     return [run for run in page.runs if not run.in_xobject and (run.hidden or not stamped)]

@@ -15,9 +15,9 @@ from agendaparse.document import Box, Notice, Page
 from agendaparse.limits import MAX_OCR_PIXELS
 from agendaparse.readers.pdf.rendering import render_page, scale_within
 from agendaparse.readers.scan.engine import EngineError, OcrEngine
-from agendaparse.readers.scan.need import own_text, picture_not_read, reads_better
+from agendaparse.readers.scan.image import render
 from agendaparse.readers.scan.page import read_page
-from agendaparse.readers.scan.picture import render
+from agendaparse.readers.scan.selection import picture_not_read, reads_better, runs_without_stamps
 from agendaparse.readers.scan.tesseract import Tesseract, find_tesseract
 
 __all__ = ["read_pictures", "read_scans"]
@@ -126,7 +126,7 @@ def _finish(page: Page, future: Future[tuple[Page, list[Notice]]], engine: OcrEn
         why = error if isinstance(error, EngineError) else f"{type(error).__name__}: {error}"
         yield Notice("ocr-failed", f"The text of page {page.number} could not be recognised: {why}", page.number)
         return
-    layer = own_text(page)
+    layer = runs_without_stamps(page)
     if read.confidence is None or (layer and not anew and not reads_better(read.runs, layer)):
         return
     # What the publishing system printed on a scan is in its picture too.

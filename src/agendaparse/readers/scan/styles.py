@@ -12,8 +12,8 @@ from numpy.typing import NDArray
 
 from agendaparse.document import Box, Run, Style
 from agendaparse.readers.pdf.pieces import ASCENT, DESCENT
+from agendaparse.readers.scan.components import Marks
 from agendaparse.readers.scan.engine import Pixels
-from agendaparse.readers.scan.marks import Marks
 from agendaparse.readers.scan.words import Word, by_line
 
 ALIKE = 0.08  # sizes this share apart are one size, read twice

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.readers.scan.mend import mend
+from agendaparse.readers.scan.postprocess import mend
 from agendaparse.readers.scan.words import Word
 from tests.readers.scan.draw import word
 

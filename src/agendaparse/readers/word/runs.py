@@ -8,11 +8,11 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
-from agendaparse.readers.word.foreign import DIAGRAM, from_diagram
-from agendaparse.readers.word.names import MC, R, W, is_on, number, said, unwrapped, value
-from agendaparse.readers.word.numbers import Numbers
+from agendaparse.readers.word.embedded import DIAGRAM, from_diagram
+from agendaparse.readers.word.icons import Sign, sign_of
+from agendaparse.readers.word.markup import MC, R, W, is_on, number, said, unwrapped, value
+from agendaparse.readers.word.numbering import Numbers
 from agendaparse.readers.word.package import Package
-from agendaparse.readers.word.signs import Sign, sign_of
 from agendaparse.readers.word.styles import Look, Styles
 from agendaparse.readers.word.symbols import decode_symbol, is_symbol_font
 

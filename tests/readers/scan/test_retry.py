@@ -2,10 +2,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from agendaparse.readers.scan.components import Marks, marks_on
 from agendaparse.readers.scan.engine import Pixels, Shape
-from agendaparse.readers.scan.marks import Marks, marks_on
-from agendaparse.readers.scan.picture import grey_of
-from agendaparse.readers.scan.second_look import look_again
+from agendaparse.readers.scan.image import grey_of
+from agendaparse.readers.scan.retry import look_again
 from agendaparse.readers.scan.words import Word
 from tests.readers.scan.draw import DPI, blank, word, write
 

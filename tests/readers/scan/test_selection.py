@@ -3,7 +3,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.document import Box, Image, Page, Run, Shape, Style
-from agendaparse.readers.scan.need import is_garbled, needs_reading, reads_better
+from agendaparse.readers.scan.selection import is_garbled, needs_ocr, reads_better
 from tests.readers.scan.draw import GOOD, POOR
 
 MOJIBAKE = "7KH&RXQFLO UHVROYHG WKDW W#H UHS%RUW EH QR$WHG DQG WK*H EX+GJHW DS)SURYHG " * 6
@@ -38,12 +38,12 @@ def page(text: str = "", *, picture: bool = True, hidden: bool = False, form: bo
     ],
 )
 def test_which_pages_need_reading(found: Page, needed: bool) -> None:
-    assert needs_reading(found) is needed
+    assert needs_ocr(found) is needed
 
 
 def test_letters_without_names_are_read_in_the_picture() -> None:
     private = page(PRIVATE, picture=False)
-    assert needs_reading(private, garbled=is_garbled(private))
+    assert needs_ocr(private, garbled=is_garbled(private))
     assert not is_garbled(page(GOOD))
     assert not is_garbled(page(PRIVATE[:20]))
 
@@ -57,19 +57,19 @@ def test_the_better_reading_is_told(picture: str, layer: str, better: bool) -> N
 
 
 def test_a_layer_of_use_is_read_again_when_asked() -> None:
-    assert needs_reading(page(GOOD, hidden=True), anew=True)
-    assert not needs_reading(page(GOOD), anew=True)
+    assert needs_ocr(page(GOOD, hidden=True), anew=True)
+    assert not needs_ocr(page(GOOD), anew=True)
 
 
 def test_letters_drawn_as_shapes_are_read_in_the_picture() -> None:
     drawn = page(picture=False)
     drawn.shapes = [Shape("drawing", Box(50 + 6 * at, 50, 55 + 6 * at, 58), 0, None) for at in range(80)]
-    assert needs_reading(drawn)
+    assert needs_ocr(drawn)
     drawn.runs = page(GOOD).runs
-    assert not needs_reading(drawn)
+    assert not needs_ocr(drawn)
 
 
 def test_a_damaged_page_is_left_alone() -> None:
     damaged = page()
     damaged.problem = "cannot be read"
-    assert not needs_reading(damaged)
+    assert not needs_ocr(damaged)

@@ -4,12 +4,12 @@ import cv2
 import numpy as np
 import pytest
 
+from agendaparse.readers.scan.components import Rect, marks_on
 from agendaparse.readers.scan.fills import fill_of, find_fills, paper_of, whitened
 from agendaparse.readers.scan.icons import find_icons
-from agendaparse.readers.scan.marks import Rect, marks_on
-from agendaparse.readers.scan.picture import direction_of, grey_of, levelled, turned
+from agendaparse.readers.scan.image import direction_of, grey_of, levelled, turned
+from agendaparse.readers.scan.rotated_text import _candidates
 from agendaparse.readers.scan.rules import find_drawn, ink_of
-from agendaparse.readers.scan.sideways import _candidates
 from agendaparse.readers.scan.stamps import part_stamps
 from tests.readers.scan.draw import DPI, Pixels, blank, grid, word, write
 

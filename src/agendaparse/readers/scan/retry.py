@@ -14,8 +14,8 @@ from statistics import median
 
 import numpy as np
 
+from agendaparse.readers.scan.components import Marks, Rect, closed
 from agendaparse.readers.scan.engine import OcrEngine, Pixels
-from agendaparse.readers.scan.marks import Marks, Rect, closed
 from agendaparse.readers.scan.words import Word, by_line, confidence_of
 
 UNSURE = 60.0  # confidence below which a line is looked at again

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, NamedTuple
 
-from agendaparse.readers.word.names import number
+from agendaparse.readers.word.markup import number
 from agendaparse.readers.word.styles import colour
 
 if TYPE_CHECKING:
