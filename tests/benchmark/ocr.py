@@ -29,9 +29,9 @@ import numpy as np
 import pypdfium2
 
 from agendaparse.readers import read
-from agendaparse.readers.scan.image import direction_of, grey_of, levelled, render
+from agendaparse.readers.scan.image import deskew, detect_skew, render, to_grey
 from agendaparse.readers.scan.page import read_page
-from agendaparse.readers.scan.rules import find_drawn, marks_of
+from agendaparse.readers.scan.rules import find_rules, ink_in_colour
 from agendaparse.readers.scan.tesseract import find_tesseract
 from tests.benchmark.bench import degrade, peak_mb
 
@@ -81,7 +81,7 @@ def by_tesseract(pixels: Pixels, dpi: int) -> list[Placed]:
     engine = find_tesseract()
     assert engine, "Tesseract is not installed"
     unit = 72 / dpi
-    words = engine.read([grey_of(pixels)], "page", dpi)[0]
+    words = engine.read([to_grey(pixels)], "page", dpi)[0]
     return [w for word in words for w in parted(word.text, word.x0 * unit, word.x1 * unit, word.baseline * unit)]
 
 
@@ -190,7 +190,7 @@ def level_pages(scan: Path) -> Iterator[tuple[Pixels, int]]:
     try:
         for index in range(len(document)):
             pixels, dpi = render(document, index)
-            yield levelled(pixels, direction_of(grey_of(pixels), dpi)[1]), dpi
+            yield deskew(pixels, detect_skew(to_grey(pixels), dpi)[1]), dpi
     finally:
         document.close()
 
@@ -219,7 +219,7 @@ def measure_here(way: str, scan: Path, pdf: Path, pages: Sequence[int]) -> dict[
         found = WAYS[way](pixels, dpi)
         seconds += time.perf_counter() - start
         off, count, bare, bare_count = errors(found, printed)
-        kind = "tables" if len(find_drawn(marks_of(pixels, dpi), dpi).cells) >= CELLS else "text"
+        kind = "tables" if len(find_rules(ink_in_colour(pixels, dpi), dpi).cells) >= CELLS else "text"
         for name, add, of in ((kind, off, count), ("all", off, count), ("bare", bare, bare_count)):
             wrong[name] += add
             length[name] += of
@@ -233,7 +233,7 @@ def engine_mb(scan: Path) -> float:
     if command is None:
         return 0.0
     pixels, dpi = next(level_pages(scan))
-    grey = grey_of(pixels)
+    grey = to_grey(pixels)
     with tempfile.NamedTemporaryFile(suffix=".pgm") as file:
         file.write(b"P5 %d %d 255\n" % (grey.shape[1], grey.shape[0]) + grey.tobytes())
         file.flush()
@@ -251,7 +251,7 @@ def count_cells(scan: Path) -> Iterator[str]:
     """Cells of ruled tables by each finder, page by page, with the seconds it takes."""
     for number, (pixels, dpi) in enumerate(level_pages(scan), 1):
         start = time.perf_counter()
-        ours = len(find_drawn(marks_of(pixels, dpi), dpi).cells)
+        ours = len(find_rules(ink_in_colour(pixels, dpi), dpi).cells)
         said = [f"ours {ours} in {time.perf_counter() - start:.2f} s"]
         try:
             import cv2

@@ -34,7 +34,7 @@ ALTO = """<?xml version="1.0"?>
         (ALTO, "application/alto+xml", ["Finance ", "Commit\u00ad"]),
     ],
 )
-def test_words_and_places(text: str, kind: str, names: list[str]) -> None:
+def test_words_and_positions(text: str, kind: str, names: list[str]) -> None:
     assert identify(text.encode()) == kind
     document = read(text.encode())
     assert isinstance(document, Document)

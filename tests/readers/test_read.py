@@ -77,7 +77,7 @@ def test_identify(head: bytes, media_type: str) -> None:
     assert identify(head) == media_type
 
 
-def test_every_way_in_reads_the_same(tmp_path: Path) -> None:
+def test_paths_bytes_and_streams_give_the_same_result(tmp_path: Path) -> None:
     path = tmp_path / "pack ünï.pdf"
     path.write_bytes(HELLO)
     with path.open("rb") as file:
@@ -276,7 +276,7 @@ def test_a_damaged_page_is_a_problem_of_that_page() -> None:
     assert document.pages[1].runs[0].text == "two"
 
 
-def test_page_that_is_no_page() -> None:
+def test_a_page_object_that_is_invalid() -> None:
     broken = re.sub(rb"/Type /Page\b", b"/Typo /Page", HELLO, count=1)
     try:
         document = read(broken)

@@ -1,7 +1,7 @@
-"""Readers: from bytes to a `Document`. They know file formats, and nothing of meetings.
+"""Readers turn bytes into a `Document`. They know file formats and nothing about meetings.
 
-`identify` says what a file is from its content, `open_source` finds and hashes it, `read` does both and then
-reads it.
+`identify` detects a file's format from its content, `open_source` finds and hashes the file, and `read` does both and
+then reads it.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ from agendaparse.errors import EncryptedError, UsageError
 from agendaparse.readers.containers import ENCRYPTED, look_inside
 from agendaparse.readers.second_tables import camelot_reader
 from agendaparse.readers.source import Source, SourceLike, identify, open_source
-from agendaparse.readers.unsupported import refusal
+from agendaparse.readers.unsupported import unsupported_error
 
 __all__ = [
     "FORMS",
@@ -46,7 +46,7 @@ FORMS = {
     "alto": "application/alto+xml",
     "pdf2xml": "application/pdf2xml+xml",
 }
-"""Forms a document comes in, and their media types."""
+"""The supported file formats and their media types."""
 
 _TEXTS = ("text/plain", "text/html", "text/csv", "application/xml")
 
@@ -65,32 +65,32 @@ def read(
     progress: Callable[[int, int], None] | None = None,
     form: str | None = None,
 ) -> Document:
-    """Read a document, each page opened once.
+    """Read a document.
 
     Args:
-        source: A path, bytes, a file open in binary mode, or what `open_source` gave.
-        password: What opens an encrypted document.
-        engine: "pdfium" (which "auto" means) or "pdfplumber", which is some twenty times slower.
-        ocr: Whether pages that are pictures are read by OCR: "auto" (if it is installed), True (it must be) or False.
-        pages: Physical pages wanted, from 1; all when None. Those the document does not have are ignored.
-        progress: Called after each page with the number of pages done and the number wanted.
-        form: One of `FORMS`, such as "docx" or "html"; by its content when None.
+        source: A path, bytes, a file open in binary mode, or the result of `open_source`.
+        password: The password of an encrypted document.
+        engine: "pdfium" (which "auto" means) or "pdfplumber", which is about twenty times slower.
+        ocr: Whether scanned pages are read by OCR: "auto" (if it is installed), True (it must be) or False.
+        pages: The PDF pages to read, from 1; all if None. Pages that the document does not have are ignored.
+        progress: Called after each page with the number of pages read and the number requested.
+        form: The file format, one of `FORMS`, such as "docx" or "html". By default it is detected from the content.
 
     Returns:
-        The document as its reader found it, before layout.
+        The document before layout.
 
     Raises:
         SourceError: The file cannot be found or read.
-        NotAPdfError: It is empty or of a kind that is not read.
-        EncryptedError: It is locked, and no password or a wrong one was given.
-        DamagedError: Not one page of it can be read.
-        UsageError: The engine or form is unknown, none of the pages wanted exists, or OCR is wanted but not installed.
+        NotAPdfError: It is empty, or its format is not supported.
+        EncryptedError: It is encrypted, and the password is missing or wrong.
+        DamagedError: None of its pages can be read.
+        UsageError: The engine or format is unknown, no requested page exists, or OCR is required but not installed.
     """
     if not isinstance(source, Source):
         source = open_source(source)
     kind = _media_type(source, form)
     if kind == PDF:
-        from agendaparse.readers.pdf import read_pdf  # loads PDFium and pikepdf: only for those who read
+        from agendaparse.readers.pdf import read_pdf  # PDFium and pikepdf are slow to import
 
         return read_pdf(source, password=password, engine=engine, ocr=ocr, pages=pages, progress=progress)
     if kind == FORMS["docx"]:
@@ -104,7 +104,7 @@ def read(
     if kind == ENCRYPTED:
         raise EncryptedError(source.name or None, remedy="Open it in Word with its password and save it without one.")
     if kind not in FORMS.values():
-        raise refusal(source, kind)
+        raise unsupported_error(source, kind)
     from agendaparse.readers.text_formats import read_conversion
 
     return read_conversion(source, kind, pages)
@@ -123,5 +123,5 @@ def _media_type(source: Source, form: str | None) -> str:
     kind = identify(source.head)
     if kind in ("application/zip", "application/msword"):
         return look_inside(source, kind)
-    # The head of a text may be too short to tell what it is.
+    # The first bytes of a text may be too few to detect its format.
     return identify(source.text_content()) if kind in _TEXTS else kind

@@ -1,4 +1,4 @@
-"""Which document a container holds: zip archives and old Office files look alike from outside."""
+"""Detect the format inside a container. All ZIP files start alike, and so do all old Office files."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ _FOLDERS = {
     "xl/": f"{OFFICE}spreadsheetml.sheet",
     "ppt/": f"{OFFICE}presentationml.presentation",
 }
-# Streams of old Office files, by the names in their lists of contents.
+# The stream names that identify old Office formats.
 _STREAMS = {
     "EncryptedPackage": ENCRYPTED,
     "WordDocument": "application/msword",
@@ -28,17 +28,17 @@ BROKEN = (zipfile.BadZipFile, zlib.error, EOFError, OSError, NotImplementedError
 
 
 def look_inside(source: Source, kind: str) -> str:
-    """The media type of what a container holds; `kind`, its own, where that cannot be told.
+    """Return the media type of a container's content, or `kind` if it cannot be detected.
 
     Args:
         source: The file.
-        kind: What `identify` says of its first bytes.
+        kind: The media type that `identify` returned for its first bytes.
     """
     if kind == "application/zip":
         return _in_zip(source) or kind
     if kind == "application/msword":
         content = source.content()
-        return next((held for name, held in _STREAMS.items() if name.encode("utf-16-le") in content), OTHER)
+        return next((media_type for name, media_type in _STREAMS.items() if name.encode("utf-16-le") in content), OTHER)
     return kind
 
 
@@ -46,11 +46,14 @@ def _in_zip(source: Source) -> str | None:
     try:
         with source.stream() as stream, zipfile.ZipFile(stream) as archive:
             names = archive.namelist()
-            if "mimetype" in names:  # as OpenDocument and EPUB say it
+            if "mimetype" in names:  # OpenDocument and EPUB declare their type
                 with archive.open("mimetype") as file:
                     return file.read(200).decode("ascii", "ignore").strip() or None
     except BROKEN:
         return None
     if not any(name.lower() == "[content_types].xml" for name in names):
         return None
-    return next((held for name in names for folder, held in _FOLDERS.items() if name.lower().startswith(folder)), None)
+    return next(
+        (media_type for name in names for folder, media_type in _FOLDERS.items() if name.lower().startswith(folder)),
+        None,
+    )

@@ -1,4 +1,4 @@
-"""What OCR engines write: hOCR and ALTO, words with their place on the page."""
+"""Read the output of OCR engines: hOCR and ALTO, which give each word a position on the page."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.values import parse_float
 from agendaparse.readers.html.reader import tree_of
-from agendaparse.readers.scan.words import Word, confidence_of
+from agendaparse.readers.scan.words import Word, mean_confidence
 
-A4_HEIGHT = 842.0  # points, where the file does not say how large a dot is
+A4_HEIGHT = 842.0  # points; assumed if the file gives no resolution
 USUAL_DPI = 300.0
-USUAL_PAGE = (2480.0, 3508.0)  # dots of A4 at this resolution
+USUAL_PAGE = (2480.0, 3508.0)  # A4 in pixels at this resolution
 
-_FIGURES = regex.compile(r"\b(bbox|baseline|x_f?size|x_wconf|scan_res)((?:\s+-?\d+(?:\.\d+)?)+)")
+_PROPERTY = regex.compile(r"\b(bbox|baseline|x_f?size|x_wconf|scan_res)((?:\s+-?\d+(?:\.\d+)?)+)")
 _LINES = " or ".join(
     f"contains(@class, '{name}')" for name in ("ocr_line", "ocrx_line", "ocr_header", "ocr_caption", "ocr_textfloat")
 )
@@ -44,9 +44,9 @@ def read_hocr(text: str) -> Document:
     if system:
         document.properties["Producer"] = normalise(system)
     for element in pages_of(root):
-        said = _said(element)
-        left, top, right, bottom = _box(said) or (0.0, 0.0, *USUAL_PAGE)
-        resolution = said.get("scan_res", [0.0])[-1]  # "0 0" where the engine was told none
+        properties = _properties(element)
+        left, top, right, bottom = _box(properties) or (0.0, 0.0, *USUAL_PAGE)
+        resolution = properties.get("scan_res", [0.0])[-1]  # "0 0" if the engine was given none
         scale = 72 / resolution if resolution else _scale(bottom - top)
         words = (word.moved(-left, -top) for word in words_of(element))
         _add_page(document, right - left, bottom - top, scale, words)
@@ -58,49 +58,49 @@ def pages_of(root: lxml_html.HtmlElement | None) -> list[lxml_html.HtmlElement]:
     return [] if root is None else list(root.xpath("//*[contains(concat(' ', @class, ' '), ' ocr_page ')]"))
 
 
-def words_of(page: lxml_html.HtmlElement, *, turned: bool = True) -> Iterator[Word]:
-    """The words of a page of hOCR, in the dots of its picture.
+def words_of(page: lxml_html.HtmlElement, *, rotated: bool = True) -> Iterator[Word]:
+    """Yield the words of an hOCR page, in pixels.
 
     Args:
         page: Its element.
-        turned: Whether lines count that are said to run up or down: where an engine looked for level ones, they are
-            numbers under each other.
+        rotated: Whether to include lines that are marked as vertical. If the engine was looking for horizontal text,
+            these are columns of numbers.
     """
-    for number, line in enumerate(page.xpath(f".//*[{_LINES}]") or [page], 1):
-        if not turned and "textangle" in (line.get("title") or ""):
+    for line_number, line in enumerate(page.xpath(f".//*[{_LINES}]") or [page], 1):
+        if not rotated and "textangle" in (line.get("title") or ""):
             continue
-        about = _said(line)
-        place = None if line is page else _box(about)
-        slope, offset = about.get("baseline", [0.0, 0.0])[:2]
-        size = next((about[name][0] for name in ("x_size", "x_fsize") if name in about), 0.0)
+        line_properties = _properties(line)
+        line_box = None if line is page else _box(line_properties)
+        slope, offset = line_properties.get("baseline", [0.0, 0.0])[:2]
+        size = next((line_properties[name][0] for name in ("x_size", "x_fsize") if name in line_properties), 0.0)
         for word in line.xpath(".//*[contains(@class, 'ocrx_word') or contains(@class, 'ocr_word')]"):
-            text, said = normalise("".join(word.itertext())), _said(word)
-            box = _box(said)
+            text, properties = normalise("".join(word.itertext())), _properties(word)
+            box = _box(properties)
             if not text or box is None:
                 continue
-            left, _, _, bottom = place or box
+            left, _, _, bottom = line_box or box
             bold = bool(word.xpath("boolean(.//strong or .//b or ancestor::strong or ancestor::b)"))
             yield Word(
                 text,
                 *box,
                 baseline=bottom + offset + slope * ((box[0] + box[2]) / 2 - left),
-                size=size or (place or box)[3] - (place or box)[1],
-                confidence=said.get("x_wconf", [0.0])[0],
-                line=number,
+                size=size or (line_box or box)[3] - (line_box or box)[1],
+                confidence=properties.get("x_wconf", [0.0])[0],
+                line=line_number,
                 bold=bold,
                 italic=bool(word.xpath("boolean(.//em or .//i)")),
             )
 
 
-def _said(element: lxml_html.HtmlElement) -> dict[str, list[float]]:
-    """The figures that an element of hOCR says of itself, by name."""
-    found = _FIGURES.findall(element.get("title") or "")
-    return {name: [parse_float(figure) or 0.0 for figure in figures.split()] for name, figures in found}
+def _properties(element: lxml_html.HtmlElement) -> dict[str, list[float]]:
+    """Return the numeric properties in the title of an hOCR element, by name."""
+    found = _PROPERTY.findall(element.get("title") or "")
+    return {name: [parse_float(number) or 0.0 for number in numbers.split()] for name, numbers in found}
 
 
-def _box(said: dict[str, list[float]]) -> tuple[float, float, float, float] | None:
-    """Left, top, right and bottom; None for a box without room."""
-    box = said.get("bbox", [])
+def _box(properties: dict[str, list[float]]) -> tuple[float, float, float, float] | None:
+    """Return left, top, right and bottom; None for an empty box."""
+    box = properties.get("bbox", [])
     return (box[0], box[1], box[2], box[3]) if len(box) == 4 and box[0] <= box[2] and box[1] < box[3] else None
 
 
@@ -136,15 +136,15 @@ def read_alto(text: str) -> Document:
         _add_page(document, width, height, scale, words)
         if lost:
             page = document.page_count
-            said = f"{len(lost)} words of page {page} have no place on it and were left out, from “{lost[0]}” on"
-            document.notes.append(Notice("page-incomplete", said, page))
+            message = f"{len(lost)} words of page {page} have no position and were left out, starting with “{lost[0]}”."
+            document.notes.append(Notice("page-incomplete", message, page))
     return document
 
 
 def _alto_words(
     line: etree._Element, number: int, fonts: dict[str | None, tuple[float | None, str]], scale: float, lost: list[str]
 ) -> Iterator[Word]:
-    """The words of a line; those that stand nowhere on the page are `lost`."""
+    """Yield the words of a line. Those without a position are appended to `lost`."""
     top, height = parse_float(line.get("VPOS")), parse_float(line.get("HEIGHT"))
     for word in line.iter("{*}String"):
         text = normalise(word.get("CONTENT") or "")
@@ -155,35 +155,37 @@ def _alto_words(
         if not text or x is None or y is None:
             continue
         names = f"{word.get('STYLEREFS') or ''} {line.get('STYLEREFS') or ''}".split()
-        said = next((fonts[name] for name in names if name in fonts), (None, ""))
-        style = f"{said[1]} {(word.get('STYLE') or '').lower()}"
+        font = next((fonts[name] for name in names if name in fonts), (None, ""))
+        style = f"{font[1]} {(word.get('STYLE') or '').lower()}"
         base = y + tall if top is None or height is None else top + height
-        size = said[0] / scale if said[0] else (height or tall)
+        size = font[0] / scale if font[0] else (height or tall)
         text += "\u00ad" if word.get("SUBS_TYPE") == "HypPart1" else ""
-        sure = 100 * (parse_float(word.get("WC")) or 0.0)
-        yield Word(text, x, y, x + width, y + tall, base, size, sure, number, "bold" in style, "italic" in style)
+        confidence = 100 * (parse_float(word.get("WC")) or 0.0)
+        yield Word(text, x, y, x + width, y + tall, base, size, confidence, number, "bold" in style, "italic" in style)
 
 
 def _add_page(document: Document, width: float, height: float, scale: float, words: Iterable[Word]) -> None:
-    """Add a page with its words, and say how sure the engine was of it; `scale` is the points in a dot."""
+    """Add a page with its words, and report the engine's confidence. `scale` is points per pixel."""
     document.page_count += 1
     page = Page(document.page_count, width * scale, height * scale)
     document.pages.append(page)
     found = list(words)
     for word in found:
-        # A line's height holds ascenders and descenders, which a type size does too.
+        # The height of a line includes ascenders and descenders, as a font size does.
         size = max(round(word.size * scale * 2) / 2, 4.0)
         x1, bottom = max(word.x1, word.x0 + 1), max(word.bottom, word.top + 1)
         box = Box(word.x0 * scale, word.top * scale, x1 * scale, bottom * scale)
         text = word.text if word.text.endswith("\u00ad") else f"{word.text} "
         page.runs.append(Run(text, box, word.baseline * scale, Style("", size, word.bold, word.italic, 0)))
     if found:
-        sure = confidence_of([word for word in found if word.confidence])
-        said = f" with a confidence of {sure:.0f}%" if sure else ""
-        document.notes.append(Notice("ocr-used", f"The text of page {page.number} was recognised{said}.", page.number))
+        confidence = mean_confidence([word for word in found if word.confidence])
+        suffix = f" with a confidence of {confidence:.0f}%" if confidence else ""
+        document.notes.append(
+            Notice("ocr-used", f"The text of page {page.number} was recognised{suffix}.", page.number)
+        )
 
 
 def _scale(height: float) -> float:
-    """Points in a dot, where only the number of dots is known: those of a page of usual height."""
+    """Estimate points per pixel from a page's height in pixels."""
     by_dpi = 72 / USUAL_DPI
     return by_dpi if 500 < height * by_dpi < 1300 else A4_HEIGHT / max(height, 1.0)

@@ -1,7 +1,7 @@
-"""LibreOffice, run as a command: old Word files, rich text and OpenDocument come back as .docx.
+"""Convert old Word, rich text and OpenDocument files to .docx by running LibreOffice.
 
-Each file gets a process and a profile of its own, so that no other window or setting of the user's is touched. The
-profile forbids macros and everything that a file would fetch from elsewhere.
+Each file gets its own process and LibreOffice profile, so the user's windows and settings are not touched. The profile
+disables macros and linked content.
 """
 
 from __future__ import annotations
@@ -25,10 +25,13 @@ INSTALL = (
     "a word processor and save it as .docx."
 )
 
-_RESTART = 81  # what it ends with when it wants to be started again, as with every new profile
-_PLACES = ("/Applications/LibreOffice.app/Contents/MacOS/soffice", r"C:\Program Files\LibreOffice\program\soffice.exe")
-# Ending and name of each form it reads for us.
-_FORMS = {
+_RESTART = 81  # the exit code with which LibreOffice asks to be restarted, as it does with every new profile
+_USUAL_PATHS = (
+    "/Applications/LibreOffice.app/Contents/MacOS/soffice",
+    r"C:\Program Files\LibreOffice\program\soffice.exe",
+)
+# The file extension and description of each format that it converts.
+_FORMATS = {
     "application/msword": ("doc", "an old Word document (.doc)"),
     "application/rtf": ("rtf", "a rich-text document (.rtf)"),
     "application/vnd.oasis.opendocument.text": ("odt", "an OpenDocument text (.odt)"),
@@ -44,13 +47,15 @@ _one_at_a_time = threading.Lock()
 
 
 def find_libreoffice() -> str | None:
-    """The command, or None where it is not installed."""
+    """Return the path of the command, or None if it is not installed."""
     found = shutil.which("soffice") or shutil.which("libreoffice")
-    path = Path(found).resolve() if found else next((place for place in map(Path, _PLACES) if place.exists()), None)
+    path = (
+        Path(found).resolve() if found else next((usual for usual in map(Path, _USUAL_PATHS) if usual.exists()), None)
+    )
     if path is None:
         return None
-    itself = path.with_name("soffice.bin")  # what the command starts: ended with us, which its children are not
-    return str(itself if itself.exists() else path)
+    binary = path.with_name("soffice.bin")  # run the binary, not its wrapper, so that a timeout ends it
+    return str(binary if binary.exists() else path)
 
 
 def read_office(source: Source, kind: str) -> Document:
@@ -68,7 +73,7 @@ def read_office(source: Source, kind: str) -> Document:
         EncryptedError: The file is locked.
         DamagedError: LibreOffice cannot read it, or not in time.
     """
-    ending, name = _FORMS[kind]
+    extension, name = _FORMATS[kind]
     command = find_libreoffice()
     if command is None:
         raise NotAPdfError(
@@ -76,22 +81,22 @@ def read_office(source: Source, kind: str) -> Document:
             remedy=INSTALL,
         )
     data = source.content()
-    if _is_locked(data):
+    if _is_encrypted(data):
         raise EncryptedError(source.name or None, remedy="Open it in Word with its password and save it without one.")
     with tempfile.TemporaryDirectory(prefix="agendaparse-office-") as folder:
-        given = Path(folder) / f"paper.{ending}"
-        given.write_bytes(data)
-        made = Path(folder) / "out" / "paper.docx"
-        said = _convert(command, given, made)
-        if not made.exists():
-            raise DamagedError(f"{source.called} cannot be read: {said}.")
-        document = read_word(open_source(made))
+        original = Path(folder) / f"paper.{extension}"
+        original.write_bytes(data)
+        converted = Path(folder) / "out" / "paper.docx"
+        reason = _convert(command, original, converted)
+        if not converted.exists():
+            raise DamagedError(f"{source.called} cannot be read: {reason}.")
+        document = read_word(open_source(converted))
     return replace(document, name=source.name, sha256=source.sha256, media_type=kind)
 
 
-def _convert(command: str, given: Path, made: Path) -> str:
-    """Have a file written as .docx; what was wrong where none comes of it."""
-    profile = given.with_name("profile")
+def _convert(command: str, original: Path, converted: Path) -> str:
+    """Convert a file to .docx. Return the reason to report if no output appears."""
+    profile = original.with_name("profile")
     settings = profile / "user" / "registrymodifications.xcu"
     settings.parent.mkdir(parents=True)
     settings.write_text(_registry(), encoding="utf-8")
@@ -103,16 +108,16 @@ def _convert(command: str, given: Path, made: Path) -> str:
         "--convert-to",
         "docx:MS Word 2007 XML",
         "--outdir",
-        str(made.parent),
-        str(given),
+        str(converted.parent),
+        str(original),
     ]
     with _one_at_a_time:
         deadline = time.monotonic() + limits.MAX_CONVERSION_SECONDS
         while True:
-            left = deadline - time.monotonic()
+            remaining = deadline - time.monotonic()
             try:
                 done = subprocess.run(
-                    arguments, capture_output=True, check=False, timeout=max(left, 0.1), stdin=subprocess.DEVNULL
+                    arguments, capture_output=True, check=False, timeout=max(remaining, 0.1), stdin=subprocess.DEVNULL
                 )
             except subprocess.TimeoutExpired:
                 return f"LibreOffice did not finish it in {limits.MAX_CONVERSION_SECONDS:g} seconds"
@@ -123,7 +128,7 @@ def _convert(command: str, given: Path, made: Path) -> str:
 
 
 def _registry() -> str:
-    """The settings of a profile, as LibreOffice keeps them."""
+    """Return the profile's settings in LibreOffice's XML format."""
     items = "".join(
         f'<item oor:path="/org.openoffice.Office.{path}"><prop oor:name="{name}" oor:op="fuse">'
         f"<value>{value}</value></prop></item>"
@@ -136,7 +141,7 @@ def _registry() -> str:
     )
 
 
-def _is_locked(data: bytes) -> bool:
-    """Whether an old Word file says in its first block that it is encrypted."""
+def _is_encrypted(data: bytes) -> bool:
+    """Whether the header of an old Word file has the encryption flag."""
     block = data[512:528]
     return data.startswith(b"\xd0\xcf\x11\xe0") and block[:2] == b"\xec\xa5" and bool(block[11] & 0x01)

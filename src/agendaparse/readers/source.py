@@ -1,4 +1,4 @@
-"""Where bytes come from: opening what the caller gave, and saying what it is before anything reads it."""
+"""Open the caller's input, and detect its format from its content."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from agendaparse.readers.html.web_archive import is_web_archive, page_in, to_utf
 
 SourceLike = str | os.PathLike[str] | bytes | BinaryIO
 
-HEAD_SIZE = 2048  # the PDF signature may stand anywhere in the first 1024 bytes
+HEAD_SIZE = 2048  # the PDF signature may be anywhere in the first 1024 bytes
 
 _SIGNATURES: tuple[tuple[bytes, str], ...] = (
     (b"PK\x03\x04", "application/zip"),
@@ -43,20 +43,20 @@ _SIGNATURES: tuple[tuple[bytes, str], ...] = (
     (b"BEGIN:VCALENDAR", "text/calendar"),
     (b"BEGIN:VCARD", "text/calendar"),
 )
-_BOXED = ((b"heic", "image/heic"), (b"mif1", "image/heif"), (b"avif", "image/avif"), (b"M4A ", "audio/mp4"))
-_MARKS = ((b"\xef\xbb\xbf", "utf-8"), (b"\xff\xfe", "utf-16"), (b"\xfe\xff", "utf-16"))
-_ENDED = regex.compile(r"\r\n?")  # how Windows, and Macs of old, end a line
+_MP4_BRANDS = ((b"heic", "image/heic"), (b"mif1", "image/heif"), (b"avif", "image/avif"), (b"M4A ", "audio/mp4"))
+_BYTE_ORDER_MARKS = ((b"\xef\xbb\xbf", "utf-8"), (b"\xff\xfe", "utf-16"), (b"\xfe\xff", "utf-16"))
+_LINE_ENDING = regex.compile(r"\r\n?")  # Windows and classic Mac line endings
 _CONTROLS = [letter for letter in map(chr, range(0xA0)) if category(letter) == "Cc" and not letter.isspace()]
 _JSON = regex.compile(r"\{\s*\"[^\"\n]{1,200}\"\s*:|\[\s*(?:\{\s*\"|\[\s*[\"\d\[])")
 _QUOTED = regex.compile(r"\"[^\"]*\"")
-SAMPLE = 20_000  # letters of a text that tell whether it is a table of values, or code
-BRACED = 0.003  # braces of code, by letters
+SAMPLE = 20_000  # characters that are examined to detect CSV or code
+MIN_CODE_BRACES = 0.003  # braces per character, above which a text is code
 CODE = "text/x-code"
-LEAST_LINES = 3
+MIN_CSV_LINES = 3
 _ALTO = regex.compile(r"<(?:\w+:)?alto[\s>]")
 _HOCR = regex.compile(r"class\s*=\s*[\"']ocr(?:_page|x_word|_line)\b")
 _TAG = regex.compile(r"<(?:!--|/?[a-z][a-z0-9]*(?:\s[^<>]*)?/?>)", regex.IGNORECASE)
-# What only Markdown has: headings, rules under tables, strong words, links, tables with tabs and inline HTML.
+# Syntax that only Markdown has: headings, table rules, bold, links, and tab-separated rows with inline HTML.
 _MARKDOWN = (
     regex.compile(r"^ {0,3}#{1,6}[^\S\n]+\S", regex.MULTILINE),
     regex.compile(r"^\|? ?:?-{3,}:? ?\|[ :|-]*$", regex.MULTILINE),
@@ -67,13 +67,13 @@ _MARKDOWN = (
 
 
 def identify(head: bytes) -> str:
-    """Say what kind of file this is, from its content; names and extensions lie.
+    """Detect a file's format from its content. File extensions are often wrong.
 
     Args:
         head: The first bytes of the file; `HEAD_SIZE` are enough.
 
     Returns:
-        A media type; "application/x-empty" for no bytes, "application/octet-stream" for an unknown kind.
+        A media type; "application/x-empty" for no bytes, "application/octet-stream" for an unknown format.
     """
     if not head:
         return "application/x-empty"
@@ -85,7 +85,7 @@ def identify(head: bytes) -> str:
     if head.startswith(b"BM") and head[6:10] == bytes(4):
         return "image/bmp"
     if head[4:8] == b"ftyp":
-        return next((kind for brand, kind in _BOXED if head[8:12] == brand), "video/mp4")
+        return next((kind for brand, kind in _MP4_BRANDS if head[8:12] == brand), "video/mp4")
     if head.startswith(b"RIFF"):
         return {b"WEBP": "image/webp", b"WAVE": "audio/wav"}.get(head[8:12], "video/avi")
     text = decode(head)
@@ -95,14 +95,14 @@ def identify(head: bytes) -> str:
 
 
 def decode(data: bytes) -> str | None:
-    """The text that these bytes are; None where they are none. Later bytes may be missing."""
-    for mark, name in _MARKS:
+    """Decode bytes, which may be truncated, as text. Return None if they are binary."""
+    for mark, name in _BYTE_ORDER_MARKS:
         if data.startswith(mark):
             return data.decode(name, "ignore").removeprefix("\ufeff")
-    text = data.decode(_unmarked(data), STRAYS)
+    text = data.decode(_guess_encoding(data), _WINDOWS_FALLBACK)
     if sum(map(text.count, _CONTROLS)) > 0.02 * len(text):
         return None
-    return _ENDED.sub("\n", text.replace("\0", ""))
+    return _LINE_ENDING.sub("\n", text.replace("\0", ""))
 
 
 def decode_page(data: bytes, name: str) -> str | None:
@@ -112,8 +112,8 @@ def decode_page(data: bytes, name: str) -> str | None:
     return decode(to_utf8(data))
 
 
-def _unmarked(data: bytes) -> str:
-    """The encoding of a text without a mark: of plain letters in UTF-16 every other byte is 0."""
+def _guess_encoding(data: bytes) -> str:
+    """Guess the encoding of a text without a byte order mark. In UTF-16, every other byte of ASCII is 0."""
     for name, high in (("utf-16-le", data[1:HEAD_SIZE:2]), ("utf-16-be", data[0:HEAD_SIZE:2])):
         if high and high.count(0) > 0.7 * len(high) and data[:HEAD_SIZE].count(0) < 1.1 * high.count(0):
             return name
@@ -121,18 +121,18 @@ def _unmarked(data: bytes) -> str:
 
 
 def _as_windows(error: UnicodeError) -> tuple[str, int]:
-    """Bytes that are no UTF-8, as Windows writes them: a whole file of them, or words pasted into another."""
+    """Decode bytes that are not UTF-8 as Windows-1252, whether a whole file or a few pasted words."""
     if not isinstance(error, UnicodeDecodeError):
         raise error
     return error.object[error.start : error.end].decode("cp1252", "replace"), error.end
 
 
-STRAYS = "agendaparse-windows"
-codecs.register_error(STRAYS, _as_windows)
+_WINDOWS_FALLBACK = "agendaparse-windows"
+codecs.register_error(_WINDOWS_FALLBACK, _as_windows)
 
 
 def identify_text(text: str) -> str:
-    """Say what kind of text this is: HTML, hOCR or ALTO from an OCR engine, Markdown or plain."""
+    """Detect the format of a text: HTML, hOCR, ALTO, Markdown, plain text or an unsupported one."""
     start = text.lstrip()
     opening = start[:2000].lower()
     if _ALTO.search(opening):
@@ -153,23 +153,23 @@ def identify_text(text: str) -> str:
         return "text/csv"
     if _is_code(text[:SAMPLE]):
         return CODE
-    marked = sum(min(len(sign.findall(text, overlapped=False)), 5) for sign in _MARKDOWN)
-    if start.startswith("<") and _TAG.match(start) and marked < 2:
+    markdown_score = sum(min(len(pattern.findall(text, overlapped=False)), 5) for pattern in _MARKDOWN)
+    if start.startswith("<") and _TAG.match(start) and markdown_score < 2:
         return "text/vnd.hocr+html" if _HOCR.search(text) else "text/html"
-    return "text/markdown" if marked >= 2 else "text/plain"
+    return "text/markdown" if markdown_score >= 2 else "text/plain"
 
 
 def _is_code(text: str) -> bool:
-    """Whether a text is full of braces, and of the signs that stand between them: people write none."""
-    return min(text.count("{"), text.count("}"), text.count(";") + text.count("=")) > BRACED * len(text)
+    """Whether a text has many braces, semicolons and equals signs, which prose does not."""
+    return min(text.count("{"), text.count("}"), text.count(";") + text.count("=")) > MIN_CODE_BRACES * len(text)
 
 
 def _is_csv(text: str) -> bool:
-    """Whether every line holds as many commas as the first, those in quotes aside: no prose does."""
+    """Whether every line has as many unquoted commas as the first, which prose does not."""
     lines = _QUOTED.sub("", text[:SAMPLE]).splitlines()
-    if len(text) >= SAMPLE or len(lines) > LEAST_LINES:
-        lines = lines[:-1]  # may be cut
-    commas = lines[0].count(",") if len(lines) >= LEAST_LINES else 0
+    if len(text) >= SAMPLE or len(lines) > MIN_CSV_LINES:
+        lines = lines[:-1]  # the last may be truncated
+    commas = lines[0].count(",") if len(lines) >= MIN_CSV_LINES else 0
     return commas > 1 and all(line.count(",") == commas for line in lines if line.strip())
 
 
@@ -178,11 +178,11 @@ class Source:
     """An input that was found and hashed.
 
     Attributes:
-        name: File name without folder; empty for bytes and for streams without a name.
+        name: The file name without its folder; empty for bytes and for streams without a name.
         sha256: Hash of the content, in hexadecimal.
         head: The first bytes, for `identify`.
-        path: Where the file stands, for a regular file; its bytes are not held.
-        data: The bytes, for everything else.
+        path: The path of a regular file, whose bytes are not kept in memory.
+        data: The bytes of any other input.
     """
 
     name: str
@@ -223,22 +223,22 @@ class Source:
 
 
 def open_source(source: SourceLike) -> Source:
-    """Find and hash what the caller gave.
+    """Find and hash the caller's input.
 
-    A regular file is hashed as a stream and not kept in memory; anything else is read once.
+    A regular file is hashed as a stream and not kept in memory. Anything else is read once.
 
     Args:
-        source: A path, the bytes of a document, or a file open in binary mode (read from where it stands).
+        source: A path, the bytes of a document, or a file open in binary mode (read from its current position).
 
     Returns:
-        The source, with nothing left open.
+        The source, with no file left open.
 
     Raises:
         SourceError: The file cannot be found or read.
         UsageError: `source` is none of these.
     """
     if isinstance(source, bytes | bytearray | memoryview):
-        return _held("", bytes(source))
+        return _from_bytes("", bytes(source))
     if isinstance(source, str | os.PathLike):
         return _from_path(os.fspath(source))
     if hasattr(source, "read"):
@@ -250,28 +250,28 @@ def open_source(source: SourceLike) -> Source:
 
 
 def readable_name(name: str) -> str:
-    """A file's name as text: bytes that are no UTF-8 become "U+FFFD"."""
+    """Return a file name as valid text, with U+FFFD for bytes that are not UTF-8."""
     return name.encode("utf-8", "surrogateescape").decode("utf-8", "replace")
 
 
-def _held(name: str, data: bytes) -> Source:
+def _from_bytes(name: str, data: bytes) -> Source:
     return Source(name, hashlib.sha256(data).hexdigest(), data[:HEAD_SIZE], data=data)
 
 
-def _from_path(given: str) -> Source:
+def _from_path(text: str) -> Source:
     try:
-        path = Path(given)
+        path = Path(text)
         with path.open("rb") as file:
             name = readable_name(path.name)
             if not stat.S_ISREG(os.fstat(file.fileno()).st_mode):  # a pipe can be read only once
-                return _held(name, file.read())
+                return _from_bytes(name, file.read())
             head = file.read(HEAD_SIZE)
             file.seek(0)
             return Source(name, hashlib.file_digest(file, "sha256").hexdigest(), head, path=path)
     except OSError as error:
-        raise SourceError.for_path(given, error) from error
+        raise SourceError.for_path(text, error) from error
     except ValueError as error:  # a null character in the path
-        raise SourceError(f"{given!r} is not a path: {error}.") from error
+        raise SourceError(f"{text!r} is not a path: {error}.") from error
 
 
 def _from_stream(stream: BinaryIO) -> Source:
@@ -287,7 +287,7 @@ def _from_stream(stream: BinaryIO) -> Source:
         ) from error
     if not isinstance(data, bytes):
         raise UsageError(f"{_called(name)} is open as text.", remedy="Open it in binary mode: open(path, 'rb').")
-    return _held(name, data)
+    return _from_bytes(name, data)
 
 
 def _called(name: str) -> str:

@@ -28,21 +28,21 @@ _KINDS = {
     "application/vnd.rar": ("archive", "is a RAR archive"),
     OTHER: ("other file", "is an old Office file without text"),
 }
-_ENDINGS = (".pdf", ".docx", ".doc", ".rtf", ".odt", ".html", ".htm", ".md", ".txt")
+_PAPER_EXTENSIONS = (".pdf", ".docx", ".doc", ".rtf", ".odt", ".html", ".htm", ".md", ".txt")
 _FAMILIES = {"image": "picture", "audio": "recording", "video": "recording"}
 
 
-def refusal(source: Source, kind: str) -> NotAPdfError:
-    """The error for a file that holds no paper, with the kind of file that it is.
+def unsupported_error(source: Source, kind: str) -> NotAPdfError:
+    """Return the error for a file in an unsupported format, naming that format.
 
     Args:
         source: The file.
         kind: Its media type.
     """
     family = _FAMILIES.get(kind.partition("/")[0])
-    ending = kind.partition("/")[2].partition("+")[0]
-    name, phrase = _KINDS.get(kind, (family or "other file", family and f"is a {family} (.{ending})"))
+    extension = kind.partition("/")[2].partition("+")[0]
+    name, phrase = _KINDS.get(kind, (family or "other file", family and f"is a {family} (.{extension})"))
     error = NotAPdfError.for_bytes(source.head, source.name or None, phrase)
-    if source.head and not source.name.lower().endswith(_ENDINGS):  # else it was a paper, and is broken
+    if source.head and not source.name.lower().endswith(_PAPER_EXTENSIONS):  # otherwise it is a damaged paper
         error.kind = name
     return error

@@ -2,27 +2,27 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.readers.scan.components import Rect, marks_on
-from agendaparse.readers.scan.image import grey_of
+from agendaparse.readers.scan.components import Rect, find_components
+from agendaparse.readers.scan.image import to_grey
 from tests.readers.scan.draw import blank, word, write
 
 RULE = Rect(50, 106, 400, 108)
 
 
-def test_words_over_a_line_stand_on_their_own_feet() -> None:
+def test_underlined_words_get_their_own_baseline() -> None:
     page = blank()
     write(page, "Minutes", 60, 100)
     found = word("Minutes", 60, y=108)
-    marks_on(grey_of(page)).lift_off([found], [RULE])
+    find_components(to_grey(page)).remove_underlines([found], [RULE])
     assert found.baseline == pytest.approx(100, abs=2)
     assert found.bottom == found.baseline
 
 
-def test_words_with_tails_go_with_their_line() -> None:
+def test_words_with_descenders_follow_their_line() -> None:
     page = blank()
     write(page, "Minutes", 60, 100)
     words = [word("Minutes", 60, y=108), word("paying,", 200, y=110), word("apart", 60, y=300, line=2)]
-    marks_on(grey_of(page)).lift_off(words, [RULE])
+    find_components(to_grey(page)).remove_underlines(words, [RULE])
     assert words[1].baseline == words[0].baseline
     assert words[2].baseline == 300
 
@@ -31,5 +31,5 @@ def test_words_without_a_line_under_them_stay() -> None:
     page = blank()
     write(page, "Minutes", 60, 100)
     found = word("Minutes", 60, y=104)
-    marks_on(grey_of(page)).lift_off([found], [Rect(500, 106, 800, 108), Rect(50, 300, 400, 302)])
+    find_components(to_grey(page)).remove_underlines([found], [Rect(500, 106, 800, 108), Rect(50, 300, 400, 302)])
     assert found.baseline == 104

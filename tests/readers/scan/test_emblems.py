@@ -2,8 +2,8 @@ from __future__ import annotations
 
 import cv2
 
-from agendaparse.readers.scan.components import marks_on
-from agendaparse.readers.scan.image import grey_of
+from agendaparse.readers.scan.components import find_components
+from agendaparse.readers.scan.image import to_grey
 from agendaparse.readers.scan.stamps import find_emblems, without_emblems
 from tests.readers.scan.draw import DPI, blank, word, write
 
@@ -17,13 +17,13 @@ def test_letters_read_into_a_crest_are_left_out() -> None:
     rim, inside = word("S", 630, y=90, confidence=86, line=2), word("<", 690, y=130, confidence=71, line=3)
     below, sure = word("Wand", 690, y=320, confidence=80, line=4), word("Parish", 660, y=130, line=5)
     words = [*text, rim, inside, below, sure]
-    emblems = find_emblems(words, marks_on(grey_of(page)), DPI)
+    emblems = find_emblems(words, find_components(to_grey(page)), DPI)
     assert len(emblems) == 1
     assert without_emblems(words, emblems) == [*text, below, sure]
 
 
-def test_letters_of_a_title_and_a_frame_around_the_page_are_no_emblems() -> None:
+def test_titles_and_page_borders_are_not_emblems() -> None:
     page = blank()
     write(page, "Forward Plan", 60, 200, 1.6, 4)
     cv2.rectangle(page, (5, 5), (890, 690), (0, 0, 0), 4)
-    assert not find_emblems([word("Forward", 60, y=200, size=45)], marks_on(grey_of(page)), DPI)
+    assert not find_emblems([word("Forward", 60, y=200, size=45)], find_components(to_grey(page)), DPI)

@@ -4,9 +4,9 @@ import cv2
 import numpy as np
 import pytest
 
-from agendaparse.readers.scan.components import Rect, marks_on
+from agendaparse.readers.scan.components import Rect, find_components
 from agendaparse.readers.scan.icons import find_icons
-from agendaparse.readers.scan.image import grey_of
+from agendaparse.readers.scan.image import to_grey
 from agendaparse.readers.scan.words import Word
 from tests.readers.scan.draw import DPI, Pixels, blank, word
 
@@ -35,10 +35,12 @@ def drawn(outline: list[tuple[int, int]], *, filled: bool) -> Pixels:
         (ONE, True, "1", False),  # a figure alone in its cell
     ],
 )
-def test_arrows_are_told_from_figures(outline: list[tuple[int, int]], filled: bool, read: str, icon: bool) -> None:
+def test_arrows_are_distinguished_from_digits(
+    outline: list[tuple[int, int]], filled: bool, read: str, icon: bool
+) -> None:
     page = drawn(outline, filled=filled)
     found = Word(read, 134, 120, 167, 161, 160, 40, 95, 1)
     other = word("Target", 400)
-    shapes, words = find_icons(page, marks_on(grey_of(page)), [other, found], [CELL], (255, 255, 255), DPI)
+    shapes, words = find_icons(page, find_components(to_grey(page)), [other, found], [CELL], (255, 255, 255), DPI)
     assert (len(shapes) == 1, found not in words) == (icon, icon)
     assert other in words

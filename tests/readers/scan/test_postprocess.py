@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.readers.scan.postprocess import mend
+from agendaparse.readers.scan.postprocess import correct_words
 from agendaparse.readers.scan.words import Word
 from tests.readers.scan.draw import word
 
@@ -45,29 +45,29 @@ def texts(words: list[Word]) -> list[str]:
         (("Clirs", "Foster"), ["Cllrs", "Foster"]),
     ],
 )
-def test_what_engines_misread(printed: tuple[str, ...], meant: list[str]) -> None:
-    assert texts(mend(line(*printed))) == meant
+def test_common_ocr_errors_are_corrected(printed: tuple[str, ...], meant: list[str]) -> None:
+    assert texts(correct_words(line(*printed))) == meant
 
 
-def test_a_doubtful_word_is_read_as_the_one_the_page_holds() -> None:
+def test_an_uncertain_word_is_corrected_to_one_on_the_page() -> None:
     words = [*line("Councillor", "Hill"), *line("Counci1lor", y=140, number=2, confidence=60)]
-    assert texts(mend(words))[-1] == "Councillor"
+    assert texts(correct_words(words))[-1] == "Councillor"
     sure = [*line("Councillor"), *line("Counci1lor", y=140, number=2, confidence=95)]
-    assert texts(mend(sure))[-1] == "Counci1lor"
+    assert texts(correct_words(sure))[-1] == "Counci1lor"
 
 
 def test_the_stop_of_a_list_number() -> None:
     words = [*line("1,"), *line("2.", y=140, number=2), *line("3.", y=180, number=3)]
-    assert texts(mend(words)) == ["1.", "2.", "3."]
-    assert texts(mend(line("1,"))) == ["1,"]  # nothing tells how lists are numbered here
+    assert texts(correct_words(words)) == ["1.", "2.", "3."]
+    assert texts(correct_words(line("1,"))) == ["1,"]  # nothing tells how lists are numbered here
     words = [*line("1."), *line("2", y=140, number=2), *line("3,", y=180, number=3), *line("7", y=220, number=4)]
-    assert texts(mend(words)) == ["1.", "2.", "3.", "7"]
+    assert texts(correct_words(words)) == ["1.", "2.", "3.", "7"]
 
 
 def test_dashes_by_their_length() -> None:
     short, long = word("—", 0), word("—", 60, line=2)
     long.x1 = long.x0 + 30
-    assert texts(mend([short, long])) == ["–", "—"]
+    assert texts(correct_words([short, long])) == ["–", "—"]
 
 
 @pytest.mark.parametrize(
@@ -82,4 +82,4 @@ def test_dashes_by_their_length() -> None:
     ],
 )
 def test_quotation_marks_are_those_of_the_page(printed: tuple[str, ...], meant: list[str]) -> None:
-    assert texts(mend(line(*printed))) == meant
+    assert texts(correct_words(line(*printed))) == meant

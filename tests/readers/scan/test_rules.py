@@ -4,15 +4,15 @@ import cv2
 import numpy as np
 import pytest
 
-from agendaparse.readers.scan.rules import find_drawn, marks_of
+from agendaparse.readers.scan.rules import find_rules, ink_in_colour
 from tests.readers.scan.draw import DPI, blank, grid
 
 
-def test_a_black_line_parts_dark_red_cells() -> None:
+def test_a_black_rule_separates_dark_red_cells() -> None:
     page = blank()
     cv2.rectangle(page, (100, 100), (500, 200), (0, 0, 45), -1)
     grid(page, [100, 300, 500], [100, 200])
-    assert [cell.width > 190 for cell in find_drawn(marks_of(page, DPI), DPI).cells] == [True, True]
+    assert [cell.width > 190 for cell in find_rules(ink_in_colour(page, DPI), DPI).cells] == [True, True]
 
 
 @pytest.mark.parametrize("seed", range(40))
@@ -28,6 +28,6 @@ def test_lines_along_the_edge_of_the_picture(seed: int) -> None:
         )
         ink[y : y + 2, random.choice([0, 90]) :] = 255
         ink[random.choice([0, 200]) :, x : x + 2] = 255
-    drawn = find_drawn(ink, 100)
-    assert all(0 <= line.top < line.bottom <= height for line in (*drawn.across, *drawn.down))
-    assert all(0 <= line.x0 < line.x1 <= width for line in (*drawn.across, *drawn.down))
+    drawn = find_rules(ink, 100)
+    assert all(0 <= line.top < line.bottom <= height for line in (*drawn.horizontal, *drawn.vertical))
+    assert all(0 <= line.x0 < line.x1 <= width for line in (*drawn.horizontal, *drawn.vertical))

@@ -74,7 +74,7 @@ def test_only_the_scanned_page_of_a_pack_is_read_and_its_stamp_stays_one() -> No
 
 @needs_engine
 @pytest.mark.parametrize(("layer", "kept"), [(POOR, False), (GOOD, True)])
-def test_hidden_text_of_a_scanner_is_kept_where_it_is_of_use(layer: str, kept: bool) -> None:
+def test_a_usable_text_layer_is_kept(layer: str, kept: bool) -> None:
     scan = with_page(untagged("harrowden-frontsheet"), image_only(untagged("wickmere-parish"), dpi=150), layer=layer)
     document = read(scan, pages=range(3, 4))
     said = "".join(run.text for run in document.pages[0].runs)
@@ -128,7 +128,7 @@ class Stumbles(Fails):
 
 
 @pytest.mark.parametrize("engine", [Fails(), Stumbles()])
-def test_an_engine_that_fails_costs_its_page_only(engine: Fails) -> None:
+def test_an_engine_failure_loses_only_its_page(engine: Fails) -> None:
     data = image_only(untagged("wickmere-parish"), dpi=60)
     document = read(data, ocr=False)
     with_pdfium = pypdfium2.PdfDocument(data)
@@ -139,7 +139,7 @@ def test_an_engine_that_fails_costs_its_page_only(engine: Fails) -> None:
 
 
 @needs_engine
-def test_a_language_that_is_not_installed_is_told(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_missing_language_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("AGENDAPARSE_OCR_LANGUAGES", "eng+xxx")
     notes = read(image_only(untagged("wickmere-parish"), dpi=100)).notes
     assert [note.message for note in notes if note.code == "ocr-language-missing" and "'xxx'" in note.message]

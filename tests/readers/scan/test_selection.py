@@ -41,7 +41,7 @@ def test_which_pages_need_reading(found: Page, needed: bool) -> None:
     assert needs_ocr(found) is needed
 
 
-def test_letters_without_names_are_read_in_the_picture() -> None:
+def test_unmapped_characters_need_ocr() -> None:
     private = page(PRIVATE, picture=False)
     assert needs_ocr(private, garbled=is_garbled(private))
     assert not is_garbled(page(GOOD))
@@ -52,16 +52,16 @@ def test_letters_without_names_are_read_in_the_picture() -> None:
     ("picture", "layer", "better"),
     [(GOOD, POOR, True), (POOR, GOOD, False), (GOOD, GOOD, False), (GOOD, PRIVATE, True)],
 )
-def test_the_better_reading_is_told(picture: str, layer: str, better: bool) -> None:
+def test_the_better_reading_is_chosen(picture: str, layer: str, better: bool) -> None:
     assert reads_better(page(picture).runs, page(layer).runs) is better
 
 
-def test_a_layer_of_use_is_read_again_when_asked() -> None:
+def test_a_usable_text_layer_is_replaced_on_request() -> None:
     assert needs_ocr(page(GOOD, hidden=True), anew=True)
     assert not needs_ocr(page(GOOD), anew=True)
 
 
-def test_letters_drawn_as_shapes_are_read_in_the_picture() -> None:
+def test_outlined_text_needs_ocr() -> None:
     drawn = page(picture=False)
     drawn.shapes = [Shape("drawing", Box(50 + 6 * at, 50, 55 + 6 * at, 58), 0, None) for at in range(80)]
     assert needs_ocr(drawn)

@@ -4,9 +4,9 @@ import cv2
 import numpy as np
 import pytest
 
-from agendaparse.readers.scan.components import marks_on
-from agendaparse.readers.scan.image import grey_of
-from agendaparse.readers.scan.stamps import part_stamps
+from agendaparse.readers.scan.components import find_components
+from agendaparse.readers.scan.image import to_grey
+from agendaparse.readers.scan.stamps import separate_stamps
 from tests.readers.scan.draw import Pixels, blank, word, write
 
 BODY = [word(text, x, y=100) for text, x in (("Minutes", 60), ("of", 200), ("the", 250), ("Cabinet", 310))]
@@ -28,6 +28,6 @@ def pressed(degrees: float, *, framed: bool) -> Pixels:
 def test_slanted_words_are_a_stamp_with_and_without_their_frame(degrees: float, stamped: bool, framed: bool) -> None:
     found = word("RECEIVED|", 290, y=450, line=2)
     found.top, found.x1 = 345, 545
-    words, stamps = part_stamps([*BODY, found], marks_on(grey_of(pressed(degrees, framed=framed))))
+    words, stamps = separate_stamps([*BODY, found], find_components(to_grey(pressed(degrees, framed=framed))))
     assert stamps == ([[found]] if stamped else [])
     assert (found in words) != stamped

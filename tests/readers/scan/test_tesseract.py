@@ -29,7 +29,7 @@ def engine(tmp_path: Path) -> Tesseract:
     return Tesseract(str(command), "eng+cym")
 
 
-def test_words_come_with_place_baseline_and_confidence(engine: Tesseract) -> None:
+def test_words_have_position_baseline_and_confidence(engine: Tesseract) -> None:
     ((minutes, of),) = engine.read([PICTURE], "block", 200)
     assert (minutes.text, minutes.x1, minutes.confidence, minutes.size) == ("Minutes", 40, 93, 20)
     assert (minutes.baseline, of.baseline) == (18, 23.5)  # it falls by a tenth
@@ -37,7 +37,7 @@ def test_words_come_with_place_baseline_and_confidence(engine: Tesseract) -> Non
 
 
 @pytest.mark.parametrize(("shape", "mode"), [("page", "--psm 3"), ("block", "--psm 6"), ("line", "--psm 7")])
-def test_what_is_asked(engine: Tesseract, tmp_path: Path, shape: tesseract.Shape, mode: str) -> None:
+def test_the_command_line(engine: Tesseract, tmp_path: Path, shape: tesseract.Shape, mode: str) -> None:
     engine.read([PICTURE], shape, 240)
     asked = (tmp_path / "asked").read_text()
     assert mode in asked
@@ -73,7 +73,7 @@ def test_a_language_that_is_missing_is_named(tmp_path: Path, ends: int, language
             engine.read([PICTURE], "block", 200)
     else:
         assert engine.read([PICTURE], "block", 200)
-    assert engine.lacking == {"cym"}
+    assert engine.missing_languages == {"cym"}
 
 
 def test_the_languages_are_those_of_the_environment(monkeypatch: pytest.MonkeyPatch) -> None:

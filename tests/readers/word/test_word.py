@@ -94,7 +94,7 @@ def test_a_style_brings_its_heading_and_its_number() -> None:
     ]  # fmt: skip
 
 
-def test_changes_show_the_new_words_and_keep_the_old_apart() -> None:
+def test_tracked_changes_keep_new_and_deleted_text_apart() -> None:
     changed = (
         "<w:r><w:t xml:space='preserve'>That the grant be </w:t></w:r>"
         "<w:del w:id='1'><w:r><w:delText>£500</w:delText></w:r></w:del>"
@@ -105,7 +105,7 @@ def test_changes_show_the_new_words_and_keep_the_old_apart() -> None:
     assert (block.text, block.struck) == ("That the grant be £750.", ("£500",))
 
 
-def test_a_paragraph_taken_out_has_no_number() -> None:
+def test_a_deleted_paragraph_has_no_number() -> None:
     gone = numbered("<w:del><w:r><w:delText>Withdrawn</w:delText></w:r></w:del>")
     data = docx(numbered("First") + gone + numbered("Second"), {"numbering": LISTS})
     assert [text for text in texts(data) if text] == ["1. First", "2. Second"]
@@ -139,7 +139,7 @@ def test_a_text_box_is_read_once() -> None:
     ]  # fmt: skip
 
 
-def test_heads_and_feet_are_furniture_where_they_run_over_pages() -> None:
+def test_repeated_headers_and_footers_are_furniture() -> None:
     margins = '<w:headerReference w:type="default" r:id="header"/><w:footerReference w:type="default" r:id="footer"/>'
     parts = {"header": p("Elmbury Parish Council"), "footer": p("Page 1")}
     section = f"<w:sectPr>{margins}</w:sectPr>"
@@ -179,7 +179,7 @@ def test_hidden_words_are_not_printed_and_capitals_are() -> None:
     assert texts(docx(p("secret", look="<w:vanish/>") + p("Agenda for all", look="<w:caps/>"))) == ["AGENDA FOR ALL"]
 
 
-def test_signs_of_symbol_fonts() -> None:
+def test_characters_of_symbol_fonts() -> None:
     sign = '<w:r><w:sym w:font="Wingdings" w:char="F0FC"/></w:r>'
     typed = '<w:r><w:rPr><w:rFonts w:ascii="Wingdings"/></w:rPr><w:t>ü</w:t></w:r>'
     assert [block.label for block in blocks(docx(f"<w:p>{sign}</w:p><w:p>{typed}</w:p>"))] == ["\uf0fc", "\uf0fc"]
@@ -199,12 +199,12 @@ def test_a_word_in_several_runs_is_never_cut() -> None:
     assert len(block.lines) > 3
 
 
-def test_line_breaks_part_lines_but_no_sentence() -> None:
+def test_line_breaks_split_paragraphs_but_not_sentences() -> None:
     text = "<w:r><w:t>The Clerk</w:t><w:br/><w:t>Village Hall</w:t><w:br/><w:t>by the green</w:t></w:r>"
     assert texts(docx(f"<w:p>{text}</w:p>")) == ["The Clerk", "Village Hall by the green"]
 
 
-def test_a_strict_file_says_the_same() -> None:
+def test_strict_open_xml_gives_the_same_result() -> None:
     strict = part("document", f"<w:body>{p('Minutes')}</w:body>").replace(
         W, "http://purl.oclc.org/ooxml/wordprocessingml/main"
     )
@@ -254,7 +254,7 @@ def test_entities_of_a_file_are_not_followed() -> None:
     assert texts(packed({"[Content_Types].xml": "<Types/>", "word/document.xml": named})) == ["A"]
 
 
-def test_a_table_without_cells_is_passed_over() -> None:
+def test_a_table_without_cells_is_skipped() -> None:
     assert texts(docx(f"<w:tbl><w:tr/><w:tr/></w:tbl>{p('Minutes')}")) == ["Minutes"]
 
 
@@ -267,7 +267,7 @@ def drawing(alt: str = "", shape: str = "", points: int = 12) -> str:
     return f"<w:r><w:drawing><wp:inline xmlns:wp='{place}'>{held}</wp:inline></w:drawing></w:r>"
 
 
-def test_signs_in_cells_tell_a_status() -> None:
+def test_icons_in_cells_give_a_status() -> None:
     disc = "<a:prstGeom prst='ellipse'/><a:solidFill><a:srgbClr val='FF0000'/></a:solidFill>"
     rows = [
         row("Action", "Status", "Direction"),

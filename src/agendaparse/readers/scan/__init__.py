@@ -1,1 +1,5 @@
-"""Scans: pages whose words are only in their picture are read by an OCR engine, page by page and side by side."""
+"""OCR for scanned pages.
+
+`selection` chooses the pages and `runner` reads them in parallel. `page` has the steps for one page: straighten and
+denoise the image, find rules and fills, run the engine, retry weak words, correct common errors and measure styles.
+"""

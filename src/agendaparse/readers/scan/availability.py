@@ -1,4 +1,4 @@
-"""Whether pages can be read from their pictures here, and what to install where they cannot."""
+"""Check whether OCR is installed."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ INSTALL = f"Run {install_command('ocr')} and install Tesseract (Debian: apt-get 
 
 
 def ocr_missing() -> str | None:
-    """What reading pictures lacks on this machine, in words; None when all is there."""
-    lacking = [] if shutil.which("tesseract") else ["the command `tesseract`"]
-    lacking += [f"the module `{name}`" for name in ("numpy", "cv2") if find_spec(name) is None]
-    return " and ".join(lacking) or None
+    """Describe what OCR needs that is not installed; None if nothing is missing."""
+    missing_languages = [] if shutil.which("tesseract") else ["the command `tesseract`"]
+    missing_languages += [f"the module `{name}`" for name in ("numpy", "cv2") if find_spec(name) is None]
+    return " and ".join(missing_languages) or None

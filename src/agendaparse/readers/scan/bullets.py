@@ -1,52 +1,52 @@
-"""Bullets: round or square spots before a line, which engines take for letters or pass over."""
+"""Find the round or square bullets before lines, which OCR engines skip or read as letters."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from statistics import median
 
-from agendaparse.readers.scan.components import Marks
+from agendaparse.readers.scan.components import Components
 from agendaparse.readers.scan.engine import Pixels
 from agendaparse.readers.scan.words import Word, by_line
 
-SMALL, LARGE = 0.2, 0.55  # of the type size: a full stop is smaller, a letter larger or not as full
-FULL = 0.66  # share of its box a disc fills, less what a scanner takes off
-RISE = (0.08, 0.62)  # type sizes its middle stands above the baseline
-REACH = 5.0  # type sizes from bullet to text
+MIN_SIZE, MAX_SIZE = 0.2, 0.55  # in font sizes: a full stop is smaller, and a letter is larger or less solid
+MIN_FILL = 0.66  # the share of its box that a disc fills, allowing for scanning loss
+RISE = (0.08, 0.62)  # in font sizes: the height of a bullet's centre above the baseline
+MAX_GAP = 5.0  # in font sizes: the widest gap between a bullet and its text
 
 
-def find_bullets(words: Sequence[Word], marks: Marks, lines: Pixels) -> list[Word]:
-    """The words with a bullet before every line that has one.
+def find_bullets(words: Sequence[Word], components: Components, lines: Pixels) -> list[Word]:
+    """Return the words with a "•" before every line that has a bullet.
 
     Args:
-        words: Words of a page; those an engine made of bullets are changed.
-        marks: What is on it.
-        lines: The lines drawn on it, as 255.
+        words: The words of a page. Those that are misread bullets are changed in place.
+        components: The page's connected components.
+        lines: A mask of the page's rules, as 255.
     """
     if not words:
         return []
     size = median(word.size for word in words)
-    _, _, width, height, area = marks.boxes.T
-    round_ = (width >= 0.7 * height) & (width <= 1.43 * height) & (area >= FULL * width * height)
-    sized = (height >= SMALL * size * 0.7) & (height <= LARGE * size * 2)
+    _, _, width, height, area = components.boxes.T
+    round_ = (width >= 0.7 * height) & (width <= 1.43 * height) & (area >= MIN_FILL * width * height)
+    sized = (height >= MIN_SIZE * size * 0.7) & (height <= MAX_SIZE * size * 2)
     firsts = [line[0] for line in by_line(words)]
     added: list[Word] = []
-    for x0, top, wide, high, _ in marks.boxes[round_ & sized].tolist():
+    for x0, top, wide, high, _ in components.boxes[round_ & sized].tolist():
         x1, bottom, middle = x0 + wide, top + high, top + high / 2
         line = [
             word
             for word in firsts
             if RISE[0] * word.size <= word.baseline - middle <= RISE[1] * word.size
-            and SMALL * word.size <= high <= LARGE * word.size
-            and -2 * wide < word.x0 - x1 < REACH * word.size
+            and MIN_SIZE * word.size <= high <= MAX_SIZE * word.size
+            and -2 * wide < word.x0 - x1 < MAX_GAP * word.size
         ]
-        level = [word for word in words if word not in line and word.top <= middle <= word.bottom]
-        if not line or any(word.x0 - 1 <= x0 and x1 <= word.x1 + 1 for word in level):
+        same_height = [word for word in words if word not in line and word.top <= middle <= word.bottom]
+        if not line or any(word.x0 - 1 <= x0 and x1 <= word.x1 + 1 for word in same_height):
             continue  # it is part of a word
         first = min(line, key=lambda word: word.x0)
         if lines[int(middle), x1 : max(int(first.x0), x1)].any():
-            continue  # it stands in another cell
-        if first.x0 > x1 and not any(0 <= x0 - word.x1 < 0.8 * first.size for word in level):  # else it ends words
+            continue  # it is in another cell
+        if first.x0 > x1 and not any(0 <= x0 - word.x1 < 0.8 * first.size for word in same_height):  # not a full stop
             added.append(Word("•", x0, top, x1, bottom, first.baseline, first.size, 90.0, first.line))
         elif first.x0 <= x1 and first.x1 <= x1 + wide:
             first.text, first.x0, first.top, first.x1, first.bottom = "•", x0, top, x1, bottom

@@ -1,4 +1,4 @@
-"""OCR engines: what one is asked, what it answers, and which are at hand."""
+"""The interface of an OCR engine."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ Pixels = NDArray[np.uint8]
 """A picture: rows of pixels, grey (two axes) or blue, green, red (three)."""
 
 Shape = Literal["page", "block", "line"]
-"""What a picture shows: a page of any make-up, one column of lines, or one line."""
+"""What a picture shows: a whole page, one column of lines, or one line."""
 
 
 class OcrEngine(Protocol):
@@ -23,10 +23,10 @@ class OcrEngine(Protocol):
     name: str
 
     def read(self, pictures: Sequence[Pixels], shape: Shape, dpi: int) -> list[list[Word]]:
-        """The words of each grey picture, dark on light, in reading order.
+        """Return the words of each greyscale image (dark on light), in reading order.
 
         Args:
-            pictures: What to read, in one go since an engine may take long to start.
+            pictures: The images. They are passed together because an engine may be slow to start.
             shape: What all of them show.
             dpi: Dots per inch.
 

@@ -1,4 +1,4 @@
-"""A page as a picture: rendered by PDFium, its text lines made level and the page turned upright."""
+"""Render a page with PDFium, detect its skew and orientation, and straighten it."""
 
 from __future__ import annotations
 
@@ -14,10 +14,10 @@ from agendaparse.readers.pdf.lock import using_pdfium
 from agendaparse.readers.pdf.rendering import scale_within
 from agendaparse.readers.scan.engine import Pixels
 
-LEAST_DPI, MOST_DPI = 200, 300
-MOST_SKEW = 6.0  # degrees; pages lie more crooked than this only by intent
-LEVEL = 0.04  # degrees of skew that do no harm
-FEW_LETTERS = 30  # fewer tell no direction
+MIN_DPI, MAX_DPI = 200, 300
+MAX_SKEW = 6.0  # degrees; a larger angle is intentional
+MIN_SKEW = 0.04  # degrees of skew that need no correction
+MIN_LETTERS = 30  # fewer do not show a direction
 
 
 def render(document: pypdfium2.PdfDocument, index: int) -> tuple[Pixels, int]:
@@ -34,41 +34,41 @@ def render(document: pypdfium2.PdfDocument, index: int) -> tuple[Pixels, int]:
 
 
 def _resolution(page: pypdfium2.PdfPage) -> int:
-    """Dots per inch worth rendering: those of the finest large picture on the page."""
+    """Choose the dots per inch to render at: those of the finest large image on the page."""
     finest = 0.0
     for picture in page.get_objects([c.FPDF_PAGEOBJ_IMAGE], max_depth=1):
         with suppress(pypdfium2.PdfiumError):
             left, bottom, right, top = picture.get_bounds()
             if right - left > 72 and top - bottom > 36:
                 finest = max(finest, 72 * max(picture.get_px_size()) / max(right - left, top - bottom))
-    return int(min(max(round(finest), LEAST_DPI), MOST_DPI))
+    return int(min(max(round(finest), MIN_DPI), MAX_DPI))
 
 
-def grey_of(pixels: Pixels) -> Pixels:
+def to_grey(pixels: Pixels) -> Pixels:
     """The picture in shades of grey."""
     return np.asarray(cv2.cvtColor(pixels, cv2.COLOR_BGR2GRAY), np.uint8)
 
 
-def direction_of(grey: Pixels, dpi: int) -> tuple[bool, float]:
-    """Whether the lines of text run up or down the page, and by how many degrees they are off (clockwise).
+def detect_skew(grey: Pixels, dpi: int) -> tuple[bool, float]:
+    """Return whether the text runs vertically, and its skew in degrees clockwise.
 
-    Letters of a line stand on it: of all slants, the true one gathers the feet of the letters on the fewest heights.
+    This is the projection profile method: at the true angle, the bottoms of letters fall on the fewest heights.
     """
     letters = _letters(grey, dpi)
-    if len(letters) < FEW_LETTERS:
+    if len(letters) < MIN_LETTERS:
         return False, 0.0
     x0, top, width, height = letters.T.astype(np.float64)
     mid_x, mid_y, right, bottom = x0 + width / 2, top + height / 2, x0 + width, top + height
-    level, level_slant = _gathered(mid_x, bottom)
-    # Turned text stands with its feet to the left or to the right.
-    upright, upright_slant = max(_gathered(mid_y, x0), _gathered(mid_y, right))
-    if upright > 1.3 * level:
-        return True, -upright_slant
-    return False, level_slant
+    horizontal, horizontal_skew = _best_projection(mid_x, bottom)
+    # The baseline of vertical text is on its left or its right.
+    vertical, vertical_skew = max(_best_projection(mid_y, x0), _best_projection(mid_y, right))
+    if vertical > 1.3 * horizontal:
+        return True, -vertical_skew
+    return False, horizontal_skew
 
 
 def _letters(grey: Pixels, dpi: int) -> np.ndarray[tuple[int, int], np.dtype[np.int32]]:
-    """Boxes (left, top, width, height) of marks that have the size of letters, at 150 dots per inch or less."""
+    """Return the boxes (left, top, width, height) of letter-sized components, at no more than 150 dpi."""
     scale = min(1.0, 150 / dpi)
     small = cv2.resize(grey, None, fx=scale, fy=scale, interpolation=cv2.INTER_AREA) if scale < 1 else grey
     ink = cv2.adaptiveThreshold(small, 255, cv2.ADAPTIVE_THRESH_MEAN_C, cv2.THRESH_BINARY_INV, 31, 18)
@@ -79,38 +79,38 @@ def _letters(grey: Pixels, dpi: int) -> np.ndarray[tuple[int, int], np.dtype[np.
     return np.asarray(stats[sized][:, :4], np.int32)
 
 
-def _gathered(
+def _best_projection(
     along: np.ndarray[tuple[int], np.dtype[np.float64]], across: np.ndarray[tuple[int], np.dtype[np.float64]]
 ) -> tuple[float, float]:
-    """How well points gather on parallel lines at the best slant, and that slant in degrees."""
+    """Return the best score for points lying on parallel lines, and the angle that gives it, in degrees."""
 
-    def score(slant: float) -> float:
-        heights = across - along * np.tan(np.radians(slant))
+    def score(skew: float) -> float:
+        heights = across - along * np.tan(np.radians(skew))
         heights = (heights - heights.min()).astype(np.int64)
         counts = np.bincount(heights)
         return float((counts[:-1] + counts[1:]).astype(np.float64) ** 2 @ np.ones(max(len(counts) - 1, 0)))
 
     best, step = 0.0, 0.4
-    slants = np.arange(-MOST_SKEW, MOST_SKEW + step, step)
+    angles = np.arange(-MAX_SKEW, MAX_SKEW + step, step)
     while True:
-        found = max((score(slant), -abs(slant), slant) for slant in slants)
+        found = max((score(skew), -abs(skew), skew) for skew in angles)
         best = float(found[2])
         if step < 0.03:
             return found[0], best
-        slants = np.linspace(best - step, best + step, 9)
+        angles = np.linspace(best - step, best + step, 9)
         step /= 4
 
 
-def turned(pixels: Pixels, degrees: int) -> Pixels:
-    """The picture turned clockwise by 0, 90, 180 or 270 degrees."""
+def rotate(pixels: Pixels, degrees: int) -> Pixels:
+    """Rotate an image clockwise by 0, 90, 180 or 270 degrees."""
     return np.ascontiguousarray(np.rot90(pixels, -degrees // 90 % 4))
 
 
-def levelled(pixels: Pixels, slant: float) -> Pixels:
-    """The picture turned about its middle so that lines that fell by `slant` degrees run level."""
-    if abs(slant) < LEVEL:
+def deskew(pixels: Pixels, skew: float) -> Pixels:
+    """Rotate an image about its centre to correct a skew in degrees."""
+    if abs(skew) < MIN_SKEW:
         return pixels
     height, width = pixels.shape[:2]
-    matrix = cv2.getRotationMatrix2D((width / 2, height / 2), slant, 1.0)
-    level = cv2.warpAffine(pixels, matrix, (width, height), flags=cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE)
-    return np.asarray(level, np.uint8)
+    matrix = cv2.getRotationMatrix2D((width / 2, height / 2), skew, 1.0)
+    rotated = cv2.warpAffine(pixels, matrix, (width, height), flags=cv2.INTER_LINEAR, borderMode=cv2.BORDER_REPLICATE)
+    return np.asarray(rotated, np.uint8)

@@ -1,4 +1,4 @@
-"""Words that run up or down an upright page: stamps in the margins of landscape pages, titles of chart axes."""
+"""Read vertical text on an upright page: stamps in the margins of landscape pages, and the titles of chart axes."""
 
 from __future__ import annotations
 
@@ -10,21 +10,21 @@ import numpy as np
 
 from agendaparse.document import Box, Run, Style
 from agendaparse.readers.pdf.pieces import ASCENT, DESCENT
-from agendaparse.readers.scan.components import Marks, Rect, closed, marks_on
+from agendaparse.readers.scan.components import Components, Rect, closed, find_components
 from agendaparse.readers.scan.engine import OcrEngine, Pixels
 from agendaparse.readers.scan.words import Word
 
-APART = 0.62  # of the type size: what stands closer belongs together
-BESIDE = 0.35  # the same across the direction of reading
-TALL, SLIM = 2.2, 1.35  # type sizes a row of turned letters is long at least, and wide at most
-SURE = 60.0  # confidence that what is read is words
-LETTERS = 4  # different ones; fewer are no words
-DENSE = 0.7  # share of a stack that is ink: letters stand closer than figures in a column of numbers
-X_HEIGHT = 0.55  # of the type size, the usual height of a letter's ink
+MAX_VERTICAL_GAP = 0.62  # in font sizes: the widest gap within vertical text
+MAX_HORIZONTAL_GAP = 0.35  # in font sizes: the widest gap within a horizontal word
+MIN_LENGTH, MAX_WIDTH = 2.2, 1.35  # in font sizes: the least length and greatest width of vertical text
+MIN_CONFIDENCE = 60.0
+MIN_LETTERS = 4  # different characters; fewer are not words
+MIN_DENSITY = 0.7  # the share of its rows that have ink; letters are closer than a column of numbers
+X_HEIGHT = 0.55  # in font sizes: the usual height of a letter
 
 
 @dataclass(slots=True)
-class Turned:
+class RotatedText:
     """Words that run down (90) or up (270) the page."""
 
     rect: Rect
@@ -33,7 +33,7 @@ class Turned:
 
     @property
     def confidence(self) -> float:
-        """How sure the engine is, 0 to 100."""
+        """The engine's mean confidence, from 0 to 100."""
         return fmean(word.confidence for word in self.words)
 
     def run(self, dpi: int) -> Run:
@@ -53,27 +53,27 @@ class Turned:
         return Run(text, box, round(x * unit, 2), Style("", size, False, False, 0), self.rotation)
 
 
-def read_turned(grey: Pixels, engine: OcrEngine, dpi: int) -> list[Turned]:
-    """Read what stands sideways on a page, and paint it white.
+def read_rotated_text(grey: Pixels, engine: OcrEngine, dpi: int) -> list[RotatedText]:
+    """Read the vertical text of a page, and erase it from the image.
 
     Args:
-        grey: The page, its lines taken out; changed.
-        engine: Reads the words.
+        grey: The page without its rules. It is changed in place.
+        engine: The OCR engine.
         dpi: Dots per inch.
     """
-    rects = _candidates(marks_on(grey), dpi)
+    rects = _candidates(find_components(grey), dpi)
     crops = [np.pad(grey[r.top : r.bottom, r.x0 : r.x1], 10, constant_values=255) for r in rects]
     pictures = [np.ascontiguousarray(np.rot90(crop, turn)) for crop in crops for turn in (1, -1)]
     read = engine.read(pictures, "line", dpi)
-    found: list[Turned] = []
+    found: list[RotatedText] = []
     for rect, down, up in zip(rects, read[::2], read[1::2], strict=True):
         words, rotation = max((down, 90), (up, 270), key=lambda pair: _weight(pair[0]))
-        if not words or _weight(words) < SURE * LETTERS:
+        if not words or _weight(words) < MIN_CONFIDENCE * MIN_LETTERS:
             continue
-        turned = Turned(rect, rotation, [word.moved(-10, -10) for word in words])
+        text = RotatedText(rect, rotation, [word.moved(-10, -10) for word in words])
         different = {c for word in words for c in word.text.lower() if c.isalnum()}
-        if turned.confidence >= SURE and len(different) >= LETTERS:
-            found.append(turned)
+        if text.confidence >= MIN_CONFIDENCE and len(different) >= MIN_LETTERS:
+            found.append(text)
             grey[rect.top : rect.bottom, rect.x0 : rect.x1] = 255
     return found
 
@@ -82,24 +82,26 @@ def _weight(words: list[Word]) -> float:
     return sum(word.confidence * word.letters for word in words)
 
 
-def _candidates(marks: Marks, dpi: int) -> list[Rect]:
-    """Narrow, tall stacks of marks with nothing beside them."""
+def _candidates(components: Components, dpi: int) -> list[Rect]:
+    """Find tall, narrow stacks of components with nothing beside them."""
     unit = dpi / 72
-    heights = marks.boxes[:, 3]
+    heights = components.boxes[:, 3]
     sized = heights[(heights > 3.5 * unit) & (heights < 20 * unit)]
-    if len(sized) < LETTERS:
+    if len(sized) < MIN_LETTERS:
         return []
     size = float(np.median(sized)) / X_HEIGHT
-    # Letters of upright words run together across, those of turned words stay narrow …
-    wide = Marks(closed(marks.ink, BESIDE * size))
-    slim = wide.drawn(wide.boxes[:, 2] <= SLIM * size)
-    # … and these run together down the page.
-    stacked = cv2.dilate(closed(slim, 1, APART * size), np.ones((1, 3), np.uint8))  # with the dots beside them
+    # Closing horizontally merges the letters of horizontal words, and leaves vertical words narrow.
+    wide = Components(closed(components.ink, MAX_HORIZONTAL_GAP * size))
+    slim = wide.select(wide.boxes[:, 2] <= MAX_WIDTH * size)
+    # Closing vertically then merges the letters of vertical words.
+    stacked = cv2.dilate(
+        closed(slim, 1, MAX_VERTICAL_GAP * size), np.ones((1, 3), np.uint8)
+    )  # with the dots beside them
     found: list[Rect] = []
-    height, width = marks.ink.shape
-    for x, y, across, tall, area in Marks(np.asarray(stacked, np.uint8)).boxes.tolist():
-        if tall < TALL * size or not 0.35 * size <= across <= SLIM * size or area < 0.3 * across * tall:
+    height, width = components.ink.shape
+    for x, y, across, tall, area in Components(np.asarray(stacked, np.uint8)).boxes.tolist():
+        if tall < MIN_LENGTH * size or not 0.35 * size <= across <= MAX_WIDTH * size or area < 0.3 * across * tall:
             continue
-        if marks.ink[y : y + tall, x : x + across].any(axis=1).mean() >= DENSE:
+        if components.ink[y : y + tall, x : x + across].any(axis=1).mean() >= MIN_DENSITY:
             found.append(Rect(max(x - 2, 0), max(y - 2, 0), min(x + across + 2, width), min(y + tall + 2, height)))
     return found

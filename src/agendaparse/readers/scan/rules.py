@@ -1,4 +1,4 @@
-"""Lines drawn on a picture of a page, and the cells they enclose."""
+"""Find the rules in the image of a page, and the table cells that they enclose."""
 
 from __future__ import annotations
 
@@ -12,35 +12,35 @@ from numpy.typing import NDArray
 from agendaparse.readers.scan.components import Rect, closed
 from agendaparse.readers.scan.engine import Pixels
 
-LONG = 0.3  # inches; a shorter stroke may be part of a letter
-SHORT = 0.11  # inches a line between two rows of a table has at least
-SLENDER = 9  # times as long as thick, or it is no line
-THICK = 0.06  # inches
-REACH = 0.03  # inches a line may end short of the one it meets
-LEAST_CELL = 0.09  # inches either way
-ROUGH = 0.8  # share of its box a cell fills, or a line of it is missing
-PAGE_SHARE = 0.6  # of the page: a cell as large frames the page
+MIN_LENGTH = 0.3  # inches; a shorter stroke may be part of a letter
+MIN_JOINING_LENGTH = 0.11  # inches: the shortest vertical rule between two rows of a table
+MIN_ASPECT = 9  # a rule is at least this many times as long as it is thick
+MAX_THICKNESS = 0.06  # inches
+MAX_GAP = 0.03  # inches by which a rule may stop short of the one it meets
+MIN_CELL_SIZE = 0.09  # inches, in both directions
+MIN_CELL_FILL = 0.8  # the share of its box that a cell fills; with less, one of its rules is missing
+MAX_CELL_SHARE = 0.6  # a cell that covers more of the page is a page border
 
 
 @dataclass(slots=True)
-class Drawn:
-    """What is drawn on a page with lines.
+class Rules:
+    """The rules of a page.
 
     Attributes:
-        across: Level lines.
-        down: Upright lines.
-        cells: Areas they enclose.
+        horizontal: The horizontal rules.
+        vertical: The vertical rules.
+        cells: The areas they enclose.
         mask: Their pixels as 255.
     """
 
-    across: list[Rect]
-    down: list[Rect]
+    horizontal: list[Rect]
+    vertical: list[Rect]
     cells: list[Rect]
     mask: Pixels
 
 
 def ink_of(grey: Pixels, dpi: int) -> Pixels:
-    """The dark marks of a picture as 255, all else 0; a filled area counts only along its edge.
+    """Threshold an image adaptively: ink is 255 and the rest 0. A filled area counts only along its edge.
 
     The window is small: inside a dark area, a strip of two fifths of it along the edge counts as ink.
     """
@@ -50,67 +50,73 @@ def ink_of(grey: Pixels, dpi: int) -> Pixels:
     )
 
 
-def marks_of(pixels: Pixels, dpi: int) -> Pixels:
-    """`ink_of` a picture in colour; a black line between dark red cells shows in their red alone."""
+def ink_in_colour(pixels: Pixels, dpi: int) -> Pixels:
+    """Threshold a colour image. A black rule between dark red cells shows only in the red channel."""
     blue, green, red = cv2.split(pixels)
     grey = np.asarray(cv2.cvtColor(pixels, cv2.COLOR_BGR2GRAY), np.uint8)
     strongest = np.asarray(cv2.max(cv2.max(blue, green), red), np.uint8)
     return np.asarray(cv2.bitwise_or(ink_of(grey, dpi), ink_of(strongest, dpi)), np.uint8)
 
 
-def find_drawn(ink: Pixels, dpi: int) -> Drawn:
-    """The lines and cells of a page.
+def find_rules(ink: Pixels, dpi: int) -> Rules:
+    """Find the rules and cells of a page.
 
     Args:
-        ink: Marks as 255, from `marks_of`.
+        ink: The result of `ink_in_colour`.
         dpi: Dots per inch.
     """
     mask = np.zeros(ink.shape[:2], np.uint8)
-    turned = np.ascontiguousarray(ink.T)
-    across = _strokes(ink, round(LONG * dpi), dpi, mask)
-    down = [_flipped(rect) for rect in _strokes(turned, round(LONG * dpi), dpi, mask.T)]
-    if len(across) >= 2:
-        down += _between(turned, across, down, dpi, mask)
-    cells = _cells(mask, dpi) if len(across) >= 2 and len(down) >= 2 else []
-    return Drawn(across, down, cells, mask)
+    transposed = np.ascontiguousarray(ink.T)
+    horizontal = _strokes(ink, round(MIN_LENGTH * dpi), dpi, mask)
+    vertical = [_transposed(rect) for rect in _strokes(transposed, round(MIN_LENGTH * dpi), dpi, mask.T)]
+    if len(horizontal) >= 2:
+        vertical += _joining_strokes(transposed, horizontal, vertical, dpi, mask)
+    cells = _cells(mask, dpi) if len(horizontal) >= 2 and len(vertical) >= 2 else []
+    return Rules(horizontal, vertical, cells, mask)
 
 
 def _strokes(ink: Pixels, length: int, dpi: int, mask: Pixels) -> list[Rect]:
-    """Level strokes at least `length` long; their pixels are set in `mask`."""
-    # A line that falls by a pixel on the way is still one: each pixel counts for the row beside it too.
+    """Find horizontal strokes at least `length` pixels long, and set their pixels in `mask`."""
+    # Dilate vertically, so that a rule that drops by a pixel stays in one piece.
     tall = ink.shape[0]
     thick = cv2.dilate(ink, np.ones((2, 1), np.uint8))
     kept = cv2.morphologyEx(thick, cv2.MORPH_OPEN, np.ones((1, length), np.uint8))
     _, labels, stats, _ = cv2.connectedComponentsWithStats(kept, connectivity=8)
     found: list[Rect] = []
     for label, (x, y, width, height, area) in enumerate(stats[1:].tolist(), 1):
-        # What the dilation added is taken off again.
+        # Subtract what the dilation added.
         thickness = max(area / width - 1, 1.0)
-        if thickness <= THICK * dpi and width >= SLENDER * thickness and height <= max(3 * thickness, 0.02 * width, 6):
-            top = min(y + 1, tall - 1)  # a line along the edge of the picture stays in it
+        if (
+            thickness <= MAX_THICKNESS * dpi
+            and width >= MIN_ASPECT * thickness
+            and height <= max(3 * thickness, 0.02 * width, 6)
+        ):
+            top = min(y + 1, tall - 1)  # keep a rule at the edge inside the image
             found.append(Rect(x, top, x + width, min(max(y + height, top + 1), tall)))
             part = slice(y, y + height), slice(x, x + width)
             mask[part][labels[part] == label] = 255
     return found
 
 
-def _flipped(rect: Rect) -> Rect:
+def _transposed(rect: Rect) -> Rect:
     return Rect(rect.top, rect.x0, rect.bottom, rect.x1)
 
 
-def _between(turned: Pixels, across: list[Rect], down: list[Rect], dpi: int, mask: Pixels) -> list[Rect]:
-    """Short upright strokes that run from one level line to the next, as between merged rows of a table."""
-    reach = max(2, round(REACH / 2 * dpi))
+def _joining_strokes(
+    transposed: Pixels, horizontal: list[Rect], vertical: list[Rect], dpi: int, mask: Pixels
+) -> list[Rect]:
+    """Find short vertical strokes that join two horizontal rules, as between merged rows of a table."""
+    gap = max(2, round(MAX_GAP / 2 * dpi))
     height, width = mask.shape
     lines = np.zeros(mask.shape, np.uint8)
-    for rect in across:
-        lines[max(0, rect.top - reach) : rect.bottom + reach, rect.x0 : rect.x1] = 255
+    for rect in horizontal:
+        lines[max(0, rect.top - gap) : rect.bottom + gap, rect.x0 : rect.x1] = 255
     known = np.zeros(mask.shape, np.uint8)
-    for rect in down:
+    for rect in vertical:
         known[rect.top : rect.bottom, max(0, rect.x0 - 3) : rect.x1 + 3] = 255
     strokes = np.zeros(mask.shape, np.uint8)
-    inked = cv2.integral(turned.T // 255)
-    short = [_flipped(rect) for rect in _strokes(turned, round(SHORT * dpi), dpi, strokes.T)]
+    inked = cv2.integral(transposed.T // 255)
+    short = [_transposed(rect) for rect in _strokes(transposed, round(MIN_JOINING_LENGTH * dpi), dpi, strokes.T)]
     found: list[Rect] = []
     for rect in short:
         if known[(rect.top + rect.bottom) // 2, (rect.x0 + rect.x1) // 2] or not _is_clear(rect, inked):
@@ -124,7 +130,7 @@ def _between(turned: Pixels, across: list[Rect], down: list[Rect], dpi: int, mas
 
 
 def _is_clear(rect: Rect, inked: NDArray[Any]) -> bool:
-    """Whether nothing stands against an upright stroke, as the rest of a letter does."""
+    """Whether a vertical stroke has no ink beside it, unlike the stem of a letter."""
     height, width = inked.shape[0] - 1, inked.shape[1] - 1
     top, bottom = min(rect.top + 2, height), max(min(rect.bottom, height) - 2, 0)
     x0, x1 = max(rect.x0 - 4, 0), min(rect.x1 + 4, width)
@@ -133,28 +139,33 @@ def _is_clear(rect: Rect, inked: NDArray[Any]) -> bool:
 
 
 def _cells(mask: Pixels, dpi: int) -> list[Rect]:
-    """Areas enclosed by lines on all sides, of every grid of two cells or more."""
+    """Return the areas that rules enclose on all sides, in grids of two or more cells."""
     height, width = mask.shape
-    reach = round(REACH * dpi)
-    # Lines that stop short of the one they meet are drawn on to it.
-    walls = (closed(mask, reach) | closed(mask, 1, reach)) // 255
-    # Areas that touch the edge of the picture are the page itself.
+    gap = round(MAX_GAP * dpi)
+    # Extend rules that stop just short of each other.
+    walls = (closed(mask, gap) | closed(mask, 1, gap)) // 255
+    # An area that touches the edge of the image is the page background.
     open_space = np.pad(1 - walls, 1, constant_values=1)
     stats = cv2.connectedComponentsWithStats(open_space, connectivity=4)[2][1:]
-    least = LEAST_CELL * dpi
+    min_size = MIN_CELL_SIZE * dpi
     found: list[Rect] = []
     for x, y, wide, high, area in stats.tolist():
         if x == 0 or y == 0 or x + wide >= width + 2 or y + high >= height + 2:
             continue
-        if wide < least or high < least or area < ROUGH * wide * high or wide * high > PAGE_SHARE * width * height:
+        if (
+            wide < min_size
+            or high < min_size
+            or area < MIN_CELL_FILL * wide * high
+            or wide * high > MAX_CELL_SHARE * width * height
+        ):
             continue
         found.append(Rect(x - 1, y - 1, x - 1 + wide, y - 1 + high))
     found.sort(key=lambda cell: (cell.top, cell.x0))
-    return [cell for cell in found if any(_neighbours(cell, other, 4 * reach) for other in found if other is not cell)]
+    return [cell for cell in found if any(_neighbours(cell, other, 4 * gap) for other in found if other is not cell)]
 
 
-def _neighbours(cell: Rect, other: Rect, reach: int) -> bool:
+def _neighbours(cell: Rect, other: Rect, gap: int) -> bool:
     return (
-        min(cell.x1, other.x1) - max(cell.x0, other.x0) > -reach
-        and min(cell.bottom, other.bottom) - max(cell.top, other.top) > -reach
+        min(cell.x1, other.x1) - max(cell.x0, other.x0) > -gap
+        and min(cell.bottom, other.bottom) - max(cell.top, other.top) > -gap
     )

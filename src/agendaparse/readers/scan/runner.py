@@ -1,4 +1,4 @@
-"""Pages of a PDF read from their pictures, side by side."""
+"""Run OCR on the pages of a PDF in parallel."""
 
 from __future__ import annotations
 
@@ -30,19 +30,19 @@ MIN_PICTURE_CONFIDENCE = 80.0  # below this, a picture's words would do more har
 def read_scans(
     document: pypdfium2.PdfDocument, pages: Sequence[Page], engine: OcrEngine | None = None, *, anew: bool = False
 ) -> Iterator[Notice]:
-    """Give pages the words and lines of their pictures.
+    """Replace the content of pages by the words and rules that OCR finds in their images.
 
-    The engine runs as processes of its own, so threads are enough to keep all processors at work; only a few
-    pictures are held at a time.
+    The engine runs in its own processes, so threads are enough to keep all processors busy. Only a few images are in
+    memory at a time.
 
     Args:
-        document: The open document; pages are rendered one after the other, as PDFium is not safe in threads.
-        pages: Those to read; they are changed in place.
-        engine: Tesseract unless given.
-        anew: Whether a page's text is replaced though it may be as good.
+        document: The open document. Pages are rendered one at a time, because PDFium is not thread-safe.
+        pages: The pages to read. They are changed in place.
+        engine: Tesseract by default.
+        anew: Whether to replace a page's text even if the new reading is no better.
 
     Yields:
-        How sure the engine was of each page.
+        For each page, the engine's confidence or why it failed.
     """
     engine = engine or find_tesseract()
     if engine is None or not pages:
@@ -61,7 +61,7 @@ def read_scans(
                 yield from _finish(*waiting.popleft(), engine, anew)
         while waiting:
             yield from _finish(*waiting.popleft(), engine, anew)
-    for language in sorted(engine.lacking) if isinstance(engine, Tesseract) else ():
+    for language in sorted(engine.missing_languages) if isinstance(engine, Tesseract) else ():
         package = f"tesseract-ocr-{language.lower().replace('_', '-')}"
         yield Notice("ocr-language-missing", f"The language {language!r} is not installed; on Debian it is {package}.")
 
@@ -94,7 +94,7 @@ def read_pictures(
             yield picture_not_read(page, box, "OCR could not make out its words")
             continue
         _paste(read, page, box.x0 - BORDER_PT, box.top - BORDER_PT)
-        message = f"A picture on page {page.number} was read by OCR with a confidence of {read.confidence:.0f}%."
+        message = f"A picture on PDF page {page.number} was read by OCR with a confidence of {read.confidence:.0f}%."
         yield Notice("ocr-used", message, page.number, box)
 
 
@@ -122,22 +122,24 @@ def _jobs() -> int:
 def _finish(page: Page, future: Future[tuple[Page, list[Notice]]], engine: OcrEngine, anew: bool) -> Iterator[Notice]:
     try:
         read, stamps = future.result()
-    except Exception as error:  # a defect of ours, too, costs the page and not the document
-        why = error if isinstance(error, EngineError) else f"{type(error).__name__}: {error}"
-        yield Notice("ocr-failed", f"The text of page {page.number} could not be recognised: {why}", page.number)
+    except Exception as error:  # even a bug loses only this page, not the document
+        reason = error if isinstance(error, EngineError) else f"{type(error).__name__}: {error}"
+        yield Notice("ocr-failed", f"The text of PDF page {page.number} could not be recognised: {reason}", page.number)
         return
     layer = runs_without_stamps(page)
     if read.confidence is None or (layer and not anew and not reads_better(read.runs, layer)):
         return
-    # What the publishing system printed on a scan is in its picture too.
+    # The publishing system's stamps are in the image too. Keep the originals, not their OCR copies.
     stamped = page.stamps or [run for run in page.runs if run.in_xobject and not run.hidden]
     printed = [] if read.ocr_rotation else stamped
     page.runs = [run for run in read.runs if not any(_lies_on(run.box, other.box) for other in printed)] + printed
     page.width, page.height, page.ocr_rotation = read.width, read.height, read.ocr_rotation
     page.shapes, page.confidence = read.shapes, read.confidence
     yield from stamps
-    sure = f"with a confidence of {page.confidence:.0f}%"
-    yield Notice("ocr-used", f"The text of page {page.number} was recognised by {engine.name} {sure}.", page.number)
+    confidence = f"with a confidence of {page.confidence:.0f}%"
+    yield Notice(
+        "ocr-used", f"The text of PDF page {page.number} was recognised by {engine.name} {confidence}.", page.number
+    )
 
 
 def _lies_on(box: Box, other: Box) -> bool:

@@ -1,4 +1,4 @@
-"""Which pages have to be read from their picture: those without text, and those whose text is of no use."""
+"""Decide which pages need OCR: those without text, and those whose text is unusable."""
 
 from __future__ import annotations
 
@@ -7,17 +7,23 @@ from collections.abc import Sequence
 from agendaparse.document import Box, Notice, Page, Run
 from agendaparse.grammar import lazy_regex as regex
 
-GLANCES, PLAIN = (12, 40), 2  # runs looked at first, and the commonest words among them that show a language
-FEW_TOKENS, SAMPLE = 20, 500  # words that tell something of a printed page, and the letters looked at
-ENOUGH = 60  # the least of a scanned one
-COMMON = 0.03  # share of the commonest words below which a text is in no language we know
-WORDLIKE, TABLE = 0.72, 0.85  # share of what looks like words and figures in running text that is of use, in tables
-GIBBERISH = 0.47  # the same, below which what is printed means nothing
-BETTER = 0.1  # by which a picture must read better than the text laid under it
+SAMPLE_RUNS, MIN_COMMON_WORDS = (
+    (12, 40),
+    2,
+)  # runs checked first, and how many common words in them show a known language
+MIN_TOKENS, SAMPLE = 20, 500  # the fewest words needed to judge a page, and the characters sampled
+MIN_LAYER_TOKENS = 60  # the fewest words needed to judge the language of a scanner's text layer
+MIN_COMMON_SHARE = 0.03  # with a lower share of common words, a text is neither English nor Welsh
+MIN_PROSE_SHARE, MIN_TABLE_SHARE = (
+    0.72,
+    0.85,
+)  # the share of plausible words in a usable text layer: in prose, and in tables
+GIBBERISH = 0.47  # the share of plausible words below which visible text is gibberish
+MIN_IMPROVEMENT = 0.1  # how much higher that share must be for OCR to replace a text layer
 
-FEW_LETTERS, GARBLED = 40, 0.3  # letters that say something of a page, and the share of those without meaning
+MIN_CHARACTERS, GARBLED = 40, 0.3  # the fewest characters needed to judge a page, and the share that is unmapped
 
-_SENSELESS = regex.compile(r"[\p{Cc}\p{Cn}\p{Co}\uFFFD]")
+_UNMAPPED = regex.compile(r"[\p{Cc}\p{Cn}\p{Co}\uFFFD]")
 _TOKEN = regex.compile(
     r"[(\[“\"‘']*(?:[A-Z]?[\p{Ll}]+|[\p{Lu}]+|[\p{L}]+(?:['’&/-][\p{L}]+)+|[£€$]?\d[\d,.:/%–-]*(?:st|nd|rd|th|am|pm)?)"
     r"[)\]”\"’'.,;:!?]*|[•–—&-]"
@@ -30,20 +36,20 @@ _COMMONEST = frozenset(
 
 
 def is_garbled(page: Page) -> bool:
-    """Whether many letters of a page have no meaning: fonts without names for them give control or private ones."""
+    """Whether many characters are control or private-use codes, as from a font without a Unicode map."""
     text = "".join([run.text for run in page.runs])
-    if len(text) < FEW_LETTERS or (text.isprintable() and "\ufffd" not in text):
-        return False  # every page is asked: most answer here
-    return len(_SENSELESS.findall(text)) > GARBLED * len(text)
+    if len(text) < MIN_CHARACTERS or (text.isprintable() and "\ufffd" not in text):
+        return False  # fast path for most pages
+    return len(_UNMAPPED.findall(text)) > GARBLED * len(text)
 
 
 def needs_ocr(page: Page, *, garbled: bool = False, anew: bool = False) -> bool:
-    """Whether the words of a page are only to be had from its picture.
+    """Whether a page's text can only be had by OCR.
 
     Args:
-        page: As the reader found it.
-        garbled: Whether its letters have no names.
-        anew: Whether text that a scanner laid under its pictures is read again, of use or not.
+        page: The page as the reader returned it.
+        garbled: Whether its characters have no Unicode mapping.
+        anew: Whether to replace a scanner's hidden text layer even if it is usable.
     """
     if page.problem:
         return False
@@ -56,24 +62,24 @@ def needs_ocr(page: Page, *, garbled: bool = False, anew: bool = False) -> bool:
 
 
 def runs_without_stamps(page: Page) -> list[Run]:
-    """The runs of a page without its stamps, which are put on scans too."""
+    """Return the runs of a page without its stamps, which are added to scans too."""
     stamped = bool(page.stamps)
     return [run for run in page.runs if not run.in_xobject and (run.hidden or not stamped)]
 
 
 def picture_not_read(page: Page, box: Box, reason: str) -> Notice:
-    """The note for a picture of a table or of text whose words are not in the result."""
-    message = f"Page {page.number} has a picture that looks like a table or text. It was not read: {reason}."
+    """Return the notice for a picture of a table or of text whose words are not in the result."""
+    message = f"PDF page {page.number} has a picture that looks like a table or text. It was not read: {reason}."
     return Notice("picture-not-read", message, page.number, box)
 
 
 def reads_better(picture: Sequence[Run], layer: Sequence[Run]) -> bool:
-    """Whether what an engine read in the picture of a page is worth more than the text the page came with."""
-    return wordlike(_text(picture).split()) > wordlike(_text(layer).split()) + BETTER
+    """Whether the OCR result for a page is clearly better than the text layer it came with."""
+    return plausible_share(_text(picture).split()) > plausible_share(_text(layer).split()) + MIN_IMPROVEMENT
 
 
-def wordlike(tokens: Sequence[str]) -> float:
-    """Share of what looks like words and figures, 0 to 1."""
+def plausible_share(tokens: Sequence[str]) -> float:
+    """Return the share of tokens that look like words or numbers, from 0 to 1."""
     good = sum(
         bool(_TOKEN.fullmatch(token)) and (len(token) < 5 or not token.isalpha() or bool(_VOWEL.search(token)))
         for token in tokens
@@ -88,22 +94,24 @@ def _text(runs: Sequence[Run]) -> str:
 def _is_poor(text: str) -> bool:
     """Whether a text layer is not worth keeping."""
     tokens = text.split()
-    share = wordlike(tokens)
-    # Tables have few of the commonest words, but their names and figures look like what they are.
-    return share < WORDLIKE or (len(tokens) >= ENOUGH and _common(text) < COMMON and share < TABLE)
+    share = plausible_share(tokens)
+    # Tables have few common words, but their names and numbers are still plausible tokens.
+    return share < MIN_PROSE_SHARE or (
+        len(tokens) >= MIN_LAYER_TOKENS and _common(text) < MIN_COMMON_SHARE and share < MIN_TABLE_SHARE
+    )
 
 
 def _is_gibberish(runs: Sequence[Run]) -> bool:
-    """Whether printed text means nothing, as of fonts that name their letters wrongly.
+    """Whether visible text is meaningless, as from a font with a wrong Unicode map.
 
-    Every page is asked; most answer by the words of their first lines.
+    This runs on every page, so it first looks for common words in the opening runs.
     """
-    for glance in GLANCES:
-        if len(_COMMONEST.intersection(_text(runs[:glance]).lower().split())) >= PLAIN:
+    for count in SAMPLE_RUNS:
+        if len(_COMMONEST.intersection(_text(runs[:count]).lower().split())) >= MIN_COMMON_WORDS:
             return False
     text = _text(runs)
     tokens = text[:SAMPLE].split()
-    return len(tokens) >= FEW_TOKENS and wordlike(tokens) < GIBBERISH and _common(text) < COMMON
+    return len(tokens) >= MIN_TOKENS and plausible_share(tokens) < GIBBERISH and _common(text) < MIN_COMMON_SHARE
 
 
 def _common(text: str) -> float:

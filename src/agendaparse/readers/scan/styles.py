@@ -1,4 +1,4 @@
-"""How recognised words are set: type size, weight, and words of one line brought together to runs."""
+"""Measure the font size and weight of recognised words, and join the words of a line into runs."""
 
 from __future__ import annotations
 
@@ -12,18 +12,18 @@ from numpy.typing import NDArray
 
 from agendaparse.document import Box, Run, Style
 from agendaparse.readers.pdf.pieces import ASCENT, DESCENT
-from agendaparse.readers.scan.components import Marks
+from agendaparse.readers.scan.components import Components
 from agendaparse.readers.scan.engine import Pixels
 from agendaparse.readers.scan.words import Word, by_line
 
-ALIKE = 0.08  # sizes this share apart are one size, read twice
-TALL = 0.72  # of the type size: height of tall letters over the baseline
-LOWER = (1.0, 0.96, 0.72)  # beside those: tall letters, capitals and figures, small letters
-FAIR = 60.0  # confidence from which a word's height is believed
-BOLDER = 1.22  # times as thick as the page's plain letters
-JOINED = 0.6  # of the type size: words farther apart are runs of their own
-MARK = 0.45  # of the highest letter: what is lower is a dot or a speck
-FEW = 3  # letters; a shorter word does not tell its weight
+SIZE_TOLERANCE = 0.08  # sizes that differ by less than this share are the same size
+ASCENDER_HEIGHT = 0.72  # in font sizes: the height of tall letters above the baseline
+RELATIVE_HEIGHTS = (1.0, 0.96, 0.72)  # relative heights of tall letters, of capitals and digits, and of low letters
+MIN_CONFIDENCE = 60.0  # the confidence that a word needs for its height to count
+BOLD_THICKNESS = 1.22  # stroke thickness of bold, relative to the page's plain text
+MAX_WORD_GAP = 0.6  # in font sizes: words further apart are separate runs
+MIN_LETTER_HEIGHT = 0.45  # relative to the highest letter: anything lower is a dot or a speck
+MIN_LETTERS = 3  # a shorter word does not show its weight
 
 
 def _strokes(grey: Pixels) -> Pixels:
@@ -34,45 +34,45 @@ def _strokes(grey: Pixels) -> Pixels:
 
 
 def _thickness(word: Word, strokes: Pixels) -> float:
-    """Thickness of a word's upright strokes for its size: half the runs of ink along its rows are shorter."""
+    """Return the median width of a word's vertical strokes, relative to its font size."""
     part = strokes[2 * int(word.top) : 2 * int(word.bottom) + 2, 2 * int(word.x0) : 2 * int(word.x1) + 2]
     edges = np.diff(np.pad(part, ((0, 0), (1, 1))).astype(np.int8).ravel())
     runs = np.flatnonzero(edges == -1) - np.flatnonzero(edges == 1)
     return float(np.median(runs)) / max(word.size, 1.0) if len(runs) else 0.0
 
 
-def _head(word: Word, marks: Marks) -> float:
-    """Height of the highest letter of a word: engines count a speck above it as part of it."""
-    _, top, _, height, _ = marks.boxes[marks.within(word)].T
-    return float(top[height > MARK * height.max()].min()) if len(top) else word.top
+def _top(word: Word, components: Components) -> float:
+    """Return the top of a word's highest letter. Engines include a speck above it in the word's box."""
+    _, top, _, height, _ = components.boxes[components.within(word)].T
+    return float(top[height > MIN_LETTER_HEIGHT * height.max()].min()) if len(top) else word.top
 
 
-def set_runs(words: Sequence[Word], plain: Pixels, marks: Marks, dpi: int) -> list[Run]:
-    """Words as runs in points, each with its size and weight.
+def build_runs(words: Sequence[Word], plain: Pixels, components: Components, dpi: int) -> list[Run]:
+    """Convert words to runs in points, each with its size and weight.
 
     Args:
-        words: Words of a page in pixels; their sizes are changed to those measured.
-        plain: The page in grey, its lines and shades taken out.
-        marks: What is on it.
+        words: The words of a page in pixels. Their sizes are replaced by the measured ones.
+        plain: The page in greyscale, without rules or fills.
+        components: Its connected components.
         dpi: Dots per inch.
     """
     lines = by_line(words)
     for word in words:
-        word.top = max(word.top, _head(word, marks))
+        word.top = max(word.top, _top(word, components))
     _measure(lines)
-    sizes = _settled([word.size * 72 / dpi for word in words], [len(word.text) for word in words])
+    sizes = _snapped([word.size * 72 / dpi for word in words], [len(word.text) for word in words])
     styles: dict[tuple[float, bool], Style] = {}
-    set_in: dict[int, Style] = {}
+    style_of: dict[int, Style] = {}
     for word, size, bold in zip(words, sizes, _bold(words, _strokes(plain)), strict=True):
-        set_in[id(word)] = styles.setdefault((size, bold), Style("", size, bold, False, 0))
+        style_of[id(word)] = styles.setdefault((size, bold), Style("", size, bold, False, 0))
     runs: list[Run] = []
     for line in lines:
         base = round(median(word.baseline for word in line) * 72 / dpi, 2)
         last: Run | None = None
         for word in line:
-            style = set_in[id(word)]
+            style = style_of[id(word)]
             x0, x1 = round(word.x0 * 72 / dpi, 2), round(word.x1 * 72 / dpi, 2)
-            close = last is not None and -1 <= x0 - last.box.x1 <= JOINED * style.size
+            close = last is not None and -1 <= x0 - last.box.x1 <= MAX_WORD_GAP * style.size
             if last is not None and last.style is style and close:
                 last.text += word.text + " "
                 last.box = last.box._replace(x1=max(x1, last.box.x1))
@@ -84,13 +84,16 @@ def set_runs(words: Sequence[Word], plain: Pixels, marks: Marks, dpi: int) -> li
 
 
 def _measure(lines: Collection[list[Word]]) -> None:
-    """Give the words of each line the size its letters have: engines guess it where no letter is tall.
+    """Set the size of each line's words from its letters. Engines only guess it if no letter is tall.
 
-    Tall letters are `TALL` of the type size in most faces; how much lower capitals and small letters are is seen on
-    the page, and a line that has none of these is as large as the one next to it.
+    Tall letters are `ASCENDER_HEIGHT` of the font size in most fonts. The relative heights of capitals and low letters
+    are measured on the page. A line with none of these takes the size of its neighbour.
     """
     heights = [_heights(line) for line in lines]
-    shares = [LOWER[0], *(_share(heights, kind, usual) for kind, usual in enumerate(LOWER) if kind)]
+    shares = [
+        RELATIVE_HEIGHTS[0],
+        *(_share(heights, kind, usual) for kind, usual in enumerate(RELATIVE_HEIGHTS) if kind),
+    ]
     unknown: list[list[Word]] = []
     known: list[list[Word]] = []
     for line, kinds in zip(lines, heights, strict=True):
@@ -99,7 +102,7 @@ def _measure(lines: Collection[list[Word]]) -> None:
             unknown.append(line)
             continue
         known.append(line)
-        size = median(kinds[kind]) / (TALL * shares[kind])
+        size = median(kinds[kind]) / (ASCENDER_HEIGHT * shares[kind])
         for word in line:
             word.size = size
     for line in unknown:
@@ -112,18 +115,18 @@ def _measure(lines: Collection[list[Word]]) -> None:
 
 
 def _share(heights: Sequence[Sequence[Sequence[float]]], kind: int, usual: float) -> float:
-    """How high letters of a kind are beside tall ones of their line: capitals (1) or small letters (2)."""
+    """Return the height of capitals (kind 1) or low letters (kind 2) relative to the tall letters of their line."""
     found = [median(kinds[kind]) / median(kinds[0]) for kinds in heights if kinds[0] and kinds[kind]]
-    return min(max(median(found), 0.85 * usual), 1.15 * usual) if len(found) > FEW else usual
+    return min(max(median(found), 0.85 * usual), 1.15 * usual) if len(found) > MIN_LETTERS else usual
 
 
 def _heights(line: Sequence[Word]) -> tuple[list[float], list[float], list[float]]:
-    """Heights over the baseline of words with a tall letter, of others with a capital or figure, and of low ones."""
+    """Return the heights of words with a tall letter, of others with a capital or digit, and of the rest."""
     tall: list[float] = []
     capital: list[float] = []
     low: list[float] = []
     for word in line:
-        if word.confidence < FAIR or not any(c.isalnum() for c in word.text):
+        if word.confidence < MIN_CONFIDENCE or not any(c.isalnum() for c in word.text):
             continue
         height = word.baseline - word.top
         if any(c in "bdfhkl" for c in word.text):
@@ -135,47 +138,49 @@ def _heights(line: Sequence[Word]) -> tuple[list[float], list[float], list[float
     return tall, capital, low
 
 
-def _settled(sizes: Sequence[float], weights: Sequence[int]) -> list[float]:
-    """Sizes with the small differences from line to line taken out."""
+def _snapped(sizes: Sequence[float], weights: Sequence[int]) -> list[float]:
+    """Snap sizes to the commonest nearby size, removing small differences between lines."""
     total: dict[float, int] = defaultdict(int)
     for size, weight in zip(sizes, weights, strict=True):
         total[round(size * 2) / 2] += weight
-    settled: dict[float, float] = {}
+    snapped: dict[float, float] = {}
     for size in sorted(total, key=lambda size: -total[size]):
-        near = [known for known in set(settled.values()) if abs(known - size) <= max(ALIKE * max(known, size), 0.5)]
-        settled[size] = min(near, key=lambda known: abs(known - size)) if near else size
-    return [max(settled[round(size * 2) / 2], 4.0) for size in sizes]
+        near = [
+            known for known in set(snapped.values()) if abs(known - size) <= max(SIZE_TOLERANCE * max(known, size), 0.5)
+        ]
+        snapped[size] = min(near, key=lambda known: abs(known - size)) if near else size
+    return [max(snapped[round(size * 2) / 2], 4.0) for size in sizes]
 
 
 def _bold(words: Sequence[Word], strokes: Pixels) -> list[bool]:
-    """Which words are set bold: their strokes are thicker for their size than those of the page's plain words."""
+    """Return whether each word is bold: its strokes are thicker, for its size, than the page's plain text."""
     thickness = [_thickness(word, strokes) for word in words]
-    telling = [i for i, word in enumerate(words) if word.letters >= FEW and thickness[i] > 0]
-    if not telling:
+    long_enough = [i for i, word in enumerate(words) if word.letters >= MIN_LETTERS and thickness[i] > 0]
+    if not long_enough:
         return [False] * len(words)
-    plain = _plain(np.array([thickness[i] for i in telling for _ in words[i].text]))
-    found = [thickness[i] >= BOLDER * plain for i in range(len(words))]
+    plain = _plain_thickness(np.array([thickness[i] for i in long_enough for _ in words[i].text]))
+    found = [thickness[i] >= BOLD_THICKNESS * plain for i in range(len(words))]
     lines: dict[int, list[int]] = defaultdict(list)
     for i, word in enumerate(words):
         lines[word.line].append(i)
-    sure = set(telling)
+    reliable = set(long_enough)
     for members in lines.values():
         for at, i in enumerate(members):
-            if i not in sure:  # goes with the nearest word that tells
-                near = [j for j in members if j in sure]
-                if near:  # else its own strokes have to do
+            if i not in reliable:  # too short: follow the nearest word that is long enough
+                near = [j for j in members if j in reliable]
+                if near:  # otherwise keep its own measurement
                     found[i] = found[min(near, key=lambda j: abs(members.index(j) - at))]
-        # One heavy word beside plain ones is a blot; one plain beside bold is a faint one.
+        # A borderline word between two of the other weight is a blot or a faint print.
         for at, i in enumerate(members):
             beside = {found[j] for j in (*members[max(at - 1, 0) : at], *members[at + 1 : at + 2])}
-            if beside == {not found[i]} and abs(thickness[i] / plain - BOLDER) < 0.08:
+            if beside == {not found[i]} and abs(thickness[i] / plain - BOLD_THICKNESS) < 0.08:
                 found[i] = not found[i]
     return found
 
 
-def _plain(values: NDArray[np.float64]) -> float:
-    """Thickness of the plain letters of a page: that of the thinner kind where there are two, else of all."""
+def _plain_thickness(values: NDArray[np.float64]) -> float:
+    """Return the stroke thickness of plain text: the mean of the thinner cluster if there are two, else of all."""
     shades = (values * 255 / values.max()).astype(np.uint8)
     edge, _ = cv2.threshold(shades, 0, 255, cv2.THRESH_OTSU)
     thin, thick = values[shades <= edge], values[shades > edge]
-    return float(thin.mean() if len(thin) and thick.mean() >= BOLDER * thin.mean() else values.mean())
+    return float(thin.mean() if len(thin) and thick.mean() >= BOLD_THICKNESS * thin.mean() else values.mean())

@@ -1,6 +1,6 @@
-"""Tesseract, run as a command: the words come back as hOCR.
+"""Run the Tesseract command and parse its hOCR output.
 
-The command is what every system packages; bindings would tie us to one version of the library and hold Python's lock.
+Every system packages the command. Bindings would tie us to one version of the library and hold Python's global lock.
 """
 
 from __future__ import annotations
@@ -18,9 +18,9 @@ from agendaparse.readers.html.reader import tree_of
 from agendaparse.readers.scan.engine import EngineError, Pixels, Shape
 from agendaparse.readers.scan.words import Word
 
-SECONDS = 180  # a page takes two or three; one that takes this long is no page
+TIMEOUT_SECONDS = 180  # a page takes two or three
 _MODES: dict[Shape, str] = {"page": "3", "block": "6", "line": "7"}
-_LACKING = regex.compile(r"Failed loading language '([^'\n]+)'")
+_MISSING_LANGUAGE = regex.compile(r"Failed loading language '([^'\n]+)'")
 
 
 def find_tesseract() -> Tesseract | None:
@@ -33,7 +33,7 @@ class Tesseract:
     """The `tesseract` command with the models of one or more languages.
 
     Attributes:
-        lacking: Languages asked for that are not installed; the command reads on in the others.
+        missing_languages: Requested languages that are not installed. The command continues with the others.
     """
 
     name = "Tesseract"
@@ -41,7 +41,7 @@ class Tesseract:
     def __init__(self, command: str = "tesseract", languages: str = "eng") -> None:
         """Keep the command's path and the languages, as Tesseract names them ("eng+cym")."""
         self._command, self._languages = command, languages
-        self.lacking: set[str] = set()
+        self.missing_languages: set[str] = set()
 
     def read(self, pictures: Sequence[Pixels], shape: Shape, dpi: int) -> list[list[Word]]:
         """See `OcrEngine.read`."""
@@ -58,26 +58,31 @@ class Tesseract:
             pages = pages_of(tree_of(self._run(str(listed), shape, dpi).decode("utf-8", "replace")))
         if len(pages) != len(pictures):
             raise EngineError(f"Tesseract read {len(pages)} of {len(pictures)} pictures")
-        return [list(words_of(page, turned=False)) for page in pages]
+        return [list(words_of(page, rotated=False)) for page in pages]
 
     def _run(self, source: str, shape: Shape, dpi: int) -> bytes:
         command = [self._command, source, "-", "-l", self._languages, "--dpi", str(dpi), "--psm", _MODES[shape], "hocr"]
-        # One thread each: pages side by side use the processors better than threads within one.
+        # One thread each: running pages in parallel uses the processors better.
         environment = {**os.environ, "OMP_THREAD_LIMIT": "1"}
         try:
             done = subprocess.run(
-                command, capture_output=True, check=False, timeout=SECONDS, env=environment, stdin=subprocess.DEVNULL
+                command,
+                capture_output=True,
+                check=False,
+                timeout=TIMEOUT_SECONDS,
+                env=environment,
+                stdin=subprocess.DEVNULL,
             )
         except (OSError, subprocess.TimeoutExpired) as error:
             raise EngineError(str(error)) from error
         errors = done.stderr.decode("utf-8", "replace")
-        lacking = _LACKING.findall(errors)
-        self.lacking.update(lacking)
+        missing_languages = _MISSING_LANGUAGE.findall(errors)
+        self.missing_languages.update(missing_languages)
         if done.returncode:
-            if lacking:
-                raise EngineError(f"no language asked for is installed ({', '.join(lacking)})")
-            said = errors.strip().splitlines()
-            raise EngineError(said[-1] if said else f"Tesseract ended with code {done.returncode}")
+            if missing_languages:
+                raise EngineError(f"no language asked for is installed ({', '.join(missing_languages)})")
+            lines = errors.strip().splitlines()
+            raise EngineError(lines[-1] if lines else f"Tesseract ended with code {done.returncode}")
         return done.stdout
 
 

@@ -1,4 +1,4 @@
-"""Words as engines read them, each with its place in the picture."""
+"""Recognised words, with their positions in the image."""
 
 from __future__ import annotations
 
@@ -13,17 +13,17 @@ class Word:
     """A word as an engine read it.
 
     Attributes:
-        text: What it reads.
+        text: The recognised text.
         x0: Left edge in pixels.
-        top: Upper edge.
+        top: Top edge.
         x1: Right edge.
-        bottom: Lower edge.
-        baseline: Height of the baseline under the middle of the word.
-        size: Height of the line's letters from descender to ascender.
-        confidence: How sure the engine is, 0 to 100.
-        line: Number of the line it stands in, unique in the picture.
-        bold: Whether the engine says so; few do.
-        italic: The same.
+        bottom: Bottom edge.
+        baseline: The y position of the baseline at the middle of the word.
+        size: The height of the line's letters, from descender to ascender.
+        confidence: The engine's confidence, from 0 to 100.
+        line: The number of its line, unique in the image.
+        bold: Whether the engine reports it as bold; few do.
+        italic: Whether the engine reports it as italic.
     """
 
     text: str
@@ -40,11 +40,11 @@ class Word:
 
     @property
     def letters(self) -> int:
-        """How many letters and figures it has."""
+        """The number of its letters and digits."""
         return sum(map(str.isalnum, self.text))
 
     def moved(self, x: float, y: float) -> Word:
-        """The same word with its place moved."""
+        """Return a copy that is moved by an offset."""
         return replace(
             self,
             x0=self.x0 + x,
@@ -56,13 +56,13 @@ class Word:
 
 
 def by_line(words: Iterable[Word]) -> list[list[Word]]:
-    """The words of each line, from left to right."""
+    """Group words into lines, each from left to right."""
     lines: dict[int, list[Word]] = defaultdict(list)
     for word in words:
         lines[word.line].append(word)
     return [sorted(line, key=lambda word: word.x0) for line in lines.values()]
 
 
-def confidence_of(words: Sequence[Word]) -> float:
-    """Mean confidence, by letters; 0 where there is no word."""
+def mean_confidence(words: Sequence[Word]) -> float:
+    """Return the mean confidence, weighted by word length; 0 for no words."""
     return fmean((word.confidence for word in words), weights=[len(word.text) for word in words]) if words else 0.0

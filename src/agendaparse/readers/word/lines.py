@@ -1,7 +1,7 @@
-"""Sets paragraphs: pieces of text broken into lines between two margins, each run at its place.
+"""Typeset paragraphs: break text into lines between two margins and give each run a position.
 
-A Word file says how text is to be set and not where it stands. Layout reads places (columns of tabs, indents, what
-is centred), so the text is set here as a printer would set it, with the widths of common faces.
+A Word file stores formatting, not positions. Layout needs positions for tab columns, indents and centring, so the text
+is typeset here with the character widths of common fonts.
 """
 
 from __future__ import annotations
@@ -13,26 +13,26 @@ from dataclasses import dataclass, field
 
 from agendaparse.document import Box, Run, Shape, Tag
 from agendaparse.grammar.text_widths import length_of
-from agendaparse.readers.word.runs import LINE, PAGE, TAB, Piece
-from agendaparse.readers.word.styles import Look, Said
+from agendaparse.readers.word.runs import LINE, PAGE, TAB, Span
+from agendaparse.readers.word.styles import Formatting, RunFormat
 
-ASCENT, DESCENT = 0.76, 0.22  # of the type size, as in what is read from PDFs
-LEADING = 1.17  # height of a line of single spacing, in type sizes
-GAP = 1.5  # type sizes; white that is typed wider than this parts what stands on either side
-STEP = 36.0  # points between the tab stops that a paragraph has by itself
+ASCENT, DESCENT = 0.76, 0.22  # in font sizes, as in runs read from PDFs
+LEADING = 1.17  # height of a single-spaced line, in font sizes
+MAX_SPACE_WIDTH = 1.5  # in font sizes: typed spaces wider than this separate two runs
+DEFAULT_TAB_WIDTH = 36.0  # points between the default tab stops
 
 _WORD = re.compile(r"\s+|[^\s]+")
 
 
 @dataclass(slots=True)
 class Strip:
-    """What stands side by side across the page: a line of text, or a row of a table with all its cells.
+    """A horizontal band of the page: a line of text, or a table row with all its cells.
 
-    Places count from its upper edge. `tags` has an element of the structure tree for each run.
+    Coordinates are relative to its top edge. `tags` has the structure element of each run.
 
     Attributes:
-        space: White over it that may fall away at the head of a page.
-        ends_page: Whether its author ended the page behind it.
+        space: The space above it, which is dropped at the top of a page.
+        ends_page: Whether a manual page break follows it.
     """
 
     height: float = 0.0
@@ -42,83 +42,86 @@ class Strip:
     space: float = 0.0
     ends_page: bool = False
 
-    def take(self, other: Strip, down: float) -> None:
-        """Take in another strip, moved down."""
-        other.lower(down)
+    def add(self, other: Strip, y: float) -> None:
+        """Add the content of another strip, moved down by an offset."""
+        other.move_down(y)
         self.runs += other.runs
         self.tags += other.tags
         self.shapes += other.shapes
 
-    def lower(self, by: float) -> None:
-        """Move what stands on it down."""
+    def move_down(self, offset: float) -> None:
+        """Move its content down."""
         for run in self.runs:
-            run.box, run.baseline = _lowered(run.box, by), run.baseline + by
+            run.box, run.baseline = _moved_down(run.box, offset), run.baseline + offset
         for shape in self.shapes:
-            shape.box = _lowered(shape.box, by)
-            shape.points = tuple((x, y + by) for x, y in shape.points)
+            shape.box = _moved_down(shape.box, offset)
+            shape.points = tuple((x, y + offset) for x, y in shape.points)
 
 
-def _lowered(box: Box, by: float) -> Box:
-    return Box(box.x0, box.top + by, box.x1, box.bottom + by)
+def _moved_down(box: Box, offset: float) -> Box:
+    return Box(box.x0, box.top + offset, box.x1, box.bottom + offset)
 
 
 @dataclass(slots=True)
 class _Line(Strip):
-    """A line in the making; `at` is how far its words have come."""
+    """A line that is being filled. `x` is where the next word starts."""
 
-    at: float = 0.0
-    look: Look | None = None
-    pending: tuple[int, float, str] | None = None  # first run behind a tab that is no left one, its stop and kind
+    x: float = 0.0
+    run_format: RunFormat | None = None
+    # an unresolved right or centre tab: the first run after it, its position and its kind
+    pending_tab: tuple[int, float, str] | None = None
     size: float = 0.0
-    open: bool = False  # whether the next word goes on in the last run
+    extends_run: bool = False  # whether the next word may extend the last run
     blank: bool = True
 
 
-def set_paragraph(pieces: Iterable[tuple[Tag, Piece]], setting: Said, left: float, right: float) -> Iterator[Strip]:
-    """Set a paragraph.
+def set_paragraph(
+    spans: Iterable[tuple[Tag, Span]], formatting: Formatting, left: float, right: float
+) -> Iterator[Strip]:
+    """Typeset a paragraph.
 
     Args:
-        pieces: Its words, each with the element of the structure tree that they are of.
-        setting: How it stands: indents, stops, spacing.
+        spans: Its text, each span with its structure element.
+        formatting: Its indents, tab stops and spacing.
         left: Left margin, in points from the edge of the page.
         right: Right margin.
 
     Yields:
-        Its lines; at least one, for an empty paragraph has height too.
+        Its lines. There is at least one, because an empty paragraph has a height too.
     """
-    indent = left + setting.get("left", 0.0)
-    edge = max(right - setting.get("right", 0.0), indent + 20)
-    line = _Line(at=max(indent + setting.get("first", 0.0), 0.0))
-    stops = _stops(setting, left, indent)
-    spacing = min(max(setting.get("line", 1.0), 0.7), 3.0)
-    for word in _words(pieces):
+    indent = left + formatting.get("left", 0.0)
+    edge = max(right - formatting.get("right", 0.0), indent + 20)
+    line = _Line(x=max(indent + formatting.get("first", 0.0), 0.0))
+    stops = _stops(formatting, left, indent)
+    spacing = min(max(formatting.get("line", 1.0), 0.7), 3.0)
+    for word in _words(spans):
         tag, first = word[0]
         text = first.text
-        line.size = max(line.size, first.look.style.size)
+        line.size = max(line.size, first.run_format.style.size)
         if text in (LINE, PAGE):
-            yield _finished(line, setting, indent, edge, spacing, ends_page=text == PAGE)
-            line = _Line(at=indent)
+            yield _finish_line(line, formatting, indent, edge, spacing, ends_page=text == PAGE)
+            line = _Line(x=indent)
         elif text == TAB:
-            _settle(line)
+            _resolve_tab(line)
             _tab(line, stops, left, edge)
         elif text.isspace():
             _space(line, tag, first)
         else:
-            length = sum(_length(piece) for _, piece in word)
-            if line.at + length > edge + 0.5 and not line.blank and line.pending is None:
-                yield _finished(line, setting, indent, edge, spacing)
-                line = _Line(at=indent)
-            for tag, piece in word:
-                _put(line, tag, piece, edge)
-    yield _finished(line, setting, indent, edge, spacing)
+            length = sum(_length(span) for _, span in word)
+            if line.x + length > edge + 0.5 and not line.blank and line.pending_tab is None:
+                yield _finish_line(line, formatting, indent, edge, spacing)
+                line = _Line(x=indent)
+            for tag, span in word:
+                _append(line, tag, span, edge)
+    yield _finish_line(line, formatting, indent, edge, spacing)
 
 
-def _words(pieces: Iterable[tuple[Tag, Piece]]) -> Iterator[Sequence[tuple[Tag, Piece]]]:
-    """What no line may end within: a word with all its pieces, or a stretch of white, which tabs and breaks are too."""
-    word: list[tuple[Tag, Piece]] = []
-    for tag, piece in pieces:
-        for match in _WORD.finditer(piece.text):
-            part = tag, piece._replace(text=match.group())
+def _words(spans: Iterable[tuple[Tag, Span]]) -> Iterator[Sequence[tuple[Tag, Span]]]:
+    """Split spans into unbreakable units: the spans of one word, or whitespace (including tabs and breaks)."""
+    word: list[tuple[Tag, Span]] = []
+    for tag, span in spans:
+        for match in _WORD.finditer(span.text):
+            part = tag, span._replace(text=match.group())
             if not match.group().isspace():
                 word.append(part)
                 continue
@@ -130,113 +133,113 @@ def _words(pieces: Iterable[tuple[Tag, Piece]]) -> Iterator[Sequence[tuple[Tag, 
         yield word
 
 
-def _length(piece: Piece) -> float:
-    if piece.sign is not None:
-        return piece.sign.width
-    return length_of(piece.text, piece.look.style.font, piece.look.style.bold) * piece.look.style.size
+def _length(span: Span) -> float:
+    if span.icon is not None:
+        return span.icon.width
+    return length_of(span.text, span.run_format.style.font, span.run_format.style.bold) * span.run_format.style.size
 
 
-def _space(line: _Line, tag: Tag, piece: Piece) -> None:
-    """White between words; the run goes on over it unless it is as wide as a column's."""
-    width = _length(piece)
-    line.at += width
-    if line.open and line.tags[-1] is tag and width <= GAP * piece.look.style.size:
+def _space(line: _Line, tag: Tag, span: Span) -> None:
+    """Add a space. The last run continues across it unless it is as wide as a column gap."""
+    width = _length(span)
+    line.x += width
+    if line.extends_run and line.tags[-1] is tag and width <= MAX_SPACE_WIDTH * span.run_format.style.size:
         line.runs[-1].text += " "
     else:
-        line.open = False
+        line.extends_run = False
 
 
-def _put(line: _Line, tag: Tag, piece: Piece, edge: float) -> None:
-    """A word, a piece of one or a sign, behind what stands on the line."""
-    if piece.sign is not None:
-        width, height, colour, alt = piece.sign
-        box = Box(line.at, -height, line.at + width, 0.0)
+def _append(line: _Line, tag: Tag, span: Span, edge: float) -> None:
+    """Append a word, part of a word or an icon to the line."""
+    if span.icon is not None:
+        width, height, colour, alt = span.icon
+        box = Box(line.x, -height, line.x + width, 0.0)
         line.shapes.append(Shape("drawing", box, colour, points=((box.x0, -height), (box.x1, 0.0)), alt=alt))
-        line.at, line.open, line.blank = line.at + width, False, False
+        line.x, line.extends_run, line.blank = line.x + width, False, False
         return
-    end = line.at + _length(piece)
+    end = line.x + _length(span)
     last = line.runs[-1] if line.runs else None
-    seen = min(end, max(edge, line.at + 1.0))  # a word too long for its column is broken in print
-    same = last is not None and line.open and line.tags[-1] is tag and line.look == piece.look
-    if last is not None and same and last.struck == piece.struck and last.link == piece.link:
-        last.text += piece.text
-        last.box = last.box._replace(x1=seen)
+    visible_end = min(end, max(edge, line.x + 1.0))  # in print, a word too long for its column is broken
+    same = last is not None and line.extends_run and line.tags[-1] is tag and line.run_format == span.run_format
+    if last is not None and same and last.struck == span.struck and last.link == span.link:
+        last.text += span.text
+        last.box = last.box._replace(x1=visible_end)
     else:
-        style = piece.look.style
-        box = Box(line.at, -ASCENT * style.size, seen, DESCENT * style.size)
+        style = span.run_format.style
+        box = Box(line.x, -ASCENT * style.size, visible_end, DESCENT * style.size)
         line.runs.append(
             Run(
-                piece.text,
+                span.text,
                 box,
                 0.0,
                 style,
-                struck=piece.struck,
-                underlined=piece.look.underlined,
-                superscript=piece.look.raised,
-                link=piece.link,
+                struck=span.struck,
+                underlined=span.run_format.underlined,
+                superscript=span.run_format.superscript,
+                link=span.link,
             )
         )
         line.tags.append(tag)
-        line.look, line.open = piece.look, True
-    line.at, line.blank = end, False
+        line.run_format, line.extends_run = span.run_format, True
+    line.x, line.blank = end, False
 
 
-def _stops(setting: Said, left: float, indent: float) -> list[tuple[float, str]]:
-    """Tab stops on the page, left to right; a hanging paragraph has one where its lines hang."""
-    named: Mapping[float, str] = setting.get("tabs", {})
-    stops = {left + place: kind for place, kind in named.items() if kind != "bar"}
-    if setting.get("first", 0.0) < 0:
+def _stops(formatting: Formatting, left: float, indent: float) -> list[tuple[float, str]]:
+    """Return the tab stops from left to right. A hanging indent adds one."""
+    declared: Mapping[float, str] = formatting.get("tabs", {})
+    stops = {left + position: kind for position, kind in declared.items() if kind != "bar"}
+    if formatting.get("first", 0.0) < 0:
         stops.setdefault(indent, "left")
     return sorted(stops.items())
 
 
 def _tab(line: _Line, stops: Sequence[tuple[float, str]], left: float, edge: float) -> None:
-    """Go on to the next stop."""
-    line.open = False
-    place = bisect_right(stops, line.at + 0.5, key=lambda stop: stop[0])
-    if place < len(stops):
-        stop, kind = stops[place]
+    """Advance to the next tab stop."""
+    line.extends_run = False
+    index = bisect_right(stops, line.x + 0.5, key=lambda stop: stop[0])
+    if index < len(stops):
+        stop, kind = stops[index]
     else:
-        stop, kind = left + STEP * (int((line.at + 0.5 - left) // STEP) + 1), "left"
+        stop, kind = left + DEFAULT_TAB_WIDTH * (int((line.x + 0.5 - left) // DEFAULT_TAB_WIDTH) + 1), "left"
     if kind in ("right", "end", "center", "decimal"):
-        line.pending = len(line.runs), min(stop, max(edge, line.at)), kind
+        line.pending_tab = len(line.runs), min(stop, max(edge, line.x)), kind
     else:
-        line.at = stop
+        line.x = stop
 
 
-def _settle(line: _Line) -> None:
-    """Move what stands behind a right or centred tab back to its stop."""
-    if line.pending is None:
+def _resolve_tab(line: _Line) -> None:
+    """Align the runs after a right or centre tab with its stop."""
+    if line.pending_tab is None:
         return
-    first, stop, kind = line.pending
-    line.pending = None
+    first, stop, kind = line.pending_tab
+    line.pending_tab = None
     if first >= len(line.runs):
-        line.at = max(line.at, stop)
+        line.x = max(line.x, stop)
         return
     start, end = line.runs[first].box.x0, line.runs[-1].box.x1
-    by = stop - (start + end) / 2 if kind == "center" else stop - end
-    if by > 0:
-        _move(line.runs[first:], by)
-        line.at += by
+    offset = stop - (start + end) / 2 if kind == "center" else stop - end
+    if offset > 0:
+        _move(line.runs[first:], offset)
+        line.x += offset
 
 
-def _move(runs: Iterable[Run], by: float) -> None:
+def _move(runs: Iterable[Run], offset: float) -> None:
     for run in runs:
-        run.box = run.box._replace(x0=run.box.x0 + by, x1=run.box.x1 + by)
+        run.box = run.box._replace(x0=run.box.x0 + offset, x1=run.box.x1 + offset)
 
 
-def _finished(
-    line: _Line, setting: Said, indent: float, edge: float, spacing: float, *, ends_page: bool = False
+def _finish_line(
+    line: _Line, formatting: Formatting, indent: float, edge: float, spacing: float, *, ends_page: bool = False
 ) -> Strip:
-    """The line at its height, set where its paragraph is aligned."""
-    _settle(line)
+    """Apply the paragraph's alignment and line spacing to a line."""
+    _resolve_tab(line)
     if line.runs:
         free = edge - line.runs[-1].box.x1
-        way = setting.get("set")
-        if free > 0 and way in ("center", "right", "end"):
-            _move(line.runs, free if way != "center" else (free + indent - line.runs[0].box.x0) / 2)
-    size = line.size or setting.get("size", 10.0)
+        alignment = formatting.get("alignment")
+        if free > 0 and alignment in ("center", "right", "end"):
+            _move(line.runs, free if alignment != "center" else (free + indent - line.runs[0].box.x0) / 2)
+    size = line.size or formatting.get("size", 10.0)
     line.height = max([LEADING * size * spacing, *(shape.box.height for shape in line.shapes)])
     line.ends_page = ends_page
-    line.lower(line.height - (LEADING - 0.93) * size)
+    line.move_down(line.height - (LEADING - 0.93) * size)
     return line

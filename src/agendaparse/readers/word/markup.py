@@ -1,4 +1,4 @@
-"""Names of the markup of Word files, and the small questions that every part of it is asked."""
+"""The XML namespaces of Word files, and helpers for reading attributes."""
 
 from __future__ import annotations
 
@@ -15,50 +15,50 @@ MC = "{http://schemas.openxmlformats.org/markup-compatibility/2006}"
 _OFF = frozenset({"0", "false", "off", "none"})
 
 
-def value(element: Element | None, name: str = "val") -> str | None:
-    """What an attribute of an element says; None without either."""
+def attribute_of(element: Element | None, name: str = "val") -> str | None:
+    """Return an attribute of an element, or None if either is missing."""
     found: str | None = None if element is None else element.get(W + name)
     return found
 
 
-def said(element: Element | None, name: str, attribute: str = "val") -> str | None:
-    """What a property inside an element says; None where it is not there."""
-    return None if element is None else value(element.find(W + name), attribute)
+def child_value(element: Element | None, name: str, attribute: str = "val") -> str | None:
+    """Return an attribute of a child element, or None if either is missing."""
+    return None if element is None else attribute_of(element.find(W + name), attribute)
 
 
 def is_on(element: Element | None) -> bool:
-    """Whether a switch is there and not said to be off."""
-    return element is not None and (value(element) or "1") not in _OFF
+    """Whether a toggle property is present and not switched off."""
+    return element is not None and (attribute_of(element) or "1") not in _OFF
 
 
-def points(text: str | None) -> float | None:
-    """A length in twentieths of a point, as points; None where the text is none."""
-    figure = number(text)
-    return None if figure is None else figure / 20
+def parse_twips(text: str | None) -> float | None:
+    """Convert twentieths of a point to points; None if the text is not a number."""
+    twips = parse_number(text)
+    return None if twips is None else twips / 20
 
 
-def number(text: str | None, most: int = 100_000) -> int | None:
-    """A whole number, within what a page can need; None where the text is none."""
+def parse_number(text: str | None, limit: int = 100_000) -> int | None:
+    """Parse a whole number and clamp it to ±`limit`; None if the text is not a number."""
     try:
-        return None if text is None else max(-most, min(most, int(float(text))))
+        return None if text is None else max(-limit, min(limit, int(float(text))))
     except (ValueError, OverflowError):
         return None
 
 
-def unwrapped(element: Element) -> Iterator[Element]:
-    """The children of an element, those of content controls, custom markup and alternatives in their place."""
+def children_of(element: Element) -> Iterator[Element]:
+    """Yield the children of an element, looking through content controls, custom XML and alternate content."""
     for child in element:
         if child.tag == W + "sdt":
             content = child.find(W + "sdtContent")
             if content is not None:
-                yield from unwrapped(content)
+                yield from children_of(content)
         elif child.tag in (W + "customXml", W + "smartTag"):
-            yield from unwrapped(child)
+            yield from children_of(child)
         elif child.tag == MC + "AlternateContent":
             chosen = child.find(MC + "Choice")
             if chosen is None:
                 chosen = child.find(MC + "Fallback")
             if chosen is not None:
-                yield from unwrapped(chosen)
+                yield from children_of(chosen)
         elif isinstance(child.tag, str):
             yield child

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
 from agendaparse.readers.numerals import BULLET, written
-from agendaparse.readers.word.markup import W, is_on, number, said, unwrapped, value
-from agendaparse.readers.word.styles import Said, Styles, paragraph_said
+from agendaparse.readers.word.markup import W, attribute_of, child_value, children_of, is_on, parse_number
+from agendaparse.readers.word.styles import Formatting, Styles, paragraph_formatting
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
@@ -39,8 +39,8 @@ class Level:
         suffix: What separates the label from the text.
         legal: Whether the numbers of all levels are shown as decimals.
         style: The paragraph style that is linked to this level.
-        setting: Its paragraph properties.
-        look: Its run properties.
+        formatting: Its paragraph properties.
+        run_format: Its run properties.
     """
 
     format: str
@@ -51,12 +51,12 @@ class Level:
     suffix: str
     legal: bool
     style: str | None
-    setting: Said
-    look: Element | None
+    formatting: Formatting
+    run_format: Element | None
 
 
 @dataclass(frozen=True, slots=True)
-class Number:
+class ListLabel:
     """The label of a paragraph, with its depth (from 0) and level."""
 
     text: str
@@ -73,7 +73,7 @@ class _List:
     restarts: dict[int, int] = field(default_factory=dict)
 
 
-class Numbers:
+class Numbering:
     """Counts the paragraphs of a file, which must each be passed once and in order."""
 
     def __init__(self, root: Element | None, styles: Styles) -> None:
@@ -89,22 +89,22 @@ class Numbers:
         self._lists: dict[str, _List] = {}
         if root is None:
             return
-        definitions = {value(one, "abstractNumId") or "": one for one in root.findall(f"{W}abstractNum")}
-        instances = {value(one, "numId") or "": one for one in root.findall(f"{W}num")}
+        definitions = {attribute_of(one, "abstractNumId") or "": one for one in root.findall(f"{W}abstractNum")}
+        instances = {attribute_of(one, "numId") or "": one for one in root.findall(f"{W}num")}
         levels = {name: dict(map(_level, one.findall(f"{W}lvl"))) for name, one in definitions.items()}
-        by_style = {said(one, "styleLink"): name for name, one in definitions.items()}
+        by_style = {child_value(one, "styleLink"): name for name, one in definitions.items()}
         for name, instance in instances.items():
-            definition = said(instance, "abstractNumId") or ""
+            definition = child_value(instance, "abstractNumId") or ""
             # A definition may be empty and only name a list style, which has the real one.
-            if link := said(definitions.get(definition), "numStyleLink"):
+            if link := child_value(definitions.get(definition), "numStyleLink"):
                 linked = instances.get(self._list_of_style(link)[0] or "")
-                definition = by_style.get(link) or said(linked, "abstractNumId") or definition
+                definition = by_style.get(link) or child_value(linked, "abstractNumId") or definition
             self._lists[name] = _overridden(_List(definition, dict(levels.get(definition, {}))), instance)
 
-    def place(self, properties: Element | None, style: str | None) -> tuple[str, int] | None:
+    def list_level(self, properties: Element | None, style: str | None) -> tuple[str, int] | None:
         """The list and depth of a paragraph, from its properties or its style; None if it is not numbered."""
         own = None if properties is None else properties.find(f"{W}numPr")
-        name, depth = said(own, "numId"), number(said(own, "ilvl"))
+        name, depth = child_value(own, "numId"), parse_number(child_value(own, "ilvl"))
         if name is None:
             name, inherited = self._list_of_style(style)
             depth = inherited if depth is None else depth
@@ -116,39 +116,41 @@ class Numbers:
         """The list and the depth that a style gives. Each may be inherited from another style."""
         chain = self._styles.chain(style)[::-1]
         lists = [one.find(f"{W}pPr/{W}numPr") for one in chain]
-        name = next((found for one in lists if (found := said(one, "numId")) is not None), None)
+        name = next((found for one in lists if (found := child_value(one, "numId")) is not None), None)
         levels = self._lists[name].levels if name in self._lists else {}
         linked = {level.style: depth for depth, level in levels.items()}
         for one, numbering in zip(chain, lists, strict=True):
-            depth = linked.get(value(one, "styleId") or "", number(said(numbering, "ilvl")))
-            if depth is not None or said(numbering, "numId") is not None:
+            depth = linked.get(attribute_of(one, "styleId") or "", parse_number(child_value(numbering, "ilvl")))
+            if depth is not None or child_value(numbering, "numId") is not None:
                 return name, depth
         return name, None
 
-    def level(self, place: tuple[str, int]) -> Level | None:
+    def level(self, list_level: tuple[str, int]) -> Level | None:
         """The definition of a level of a list."""
-        return self._lists[place[0]].levels.get(place[1])
+        return self._lists[list_level[0]].levels.get(list_level[1])
 
-    def next(self, place: tuple[str, int]) -> Number | None:
+    def next(self, list_level: tuple[str, int]) -> ListLabel | None:
         """Count a paragraph and return its label; None if its level prints none."""
-        numbering, depth = self._lists[place[0]], place[1]
+        numbering, depth = self._lists[list_level[0]], list_level[1]
         level = numbering.levels.get(depth)
         if level is None:
             return None
         counters = self._count(numbering, depth)
         if level.format == "bullet":
-            return Number(_bullet(level.template), depth, level)
+            return ListLabel(_bullet(level.template), depth, level)
 
         def formatted(match: re.Match[str]) -> str:
-            at = int(match.group(1)) - 1
-            other = numbering.levels.get(at, level)
+            index = int(match.group(1)) - 1
+            other = numbering.levels.get(index, level)
             if other.format in ("none", "bullet"):
                 return ""
             as_decimal = level.legal and other.format != "decimalZero"
-            return written(counters.get(at, other.start), "decimal" if as_decimal else other.format).zfill(other.digits)
+            return written(counters.get(index, other.start), "decimal" if as_decimal else other.format).zfill(
+                other.digits
+            )
 
         text = _PLACEHOLDER.sub(formatted, level.template)
-        return Number(text, depth, level) if text.strip() else None
+        return ListLabel(text, depth, level) if text.strip() else None
 
     def _count(self, numbering: _List, depth: int) -> dict[int, int]:
         """Advance the counter of a level and restart those below it."""
@@ -159,13 +161,13 @@ class Numbers:
                 counters.setdefault(above, levels[above].start)
         following = counters[depth] + 1 if depth in counters else levels[depth].start
         counters[depth] = numbering.restarts.pop(depth, following)
-        for below in [at for at in counters if at > depth]:
+        for below in [index for index in counters if index > depth]:
             restart = levels[below].restart if below in levels else None
             if restart is None or depth < restart:
                 del counters[below]
         return counters
 
-    def of_field(self, instruction: str, heading: int | None) -> str:
+    def count_field(self, instruction: str, heading: int | None) -> str:
         """Count a numbering field, which stores no result, and return what it prints; "" for any other field.
 
         Args:
@@ -178,11 +180,11 @@ class Numbers:
             return ""
         switches = dict(zip(arguments, [*arguments[1:], ""], strict=False))
         named = kind in ("SEQ", "LISTNUM")
-        depth = number(switches.get("\\l")) if named else heading
+        depth = parse_number(switches.get("\\l")) if named else heading
         depth = min(max(depth or 1, 1), LEVELS)
         counters = self._field_counters.setdefault(f"{kind} {arguments[:1]}" if kind == "SEQ" else kind[:4], [])
         counters[:] = [*counters, *[1] * (depth - 1 - len(counters)), 0][:depth]
-        restart = number(switches.get("\\r" if kind == "SEQ" else "\\s")) if named else None
+        restart = parse_number(switches.get("\\r" if kind == "SEQ" else "\\s")) if named else None
         counters[-1] = counters[-1] + ("\\c" not in switches) if restart is None else restart
         if kind == "AUTONUMLGL" or "LegalDefault" in switches:
             return ".".join(map(str, counters)) + ("" if "\\e" in switches else ".")
@@ -196,10 +198,10 @@ class Numbers:
 def _overridden(numbering: _List, instance: Element) -> _List:
     """Apply the overrides of a `w:num` to the levels of its definition."""
     for override in instance.findall(f"{W}lvlOverride"):
-        depth = number(value(override, "ilvl")) or 0
+        depth = parse_number(attribute_of(override, "ilvl")) or 0
         if (level := override.find(f"{W}lvl")) is not None:
             numbering.levels[depth] = _level(level)[1]
-        start = number(said(override, "startOverride"))
+        start = parse_number(child_value(override, "startOverride"))
         if start is not None and depth in numbering.levels:
             numbering.restarts[depth] = start
             numbering.levels[depth] = replace(numbering.levels[depth], start=start)
@@ -213,17 +215,17 @@ def _bullet(text: str) -> str:
 
 
 def _level(element: Element) -> tuple[int, Level]:
-    number_format = next((child for child in unwrapped(element) if child.tag == f"{W}numFmt"), None)
-    padded = _ZERO_PADDED.match(value(number_format, "format") or "")
-    return number(value(element, "ilvl")) or 0, Level(
-        format=value(number_format) or "decimal",
+    number_format = next((child for child in children_of(element) if child.tag == f"{W}numFmt"), None)
+    padded = _ZERO_PADDED.match(attribute_of(number_format, "format") or "")
+    return parse_number(attribute_of(element, "ilvl")) or 0, Level(
+        format=attribute_of(number_format) or "decimal",
         digits=min(len(padded[1]), 10) if padded else 0,
-        template=said(element, "lvlText") or "",
-        start=number(said(element, "start")) or 0,
-        restart=number(said(element, "lvlRestart")),
-        suffix={"space": " ", "nothing": ""}.get(said(element, "suff") or "", "\t"),
+        template=child_value(element, "lvlText") or "",
+        start=parse_number(child_value(element, "start")) or 0,
+        restart=parse_number(child_value(element, "lvlRestart")),
+        suffix={"space": " ", "nothing": ""}.get(child_value(element, "suff") or "", "\t"),
         legal=is_on(element.find(f"{W}isLgl")),
-        style=said(element, "pStyle"),
-        setting=paragraph_said(element.find(f"{W}pPr")),
-        look=element.find(f"{W}rPr"),
+        style=child_value(element, "pStyle"),
+        formatting=paragraph_formatting(element.find(f"{W}pPr")),
+        run_format=element.find(f"{W}rPr"),
     )

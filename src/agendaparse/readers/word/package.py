@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
 _RELATION = "{http://schemas.openxmlformats.org/package/2006/relationships}Relationship"
-# What "strict" files call the names of the markup, and what all others call them.
+# The namespaces of Strict Open XML, and their usual equivalents.
 _STRICT = (
     (b"http://purl.oclc.org/ooxml/wordprocessingml/main", b"http://schemas.openxmlformats.org/wordprocessingml/2006/main"),
     (
@@ -31,7 +31,7 @@ _STRICT = (
 
 
 @dataclass
-class Tally:
+class Budget:
     """What a Word file and the files embedded in it have used of the limits, and what could not be read.
 
     Attributes:
@@ -61,13 +61,13 @@ class Tally:
 class Package:
     """An open Word file. Parts are unpacked on demand, and pictures never are."""
 
-    def __init__(self, stream: BinaryIO, tally: Tally) -> None:
+    def __init__(self, stream: BinaryIO, budget: Budget) -> None:
         """Open the file in a stream, which the caller closes.
 
         Raises:
             DamagedError: It is not a ZIP file.
         """
-        self.tally = tally
+        self.budget = budget
         try:
             self._zip = zipfile.ZipFile(stream)
         except BROKEN as error:
@@ -98,12 +98,12 @@ class Package:
         if stored is None:
             return None
         size = self._zip.getinfo(stored).file_size
-        self.tally.spend(size, limits.MAX_UNPACKED_BYTES, "bytes when unpacked")
+        self.budget.spend(size, limits.MAX_UNPACKED_BYTES, "bytes when unpacked")
         try:
             with self._zip.open(stored) as file:
                 return file.read(size + 1)  # with a size, no more than that is inflated whatever the stream holds
         except BROKEN:
-            self.tally.report(f"The file is damaged: its part {name} cannot be unpacked.")
+            self.budget.report(f"The file is damaged: its part {name} cannot be unpacked.")
             return None
 
     def part(self, name: str) -> Element | None:
@@ -118,7 +118,7 @@ class Package:
         return self._parts[name]
 
     def _parsed(self, data: bytes, name: str) -> Element | None:
-        self.tally.spend(data.count(b"<"), limits.MAX_TAGS, "XML tags")
+        self.budget.spend(data.count(b"<"), limits.MAX_TAGS, "XML tags")
         for strict, common in _STRICT:
             data = data.replace(strict, common)
         parser = etree.XMLParser(
@@ -129,19 +129,19 @@ class Package:
             root = etree.fromstring(data, parser)
         errors = parser.error_log.filter_from_fatals()
         if any("depth" in error.message for error in errors):
-            self.tally.report(f"The XML of {name} is nested more than 256 levels deep; the rest of it was not read.")
+            self.budget.report(f"The XML of {name} is nested more than 256 levels deep; the rest of it was not read.")
         elif errors or root is None:
-            self.tally.report(
+            self.budget.report(
                 f"The file is damaged: the XML of {name} is cut short or malformed, so text may be missing."
             )
         return root
 
     def related(self, part: str, kind: str) -> list[str]:
-        """The parts of a kind ("styles", "numbering") that a part names."""
-        return [target for said, target in self.relations(part).values() if said == kind]
+        """Return the parts of one kind ("styles", "numbering") that a part refers to."""
+        return [target for relation_kind, target in self.relations(part).values() if relation_kind == kind]
 
     def relations(self, part: str) -> dict[str, tuple[str, str]]:
-        """Kind and target of each relation of a part, by its id; targets within the file are names of parts."""
+        """Return the kind and target of a part's relationships, by id. Internal targets are part names."""
         if part not in self._relations:
             folder, name = posixpath.split(part)
             root = self.part(posixpath.join(folder, "_rels", f"{name}.rels"))
@@ -154,5 +154,5 @@ class Package:
             self._relations[part] = found
         return self._relations[part]
 
-    def _damaged(self, why: str) -> DamagedError:
-        return DamagedError(f"{self.tally.name} cannot be read: {why}.")
+    def _damaged(self, reason: str) -> DamagedError:
+        return DamagedError(f"{self.budget.name} cannot be read: {reason}.")

@@ -1,4 +1,4 @@
-"""Pages being filled: strips under each other, each run tied to its element of the structure tree."""
+"""Fill pages with strips, and link each run to its element of the structure tree."""
 
 from __future__ import annotations
 
@@ -9,70 +9,70 @@ from agendaparse.readers.word.lines import Strip
 from agendaparse.readers.word.sections import Section
 
 
-class Sheets:
-    """The pages of a file. One ends only where its author ended it, and is as long as it needs to be.
+class PageBuilder:
+    """The pages of a file. A page ends only at a manual break, and grows to fit its text.
 
-    Where a printer would end a page depends on its fonts; no paper begins there, and no sentence should be cut there.
+    Automatic page breaks depend on the installed fonts. No paper starts at one, and no sentence should be split there.
     """
 
     def __init__(self) -> None:
         """Start without pages."""
         self.pages: list[Page] = []
         self._section = Section()
-        self._down = 0.0
-        self._marks = 0
+        self._y = 0.0
+        self._last_mcid = 0
 
     @property
-    def is_one(self) -> bool:
-        """Whether all of it would be printed on one sheet."""
-        return len(self.pages) == 1 and self._down <= self._section.bottom
+    def fits_one_page(self) -> bool:
+        """Whether everything would fit on one printed page."""
+        return len(self.pages) == 1 and self._y <= self._section.bottom
 
     def begin(self, section: Section) -> None:
-        """Go on with a section, on a new page unless it is said to carry on."""
+        """Start a section, on a new page unless it is continuous."""
         self._section = section
         if section.new_page or not self.pages:
-            self._turn()
+            self._new_page()
 
-    def place(self, strips: Iterable[Strip]) -> None:
-        """Put strips under what is there."""
+    def append(self, strips: Iterable[Strip]) -> None:
+        """Append strips below the existing content."""
         for strip in strips:
             page = self.pages[-1]
-            self._down += strip.space if page.runs else 0.0
-            self._put(strip, page, self._down)
-            self._down += strip.height
-            page.height = max(page.height, self._down + self._section.height - self._section.bottom)
+            self._y += strip.space if page.runs else 0.0
+            self._put(strip, page, self._y)
+            self._y += strip.height
+            page.height = max(page.height, self._y + self._section.height - self._section.bottom)
             if strip.ends_page:
-                self._turn()
+                self._new_page()
 
-    def place_over(self, strips: Sequence[Strip]) -> None:
-        """Put strips over the text of the first page."""
+    def prepend(self, strips: Sequence[Strip]) -> None:
+        """Insert strips above the text of the first page."""
         first = self.pages[0]
         top = min((run.box.top for run in first.runs), default=self._section.top)
-        down = max(top - sum(strip.space + strip.height for strip in strips), 0.0)
+        y = max(top - sum(strip.space + strip.height for strip in strips), 0.0)
         for strip in strips:
-            down += strip.space
-            self._put(strip, first, down)
-            down += strip.height
+            y += strip.space
+            self._put(strip, first, y)
+            y += strip.height
 
-    def _turn(self) -> None:
-        """Begin a page; one that is still empty is begun again."""
+    def _new_page(self) -> None:
+        """Start a new page, replacing the last one if it is still empty."""
         if self.pages and not self.pages[-1].runs:
             self.pages.pop()
         self.pages.append(Page(len(self.pages) + 1, self._section.width, self._section.height))
-        self._down = self._section.top
+        self._y = self._section.top
 
-    def _put(self, strip: Strip, page: Page, down: float) -> None:
-        strip.lower(down)
+    def _put(self, strip: Strip, page: Page, y: float) -> None:
+        strip.move_down(y)
         for run, tag in zip(strip.runs, strip.tags, strict=True):
-            run.mcid = self._mark(tag, page.number)
+            run.mcid = self._mcid(tag, page.number)
         page.runs += strip.runs
         page.shapes += strip.shapes
 
-    def _mark(self, tag: Tag, page: int) -> int:
-        """The mark that ties a run to its element: that of the run before it, or a new one."""
+    def _mcid(self, tag: Tag, page: int) -> int:
+        """Return the marked-content id for a run: that of the element's previous run, or a new one."""
         last = tag.children[-1] if tag.children else None
         if isinstance(last, tuple) and last[0] == page:
             return last[1]
-        self._marks += 1
-        tag.children.append((page, self._marks))
-        return self._marks
+        self._last_mcid += 1
+        tag.children.append((page, self._last_mcid))
+        return self._last_mcid

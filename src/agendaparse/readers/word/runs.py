@@ -1,4 +1,4 @@
-"""The words of a paragraph: runs, changes, links and fields as a reader of the printed page sees them."""
+"""Read the text of a paragraph as it prints: runs, tracked changes, links and fields."""
 
 from __future__ import annotations
 
@@ -9,18 +9,18 @@ from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.readers.word.embedded import DIAGRAM, from_diagram
-from agendaparse.readers.word.icons import Sign, sign_of
-from agendaparse.readers.word.markup import MC, R, W, is_on, number, said, unwrapped, value
-from agendaparse.readers.word.numbering import Numbers
+from agendaparse.readers.word.icons import Icon, icon_of
+from agendaparse.readers.word.markup import MC, R, W, attribute_of, child_value, children_of, is_on, parse_number
+from agendaparse.readers.word.numbering import Numbering
 from agendaparse.readers.word.package import Package
-from agendaparse.readers.word.styles import Look, Styles
+from agendaparse.readers.word.styles import RunFormat, Styles
 from agendaparse.readers.word.symbols import decode_symbol, is_symbol_font
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
 TAB, LINE, PAGE = "\t", "\n", "\f"
-SIGN = "\ufffc"  # stands for what is drawn
+ICON = "\ufffc"  # the placeholder for a drawing
 MAX_FIELD_DEPTH = 40
 
 _BOX = f"{W}txbxContent"
@@ -30,45 +30,45 @@ _OLE_OBJECT = "{urn:schemas-microsoft-com:office:office}OLEObject"
 _DOCUMENT_PROGRAMS = ("Excel.Sheet", "Word.Document", "Acro", "PowerPoint", "Package")
 
 
-class Piece(NamedTuple):
-    """Words in one look; a tab, a line break or a page break stands alone."""
+class Span(NamedTuple):
+    """Text in one format. A tab, line break or page break is a span of its own."""
 
     text: str
-    look: Look
+    run_format: RunFormat
     struck: bool = False
     link: str | None = None
-    sign: Sign | None = None
+    icon: Icon | None = None
 
 
 @dataclass(slots=True)
 class _Field:
-    """A field that is open: its instruction, and whether its result has begun."""
+    """An open field: its instruction, whether its result has started, and whether the result has text."""
 
-    said: str = ""
-    shown: bool = False
-    filled: bool = False
+    instruction: str = ""
+    in_result: bool = False
+    has_result: bool = False
     form: Element | None = None
 
 
 @dataclass
-class Words:
-    """Reads paragraphs in order; a field may begin in one and end in another.
+class RunReader:
+    """Reads paragraphs in order, because a field may start in one and end in another.
 
     Attributes:
         styles: The styles of the file.
-        numbers: Its counters, which numbering fields use.
+        numbering: Its counters, which numbering fields use.
         package: The file.
         part: The name of the part that is being read.
         heading: The heading level of the paragraph that is being read.
-        boxes: Text boxes met since they were last taken.
-        notes: Marks of footnotes and endnotes met so far: the kind and id of each.
-        note: Number of the note that is being read.
-        deleted: Whether all that is being read was taken out, such as a row of a table.
+        boxes: The text boxes found since the caller last cleared this list.
+        notes: The kind and id of each footnote and endnote reference so far.
+        note: The number of the note that is being read.
+        deleted: Whether the text is inside a tracked deletion, such as a deleted table row.
         invisible: The number of words that were left out because they are white on white.
     """
 
     styles: Styles
-    numbers: Numbers
+    numbering: Numbering
     package: Package
     part: str
     heading: int | None = None
@@ -79,83 +79,85 @@ class Words:
     invisible: int = 0
     _fields: list[_Field] = field(default_factory=list)
 
-    def of(self, paragraph: Element, style: str | None, heavy: bool = False) -> list[Piece]:
-        """The pieces of a paragraph, hidden ones left out."""
+    def spans(self, paragraph: Element, style: str | None, bold: bool = False) -> list[Span]:
+        """Return the spans of a paragraph, without hidden text."""
         return [
-            piece
-            for piece in self._inside(paragraph, style, heavy, self.deleted, None)
-            if piece.text and not piece.look.hidden
+            span
+            for span in self._read_children(paragraph, style, bold, self.deleted, None)
+            if span.text and not span.run_format.hidden
         ]
 
-    def _inside(
-        self, element: Element, style: str | None, heavy: bool, struck: bool, link: str | None
-    ) -> Iterator[Piece]:
-        for child in unwrapped(element):
+    def _read_children(
+        self, element: Element, style: str | None, bold: bool, struck: bool, link: str | None
+    ) -> Iterator[Span]:
+        for child in children_of(element):
             tag = child.tag
             if tag == f"{W}r":
-                yield from self._run(child, style, heavy, struck, link)
+                yield from self._run(child, style, bold, struck, link)
             elif tag in (f"{W}del", f"{W}moveFrom"):
-                yield from self._inside(child, style, heavy, True, link)
+                yield from self._read_children(child, style, bold, True, link)
             elif tag == f"{W}hyperlink":
                 target = self._target(child.get(R + "id"))
-                yield from self._inside(child, style, heavy, struck, target or link)
+                yield from self._read_children(child, style, bold, struck, target or link)
             elif tag == f"{W}fldSimple":
-                result = list(self._inside(child, style, heavy, struck, link))
-                counted = self.numbers.of_field(value(child, "instr") or "", self.heading)
-                yield from result or [Piece(counted, self.styles.look(None, style, heavy), struck, link)]
+                result = list(self._read_children(child, style, bold, struck, link))
+                number = self.numbering.count_field(attribute_of(child, "instr") or "", self.heading)
+                yield from result or [Span(number, self.styles.run_format(None, style, bold), struck, link)]
             elif tag in (f"{W}ins", f"{W}moveTo", f"{W}dir", f"{W}bdo"):
-                yield from self._inside(child, style, heavy, struck, link)
+                yield from self._read_children(child, style, bold, struck, link)
             elif tag.startswith(_MATHS):
                 text = "".join(child.itertext(f"{_MATHS}t"))
                 if text:
-                    yield Piece(text, self.styles.look(None, style, heavy), struck, link)
+                    yield Span(text, self.styles.run_format(None, style, bold), struck, link)
 
-    def _run(self, run: Element, style: str | None, heavy: bool, struck: bool, link: str | None) -> Iterator[Piece]:
-        look = self.styles.look(run.find(f"{W}rPr"), style, heavy)
-        struck = struck or look.struck
-        for child in unwrapped(run):
+    def _run(self, run: Element, style: str | None, bold: bool, struck: bool, link: str | None) -> Iterator[Span]:
+        run_format = self.styles.run_format(run.find(f"{W}rPr"), style, bold)
+        struck = struck or run_format.struck
+        for child in children_of(run):
             tag = child.tag
             if tag == f"{W}fldChar":
-                text = self._field_mark(child)
+                text = self._track_field(child)
                 if text:
-                    yield Piece(text, look, struck, link)
+                    yield Span(text, run_format, struck, link)
             elif tag == f"{W}instrText":
                 if self._fields:
-                    self._fields[-1].said += child.text or ""
-            elif all(one.shown for one in self._fields):
+                    self._fields[-1].instruction += child.text or ""
+            elif all(one.in_result for one in self._fields):
                 if self._fields:
-                    self._fields[-1].filled = True
+                    self._fields[-1].has_result = True
                     link = link or self._address()
-                yield from self._shown(child, tag, look, struck, link)
+                yield from self._read_content(child, tag, run_format, struck, link)
 
-    def _shown(self, child: Element, tag: str, look: Look, struck: bool, link: str | None) -> Iterator[Piece]:
+    def _read_content(
+        self, child: Element, tag: str, run_format: RunFormat, struck: bool, link: str | None
+    ) -> Iterator[Span]:
         text = None
         if tag in (f"{W}t", f"{W}delText"):
-            text = _letters(child.text or "", look)
+            text = _printed_text(child.text or "", run_format)
         elif tag in (f"{W}tab", f"{W}ptab"):
             text = TAB
         elif tag in (f"{W}br", f"{W}cr"):
-            text = PAGE if value(child, "type") == "page" else LINE
+            text = PAGE if attribute_of(child, "type") == "page" else LINE
         elif tag == f"{W}noBreakHyphen":
             text = "\u2011"
         elif tag == f"{W}ruby":
             text = "".join(base for part in child.iter(f"{W}rubyBase") for base in part.itertext(f"{W}t"))
         elif tag == f"{W}sym":
-            text, look = _symbol(child, look)
+            text, run_format = _symbol(child, run_format)
         elif tag in (f"{W}footnoteReference", f"{W}endnoteReference"):
-            self.notes.append((tag.removeprefix(W).removesuffix("Reference"), value(child, "id") or ""))
-            if value(child, "customMarkFollows") in (None, "0", "false", "off"):
-                text, look = str(len(self.notes)), look._replace(raised=True)
+            self.notes.append((tag.removeprefix(W).removesuffix("Reference"), attribute_of(child, "id") or ""))
+            if attribute_of(child, "customMarkFollows") in (None, "0", "false", "off"):
+                text, run_format = str(len(self.notes)), run_format._replace(superscript=True)
         elif tag in (f"{W}footnoteRef", f"{W}endnoteRef") and self.note:
-            text, look = str(self.note), look._replace(raised=True)
+            text, run_format = str(self.note), run_format._replace(superscript=True)
         elif tag in (f"{W}drawing", f"{W}pict", f"{W}object"):
-            boxes = [] if struck or look.hidden else [*_outermost(child), *self._diagrams(child)]
+            boxes = [] if struck or run_format.hidden else [*_text_boxes(child), *self._diagrams(child)]
             self._report_objects(child)
             self.boxes += boxes
-            if not boxes and not struck and (sign := sign_of(child)) is not None:
-                yield Piece(SIGN, look, sign=sign)
+            if not boxes and not struck and (icon := icon_of(child)) is not None:
+                yield Span(ICON, run_format, icon=icon)
         if text:
-            yield Piece(text, look, struck, link)
+            yield Span(text, run_format, struck, link)
 
     def _target(self, relation: str | None) -> str:
         return self.package.relations(self.part).get(relation or "", ("", ""))[1]
@@ -165,7 +167,7 @@ class Words:
         for diagram in drawing.iter(f"{DIAGRAM}relIds"):
             data = self.package.part(self._target(diagram.get(R + "dm")))
             if data is None:
-                self.package.tally.report("The text of a SmartArt diagram is missing from the file.")
+                self.package.budget.report("The text of a SmartArt diagram is missing from the file.")
             else:
                 yield from_diagram(data)
 
@@ -174,7 +176,7 @@ class Words:
         for embedded in drawing.iter(_OLE_OBJECT):
             program = embedded.get("ProgID") or ""
             if program.startswith(_DOCUMENT_PROGRAMS):
-                self.package.tally.report(f"An embedded object ({program[:40]}) was not read.")
+                self.package.budget.report(f"An embedded object ({program[:40]}) was not read.")
 
     @cached_property
     def _unclosed(self) -> set[Element]:
@@ -182,68 +184,68 @@ class Words:
         root = self.package.part(self.part)
         opened: list[Element] = []
         for mark in () if root is None else root.iter(f"{W}fldChar"):
-            if value(mark, "fldCharType") == "begin":
+            if attribute_of(mark, "fldCharType") == "begin":
                 opened.append(mark)
-            elif value(mark, "fldCharType") == "end" and opened:
+            elif attribute_of(mark, "fldCharType") == "end" and opened:
                 opened.pop()
         return set(opened)
 
-    def _field_mark(self, mark: Element) -> str:
-        """Take in where a field begins, shows its result or ends; what a form's field says that has no result."""
-        kind = value(mark, "fldCharType")
+    def _track_field(self, mark: Element) -> str:
+        """Track a field's start, separator or end. Return the text of a field that stores no result."""
+        kind = attribute_of(mark, "fldCharType")
         if kind == "begin":
             if len(self._fields) < MAX_FIELD_DEPTH and mark not in self._unclosed:
                 self._fields.append(_Field(form=mark.find(f"{W}ffData")))
         elif kind == "separate" and self._fields:
-            self._fields[-1].shown = True
+            self._fields[-1].in_result = True
         elif kind == "end" and self._fields:
             done = self._fields.pop()
-            counted = self.numbers.of_field(done.said, self.heading)
-            if not done.filled and all(outer.shown for outer in self._fields):
-                return counted if done.form is None else _chosen(done.form)
+            number = self.numbering.count_field(done.instruction, self.heading)
+            if not done.has_result and all(outer.in_result for outer in self._fields):
+                return number if done.form is None else _form_value(done.form)
         return ""
 
     def _address(self) -> str | None:
-        found = (_ADDRESS.search(one.said) for one in reversed(self._fields))
+        found = (_ADDRESS.search(one.instruction) for one in reversed(self._fields))
         return next((match.group(1) for match in found if match), None)
 
 
-def _letters(text: str, look: Look) -> str:
-    """Letters as they are printed: capitals where the look asks for them, signs where the font has no letters."""
+def _printed_text(text: str, run_format: RunFormat) -> str:
+    """Return text as it prints: in capitals if so formatted, and decoded if the font is a symbol font."""
     text = text.replace("\t", " ").replace("\n", " ").replace("\r", " ").replace("\xad", "")
-    if is_symbol_font(look.style.font):
-        return "".join(decode_symbol(ord(letter), look.style.font) for letter in text)
-    return text.upper() if look.capitals else text
+    if is_symbol_font(run_format.style.font):
+        return "".join(decode_symbol(ord(letter), run_format.style.font) for letter in text)
+    return text.upper() if run_format.capitals else text
 
 
-def _symbol(element: Element, look: Look) -> tuple[str, Look]:
-    """A sign chosen from a font: the letter for it, or its private place where the font has no letters."""
-    font = value(element, "font") or look.style.font
+def _symbol(element: Element, run_format: RunFormat) -> tuple[str, RunFormat]:
+    """Decode a `w:sym` character, which is given by its font and code."""
+    font = attribute_of(element, "font") or run_format.style.font
     try:
-        code = abs(int(value(element, "char") or "", 16))
+        code = abs(int(attribute_of(element, "char") or "", 16))
     except ValueError:
-        return "", look
-    look = look._replace(style=look.style._replace(font=font))
+        return "", run_format
+    run_format = run_format._replace(style=run_format.style._replace(font=font))
     if is_symbol_font(font):
-        return decode_symbol(code, font), look
+        return decode_symbol(code, font), run_format
     private = 0xF020 <= code <= 0xF0FF
-    return chr(code & 0xFF if private else min(code, 0xFFFF)), look
+    return chr(code & 0xFF if private else min(code, 0xFFFF)), run_format
 
 
-def _outermost(element: Element) -> Iterator[Element]:
-    """The text boxes of a drawing, those inside others and the second copies for old readers left out."""
+def _text_boxes(element: Element) -> Iterator[Element]:
+    """Yield the text boxes of a drawing, without nested ones and the fallback copies for old readers."""
     for child in element:
         if child.tag == _BOX:
             yield child
         elif child.tag == f"{MC}AlternateContent":
-            found = [box for choice in child.findall(f"{MC}Choice") for box in _outermost(choice)]
-            yield from found or [box for other in child.findall(f"{MC}Fallback") for box in _outermost(other)]
+            found = [box for choice in child.findall(f"{MC}Choice") for box in _text_boxes(choice)]
+            yield from found or [box for other in child.findall(f"{MC}Fallback") for box in _text_boxes(other)]
         elif isinstance(child.tag, str):
-            yield from _outermost(child)
+            yield from _text_boxes(child)
 
 
-def _chosen(form: Element) -> str:
-    """What a field of a form says that keeps its value apart from the text: a box ticked or not, a choice of a list."""
+def _form_value(form: Element) -> str:
+    """Return the value of a form field: a ticked or empty box, or the choice from a list."""
     box = form.find(f"{W}checkBox")
     if box is not None:
         checked = box.find(f"{W}checked")
@@ -251,6 +253,6 @@ def _chosen(form: Element) -> str:
     choices = form.find(f"{W}ddList")
     if choices is None:
         return ""
-    entries = [value(entry) or "" for entry in choices.findall(f"{W}listEntry")]
-    at = number(said(choices, "result")) or number(said(choices, "default")) or 0
-    return entries[at] if 0 <= at < len(entries) else ""
+    entries = [attribute_of(entry) or "" for entry in choices.findall(f"{W}listEntry")]
+    index = parse_number(child_value(choices, "result")) or parse_number(child_value(choices, "default")) or 0
+    return entries[index] if 0 <= index < len(entries) else ""

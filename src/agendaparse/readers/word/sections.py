@@ -1,4 +1,4 @@
-"""Sections: the paper that a part of a file is set on, and what runs over and under its pages."""
+"""Sections of a Word file: page size, margins, headers and footers."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
-from agendaparse.readers.word.markup import R, W, is_on, points, said, value
+from agendaparse.readers.word.markup import R, W, attribute_of, child_value, is_on, parse_twips
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
@@ -14,9 +14,9 @@ if TYPE_CHECKING:
 
 @dataclass(slots=True)
 class Section:
-    """One section.
+    """One section. Lengths are in points.
 
-    `heads` and `feet` are the parts that hold them, by the pages they are for: "default", "first" or "even".
+    `headers` and `footers` map the pages they apply to ("default", "first" or "even") to the name of their part.
     """
 
     width: float = 595.3
@@ -26,40 +26,43 @@ class Section:
     top: float = 72.0
     bottom: float = 769.9
     new_page: bool = True
-    heads: dict[str, str] = field(default_factory=dict)
-    feet: dict[str, str] = field(default_factory=dict)
+    headers: dict[str, str] = field(default_factory=dict)
+    footers: dict[str, str] = field(default_factory=dict)
 
 
 def sections_of(body: Element, relations: Mapping[str, tuple[str, str]]) -> list[Section]:
-    """The sections of a body in order; at least one."""
-    found: list[Section] = []
+    """Return the sections of a body in order; at least one."""
+    sections: list[Section] = []
     for element in body.iter(f"{W}sectPr"):
         if element.getparent() is body or element.getparent().tag == f"{W}pPr":
-            found.append(_section(element, relations, found[-1] if found else Section()))
-    return found or [Section()]
+            sections.append(_section(element, relations, sections[-1] if sections else Section()))
+    return sections or [Section()]
 
 
-def _section(element: Element, relations: Mapping[str, tuple[str, str]], before: Section) -> Section:
+def _section(element: Element, relations: Mapping[str, tuple[str, str]], previous: Section) -> Section:
     size, margins = element.find(f"{W}pgSz"), element.find(f"{W}pgMar")
-    width = _within(points(value(size, "w")), 100, 3000, before.width)
-    height = _within(points(value(size, "h")), 100, 3000, before.height)
-    left = _within(points(value(margins, "left")), 0, 0.45 * width, 72.0)
-    right = _within(points(value(margins, "right")), 0, 0.45 * width, 72.0)
-    top = _within(points(value(margins, "top")), 0, 0.45 * height, 72.0)
-    bottom = _within(points(value(margins, "bottom")), 0, 0.45 * height, 72.0)
-    made = Section(width, height, left, width - right, top, height - bottom)
-    made.new_page = said(element, "type") not in ("continuous", "nextColumn")
-    titled = is_on(element.find(f"{W}titlePg"))
-    for name, parts, former in (("header", made.heads, before.heads), ("footer", made.feet, before.feet)):
-        parts.update(former)
+    width = _clamp(parse_twips(attribute_of(size, "w")), 100, 3000, previous.width)
+    height = _clamp(parse_twips(attribute_of(size, "h")), 100, 3000, previous.height)
+    left = _clamp(parse_twips(attribute_of(margins, "left")), 0, 0.45 * width, 72.0)
+    right = _clamp(parse_twips(attribute_of(margins, "right")), 0, 0.45 * width, 72.0)
+    top = _clamp(parse_twips(attribute_of(margins, "top")), 0, 0.45 * height, 72.0)
+    bottom = _clamp(parse_twips(attribute_of(margins, "bottom")), 0, 0.45 * height, 72.0)
+    section = Section(width, height, left, width - right, top, height - bottom)
+    section.new_page = child_value(element, "type") not in ("continuous", "nextColumn")
+    has_title_page = is_on(element.find(f"{W}titlePg"))
+    for name, parts, inherited in (
+        ("header", section.headers, previous.headers),
+        ("footer", section.footers, previous.footers),
+    ):
+        parts.update(inherited)
         for reference in element.findall(f"{W}{name}Reference"):
             kind, target = relations.get(reference.get(R + "id") or "", ("", ""))
             if kind == name:
-                parts[value(reference, "type") or "default"] = target
-        if not titled:
+                parts[attribute_of(reference, "type") or "default"] = target
+        if not has_title_page:
             parts.pop("first", None)
-    return made
+    return section
 
 
-def _within(length: float | None, least: float, most: float, otherwise: float) -> float:
-    return otherwise if length is None else min(max(abs(length), least), most)
+def _clamp(length: float | None, low: float, high: float, default: float) -> float:
+    return default if length is None else min(max(abs(length), low), high)

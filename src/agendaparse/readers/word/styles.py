@@ -1,4 +1,4 @@
-"""How the words of a Word file are set: defaults, styles built on styles, and what a paragraph says of itself."""
+"""Resolve formatting from document defaults, inherited styles and direct properties."""
 
 from __future__ import annotations
 
@@ -6,203 +6,203 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from agendaparse.document import Style
-from agendaparse.readers.word.markup import W, is_on, number, points, said, value
+from agendaparse.readers.word.markup import W, attribute_of, child_value, is_on, parse_number, parse_twips
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
-Said = dict[str, Any]
+Formatting = dict[str, Any]
 
-MAX_DEPTH = 20  # styles built on each other
+MAX_DEPTH = 20  # the longest chain of styles based on each other
 _SWITCHES = {
     f"{W}{name}": name for name in ("b", "i", "caps", "strike", "dstrike", "vanish", "webHidden", "specVanish")
 }
 _DRAWING = "{http://schemas.openxmlformats.org/drawingml/2006/main}"
 
 
-class Look(NamedTuple):
-    """How words are set, in the terms of a page."""
+class RunFormat(NamedTuple):
+    """The resolved formatting of a run."""
 
     style: Style
     underlined: bool = False
     struck: bool = False
     hidden: bool = False
     capitals: bool = False
-    raised: bool = False
+    superscript: bool = False
 
 
 class Styles:
     """The styles of a file."""
 
     def __init__(self, root: Element | None, theme: Element | None) -> None:
-        """Read them.
+        """Read the styles.
 
         Args:
-            root: The part that lists them, if there is one.
-            theme: The part that names the faces of headings and text, if there is one.
+            root: The styles part, if there is one.
+            theme: The theme part, which names the fonts of headings and text, if there is one.
         """
-        listed = [] if root is None else root.findall(f"{W}style")
-        self._styles = {value(style, "styleId") or "": style for style in listed}
+        elements = [] if root is None else root.findall(f"{W}style")
+        self._styles = {attribute_of(style, "styleId") or "": style for style in elements}
         defaults = None if root is None else root.find(f"{W}docDefaults")
-        plain = None if defaults is None else defaults.find(f"{W}rPrDefault/{W}rPr")
-        block = None if defaults is None else defaults.find(f"{W}pPrDefault/{W}pPr")
-        self._faces = dict(_faces(theme))
-        self._plain = self._run_said(plain)
-        self._block = paragraph_said(block)
-        self.language = said(plain, "lang")
+        run_defaults = None if defaults is None else defaults.find(f"{W}rPrDefault/{W}rPr")
+        paragraph_defaults = None if defaults is None else defaults.find(f"{W}pPrDefault/{W}pPr")
+        self._theme_fonts = dict(_theme_fonts(theme))
+        self._run_defaults = self._run_formatting(run_defaults)
+        self._paragraph_defaults = paragraph_formatting(paragraph_defaults)
+        self.language = child_value(run_defaults, "lang")
         self.default = next(
-            (name for name, s in self._styles.items() if value(s, "type") == "paragraph" and is_on_default(s)), ""
+            (name for name, s in self._styles.items() if attribute_of(s, "type") == "paragraph" and _is_default(s)), ""
         )
-        self._runs: dict[tuple[str | None, str | None, bool], Said] = {}
-        self._shared: dict[Look, Look] = {}
+        self._run_cache: dict[tuple[str | None, str | None, bool], Formatting] = {}
+        self._interned: dict[RunFormat, RunFormat] = {}
 
     def chain(self, name: str | None) -> list[Element]:
-        """A style and those it is built on, the last of these first."""
-        found: list[Element] = []
-        while name and name in self._styles and len(found) < MAX_DEPTH:
-            found.append(self._styles[name])
-            name = said(found[-1], "basedOn")
-        return found[::-1]
+        """Return a style and those it is based on, the most basic first."""
+        result: list[Element] = []
+        while name and name in self._styles and len(result) < MAX_DEPTH:
+            result.append(self._styles[name])
+            name = child_value(result[-1], "basedOn")
+        return result[::-1]
 
     def level(self, name: str | None) -> int | None:
-        """The depth of heading that a style is for, from 1; None for one of text."""
+        """Return the heading level of a style, from 1; None for body text."""
         for style in reversed(self.chain(name)):
-            title = (said(style, "name") or "").lower()
-            if title.startswith("heading ") and (depth := number(title[8:])) is not None:
+            title = (child_value(style, "name") or "").lower()
+            if title.startswith("heading ") and (depth := parse_number(title[8:])) is not None:
                 return depth
-            outline = said(style.find(f"{W}pPr"), "outlineLvl")
+            outline = child_value(style.find(f"{W}pPr"), "outlineLvl")
             if outline is not None:
-                depth = number(outline)
+                depth = parse_number(outline)
                 return None if depth is None or depth > 8 else depth + 1
         return None
 
-    def paragraph(self, name: str | None, beneath: Said | None = None) -> Said:
-        """What defaults and styles say of a paragraph in a style; its list may say something `beneath` the styles."""
-        found = {**self._block, **(beneath or {})}
+    def paragraph(self, name: str | None, beneath: Formatting | None = None) -> Formatting:
+        """Return the formatting of a paragraph style. `beneath` is its list's formatting, which styles override."""
+        result = {**self._paragraph_defaults, **(beneath or {})}
         for style in self.chain(name):
-            add(found, paragraph_said(style.find(f"{W}pPr")))
-        return found
+            merge_formatting(result, paragraph_formatting(style.find(f"{W}pPr")))
+        return result
 
-    def look(self, properties: Element | None, paragraph: str | None, heavy: bool = False) -> Look:
-        """How words are set.
+    def run_format(self, properties: Element | None, paragraph: str | None, bold: bool = False) -> RunFormat:
+        """Resolve the formatting of a run.
 
         Args:
-            properties: What they say of themselves.
-            paragraph: Style of their paragraph.
-            heavy: Whether their table sets them bold, as heading rows may be.
+            properties: Its direct properties.
+            paragraph: The style of its paragraph.
+            bold: Whether its table makes it bold, as in a header row.
         """
-        own = said(properties, "rStyle")
-        key = paragraph, own, heavy
-        base = self._runs.get(key)
+        own = child_value(properties, "rStyle")
+        key = paragraph, own, bold
+        base = self._run_cache.get(key)
         if base is None:
-            base = {**self._plain, "b": True} if heavy else dict(self._plain)
+            base = {**self._run_defaults, "b": True} if bold else dict(self._run_defaults)
             for style in (*self.chain(paragraph), *self.chain(own)):
-                base.update(self._run_said(style.find(f"{W}rPr")))
-            self._runs[key] = base
-        whole = base if properties is None or not len(properties) else {**base, **self._run_said(properties)}
-        raised = bool(whole.get("raised"))
+                base.update(self._run_formatting(style.find(f"{W}rPr")))
+            self._run_cache[key] = base
+        merged = base if properties is None or not len(properties) else {**base, **self._run_formatting(properties)}
+        superscript = bool(merged.get("superscript"))
         style = Style(
-            whole.get("font") or "Times New Roman",
-            (whole.get("size") or 10.0) * (0.65 if raised else 1.0),
-            bool(whole.get("b")),
-            bool(whole.get("i")),
-            whole.get("colour") or 0,
+            merged.get("font") or "Times New Roman",
+            (merged.get("size") or 10.0) * (0.65 if superscript else 1.0),
+            bool(merged.get("b")),
+            bool(merged.get("i")),
+            merged.get("colour") or 0,
         )
-        look = Look(
+        run_format = RunFormat(
             style,
-            bool(whole.get("underlined")),
-            bool(whole.get("strike") or whole.get("dstrike")),
-            bool(whole.get("vanish") or whole.get("specVanish")),
-            bool(whole.get("caps")),
-            raised,
+            bool(merged.get("underlined")),
+            bool(merged.get("strike") or merged.get("dstrike")),
+            bool(merged.get("vanish") or merged.get("specVanish")),
+            bool(merged.get("caps")),
+            superscript,
         )
-        return self._shared.setdefault(look, look)
+        return self._interned.setdefault(run_format, run_format)
 
-    def _run_said(self, properties: Element | None) -> Said:
-        found: Said = {}
+    def _run_formatting(self, properties: Element | None) -> Formatting:
+        result: Formatting = {}
         for child in () if properties is None else properties:
             tag = child.tag
             if tag in _SWITCHES:
-                found[_SWITCHES[tag]] = is_on(child)
+                result[_SWITCHES[tag]] = is_on(child)
             elif tag == f"{W}sz":
-                size = number(value(child))
+                size = parse_number(attribute_of(child))
                 if size is not None and size > 0:
-                    found["size"] = size / 2
+                    result["size"] = size / 2
             elif tag == f"{W}rFonts":
-                theme = value(child, "asciiTheme") or value(child, "hAnsiTheme")
-                font = self._faces.get(theme[:5]) if theme else None
-                font = font or value(child, "ascii") or value(child, "hAnsi")
+                theme = attribute_of(child, "asciiTheme") or attribute_of(child, "hAnsiTheme")
+                font = self._theme_fonts.get(theme[:5]) if theme else None
+                font = font or attribute_of(child, "ascii") or attribute_of(child, "hAnsi")
                 if font:
-                    found["font"] = font
+                    result["font"] = font
             elif tag == f"{W}color":
-                found["colour"] = colour(value(child))
+                result["colour"] = colour(attribute_of(child))
             elif tag == f"{W}u":
-                found["underlined"] = value(child) not in (None, "none")
+                result["underlined"] = attribute_of(child) not in (None, "none")
             elif tag == f"{W}vertAlign":
-                found["raised"] = value(child) == "superscript"
-        return found
+                result["superscript"] = attribute_of(child) == "superscript"
+        return result
 
 
-def is_on_default(style: Element) -> bool:
-    """Whether a style is the one of what names none."""
-    return value(style, "default") in ("1", "true", "on")
+def _is_default(style: Element) -> bool:
+    """Whether a style is the default for elements that name none."""
+    return attribute_of(style, "default") in ("1", "true", "on")
 
 
-def paragraph_said(properties: Element | None) -> Said:
-    """What a paragraph, or a style of one, says of how it stands: lengths in points."""
-    found: Said = {}
+def paragraph_formatting(properties: Element | None) -> Formatting:
+    """Read the properties of a paragraph or paragraph style. Lengths are in points."""
+    result: Formatting = {}
     for child in () if properties is None else properties:
         tag = child.tag
         if tag == f"{W}ind":
-            left = points(value(child, "left") or value(child, "start"))
-            right = points(value(child, "right") or value(child, "end"))
-            hanging, first = points(value(child, "hanging")), points(value(child, "firstLine"))
-            found.update({k: v for k, v in (("left", left), ("right", right)) if v is not None})
+            left = parse_twips(attribute_of(child, "left") or attribute_of(child, "start"))
+            right = parse_twips(attribute_of(child, "right") or attribute_of(child, "end"))
+            hanging, first = parse_twips(attribute_of(child, "hanging")), parse_twips(attribute_of(child, "firstLine"))
+            result.update({k: v for k, v in (("left", left), ("right", right)) if v is not None})
             if hanging is not None or first is not None:
-                found["first"] = -hanging if hanging is not None else first
+                result["first"] = -hanging if hanging is not None else first
         elif tag == f"{W}jc":
-            found["set"] = value(child)
+            result["alignment"] = attribute_of(child)
         elif tag == f"{W}spacing":
-            found.update(_spacing(child))
+            result.update(_spacing(child))
         elif tag == f"{W}tabs":
-            places = ((points(value(tab, "pos")), value(tab) or "left") for tab in child)
-            found["tabs"] = {place: kind for place, kind in places if place is not None}
+            stops = ((parse_twips(attribute_of(tab, "pos")), attribute_of(tab) or "left") for tab in child)
+            result["tabs"] = {position: kind for position, kind in stops if position is not None}
         elif tag == f"{W}pageBreakBefore":
-            found["page"] = is_on(child)
+            result["page_break"] = is_on(child)
         elif tag == f"{W}contextualSpacing":
-            found["close"] = is_on(child)
-    return found
+            result["contextual_spacing"] = is_on(child)
+    return result
 
 
-def add(found: Said, more: Said) -> None:
-    """Take in what is said nearer to a paragraph; its tab stops are added to those it has."""
-    stops = {**found.get("tabs", {}), **more.get("tabs", {})}
-    found.update(more)
+def merge_formatting(result: Formatting, more: Formatting) -> None:
+    """Update formatting with more specific formatting. Tab stops accumulate."""
+    stops = {**result.get("tabs", {}), **more.get("tabs", {})}
+    result.update(more)
     if stops:
-        found["tabs"] = {place: kind for place, kind in stops.items() if kind != "clear"}
+        result["tabs"] = {position: kind for position, kind in stops.items() if kind != "clear"}
 
 
 def _spacing(element: Element) -> Iterator[tuple[str, float]]:
     for name in ("before", "after"):
-        space = points(value(element, name))
-        if value(element, f"{name}Autospacing") in ("1", "true", "on"):
+        space = parse_twips(attribute_of(element, name))
+        if attribute_of(element, f"{name}Autospacing") in ("1", "true", "on"):
             space = 14.0
         if space is not None:
             yield name, space
-    line = number(value(element, "line"))
-    if line and line > 0 and value(element, "lineRule") in (None, "auto"):
+    line = parse_number(attribute_of(element, "line"))
+    if line and line > 0 and attribute_of(element, "lineRule") in (None, "auto"):
         yield "line", line / 240
 
 
 def colour(text: str | None) -> int | None:
-    """The colour 0xRRGGBB that six figures say; None for "auto" and whatever else."""
+    """Parse six hexadecimal digits as 0xRRGGBB; None for "auto" and anything else."""
     try:
         return int(text, 16) if text and len(text) == 6 else None
     except ValueError:
         return None
 
 
-def _faces(theme: Element | None) -> Iterator[tuple[str, str]]:
+def _theme_fonts(theme: Element | None) -> Iterator[tuple[str, str]]:
     for name, part in (("major", "majorFont"), ("minor", "minorFont")):
         latin = None if theme is None else theme.find(f".//{_DRAWING}{part}/{_DRAWING}latin")
         face = None if latin is None else latin.get("typeface")
