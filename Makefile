@@ -13,7 +13,7 @@ test: lint types tests
 
 # Lint, types and the tests that need no browser, cluster, OCR or real papers.
 quick: lint types
-	$(BIN)/pytest -n auto --quick
+	$(BIN)/pytest -n auto --dist worksteal --quick
 
 lint: $(VENV)/installed-dev
 	$(BIN)/ruff check .
@@ -23,7 +23,7 @@ types: $(VENV)/installed-dev
 	$(BIN)/mypy
 
 tests: $(VENV)/installed-dev
-	$(BIN)/pytest -n auto
+	$(BIN)/pytest -n auto --dist worksteal
 
 # The documentation and the API reference, in build/site. A warning fails the build.
 docs: $(VENV)/installed-dev

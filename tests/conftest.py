@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import os
 import tempfile
-from collections.abc import Sequence
 from pathlib import Path
 
 import pytest
 from hypothesis import HealthCheck, settings
+
+from tests import run_cache
 
 ROOT = Path(__file__).resolve().parents[1]
 FIXTURES = ROOT / "fixtures"
@@ -22,10 +22,9 @@ NOT_QUICK = (
     "test_reprints.py", "test_limits.py", "test_crashes.py", "readers/test_text_pictures.py",
     "readers/word/test_against_libreoffice.py", "test_scans.py", "test_twins.py",
 )  # fmt: skip
-MOST_OCR = 120  # pages a whole run may recognise: they cost seconds each
-TALLY = "AGENDAPARSE_TEST_OCR_TALLY"
+MAX_OCR_PAGES = 120  # in a whole run; each takes seconds
 
-# How long an example takes says how busy the machine is.
+# The time an example takes depends on the machine's load, so it is not checked.
 settings.register_profile("agendaparse", deadline=None, suppress_health_check=[HealthCheck.too_slow])
 settings.load_profile("agendaparse")
 
@@ -50,40 +49,56 @@ def _needs_real_papers(item: pytest.Item) -> bool:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Tally the pages that Tesseract reads, in one file for all processes of a run."""
-    if TALLY not in os.environ:
-        handle, os.environ[TALLY] = tempfile.mkstemp(prefix="agendaparse-ocr-")
-        os.close(handle)
-        config.add_cleanup(lambda: os.unlink(os.environ.pop(TALLY)))
+    if run_cache.folder() is None:  # the first process of the run; workers and subprocesses inherit its environment
+        folder = tempfile.TemporaryDirectory(prefix="agendaparse-tests-")
+        patch = pytest.MonkeyPatch()
+        config.add_cleanup(folder.cleanup)
+        config.add_cleanup(patch.undo)
+        patch.setenv(run_cache.FOLDER_VARIABLE, folder.name)
+        # Without bytecode files, each of the many subprocesses would spend seconds compiling the library.
+        patch.delenv("PYTHONDONTWRITEBYTECODE", raising=False)
+    _count_ocr_pages()
+
+
+def _count_ocr_pages() -> None:
+    """Record each page that Tesseract reads, in one file for all processes of a run."""
     try:
         from agendaparse.readers.scan.tesseract import Tesseract
-    except ImportError:  # nothing is recognised without the extra
+    except ImportError:  # the OCR extra is not installed
         return
     read = Tesseract.read
 
-    def tallied(self: Tesseract, pictures: Sequence[object], shape: str, dpi: int) -> object:
+    def counting(self, pictures, shape, dpi):
         if shape == "page":
-            with open(os.environ[TALLY], "ab") as tally:
-                tally.write(b"." * len(pictures))
-        return read(self, pictures, shape, dpi)  # type: ignore[arg-type]
+            with _ocr_counter().open("ab") as counter:
+                counter.write(b"." * len(pictures))
+        return read(self, pictures, shape, dpi)
 
-    Tesseract.read = tallied  # type: ignore[method-assign, assignment]
+    Tesseract.read = counting
 
 
 def pytest_sessionfinish(session: pytest.Session) -> None:
     """Fail a run that recognised too many pages."""
-    if not hasattr(session.config, "workerinput") and _recognised() >= MOST_OCR:
+    if not hasattr(session.config, "workerinput") and _ocr_pages() >= MAX_OCR_PAGES:
         session.exitstatus = pytest.ExitCode.TESTS_FAILED
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Say how many pages were recognised."""
-    if pages := _recognised():
-        terminalreporter.write_line(f"OCR: {pages} pages recognised, fewer than {MOST_OCR} are allowed")
+    """Report the number of pages recognised, and the suites of real papers that were not found."""
+    from tests.gate.papers import missing_suites
+
+    if pages := _ocr_pages():
+        terminalreporter.write_line(f"OCR: {pages} pages recognised, fewer than {MAX_OCR_PAGES} are allowed")
+    if missing := missing_suites():
+        terminalreporter.write_line(f"Not found in {SHARED.parent}, and so not tested: {', '.join(missing)}")
 
 
-def _recognised() -> int:
-    return Path(os.environ[TALLY]).stat().st_size
+def _ocr_counter() -> Path:
+    return run_cache.folder() / "ocr-pages"
+
+
+def _ocr_pages() -> int:
+    return _ocr_counter().stat().st_size if _ocr_counter().exists() else 0
 
 
 @pytest.fixture(scope="session")
@@ -94,7 +109,7 @@ def fixtures_dir() -> Path:
 
 @pytest.fixture(scope="session")
 def shared_packs() -> Path:
-    """The folder of real packs that stands beside the repository; the test is skipped where it does not."""
+    """The folder of real packs beside the repository. The test is skipped if it is absent."""
     if not SHARED.is_dir():
         pytest.skip(f"the shared packs are not at {SHARED}")
     return SHARED

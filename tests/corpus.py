@@ -12,6 +12,7 @@ from agendaparse.models import AgendaPack
 from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
 from tests.conftest import SHARED
+from tests.run_cache import shared
 
 
 def fixture_pdfs() -> list[Path]:
@@ -25,12 +26,13 @@ def shared_pdfs() -> list[Path]:
 
 
 def all_pdfs() -> list[Path]:
-    """Fixtures first; scans are left out, for they have no text to hold anything against, and cost seconds a page."""
+    """The fixtures, then the real PDFs. Scans are left out: they have no text to compare with, and are slow."""
     return [*fixture_pdfs(), *(path for path in shared_pdfs() if has_text(path))]
 
 
+@cache
 def has_text(path: Path) -> bool:
-    """Whether any page has letters; scans have none, nor have fonts that do not say what they draw."""
+    """Whether any page has letters; scans and fonts without a Unicode map give none."""
     document = pypdfium2.PdfDocument(path)
     try:
         return any(any(map(str.isalpha, page.get_textpage().get_text_range())) for page in document)
@@ -45,5 +47,5 @@ def name_of(path: Path) -> str:
 
 @cache
 def parsed(path: Path) -> AgendaPack:
-    """The pack, parsed once for all tests of a process."""
-    return agendaparse.parse(path)
+    """The pack, parsed once for the whole run."""
+    return shared(("parse", path), lambda: agendaparse.parse(path))

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import ast
 from graphlib import TopologicalSorter
-from pathlib import Path
 
 import pytest
 
-PACKAGE = Path(__file__).parents[1] / "src/agendaparse"
+from tests.source_files import source_trees
 
 
 def imported(node: ast.AST) -> set[str]:
@@ -17,14 +16,15 @@ def imported(node: ast.AST) -> set[str]:
         return set()
     if isinstance(node, ast.ImportFrom) and (node.module or "").startswith("agendaparse"):
         return {f"{node.module}.{alias.name}".split(".")[1] for alias in node.names} - {"__version__"}
-    return {package for child in ast.iter_child_nodes(node) for package in imported(child)}
+    children = (child for child in ast.iter_child_nodes(node) if not isinstance(child, ast.expr))
+    return {package for child in children for package in imported(child)}
 
 
 def test_there_is_no_import_cycle() -> None:
     packages: dict[str, set[str]] = {}
-    for path in PACKAGE.rglob("*.py"):
-        package = path.relative_to(PACKAGE).parts[0].removesuffix(".py")
-        packages.setdefault(package, set()).update(imported(ast.parse(path.read_text("utf-8"))) - {package})
+    for path, tree in source_trees().items():
+        package = path.partition("/")[0].removesuffix(".py")
+        packages.setdefault(package, set()).update(imported(tree) - {package})
     del packages["__init__"]
     assert list(TopologicalSorter(packages).static_order())  # raises CycleError naming the cycle
 
@@ -38,8 +38,8 @@ TABLES = ("rag/", "workplans/", "printed_tables.py")  # these read table cells d
 
 
 def trees(package: str) -> dict[str, ast.Module]:
-    folder = PACKAGE / package
-    return {path.relative_to(folder).as_posix(): ast.parse(path.read_text("utf-8")) for path in folder.rglob("*.py")}
+    prefix = f"{package}/"
+    return {path.removeprefix(prefix): tree for path, tree in source_trees().items() if path.startswith(prefix)}
 
 
 @pytest.mark.parametrize("package", STAGES[STAGES.index("roles") :])
@@ -59,5 +59,5 @@ def test_extractors_do_not_read_styles() -> None:
 
 
 def test_there_is_one_type_of_block() -> None:
-    classes = [node for tree in trees("").values() for node in ast.walk(tree) if isinstance(node, ast.ClassDef)]
+    classes = [node for tree in source_trees().values() for node in ast.walk(tree) if isinstance(node, ast.ClassDef)]
     assert [one.name for one in classes if "Block" in map(ast.unparse, one.bases)] == []

@@ -12,6 +12,7 @@ from agendaparse import AgendaParseError, parse
 from tests.gate import facts, fields
 from tests.gate.figures import Fact, paper_f1
 from tests.gate.papers import Paper
+from tests.run_cache import shared
 
 
 @dataclass(frozen=True)
@@ -37,7 +38,7 @@ def gold_hash(paper: Paper) -> str:
 def evaluate(paper: Paper) -> Evaluation:
     """Parse a paper and score it. A file that cannot be parsed scores nothing."""
     try:
-        found = json.loads(parse(paper.path).to_json())
+        found = json.loads(shared(("parse", paper.path), lambda: parse(paper.path)).to_json())
     except Exception as error:  # a crash costs one paper, not the run
         print(
             f"{paper.name}: {'not read' if isinstance(error, AgendaParseError) else 'CRASHED'}: {error}",

@@ -4,17 +4,16 @@ from __future__ import annotations
 
 import ast
 import datetime
-from pathlib import Path
 
 import pytest
 
-import agendaparse
 from agendaparse.grammar.dates import MONTHS, parse_date, parse_time
 from agendaparse.grammar.numbers.labels import parse_label, roman_value
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.values import look_up, make_date, make_time, parse_float, parse_int
+from tests.source_files import source_trees
 
-TEXT_ROOMS = ("grammar", "layout", "split", "extractors", "checks")
+TEXT_PACKAGES = ("grammar", "layout", "split", "extractors", "checks")
 
 
 @pytest.mark.parametrize(
@@ -57,7 +56,7 @@ def test_labels_of_odd_letters() -> None:
 
 
 def converts(node: ast.AST) -> bool:
-    """Whether Python's own conversion is asked of a text: a match, a piece of one, or what a record holds."""
+    """Whether a node calls `int`, `float` or `isdigit` on text: a match, a slice or a field of a record."""
     if isinstance(node, ast.Attribute):
         return node.attr == "isdigit"
     if not (isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id in ("int", "float")):
@@ -68,13 +67,11 @@ def converts(node: ast.AST) -> bool:
 
 
 def test_text_becomes_a_number_in_one_place() -> None:
-    root = Path(agendaparse.__file__).parent
     found = [
-        f"{path.relative_to(root)}:{node.lineno}"
-        for room in TEXT_ROOMS
-        for path in (root / room).rglob("*.py")
-        if path.name != "values.py"
-        for node in ast.walk(ast.parse(path.read_text("utf8")))
+        f"{path}:{node.lineno}"
+        for path, tree in source_trees().items()
+        if path.partition("/")[0] in TEXT_PACKAGES and not path.endswith("/values.py")
+        for node in ast.walk(tree)
         if converts(node)
     ]
     assert not found

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import time
+import cProfile
 
 import pytest
 
@@ -352,14 +352,14 @@ def test_read_from_bytes() -> None:
     assert (document.media_type, document.paged, len(document.items)) == ("text/markdown", False, 2)
 
 
-@pytest.mark.parametrize(
-    "text",
-    ["\t" * 3000, "|" * 5000, "<div>" * 3000, "* " * 3000, "[" * 3000, "<table>" * 500, "a\tb\n" * 3000, "# \f" * 500],
-)
-def test_hostile_text_is_read_in_time(text: str) -> None:
-    start = time.perf_counter()
-    lay_out(read_markdown(f"{text}\n\nwords"))
-    assert time.perf_counter() - start < 5
+@pytest.mark.parametrize("unit", ["\t", "|", "<div>", "* ", "[", "<table>", "a\tb\n", "# \f"])
+def test_work_grows_linearly_with_hostile_text(unit: str) -> None:
+    def calls(repeats: int) -> int:
+        with cProfile.Profile() as profile:
+            lay_out(read_markdown(f"{unit * repeats}\n\nwords"))
+        return sum(entry.callcount for entry in profile.getstats())
+
+    assert calls(1200) < 6 * calls(300)
 
 
 OPEN = """Clock| Ned Vane has seen to it, as the
