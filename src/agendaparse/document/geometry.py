@@ -62,5 +62,15 @@ class Box(NamedTuple):
         first, *others = boxes
         if not others:
             return first
-        x0s, tops, x1s, bottoms = zip(first, *others, strict=True)
-        return Box(min(x0s), min(tops), max(x1s), max(bottoms))
+        x0, top, x1, bottom = first
+        for (
+            left,
+            upper,
+            right,
+            lower,
+        ) in others:  # this runs for every line and cell: `min` and `max` take twice as long
+            x0 = left if left < x0 else x0
+            top = upper if upper < top else top
+            x1 = right if right > x1 else x1
+            bottom = lower if lower > bottom else bottom
+        return tuple.__new__(Box, (x0, top, x1, bottom))

@@ -1,105 +1,125 @@
-"""Lines drawn through and under words, from the rules of the page."""
+"""Detect underlined and struck-through text from the horizontal rules of a page.
+
+Tolerances are in ems (multiples of the font size) unless their name ends in `_PT`.
+"""
 
 from __future__ import annotations
 
 from bisect import bisect_left, bisect_right
 from dataclasses import replace
 from itertools import pairwise
+from operator import attrgetter
 
-from agendaparse.document import Box, Page, Run
+from agendaparse.document import Box, Page, Run, Shape
 
-MAX_THICKNESS = 2.0
-TOUCHING = 1.5  # points between two rules that are one to a reader
-# Height of the rule above the baseline, in type sizes.
-STRUCK = (0.13, 0.5)
-UNDER = (-0.28, 0.13)
+MAX_THICKNESS_PT, MIN_LENGTH_PT = 2.0, 2.0
+SAME_HEIGHT_PT, MAX_BREAK_PT = 0.3, 1.5  # between two rules that look like one
+# Height of a rule above the baseline: an underline is between the first two, a strike-through between the last two.
+LOWEST_UNDERLINE, HIGHEST_UNDERLINE, HIGHEST_STRIKE = -0.28, 0.13, 0.5
+MIN_OVERLAP, MIN_OVERLAP_SHARE = 0.5, 0.6  # a rule touches a run by this length, or by this share of a short run
+MAX_OVERHANG = 0.6  # of a rule beyond its words
+MIN_COVERED_SHARE = 0.8
+SAME_BASELINE_PT = 1.5
+
+_baseline = attrgetter("baseline")
 
 
 def decorate(page: Page) -> None:
     """Set `struck` and `underlined` on the runs of a page.
 
-    Only a rule no wider than the words it touches counts: borders of tables run past them. A rule that covers part
-    of a run splits it, so that the words beside the struck ones stay.
+    Only a rule that is no longer than its words counts, because the borders of tables run past them. A run that is
+    partly struck through is split, so that its other words are kept.
     """
-    rules = _joined([s.box for s in page.shapes if s.kind == "rule" and s.box.height <= MAX_THICKNESS])
+    rules = _horizontal_rules(page.shapes)
     if not rules:
         return
     heights = [box.mid_y for box in rules]
-    pieces: list[Run] = []
-    upright = sorted((r for r in page.runs if r.rotation == 0), key=lambda r: r.baseline)
-    for run in upright:
+    level_runs = sorted([run for run in page.runs if run.rotation == 0], key=_baseline)
+    for run in level_runs:
         size = run.style.size
-        low = bisect_left(heights, run.baseline - STRUCK[1] * size)
-        high = bisect_right(heights, run.baseline - UNDER[0] * size)
-        if low == high or run.box.width <= 0:
-            continue
-        least = min(0.5 * size, 0.6 * run.box.width)
-        touching = [box for box in rules[low:high] if box.overlap_x(run.box) >= least and _fits(box, run, upright)]
-        struck = [box for box in touching if run.baseline - box.mid_y > UNDER[1] * size]
-        under = [box for box in touching if run.baseline - box.mid_y <= UNDER[1] * size]
-        run.underlined = run.underlined or _covers(under, run)
-        if _covers(struck, run):
-            run.struck = True
-        elif struck:
-            pieces.extend(_split(run, struck))
-    page.runs.extend(pieces)
+        low = bisect_left(heights, run.baseline - HIGHEST_STRIKE * size)
+        if low < len(heights) and heights[low] <= (lowest := run.baseline - LOWEST_UNDERLINE * size):
+            page.runs += _decorate_run(run, rules[low : bisect_right(heights, lowest)], level_runs)
 
 
-def _joined(rules: list[Box]) -> list[Box]:
-    """Rules by height, those that go on from each other made one: word processors draw a rule for each word."""
-    joined: list[Box] = []
-    for box in sorted(rules, key=lambda box: (round(box.mid_y, 1), box.x0)):
-        last = joined[-1] if joined else None
-        if last is not None and abs(box.mid_y - last.mid_y) <= 0.3 and box.x0 <= last.x1 + TOUCHING:
-            joined[-1] = last._replace(x1=max(last.x1, box.x1))
+def _horizontal_rules(shapes: list[Shape]) -> list[Box]:
+    """The thin rules from top to bottom. Those that continue each other are joined: Word draws one for each word."""
+    thin = [
+        shape.box for shape in shapes if shape.kind == "rule" and shape.box.bottom - shape.box.top <= MAX_THICKNESS_PT
+    ]
+    heights = {box: (box.top + box.bottom) / 2 for box in thin}
+    rounded = {height: round(height, 1) for height in set(heights.values())}
+    firsts: list[Box] = []
+    ends: list[float] = []
+    for box in sorted(heights, key=lambda box: (rounded[heights[box]], box.x0)):
+        if firsts and box.x0 <= ends[-1] + MAX_BREAK_PT and abs(heights[box] - heights[firsts[-1]]) <= SAME_HEIGHT_PT:
+            ends[-1] = max(ends[-1], box.x1)
         else:
-            joined.append(box)
-    return sorted((box for box in joined if box.width > 2), key=lambda box: box.mid_y)
+            firsts.append(box)
+            ends.append(box.x1)
+    joined = [Box(x0, top, x1, bottom) for (x0, top, _, bottom), x1 in zip(firsts, ends, strict=True)]
+    return sorted([box for box in joined if box.width > MIN_LENGTH_PT], key=attrgetter("mid_y"))
+
+
+def _decorate_run(run: Run, rules: list[Box], level_runs: list[Run]) -> list[Run]:
+    """Apply the rules at the height of a run. Return the runs that are split from it."""
+    size, width = run.style.size, run.box.width
+    if width <= 0:
+        return []
+    min_overlap = min(MIN_OVERLAP * size, MIN_OVERLAP_SHARE * width)
+    touching = [
+        box for box in rules if box.overlap_x(run.box) >= min_overlap and _ends_with_words(box, run, level_runs)
+    ]
+    strikes = [box for box in touching if run.baseline - box.mid_y > HIGHEST_UNDERLINE * size]
+    underlines = [box for box in touching if box not in strikes]
+    run.underlined = run.underlined or _covers(underlines, run)
+    if _covers(strikes, run):
+        run.struck = True
+    elif strikes:
+        return _split_at_strikes(run, strikes)
+    return []
 
 
 def _covers(rules: list[Box], run: Run) -> bool:
-    """Whether the rules run along all of the words, give or take an end."""
-    return sum(box.overlap_x(run.box) for box in rules) >= 0.8 * run.box.width if rules else False
+    return bool(rules) and sum(box.overlap_x(run.box) for box in rules) >= MIN_COVERED_SHARE * run.box.width
 
 
-def _fits(rule: Box, run: Run, runs: list[Run]) -> bool:
-    """Whether the rule ends where words on its line end: within two points or a space beyond."""
-    slack = 0.6 * run.style.size
+def _ends_with_words(rule: Box, run: Run, level_runs: list[Run]) -> bool:
+    """Whether a rule starts and ends with the words on the line of a run."""
+    slack = MAX_OVERHANG * run.style.size
     if rule.x0 >= run.box.x0 - slack and rule.x1 <= run.box.x1 + slack:
         return True
-    low = bisect_left(runs, run.baseline - 1.5, key=lambda r: r.baseline)
-    high = bisect_right(runs, run.baseline + 1.5, key=lambda r: r.baseline)
-    line = [r.box for r in runs[low:high]]
-    touched = [box for box in line if min(box.x1, rule.x1) > max(box.x0, rule.x0)]
-    covered = sum(min(box.x1, rule.x1) - max(box.x0, rule.x0) for box in touched)
-    whole = Box.around(touched)
-    return rule.x0 >= whole.x0 - slack and rule.x1 <= whole.x1 + slack and covered >= 0.8 * rule.width
+    low = bisect_left(level_runs, run.baseline - SAME_BASELINE_PT, key=_baseline)
+    high = bisect_right(level_runs, run.baseline + SAME_BASELINE_PT, key=_baseline)
+    touched = [other.box for other in level_runs[low:high] if other.box.overlap_x(rule) > 0]
+    words = Box.around(touched)
+    covered = sum(box.overlap_x(rule) for box in touched)
+    return rule.x0 >= words.x0 - slack and rule.x1 <= words.x1 + slack and covered >= MIN_COVERED_SHARE * rule.width
 
 
-def _split(run: Run, rules: list[Box]) -> list[Run]:
-    """Cut the struck words out of `run` (at the spaces nearest each rule's ends) and return the pieces cut off."""
+def _split_at_strikes(run: Run, rules: list[Box]) -> list[Run]:
+    """Split a run at the word boundaries nearest to the ends of each rule. It keeps the first part; return the rest."""
     box, text = run.box, run.text
-    width = box.width / max(len(text), 1)
+    character_width = box.width / max(len(text), 1)
     struck = [False] * len(text)
     for rule in rules:
-        start = _word_edge(text, (rule.x0 - box.x0) / width)
-        end = _word_edge(text, (rule.x1 - box.x0) / width)
+        start = _nearest_word_boundary(text, (rule.x0 - box.x0) / character_width)
+        end = _nearest_word_boundary(text, (rule.x1 - box.x0) / character_width)
         struck[start:end] = [True] * (end - start)
-    edges = [0, *(i for i in range(1, len(text)) if struck[i] != struck[i - 1]), len(text)]
-    kept, *others = [
+    boundaries = [0, *(i for i in range(1, len(text)) if struck[i] != struck[i - 1]), len(text)]
+    first, *others = [
         replace(
             run,
-            text=text[low:high],
-            box=box._replace(x0=box.x0 + low * width, x1=box.x0 + high * width),
-            struck=struck[low],
+            text=text[start:end],
+            box=box._replace(x0=box.x0 + start * character_width, x1=box.x0 + end * character_width),
+            struck=struck[start],
         )
-        for low, high in pairwise(edges)
+        for start, end in pairwise(boundaries)
     ]
-    run.text, run.box, run.struck = kept.text, kept.box, kept.struck
+    run.text, run.box, run.struck = first.text, first.box, first.struck
     return others
 
 
-def _word_edge(text: str, position: float) -> int:
-    """The word boundary nearest a character position."""
-    edges = [0, *(i for i in range(1, len(text)) if text[i - 1].isspace() != text[i].isspace()), len(text)]
-    return min(edges, key=lambda edge: abs(edge - position))
+def _nearest_word_boundary(text: str, position: float) -> int:
+    boundaries = [0, *(i for i in range(1, len(text)) if text[i - 1].isspace() != text[i].isspace()), len(text)]
+    return min(boundaries, key=lambda boundary: abs(boundary - position))
