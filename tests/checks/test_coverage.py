@@ -1,10 +1,10 @@
-"""What no part of the result holds is said, once for each paper."""
+"""Text that no record holds is reported, once for each paper."""
 
 from __future__ import annotations
 
 import pytest
 
-from agendaparse.checks.coverage import _is_formula, check_coverage
+from agendaparse.checks.coverage import _is_boilerplate, check_coverage
 from agendaparse.document import Block, PageLayout, Role
 from agendaparse.extractors.context import Context
 from agendaparse.models import AgendaItem, AgendaPack, Source
@@ -13,7 +13,7 @@ from agendaparse.split import Paper
 SOURCE = Source(name="pack.pdf", sha256="0" * 64, media_type="application/pdf", page_count=1)
 
 
-def noted(*texts: str, held: str = "") -> list[str]:
+def messages(*texts: str, held: str = "") -> list[str]:
     """Messages for a paper of these paragraphs, when the result holds one text."""
     blocks = [Block("paragraph", text, pages=(1,)) for text in texts]
     paper = Paper("report", "Flood Relief", "5", [PageLayout(1, 595, 842)], list(blocks))
@@ -37,7 +37,7 @@ def noted(*texts: str, held: str = "") -> list[str]:
     ],
 )
 def test_what_is_held(text: str, held: str) -> None:
-    assert noted(text, held=held) == []
+    assert messages(text, held=held) == []
 
 
 @pytest.mark.parametrize(
@@ -50,26 +50,26 @@ def test_what_is_held(text: str, held: str) -> None:
     ],
 )
 def test_what_is_lost(text: str, held: str) -> None:
-    (message,) = noted(text, held=held)
+    (message,) = messages(text, held=held)
     assert f"{len(text.split())} words of the report 'Flood Relief'" in message
     assert text.split()[0] in message
 
 
-def test_one_note_a_paper() -> None:
-    (message,) = noted("The first lost paragraph", "and the second lost paragraph")
+def test_one_diagnostic_for_each_paper() -> None:
+    (message,) = messages("The first lost paragraph", "and the second lost paragraph")
     assert message.startswith("9 words")
 
 
 def test_nothing_to_read() -> None:
-    assert noted() == []
+    assert messages() == []
 
 
-def test_formulas_lose_nothing() -> None:
+def test_boilerplate_is_not_lost() -> None:
     closing = Block("paragraph", "There being no further business the meeting closed", pages=(1,), role=Role("closing"))
     label = Block("paragraph", "In Attendance", pages=(1,), role=Role("attendance label"))
     visitor = Block("paragraph", "In Attendance Ivor Dunmore", pages=(1,), role=Role("attendance label"))
-    assert [_is_formula(block) for block in (closing, label, visitor)] == [True, True, False]
+    assert [_is_boilerplate(block) for block in (closing, label, visitor)] == [True, True, False]
 
 
 def test_a_date_that_a_line_cuts_is_not_lost() -> None:
-    assert noted("Minutes of a meeting held in Wickmere Hall on Monday 3rd", held="Wickmere Hall") == []
+    assert messages("Minutes of a meeting held in Wickmere Hall on Monday 3rd", held="Wickmere Hall") == []

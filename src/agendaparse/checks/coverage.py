@@ -1,7 +1,11 @@
-"""Coverage: how much of the printed text the typed records hold. `Section.blocks` does not count."""
+"""Coverage: how much of the printed text the typed records hold. `Section.blocks` does not count.
+
+The check compares text, not citations: a record may cite a block and still leave most of its words out.
+"""
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable
 from collections.abc import Set as AbstractSet
 from functools import lru_cache
@@ -18,24 +22,33 @@ from agendaparse.models import AgendaPack
 from agendaparse.models.texts import texts_in
 from agendaparse.split import Paper
 
-HELD = 0.55  # share of a block's word pairs that must stand in the result
-LABEL = 2  # words of a label without names behind it
-_WORD = regex.compile(r"[^\W_]+")
-# Words around dates, times and numbers that say what these are; the result says it by the name of a field.
+MIN_PAIR_SHARE = 0.55  # share of a block's word pairs that must be in the result
+MIN_CAPITALISED_SHARE = 0.6  # of the words in a list of names
+MAX_LABEL_WORDS = 2  # a longer label may include names
+QUOTED_WORDS = 8
+
+_WORD = re.compile(r"[^\W_]+")
+# Words that only say what a value is. In the result, the name of a field does that.
 _LEAD_INS = regex.compile(
-    r"\b(?:minutes|meeting|held|commenc\w+|start\w*|time|date|dated|despatched|published|clos\w+|conclud\w+|finish\w*|"
-    r"ended|was|at|on|as|of|the|and|be|to|next|tel(?:ephone)?|e-?mail|ask for|direct dial|ext(?:ension)?|from|for|"
-    rf"present|members?|{CLLRS}|apologies|absence|were|received|tendered|given|chair\w*|"
-    r"a|above|in|regular|you|are|hereby|summoned|attend)\b",
-    regex.IGNORECASE,
+    rf"""\b(?:
+        minutes|meeting|held|regular|above                        # Minutes of the meeting held on
+        |commenc\w+|start\w*|clos\w+|conclud\w+|finish\w*|ended   # The meeting closed at
+        |time|date|dated|despatched|published|next                # Date of next meeting
+        |tel(?:ephone)?|e-?mail|ask\ for|direct\ dial|ext(?:ension)?  # Direct dial
+        |present|members?|(?-x:{CLLRS})|chair\w*                  # Members present
+        |apologies|absence|received|tendered|given                # Apologies for absence were received from
+        |you|are|hereby|summoned|attend                           # You are hereby summoned to attend
+        |was|were|be|at|on|as|of|the|and|to|from|for|a|in
+    )\b""",
+    regex.IGNORECASE | regex.VERBOSE,
 )
-_DAY = regex.compile(r"\d+(?:st|nd|rd|th)")  # of a date that a line's end cut
-_SAYS_MORE = regex.compile(r"[\p{L}:]|\d[/.\-]\d+[/.\-]\d")  # words, a time, or a date in figures
-_IN_DATES = frozenset(
+_ORDINAL = regex.compile(r"\d+(?:st|nd|rd|th)")  # the day of a date that continues on the next line
+_NOT_ONLY_NUMBERS = regex.compile(r"[\p{L}:]|\d[/.\-]\d+[/.\-]\d")  # a word, a time or a numeric date
+_DATE_AND_TIME_WORDS = frozenset(
     _WORD.findall(" ".join((*MONTHS, *WEEKDAYS)).casefold())
     + "a am ask by day dial direct dydd e h hanner hours hrs m mail midday midnight noon nos o p pm s y".split()
 )
-_FORMULAS = frozenset(("closing", "heading of the agenda", "column heading"))  # roles whose words hold no fact
+_BOILERPLATE_ROLES = frozenset(("closing", "heading of the agenda", "column heading"))
 
 
 class Coverage(NamedTuple):
@@ -51,11 +64,7 @@ class Coverage(NamedTuple):
 
 
 def check_coverage(pack: AgendaPack, papers: Iterable[Paper], ctx: Context) -> list[Coverage]:
-    """Return the coverage of each paper, and note `unclaimed-text` for those with blocks that no record holds.
-
-    Pairs of neighbouring words are compared, so text still counts as held after it was joined, split at its label or
-    cleared of struck-through words.
-    """
+    """Return the coverage of each paper, and add `unclaimed-text` for those with blocks that no record holds."""
     result = Result(pack)
     return [_check_paper(paper, result, ctx) for paper in papers]
 
@@ -63,83 +72,94 @@ def check_coverage(pack: AgendaPack, papers: Iterable[Paper], ctx: Context) -> l
 def _check_paper(paper: Paper, result: Result, ctx: Context) -> Coverage:
     if paper.kind == "appendix":  # only its tables become records
         return Coverage()
-    blocks = [block for block in paper.blocks if block.text and not _is_formula(block)]
+    blocks = [block for block in paper.blocks if block.text and not _is_boilerplate(block)]
     missing = result.lacks({block.text for block in blocks})
     lost = [block for block in blocks if block.text in missing]
     words, unclaimed = sum(block.word_count for block in blocks), sum(block.word_count for block in lost)
     if lost:
-        start = " ".join(max(lost, key=lambda block: block.word_count).text.split()[:8])
+        start = " ".join(max(lost, key=lambda block: block.word_count).text.split()[:QUOTED_WORDS])
         name = f"{paper.kind.replace('_', ' ')}{f' {paper.title!r}' if paper.title else ''}"
         message = f"{unclaimed} words of the {name} are in no typed record: “{start} …”"
         ctx.add_diagnostic("unclaimed-text", message, lost, counts={"unclaimed": unclaimed, "words": words})
     return Coverage() if paper.kind == "other" else Coverage(words, unclaimed)
 
 
-def _is_formula(block: Block) -> bool:
-    """Whether a block only says what the name of a field says: that a meeting closed, or whom a list names."""
+def _is_boilerplate(block: Block) -> bool:
+    """Whether a block says no more than the name of a field does: "In attendance", "The meeting closed"."""
     role = block.role.name if block.role else ""
-    labels = role == "attendance label" or block.text.endswith(":")
-    return role in _FORMULAS or (labels and len(_WORD.findall(block.text)) <= LABEL)
+    is_label = role == "attendance label" or block.text.endswith(":")
+    return role in _BOILERPLATE_ROLES or (is_label and len(_WORD.findall(block.text)) <= MAX_LABEL_WORDS)
 
 
 class Result:
-    """The words of a pack, to tell what is in no part of it."""
+    """An index of the text in a pack's records.
+
+    Pairs of neighbouring words are compared, so text is still found after it was joined, split at its label or cleared
+    of struck-through words.
+    """
 
     def __init__(self, pack: AgendaPack) -> None:
-        """Gather every text of the pack and its word pairs."""
+        """Index every text of the pack."""
         self._texts = set(texts_in(pack))
         self._pairs: set[tuple[str, str]] = set()
         self._words: set[str] = set()
         for text in self._texts:
-            found = _WORD.findall(text.casefold())
-            self._pairs.update(pairwise(found))
-            self._words.update(found)
+            words = _WORD.findall(text.casefold())
+            self._pairs.update(pairwise(words))
+            self._words.update(words)
 
     def lacks(self, texts: AbstractSet[str]) -> set[str]:
-        """Those of the texts that stand nowhere in the pack."""
-        others = texts - self._texts  # cells say the same again and again
-        return {text for text in others if not _is_in_result(text, self._pairs, self._words)}
+        """Return the texts that no record holds."""
+        return {text for text in texts - self._texts if not self._holds(text)}
+
+    def _holds(self, text: str) -> bool:
+        words = _WORD.findall(text.casefold())
+        if self._holds_words(words):
+            return True
+        if _NOT_ONLY_NUMBERS.search(text) is None or not self._may_hold_values(words):
+            return False
+        rest = _without_values(text)
+        if rest == text:
+            return self._holds_names(text)
+        words = _WORD.findall(rest.casefold())
+        words = [word for word in words if word not in _DATE_AND_TIME_WORDS and not _ORDINAL.fullmatch(word)]
+        return self._holds_words(words) or self._holds_names(rest)
+
+    def _holds_words(self, words: list[str]) -> bool:
+        if len(words) < 2:
+            return not words or words[0] in self._words
+        return sum(map(self._pairs.__contains__, pairwise(words))) >= MIN_PAIR_SHARE * (len(words) - 1)
+
+    def _may_hold_values(self, words: list[str]) -> bool:
+        """Whether a text could pass without its dates, times and lead-ins. This is much cheaper than finding them."""
+        kept = [not _is_part_of_value(word) for word in words]
+        unknown = sum(keep and word not in self._words for keep, word in zip(kept, words, strict=True))
+        if not unknown:
+            return True
+        if unknown > (1 - MIN_PAIR_SHARE) * len(words):
+            return False
+        remaining = [word for keep, word in zip(kept, words, strict=True) if keep]
+        found = sum(map(self._pairs.__contains__, pairwise(remaining)))
+        best_case = found + 2 * sum(map(has_digits, words))  # a number that is no date stays, and is in two pairs
+        return best_case >= MIN_PAIR_SHARE * (len(remaining) - 1)
+
+    def _holds_names(self, text: str) -> bool:
+        """Whether a text is mostly capitalised words that are all in the result: a list of people, each a record."""
+        words = _WORD.findall(text)
+        capitalised = sum(word[0].isupper() for word in words)
+        return capitalised >= MIN_CAPITALISED_SHARE * len(words) and all(w.casefold() in self._words for w in words)
 
 
-def _is_in_result(text: str, pairs: set[tuple[str, str]], words: set[str]) -> bool:
-    found = _WORD.findall(text.casefold())
-    if _held(found, pairs, words):
-        return True
-    # The second look is dear: not for mere figures, nor where too many words are strange to the result and stay so.
-    if _SAYS_MORE.search(text) is None or len([w for w in found if w not in words and not _may_go(w)]) > (
-        1 - HELD
-    ) * len(found):
-        return False
-    rest = _plain(text)
-    if rest == text:
-        return _is_list_of_names(text, words)
-    left = [word for word in _WORD.findall(rest.casefold()) if word not in _IN_DATES and not _DAY.fullmatch(word)]
-    return _held(left, pairs, words) or _is_list_of_names(rest, words)
+@lru_cache(maxsize=8192)
+def _is_part_of_value(word: str) -> bool:
+    """Whether a word may be part of a date, a time or a lead-in."""
+    return word in _DATE_AND_TIME_WORDS or has_digits(word) or _LEAD_INS.fullmatch(word) is not None
 
 
-@lru_cache(maxsize=4096)
-def _may_go(word: str) -> bool:
-    """Whether a word may be part of a date, a time or what leads up to it."""
-    return word in _IN_DATES or has_digits(word) or _LEAD_INS.fullmatch(word) is not None
-
-
-def _is_list_of_names(text: str, words: set[str]) -> bool:
-    """Whether a text is mostly capitalised words, all of them in the result: a list of people, each a record."""
-    found = _WORD.findall(text)
-    named = sum(word[0].isupper() for word in found)
-    return named >= 0.6 * len(found) and all(word.casefold() in words for word in found)
-
-
-def _plain(text: str) -> str:
-    """A text without what the result holds in another form (dates, times), and the words that lead up to it."""
+def _without_values(text: str) -> str:
+    """Remove dates and times, which the result holds in another form, and their lead-ins."""
     spans = [(found.start, found.end) for found in find_dates(text)]
     spans += [(found.start, found.end) for found in find_times(text)]
     for start, end in sorted(spans, reverse=True):
         text = f"{text[:start]} {text[end:]}"
     return _LEAD_INS.sub(" ", text)
-
-
-def _held(found: list[str], pairs: set[tuple[str, str]], words: set[str]) -> bool:
-    if len(found) < 2:
-        return not found or found[0] in words
-    return len([1 for pair in pairwise(found) if pair in pairs]) >= HELD * (len(found) - 1)

@@ -82,17 +82,20 @@ class Context:
             things: The blocks, cells, tables or lines it was read from.
             text: If given, only the lines that contain this text are cited.
         """
+        if len(things) == 1 and not text and isinstance(things[0], (Block, Cell)):  # most records
+            return self.cite_each(self._locations(things[0]))
         locations: list[Location] = []
         for thing in _flatten(things):
             if text:
                 _collect(thing, text, locations)
             else:
                 locations.extend(self._locations(thing))
-        return self._cite(locations)
+        return self.cite_each(_by_page(locations))
 
-    def _cite(self, locations: list[Location]) -> tuple[Where, ...]:
-        found = (self.cite_box(page, box) for page, box in _by_page(locations))
-        return tuple(found) if self.paged and self.measured else tuple(dict.fromkeys(found))
+    def cite_each(self, locations: Iterable[Location]) -> tuple[Where, ...]:
+        """Return the evidence for locations that are on different pages."""
+        found = [self.cite_box(page, box) for page, box in locations]
+        return tuple(found if len(found) == 1 or (self.paged and self.measured) else dict.fromkeys(found))
 
     def _locations(self, thing: Citable) -> list[Location]:
         """Return the cached locations of a thing. A paragraph is cited by every record read from it."""
@@ -121,12 +124,14 @@ class Context:
         for thing in _flatten(things):  # not cached: this can be half a paper that no record cites
             _collect(thing, None, locations)
         self.diagnostics.append(
-            Diagnostic(code=code, message=message, where=self._cite(locations), counts=counts or {})
+            Diagnostic(code=code, message=message, where=self.cite_each(_by_page(locations)), counts=counts or {})
         )
 
 
 def _by_page(locations: list[Location]) -> list[Location]:
     """Merge locations into one bounding box for each page."""
+    if len(locations) == 1:
+        return locations
     boxed = [(page, box) for page, box in locations if page is not None and box is not None]
     return boxes_by_page(boxed) if boxed else list(dict.fromkeys(locations))
 

@@ -102,7 +102,7 @@ def _text_block(block: Block, ctx: Context) -> models.SectionBlock | None:
         level=None if block.kind == "paragraph" else max(block.level, 1),
         label=label,
         text=block.text,
-        where=_evidence(block, ctx),
+        where=ctx.cite_each(block.where),
     )
 
 
@@ -122,7 +122,7 @@ def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
             rows.append(row)
             pages.extend(cell.page for cell in cells[:1] if cell.page is not None)
     used = [index for index, name in enumerate(header) if name or any(row[index] for row in rows)]
-    where = _evidence(grid, ctx)
+    where = ctx.cite_each(grid.where)
     table = models.Table(
         title=captions[0] if captions else None,
         columns=tuple(header[index] for index in used) if any(header) else (),
@@ -142,9 +142,3 @@ def _without_needless_repeats(header: Sequence[str], header_rows: Sequence[Seque
             if len(cell.text) > MAX_REPEATED_CHARS or names[column] == cell.text:
                 names[column] = names[column].replace(cell.text, "").strip()
     return tuple(names)
-
-
-def _evidence(item: Item, ctx: Context) -> tuple[models.Where, ...]:
-    """Like `Context.where` for one item, without the cache that pays off only for blocks cited many times."""
-    places = [ctx.cite_box(page, box) for page, box in item.where]
-    return tuple(places if len(places) == 1 else dict.fromkeys(places))
