@@ -1,4 +1,4 @@
-"""Packs as bad binding, scanning and copying leave them, made from good ones by a seed."""
+"""Damage a good pack in seeded, random ways, as bad binding, scanning and copying do."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from random import Random
 
 from pikepdf import Pdf
 
-MOST_BYTES = 8  # bytes changed in one pack; of more, little is left to read in files this small
+MOST_BYTES = 8  # bytes changed in one pack; with more, little of such a small file stays readable
 
 
 def damaged(pdf: bytes, random: Random) -> bytes:
-    """The pack with pages dropped, doubled, moved or turned, bytes changed, or an end that is missing."""
+    """Return the pack with pages dropped, doubled, moved or rotated, with bytes changed, or truncated."""
     if random.random() < 0.6:
         pdf = rebound(pdf, random)
     if random.random() < 0.5:

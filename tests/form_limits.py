@@ -1,16 +1,14 @@
-"""What a form cannot hold, as rules by form: what is left of the PDF once it is taken away is what the form must give.
+"""What each file format cannot represent. A conversion must give what the PDF gives once these are removed from it.
 
-- Markdown has no colours and no drawings in the cells of a table: a status shown by them alone is not there.
-- Of an icon in HTML its colour and its description are read, and not where its outline points.
-- Markdown has heading marks of every depth, but which a converter takes is luck: only its number tells the level of a
-  heading.
-- A pipe table has a heading row by its syntax: words over the columns head them whatever weight they were printed in.
-- A converter that looks at pictures of the pages (the form "tabs") never sees the properties of the file.
-- Markup with positions, as `pdftohtml` writes it, has words, type, links and bookmarks, but nothing that is drawn: no
-  colours of cells, no lines through words, no pictures with alternative text. In XML it lacks the properties.
-- Plain text has no raised figures: a footnote's number stands against the word before it.
-- Plain text has words and white: no colours and drawings, no line through words, no links, no pictures with alternative
-  text, no bookmarks and no properties; how large a heading was printed, which tells its level, is lost too.
+- Markdown has no colours or drawings in table cells, so a status shown only by them is lost.
+- An icon in HTML has a colour and a description, but no outline to show where it points.
+- Converters choose Markdown heading levels arbitrarily, so only a heading's number gives its level.
+- A pipe table always has a header row, whether or not it was printed in bold.
+- A converter that works from page images (the format "tabs") never sees the file's metadata.
+- The positioned markup of `pdftohtml` has text, fonts, links and bookmarks, but no graphics: no cell colours,
+  strike-through or alternative text. Its XML also lacks the metadata.
+- Plain text has no superscripts, so a footnote number is joined to the word before it.
+- Plain text has no colours, drawings, strike-through, links, alternative text, bookmarks, metadata or font sizes.
 """
 
 from __future__ import annotations
@@ -41,7 +39,7 @@ FLAT = str.maketrans("⁰¹²³⁴⁵⁶⁷⁸⁹", "0123456789")
 
 
 def pdf_within_limits(file: Path, form: str) -> AgendaPack:
-    """The pack of a PDF that holds no more than a form can."""
+    """Parse a PDF after removing what a format cannot represent."""
     document = read(file)
     links = {page.number: [link.box for link in page.links] for page in document.pages}
     if form in WITHOUT_PROPERTIES:
@@ -96,7 +94,7 @@ def with_headings(laid: DocumentLayout) -> DocumentLayout:
 
 
 def comparable(pack: AgendaPack, form: str, not_compared: frozenset[str]) -> Any:
-    """The pack as plain values, without what is not compared and what the form leaves to luck."""
+    """Return the pack as plain values, without the fields that are not compared or that the format cannot fix."""
     words = pack.to_json()
     plain = json.loads(words.translate(FLAT) if form in WORDS_ALONE else words)
     if form in LEVELS_ARE_LUCK:

@@ -1,4 +1,4 @@
-"""Characters that people paste and programs write, put among the words of a document."""
+"""Insert unusual characters, of the kinds that people paste and programs write, into a document."""
 
 from __future__ import annotations
 
@@ -23,8 +23,8 @@ TWINS = {
 """What may stand in the place of a character."""
 
 
-def strewn(text: str, random: Random, share: float) -> str:
-    """The text with a share of its characters changed for their twins, or followed by an odd one."""
+def with_odd_characters(text: str, random: Random, share: float) -> str:
+    """Return the text with a share of its characters replaced by look-alikes, or followed by an unusual one."""
     made = []
     for character in text:
         chance = random.random()
@@ -34,8 +34,8 @@ def strewn(text: str, random: Random, share: float) -> str:
     return "".join(made)
 
 
-def strew(document: Document, random: Random, share: float) -> None:
+def insert_odd_characters(document: Document, random: Random, share: float) -> None:
     """Change the words of a document that has been read."""
     for page in document.pages:
         for run in page.runs:
-            run.text = strewn(run.text, random, share)
+            run.text = with_odd_characters(run.text, random, share)

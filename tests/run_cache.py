@@ -1,4 +1,4 @@
-"""Results that the processes of one test run share, so that no paper is parsed and no image recognised twice.
+"""Results that the processes of one test run share, so that each paper is parsed only once.
 
 The folder is created for each run and removed after it, so a result never outlives the code that made it.
 """

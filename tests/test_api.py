@@ -26,14 +26,14 @@ def pack() -> AgendaPack:
     return agendaparse.parse(PACK)
 
 
-def test_the_source_is_told(pack: AgendaPack) -> None:
+def test_the_source_is_described(pack: AgendaPack) -> None:
     assert pack.source.name == "pack.pdf"
     assert pack.source.sha256 == hashlib.sha256(PACK.read_bytes()).hexdigest()
     assert pack.source.media_type == "application/pdf"
     assert pack.source.page_count
 
 
-def test_every_way_in_gives_the_same(pack: AgendaPack) -> None:
+def test_paths_bytes_and_streams_give_the_same_pack(pack: AgendaPack) -> None:
     data = PACK.read_bytes()
     for source in (str(PACK), data, io.BytesIO(data)):
         other = agendaparse.parse(source)
@@ -58,15 +58,15 @@ def test_some_pages_only() -> None:
         agendaparse.parse(PACK, pages=range(900, 901))
 
 
-def test_progress_is_told() -> None:
-    told: list[tuple[int, int]] = []
-    agendaparse.parse(PACK, progress=lambda done, wanted: told.append((done, wanted)))
-    count = told[-1][1]
-    assert told == [(n, count) for n in range(1, count + 1)]
+def test_progress_is_reported() -> None:
+    calls: list[tuple[int, int]] = []
+    agendaparse.parse(PACK, progress=lambda done, wanted: calls.append((done, wanted)))
+    count = calls[-1][1]
+    assert calls == [(n, count) for n in range(1, count + 1)]
 
 
 @pytest.mark.parametrize("data", [b"", b"PK\x03\x04 a zip"])
-def test_what_is_no_pack(data: bytes) -> None:
+def test_unsupported_content_is_refused(data: bytes) -> None:
     with pytest.raises(NotAPdfError):
         agendaparse.parse(data)
 
@@ -84,11 +84,11 @@ def test_an_extractor_that_fails_costs_only_its_part(monkeypatch: pytest.MonkeyP
         raise ZeroDivisionError("oh")
 
     monkeypatch.setattr("agendaparse.pipeline.extract.extract_report", extract_report)
-    hurt = agendaparse.parse(path)
+    damaged = agendaparse.parse(path)
     assert whole.reports
-    assert hurt.reports == ()
-    assert hurt.agenda == whole.agenda
-    failures = [d for d in hurt.diagnostics if d.code == "extractor-failed"]
+    assert damaged.reports == ()
+    assert damaged.agenda == whole.agenda
+    failures = [d for d in damaged.diagnostics if d.code == "extractor-failed"]
     assert failures
     assert all("extract_report" in d.message and "ZeroDivisionError: oh" in d.message for d in failures)
 
@@ -108,7 +108,7 @@ def test_the_collector_is_left_as_it_was(enabled: bool) -> None:
 class TestAssembling:
     """Documents made by hand."""
 
-    def test_doubts_of_the_reader_become_diagnostics(self) -> None:
+    def test_reader_notices_become_diagnostics(self) -> None:
         damaged = Page(2, 595, 842, problem="it is damaged")
         found = api.assemble(document(page(wrapped(BODY)), damaged))
         (diagnostic,) = [d for d in found.diagnostics if d.code == "page-unreadable"]

@@ -1,4 +1,4 @@
-"""Three hundred damaged packs: each is refused with a remedy, or read with what is doubtful said."""
+"""Each of 300 damaged packs is either refused with a remedy or parsed with diagnostics."""
 
 from __future__ import annotations
 
@@ -16,25 +16,25 @@ from tests.corpus import fixture_pdfs
 from tests.damaged import damaged
 
 PACKS, ROUNDS = 300, 30
-LARGEST = 90_000  # bytes of the packs they are made from, which take some tenths of a second each
-SECONDS = 30  # on a busy machine; a good pack takes one at most
+LARGEST = 90_000  # bytes; larger packs are too slow to use as originals
+SECONDS = 30  # a guard against hangs; an undamaged pack takes under a second
 
 
 @cache
-def sound() -> list[tuple[str, bytes]]:
+def originals() -> list[tuple[str, bytes]]:
     """The packs to be damaged."""
     found = [path for path in fixture_pdfs() if path.stat().st_size < LARGEST]
     return [(f"{path.parent.name}/{path.name}", path.read_bytes()) for path in found]
 
 
 @contextmanager
-def limited(what: str) -> Iterator[None]:
-    """End what takes too long."""
+def time_limit(what: str) -> Iterator[None]:
+    """Fail if the body hangs."""
 
-    def ring(*_: object) -> None:
+    def on_alarm(*_: object) -> None:
         raise AssertionError(f"{what} took more than {SECONDS} seconds")
 
-    before = signal.signal(signal.SIGALRM, ring)
+    before = signal.signal(signal.SIGALRM, on_alarm)
     signal.alarm(SECONDS)
     try:
         yield
@@ -44,7 +44,7 @@ def limited(what: str) -> Iterator[None]:
 
 
 def outcome(pdf: bytes) -> AgendaPack | AgendaParseError:
-    """The pack, or what refuses it."""
+    """Return the pack, or the error that refuses it."""
     try:
         return agendaparse.parse(pdf, ocr=False)
     except AgendaParseError as error:
@@ -52,12 +52,12 @@ def outcome(pdf: bytes) -> AgendaPack | AgendaParseError:
 
 
 @pytest.mark.skipif(not hasattr(signal, "SIGALRM"), reason="no alarm on this system")
-@pytest.mark.parametrize("turn", range(ROUNDS))
-def test_a_damaged_pack_is_refused_or_read(turn: int) -> None:
-    for seed in range(turn, PACKS, ROUNDS):
-        name, pdf = sound()[seed % len(sound())]
+@pytest.mark.parametrize("offset", range(ROUNDS))
+def test_a_damaged_pack_is_refused_or_read(offset: int) -> None:
+    for seed in range(offset, PACKS, ROUNDS):
+        name, pdf = originals()[seed % len(originals())]
         which = f"pack {seed} of {name}"
-        with limited(which):
+        with time_limit(which):
             found = outcome(damaged(pdf, Random(seed)))
         if isinstance(found, AgendaParseError):
             assert found.remedy, which

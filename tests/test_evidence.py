@@ -1,4 +1,4 @@
-"""Evidence is real: under each `where` box stands what the record says, and no word of a page is lost."""
+"""Citations are true: the text under each `where` box is the record's text, and no word of a page is lost."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ VERBATIM = frozenset(
     "name raw title description reference exemption venue text interest who heading label question answer "
     "explanation commentary status_raw due lead partners target actual previous telephone author".split()
 )
-# Fields a record has from a heading above it: they must stand somewhere in the document.
+# Fields that a record inherits from a heading above it. They must occur somewhere in the document.
 INHERITED = frozenset({"group"})
 # Codes that say a value was read from elsewhere than the page's text.
 ELSEWHERE = frozenset({"alternative-text-used", "meeting-from-properties", "council-from-text"})
@@ -70,7 +70,7 @@ def _user_space(page: pypdfium2.PdfPage, x0: float, top: float, x1: float, botto
 
 
 def records(value: object) -> Iterator[BaseModel]:
-    """Every record below a value that says where it stands."""
+    """Yield every cited record inside a value."""
     if isinstance(value, BaseModel):
         if getattr(value, "where", ()):
             yield value
@@ -83,7 +83,7 @@ def records(value: object) -> Iterator[BaseModel]:
 
 
 def by_initials(record: BaseModel) -> bool:
-    """Whether a person is named by initials where the record stands."""
+    """Whether the cited text names a person only by initials."""
     raw = getattr(record, "raw", None)
     return isinstance(raw, str) and raw.replace(".", "").isupper() and len(raw.replace(".", "")) < 5 and " " not in raw
 
@@ -94,7 +94,7 @@ def squeezed(text: str) -> str:
 
 
 @pytest.mark.parametrize("path", all_pdfs(), ids=name_of)
-def test_what_is_cited_stands_there(path: Path) -> None:
+def test_cited_text_is_under_its_box(path: Path) -> None:
     pack = parsed(path)
     excused = {where for d in pack.diagnostics if d.code in ELSEWHERE for where in d.where}
     pages, wrong, seen = Pages(path), [], 0
@@ -110,7 +110,7 @@ def test_what_is_cited_stands_there(path: Path) -> None:
                     wrong.append(f"{type(record).__name__}.{name} {value[:60]!r} stands nowhere")
                 if name in VERBATIM and isinstance(value, str):
                     seen += 1
-                    if name == "name" and by_initials(record):  # the key beside the attendance says who it is
+                    if name == "name" and by_initials(record):  # the attendance list gives the full name
                         if squeezed(value) not in everything:
                             wrong.append(f"{type(record).__name__}.{name} {value[:60]!r} stands nowhere")
                         value = record.raw
@@ -146,20 +146,20 @@ def test_every_page_is_in_one_section(path: Path) -> None:
 def test_no_word_of_a_page_is_lost(path: Path) -> None:
     """Each word PDFium reads on a page is in a block, a table cell, the furniture or the struck-through texts."""
     laid = lay_out(read(path))
-    held: Counter[str] = Counter()
+    kept: Counter[str] = Counter()
     for page in laid.pages:
         for item in page.items:
             for text in _texts(item):
-                held.update(squeezed(text))
+                kept.update(squeezed(text))
         for furniture in page.furniture:
-            held.update(squeezed(furniture.text))
+            kept.update(squeezed(furniture.text))
     printed: Counter[str] = Counter()
     document = pypdfium2.PdfDocument(path)
     for page in document:
         printed.update(squeezed(page.get_textpage().get_text_range()))
     document.close()
     # Letters are counted, not words: layout joins words broken at line ends, PDFium does not.
-    lost = printed - held
+    lost = printed - kept
     assert lost.total() <= 0.001 * printed.total(), f"lost letters: {lost.most_common(12)} of {printed.total()}"
 
 
@@ -181,7 +181,7 @@ def test_parsing_twice_gives_the_same_answer() -> None:
 
 
 def test_no_extractor_fails_anywhere() -> None:
-    said = [
+    messages = [
         f"{name_of(p)}: {d.message}" for p in all_pdfs() for d in parsed(p).diagnostics if d.code == "extractor-failed"
     ]
-    assert not said, "\n".join(said)
+    assert not messages, "\n".join(messages)

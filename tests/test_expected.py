@@ -1,4 +1,4 @@
-"""Each fixture gives what its expected JSON says: every fact in it, nothing more in its lists."""
+"""Each fixture gives every fact in its expected JSON, and nothing more in the lists that it has."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def expected_of(pack: Pack, file: str) -> dict[str, object]:
 
 
 def differences(expected: object, actual: object, path: str = "") -> Iterator[str]:
-    """What `actual` lacks, has wrong, or has too much of, where `expected` speaks."""
+    """Yield what `actual` lacks, has wrong or adds, in the fields that `expected` has."""
     if isinstance(expected, dict):
         if not isinstance(actual, dict):
             yield f"{path}: expected {expected!r:.200}, got {actual!r:.80}"
@@ -69,7 +69,7 @@ def test_fixture_gives_what_is_expected(pack: Pack, file: str) -> None:
 
 
 @pytest.mark.parametrize(("pack", "file"), cases(), ids=case_name)
-def test_numbered_paragraphs_stand_in_the_content(pack: Pack, file: str) -> None:
+def test_numbered_paragraphs_are_in_the_content(pack: Pack, file: str) -> None:
     reports = json.loads(parsed(stored(pack, file)).to_json())["reports"]
     for wanted, report in zip(expected_of(pack, file).get("reports", []), reports, strict=False):  # type: ignore[call-overload]
         if "numbered_paragraphs" in wanted:

@@ -1,6 +1,6 @@
-"""Each invented pack in each other form gives what its PDF gives, apart from what the form cannot hold.
+"""Each fixture, converted to each other file format, gives the same facts as its PDF.
 
-`form_limits` says what that is. Plain text, the rarest form, must share nearly all facts; the others must be equal.
+`form_limits` lists what each format cannot represent. Plain text must share nearly all facts; the others must be equal.
 """
 
 from __future__ import annotations
@@ -30,31 +30,31 @@ def pdf_of(name: str) -> Path:
 
 @pytest.mark.parametrize("form", EQUAL)
 @pytest.mark.parametrize("name", names())
-def test_every_form_gives_the_same(name: str, form: str) -> None:
+def test_every_format_gives_the_same_facts(name: str, form: str) -> None:
     found = agendaparse.parse(write_form(pdf_of(name), form))
-    whole = pdf_within_limits(pdf_of(name), form)
-    assert comparable(found, form, NOT_COMPARED) == comparable(whole, form, NOT_COMPARED)
+    original = pdf_within_limits(pdf_of(name), form)
+    assert comparable(found, form, NOT_COMPARED) == comparable(original, form, NOT_COMPARED)
 
 
 @pytest.mark.parametrize("name", sorted({*names()} - DRAWN))
 def test_plain_text_gives_nearly_the_same(name: str) -> None:
     found = agendaparse.parse(write_form(pdf_of(name), "text"))
-    whole = pdf_within_limits(pdf_of(name), "text")
-    assert shared_facts(*(comparable(pack, "text", NOT_COMPARED) for pack in (found, whole))) >= SHARED_FACTS
+    original = pdf_within_limits(pdf_of(name), "text")
+    assert shared_facts(*(comparable(pack, "text", NOT_COMPARED) for pack in (found, original))) >= SHARED_FACTS
 
 
 @pytest.mark.parametrize(
     "name", ["bexcombe-monitoring", "dunmarsh-scorecard", "fenmarsh-report", "westmere-forward-plan"]
 )
-def test_cells_parted_line_by_line_give_the_same(name: str) -> None:
+def test_cells_split_into_lines_give_the_same_facts(name: str) -> None:
     found = agendaparse.parse(write_form(pdf_of(name), "lines"))
-    whole = pdf_within_limits(pdf_of(name), "pipes")
-    assert comparable(found, "pipes", NOT_COMPARED) == comparable(whole, "pipes", NOT_COMPARED)
+    original = pdf_within_limits(pdf_of(name), "pipes")
+    assert comparable(found, "pipes", NOT_COMPARED) == comparable(original, "pipes", NOT_COMPARED)
 
 
 @pytest.mark.parametrize("form", FORMS)
-def test_a_form_is_what_it_looks_like(form: str) -> None:
+def test_each_format_is_detected(form: str) -> None:
     pack = agendaparse.parse(write_form(pdf_of("wickmere-parish"), form))
     assert pack.source.media_type == {"html": "text/html", "text": "text/plain"}.get(form, "text/markdown")
-    if form != "text":  # form feeds part its pages
+    if form != "text":  # form feeds separate its pages
         assert {place.page for item in pack.agenda for place in item.where} == {None}

@@ -1,4 +1,4 @@
-"""Ordinary text holds odd characters: strewn over any fixture they cost no record, and never the file."""
+"""Unusual characters scattered over any fixture never lose a record or the file."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from agendaparse.api import assemble
 from agendaparse.readers import read
 from tests.conftest import FIXTURES
 from tests.corpus import fixture_pdfs, name_of
-from tests.odd_characters import strew, strewn
+from tests.odd_characters import insert_odd_characters, with_odd_characters
 
 LARGEST = 300_000  # bytes; scans and whole packs take seconds each
 SHARE = 0.004  # of the characters: one in a few lines
@@ -37,7 +37,7 @@ def papers(path: Path) -> set[str]:
 @pytest.mark.parametrize("path", PDFS, ids=name_of)
 def test_the_papers_come_out_of_a_pdf(path: Path) -> None:
     document = read(path, ocr=False)
-    strew(document, Random(path.name), SHARE)
+    insert_odd_characters(document, Random(path.name), SHARE)
     pack = assemble(document)
     assert not failures(pack)
     assert {section.kind for section in pack.sections} >= papers(path)
@@ -45,7 +45,7 @@ def test_the_papers_come_out_of_a_pdf(path: Path) -> None:
 
 @pytest.mark.parametrize("path", TEXTS[::4], ids=name_of)
 def test_the_papers_come_out_of_a_text(path: Path) -> None:
-    text = strewn(path.read_text("utf8"), Random(path.name), SHARE)
+    text = with_odd_characters(path.read_text("utf8"), Random(path.name), SHARE)
     pack = agendaparse.parse(text.encode("utf8", "replace"))
     assert not failures(pack)
     assert pack.sections
@@ -54,5 +54,5 @@ def test_the_papers_come_out_of_a_text(path: Path) -> None:
 @pytest.mark.parametrize("path", PDFS[::6], ids=name_of)
 def test_nothing_fails_where_one_character_in_five_is_odd(path: Path) -> None:
     document = read(path, ocr=False)
-    strew(document, Random(path.name), 0.2)
+    insert_odd_characters(document, Random(path.name), 0.2)
     assert not failures(assemble(document))

@@ -1,4 +1,4 @@
-"""Files as people and programs leave them: odd letters and sizes cost a word at most, never the file."""
+"""Unusual characters, encodings and sizes in real files lose at most a word, never the file."""
 
 from __future__ import annotations
 
@@ -39,12 +39,12 @@ def codes(pack: AgendaPack) -> set[str]:
     return {one.code for one in pack.diagnostics}
 
 
-def told(pack: AgendaPack) -> list[tuple[str | None, str | None, list[str]]]:
+def minute_items(pack: AgendaPack) -> list[tuple[str | None, str | None, list[str]]]:
     """Number, title and resolutions of each minute."""
     return [(item.number, item.title, [r.text for r in item.resolutions]) for item in pack.minutes[0].items]
 
 
-WHOLE = told(agendaparse.parse(MINUTES.encode()))
+WHOLE = minute_items(agendaparse.parse(MINUTES.encode()))
 
 
 @pytest.mark.parametrize(
@@ -66,17 +66,17 @@ WHOLE = told(agendaparse.parse(MINUTES.encode()))
 )
 def test_a_text_reads_the_same_however_it_was_saved(data: bytes) -> None:
     assert len(WHOLE) == 3
-    assert told(agendaparse.parse(data)) == WHOLE
+    assert minute_items(agendaparse.parse(data)) == WHOLE
 
 
-def test_bytes_that_are_no_text() -> None:
+def test_binary_data_is_not_text() -> None:
     assert decode(bytes(range(32)) * 20) is None
 
 
 def test_the_long_s() -> None:
     pack = agendaparse.parse(MINUTES.replace("March", "Auguſt").replace("RESOLVED", "Reſolved").encode())
     assert pack.minutes[0].date == datetime.date(2024, 8, 12)
-    assert told(pack) == WHOLE
+    assert minute_items(pack) == WHOLE
 
 
 @pytest.mark.parametrize("tag", ["font size=2", "b", "div", "blockquote", "span style='color: black'"])
@@ -91,14 +91,14 @@ def test_elements_that_are_never_closed_cut_nothing_off(tag: str) -> None:
 def test_tables_inside_tables_keep_their_words() -> None:
     text = "<table><tr><td>Row" * 150 + " the innermost words" + "</td></tr></table>" * 150
     document = read(f"<html><body><h1>Report</h1>{text}<p>The last words</p></body></html>".encode())
-    said = " ".join(block.text for block in blocks_in(document.items))
-    assert said.count("Row") == 150
-    assert "innermost words" in said
-    assert said.endswith("The last words")
+    value = " ".join(block.text for block in blocks_in(document.items))
+    assert value.count("Row") == 150
+    assert "innermost words" in value
+    assert value.endswith("The last words")
 
 
 @pytest.mark.parametrize("start", ["--1", "²", "", "9" * 5000, "1"])
-def test_lists_with_odd_beginnings_begin_with_1(start: str) -> None:
+def test_lists_with_an_invalid_start_begin_with_1(start: str) -> None:
     items = "".join(f"<li>{title}</li>" for title in ("Apologies", "Minutes of the last meeting", "Budget"))
     page = f'<html><body><h1>Planning Committee</h1><h2>Agenda</h2><p>12 March 2024</p><ol start="{start}">{items}</ol>'
     pack = agendaparse.parse(page.encode())
@@ -115,14 +115,14 @@ def hocr(page: str, words: str) -> bytes:
 
 @pytest.mark.parametrize("said", ["scan_res 0 0", "scan_res 300 300", f"scan_res 1 {'9' * 400}", ""])
 @pytest.mark.parametrize("box", ["0 0 2480 3508", "0 0 0 0", "10 10 5 5", f"0 0 1 {'9' * 400}"])
-def test_pages_of_odd_sizes(said: str, box: str) -> None:
+def test_pages_of_odd_sizes(value: str, box: str) -> None:
     word = "<span class='ocrx_word' title='bbox 100 100 300 140'>Planning</span>"
-    pack = agendaparse.parse(hocr(f"bbox {box}; {said}", word))
+    pack = agendaparse.parse(hocr(f"bbox {box}; {value}", word))
     assert pack.source.page_count == 1
 
 
 @pytest.mark.parametrize("size", ["inf", "-inf", "nan", "1e999", "0", "-5", "x"])
-def test_alto_words_without_a_place_are_told(size: str) -> None:
+def test_alto_words_without_a_position_are_reported(size: str) -> None:
     sides = f'WIDTH="{size}" HEIGHT="{size}"'
     words = f'<String CONTENT="Word" HPOS="{size}" VPOS="{size}" {sides}/><String CONTENT="Word" HPOS="1" VPOS="2"/>'
     page = f"<alto><Layout><Page {sides}><TextLine>{words}</TextLine></Page></Layout></alto>"
@@ -147,5 +147,5 @@ def test_a_minute_that_fails_costs_only_itself(monkeypatch: pytest.MonkeyPatch) 
 
     monkeypatch.setattr(minutes_label, "group_paragraphs", failing)
     pack = agendaparse.parse(MINUTES.encode())
-    assert told(pack) == [WHOLE[0], WHOLE[2]]
+    assert minute_items(pack) == [WHOLE[0], WHOLE[2]]
     assert [d.message for d in pack.diagnostics if d.code == "extractor-failed"]

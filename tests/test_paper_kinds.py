@@ -1,4 +1,4 @@
-"""What a paper is, where its signs are held against what can be read from it."""
+"""The kind of a paper is checked against what can be extracted from it."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from tests.extractors.front_sheets import context, paper_of
         ("# Ambry Parish Council\nFriday 20 June 2031, 7.30 pm, Mill Hall", "front_sheet"),
     ],
 )
-def test_a_poster_with_day_and_hour_calls_no_meeting(text: str, kind: str) -> None:
+def test_a_poster_with_a_date_and_time_is_not_an_agenda(text: str, kind: str) -> None:
     paper = paper_of(text)
     paper.kind = "front_sheet"
     (resolved,) = resolve_kinds([paper], context(), has_agenda=False)

@@ -21,8 +21,8 @@ HOSTILE = [
     "A", "a", "1", "-", "(", "- ", "1 ", "1.", "A-", "Ab ", "x1 ", ", ", "A. ", "a: ",
     "1 May ", "Cllr A Ash, ", "Committee of the ", "it was resolved that ",
 ]  # fmt: skip
-"""What hostile text says again and again. Runs of white space are left out: readers leave one space between words."""
-WAYS = {"finditer": "search", "sub": "search", "split": "search", "findall": "search"}
+"""The units that hostile text repeats. Runs of spaces are left out, because readers collapse them."""
+EQUIVALENT_METHODS = {"finditer": "search", "sub": "search", "split": "search", "findall": "search"}
 TRIED: set[tuple[str, str]] = set()
 ROOT = Path(agendaparse.__file__).parent
 
@@ -61,23 +61,23 @@ def source(module: str | None) -> str:
     return Path(str(importlib.import_module(module).__file__)).read_text("utf8")
 
 
-def ways(module: str, name: str) -> set[str]:
-    """How a pattern is asked: a private one by its own module, another by any."""
+def methods_used(module: str, name: str) -> set[str]:
+    """The methods called on a pattern: in its own module if it is private, otherwise anywhere."""
     text = source(module if name.startswith("_") else None)
-    asked = re.findall(rf"\b{name}\.(search|match|fullmatch|finditer|sub|split|findall)\b", text)
-    return {WAYS.get(way, way) for way in asked} or {"match"}
+    called = re.findall(rf"\b{name}\.(search|match|fullmatch|finditer|sub|split|findall)\b", text)
+    return {EQUIVALENT_METHODS.get(method, method) for method in called} or {"match"}
 
 
 @pytest.mark.parametrize("module", modules())
-def test_hostile_text_is_read_in_a_moment(module: str) -> None:
+def test_hostile_text_does_not_cause_backtracking(module: str) -> None:
     for name, pattern in patterns(module):
-        for way in ways(module, name):
-            if (pattern.pattern, way) in TRIED:  # many modules import the same pattern
+        for method in methods_used(module, name):
+            if (pattern.pattern, method) in TRIED:  # many modules import the same pattern
                 continue
-            TRIED.add((pattern.pattern, way))
-            for piece in HOSTILE:
-                text = piece * (LENGTH // len(piece)) + "!"
+            TRIED.add((pattern.pattern, method))
+            for unit in HOSTILE:
+                text = unit * (LENGTH // len(unit)) + "!"
                 try:
-                    getattr(pattern, way)(text, timeout=SECONDS)
+                    getattr(pattern, method)(text, timeout=SECONDS)
                 except TimeoutError:
-                    pytest.fail(f"{module}.{name}.{way} is slow on {piece!r} again and again")
+                    pytest.fail(f"{module}.{name}.{method} is slow on {unit!r} again and again")

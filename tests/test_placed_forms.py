@@ -1,4 +1,4 @@
-"""What Poppler's `pdftohtml` makes of an invented pack gives what its PDF gives, with the place of every word."""
+"""A fixture converted by Poppler's `pdftohtml` gives the same facts and citations as its PDF."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ COMMANDS = {
     "placed": ("pdftohtml", "-q", "-s", "-i", "-noframes", "-stdout"),
     "placed-xml": ("pdftohtml", "-q", "-xml", "-i", "-stdout"),
 }
-# Layouts of every kind: agendas, minutes, title blocks, tables that nothing tells but the white between their columns.
+# Every kind of layout: agendas, minutes, title blocks, and tables without borders.
 PACKS = ("eastvale-report", "strathorne-committee", "tyburn-hill-agenda", "westmere-cabinet-minutes")
 TABLES = ("tarnworth-city-register", "westmere-forward-plan", "wyreham-report")  # found as in plain text
 
@@ -41,17 +41,17 @@ def test_tables_are_nearly_the_same(name: str, form: str) -> None:
 
 @pytest.mark.parametrize("form", COMMANDS)
 @pytest.mark.parametrize("name", PACKS)
-def test_a_conversion_with_places_gives_the_same(name: str, form: str) -> None:
+def test_a_positioned_conversion_gives_the_same_facts(name: str, form: str) -> None:
     found = agendaparse.parse(converted(pdf_of(name), form))
-    whole = pdf_within_limits(pdf_of(name), form)
-    assert comparable(found, form, NOT_COMPARED) == comparable(whole, form, NOT_COMPARED)
+    original = pdf_within_limits(pdf_of(name), form)
+    assert comparable(found, form, NOT_COMPARED) == comparable(original, form, NOT_COMPARED)
 
 
 @pytest.mark.parametrize("form", COMMANDS)
-def test_evidence_names_the_same_places(form: str) -> None:
+def test_evidence_cites_the_same_locations(form: str) -> None:
     file = pdf_of("tyburn-hill-agenda")
-    found, whole = agendaparse.parse(converted(file, form)), agendaparse.parse(file)
-    for ours, theirs in zip(found.agenda, whole.agenda, strict=True):
+    found, original = agendaparse.parse(converted(file, form)), agendaparse.parse(file)
+    for ours, theirs in zip(found.agenda, original.agenda, strict=True):
         for here, there in zip(ours.where, theirs.where, strict=True):
             assert here.page == there.page
             assert here.bbox == pytest.approx(there.bbox, abs=12)

@@ -51,5 +51,5 @@ def test_a_reprint_gives_the_same(file: Path, tmp_path: Path) -> None:
     reprint = tmp_path / file.name
     subprocess.run(["pdftocairo", "-pdf", file, reprint], check=True)
     packs = (diagnosed(assemble(read(reprint))), without_what_is_lost(file))
-    found, whole = (comparable(json.loads(pack.to_json())) for pack in packs)
-    assert found == whole
+    found, original = (comparable(json.loads(pack.to_json())) for pack in packs)
+    assert found == original

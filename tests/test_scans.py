@@ -1,7 +1,6 @@
-"""Degraded scans of invented packs, held against the same expected facts as their PDFs.
+"""Degraded scans of fixtures, compared with the same expected facts as their PDFs.
 
-The floor of each is what it reaches, cut to two decimals (`python -m tests.test_scans` prints them all).
-`tests.conftest` counts the pages recognised in the whole run.
+Each floor is the current score, rounded down to two decimals. `python -m tests.test_scans` prints them all.
 """
 
 from __future__ import annotations
@@ -28,11 +27,11 @@ HASTY = {"upside_down": 2}
 COPY: dict[str, object] = {"colour": False, "noise": 8.0, "specks": 150, "quality": 55, "handled": True}
 """A photocopy, signed and punched."""
 
-# One small pack of each make-up, and how it is scanned.
+# One small pack of each layout, and how it is scanned.
 SCANS: dict[str, dict[str, object]] = {
     "wickmere-parish": OFFICE,  # a parish's agenda
     "harrowden-frontsheet": COPY,  # a county's front sheet
-    "calderholt-scrutiny-minutes": HASTY,  # minutes with a grid of who came
+    "calderholt-scrutiny-minutes": HASTY,  # minutes with an attendance grid
     "thornbeck-town-minutes": OFFICE,  # minutes in one ruled table, a watermark across it
     "bexcombe-performance": OFFICE,  # coloured cells, icons and arrows
     "fenmarsh-report": COPY,  # two long tables of figures
@@ -52,7 +51,7 @@ def rendered(name: str) -> tuple[str, Path]:
 
 
 def facts(value: object, path: str = "") -> Iterator[tuple[str, str]]:
-    """Every value with the names that lead to it."""
+    """Yield every value with its path."""
     if isinstance(value, dict):
         for name, child in value.items():
             yield from facts(child, f"{path}.{name}")
@@ -64,10 +63,10 @@ def facts(value: object, path: str = "") -> Iterator[tuple[str, str]]:
 
 
 def share(name: str, pack: AgendaPack) -> float:
-    """Share of facts that a result has in common with what is expected of a pack.
+    """Return the F1 of a result against the expected facts of a pack.
 
-    Besides what is missed, what is found too much counts: in fields the expected facts speak of, and not in the
-    PDF either (of some lists they name a part).
+    An extra value is false only if the expected facts have its field and the PDF does not give it either, because some
+    expected lists are partial.
     """
     file, pdf = rendered(name)
     expected = {key: value for key, value in expected_of(load(name), file).items() if not _is_about_the_file(key)}
@@ -100,7 +99,7 @@ def test_a_degraded_scan_gives_what_is_expected(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", SCANS)
-def test_the_pdf_itself_gives_all(name: str) -> None:
+def test_the_original_pdf_gives_every_fact(name: str) -> None:
     assert share(name, parsed(rendered(name)[1])) == 1.0
 
 

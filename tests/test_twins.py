@@ -1,6 +1,6 @@
-"""A document says the same with and without its tags: what it gives must not hang on them.
+"""A PDF gives the same facts with and without its structure tags.
 
-Needs no gold. Where the two differ, one of them is wrong, and the page tells which.
+This needs no gold facts. Where the two differ, one of them is wrong, and the page shows which.
 """
 
 from __future__ import annotations
@@ -17,8 +17,8 @@ import agendaparse
 from agendaparse.models import AgendaPack
 from tests.corpus import fixture_pdfs, has_text, name_of, parsed, shared_pdfs
 
-TOLD_BY_TAGS = frozenset({"where", "diagnostics", "quality", "source", "sections", "council"})
-"""Places, doubts, bookmarks and the alternative text of a logo are no part of what is printed."""
+NOT_COMPARED = frozenset({"where", "diagnostics", "quality", "source", "sections", "council"})
+"""Boxes, diagnostics, bookmarks and the alternative text of a logo are not printed text."""
 
 KNOWN = {
     "combe-fallow-minutes/minutes.pdf": ".minutes[0].items[5].paragraphs",  # a line broken by hand
@@ -30,17 +30,17 @@ KNOWN = {
 
 
 def facts(pack: AgendaPack) -> object:
-    return without_places(json.loads(pack.to_json()))
+    return comparable(json.loads(pack.to_json()))
 
 
-def without_places(value: object) -> object:
+def comparable(value: object) -> object:
     if isinstance(value, dict):
-        return {key: without_places(held) for key, held in value.items() if key not in TOLD_BY_TAGS}
-    return [without_places(held) for held in value] if isinstance(value, list) else value
+        return {key: comparable(child) for key, child in value.items() if key not in NOT_COMPARED}
+    return [comparable(child) for child in value] if isinstance(value, list) else value
 
 
 def differences(one: object, other: object, path: str = "") -> Iterator[str]:
-    """Where two values are not the same, as deep as can be said."""
+    """Yield the deepest paths at which two values differ."""
     if isinstance(one, dict) and isinstance(other, dict) and one.keys() == other.keys():
         for key in one:
             yield from differences(one[key], other[key], f"{path}.{key}")

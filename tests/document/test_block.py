@@ -1,4 +1,4 @@
-"""A block is worked on as a copy, which tells its role to the blocks of the page and changes nothing else of them."""
+"""Labelling works on a copy of a block, which changes nothing of the original except its role."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def test_blocks_that_are_alike_are_two_sources_and_one_block_is_one() -> None:
     assert list(map(id, sources_of([first.copy(), second.copy(), first.copy()]))) == [id(first), id(second)]
 
 
-def test_what_stands_beside_a_block_is_kept_by_its_column() -> None:
+def test_attached_blocks_are_found_by_role() -> None:
     title, pages = Block(text="Trees").copy(), Block(text="3 - 8")
     part = title.excerpt("Trees")
     title.attach("pages", pages)
@@ -32,12 +32,12 @@ def test_what_stands_beside_a_block_is_kept_by_its_column() -> None:
     assert pages.role is None
 
 
-def test_a_block_that_stands_for_a_table_is_cited_where_the_table_is() -> None:
+def test_a_placeholder_block_cites_its_table() -> None:
     table = Table([Cell(0, 0, page=2, box=Box(10, 20, 30, 40))], "ruled")
     assert Block(table=table).copy().where == [(2, Box(10, 20, 30, 40))]
 
 
-def test_rows_of_two_tables_that_are_alike_are_not_beside_each_other() -> None:
+def test_equal_rows_of_different_tables_are_not_the_same_row() -> None:
     one, other = Table([], "ruled"), Table([], "ruled")
     assert Position(one, 1, 0).shares_row(Position(one, 1, 2))
     assert not Position(one, 1, 0).shares_row(Position(other, 1, 2))

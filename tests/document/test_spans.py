@@ -1,4 +1,4 @@
-"""Columns of cells beside those that reach down from above."""
+"""Cells skip the columns that cells above them span into."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ ROWS = [
 
 
 @pytest.mark.parametrize(("rows", "columns"), ROWS)
-def test_cells_stand_beside_those_from_above(rows: list[list[tuple[int, int]]], columns: list[list[int]]) -> None:
+def test_cells_skip_columns_spanned_from_above(rows: list[list[tuple[int, int]]], columns: list[list[int]]) -> None:
     spans = Spans()
     found: list[list[int]] = []
     for row in rows:

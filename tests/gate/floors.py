@@ -1,6 +1,6 @@
-"""`make floors`: raise the floors of the gate to what is reached now; `--lower NAME` lowers one, on purpose.
+"""`make floors`: raise the accuracy floors to the current scores. `--lower NAME` lowers one deliberately.
 
-Each paper with gold facts has a floor for each of its parts; the papers of which only kind and date are known share one
+Each paper with gold facts has a floor for each of its parts. The papers with only a known kind and date share one floor
 for each round.
 """
 

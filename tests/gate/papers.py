@@ -1,4 +1,4 @@
-"""The real papers that the gate reads, each with what is known of it: gold facts, or kind and date alone."""
+"""The papers of the accuracy gate, each with its gold facts or with only its kind and date."""
 
 from __future__ import annotations
 
@@ -41,12 +41,12 @@ class Paper:
 
     @property
     def body(self) -> str:
-        """Whose paper it is: the first word of its name."""
+        """The council, which is the first word of its name."""
         return self.name.partition("-")[0] if self.suite.startswith(("packs", "councils", "round")) else self.suite
 
 
 def papers() -> list[Paper]:
-    """Every paper at hand, those of opened rounds last; empty where the shared folder is absent."""
+    """Return every available paper, opened rounds last. The list is empty without the shared folder."""
     found = [paper for suite in SUITES for paper in _cases(SHARED.parent / suite, suite)]
     for number in opened_rounds():
         folder = unpacked(number)

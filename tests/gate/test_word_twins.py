@@ -1,4 +1,4 @@
-"""A Word file and the PDF made of it say the same, in Word's old form, rich text and OpenDocument too."""
+"""A Word file gives the same facts as its PDF, also as .doc, .rtf and .odt."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ PAIRS = [
 
 
 def saved_as(form: str, file: Path, folder: Path) -> Path:
-    """The file as LibreOffice saves it in another form."""
+    """Convert a file to another format with LibreOffice."""
     profile = f"-env:UserInstallation={(folder / 'profile').as_uri()}"
     command = [
         find_libreoffice() or "",

@@ -1,7 +1,7 @@
-"""Fit the weights of `roles`, or hold them against the rules; each council is left out once.
+"""Fit the weights that classify papers, or compare fitted weights with the rules, leaving each council out once.
 
-`fit` writes the weights that tell what a paper is. `compare` prints which papers are then told wrong, and for each
-role of a block how rules and weights do, council by council.
+`fit` writes the weights. `compare` prints the papers that they misclassify and, for each role of a block, the F1 of the
+rules and of fitted weights.
 """
 
 from __future__ import annotations
@@ -67,7 +67,7 @@ class Kinds:
 
 
 def compare_blocks(keep: Path | None) -> None:
-    """Print F1 by council for each role, and who is to decide it."""
+    """Print the F1 for each role and council, and whether rules or weights should decide that role."""
     for role, samples in labelled_blocks(keep).items():
         scores = compare(samples)
         print(f"\n{role}: {sum(sample.gold for sample in samples)} of {len(samples)} blocks")

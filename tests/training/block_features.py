@@ -1,6 +1,6 @@
-"""What speaks for a role of a block, as numbers: its look and place, the series of its number, the vocabularies.
+"""Features for predicting the role of a block: its style, position, numbering and vocabulary.
 
-They stand here, and not in the library, as long as no weights win with them.
+They are not in the library, because no model fitted on them has beaten the rules.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ SHARED = ("standing", "in the series", "sentence", "numbered")
 
 
 def block_features(blocks: Sequence[Block]) -> list[Features]:
-    """The features of each block of a paper: its own, its neighbours', and those of all that are set like it."""
+    """Return the features of each block: its own, its neighbours', and those of blocks with the same style."""
     series = _series(blocks)
     size, left = median(block.size for block in blocks), median(block.left for block in blocks)
     own = [_own(block, size, left) | {"in the series": float(at in series)} for at, block in enumerate(blocks)]

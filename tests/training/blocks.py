@@ -1,4 +1,4 @@
-"""The rules that give blocks their roles, held against weights that were fitted without the council in question."""
+"""Compare the rules that label blocks with weights fitted on other councils."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ PENALTY, STEPS = 0.0002, 500
 
 
 class Sample(NamedTuple):
-    """A block: whose paper it stands in, what speaks for a role, and whether it has it by the gold and by the rules."""
+    """A block's council and features, and whether the gold and the rules give it a role."""
 
     council: str
     features: Features
@@ -39,7 +39,7 @@ class Scores(NamedTuple):
 
 
 def labelled_blocks(keep: Path | None = None) -> dict[str, list[Sample]]:
-    """For each role the blocks of all real papers whose gold tells of it; made anew, for no text is stored."""
+    """Return, for each role, the blocks of all real papers whose gold covers it. No text is stored."""
     found: dict[str, list[Sample]] = {role: [] for role in TASKS}
     for paper in papers():
         if paper.wide or paper.body == paper.suite or (laid := laid_out(paper.path, keep)) is None:
@@ -50,8 +50,8 @@ def labelled_blocks(keep: Path | None = None) -> dict[str, list[Sample]]:
 
 
 def samples_of(council: str, laid: DocumentLayout, gold: Gold) -> Iterator[tuple[str, list[Sample]]]:
-    """The blocks of one file for each role that its gold tells of."""
-    sections = gather(laid).sections  # by which the rules give each block its role
+    """Return the blocks of one file for each role that its gold covers."""
+    sections = gather(laid).sections  # this sets each block's role
     for role, task in TASKS.items():
         spans = [(one.first_page, one.last_page) for one in sections if one.kind == task.kind]
         pages = [
@@ -78,7 +78,7 @@ def compare(samples: Sequence[Sample]) -> dict[str, Scores]:
 
 
 def weights_win(scores: Iterable[Scores]) -> bool:
-    """Whether weights are to decide: they win on councils left out, and lose nothing on those seen."""
+    """Whether weights beat the rules on held-out councils and lose nothing on the others."""
     mean = mean_of(scores)
     return mean.left_out > mean.rules and mean.seen >= mean.rules
 
@@ -88,7 +88,7 @@ def mean_of(scores: Iterable[Scores]) -> Scores:
 
 
 def fitted(samples: Sequence[Sample]) -> Weights:
-    """Weights for one role; the blocks of a council that has many count less each."""
+    """Fit the weights for one role. Blocks of a council that has many get less weight each."""
     counts = Counter(sample.council for sample in samples)
     shares = [counts[sample.council] ** -0.5 for sample in samples]
     return fit([(sample.features, "yes" if sample.gold else "no") for sample in samples], shares, PENALTY, STEPS)

@@ -1,4 +1,4 @@
-"""Which blocks of a paper have a role by its gold: the words of each fact are looked for on the page."""
+"""Derive the roles of blocks from gold facts, by finding the text of each fact on the page."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ import regex
 from agendaparse.document import Block
 
 OPENING = 5  # words by which a title is found
-AHEAD = 3  # words of a number that may stand before it
+AHEAD = 3  # words of a number that may precede it
 PHRASE = 4  # words in a row that a block shares with a text
 FEWEST = 6  # words of a block that shows whether it belongs to a text
 
@@ -34,7 +34,7 @@ def words_of(text: str) -> Words:
 
 
 def headed(titles: Sequence[str], blocks: Sequence[Block]) -> dict[int, int]:
-    """The block that opens with each title: as many as can be found in their order, and of several the likest."""
+    """Find the block that starts with each title, aligning as many titles as possible in order."""
     texts = [words_of(block.text) for block in blocks]
     best: list[tuple[float, dict[int, int]]] = [(0.0, {})] * (len(texts) + 1)  # among the first so many blocks
     for number, title in enumerate(map(words_of, titles)):
@@ -47,7 +47,7 @@ def headed(titles: Sequence[str], blocks: Sequence[Block]) -> dict[int, int]:
 
 
 def _opens(title: Words, text: Words) -> float:
-    """Above 1 where a text opens with a title, a number aside: the more of the text it is, the higher; else 0."""
+    """Score above 1 if a text starts with a title, ignoring its number, and higher the more it covers; else 0."""
     for start, word in enumerate(text[: AHEAD + 1]):
         head = text[start : start + min(OPENING, len(title))]
         if head and head == title[: len(head)] and (len(head) > 1 or len(title) == 1):
@@ -58,7 +58,7 @@ def _opens(title: Words, text: Words) -> float:
 
 
 def holding(texts: Sequence[str], blocks: Sequence[Block], places: range) -> Labels:
-    """Whether blocks are mostly the words of some texts, or hold most of one; lead-ins and short lines tell nothing."""
+    """Whether each block is mostly one of the texts or contains most of one. Lead-ins and short lines are skipped."""
     quoted = [_phrases(text) for text in texts]
     every = set().union(*quoted)
     found: Labels = {}
@@ -92,7 +92,7 @@ def _titles(items: Sequence[Gold], blocks: Sequence[Block]) -> Labels:
 
 
 def _decisions(gold: Gold, blocks: Sequence[Block]) -> Labels:
-    """Of the blocks between two headings that were found, where the gold tells what that item decided."""
+    """Label the blocks between two matched headings, if the gold has that item's decisions."""
     items = _items(gold)
     places = headed([item.get("title") or "" for item in items], blocks) | {len(items): len(blocks)}
     found: Labels = {}

@@ -1,4 +1,4 @@
-"""Papers whose kind is known, cut out of every real file and fixture at hand; nothing of them is stored."""
+"""Papers of known kind, cut from every available real file and fixture. None of their text is stored."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
 from tests.gate.papers import Paper, papers
 
-KNOWN = {"appendix": "other"}  # where a paper is filed makes it an appendix, and what it calls itself
+KNOWN = {"appendix": "other"}  # an appendix is identified by its position and title
 SKETCHES = Path(__file__).with_name("sketches.txt")
 PARTS = {"agenda": "front_sheet", "meeting": "front_sheet", "minutes": "minutes", "reports": "report"}
 """The kind of a lone paper by the one part of the result that its gold fills."""
@@ -67,7 +67,7 @@ def labelled(keep: Path | None = None) -> Iterator[Labelled]:
 
 
 def sketches() -> Iterator[Labelled]:
-    """Papers drawn in a few lines."""
+    """Return short invented examples of the rare kinds."""
     _, *parts = f"\n{SKETCHES.read_text('utf8')}".split("\n= ")
     for at, part in enumerate(parts, 1):
         (said, *lines) = part.strip().split("\n")
@@ -93,7 +93,7 @@ def _files() -> Iterator[tuple[str, str, Path, Mapping[str, Any]]]:
 
 
 def _cuts(facts: Mapping[str, Any]) -> list[tuple[str, int, int | None]]:
-    """Kind, first and last page of each paper of a file; none where the gold does not tell."""
+    """Return the kind, first page and last page of each paper in a file; none if the gold does not have them."""
     if facts.get("sections"):
         return [(cut["kind"], cut.get("first_page") or 1, cut.get("last_page")) for cut in facts["sections"]]
     filled = {PARTS.get(part, "") for part, value in facts.items() if value and not part.startswith(("_", "diag"))}
@@ -103,7 +103,7 @@ def _cuts(facts: Mapping[str, Any]) -> list[tuple[str, int, int | None]]:
 
 
 def laid_out(path: Path, keep: Path | None) -> DocumentLayout | None:
-    """A file after layout, from the folder `keep` where it lies there; None where it cannot be read."""
+    """Return a file after layout, cached in the folder `keep`; None if it cannot be read."""
     kept = keep / hashlib.sha256(path.read_bytes()).hexdigest()[:16] if keep else None
     if kept is not None and kept.exists():
         found: DocumentLayout = pickle.loads(kept.read_bytes())
@@ -120,5 +120,5 @@ def laid_out(path: Path, keep: Path | None) -> DocumentLayout | None:
 
 
 def _body(paper: Paper) -> str:
-    """Whose a paper is; each of those that are no council's has an author of its own."""
+    """Return the council of a paper. Each non-council paper counts as its own group."""
     return paper.name if paper.suite in ("not-papers", "difficulties") else paper.name.partition("-")[0]

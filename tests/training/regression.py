@@ -1,4 +1,4 @@
-"""Logistic regression over several kinds: the same samples give the same weights, to the last digit kept."""
+"""Deterministic multinomial logistic regression."""
 
 from __future__ import annotations
 
@@ -20,13 +20,13 @@ def fit(
     penalty: float = 0.002,
     steps: int = STEPS,
 ) -> Weights:
-    """Fit weights by which the right kind of each sample has the highest sum.
+    """Fit weights that give the true kind of each sample the highest score.
 
     Args:
-        samples: Features and kind of each paper or block.
-        shares: How much each sample counts.
-        penalty: What large weights cost; without it papers that were never seen are judged too surely.
-        steps: How often the weights are moved at most.
+        samples: The features and kind of each paper or block.
+        shares: The weight of each sample.
+        penalty: The regularisation strength. Without it the model is overconfident on unseen papers.
+        steps: The greatest number of iterations.
     """
     names = sorted({name for found, _ in samples for name in found})
     kinds = sorted({kind for _, kind in samples})
@@ -53,6 +53,6 @@ def fit(
 
 
 def even_shares(groups: Sequence[tuple[str, str]]) -> list[float]:
-    """How much each paper counts, given its body and kind: many of one body, or of one kind, count less each."""
+    """Return sample weights that reduce the influence of common councils and kinds."""
     alike, kinds = Counter(groups), Counter(kind for _, kind in groups)
     return [alike[group] ** -0.5 * kinds[group[1]] ** -0.3 for group in groups]

@@ -1,4 +1,4 @@
-"""Blocks are labelled from the words of the gold, and weights are held against rules fairly."""
+"""Blocks are labelled from the gold's text, and weights are compared fairly with the rules."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ LINES = [
 BLOCKS = [Block(text=line) for line in LINES]
 
 
-def test_titles_are_found_in_their_order_behind_numbers_and_before_text() -> None:
+def test_titles_are_matched_in_order_after_their_numbers() -> None:
     assert headed(["Apologies", "Planning", "Finance", "Trees"], BLOCKS) == {0: 1, 2: 3, 3: 6}
 
 
@@ -45,11 +45,11 @@ def test_the_rules_agree_with_the_labels_of_a_pack_that_is_read_right() -> None:
 
 
 def council(name: str, mark: str) -> list[Sample]:
-    """Headings that one mark tells, which the rules all miss, and running text."""
+    """Return headings that one feature identifies and the rules all miss, and body text."""
     return [Sample(name, {"always": 1.0, mark: 1.0}, True, False), *[Sample(name, {"always": 1.0}, False, False)] * 3]
 
 
-def test_a_council_is_told_by_the_weights_of_the_others_alone() -> None:
+def test_a_council_is_scored_with_weights_fitted_on_the_others() -> None:
     samples = [*council("Ash", "bold"), *council("Elm", "bold"), *council("Fir", "underlined")]
     assert compare(samples) == {"Ash": (0.0, 1.0, 1.0), "Elm": (0.0, 1.0, 1.0), "Fir": (0.0, 0.0, 1.0)}
     assert fitted(samples) == fitted(samples)

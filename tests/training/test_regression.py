@@ -1,4 +1,4 @@
-"""Fitting gives the same weights each time, and weights that tell kinds apart."""
+"""Fitting is deterministic, and gives weights that separate the kinds."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from tests.training.regression import even_shares, fit
 SIGN_FORMS = ("often", "told", "at head", "outlined")
 
 
-def test_fitting_twice_gives_the_same_weights_which_tell_the_kinds() -> None:
+def test_fitting_is_deterministic_and_separates_the_kinds() -> None:
     papers = list(sketches())
     samples = [(features(paper.pages, first=paper.first, title=paper.title), paper.kind) for paper in papers]
     shares = even_shares([(paper.body, paper.kind) for paper in papers])
@@ -21,7 +21,7 @@ def test_fitting_twice_gives_the_same_weights_which_tell_the_kinds() -> None:
     assert right > 0.9 * len(samples)
 
 
-def test_every_sign_that_is_weighed_is_in_the_vocabulary() -> None:
+def test_every_weighted_feature_is_in_the_vocabulary() -> None:
     weighed = {name for by in weights().values() for name in by}
     signs = {name.removesuffix(f" {form}") for name in weighed for form in SIGN_FORMS if name.endswith(f" {form}")}
     assert signs - {"case", "day", "hour"} <= set(SIGNS)

@@ -1,6 +1,6 @@
-"""What older versions wrote opens for ever; what later ones write is read right or refused by name.
+"""Data from older versions always opens. Data from later versions is either read correctly or refused clearly.
 
-`pack-1.0.json` and `format-1.tar.xz` were written by version 0.1.0 from invented records and are never written anew.
+Version 0.1.0 wrote `pack-1.0.json` and `format-1.tar.xz` from invented records. They are never regenerated.
 """
 
 from __future__ import annotations
@@ -30,7 +30,7 @@ FIRST_PACK = (HERE / "pack-1.0.json").read_text("utf-8")
 
 
 def holds(now: Any, before: Any) -> bool:
-    """Tell whether all that was there is there, whatever was added."""
+    """Whether everything in the old value is in the new one, whatever was added."""
     if isinstance(before, dict) and isinstance(now, dict):
         return all(name in now and holds(now[name], value) for name, value in before.items())
     if isinstance(before, list) and isinstance(now, list):
@@ -89,14 +89,14 @@ def test_columns_of_the_first_archive_that_were_renamed_are_found(first: Path, m
 
 def test_an_archive_takes_the_new_format_with_its_first_new_chunk(first: Path) -> None:
     store = open_store(first)
-    assert json.loads(store.read("archive.json"))["schema_version"] == 1  # to look changes nothing
+    assert json.loads(store.read("archive.json"))["schema_version"] == 1  # reading changes nothing
     small.add(store, "c2", small.packs()[1:2])
     assert json.loads(store.read("archive.json"))["schema_version"] == SCHEMA_VERSION
     with agendaparse.open_archive(first) as archive:
         assert len(list(archive.packs())) == 3
 
 
-def test_a_later_format_is_refused_by_name_at_every_door(tmp_path: Path) -> None:
+def test_a_later_format_is_refused_by_every_entry_point(tmp_path: Path) -> None:
     small.write(tmp_path)
     archive = agendaparse.open_archive(tmp_path)
     (manifest,) = tmp_path.glob("manifests/c3.json")
@@ -106,7 +106,7 @@ def test_a_later_format_is_refused_by_name_at_every_door(tmp_path: Path) -> None
             door()
 
 
-def test_columns_and_tables_of_a_later_version_are_passed_over_and_kept(tmp_path: Path) -> None:
+def test_unknown_columns_and_tables_are_ignored_and_kept(tmp_path: Path) -> None:
     store = small.write(tmp_path)
     part = tmp_path / "tables/rag_rows/c1.parquet"
     table = pq.read_table(part)

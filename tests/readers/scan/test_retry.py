@@ -12,8 +12,8 @@ from tests.readers.scan.draw import DPI, blank, word, write
 SCALE = 0.75  # letters that fit into the boxes of `word`, whichever OpenCV draws them
 
 
-class Knows:
-    """Answers with the same word, sure of it, wherever it is asked."""
+class FakeEngine:
+    """A fake engine that always returns the same word with high confidence."""
 
     name = "Knows"
 
@@ -43,35 +43,35 @@ def page(alone: str, *, confidence: float = 95, low: bool = False) -> tuple[list
 
 def test_a_lone_number_is_retried_with_context() -> None:
     words, *plain = page("7.2")
-    engine = Knows("7.3")
+    engine = FakeEngine("7.3")
     read = retry_words(words, *plain, engine, DPI)
     assert engine.asked == 1
     assert [w.text for w in read][:-1] == [w.text for w in words][:-1]
 
 
 def test_capitals_as_low_as_small_letters_are_read_again() -> None:
-    engine = Knows("success")
+    engine = FakeEngine("success")
     retry_words(*page("SUCCESS", low=True), engine, DPI)
     assert engine.asked == 1
-    engine = Knows("success")
+    engine = FakeEngine("success")
     retry_words(*page("SUCCESS"), engine, DPI)
     assert engine.asked == 0
 
 
 def test_what_was_read_well_is_left_alone() -> None:
     words, *plain = page("Chairman")
-    engine = Knows("nothing")
+    engine = FakeEngine("nothing")
     assert retry_words(words, *plain, engine, DPI) == words
     assert engine.asked == 0
 
 
 def test_an_uncertain_line_is_kept_if_the_retry_is_no_better() -> None:
     words, *plain = page("Ch@irman", confidence=40)
-    assert retry_words(words, *plain, Knows("x", 30), DPI)[-1].text == "Ch@irman"
+    assert retry_words(words, *plain, FakeEngine("x", 30), DPI)[-1].text == "Ch@irman"
 
 
 def test_an_empty_page_has_nothing_to_retry() -> None:
-    assert retry_words([], to_grey(blank()), find_components(to_grey(blank())), Knows("x"), DPI) == []
+    assert retry_words([], to_grey(blank()), find_components(to_grey(blank())), FakeEngine("x"), DPI) == []
 
 
 def test_a_number_before_a_short_word_is_looked_for() -> None:
@@ -82,7 +82,7 @@ def test_a_number_before_a_short_word_is_looked_for() -> None:
         write(pixels, "To approve", 60, 100 + 60 * i, SCALE)
         words += [word("To", 60, y=100 + 60 * i, line=i), word("approve", 95, y=100 + 60 * i, line=i)]
         words[-1].x1 = 260
-    engine = Knows("nothing")
+    engine = FakeEngine("nothing")
     retry_words(words, to_grey(pixels), find_components(to_grey(pixels)), engine, DPI)
     assert engine.asked == 3
 
@@ -94,6 +94,6 @@ def test_a_digit_partly_outside_its_box_is_not_read_twice() -> None:
         write(pixels, "21 approve", 60, 100 + 60 * i, SCALE)
         words += [word("21", 60, y=100 + 60 * i, line=i), word("approve", 95, y=100 + 60 * i, line=i)]
         words[-2].x1, words[-1].x1 = 72, 260
-    engine = Knows("1")
+    engine = FakeEngine("1")
     retry_words(words, to_grey(pixels), find_components(to_grey(pixels)), engine, DPI)
     assert engine.asked == 0

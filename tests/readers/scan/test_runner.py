@@ -112,7 +112,7 @@ class Fails:
         raise EngineError("no memory")
 
 
-class Knows:
+class FakeEngine:
     """Reads the same line on every page."""
 
     name = "Parrot"
@@ -149,7 +149,7 @@ def test_another_engine_can_be_given() -> None:
     data = image_only(untagged("wickmere-parish"), dpi=60)
     page = read(data, ocr=False).pages[0]
     with_pdfium = pypdfium2.PdfDocument(data)
-    (note,) = read_scans(with_pdfium, [page], Knows())
+    (note,) = read_scans(with_pdfium, [page], FakeEngine())
     with_pdfium.close()
     assert "".join(run.text for run in page.runs).split() == ["Present", "Cllr"]
     assert page.confidence is not None

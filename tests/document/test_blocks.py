@@ -35,7 +35,7 @@ def test_segments_without_words_leave_no_gap() -> None:
 
 
 class TestBlock:
-    """Where a block stands."""
+    """The location of a block."""
 
     def test_one_box_a_page(self) -> None:
         lines = [Line(1, [segment("a", y=100)]), Line(1, [segment("b", y=114)]), Line(2, [segment("c")])]
@@ -94,7 +94,7 @@ def test_landscape(width: float, height: float, landscape: bool) -> None:
     assert PageLayout(1, width, height).landscape is landscape
 
 
-def test_a_part_of_a_block_knows_the_lines_it_stands_in() -> None:
+def test_an_excerpt_has_only_its_own_lines() -> None:
     words = ["Trees: the oak", "is to be cut. The", "elm stays."]
     lines = [
         Line(1 + at // 2, [Segment(text, Box(10, 20 * at, 90, 20 * at + 10), [])]) for at, text in enumerate(words)
@@ -106,6 +106,6 @@ def test_a_part_of_a_block_knows_the_lines_it_stands_in() -> None:
     assert block.excerpt("Trees", lines[:1]).pages == (1,)
 
 
-def test_a_bullet_is_no_part_of_the_whole_text() -> None:
+def test_the_full_text_leaves_out_a_bullet() -> None:
     texts = [Block("list_item", "Trees", label=label).full_text for label in ("4.", "•", None)]
     assert texts == ["4. Trees", "Trees", "Trees"]
