@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from agendaparse.document import Cell
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.printed_tables import Row
@@ -11,6 +13,7 @@ from agendaparse.extractors.rag.refs import repair_refs, split_refs
 from agendaparse.extractors.rag.status import Reading, directions, read_cell
 from agendaparse.extractors.rag.structure import RagStructure
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.colours import name_colour
 from agendaparse.grammar.tables.columns import Role
 from agendaparse.grammar.tables.indicator_values import split_status, split_tolerance
 from agendaparse.grammar.tables.status import Direction, Status, has_words
@@ -72,6 +75,8 @@ class _RowBuilder:
         status = reading.status if reading else None
         if status is None and ref is None and (values["title"] is None or _TOTAL.fullmatch(values["title"])):
             return None
+        if not any(cell.text or cell.drawings for cell in row.cells.values()):
+            return None  # a blank row that kept the fill of the one above
         printed_ref = values.get("ref")
         if ref != (printed_ref and printed_ref.rstrip(".")):
             message = f"{printed_ref or 'a missing reference'!r} must be {ref!r} by the sequence"
@@ -116,10 +121,23 @@ class _RowBuilder:
             )
             if not split_status(row.text(column))[1]:
                 values |= {role: reading.rest or None for role, index in self._fields.items() if index == column}
+        elif reading is not None and reading.status is None:
+            reading = self._with_tint(reading, row)
         elif reading is not None and reading.conflicts:
             message = f"{name}: the words say {reading.raw!r}, {', '.join(reading.conflicts)}"
             self._ctx.add_diagnostic("status-conflict", message, row.cells[self._fields["status"]])
         return reading
+
+    def _with_tint(self, reading: Reading, row: Row) -> Reading:
+        """Among coloured ratings, pale grey or blue on the status cell alone is a rating too: a grey "Ongoing"."""
+        column = self._structure.columns[self._fields["status"]]
+        fill = row.cells[column.index].fill
+        colour = name_colour(fill)
+        if colour is None or sum(cell.fill == fill for cell in row.cells.values()) > 1:
+            return reading
+        if not any(fill_status(cell) in GRADES for cell in column.cells):
+            return reading
+        return replace(reading, status=self._key.colours.get(colour, colour), source="colour")
 
     def _misplaced_status(self, row: Row) -> tuple[int, Reading] | None:
         """The status that exactly one other column states, alone or on a line above its text."""

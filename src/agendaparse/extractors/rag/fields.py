@@ -134,6 +134,8 @@ def _naming_fields(columns: Sequence[Column], rows: int) -> Fields:
     """The title, reference and group columns."""
     texts = [c for c in columns if c.is_text and c.role != "ref"]
     title = min(texts, key=lambda c: _title_rank(c, rows), default=None)
+    if title is not None and _describes(title, texts[0], texts) and not _repeats(texts[0], rows):
+        title = texts[0]
     refs = [c for c in columns if c.role == "ref" and c.texts]
     if title is None or _title_rank(title, rows)[0] >= UNSUITABLE:
         title = next((c for c in refs if c.is_text), None)  # "Phase 1"
@@ -146,6 +148,18 @@ def _naming_fields(columns: Sequence[Column], rows: int) -> Fields:
     if groups := [c for c in texts if c.role == "group" and c is not title] or before:
         fields["group"] = groups[0].index
     return fields
+
+
+def _describes(column: Column, first: Column, texts: Sequence[Column]) -> bool:
+    """Whether a column headed "Risks" or "Actions" only says more about what the first text column names.
+
+    It does if it comes well after that column, or if its cells are lists.
+    """
+    if first is column or first.index > 1 or first.role not in (None, "group"):
+        return False
+    listed = sum(sum(block.kind == "list_item" for block in cell.blocks) > 1 for cell in column.cells)
+    between = [c for c in texts if first.index < c.index < column.index and c.role != "group"]
+    return 2 * listed > len(column.cells) or len(between) > 1
 
 
 def _title_rank(column: Column, rows: int) -> tuple[int, int]:

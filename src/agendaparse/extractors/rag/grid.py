@@ -12,10 +12,12 @@ from itertools import takewhile
 
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.printed_tables import Heading, Row, heads_group, holds, read_heading, standing
-from agendaparse.extractors.rag.cells import fill_status
+from agendaparse.extractors.rag.cells import GRADES, fill_status
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import is_pale
 from agendaparse.grammar.tables.columns import FIGURE, column_role, is_known_header
+from agendaparse.grammar.tables.status import read_status
+from agendaparse.grammar.text import fold
 from agendaparse.layout.tables.cut_rows import join_cells
 
 COMMENTARY = "Commentary"
@@ -26,15 +28,28 @@ _COMMENT_LABEL = regex.compile(
     r"(?:(?:latest|performance|service|management|q[1-4]) )?(?:comment(?:s|ary)?|narrative|notes?|update)\b\s*(?::|$)",
     regex.IGNORECASE,
 )
+MAX_HEADER = 60  # characters
 MAX_TITLE_ROWS = 8  # above the header of a spreadsheet export: titles, a key, blank rows
 MIN_COMMENT_WORDS = 12  # of an unlabelled sentence under a row; a shorter one may be a group heading
 
 
 def names_columns(row: Sequence[Cell]) -> bool:
-    """Whether a row consists mostly of the usual column headers."""
+    """Whether a row consists mostly of the usual column headers. "Project Officer | In progress" is a body row."""
     texts = [cell.text for cell in row if cell.text]
-    known = sum(len(text) <= 60 and column_role(text) is not None for text in texts)
-    return known >= 2 and 2 * known >= len(texts) and any(map(is_known_header, texts))
+    known = [text for text in texts if len(text) <= MAX_HEADER and column_role(text) is not None]
+    if len(known) < 2 or 2 * len(known) < len(texts) or not any(map(is_known_header, texts)):
+        return False
+    return not any(_is_status_value(cell, row) for cell in row)
+
+
+def _is_status_value(cell: Cell, row: Sequence[Cell]) -> bool:
+    """Whether a cell holds a status that is not also a header, as "On track?" and "Completed" can be."""
+    word = read_status(cell.text, leading=False)
+    if word is None or word.strength == "letter":
+        return False
+    if fill_status(cell) in GRADES and sum(other.fill == cell.fill for other in row) == 1:
+        return True
+    return not cell.bold and cell.fill is None and fold(cell.text) in ("in progress", "not started", "no update")
 
 
 def find_heading(table: Table) -> Heading:

@@ -12,7 +12,12 @@ _NUMBERED = regex.compile(
     r"""(?:
           (?P<ref>\p{Lu}{1,6}(?:[ /-]\p{Lu}{1,4})?[ ._/-]?\d+(?:[._/-]\d+)*\p{L}?)[.:]?     # KPI 4, CS-01a
         | (?P<ref>\d+(?:\.\d+)+\p{L}?)[.:]?                                                 # 1.2
-        | \(?(?P<ref>\d{1,3}\p{Ll}?)[.):]                                                   # 3.  (3)
+        | (?P<ref>\d{1,3}\.?\ ?\(?\p{L})\)                                                  # 1. A)  2(b)
+        | (?P<ref>\d{1,3}\.\p{L})[.:]?                                                      # 1.a
+        | \(?(?P<ref>\d{1,3}\p{L}?|\p{L}|[ivx]{2,5})[.):]                                    # 3.  (3)  b)  iv.
+        | (?P<ref>\d{1,3}\p{Ll})(?=\ \p{Lu})                                                # 3a
+        | (?P<ref>(?:Action|Risk|Recommendation|Rec|Measure|Indicator|Milestone|Project|Option)
+            \ \d+(?:\.\d+)*\p{L}?)[.:]?                                                     # Action 3:
     )\s*[-–—:]?\s+(?P<title>[\p{L}%#£].+)""",
     regex.DOTALL | regex.VERBOSE,
 )
@@ -31,7 +36,13 @@ def split_refs(rows: Sequence[tuple[str, str | None]]) -> list[tuple[str | None,
     distinct = {(match["ref"], group) for match, (_, group) in zip(matches, rows, strict=True) if match}
     if len(distinct) < NUMBERED_SHARE * sum(bool(title) for title, _ in rows):
         return []
-    return [(one["ref"], one["title"]) if one else (None, title) for one, (title, _) in zip(matches, rows, strict=True)]
+    pairs = zip(matches, rows, strict=True)
+    return [(_tidy(one["ref"]), one["title"]) if one else (None, title) for one, (title, _) in pairs]
+
+
+def _tidy(ref: str) -> str:
+    """Close up "1. A" to "1.A", and restore the bracket of "2(b"."""
+    return ref.replace(". ", ".") + ")" * ("(" in ref)
 
 
 def repair_refs(rows: Sequence[tuple[str, str | None]]) -> list[str | None]:

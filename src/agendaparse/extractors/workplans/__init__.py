@@ -46,11 +46,15 @@ def build_plan(plan: Plan, paper: Paper, front_sheet: Paper | None, ctx: Context
         report = paper if paper.kind == "report" else paper.parent
         written = as_at or _date_of(front_sheet) or _date_of(report)
         register = _with_years(register, titles, written, plan, ctx)
+    is_register = any(map(_is_register_row, plan.rows))
+    entries = entries_by_date(plan.rows, register, ctx)
+    if is_register:  # items that have no meeting yet are in the register only
+        entries = [entry for entry in entries if entry.date or entry.date_raw] or entries
     return WorkPlan(
         title=tidy_title(title) if title else None,
         as_at=as_at,
-        entries=tuple(entries_by_date(plan.rows, register, ctx)),
-        register=tuple(entry for entry in register if entry.title) if any(map(_is_register_row, plan.rows)) else (),
+        entries=tuple(entries),
+        register=tuple(entry for entry in register if entry.title) if is_register else (),
         where=ctx.where(plan.heading or (), plan.sources),
     )
 

@@ -21,7 +21,7 @@ from agendaparse.extractors.workplans.layouts import (
 )
 from agendaparse.extractors.workplans.rows import Header, PlanRow, find_header, register_rows
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.bodies import is_council_name
+from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.tables.plan_columns import is_administrative, is_plan_title, strip_as_at
@@ -30,12 +30,15 @@ from agendaparse.grammar.text import fold
 from agendaparse.split.paper import Paper
 
 MAX_TITLE_WORDS = 16
+ITEMS_PER_MEETING = 2  # on average, in a plan that is not called one
 MAX_NAME_WORDS = 8  # of a plan's name that is not styled as a heading
+YEAR_BLOCKS = 3  # at the start of a paper, among which a committee and its year may be the only title
 TITLE_BLOCKS = 20  # at the start of a report, among which its title is printed
 
 _TAKEN = regex.compile(r"\bdelegated\b|(?<!\bbe )\b(?:taken|made)\b|\brecord of\b", regex.IGNORECASE)
 """In the heading of a register of past decisions."""
 _BY_COUNCIL = regex.compile(r"^(?P<council>.{4,60}?)\s*[-–—:]\s*(?P<title>.+)$")
+_COMMITTEE_YEAR = regex.compile(r"(?P<committee>.{4,100}?)[ ,:(–-]{1,4}20\d\d ?[/–-] ?(?:20)?\d\d\)?")
 _COUNCILLOR = regex.compile(rf"{CLLR}\b\.?\s*(?P<name>.+)", regex.IGNORECASE)
 
 
@@ -67,9 +70,9 @@ class _Finder:
         self._paper = paper
         titled = bool(paper.title and is_plan_title(paper.title))
         self._is_plan = paper.kind == "work_plan" or (titled and paper.kind != "report")
-        self._about_plan = titled or any(
-            block.kind != "heading" and _is_title_text(block) for block in islice(paper.blocks, TITLE_BLOCKS)
-        )
+        opening = list(islice(paper.blocks, TITLE_BLOCKS))
+        self._about_plan = titled or any(block.kind != "heading" and _is_title_text(block) for block in opening)
+        self._year_heading = next((block for block in opening[:YEAR_BLOCKS] if _names_committee_year(block)), None)
         self._title: Block | None = None  # the last heading that names a plan
         self._heading: Block | None = None  # the nearest heading
         self._header: Header | None = None  # of the last register, for a continuation without one
@@ -95,7 +98,7 @@ class _Finder:
         dated = is_planned_time(heading)
         under_title = self._title is not None and (not heading or dated or is_unscheduled(heading))
         expected = self._is_plan or under_title
-        if not (expected or self._about_plan or self._is_decision_register(table, heading)):
+        if not (expected or self._about_plan or self._year_heading or self._is_decision_register(table, heading)):
             return
         if is_administrative([heading, *(cell.text for cell in _labels(table))]):
             return
@@ -105,8 +108,10 @@ class _Finder:
         expected = expected or self._is_decision_register(table, heading)
         if not self._are_planned_items(rows, expected=expected, is_form=len(table.rows) > 2):
             return
+        if not (expected or self._about_plan or _lists_business(rows)):
+            return
         if not self.plans or (self._title is not None and self.plans[-1].heading is not self._title):
-            self.plans.append(Plan(self._title))
+            self.plans.append(Plan(self._title or self._year_heading))
         self.plans[-1].rows.extend(rows)
         self.plans[-1].sources.append(table)
 
@@ -159,6 +164,17 @@ def _labels(table: Table) -> list[Cell]:
     """The cells that may be a table's headers or a form's labels."""
     first_column = (row[0] for row in table.rows[1:12] if row and len(row) <= 2)
     return [*(cell for row in table.rows[:1] for cell in row), *first_column]
+
+
+def _names_committee_year(block: Block) -> bool:
+    """Whether a heading is only a committee and a municipal year, as on a work programme without that name."""
+    match = _COMMITTEE_YEAR.fullmatch(block.text) if block.emphasised and block.word_count <= MAX_TITLE_WORDS else None
+    return match is not None and is_committee(match["committee"])
+
+
+def _lists_business(rows: Sequence[PlanRow]) -> bool:
+    """Whether meetings have several different items each, unlike a calendar, which gives each a time and a venue."""
+    return len({row.text("title") for row in rows}) >= ITEMS_PER_MEETING * len({row.date for row in rows})
 
 
 def _is_councillor(title: str) -> bool:

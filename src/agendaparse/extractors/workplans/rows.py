@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from itertools import pairwise
@@ -20,6 +21,13 @@ from agendaparse.layout.tables import join_cut_rows
 
 _SEVERAL = regex.compile(r"\b(?:items|topics|reports|matters|issues|subjects|agenda$)|\(s\)", regex.IGNORECASE)
 """In the header of a column whose cells list several items."""
+_MEETING_NUMBER = regex.compile(r"(?:meeting )?\d{1,2}(?:st|nd|rd|th)?\.?", regex.IGNORECASE)
+_PLACEHOLDER = regex.compile(
+    r"tb[acd]|to be (?:confirmed|agreed|determined|advised)|none|n/a|[-–—]+"
+    r"|no (?:items?|business|reports?)(?: (?:currently |yet )?(?:scheduled|planned|identified))?",
+    regex.IGNORECASE,
+)
+DATES_PER_NOTE = 2  # in a column of dates that also has notes such as "Site visit, week of 3 May"
 HEADER_ROWS = 4  # at the top of a table, among which its header is
 KNOWN_HEADERS = 0.5  # share of the headers that must have a role
 
@@ -126,7 +134,7 @@ def register_rows(table: Table, header: Header | None, group: str | None = None)
         group: The date of the meeting whose items it continues.
     """
     table = join_cut_rows(table)
-    header = header or _dates_first(table)
+    header = header or _header_by_content(table)
     if header is None:
         return []
     above = [cell.text for row in table.rows[: header.row + 1] for cell in row if is_planned_date(cell.text)]
@@ -147,7 +155,10 @@ def register_rows(table: Table, header: Header | None, group: str | None = None)
             row = _row(cells, header, group)
             if row.text("date") and _dates_lead(header):  # printed once for the items below it
                 group = row.date
-            rows.extend(_split_items(row) if row.text("title") else ())
+            if _PLACEHOLDER.fullmatch(row.text("title").strip(" .()")):
+                rows.extend([PlanRow({"date": row.cells["date"]})] if row.text("date") else ())
+            elif row.text("title"):
+                rows.extend(_split_items(row))
     return rows
 
 
@@ -170,21 +181,37 @@ def _titles_are_bold(rows: Sequence[PlanRow]) -> bool:
     return bool(rows) and "title" in rows[-1].cells and rows[-1].cells["title"].bold
 
 
-def _dates_first(table: Table) -> Header | None:
-    """The columns of a table without a known header: a date starts each row, and the wordiest column is the title."""
-    rows = [row for row in table.rows if any(cell.text for cell in row)]
-    top = -1 if rows and any(is_planned_date(cell.text) for cell in rows[0]) else 0
-    firsts = [row[0] for row in rows[top + 1 :] if row[0].column == 0 and row[0].text]
-    dated = sum(is_planned_date(cell.text) for cell in firsts)
-    if table.width < 2 or not dated or dated + sum(is_unscheduled(cell.text) for cell in firsts) < len(firsts):
+def _header_by_content(table: Table) -> Header | None:
+    """The columns of a table whose header is missing, partly blank or unknown.
+
+    The first column with words must be mostly dates, and the wordiest column after it holds the titles.
+    """
+    rows = [(number, row) for number, row in enumerate(table.rows) if sum(bool(cell.text) for cell in row)]
+    start = next((n for n, (_, row) in enumerate(rows) if any(is_planned_date(cell.text) for cell in row)), None)
+    if table.width < 2 or start is None or start > HEADER_ROWS:
         return None
-    if (dated == 1 and len(table.rows) > 2) or (top == 0 and plan_role(rows[0][0].text) not in ("date", None)):
+    top, above = rows[start - 1] if start else (-1, [])
+    names = {cell.column: cell.text for cell in above if cell.text and cell.colspan < table.width}
+    body = [cell for _, row in rows[start:] for cell in row if cell.text]
+    date = _date_column(body, len(table.rows))
+    if date is None or plan_role(names.get(date, "")) not in ("date", None):
         return None
-    cells = [cell for row in rows[top + 1 :] for cell in row if cell.column > 0 and not is_planned_date(cell.text)]
-    lengths = {n: sum(len(cell.text) for cell in cells if cell.column == n) for n in range(1, table.width)}
-    title = max(lengths, key=lambda column: lengths[column])
-    names = {cell.column: cell.text for cell in table.rows[0] if cell.text} if top == 0 else {}
-    return Header(top, table.width, {0: "date", title: "title"}, names) if lengths[title] else None
+    lengths: Counter[int] = Counter()
+    for cell in body:
+        if cell.column > date and not is_planned_date(cell.text):
+            lengths[cell.column] += len(cell.text)
+    if not lengths:
+        return None
+    return Header(top, table.width, {date: "date", lengths.most_common(1)[0][0]: "title"}, names)
+
+
+def _date_column(body: Sequence[Cell], rows: int) -> int | None:
+    """The first column, or the second after one of meeting numbers, if it holds dates and few other notes."""
+    column = 1 if all(_MEETING_NUMBER.fullmatch(cell.text) for cell in body if cell.column == 0) else 0
+    texts = [cell.text for cell in body if cell.column == column]
+    dated = sum(map(is_planned_date, texts))
+    notes = len(texts) - dated - sum(is_unscheduled(text) and not is_planned_date(text) for text in texts)
+    return column if dated > DATES_PER_NOTE * notes and (dated > 1 or rows <= 2) else None
 
 
 def _split_items(row: PlanRow) -> list[PlanRow]:
@@ -194,7 +221,8 @@ def _split_items(row: PlanRow) -> list[PlanRow]:
     paired = len(officers) == len(titles) and all(is_person_name(officer.text) for officer in officers)
     blocks = row.cells["title"].blocks
     listed = len(blocks) > 1 and all(block.kind == "list_item" for block in blocks)
-    per_meeting = (len(row.named) == 2 and "date" in row.cells) or _SEVERAL.search(row.header)
+    columns = [text for text in row.named.values() if not _MEETING_NUMBER.fullmatch(text)]
+    per_meeting = ("date" in row.cells and (len(columns) == 2 or not row.header)) or _SEVERAL.search(row.header)
     if len(titles) < 2 or not (paired or listed or per_meeting):
         return [row]
     rows = []

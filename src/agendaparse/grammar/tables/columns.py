@@ -30,7 +30,7 @@ HEADERS: dict[Role, tuple[str, ...]] = {
         "output", "outputs", "detail", "details", "camau", "gweithredu", "mesur", "dangosydd", "disgrifiad",
         "work stream", "workstream", "risk description", "risk title", "issue", "programme", "audit", "audit title",
         "target/action", "pledge", "promise", "step", "steps", "key steps", "short name", "metric", "metrics", "saving",
-        "proposal", "finding", "definition", "intervention",
+        "proposal", "option", "options", "contract", "finding", "definition", "intervention",
     ),
     "group": (
         "priorities", "themes", "objectives", "outcomes", "goals", "directorate", "service", "service area",

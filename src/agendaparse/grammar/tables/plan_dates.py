@@ -81,7 +81,8 @@ def infer_dates(texts: Sequence[str], titles: Sequence[str], written: datetime.d
     """Give a year to the dates printed without one.
 
     The year comes from the first of these that gives one: the municipal or calendar year in a title, the nearest date
-    in the list that has its year, and the date on which the plan was written. A printed weekday must agree.
+    in the list that has its year, and the date on which the plan was written. A printed weekday must agree,
+    unless most other dates confirm the year and so show it to be a typing error.
 
     Args:
         texts: The dates of a plan as printed, in order.
@@ -101,6 +102,7 @@ def infer_dates(texts: Sequence[str], titles: Sequence[str], written: datetime.d
     offsets = dict(zip(dates, _year_offsets(list(dates.values())), strict=True))
     period = next((found for title in titles if (found := find_period(title)) and found.whole_year), None)
     inferred: dict[str, datetime.date] = {}
+    wrong_weekday: dict[str, datetime.date] = {}
     for text, one in dates.items():
         if text in full:
             continue
@@ -110,10 +112,15 @@ def infer_dates(texts: Sequence[str], titles: Sequence[str], written: datetime.d
             full[neighbour].year + offsets[text] - offsets[neighbour] if neighbour else None,
             _first_year(list(dates.values()), max(offsets.values()), written) + offsets[text] if written else None,
         ]
-        candidates = (make_date(year, one.month, one.day) for year in years if year)
-        if date := next((date for date in candidates if date and one.weekday in (None, date.weekday())), None):
+        candidates = [date for year in years if year and (date := make_date(year, one.month, one.day))]
+        if date := next((date for date in candidates if one.weekday in (None, date.weekday())), None):
             inferred[text] = date
-    return inferred
+        elif candidates:
+            wrong_weekday[text] = candidates[0]
+    confirmed = len(full) + sum(dates[text].weekday is not None for text in inferred)
+    if confirmed > 2 * len(wrong_weekday):
+        inferred |= wrong_weekday
+    return {text: inferred[text] for text in dates if text in inferred}
 
 
 def _month_day(text: str) -> _MonthDay | None:

@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
 
 from agendaparse.document import Box, Run, Tag
 from agendaparse.layout.tables.columns import Interval
 from agendaparse.layout.tables.grid import Grid
+
+MAX_PADDING = 8.0  # points between a cell's border and a fill that is drawn behind its text only
+PADDED_SPAN = 3  # drawn columns in a cell with such padding on both sides
 
 
 @dataclass(slots=True)
@@ -131,9 +134,7 @@ class Places:
         width = max(d.column + d.colspan for d in drafts)
         height = max(d.row for d in drafts) + 1
         for page, drawn in self.drawn.items():
-            if drawn.columns == width:
-                for column in range(width):
-                    self._columns.setdefault((page, column), column)
+            self._infer_columns(page, drawn, width)
             for row in range(height):
                 if self._page_of_row.get(row) != page or (page, row) in self._rows:
                     continue
@@ -141,6 +142,21 @@ class Places:
                 guess = before + 1 if before is not None else after - 1 if after is not None else -1
                 if 0 <= guess < drawn.rows and guess != after:
                     self._rows[page, row] = guess
+
+    def _infer_columns(self, page: int, grid: Grid, width: int) -> None:
+        """Match the columns without text to the unused drawn columns between their neighbours."""
+        if grid.columns == width:
+            for column in range(width):
+                self._columns.setdefault((page, column), column)
+            return
+        used = {grid.regions[index] for (number, _, _), index in self._at.items() if number == page}
+        covered = {n for one in used if one.colspan <= PADDED_SPAN for n in range(one.column, one.column + one.colspan)}
+        unused = [n for n in range(grid.columns) if n not in covered and grid.xs[n + 1] - grid.xs[n] > MAX_PADDING]
+        matched = [(column, at) for (number, column), at in self._columns.items() if number == page]
+        for (left, low), (right, high) in pairwise([(-1, -1), *sorted(matched), (width, grid.columns)]):
+            between = [n for n in unused if low < n < high]
+            if len(between) == right - left - 1:
+                self._columns.update({(page, column): at for column, at in enumerate(between, left + 1)})
 
 
 def _pages_of_rows(drafts: list[Draft]) -> dict[int, int]:
@@ -164,14 +180,7 @@ def put_under_columns(drafts: Sequence[Draft]) -> None:
     short = [row for row in rows.values() if row[-1].column + row[-1].colspan < width]
     if not short or any(draft.rowspan > 1 for draft in drafts):
         return
-    columns: dict[int, Interval] = {}
-    for row in rows.values():
-        if len(row) == width:
-            for draft in row:
-                if draft.runs:
-                    x0, x1 = _extent(draft)
-                    low, high = columns.get(draft.column, (x0, x1))
-                    columns[draft.column] = min(x0, low), max(x1, high)
+    columns = _column_extents(draft for row in rows.values() if len(row) == width for draft in row)
     for row in short:
         places = [_columns_under(draft, columns) for draft in row]
         if len(row) == 1 and len(places[0]) > 1:
@@ -179,6 +188,35 @@ def put_under_columns(drafts: Sequence[Draft]) -> None:
         elif all(len(place) == 1 for place in places) and all(a < b for a, b in pairwise(places)):
             for draft, (column,) in zip(row, places, strict=True):
                 draft.column = column
+
+
+def clear_end_of_row_marks(drafts: Sequence[Draft]) -> None:
+    """Move text out of the extra last cell with which Word tags the end of each row.
+
+    Word puts the second half of a cell that a page break cut there. It goes to the empty cell where it is printed.
+    """
+    last = max(draft.column for draft in drafts)
+    filled = [draft for draft in drafts if draft.runs and draft.colspan == 1]
+    misplaced = [draft for draft in filled if draft.column == last]
+    if len({page for draft in misplaced for page in draft.runs}) < len(misplaced):
+        return  # more than one on a page: a real column
+    columns = _column_extents(draft for draft in filled if draft.column < last)
+    empty = {(draft.row, draft.column): draft for draft in drafts if not draft.runs and draft.colspan == 1}
+    for draft in misplaced:
+        under = _columns_under(draft, columns)
+        if len(under) == 1 and (other := empty.get((draft.row, under[0]))) is not None:
+            other.column, draft.column = draft.column, other.column
+
+
+def _column_extents(drafts: Iterable[Draft]) -> dict[int, Interval]:
+    """The horizontal extent of the text in each column."""
+    columns: dict[int, Interval] = {}
+    for draft in drafts:
+        if draft.runs:
+            x0, x1 = _extent(draft)
+            low, high = columns.get(draft.column, (x0, x1))
+            columns[draft.column] = min(x0, low), max(x1, high)
+    return columns
 
 
 def _extent(draft: Draft) -> Interval:

@@ -11,6 +11,7 @@ from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.tables.headings import heading_rows, repeated_heading
 
 ALIGNED = 4.0  # points two column edges may differ
+PADDING = 8.0  # points by which a fill behind the text may be inset from the border of its cell
 BINDING = 45.0  # points that text stands further in on every other page, for pages bound like a book
 MAX_CAPTION = 3  # lines of a caption that may be repeated above each part of a table
 FULL_LINE = 0.92  # share of the paragraph's width that a line must have to be called full
@@ -84,6 +85,8 @@ def column_map(above: Table, below: Table) -> tuple[list[int], list[int]] | None
         return None
     if abs(above.box.x0 + shift - below.box.x0) > ALIGNED or abs(above.box.x1 + shift - below.box.x1) > ALIGNED:
         return None
+    if len(ours) == len(theirs) > 2 and all(abs(a - b) <= PADDING for a, b in zip(ours, theirs, strict=True)):
+        return same, same
     if above.width == below.width and repeated_heading(above, below):
         return same, list(range(below.width))  # edges found in the white between figures move with the figures
     if len(above.rows) > 2 or (len(above.rows) == 2 and above.width == 2):  # the latter is two labels with values

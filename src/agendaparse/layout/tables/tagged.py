@@ -8,7 +8,7 @@ from dataclasses import replace
 from agendaparse.document import Block, Box, Cell, Page, Run, Spans, Table, Tag
 from agendaparse.layout.tables.cells import cell_blocks, mend_broken_words, table_of
 from agendaparse.layout.tables.grid import DrawnPages, Grid, could_be_table
-from agendaparse.layout.tables.places import Draft, Places, put_under_columns
+from agendaparse.layout.tables.places import Draft, Places, clear_end_of_row_marks, put_under_columns
 from agendaparse.layout.tagged import TagFlow, tables_in
 
 RunsAt = Callable[[int, int], Sequence[Run]]
@@ -61,6 +61,7 @@ class TaggedTables:
         drafts = self._drafts(tag)
         if not any(draft.runs for draft in drafts):
             return None
+        clear_end_of_row_marks(drafts)
         repeated = _without_repeats(drafts, self.claimed)
         pages = sorted({page for draft in drafts for page in draft.runs})
         if self._fragmented.issuperset(pages):
@@ -68,6 +69,8 @@ class TaggedTables:
         places = Places(drafts, {page: self._grids(page) for page in pages})
         places.straighten(drafts)
         cells = [self._cell(draft, places, draft.row in repeated) for draft in drafts]
+        if places.ruled:
+            cells = _without_undrawn_last_column(cells)
         head = self._untagged_head(places, pages, _texts(cells, 0))
         if head:
             shift = max(cell.row + cell.rowspan for cell in head)
@@ -200,6 +203,17 @@ def _without_repeats(drafts: list[Draft], claimed: set[int]) -> set[int]:
             claimed.update(id(run) for page in pages[1:] for run in draft.runs.get(page, ()))
             draft.runs = {page: runs for page, runs in draft.runs.items() if page == pages[0]}
     return repeated
+
+
+def _without_undrawn_last_column(cells: list[Cell]) -> list[Cell]:
+    """Drop a last column that is neither written in nor drawn: Word tags the end of each row as a cell."""
+    last = max(cell.column for cell in cells)
+    if any(cell.blocks or cell.box is not None or cell.fill is not None for cell in cells if cell.column == last):
+        return cells
+    kept = [cell for cell in cells if cell.column < last]
+    for cell in kept:
+        cell.colspan = min(cell.colspan, last - cell.column)
+    return kept
 
 
 def _words(runs: Sequence[Run]) -> list[str]:
