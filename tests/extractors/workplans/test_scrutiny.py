@@ -67,6 +67,28 @@ LAYOUTS = {
         *(heading("15 July"), paragraph("• Damp"), paragraph("Tenants will attend."), paragraph("• Rents")),
         *(heading("3 February"), paragraph("• Repairs"), heading("Items to be scheduled"), paragraph("• Garages")),
     ],
+    "a blank header and a note among the dates": [
+        rows("Housing Scrutiny ; < ; <", " ; Date ; ", "1 ; Tuesday 15 July ; • Damp", " ;  ; • Rents",
+             " ; To be arranged ; ", "2 ; Tuesday 3 February ; • Repairs")
+    ],
+    "no header, with officers": [
+        rows("15 July ; Damp ; Ann Roe", " ; Rents ; Bo Lee", "3 February ; Repairs ; Bo Lee", header=False)
+    ],
+    "unknown headers": [
+        rows("Scrutiny activity ; Objective ; Timing", "Damp ; To review ; 15 July", "Rents ; To note ; 15 July",
+             "Repairs ; To hear ; 3 February")
+    ],
+    "a column for each kind of business": [
+        rows("Date ; Pre-decision scrutiny ; Monitoring", "15 July ; Damp ; Rents", "3 February ; None ; Repairs")
+    ],
+    "items between semicolons": [rows("Date ; Business", "15 July ; Damp; Rents", "3 February ; Repairs")],
+    "a revised date": [
+        rows("Topic ; Original date ; Revised date", "Damp ; 3 June ; 15 July", "Rents ; 15 July ; ",
+             "Repairs ; 3 February ; ")
+    ],
+    "a line for each meeting": [paragraph("15 July: Damp; Rents"), paragraph("3 February – Repairs")],
+    "a date after each item": [*map(paragraph, ["• Damp (15 July)", "• Rents (15 July)", "• Repairs (3 February)"])],
+    "plain lines": [*map(paragraph, ["15 July", "Damp", "Rents", "3 February", "Repairs"])],
     "bold titles with descriptions": [
         rows("Date ; Items", "15 July ; **Damp**|To review it.|**Rents**|To note them.", "3 February ; **Repairs**")
     ],
@@ -111,6 +133,12 @@ def test_other_tables_add_no_rows(other):
         (["15/07"], "Plan 2031/32", None, ["2031-07-15"]),
         (["15 July"], "Plan", None, []),
         (["Monday 15 July"], "Plan 2031/32", None, []),  # a Tuesday in 2031
+        (
+            ["Tuesday 15 July", "Monday 14 October", "Tuesday 2 December", "Tuesday 3 February"],  # one is mistyped
+            "Plan 2031/32",
+            None,
+            ["2031-07-15", "2031-10-14", "2031-12-02", "2032-02-03"],
+        ),
         (["Not before 15 July"], "Plan 2031/32", None, []),
     ],
 )
@@ -125,3 +153,29 @@ def test_an_inferred_year_is_reported():
     (found,) = extract_work_plans([front, plan], ctx)
     assert [(str(entry.date), entry.date_raw) for entry in found.entries][1] == ("2032-02-03", "3 February")
     assert codes(ctx) == ["plan-year-inferred"]
+
+
+def test_a_plan_may_be_titled_only_by_its_committee_and_year():
+    title = heading("Housing Scrutiny Commission 2031/32")
+    plan = rows("Date ; Items", "15 July ; Damp|Rents", "3 February ; Repairs|Voids")
+    assert [date for date, _ in entries(title, plan, kind="other")] == ["2031-07-15", "2032-02-03"]
+    assert entries(title, rows("Date ; Venue", "15 July ; Town Hall", "3 February ; Library"), kind="other") == []
+
+
+@pytest.mark.parametrize("text", ["TBC", "No items", "Meeting cancelled"])
+def test_a_placeholder_is_not_an_item(text):
+    assert entries(heading(TITLE), rows("Date ; Items", "15 July ; Damp", f"3 February ; {text}"))[1][1] == ()
+
+
+def test_items_without_a_meeting_are_in_the_register_only():
+    plan = rows("Item ; Date ; Lead", "Damp ; 15 July ; Ann Roe", "Garages ;  ; Bo Lee")
+    (found,) = extract_work_plans([paper(heading(TITLE), plan, kind="work_plan")], Context())
+    assert [entry.items for entry in found.entries] == [("Damp",)]
+    assert [entry.title for entry in found.register] == ["Damp", "Garages"]
+
+
+def test_lettered_points_belong_to_the_item_above_them():
+    plan = rows("Date ; Items", "15 July ; Damp:|surveys|repairs|Rents|Voids")
+    for block, label in zip(plan.rows[1][1].blocks[1:], ("(a)", "(b)"), strict=False):
+        block.label, block.kind = label, "list_item"
+    assert entries(heading(TITLE), plan) == [("2031-07-15", ("Damp", "Rents", "Voids"))]

@@ -219,3 +219,21 @@ def test_rows_whose_empty_cells_were_left_out_stand_under_their_columns():
     printed = read_printed(table)
     assert (printed.title, printed.columns) == (rows[0][0][0], ("", "2031", "2032"))
     assert printed.rows == (("Debt", "12.5", "13.0"), ("Total", "", "13.1"))
+
+
+def test_the_cell_that_marks_the_end_of_a_row_is_no_column():
+    tagger = Tagger(Paper().grid())
+    table = tagger.table([["", "", ""], *ROWS[1:]])
+    for number, row in enumerate(table.children):
+        row.children.append(tagger.cell("" if number else "overflow", XS[1] + 5, YS[0] + 15))
+    assert said(tagger.reader().table(table)) == [["", "overflow", ""], *ROWS[1:]]
+
+
+def test_a_column_of_fills_without_text_is_found_in_a_padded_grid():
+    xs = [50.0, 150.0, 300.0, 305.0, 445.0, 450.0]
+    paper = Paper().grid(xs)
+    paper.area(305, YS[1], 445, YS[2], 0x00B050)
+    tagger = Tagger(paper)
+    tag = tagger.table([[*row[:2], ""] for row in ROWS])
+    table = tagger.reader().table(tag)
+    assert [row[2].fill for row in table.rows] == [None, 0x00B050, None]

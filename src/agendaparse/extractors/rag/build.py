@@ -16,7 +16,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import name_colour
 from agendaparse.grammar.tables.columns import Role
 from agendaparse.grammar.tables.indicator_values import split_status, split_tolerance
-from agendaparse.grammar.tables.status import Direction, Status, has_words
+from agendaparse.grammar.tables.status import Direction, Status, has_words, read_status
 from agendaparse.grammar.text import fold
 from agendaparse.models.rag import RagPeriod, RagRow, RagTable
 
@@ -82,6 +82,7 @@ class _RowBuilder:
             message = f"{printed_ref or 'a missing reference'!r} must be {ref!r} by the sequence"
             self._ctx.add_diagnostic("ref-repaired", message, row.cells.get(self._fields.get("ref", -1)) or row.own)
         target, tolerance = self._target(row, self._fields.get("target"))
+        previous = self._past_status(row, self._fields.get("previous_status"), self._fields.get("previous"))
         return RagRow(
             ref=ref,
             ref_raw=printed_ref,
@@ -90,7 +91,7 @@ class _RowBuilder:
             status=status,
             status_raw=raw,
             status_source=reading.source if reading else "text" if raw else None,
-            previous_status=self._past_status(row, self._fields.get("previous_status"), self._fields.get("previous")),
+            previous_status=previous or (reading.previous if reading else None),
             direction=self._direction(row, name),
             due=values.get("due"),
             lead=values.get("lead"),
@@ -180,7 +181,7 @@ class _RowBuilder:
 
     def _direction(self, row: Row, name: str) -> Direction | None:
         cell = row.cells.get(self._fields.get("direction", -1))
-        if cell is None:
+        if cell is None or ((word := read_status(cell.text)) is not None and word.previous):  # "Amber → Green"
             return None
         found = directions(cell, self._key, of_risk=self._of_risk)
         if self._coloured_arrows and "the words" not in found and (coloured := _direction_by_colour(cell)):

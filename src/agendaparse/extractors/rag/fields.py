@@ -14,6 +14,9 @@ from agendaparse.grammar.tables.columns import Role
 from agendaparse.grammar.tables.status import read_arrow, read_direction
 
 _REF = regex.compile(r"\(?(?:[\p{L}&]{1,8}[ .:/_-]{0,3}){0,3}\d+(?:[.:/_ -]\d+)*\s?\(?\p{L}{0,3}[.)]?|\(?\p{L}[.)]?")
+_TARGET_SYNONYM = regex.compile(
+    r"(?:\S+ ){0,2}(?:plan(?:ned)?|goal|aim|expected|expectation|standard|profiled?|ambition|sla)", regex.I
+)
 _LONG_TERM = regex.compile(r"\b(?:long|annual|year|12 months)\b", regex.I)
 _WHOLE_YEAR = regex.compile(r"\b(?:annual|year[ -]end|full[ -]year|end of year|next|stretch)\b", regex.I)
 _PART_SCORE = regex.compile(r"\b(?:likelihood|impact|probability|severity)\b", regex.I)
@@ -48,8 +51,9 @@ def assign_fields(columns: Sequence[Column], ratings: Sequence[Column], rows: in
         fields["previous_status"] = previous.index
     for column in columns:
         column.role = _role_by_content(column, column in ratings)
+    _infer_figure_roles(columns)
     fields |= _figure_fields(columns, status)
-    others = [c for c in columns if c not in ratings and c.index not in fields.values()]
+    others = [c for c in columns if c.role == "ref" or (c not in ratings and c.index not in fields.values())]
     fields |= _naming_fields(others, rows)
     fields |= _other_fields([c for c in others if c.index not in fields.values()])
     if "direction" not in fields and (arrows := _arrows_beside_values(columns, fields)) is not None:
@@ -60,7 +64,7 @@ def assign_fields(columns: Sequence[Column], ratings: Sequence[Column], rows: in
 def _role_by_content(column: Column, rates: bool) -> Role | None:
     """The header's role, unless the cells contradict it."""
     role = column.role
-    if rates:
+    if rates and role != "ref":
         return "actual" if role in ("actual", "period") and column.figures else "status"
     if column.texts and all(read_direction(text) is not None for text in column.texts):
         return "direction"
@@ -79,10 +83,25 @@ def _role_by_content(column: Column, rates: bool) -> Role | None:
     return role
 
 
+def _infer_figure_roles(columns: Sequence[Column]) -> None:
+    """Beside a result, figures under "Plan", "Goal" or "Standard" are its target, unless there is a target column."""
+    roles = {column.role for column in columns}
+    if "actual" in roles and "target" not in roles:
+        for column in columns:
+            if _TARGET_SYNONYM.fullmatch(column.header) and column.figures:
+                column.role = "target"
+
+
 def _holds_references(column: Column) -> bool:
     texts = column.texts
     if not texts or not all(len(text) <= 16 and _REF.fullmatch(text) for text in texts):
         return False
+    if (
+        column.index > 0
+        and all(map(str.isdecimal, texts))
+        and texts != sorted({*texts}, key=lambda text: text.zfill(4))
+    ):
+        return False  # counts, under a header such as "Recommendations"
     worded = any(regex.search(r"\p{Ll}{4}", text) for text in texts)  # "Phase 1" may be a name
     return column.index == 0 or (column.role == "title" and not worded)
 

@@ -12,7 +12,13 @@ from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.printed_tables import written
 from agendaparse.extractors.rag.cells import GRADES, arrow_in, fill_name, icon_colour, ink_status, symbol_in
 from agendaparse.grammar.tables.status import ARROWS, COLOUR_WORDS, Arrow, Direction, Status, has_words, read_status
-from agendaparse.grammar.tables.status_keys import colour_entries, defined_direction, defined_status, symbol_entries
+from agendaparse.grammar.tables.status_keys import (
+    colour_entries,
+    defined_direction,
+    defined_status,
+    letter_entries,
+    symbol_entries,
+)
 from agendaparse.grammar.text import fold
 
 K = TypeVar("K")
@@ -105,6 +111,8 @@ def _line_entries(text: str) -> Iterator[_Entry]:
         yield _Entry(definition, symbol=symbol, arrow=ARROWS.get(symbol))
     for colour, definition in colour_entries(text):
         yield _Entry(definition, colour=colour)
+    for letter, definition in letter_entries(text):
+        yield _Entry(definition, label=letter)
 
 
 def _table_entries(table: Table) -> Iterator[_Entry]:

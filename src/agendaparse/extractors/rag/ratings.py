@@ -22,7 +22,9 @@ RANK = regex.compile(
 )
 UNCONTROLLED = regex.compile(r"\b(?:inherent|gross|initial|original|raw|unmitigated|uncontrolled)\b", regex.I)
 _RAG = regex.compile(r"\b(?:b?ragb?|r/a/g|traffic light)", regex.I)
-_ASSESSMENT = regex.compile(r"\b(?:risk|progress|performance|assessment|assurance|deliver\w+|confidence)\b", regex.I)
+_ASSESSMENT = regex.compile(
+    r"\b(?:risk|progress|performance|assessment|assurance|deliver\w+|confidence|outcome|outlook)\b", regex.I
+)
 
 # Each pattern narrows several status columns down, in this order: True keeps the matches and False the others.
 _PREFERENCES = tuple(
@@ -130,30 +132,43 @@ def _is_timetable(columns: Sequence[Column], filled: Sequence[Column]) -> bool:
 
 def _unheaded_ratings(columns: Sequence[Column], rows: Sequence[Row]) -> list[Column]:
     """The one column whose values are ratings although its header does not say so; several compare options."""
+    scorecard = {"target"} < {c.role for c in columns} & {"target", "actual", "period"}
     candidates = [
-        c for c in columns
-        if (c.role in (None, "commentary") or (c.role == "title" and not c.is_prose and c.index > 0))
-        and len(_evident_grades(c)) >= UNHEADED * len(rows)
-    ]  # fmt: skip
-    if len(candidates) != 1:
+        c for c in columns if _may_rate(c, scorecard=scorecard) and len(_evident_statuses(c)) >= UNHEADED * len(rows)
+    ]
+    if len(candidates) != 1 or not candidates[0].grades:
         return []
     (column,) = candidates
-    assessed = _ASSESSMENT.search(column.header) is not None
+    if _is_key(columns, column):
+        return []
+    assessed = scorecard or _ASSESSMENT.search(column.header) is not None
     if not _has_rating_values(column, assessed=assessed) or _follows_a_category(column, columns, rows):
         return []
-    repeats = 1 < column.variety < len(column.grades)
-    last_and_blank = column is columns[-1] and not column.texts and column.variety > 1
+    if column.variety > 1:
+        last_and_blank = column is columns[-1] and not column.texts
+        is_stated = all(reading.source != "colour" for reading in column.grades)
+        if column.variety < len(column.grades) or last_and_blank or scorecard or (assessed and is_stated):
+            return candidates
     phrases = all(reading.named and not _names_colour(reading.raw) for reading in column.grades)
-    return candidates if repeats or last_and_blank or (assessed and phrases) else []
+    return candidates if phrases and (assessed or column.variety > 1) else []
 
 
-def _evident_grades(column: Column) -> list[Reading]:
-    """The grades shown by a fill, an icon, words or a keyed symbol; a bare letter or red ink is too weak."""
+def _may_rate(column: Column, *, scorecard: bool) -> bool:
+    """Whether a column's header leaves open that it rates. Beside targets and results, a coloured reference may."""
+    if column.role == "title":
+        return not column.is_prose and column.index > 0
+    if column.role == "group":  # "Outcome": "Above target"
+        return any(reading.named for reading in column.grades)
+    return column.role in (None, "commentary") or (column.role == "ref" and scorecard and column.variety > 1)
+
+
+def _evident_statuses(column: Column) -> list[Reading]:
+    """The statuses shown by a fill, an icon, words or a keyed symbol; a bare letter or red ink is too weak."""
     if not any(cell.fill is not None or cell.drawings or not cell.text[:1].isdecimal() for cell in column.cells):
         return []
     filled = sum(fill_status(cell) is not None for cell in column.cells)
     mostly_filled = 2 * filled > len(column.cells)
-    return [one for one in column.readings if one.status and (one.named or one.source == "icon" or mostly_filled)]
+    return [one for one in column.readings if one.named or (one.status and (one.source == "icon" or mostly_filled))]
 
 
 def _names_colour(text: str | None) -> bool:

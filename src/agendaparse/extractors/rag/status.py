@@ -18,6 +18,7 @@ from agendaparse.extractors.rag.cells import (
 )
 from agendaparse.extractors.rag.legend import NO_KEY, Key
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.indicator_values import split_status
 from agendaparse.grammar.tables.status import (
     ARROW_MEANS,
@@ -55,6 +56,7 @@ class Reading:
         conflicts: Descriptions of the other sources that disagree.
         rest: The words after the status.
         named: Whether whole words state it, as opposed to a letter, symbol or colour.
+        previous: The earlier status printed in the same cell.
     """
 
     status: Status | None
@@ -63,6 +65,7 @@ class Reading:
     conflicts: tuple[str, ...] = ()
     rest: str = ""
     named: bool = False
+    previous: Status | None = None
 
 
 def read_cell(cell: Cell | None, key: Key = NO_KEY, *, alone: bool = False, header: str = "") -> Reading | None:
@@ -79,7 +82,7 @@ def read_cell(cell: Cell | None, key: Key = NO_KEY, *, alone: bool = False, head
     """
     if cell is None:
         return None
-    word = _keyed_words(cell, key) or _status_words(cell, alone=alone)
+    word = _keyed_words(cell, key, header) or _status_words(cell, alone=alone)
     colour = key.colours.get(fill_name(cell) or "") or fill_status(cell) or ink_status(cell)
     icon = _icon_status(cell, key, colour)
     stated = word.status if word else None
@@ -97,7 +100,7 @@ def read_cell(cell: Cell | None, key: Key = NO_KEY, *, alone: bool = False, head
         if {status, other} <= GRADES and status != other  # a completed action may be green
     )
     raw, rest, named = (word.raw, word.rest, word.strength != "letter") if word else (None, "", False)
-    return Reading(status, raw, source, conflicts, rest, named)
+    return Reading(status, raw, source, conflicts, rest, named, word.previous if word else None)
 
 
 def read_named(cell: Cell, *, alone: bool = False) -> Reading | None:
@@ -106,10 +109,10 @@ def read_named(cell: Cell, *, alone: bool = False) -> Reading | None:
     return read_cell(cell, alone=alone) if word is not None and word.strength != "letter" else None
 
 
-def _keyed_words(cell: Cell, key: Key) -> StatusText | None:
+def _keyed_words(cell: Cell, key: Key, header: str) -> StatusText | None:
     """The status of a label that the key defines. "Complete" stays complete even if the key colours it green."""
     status = key.labels.get(fold(cell.text)) if key.labels else None
-    if status is None:
+    if status is None or (cell.text.isdecimal() and column_role(header) != "status"):
         return None
     usual = read_status(cell.text, leading=False)
     if usual is not None and usual.strength != "letter" and usual.status not in (None, *GRADES):

@@ -14,6 +14,7 @@ from agendaparse.extractors.rag.fields import Fields, PeriodColumns, assign_fiel
 from agendaparse.extractors.rag.grid import find_heading, merge_spanned_rows, read_body
 from agendaparse.extractors.rag.legend import NO_KEY, Key
 from agendaparse.extractors.rag.ratings import status_columns
+from agendaparse.extractors.rag.reshape import reshaped, transposed
 from agendaparse.grammar.tables.columns import Role, column_role
 from agendaparse.grammar.tables.periods import Period, find_period
 from agendaparse.layout.tables import join_cut_rows
@@ -53,8 +54,8 @@ def read_structure(table: Table, key: Key = NO_KEY) -> RagStructure | None:
         return None
     if (boxes := unfold(table)) is not None:
         return box_structure(*boxes, key)
-    table = join_cut_rows(table)
-    heading, rows = read_body(table, find_heading(table))
+    table = transposed(table) or join_cut_rows(table)
+    heading, rows = reshaped(*read_body(table, find_heading(table)))
     return _structure(heading, rows, [column_role(header) for header in heading.columns], key)
 
 

@@ -12,14 +12,16 @@ from itertools import islice
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.texts import blocks_in
+from agendaparse.extractors.workplans.header import Header, find_header
 from agendaparse.extractors.workplans.layouts import (
+    dated_lines,
     form_rows,
     labelled_rows,
     marked_rows,
     rows_under_columns,
     rows_under_headings,
 )
-from agendaparse.extractors.workplans.rows import Header, PlanRow, find_header, register_rows
+from agendaparse.extractors.workplans.rows import PlanRow, register_rows
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.names.parse import is_person_name
@@ -151,7 +153,7 @@ class _Finder:
         """A plan printed as lists under the dates of meetings, or as labelled lines under each title."""
         items = self._paper.items
         if self._is_plan:
-            rows = rows_under_headings(items) or labelled_rows(items)
+            rows = dated_lines(items) or rows_under_headings(items) or labelled_rows(items)
         elif self._about_plan or self._title is not None:
             rows = rows_under_headings(items, in_report=True)
         else:

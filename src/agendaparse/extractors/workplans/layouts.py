@@ -8,13 +8,19 @@ from itertools import zip_longest
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.printed_tables import standing, written
-from agendaparse.extractors.workplans.rows import PlanRow, cell_parts, item_titles
+from agendaparse.extractors.workplans.rows import PlanRow, cell_parts, item_titles, split_list
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import LEAP_YEAR, find_dates
+from agendaparse.grammar.tables.columns import is_tick
 from agendaparse.grammar.tables.plan_columns import is_administrative, plan_role
 from agendaparse.grammar.tables.plan_dates import is_planned_date, is_planned_time, is_unscheduled
 from agendaparse.grammar.tables.status import has_words
 
-_TICK = regex.compile(r"[✓✔√☑✗✘☒●•⬤■◼▪◆★*]+|[xXyY]|yes|ü|\uf0fc|\uf0b7|\uf06c", regex.IGNORECASE)
+_DATED_LINES = (
+    regex.compile(r"(?P<date>[^:–—]{5,40}?)(?::| [-–—]) (?P<title>\p{L}.+)"),  # 15 July: Damp; Rents
+    regex.compile(r"(?P<title>.+?) (?:\((?P<date>[^()]{5,40})\)|[-–—] (?P<date>[^–—]{5,40}))"),  # Damp (15 July)
+)
+MIN_DATED_LINES = 2
 MIN_SHADED = 3  # cells of one colour that make a shaded column, such as that of a past meeting
 MAX_NOTE_WORDS = 2  # of a note in place of a tick: "Update", "Final report"
 MAX_ITEM_WORDS = 30  # of an item listed in a report; a longer paragraph ends the list
@@ -57,9 +63,7 @@ def _marked_items(header: Sequence[Cell], dates: dict[int, Cell], body: Sequence
     wordy = [n for n in range(min(dates)) if sum(has_words(row[n].text) for row in body if n in row) > 1]
     title = next((n for n in (*named, *wordy) if n in wordy), next(iter(named), None))
     body = [row for row in body if title in row and row[title].text and row[title].colspan == 1]
-    notes = [
-        text for row in body for n in dates if n in row and (text := written(row[n])) and not _TICK.fullmatch(text)
-    ]
+    notes = [text for row in body for n in dates if n in row and (text := written(row[n])) and not is_tick(text)]
     marks = [row[n] for row in body for n in dates if n in row and (written(row[n]) or row[n].fill is not None)]
     if title is None or (notes and not _are_notes(notes, len(marks), titled=title in named)):
         return []
@@ -91,8 +95,7 @@ def rows_under_headings(items: Sequence[Item], *, in_report: bool = False) -> li
     listing = False
     blocks = [item for item in items if isinstance(item, Block)]
     for block, below in zip_longest(blocks, blocks[1:]):
-        emphasised = block.kind == "heading" or block.bold or block.underlined
-        if (emphasised or (below is not None and below.kind == "list_item")) and is_planned_date(block.text):
+        if _heads_meeting(block, below):
             meetings.append((block, []))
             listing = True
         elif listing and _ends_list(block, meetings[-1][0], in_report=in_report):
@@ -104,6 +107,35 @@ def rows_under_headings(items: Sequence[Item], *, in_report: bool = False) -> li
     if in_report and len(meetings) < 2:
         return []
     return [row for date, listed in meetings for row in _meeting_rows(date, listed)]
+
+
+def _heads_meeting(block: Block, below: Block | None) -> bool:
+    """Whether a block gives a meeting's date: in emphasis, above a list, or with nothing else on its line."""
+    if not is_planned_date(block.text):
+        return False
+    if block.kind == "heading" or block.bold or block.underlined:
+        return True
+    if below is not None and below.kind == "list_item":
+        return block.kind != "list_item" or below.level > block.level or below.label != block.label
+    return any(date.end - date.start == len(block.text) for date in find_dates(block.text, default_year=LEAP_YEAR))
+
+
+def dated_lines(items: Sequence[Item]) -> list[PlanRow]:
+    """The items of a plan that is mostly lines with a date and a title each; empty for any other."""
+    blocks = [item for item in items if isinstance(item, Block) and not item.emphasised]
+    matches = [(block, match) for block in blocks if (match := _dated_line(block)) is not None]
+    if len(matches) < MIN_DATED_LINES or 2 * len(matches) <= len(blocks):
+        return []
+    return [
+        PlanRow({"title": title}, group=match["date"])
+        for block, match in matches
+        for title in split_list(Cell(0, 0, [block.excerpt(match["title"])]))
+    ]
+
+
+def _dated_line(block: Block) -> regex.Match[str] | None:
+    matches = (pattern.fullmatch(block.text) for pattern in _DATED_LINES if block.word_count <= MAX_ITEM_WORDS)
+    return next((match for match in matches if match and is_planned_time(match["date"])), None)
 
 
 def _ends_list(block: Block, date: Block, *, in_report: bool) -> bool:

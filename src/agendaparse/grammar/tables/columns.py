@@ -42,7 +42,8 @@ HEADERS: dict[Role, tuple[str, ...]] = {
         "bragrating", "on target", "on track", "delivery confidence", "delivery confidence assessment", "r/a/g",
         "icon", "target met", "target achieved", "current", "overall", "status update rag", "cag", "cog",
         "how are we doing", "how are we performing", "how did we do", "are we on track", "are we on target",
-        "will we meet the target", "deliverability", "confidence", "ryg", "ragb", "rag+", "alert", "flag",
+        "will we meet the target", "deliverability", "confidence", "ryg", "ragb", "rag+", "alert", "flag", "health",
+        "how it is going", "how is it going", "on schedule", "met", "signal", "colour code",
     ),
     "direction": (
         "direction", "change", "travel", "movement", "d o t", "tuedd", "cyfeiriad teithio", "cyfeiriad",
@@ -155,6 +156,7 @@ _UNIT = regex.compile(
     r"|£['’]?000s?|in\s+£.{0,12}|\(?£m?\)?)\s*\)?",
     regex.IGNORECASE,
 )
+_TICK = regex.compile(r"[✓✔√☑✗✘☒●•⬤■◼▪◆★*]+|[xXyY]|yes|ü|\uf0fc|\uf0b7|\uf06c", regex.IGNORECASE)
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _RAG_ASIDE = regex.compile(r"\(\s*(?:b?rag|r/a/g|red\W+amber\W+green)(?: status| rating| rated)?\s*\)")
 _SYNONYMS: dict[str, Role] = {fold(word): role for role, words in HEADERS.items() for word in words}
@@ -181,7 +183,7 @@ def column_role(header: str) -> Role | None:
     Args:
         header: The header's text, levels joined: "By When", "RAG rating Latest", "Quarter 2 1st July - 30th Sept".
     """
-    words = _SPACES.sub(" ", fold(header)).strip(" -–/|")
+    words = _SPACES.sub(" ", fold(header)).strip(" -–/|").replace("qtr", "quarter")
     if not words:
         return None
     if words in _SYNONYMS:
@@ -204,6 +206,11 @@ def column_role(header: str) -> Role | None:
 def is_known_header(header: str) -> bool:
     """Whether a header has a role and consists only of the usual header words."""
     return column_role(header) not in (None, "period") and not names_set(header)
+
+
+def is_tick(text: str) -> bool:
+    """Whether a cell's text only marks it: a tick, a cross, a bullet, "X" or "Yes"."""
+    return _TICK.fullmatch(text) is not None
 
 
 def names_unit(text: str) -> bool:

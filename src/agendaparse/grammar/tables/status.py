@@ -74,7 +74,7 @@ STATUS_WORDS: dict[Status | None, tuple[str, ...]] = {
         "delayed", "superseded", "(?:part|partially|partly|not) (?:completed?|implemented)", "incomplete", "tbc",
         "outstanding", "awaiting", "(?:data|monitoring|for information) only", "for information", "no target(?: set)?",
         "(?:target )?not set", "contextual", "(?:un)?assigned", "annual", "baseline year", "new(?: indicator)?",
-        "ar y gweill", "parhaus", "n/?a", "no rag", "not rated", "monitor(?:ing)?",
+        "ar y gweill", "parhaus", "n/?a", "needs improvement", "no rag", "not rated", "monitor(?:ing)?",
     ),
 }  # fmt: skip
 """Patterns of printed statuses; the first that matches decides. Those under None give no grade."""
@@ -123,6 +123,14 @@ _RISK_CHANGE = regex.compile(
 )
 _MAX_LENGTH = 60
 _COLOUR = regex.compile(rf"(?<![\p{{L}}\p{{N}}])(?:{'|'.join(COLOUR_WORDS)})(?![\p{{L}}\p{{N}}])")
+_GRADE = "red|amber|green"
+_CHANGE = regex.compile(
+    rf"""(?P<now>{_GRADE})\ \((?:was\ |previously\ |q[1-4]:?\ )?(?P<before>{_GRADE})\)     # Green (Amber)
+      | (?P<now>{_GRADE})[\ ,–-]+(?:was|previously|from)\ (?P<before>{_GRADE})             # Red, was Amber
+      | (?P<before>{_GRADE})\ (?:→|->|>)\ (?P<now>{_GRADE})                                # Amber → Green""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_STATUS_LABEL = regex.compile(r"\b(?:B?RAG(?: [Ss]tatus| [Rr]ating)?|Status|Rating)$")
 _ARROW_CHARACTERS = "".join(ARROWS)
 _TRIM = " .:;,-–—()[]*\"'“”"
 _RATED = "b?rag|status|rating|rated"
@@ -154,12 +162,14 @@ class StatusText:
         raw: The words that say it, as printed.
         strength: "colour" for a colour's name, "letter" for one letter, "word" for anything else.
         rest: The text after it.
+        previous: The earlier status printed with it, as in "Green (was Amber)".
     """
 
     status: Status | None
     raw: str
     strength: Strength
     rest: str = ""
+    previous: Status | None = None
 
 
 def read_status(text: str, *, leading: bool = True) -> StatusText | None:
@@ -175,10 +185,29 @@ def read_status(text: str, *, leading: bool = True) -> StatusText | None:
     if not text:
         return None
     if len(text) <= _MAX_LENGTH:
-        found = _full_match(text)
+        found = _with_previous(text) or _full_match(text)
         if found is not None:
             return found
-    return _leading(text) if leading else None
+    return (_leading(text) or _trailing(text)) if leading else None
+
+
+def _with_previous(text: str) -> StatusText | None:
+    """A colour with the one it changed from: "Green (Amber)", "Red, was Amber", "Amber → Green"."""
+    match = _CHANGE.fullmatch(text) if " " in text else None
+    if match is None:
+        return None
+    now, before = COLOUR_WORDS[match["now"].lower()], COLOUR_WORDS[match["before"].lower()]
+    return StatusText(now, match["now"], "colour", previous=before)
+
+
+def _trailing(text: str) -> StatusText | None:
+    """A labelled status at the end of a comment: "The buyer withdrew. RAG: Amber"."""
+    colon = text.rfind(":", -_MAX_LENGTH)
+    label = _STATUS_LABEL.search(text, max(colon - _MAX_LENGTH, 0), colon) if colon > 0 else None
+    found = _full_match(text[colon + 1 :]) if label is not None else None
+    if label is None or found is None:
+        return None
+    return StatusText(found.status, found.raw, found.strength, text[: label.start()].strip())
 
 
 @lru_cache(maxsize=4096)
@@ -266,6 +295,8 @@ def read_arrow(text: str, font: str = "") -> Arrow | None:
         font: PostScript name of its font; symbol fonts draw arrows for letters.
     """
     signs: set[Arrow] = set() if text.isascii() else {ARROWS[c] for c in text if c in ARROWS and c != "="}
+    if text.lower() in ("up", "down"):
+        return _WAYS[text.lower()]
     if not signs and text.strip() in ("=", "==", "<>", "<->"):
         return "level"
     if {"up", "down"} <= signs:

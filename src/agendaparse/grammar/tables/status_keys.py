@@ -23,6 +23,7 @@ _SYMBOL_ENTRY = regex.compile(rf"([{_SYMBOL}])\ufe0f?\)?\s*[-–—=:]*\s*(\p{{L
 _COLOUR = rf"\b(?:{'|'.join(COLOUR_WORDS)}|purple)\b"
 _MEANS = r"(?: (?:circle|star|triangle|square|dot|tick))? ?(?:[-–—=:]|means|indicates|denotes|shows) ?"
 _COLOUR_ENTRY = regex.compile(rf"({_COLOUR}){_MEANS}(.+?)(?=[;|]|\.\s|{_COLOUR}{_MEANS}|$)", regex.IGNORECASE)
+_LETTER_ENTRY = regex.compile(r"(?<![\w/])([A-Z\d]) ?= ?(\p{L}[^=;|]*?)(?=[;|]|\.\s|\b[A-Z\d] ?=|$)")
 _LEADING_COLOUR = regex.compile(rf"^\W*({_COLOUR})|\(({_COLOUR})\)")
 _AIM = r"(?:the\ |its\ )?(?:\w+\ )?(?:target|track|schedule|plan|profile)"
 
@@ -68,6 +69,12 @@ def colour_entries(text: str) -> Iterator[tuple[str, str]]:
     """Each colour that a line defines, in lower case, with its definition: "Blue = complete; Amber = delayed"."""
     for colour, words in _COLOUR_ENTRY.findall(text):
         yield fold(colour), words.strip(" ,.")
+
+
+def letter_entries(text: str) -> list[tuple[str, str]]:
+    """Each letter or digit that a line defines, with its definition: "G = on target; C = complete"."""
+    entries = _LETTER_ENTRY.findall(text) if "=" in text else []
+    return [(letter, words.strip(" ,.")) for letter, words in entries]
 
 
 def defined_status(definition: str) -> Status | None:

@@ -1,0 +1,159 @@
+"""Rewrite other arrangements of a RAG table as the usual one: a row for each measure and a column for its status."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from agendaparse.document import Block, Cell, Table
+from agendaparse.extractors.printed_tables import Heading, Row, written
+from agendaparse.extractors.rag.cells import GRADES, fill_status
+from agendaparse.extractors.rag.status import read_cell
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.columns import column_role, is_known_header, is_tick
+from agendaparse.grammar.tables.status import read_status
+
+STATUS = "RAG"
+"""The header given to a status column that is not printed as one."""
+
+MARKED_SHARE = 0.8  # of the rows must be marked in exactly one of the columns headed by a status
+MAX_TRANSPOSED_ROWS = 14
+MAX_LABEL = 30  # characters of a row's label, such as "Target"
+
+_NOTHING = regex.compile(r"[-–—]?|£?0(?:\.0+)?|nil", regex.IGNORECASE)
+_STATUS_GROUP = regex.compile(
+    r"(?P<status>.{3,30}?)(?: rated)? (?:indicators|measures|actions|risks|k?pis)\b.*", regex.I
+)
+_BOTH_FIGURES = regex.compile(
+    r"(?P<first>.*\b(?:actual|result|target))\ ?(?:/|\(|v[s.]*\ )\ ?(?P<second>actual|result|target)\)?", regex.I
+)
+_TWO_VALUES = regex.compile(r"(?P<first>[^/()]*\d[^/()]*?) ?(?:/|\(|v[s.]* ) ?(?P<second>[^/()]*\d[^/()]*)\)?")
+
+Body = tuple[Heading, list[Row]]
+
+
+def transposed(table: Table) -> Table | None:
+    """A table that has a column for each measure, with its rows and columns exchanged; None for any other."""
+    if table.width < 3 or not 3 <= len(table.rows) <= MAX_TRANSPOSED_ROWS:
+        return None
+    labels = [row for row in table.rows[1:] if row and 0 < len(row[0].text) <= MAX_LABEL]
+    rated = next((row for row in labels if column_role(row[0].text) == "status"), None)
+    if rated is None or len(rated) < 3 or not all(read_cell(cell) for cell in rated[1:]):
+        return None
+    if 2 * sum(is_known_header(row[0].text) for row in labels) <= len(labels):
+        return None
+    if any(column_role(cell.text) == "period" for cell in table.rows[0][1:]):
+        return None  # one measure over time
+    cells = [
+        replace(c, row=c.column, column=c.row, rowspan=c.colspan, colspan=c.rowspan, header=c.column == 0)
+        for c in table.cells
+    ]
+    return replace(table, cells=cells)
+
+
+def reshaped(heading: Heading, rows: list[Row]) -> Body:
+    """The heading and rows with one column each for the status, the result and the target."""
+    body = _pivot_figure_rows(heading, rows) or (heading, rows)
+    body = _split_figure_column(*body) or body
+    if any(column_role(header) == "status" and not _graded(header) for header in heading.columns):
+        return body
+    return _status_from_marks(*body) or _status_from_groups(*body) or body
+
+
+def _graded(text: str) -> bool:
+    word = read_status(text, leading=False)
+    return word is not None and word.status in GRADES
+
+
+def _with_status(heading: Heading, rows: Sequence[Row], statuses: Sequence[str]) -> Body:
+    """Add a status column, given the text of each of its cells."""
+    column = len(heading.columns)
+    extended = [
+        replace(row, cells=row.cells | {column: Cell(number, column, [Block(text=text)] if text else [])})
+        for number, (row, text) in enumerate(zip(rows, statuses, strict=True))
+    ]
+    return heading._replace(columns=(*heading.columns, STATUS)), extended
+
+
+def _status_from_marks(heading: Heading, rows: list[Row]) -> Body | None:
+    """Read a tick, a fill or the row's whole amount in one of the columns "Red", "Amber" and "Green"."""
+    if sum(map(_graded, heading.columns)) < 2:
+        return None
+    columns = [n for n, header in enumerate(heading.columns) if read_status(header, leading=False)]
+    money = any("£" in text for text in (*heading.columns, *(rows[0].text(n) for n in columns if rows)))
+    marked = [_marked_column(row, columns, money=money) for row in rows]
+    if sum(column is not None for column in marked) < MARKED_SHARE * len(rows):
+        return None
+    return _with_status(heading, rows, ["" if column is None else heading.columns[column] for column in marked])
+
+
+def _marked_column(row: Row, columns: Sequence[int], *, money: bool) -> int | None:
+    cells = [row.cells[column] for column in columns if column in row.cells]
+    used = [cell for cell in cells if not _NOTHING.fullmatch(written(cell))]
+    used = used or [cell for cell in cells if not cell.text and (cell.drawings or fill_status(cell) in GRADES)]
+    if len(used) != 1:
+        return None
+    text = written(used[0])
+    is_amount = money and sum(cell.text == text for cell in row.cells.values()) > 1
+    return used[0].column if not text or is_tick(text) or is_amount else None
+
+
+def _status_from_groups(heading: Heading, rows: list[Row]) -> Body | None:
+    """Read the status from heading rows such as "Red indicators" and "On track"."""
+    statuses: dict[str | None, str] = {}
+    for group in {row.group for row in rows}:
+        match = _STATUS_GROUP.fullmatch(group or "")
+        word = read_status(match["status"] if match else group or "")
+        if word is None or word.strength == "letter":
+            return None
+        statuses[group] = word.raw
+    if sum(map(_graded, {*statuses.values()})) < 2:
+        return None
+    return _with_status(heading, rows, [statuses[row.group] for row in rows])
+
+
+def _split_figure_column(heading: Heading, rows: list[Row]) -> Body | None:
+    """Split a column such as "Actual (Target)", whose cells hold both figures."""
+    for column, header in enumerate(heading.columns):
+        names = _BOTH_FIGURES.fullmatch(header) if "arget" in header.lower() else None
+        values = [_TWO_VALUES.fullmatch(row.text(column)) for row in rows] if names else []
+        if names is None or not any(values):
+            continue
+        last = len(heading.columns)
+        split = []
+        for row, match in zip(rows, values, strict=True):
+            halves = {}
+            if match is not None:
+                cell = row.cells[column]
+                halves[column] = replace(cell, blocks=[cell.blocks[0].excerpt(match["first"])])
+                halves[last] = replace(cell, blocks=[cell.blocks[-1].excerpt(match["second"].strip())])
+            split.append(replace(row, cells=row.cells | halves))
+        headers = (*heading.columns[:column], names["first"], *heading.columns[column + 1 :], names["second"])
+        return heading._replace(columns=headers), split
+    return None
+
+
+def _pivot_figure_rows(heading: Heading, rows: list[Row]) -> Body | None:
+    """Make one row of each pair labelled "Target" and "Actual", with a new target column for each period."""
+    periods = [n for n, header in enumerate(heading.columns) if column_role(header) == "period"]
+    if not periods or periods[0] == 0 or not rows or len(rows) % 2:
+        return None
+    label = periods[0] - 1
+    pairs = list(zip(rows[::2], rows[1::2], strict=True))
+    if not all({_label_role(row, label) for row in pair} == {"target", "actual"} for pair in pairs):
+        return None
+    width = len(heading.columns)
+    joined = []
+    for upper, lower in pairs:
+        target, actual = (upper, lower) if _label_role(upper, label) == "target" else (lower, upper)
+        cells = lower.cells | {n: cell for n, cell in upper.cells.items() if cell.text or cell.drawings}
+        cells = {n: cell for n, cell in (upper.cells | cells).items() if n != label and n not in periods}
+        cells |= {n: actual.cells[n] for n in periods if n in actual.cells}
+        cells |= {width + offset: target.cells[n] for offset, n in enumerate(periods) if n in target.cells}
+        joined.append(Row(cells, [*upper.own, *lower.own], upper.group))
+    return heading._replace(columns=(*heading.columns, *(f"{heading.columns[n]} Target" for n in periods))), joined
+
+
+def _label_role(row: Row, column: int) -> str | None:
+    text = row.text(column)
+    return column_role(text) if len(text) <= MAX_LABEL else None

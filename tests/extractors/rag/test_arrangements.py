@@ -1,0 +1,84 @@
+"""RAG tables whose status, result or target is not in a column of its own under the usual header."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.extractors.rag.making import paragraph, read_one, read_tables
+from tests.extractors.rag.test_layouts import fields, rows
+
+STATUSES = {
+    "an unknown header": ["Scheme ; Outlook", "Lamps ; Off track", "Bins ; On track"],
+    "a header that could be a group": ["Measure ; Outcome", "Lamps ; Below target", "Bins ; Above target"],
+    "discs under progress": ["Action ; Progress ; Due", "Lamps ; 🔴 ; May", "Bins ; 🟢 ; June"],
+    "before the comment": ["Action ; Progress", "Lamps ; Red – no bids came", "Bins ; Green – work has begun"],
+    "after the comment": ["Action ; Progress", "Lamps ; No bids came. RAG: Red", "Bins ; Work began. RAG: Green"],
+    "a tick in a column": ["Action ; Red ; Amber ; Green", "Lamps ; X ;  ; ", "Bins ;  ;  ; ✓"],
+    "an amount in a column": ["Saving ; £000 ; Red ; Amber ; Green", "Lamps ; 90 ; 90 ; 0 ; -", "Bins ; 5 ;  ;  ; 5"],
+    "heading rows": ["Measure ; Result ; Target", "Red indicators", "Lamps ; 3 ; 4", "Green", "Bins ; 5 ; 4"],
+    "a coloured reference": ["Ref ; Measure ; Result ; Target", "#R K1 ; Lamps ; 3 ; 4", "#G K2 ; Bins ; 5 ; 4"],
+    "options with their risks": [
+        "No. ; Service ; Cost ; Benefits ; Risks ; RAG",
+        "1 ; Lamps ; Rises each year ; Safer streets ; Few bidders ; Red",
+        "2 ; Bins ; Known in advance ; Cleaner parks ; Slow delivery ; Green",
+    ],
+    "lettered references": ["Action ; RAG", "1. A) Lamps ; Red", "1. B) Bins ; Green"],
+    "named references": ["Action ; RAG", "Action 1: Lamps ; Red", "Action 2: Bins ; Green"],
+}
+
+
+@pytest.mark.parametrize("lines", STATUSES.values(), ids=STATUSES)
+def test_titles_and_statuses(lines):
+    assert fields(read_one(rows(*lines)), "title status") == [("Lamps", "red"), ("Bins", "green")]
+
+
+FIGURES = {
+    "a synonym of target": ["Measure ; Plan ; This Qtr ; RAG", "Lamps ; 95% ; 91% ; R", "Bins ; 4 ; 5 ; G"],
+    "both in one cell": ["Measure ; Actual (Target) ; RAG", "Lamps ; 91% (95%) ; R", "Bins ; 5 (4) ; G"],
+    "both with a slash": ["Measure ; Target / Actual ; RAG", "Lamps ; 95% / 91% ; R", "Bins ; 4 / 5 ; G"],
+    "unheaded ticks": ["Measure ; Target ; Actual ; ", "Lamps ; 95% ; 91% ; ✗", "Bins ; 4 ; 5 ; ✓"],
+    "a column for each measure": ["Measure ; Lamps ; Bins", "Target ; 95% ; 4", "Actual ; 91% ; 5", "RAG ; R ; G"],
+    "a row for each figure": [
+        "Measure ;  ; Q1 ; Q2 ; RAG",
+        *("Lamps ; Target ; 94% ; 95% ; R", "^ ; Actual ; 90% ; 91% ; ^"),
+        *("Bins ; Target ; 4 ; 4 ; G", "^ ; Actual ; 3 ; 5 ; ^"),
+    ],
+}
+
+
+@pytest.mark.parametrize("lines", FIGURES.values(), ids=FIGURES)
+def test_figures(lines):
+    expected = [("Lamps", "red", "91%", "95%"), ("Bins", "green", "5", "4")]
+    assert fields(read_one(rows(*lines)), "title status actual target") == expected
+
+
+@pytest.mark.parametrize("text", ["Green (Amber)", "Green (was Amber)", "Green, previously amber", "Amber → Green"])
+def test_a_status_with_the_one_before(text):
+    found = read_one(rows("Measure ; RAG", f"Lamps ; {text}"))
+    assert fields(found, "status previous_status direction") == [("green", "amber", None)]
+
+
+def test_letters_and_digits_mean_what_the_key_says():
+    key = paragraph("Key: 1 = on target; 3 = off target; C = complete")
+    found = read_one(key, rows("No. ; Action ; Status", "1 ; Lamps ; 3", "2 ; Bins ; 1", "3 ; Roof ; C"))
+    assert fields(found, "ref status") == [("1", "red"), ("2", "green"), ("3", "complete")]
+
+
+def test_a_grey_tint_is_a_rating_only_among_coloured_ones():
+    found = read_one(rows("Action ; Lead ; Status", "Lamps ; Ann ; #A In progress", "Bins ; Bo ; #silver Ongoing"))
+    assert fields(found, "status") == [("amber",), ("grey",)]
+    found = read_one(rows("Action ; Lead ; Status", "Lamps ; Ann ; At risk", "Bins ; Bo ; #silver Ongoing"))
+    assert fields(found, "status") == [("amber",), (None,)]
+
+
+def test_a_body_row_that_reads_like_a_header_continues_the_table():
+    first = rows("Action ; Lead ; Status", "Lamps ; Ann Roe ; #G Completed", page=1)
+    second = rows("Bins ; Project Officer ; #A In progress", "Roof ; Bo Lee ; #G Completed", page=2, header=False)
+    assert fields(read_one(first, second), "title") == [("Lamps",), ("Bins",), ("Roof",)]
+
+
+def test_counts_by_status_are_not_rated_rows():
+    assert (
+        read_tables(rows("Service ; Total ; Red ; Amber ; Green", "Homes ; 3 ;  ;  ; 3", "Parks ; 1 ; 1 ;  ; "))[0]
+        == ()
+    )
