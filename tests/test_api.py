@@ -83,7 +83,7 @@ def test_an_extractor_that_fails_costs_only_its_part(monkeypatch: pytest.MonkeyP
     def extract_report(*_: object) -> None:
         raise ZeroDivisionError("oh")
 
-    monkeypatch.setattr("agendaparse.pipeline.extract.extract_report", extract_report)
+    monkeypatch.setattr("agendaparse.extractors.reports.extract_report", extract_report)
     damaged = agendaparse.parse(path)
     assert whole.reports
     assert damaged.reports == ()

@@ -32,7 +32,16 @@ _REMEDIES = {
     "defect": "Report it with the file and the version: it is a defect of agendaparse.",
 }
 _FORMS = {media_type: form for form, media_type in FORMS.items()}
-_MODULES = {"agendaparse.api:parse": ("agendaparse.api", "agendaparse.readers.pdf")}
+_MODULES = {
+    "agendaparse.api:parse": (
+        "agendaparse.api",
+        "agendaparse.readers.pdf",
+        "agendaparse.extractors.minutes",
+        "agendaparse.extractors.reports",
+        "agendaparse.roles.minutes",
+        "agendaparse.roles.report",
+    )
+}
 _UNBOUNDED = Budget(seconds=86_400.0, memory_mb=1 << 20)
 
 

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
 from agendaparse.extractors.context import Context
 from agendaparse.models import Diagnostic
-from agendaparse.roles.minutes import Outline
 from agendaparse.roles.outlines import Choice
 from agendaparse.split import Paper
 
+if TYPE_CHECKING:
+    from agendaparse.roles.minutes import Outline
 NARROW_MARGIN = 0.1  # a lead in outline score; ten numbered bold headings score about 7
 NAMES_SHOWN = 6
 

@@ -5,6 +5,8 @@ What a command needs is imported when it runs, so that `agendaparse --version` a
 
 from __future__ import annotations
 
+import atexit
+import gc
 import runpy
 import sys
 from pathlib import Path
@@ -15,6 +17,8 @@ import typer
 from agendaparse import __version__
 from agendaparse.cli import archive, batch, explain, inspect, parse, review
 from agendaparse.version import PARSER_VERSION
+
+ALLOCATIONS_PER_COLLECTION = 100_000
 
 app = typer.Typer(
     name="agendaparse",
@@ -40,6 +44,12 @@ def _version(wanted: bool) -> None:
         raise typer.Exit
 
 
+def _spare_the_collector() -> None:
+    """Keep the cycle collector from scanning the imported modules, which is a third of the time for a short paper."""
+    gc.set_threshold(ALLOCATIONS_PER_COLLECTION)
+    atexit.register(gc.freeze)  # the operating system frees the memory
+
+
 @app.callback()
 def main(
     _: Annotated[
@@ -47,6 +57,7 @@ def main(
     ] = False,
 ) -> None:
     """Turn UK council agenda packs (PDF) into typed, cited data."""
+    _spare_the_collector()
     # JSON is UTF-8 whatever the terminal's own encoding is.
     for stream in (sys.stdout, sys.stderr):
         if hasattr(stream, "reconfigure"):

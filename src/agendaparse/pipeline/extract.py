@@ -12,9 +12,7 @@ from agendaparse.extractors import (
     extract_blocks,
     extract_meeting,
     extract_membership,
-    extract_minutes,
     extract_rag_tables,
-    extract_report,
     extract_work_plans,
 )
 from agendaparse.extractors.context import Context
@@ -33,8 +31,8 @@ def extract_pack(
     needs_agenda = "agenda" in parts or "reports" in parts  # a report has the pages of its item
     agenda = (ctx.guarded(extract_agenda, labelled.agenda, ctx) if needs_agenda else None) or ()
     meeting = resolve_meeting(ctx.guarded(extract_meeting, labelled.front, ctx))
-    minutes = [ctx.guarded(extract_minutes, outline, paper, ctx) for paper, outline in labelled.minutes]
-    sourced_reports = list(_reports(labelled.reports, agenda, ctx))
+    minutes = _minutes(labelled, ctx) if labelled.minutes else []
+    sourced_reports = list(_reports(labelled.reports, agenda, ctx)) if labelled.reports else []
     reports = tuple(report for _, report in sourced_reports)
     papers = _with_report_titles(labelled.papers, sourced_reports)
     members = ctx.guarded(extract_membership, labelled.front, ctx) if "membership" in parts else None
@@ -45,7 +43,7 @@ def extract_pack(
         meeting=meeting if "meeting" in parts else None,
         membership=members or (),
         agenda=agenda if "agenda" in parts else (),
-        minutes=resolve_minutes([one for one in minutes if one is not None], meeting),
+        minutes=resolve_minutes(minutes, meeting),
         rag_tables=resolve_tables(rag_tables or (), reports),
         reports=reports if "reports" in parts else (),
         work_plans=work_plans or (),
@@ -53,10 +51,19 @@ def extract_pack(
     )
 
 
+def _minutes(labelled: LabelledPack, ctx: Context) -> list[models.Minutes]:
+    from agendaparse.extractors.minutes import extract_minutes
+
+    extracted = (ctx.guarded(extract_minutes, outline, paper, ctx) for paper, outline in labelled.minutes)
+    return [minutes for minutes in extracted if minutes is not None]
+
+
 def _reports(
     labelled: Sequence[LabelledReport], agenda: Sequence[models.AgendaItem], ctx: Context
 ) -> Iterator[tuple[LabelledReport, models.Report]]:
     """Build each report, with the printed pages of its agenda item. The reports of one schedule share an item."""
+    from agendaparse.extractors.reports import extract_report
+
     pages = {
         number_key(number): item.pages for number, item in zip(full_numbers(agenda), agenda, strict=True) if number
     }

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from typing import TYPE_CHECKING
 
 from agendaparse.document import Table
 from agendaparse.document.texts import opening_texts
@@ -19,10 +20,11 @@ from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.agenda import ITEM, SUB_ITEM
 from agendaparse.roles.front import FrontSheet, label_front_sheet
-from agendaparse.roles.minutes import Outline, label_minutes
-from agendaparse.roles.report import ReportStructure, label_report
 from agendaparse.split import Paper, revise_papers
 
+if TYPE_CHECKING:
+    from agendaparse.roles.minutes import Outline
+    from agendaparse.roles.report import ReportStructure
 UNLABELLED_SUPPORT = 0.4  # the support of a kind that has no structure to find, such as `other`
 FEW = 2  # people or items that make a list
 
@@ -127,6 +129,8 @@ def _is_data_tables(paper: Paper, ctx: Context) -> bool:
 def _support(paper: Paper, kind: SectionKind, ctx: Context) -> float:
     """How much of the structure of a kind the paper has, from 0 to 1."""
     if kind == "minutes":
+        from agendaparse.roles.minutes import label_minutes  # slow to import
+
         outline = ctx.fresh().guarded(label_minutes, paper.copy_as(kind).items)
         return _minutes_support(outline) if outline else 0.0
     if kind == "report":
@@ -140,6 +144,8 @@ def _support(paper: Paper, kind: SectionKind, ctx: Context) -> float:
 
 
 def _report(paper: Paper, ctx: Context) -> ReportStructure | None:
+    from agendaparse.roles.report import label_report  # slow to import
+
     return ctx.fresh().guarded(label_report, paper.copy_as("report").items)
 
 

@@ -1,18 +1,24 @@
-"""The labelling stage: the structure of every paper of a pack."""
+"""The labelling stage: the structure of every paper of a pack.
+
+The rules for minutes and for reports are most of the package, so they are imported only for a pack that has any.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
+from typing import TYPE_CHECKING
 
 from agendaparse.extractors.context import Context
 from agendaparse.models.pack import PartName
 from agendaparse.pipeline.parts import FRONT_PARTS
 from agendaparse.roles.agenda import Agenda
 from agendaparse.roles.front import FrontSheet, label_front_sheet
-from agendaparse.roles.minutes import Outline, label_minutes
-from agendaparse.roles.report import DataTable, ReportStructure, label_report, label_tables
 from agendaparse.split import Paper, cases_in
+
+if TYPE_CHECKING:
+    from agendaparse.roles.minutes import Outline
+    from agendaparse.roles.report import DataTable, ReportStructure
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +71,11 @@ def label_pack(papers: Sequence[Paper], agenda: Agenda, parts: Collection[PartNa
 
 
 def _minutes(papers: Sequence[Paper], ctx: Context) -> list[tuple[Paper, Outline]]:
-    minutes = (paper for paper in papers if paper.kind == "minutes")
+    minutes = [paper for paper in papers if paper.kind == "minutes"]
+    if not minutes:
+        return []
+    from agendaparse.roles.minutes import label_minutes
+
     labelled = ((paper, ctx.guarded(label_minutes, paper.items, paper.pages, ctx.properties)) for paper in minutes)
     return [(paper, outline) for paper, outline in labelled if outline is not None]
 
@@ -82,5 +92,7 @@ def _reports(papers: Sequence[Paper], ctx: Context) -> list[LabelledReport]:
 
 
 def _report(paper: Paper, part: Paper, appendices: Sequence[Paper]) -> LabelledReport:
+    from agendaparse.roles.report import label_report, label_tables
+
     structure = label_report(part.items, part.running_heads, part.title if part.bookmarked else None)
     return LabelledReport(paper, part, structure, [table for one in appendices for table in label_tables(one.items)])

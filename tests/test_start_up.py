@@ -1,0 +1,40 @@
+"""A process imports only what its command and its paper need."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+
+import pytest
+
+from tests.conftest import FIXTURES
+
+PDF_ENGINES = {"pypdfium2", "pypdfium2_raw", "pikepdf", "pdfminer", "pdfplumber"}
+RUN_COMMAND = """
+import sys
+from agendaparse.cli import app
+try:
+    app(sys.argv[1:])
+except SystemExit as stop:
+    assert not stop.code
+print(*sys.modules, file=sys.stderr)
+"""
+
+
+def modules_after(*arguments: str) -> set[str]:
+    done = subprocess.run([sys.executable, "-c", RUN_COMMAND, *arguments], capture_output=True, text=True, check=True)
+    return set(done.stderr.split())
+
+
+@pytest.mark.parametrize("arguments", [["--help"], ["parse", "--help"]])
+def test_help_loads_no_pdf_engine(arguments: list[str]) -> None:
+    modules = modules_after(*arguments)
+    assert "agendaparse.cli" in modules
+    assert modules.isdisjoint({*PDF_ENGINES, "agendaparse.api"})
+
+
+def test_an_agenda_loads_no_rules_for_minutes_or_reports() -> None:
+    modules = modules_after("parse", str(FIXTURES / "packs" / "wickmere-parish" / "agenda.pdf"))
+    assert "agendaparse.roles.front" in modules
+    unused = {"roles.minutes", "roles.report", "extractors.minutes", "extractors.reports", "archive", "batch"}
+    assert modules.isdisjoint({"pdfplumber", "numpy", "duckdb", *(f"agendaparse.{name}" for name in unused)})
