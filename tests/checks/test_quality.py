@@ -3,9 +3,8 @@
 import pytest
 
 import agendaparse
-from agendaparse.checks.completeness import check_completeness
 from agendaparse.checks.quality import with_quality
-from agendaparse.models import AgendaPack, Diagnostic, MinuteItem, MinuteParagraph, Minutes, Section, Source, Where
+from agendaparse.models import AgendaPack, Diagnostic, Section, Source, Where
 from tests.conftest import FIXTURES, ROOT
 from tests.corpus import parsed
 
@@ -50,21 +49,6 @@ def test_text_without_records_is_flagged():
     assert reasons("The swifts came back early this year, and nested under the eaves of the mill. " * 4) == (
         "nothing-recognised",
     )
-
-
-@pytest.mark.parametrize(
-    ("texts", "code"),
-    [
-        (["RESOLVED so."], "decision-unclaimed"),
-        (["This was carried by 9 votes to 1."], "vote-unclaimed"),
-        (["", "", ""], "minute-items-empty"),
-    ],
-)
-def test_cues_without_a_record_are_reported(texts, code):
-    items = tuple(MinuteItem(title="Trees", paragraphs=(MinuteParagraph(text=text),) if text else ()) for text in texts)
-    found = check_completeness(AgendaPack(source=SOURCE, minutes=(Minutes(items=items),)))
-    assert [one.code for one in found if one.code != "field-missing"] == [code]
-    assert all(one.counts for one in found)
 
 
 def test_a_section_has_the_reasons_of_its_own_pages_most_serious_first():

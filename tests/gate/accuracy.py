@@ -20,6 +20,7 @@ from tests.corpus import has_text
 from tests.gate import facts, fields
 from tests.gate.figures import Fact, Figures, figures_of, mean_over_kinds, paper_f1, verdicts_by_kind
 from tests.gate.papers import Paper, fixture_papers, missing_suites, papers
+from tests.gate.review_flag import print_flag_rates
 from tests.gate.scoring import Evaluation, evaluate
 
 LAST_RUN = ROOT / "build" / "accuracy.json"
@@ -49,6 +50,7 @@ def main() -> None:
             print(paper.name)
             fields.score(paper.gold, result.found, show=True)
     _print_figures(counted)
+    print_flag_rates(result for paper, result in results.items() if not paper.wide)
     run = {paper.name: _record(result) for paper, result in results.items()}
     _print_changes(_load(args.against), run)
     args.save.parent.mkdir(parents=True, exist_ok=True)

@@ -5,13 +5,15 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from agendaparse.checks.coverage import Coverage
+from agendaparse.diagnostics import CATALOGUE, Severity
 from agendaparse.models import AgendaPack, Diagnostic, Quality, Section
 
 # The warnings that most often mean wrong facts, in that order. Errors come before them and other warnings after.
 _MOST_SERIOUS = (
-    "nothing-recognised", "field-missing", "outline-uncertain", "decision-unclaimed", "vote-unclaimed",
-    "attendance-unaccounted",
-    "section-uncertain", "minute-number-gap", "vote-count-mismatch", "rag-summary-mismatch",
+    "nothing-recognised", "heading-unclaimed", "table-unclaimed", "field-missing", "decision-unclaimed",
+    "value-implausible", "attendance-unaccounted", "vote-unclaimed", "application-unclaimed", "motion-unclaimed",
+    "declaration-unclaimed", "outline-uncertain", "section-uncertain", "minute-number-gap", "vote-count-mismatch",
+    "rag-summary-mismatch",
 )  # fmt: skip
 
 
@@ -42,15 +44,26 @@ def merged_quality(pack: AgendaPack) -> Quality:
 
 def assess(diagnostics: Iterable[Diagnostic], coverage: float | None) -> Quality:
     """A result needs review if it has a warning or an error."""
-    serious = sorted((one for one in diagnostics if one.severity != "info"), key=_rank)
-    reasons = tuple(dict.fromkeys(one.code for one in serious))
+    reasons = tuple(dict.fromkeys(one.code for one in warnings_in(diagnostics)))
     return Quality(needs_review=bool(reasons), reasons=reasons, coverage=coverage)
 
 
-def _rank(diagnostic: Diagnostic) -> int:
-    if diagnostic.severity == "error":
+def warnings_in(diagnostics: Iterable[Diagnostic]) -> list[Diagnostic]:
+    """The errors and warnings, most serious first."""
+    serious = (one for one in diagnostics if one.severity != "info")
+    return sorted(serious, key=lambda one: seriousness(one.code, one.severity))
+
+
+def seriousness(code: str, severity: Severity | None = None) -> int:
+    """A sort key that puts errors first, then the warnings that most often mean wrong facts.
+
+    Args:
+        code: A diagnostic code.
+        severity: Its severity, if that may differ from the catalogue's.
+    """
+    if (severity or (code in CATALOGUE and CATALOGUE[code].severity)) == "error":
         return -1
-    return _MOST_SERIOUS.index(diagnostic.code) if diagnostic.code in _MOST_SERIOUS else len(_MOST_SERIOUS)
+    return _MOST_SERIOUS.index(code) if code in _MOST_SERIOUS else len(_MOST_SERIOUS)
 
 
 def _concerning(section: Section, diagnostics: Sequence[Diagnostic]) -> list[Diagnostic]:

@@ -24,7 +24,7 @@ ENTRIES = (
     CatalogueEntry(
         "field-missing",
         "warning",
-        "A record lacks a field that such papers nearly always print, such as its date or those present.",
+        "A record lacks a field that appears to be printed, or that such papers nearly always print.",
         "Look for the value on the page. If it is printed, save a correction.",
     ),
     CatalogueEntry(
@@ -36,19 +36,19 @@ ENTRIES = (
     CatalogueEntry(
         "attendance-unaccounted",
         "warning",
-        "The attendance list has words that look like names but belong to no attendee.",
+        "Names in the attendance list belong to no attendee, or more members voted than were found present.",
         "Compare `attendance` with the list on the page.",
     ),
     CatalogueEntry(
         "decision-unclaimed",
         "warning",
-        "A minute says that something was resolved, but no resolution was found in it.",
+        "A minute has the wording of a decision that was not extracted.",
         "Read the minute's `paragraphs`.",
     ),
     CatalogueEntry(
         "vote-unclaimed",
         "warning",
-        "A minute records a count of votes, but no vote was found in it.",
+        "A minute has the wording of a counted or named vote that was not extracted.",
         "Read the minute's `paragraphs`.",
     ),
     CatalogueEntry(
@@ -66,7 +66,43 @@ ENTRIES = (
     CatalogueEntry(
         "status-missing",
         "warning",
-        "Most rows of a RAG table have no status.",
+        "More than a quarter of the rows of a RAG table have no status.",
         "Look at the table on the page. It may use symbols that were not recognised.",
+    ),
+    CatalogueEntry(
+        "heading-unclaimed",
+        "warning",
+        "A line is printed like the heading of an agenda item or minute, but did not become an item.",
+        "Compare the items with the headings on the page. If some are missed, give an example in a profile.",
+    ),
+    CatalogueEntry(
+        "motion-unclaimed",
+        "warning",
+        "A minute has the wording of a seconded motion, or of its outcome, that was not extracted.",
+        "Compare the minute's `motions` with its `paragraphs`.",
+    ),
+    CatalogueEntry(
+        "declaration-unclaimed",
+        "warning",
+        "A minute says that a councillor declared an interest, but no declaration was extracted from it.",
+        "Read the minute's `paragraphs`.",
+    ),
+    CatalogueEntry(
+        "application-unclaimed",
+        "warning",
+        "A minute decides a planning application, but the application or its outcome was not extracted.",
+        "Read the minute's `title` and `resolutions`.",
+    ),
+    CatalogueEntry(
+        "table-unclaimed",
+        "warning",
+        "A table looks like a RAG table or a work plan, but gave no rows. Its cells are in `Section.blocks`.",
+        "Look at the table on the page. If it uses other words for its statuses, add them to a profile.",
+    ),
+    CatalogueEntry(
+        "value-implausible",
+        "warning",
+        "A value does not look like what its field holds. It may be cut short or include neighbouring text.",
+        "Compare the value with the page given in `where`. If it is wrong, save a correction.",
     ),
 )

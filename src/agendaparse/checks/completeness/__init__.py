@@ -1,0 +1,28 @@
+"""Signs that a paper was parsed badly, found by comparing its records with its full text.
+
+These checks use only the finished pack. Their patterns are deliberately broader and simpler than the parser's: they
+look for the wording of a fact, and report it if no record accounts for it.
+"""
+
+from __future__ import annotations
+
+from agendaparse.checks.completeness.attendance import check_attendees
+from agendaparse.checks.completeness.decisions import check_decisions
+from agendaparse.checks.completeness.front_sheet import check_front_sheet
+from agendaparse.checks.completeness.minutes import check_minutes_outline
+from agendaparse.checks.completeness.papers import check_papers
+from agendaparse.checks.completeness.printed import with_blocks
+from agendaparse.checks.completeness.reports import check_report
+from agendaparse.checks.completeness.tables import check_tables
+from agendaparse.models import AgendaPack, Diagnostic
+
+
+def check_completeness(pack: AgendaPack) -> list[Diagnostic]:
+    """Report text that should have given a record, records that lack a field, and implausible values."""
+    found = [*check_papers(pack), *check_front_sheet(pack)] if pack.parts is None else []
+    for minutes, blocks in with_blocks(pack.minutes, pack.sections, "minutes"):
+        found += [*check_minutes_outline(minutes, blocks), *check_attendees(minutes, blocks)]
+        found += check_decisions(minutes)
+    for report, blocks in with_blocks(pack.reports, pack.sections, "report"):
+        found += check_report(report, blocks)
+    return [*found, *check_tables(pack)]

@@ -1,0 +1,132 @@
+"""Checks of the attendance against the text of the minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from itertools import takewhile
+
+from agendaparse.checks.completeness.findings import missing_fields
+from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of, words_in
+from agendaparse.checks.completeness.values import check_names, is_plausible_name
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.text import fold
+from agendaparse.models import Diagnostic, Minutes, Person
+
+MIN_PRESENT = 2
+MIN_COMPARABLE = 3  # with fewer attendees, the list is too incomplete to check movers and votes against
+MAX_ITEMS_BEFORE_APOLOGIES = 5
+MAX_PREAMBLE_BLOCKS = 60
+NAMES_SHOWN = 6
+
+_CHAIR = regex.compile(r"\b(?:chair|convener|mayor|provost)", regex.IGNORECASE)
+_VICE_CHAIR = regex.compile(r"\((?:vice|deputy|depute)[ -]?(?:chair|chairman|chairperson|convener)\)", regex.IGNORECASE)
+_OFFICERS = regex.compile(r"^(?:officers?|also present|(?:also )?in attendance)\b", regex.IGNORECASE | regex.MULTILINE)
+_ABSENTEES = regex.compile(r"^(?:apologies|absent).{0,20}(?:councillor|cllr)", regex.IGNORECASE | regex.MULTILINE)
+_COUNCILLOR = regex.compile(
+    r"""
+    \b(?:Councillors?|Cllrs?\.?|COUNCILLORS?|Alderman|Bailie)\s    # Councillor
+    ((?:\p{Lu}[\p{L}’'.-]{0,30}\ ?){1,4})                          # A. Brook
+    """,
+    regex.VERBOSE,
+)
+_APOLOGIES = regex.compile(
+    r"apolog\w+\b[^.]{0,80}?\b(?:from|behalf of|for|by)\s+(?=C(?:ouncillor|llr))", regex.IGNORECASE
+)
+_PART_OF_MEETING = regex.compile(r"\blate|\bearly\b|\bleav", regex.IGNORECASE)
+
+
+def check_attendees(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
+    """Report missed lists and names, implausible names, and movers and voters who are not present."""
+    preamble = "\n".join(lines_of(_preamble(minutes, blocks)))
+    yield from missing_fields("attendance", _expected_entries(minutes, preamble), minutes.where)
+    yield from check_names(one.person for one in minutes.attendance)
+    yield from _check_councillors(minutes, [preamble, *_apologies(minutes)])
+    yield from _check_movers(minutes)
+    yield from _check_number_voting(minutes)
+
+
+def _expected_entries(minutes: Minutes, preamble: str) -> dict[str, bool]:
+    """For each kind of attendee, whether one was found or none appears to be printed."""
+    roles, statuses = {one.role for one in minutes.attendance}, {one.status for one in minutes.attendance}
+    return {
+        "members present": _number_present(minutes) >= MIN_PRESENT,
+        "chair": "chair" in roles or not _CHAIR.search(preamble),
+        "vice-chair": "vice_chair" in roles or not _VICE_CHAIR.search(preamble),
+        "officers": bool(statuses & {"officer", "also_present"}) or not _OFFICERS.search(preamble),
+        "apologies": bool(statuses & {"apologies", "absent"}) or not _ABSENTEES.search(preamble),
+    }
+
+
+def _number_present(minutes: Minutes) -> int:
+    return sum(one.status in ("present", "virtual") for one in minutes.attendance)
+
+
+def _is_name(text: str) -> bool:
+    return any(len(word) > 2 for word in words_in(text)) and is_plausible_name(text)
+
+
+def _preamble(minutes: Minutes, blocks: Blocks) -> Blocks:
+    """The blocks before the first item, or none if its heading is not found near the start."""
+    title = key_of(minutes.items[0].title) if minutes.items else ""
+    start = blocks[:MAX_PREAMBLE_BLOCKS]
+    before = list(takewhile(lambda block: title not in key_of(next(lines_of([block]), "")), start))
+    return before if len(before) < len(start) else ()
+
+
+def _apologies(minutes: Minutes) -> Iterator[str]:
+    """The sentences that list apologies for absence, from their first name on."""
+    for item in minutes.items[:MAX_ITEMS_BEFORE_APOLOGIES]:
+        for paragraph in item.paragraphs:
+            if (match := _APOLOGIES.search(paragraph.text)) and not _PART_OF_MEETING.search(paragraph.text):
+                yield paragraph.text[match.end() :].partition(". ")[0]
+
+
+def _check_councillors(minutes: Minutes, texts: Iterable[str]) -> Iterator[Diagnostic]:
+    people = [person for one in minutes.attendance for person in (one.person, one.substituting_for) if person]
+    known = {word for person in people for word in words_in(fold(person.name)) if len(word) > 1}
+    names = dict.fromkeys(match[1].strip(" .") for text in texts for match in _COUNCILLOR.finditer(text))
+    if missed := [name for name in names if known.isdisjoint(words_in(fold(name))) and _is_name(name)]:
+        yield Diagnostic(
+            code="attendance-unaccounted",
+            message=f"Listed in the minutes but not in the attendance: {', '.join(missed[:NAMES_SHOWN])}.",
+            where=minutes.where[:1],
+            counts={"people": len(missed)},
+        )
+
+
+def _check_movers(minutes: Minutes) -> Iterator[Diagnostic]:
+    attending = [one.person for one in minutes.attendance if one.status not in ("apologies", "absent")]
+    if len(attending) < MIN_COMPARABLE:
+        return
+    known = {word for person in attending for word in words_in(fold(person.name))}
+    motions = [motion for item in minutes.items for motion in item.motions]
+    movers = ((person, motion) for motion in motions for person in (motion.proposer, motion.seconder) if person)
+    strangers = {person.name: motion for person, motion in movers if _is_stranger(person, known)}
+    if strangers:
+        yield Diagnostic(
+            code="mover-not-present",
+            message=f"Moved or seconded a motion but is not among those present: {', '.join(strangers)}.",
+            where=next(iter(strangers.values())).where,
+            counts={"people": len(strangers)},
+        )
+
+
+def _check_number_voting(minutes: Minutes) -> Iterator[Diagnostic]:
+    """Report a vote with more voters than members present. One more may be the chair's casting vote."""
+    present = _number_present(minutes)
+    for vote in (motion.vote for item in minutes.items for motion in item.motions if motion.vote):
+        voting = sum(side.count or len(side.people) for side in (vote.ayes, vote.noes, vote.abstentions))
+        if present >= MIN_COMPARABLE and voting > present + 1:
+            yield Diagnostic(
+                code="attendance-unaccounted",
+                message=f"{voting} members voted, but only {present} are listed as present.",
+                where=vote.where,
+                counts={"voting": voting, "present": present},
+            )
+            return
+
+
+def _is_stranger(person: Person, known_words: set[str]) -> bool:
+    """Whether no attendee has the person's last name. Initials alone ("JB") and offices cannot be checked."""
+    surname = words_in(fold(person.name))[-1:]
+    return person.office is not None and not person.name.isupper() and known_words.isdisjoint(surname)

@@ -1,0 +1,27 @@
+"""The diagnostics that several checks report, worded in one place."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from agendaparse.models import Diagnostic, Evidence
+
+QUOTED_CHARS = 60
+
+
+def quoted(text: str) -> str:
+    """The start of a text in quotation marks."""
+    line = " ".join(text[: 2 * QUOTED_CHARS].split())
+    return f"“{line}”" if len(line) <= QUOTED_CHARS else f"“{line[:QUOTED_CHARS]}…”"
+
+
+def missing_fields(record: str, values: Mapping[str, object], where: Evidence) -> Iterator[Diagnostic]:
+    """Report `field-missing` for the values that are empty or false."""
+    if names := [name for name, value in values.items() if not value]:
+        message = f"Not found in the {record}: {', '.join(names)}."
+        yield Diagnostic(code="field-missing", message=message, where=where[:1], counts={"fields": len(names)})
+
+
+def implausible(field: str, value: str, why: str, where: Evidence) -> Diagnostic:
+    """A `value-implausible` diagnostic. `why` continues the sentence: "is too long"."""
+    return Diagnostic(code="value-implausible", message=f"The {field} {quoted(value)} {why}.", where=where[:1])

@@ -1,0 +1,134 @@
+"""Blocks that are printed like the headings of items, but did not become items."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from statistics import mode
+from typing import NamedTuple
+
+from agendaparse.checks.completeness.findings import quoted
+from agendaparse.checks.completeness.printed import Blocks, key_of
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.values import parse_int
+from agendaparse.models import AgendaItem, Diagnostic, MinuteItem, SectionBlock
+
+MAX_HEADING_CHARS = 200
+MIN_UPPER_CASE_LETTERS = 7
+COMPARED_CHARS = 24  # at the start of a title
+MIN_UNNUMBERED = 2  # a single unnumbered heading is usually a group heading or a sub-heading
+
+_DIGITS = regex.compile(r"\d+")
+_NOT_AN_ITEM = regex.compile(
+    r"""
+      \W*(?:it\ was\ )?(?:resolved|recommend|agreed|noted|decision|carried|action|reasons?\b|motion\b|amendment)
+    | \W*(?:chair|convener|mayor|signed|dated?\b|present|in\ attendance|part\ \w{1,3}\b|appendix|annex|notes?\b)
+    | \W*(?:for|against|abstain|abstentions?)\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_STANDING_TITLE = regex.compile(
+    r"""
+      (?:declarations?|disclosures?)\ of\ [\w ’']{0,30}interests?[\w ]{0,25}
+    | minutes(?:\ of\ (?:the\ )?(?:previous|last)\ meeting)?
+    | (?:any\ other|urgent)\ (?:urgent\ )?(?:business|items)
+    | matters\ arising
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+
+
+class _Style(NamedTuple):
+    """How a block is printed. `number` is its label with each run of digits replaced by "0"."""
+
+    heading_level: int | None
+    upper_case: bool
+    number: str
+
+    @classmethod
+    def of(cls, block: SectionBlock) -> _Style:
+        upper_case = block.text.isupper() and sum(map(str.isalpha, block.text)) >= MIN_UPPER_CASE_LETTERS
+        level = block.level if block.kind == "heading" else None
+        return cls(level, upper_case, _DIGITS.sub("0", block.label or "").rstrip("."))
+
+    @property
+    def stands_out(self) -> bool:
+        return self.upper_case or self.heading_level is not None
+
+
+def check_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks, paper: str) -> Iterator[Diagnostic]:
+    """Report `heading-unclaimed` for likely item headings that are not the title or group of any item."""
+    if missed := _missed_headings(items, blocks):
+        first = quoted(f"{missed[0].label or ''} {missed[0].text}")
+        more = f" There are {len(missed)} such lines." if len(missed) > 1 else ""
+        yield Diagnostic(
+            code="heading-unclaimed",
+            message=f"In the {paper}, {first} looks like the heading of an item but is not one.{more}",
+            where=missed[0].where,
+            counts={"headings": len(missed)},
+        )
+
+
+def _missed_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks) -> Blocks:
+    short = [block for block in blocks if block.text and len(block.text) <= MAX_HEADING_CHARS]
+    keys = [key_of(block.text)[:COMPARED_CHARS] for block in short]
+    titles = {key_of(item.title)[:COMPARED_CHARS] for item in items} - {""}
+    by_number = {key_of(item.number): key_of(item.title)[:COMPARED_CHARS] for item in items if item.number}
+    positions = [  # a numbered heading may continue after its title, with a page range for example
+        index
+        for index, (block, key) in enumerate(zip(short, keys, strict=True))
+        if key in titles or key.startswith(by_number.get(key_of(block.label)) or "\n")
+    ]
+    usual = mode(_Style.of(short[index]) for index in positions) if positions else None
+    claimed = "\n".join(key_of(f"{item.group or ''} {item.number or ''} {item.title or ''}") for item in items)
+    others = {
+        index: short[index]
+        for index in sorted(set(range(len(short))).difference(positions))
+        if keys[index] not in claimed and not _NOT_AN_ITEM.match(short[index].text)
+    }
+    numbered = _in_sequence([block for block in others.values() if _is_numbered_heading(block, usual)], items)
+    if missed := numbered or list(filter(_is_standing_title, others.values())):
+        return missed
+    unnumbered = [
+        block for index, block in others.items() if _is_unnumbered_heading(block, usual) and index > positions[0]
+    ]
+    # More such lines than items means that the style is also used for sub-headings.
+    return unnumbered if MIN_UNNUMBERED <= len(unnumbered) <= len(items) else []
+
+
+def _in_sequence(headings: Blocks, items: Sequence[AgendaItem | MinuteItem]) -> Blocks:
+    """The headings whose number is next to that of an item or another heading, unlike a house or page number."""
+    numbers = {_numbers_in(label) for label in (*(one.label for one in headings), *(one.number for one in items))}
+    return [block for block in headings if not numbers.isdisjoint(_neighbours(_numbers_in(block.label)))]
+
+
+def _numbers_in(label: str | None) -> tuple[int, ...]:
+    return tuple(parse_int(digits) or 0 for digits in _DIGITS.findall(label or ""))
+
+
+def _neighbours(numbers: tuple[int, ...]) -> Iterator[tuple[int, ...]]:
+    """Yield the numbers with one part a step up or down: (23, 7), (25, 7), (24, 6) and (24, 8) for "24/7"."""
+    for index, number in enumerate(numbers):
+        for step in (-1, 1):
+            yield (*numbers[:index], number + step, *numbers[index + 1 :])
+
+
+def _is_numbered_heading(block: SectionBlock, usual: _Style | None) -> bool:
+    """Whether a block is numbered and emphasised like the items, or in upper case where the items have no number."""
+    style = _Style.of(block)
+    if "0" not in style.number or not style.stands_out:
+        return False
+    if usual is None or not usual.number:
+        return style.upper_case
+    return style == usual or (style.upper_case and usual.upper_case and style.number == usual.number)
+
+
+def _is_standing_title(block: SectionBlock) -> bool:
+    is_heading = block.kind == "heading" or block.text.isupper()
+    return is_heading and " " in block.text and _STANDING_TITLE.fullmatch(block.text.strip(" .:")) is not None
+
+
+def _is_unnumbered_heading(block: SectionBlock, usual: _Style | None) -> bool:
+    """Whether a block has the emphasis of the items' titles and no number. Bold alone may mark a sub-heading."""
+    if usual is None or block.label or not (usual.upper_case or (usual.stands_out and not usual.number)):
+        return False
+    return _Style.of(block)[:2] == usual[:2] and not block.text.endswith(":")

@@ -1,0 +1,38 @@
+"""Checks of the heading and the items of minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from agendaparse.checks.completeness.findings import implausible, missing_fields
+from agendaparse.checks.completeness.headings import check_headings
+from agendaparse.checks.completeness.printed import Blocks
+from agendaparse.checks.completeness.values import check_bodies
+from agendaparse.models import Diagnostic, Minutes
+
+MIN_EMPTY_ITEMS = 3
+EMPTY_ITEM_SHARE = 0.5  # a heading over sub-items is empty too, so a few are normal
+MAX_TITLE_WORDS = 60
+
+
+def check_minutes_outline(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
+    """Report missing fields, empty items, implausible titles and headings that did not become items."""
+    values = {"date": minutes.date, "committee": minutes.committee, "items": minutes.items}
+    yield from missing_fields("minutes", values, minutes.where)
+    yield from check_bodies(minutes.committee, minutes.council, minutes.where)
+    yield from _check_empty_items(minutes)
+    yield from check_headings(minutes.items, blocks, "minutes")
+    for item in minutes.items:
+        if item.title and len(item.title.split()) > MAX_TITLE_WORDS:
+            yield implausible("item title", item.title, "is as long as a paragraph", item.where)
+
+
+def _check_empty_items(minutes: Minutes) -> Iterator[Diagnostic]:
+    empty = [item for item in minutes.items if not (item.paragraphs or item.resolutions or item.tables)]
+    if len(empty) >= max(MIN_EMPTY_ITEMS, EMPTY_ITEM_SHARE * len(minutes.items)):
+        yield Diagnostic(
+            code="minute-items-empty",
+            message=f"{len(empty)} of {len(minutes.items)} items of the minutes have a heading and no text.",
+            where=empty[0].where,
+            counts={"empty": len(empty), "items": len(minutes.items)},
+        )

@@ -1,0 +1,48 @@
+"""The printed text of a record's paper, in the forms that the checks compare."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import TypeVar
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.models import Minutes, Report, Section, SectionBlock
+
+Record = TypeVar("Record", Minutes, Report)
+Blocks = Sequence[SectionBlock]
+
+_WORD = regex.compile(r"[^\W_]+")
+
+
+def with_blocks(records: Sequence[Record], sections: Iterable[Section], kind: str) -> Iterator[tuple[Record, Blocks]]:
+    """Pair each record with the blocks of its paper, or with none if the paper cannot be identified."""
+    papers = [section for section in sections if section.kind == kind]
+    if len(papers) == len(records):
+        yield from zip(records, (paper.blocks for paper in papers), strict=True)
+        return
+    by_page: dict[int | None, list[SectionBlock]] = {}
+    for block in (block for paper in papers for block in paper.blocks if block.where):
+        by_page.setdefault(block.where[0].page, []).append(block)
+    for record in records:
+        pages = sorted({place.page for place in record.where if place.page is not None})
+        yield record, [block for page in pages for block in by_page.get(page, ())]
+
+
+def lines_of(blocks: Blocks) -> Iterator[str]:
+    """Yield the text of each block. A table gives one line for each row, with tabs between its cells."""
+    for block in blocks:
+        if block.table is None:
+            yield block.text
+        else:
+            yield from ("\t".join(filter(None, row)) for row in (block.table.columns, *block.table.rows) if row)
+
+
+def words_in(text: str) -> list[str]:
+    """The words and numbers of a text as printed, without punctuation."""
+    words: list[str] = _WORD.findall(text)
+    return words
+
+
+def key_of(text: str | None) -> str:
+    """A text without case, spaces and punctuation, for comparing a value with what is printed."""
+    return "".join(words_in((text or "").casefold()))

@@ -1,0 +1,108 @@
+"""Checks of RAG tables and work plans against the tables that are printed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from agendaparse.checks.completeness.findings import implausible, missing_fields, quoted
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.models import AgendaPack, Diagnostic, RagTable, Section, Table, WorkPlan
+
+UNRATED_ROW_SHARE = 0.25  # of the rows of a RAG table
+MIN_STATUS_CELLS = 3
+MAX_STATUS_CHARS = 20
+MAX_FIGURE_WORDS = 8
+
+_STATUS_WORDS = frozenset(
+    "red,amber,green,r,a,g,on track,off track,on target,off target,at risk,complete,completed,behind schedule,"
+    "on schedule,delayed,not started,achieved,not achieved,overdue,coch,oren,gwyrdd".split(",")
+)
+_STATUS_HEADER = regex.compile(r"\b(?:b?ragb?|r/a/g|traffic\ light)\b", regex.IGNORECASE)
+_TARGET_HEADER = regex.compile(r"\btarget\b(?!\ (?:date|completion|end|finish))", regex.IGNORECASE)
+_ACTUAL_HEADER = regex.compile(r"\b(?:actual|result|out-?turn|value)\b", regex.IGNORECASE)
+_TREND_HEADER = regex.compile(r"\b(?:trend|direction|dot)\b", regex.IGNORECASE)
+_COLOUR = regex.compile(r"\b(?:red|amber|green)\b", regex.IGNORECASE)
+_LEADING_NUMBER = regex.compile(r"\(?(?:\d{1,2}|\p{L})[.)]\ ")
+_PLAN_TITLE = regex.compile(r"\b(?:work\ ?(?:programme|plan)|forward\ plan)\b", regex.IGNORECASE)
+_MEETING_HEADER = regex.compile(r"\b(?:meeting|date)\b", regex.IGNORECASE)
+
+
+def check_tables(pack: AgendaPack) -> Iterator[Diagnostic]:
+    """Report incomplete RAG tables and work plans, and printed tables that should have given one."""
+    for table in pack.rag_tables:
+        yield from _check_rag_table(table)
+    for plan in pack.work_plans:
+        yield from _check_plan(plan)
+    if pack.parts is None:
+        yield from _check_unclaimed_tables(pack)
+
+
+def _check_rag_table(table: RagTable) -> Iterator[Diagnostic]:
+    rows, header = table.rows, "\n".join(table.columns)
+    unrated = sum(row.status is None and not row.status_raw for row in rows)
+    if unrated > UNRATED_ROW_SHARE * len(rows):
+        yield Diagnostic(
+            code="status-missing",
+            message=f"{unrated} of {len(rows)} rows of {table.title or 'a RAG table'!r} have no status.",
+            where=table.where,
+            counts={"unrated": unrated, "rows": len(rows)},
+        )
+    values = {
+        "row titles": all(row.title for row in rows),
+        "targets": any(row.target or row.due for row in rows) or not _TARGET_HEADER.search(header),
+        "actual values": any(row.actual for row in rows) or not _ACTUAL_HEADER.search(header),
+        "directions of travel": any(row.direction for row in rows) or not _TREND_HEADER.search(header),
+    }
+    yield from missing_fields("RAG table", values, table.where)
+    for row in rows:
+        if row.title and _LEADING_NUMBER.match(row.title):
+            yield implausible("row title", row.title, "starts with a number that may be its reference", row.where)
+            return
+        if figure := next((text for text in (row.target, row.actual) if text and not _is_figure(text)), None):
+            yield implausible("figure", figure, "contains the text of another cell", row.where)
+            return
+
+
+def _is_figure(text: str) -> bool:
+    return len(text.split()) <= MAX_FIGURE_WORDS and not _COLOUR.search(text)
+
+
+def _check_plan(plan: WorkPlan) -> Iterator[Diagnostic]:
+    values = {
+        "dates of meetings": all(entry.date or entry.date_raw for entry in plan.entries),
+        "dates of decisions": not plan.register or any(entry.date or entry.date_raw for entry in plan.register),
+        "items": bool(plan.register) or any(entry.items for entry in plan.entries),
+    }
+    yield from missing_fields("work plan", values, plan.where)
+
+
+def _check_unclaimed_tables(pack: AgendaPack) -> Iterator[Diagnostic]:
+    rated = [place for table in pack.rag_tables for row in table.rows for place in row.where]
+    claimed_pages = {place.page for place in (*rated, *(place for plan in pack.work_plans for place in plan.where))}
+    for section in pack.sections:
+        tables = [block.table for block in section.blocks if block.table is not None]
+        for table in tables:
+            if not claimed_pages.issuperset({place.page for place in table.where} or {None}) and _has_statuses(table):
+                header = quoted(" | ".join(table.columns or table.rows[0]))
+                message = f"A table with statuses gave no RAG rows: {header}."
+                yield Diagnostic(code="table-unclaimed", message=message, where=table.where)
+        if not pack.work_plans and _looks_like_plan(section, tables):
+            message = f"No work plan was found in {quoted(section.title or 'the work plan')}."
+            yield Diagnostic(code="table-unclaimed", message=message, where=section.where[:1])
+
+
+def _looks_like_plan(section: Section, tables: Sequence[Table]) -> bool:
+    has_dates = any(_MEETING_HEADER.search(" ".join(table.columns)) for table in tables)
+    return section.kind == "work_plan" or (has_dates and _PLAN_TITLE.search(section.title or "") is not None)
+
+
+def _has_statuses(table: Table) -> bool:
+    """Whether a column is headed "RAG" or holds mostly status words. A key, which lists each once, does not count."""
+    if len(table.rows) < MIN_STATUS_CELLS:
+        return False
+    return any(map(_STATUS_HEADER.search, table.columns)) or any(map(_is_status_column, zip(*table.rows, strict=False)))
+
+
+def _is_status_column(cells: Sequence[str]) -> bool:
+    statuses = [word for cell in cells if len(cell) <= MAX_STATUS_CHARS and (word := cell.lower()) in _STATUS_WORDS]
+    return len(statuses) >= max(MIN_STATUS_CELLS, len(cells) / 2) and 1 < len(set(statuses)) < len(statuses)

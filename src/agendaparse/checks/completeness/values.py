@@ -1,0 +1,73 @@
+"""Tests of whether a value can be what its field says: the name of a person, a committee or a council."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from agendaparse.checks.completeness.findings import implausible
+from agendaparse.checks.completeness.printed import words_in
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.models import Contact, Diagnostic, Evidence, Person
+
+MAX_BODY_WORDS = 14
+MAX_NAME_WORDS = 3  # not counting initials, honorifics and particles
+
+_NOT_IN_BODY_NAME = regex.compile(
+    r"""
+      [:@]|\d[./]\d|\b\d{1,2}(?:st|nd|rd|th)\b                # a label, an address, a time or a date
+    | \b(?:minutes|agenda|present|report|held|meeting\ of|chief\ executive|director|officer|councillors?)\b
+    | \b(?:mon|tues|wednes|thurs|fri|satur|sun)day\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_BODY_WORD = regex.compile(
+    r"""
+      c[oy]mmitt|council|cabinet|executive|board|panel|commission|forum|group|party|authority|meeting|assembly
+    | scrutiny|partnership|trust|member|leader|mayor|holder|decision|court|conference|body|hearing|association
+    | pwyllgor|cyngor|bwrdd|comhairle|consortium|fund
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_NOT_COUNTED_IN_NAMES = frozenset(
+    """
+    mr mrs ms miss mx dr sir dame rev revd reverend prof professor lord lady flt sgt lt col cdr capt insp supt
+    the de van von der la le al el ap
+    """.split()
+)
+_NOT_IN_NAMES = frozenset(
+    """
+    absence absent against agenda also and apologies attendance board business cabinet chair chairman chairperson
+    clerk cllr cllrs committee conservative convener council councillor councillors democratic department deputy
+    development director executive finance for from governance group head independent item labour leader legal liberal
+    manager mayor meeting member members minutes officer officers planning present provost public report services
+    solicitor substitute substitutes team vacancy vice with
+    """.split()
+)
+
+
+def check_bodies(committee: str | None, council: str | None, where: Evidence) -> Iterator[Diagnostic]:
+    """Report a committee or council whose name has other text in it, or does not name a body."""
+    for field, name in (("committee", committee), ("council", council)):
+        if name and (len(name.split()) > MAX_BODY_WORDS or _NOT_IN_BODY_NAME.search(name)):
+            yield implausible(field, name, "contains words that are not part of a name", where)
+    if committee and committee != council and not _BODY_WORD.search(committee):
+        yield implausible("committee", committee, "does not look like the name of a committee", where)
+
+
+def check_names(people: Iterable[Person | Contact]) -> Iterator[Diagnostic]:
+    """Report the first name that looks like two names, a post or a label."""
+    for person in people:
+        if person.name and not is_plausible_name(person.name):
+            yield implausible("name", person.name, "does not look like one person's name", person.where)
+            return
+
+
+def is_plausible_name(name: str) -> bool:
+    """Whether a text is short enough for one name, and has no number, post or label in it."""
+    words = [word.casefold() for word in name.split() if len(word.replace(".", "")) > 2]
+    if sum(word.strip(".") not in _NOT_COUNTED_IN_NAMES for word in words) > MAX_NAME_WORDS:
+        return False
+    parts = words_in(name.casefold())
+    if parts[-1:] == ["head"]:  # also a surname
+        parts.pop()
+    return all(part[0].isalpha() and part not in _NOT_IN_NAMES for part in parts)

@@ -1,0 +1,202 @@
+"""Each completeness check, on a correct result that is then spoiled in one way."""
+
+import pytest
+
+import agendaparse
+from agendaparse.checks.completeness import check_completeness
+from agendaparse.models import AgendaPack
+
+MINUTES = """# Alderwick District Council
+## Minutes of the Planning Committee held on 4 June 2031
+
+Present: Councillors A Birch (Chair), B Cole (Vice-Chair), C Dunn and D Eames
+
+Officers: Ida Voss (Planning Manager)
+
+## 1. Apologies
+Apologies for absence were received from Councillor Frost.
+
+## 2. Declarations of Interest
+Councillor Dunn declared a personal interest in item 4.
+
+## 3. Trees
+It was proposed by Councillor Cole and seconded by Councillor Dunn that a lime be planted.
+
+The motion was carried by 3 votes to 1.
+
+RESOLVED that a lime be planted.
+
+## 4. 31/00123/FUL - 7 Mill Lane
+RESOLVED that planning permission be granted.
+"""
+AGENDA = """# Alderwick District Council
+## Parks Committee
+
+You are summoned to a meeting on Wednesday 4 June 2031 at 7.00 pm in the Town Hall.
+
+Membership: Councillors A Birch (Chair), B Cole and C Dunn
+
+# Agenda
+
+## 1. Apologies for absence
+## 2. Minutes (Pages 3 - 6)
+## 3. Trees (Pages 7 - 12)
+"""
+REPORT = """# Alderwick District Council
+
+Report to: Parks Committee
+
+Date: 4 June 2031
+
+Title: Street Trees
+
+Report of: Director of Place
+
+Key decision: No
+
+## Recommendations
+That forty limes be planted.
+
+## Background
+The avenue lost many trees in the storm.
+
+Contact officer: Ida Voss, ida.voss@alderwick.gov.uk
+"""
+RAG = """# Quarter 1 performance
+
+| Ref | Indicator | Target | Actual | Direction of travel | RAG |
+| --- | --- | --- | --- | --- | --- |
+| P1 | Trees planted | 40 | 44 | Improving | Green |
+| P2 | Paths mended | 12 | 9 | Worsening | Red |
+| P3 | Benches painted | 30 | 30 | Stable | Green |
+"""
+PLAN = """# Parks Committee Work Programme
+
+| Meeting date | Items |
+| --- | --- |
+| 4 June 2031 | Street trees |
+| 9 July 2031 | Allotment rents |
+"""
+DELETE = object()
+
+
+def result(text):
+    return agendaparse.parse(text.encode(), form="markdown").model_dump(mode="json")
+
+
+def spoiled(text, path, value):
+    """The result for a text, with the value at a dotted path replaced or deleted."""
+    data = parent = result(text)
+    *steps, last = (int(step) if step.isdecimal() else step for step in path.split("."))
+    for step in steps:
+        parent = parent[step]
+    if value is DELETE:
+        del parent[last]
+    else:
+        parent[last] = value
+    return AgendaPack.model_validate(data)
+
+
+@pytest.mark.parametrize("text", [MINUTES, AGENDA, REPORT, RAG, PLAN], ids="minutes agenda report rag plan".split())
+def test_a_correct_result_has_no_findings(text):
+    assert check_completeness(AgendaPack.model_validate(result(text))) == []
+
+
+def assert_reported(pack, code, words):
+    found = [(one.code, one.message) for one in check_completeness(pack)]
+    assert any(code == reported and words in message for reported, message in found), found
+
+
+@pytest.mark.parametrize(
+    ("path", "value", "code", "words"),
+    [
+        ("date", None, "field-missing", "date"),
+        ("committee", "Present", "value-implausible", "committee"),
+        ("committee", "Town Hall", "value-implausible", "committee"),
+        ("attendance", [], "field-missing", "members present"),
+        ("attendance.0.role", None, "field-missing", "chair"),
+        ("attendance.1.role", None, "field-missing", "vice-chair"),
+        ("attendance.4", DELETE, "field-missing", "officers"),
+        ("attendance.5", DELETE, "attendance-unaccounted", "Frost"),
+        ("attendance.4.person.name", "Ida Voss Planning Manager", "value-implausible", "one person"),
+        ("attendance.2", DELETE, "mover-not-present", "Dunn"),
+        ("items.2", DELETE, "heading-unclaimed", "3. Trees"),
+        ("items.1.declarations", [], "declaration-unclaimed", "Minute 2"),
+        ("items.2.motions", [], "motion-unclaimed", "seconded"),
+        ("items.2.motions.0.outcome", None, "motion-unclaimed", "outcome"),
+        ("items.2.motions.0.seconder.name", "Cole", "value-implausible", "also the proposer"),
+        ("items.2.motions.0.vote", None, "vote-unclaimed", "count"),
+        ("items.2.motions.0.vote.ayes.count", 13, "attendance-unaccounted", "14 members voted"),
+        ("items.2.resolutions.0.text", "that the Committee:", "value-implausible", "colon"),
+        ("items.2.resolutions.0.text", "that it be noted. 4. SALE OF LAND", "value-implausible", "runs on"),
+        ("items.0.paragraphs.0.text", "RESOLVED so.", "decision-unclaimed", "Minute 1"),
+        ("items.2.paragraphs.0.text", "That an oak be planted too.", "decision-unclaimed", "Minute 3"),
+        ("items.2.paragraphs.0.text", "A recorded vote was taken.", "vote-unclaimed", "named vote"),
+        ("items.2.paragraphs.0.text", "An amendment fell by 1 vote to 3.", "vote-unclaimed", "count"),
+        ("items.3.applications", [], "application-unclaimed", "planning application"),
+        ("items.3.applications.0.outcome", None, "application-unclaimed", "outcome"),
+        ("items", [{"title": "Trees"}] * 3, "minute-items-empty", "3 of 3"),
+        ("items", [{"paragraphs": [{"text": "Agreed to plant."}]}] * 2, "decision-unclaimed", "No resolution"),
+    ],
+)
+def test_a_fault_in_minutes_is_reported(path, value, code, words):
+    assert_reported(spoiled(MINUTES, f"minutes.0.{path}", value), code, words)
+
+
+@pytest.mark.parametrize(
+    ("path", "value", "code", "words"),
+    [
+        ("agenda.2", DELETE, "heading-unclaimed", "3. Trees"),
+        ("agenda.1.pages", None, "field-missing", "page ranges"),
+        ("agenda.1.title", "Minutes (Pages 3 - 6)", "value-implausible", "page range"),
+        ("membership", [], "field-missing", "chair"),
+        ("meeting.committee", "Parks Committee Wednesday", "value-implausible", "committee"),
+    ],
+)
+def test_a_fault_in_a_front_sheet_is_reported(path, value, code, words):
+    assert_reported(spoiled(AGENDA, path, value), code, words)
+
+
+@pytest.mark.parametrize(
+    ("path", "value", "code", "words"),
+    [
+        ("date", None, "field-missing", "date"),
+        ("committee", None, "field-missing", "committee"),
+        ("key_decision", None, "field-missing", "key decision"),
+        ("recommendations", [], "field-missing", "recommendations"),
+        ("contact_officers", [], "field-missing", "contact officer"),
+        ("title", "Parks Committee", "value-implausible", "report title"),
+        ("title", "Street Trees Report of: Director", "value-implausible", "title block"),
+        ("recommendations.0.text", "That limes be planted. 2. Background", "value-implausible", "runs on"),
+    ],
+)
+def test_a_fault_in_a_report_is_reported(path, value, code, words):
+    assert_reported(spoiled(REPORT, f"reports.0.{path}", value), code, words)
+
+
+@pytest.mark.parametrize(
+    ("text", "path", "value", "code", "words"),
+    [
+        (RAG, "rag_tables", [], "table-unclaimed", "Indicator"),
+        (RAG, "rag_tables.0.rows", [{"title": "Trees"}], "status-missing", "1 of 1"),
+        (RAG, "rag_tables.0.rows", [{"status": "red"}], "field-missing", "titles, targets, actual values, directions"),
+        (RAG, "rag_tables.0.rows.0.actual", "44 Green", "value-implausible", "another cell"),
+        (RAG, "rag_tables.0.rows.0.title", "1) Trees planted", "value-implausible", "reference"),
+        (PLAN, "work_plans", [], "table-unclaimed", "No work plan"),
+        (PLAN, "work_plans.0.entries.0", {"items": ["Trees"]}, "field-missing", "dates of meetings"),
+    ],
+    ids=lambda value: str(value)[:20],
+)
+def test_a_fault_in_a_table_is_reported(text, path, value, code, words):
+    assert_reported(spoiled(text, path, value), code, words)
+
+
+def test_a_house_number_is_not_a_missed_heading():
+    address = {"kind": "heading", "level": 1, "label": "27.", "text": "MILL LANE"}
+    blocks = [*result(MINUTES)["sections"][0]["blocks"], address]
+    assert check_completeness(spoiled(MINUTES, "sections.0.blocks", blocks)) == []
+
+
+def test_two_papers_without_an_agenda_may_be_one():
+    pack = spoiled(REPORT, "sections", result(REPORT)["sections"] * 2)
+    assert_reported(pack, "section-uncertain", "split into 2 papers")
