@@ -63,6 +63,7 @@ if TYPE_CHECKING:
         WorkPlan,
         WorkPlanEntry,
     )
+    from agendaparse.profiles import Profile
 
 __version__ = VERSION
 
@@ -95,6 +96,7 @@ __all__ = [
     "PageRange",
     "Part",
     "Person",
+    "Profile",
     "Quality",
     "RagPeriod",
     "RagRow",
@@ -126,6 +128,7 @@ __all__ = [
 ]
 
 _FUNCTION_MODULES = {
+    "Profile": "agendaparse.profiles",
     "open_archive": "agendaparse.archive.open",
     "parse": "agendaparse.api",
     "review": "agendaparse.display.review",

@@ -6,7 +6,7 @@ import gc
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from typing import cast
+from typing import TYPE_CHECKING, cast
 
 from agendaparse.corrections import Corrections, with_corrections
 from agendaparse.document import Document, DocumentLayout, Notice
@@ -21,8 +21,12 @@ from agendaparse.pipeline.extract import extract_pack
 from agendaparse.pipeline.kinds import resolve_kinds
 from agendaparse.pipeline.label import label_pack
 from agendaparse.pipeline.parts import ALL_PARTS, FRONT_PARTS, checked_parts, lay_out_front, needs_later_pages
+from agendaparse.pipeline.profile import using_profile, with_profile_kind, with_profile_names
 from agendaparse.readers import Engine, Form, Ocr, SourceLike, Tables, camelot_reader, is_pdf, open_source, read
 from agendaparse.split import cut_openings, file_minutes, label_pages, split
+
+if TYPE_CHECKING:
+    from agendaparse.profiles import ProfileLike
 
 Progress = Callable[[int, int], None]
 
@@ -39,6 +43,7 @@ def parse(
     tables: Tables = "auto",
     corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None = None,
     parts: Iterable[PartName] | None = None,
+    profile: ProfileLike | None = None,
 ) -> AgendaPack:
     """Parse an agenda pack, or any paper from one.
 
@@ -58,6 +63,7 @@ def parse(
             `load_corrections`. Those for this document are applied and listed in `AgendaPack.corrections`.
         parts: The fields of `AgendaPack` to fill, such as `["agenda"]`. They get the same values as in a full parse,
             and the others stay empty. For "meeting", "membership" and "agenda", only the first pages of a PDF are read.
+        profile: The council's own names and wording: a `Profile`, the path of a TOML file or a mapping.
 
     Returns:
         The pack. Each record cites its page and box, and `diagnostics` lists anything uncertain.
@@ -90,11 +96,12 @@ def parse(
                 pack = gather(lay_out_pages(pages), wanted)
         return pack if corrections is None else with_corrections(pack, corrections)
 
-    if not isinstance(source, list | tuple):
-        return parse_file(cast("SourceLike", source))
-    if not source:
-        raise UsageError("There is no file to parse.", remedy="Give at least one.")
-    return merge_packs([parse_file(file) for file in source])
+    with using_profile(profile):
+        if not isinstance(source, list | tuple):
+            return parse_file(cast("SourceLike", source))
+        if not source:
+            raise UsageError("There is no file to parse.", remedy="Give at least one.")
+        return merge_packs([parse_file(file) for file in source])
 
 
 def assemble(document: Document, second: TableReader | None = None) -> AgendaPack:
@@ -111,9 +118,10 @@ def gather(laid: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> A
     index = index_agenda(laid, ctx)
     cut = split(laid, index.ranges, index.titles, index.last_page)
     papers = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed))
-    papers = file_minutes(papers, index.titles, index.texts)
+    papers = file_minutes(with_profile_kind(papers, ctx), index.titles, index.texts)
     labelled = label_pack(papers, index.agenda, parts or ALL_PARTS, ctx)
     pack = extract_pack(document, labelled, parts or ALL_PARTS, ctx).model_copy(update={"parts": parts})
+    pack = with_profile_names(pack, ctx)
 
     notes = (*document.notes, *laid.notes, *(cut.notes if "sections" in (parts or ALL_PARTS) else ()))
     return checked(pack, labelled, [_diagnostic(note, ctx) for note in notes], ctx)

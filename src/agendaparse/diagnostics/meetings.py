@@ -34,6 +34,24 @@ ENTRIES = (
         "Check the name if the document mentions other councils.",
     ),
     CatalogueEntry(
+        "council-from-profile",
+        "info",
+        "The paper prints no council, so the name in the profile is used. No page is cited for it.",
+        "Nothing, if the profile is for this council.",
+    ),
+    CatalogueEntry(
+        "committee-from-profile",
+        "info",
+        "The paper prints an alias of a committee, which was replaced by the name in the profile.",
+        "Nothing. The message gives the name as printed.",
+    ),
+    CatalogueEntry(
+        "kind-from-profile",
+        "info",
+        "The profile states the kind of the first paper, and the pages suggest another kind.",
+        "Leave `kind` out of a profile that is used for papers of several kinds.",
+    ),
+    CatalogueEntry(
         "meeting-from-properties",
         "info",
         "A detail of the meeting is not printed and was taken from the title in the file's properties.",

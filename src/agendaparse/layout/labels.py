@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
-from functools import lru_cache
 
+from agendaparse.grammar.numbers.examples import match_unusual_number
 from agendaparse.grammar.numbers.labels import parse_label, roman_value
 from agendaparse.grammar.values import parse_int
+from agendaparse.grammar.vocabulary import cached
 
 MAX_NUMBER_CHARS = 12
 
@@ -23,8 +24,10 @@ def split_label(text: str) -> tuple[str | None, str]:
     return (None, text) if label is not None and not rest and "tem" in label.lower() else (label, rest)
 
 
-@lru_cache(maxsize=4096)
+@cached(maxsize=4096)
 def _split(text: str) -> tuple[str | None, str]:
+    if (example := match_unusual_number(text)) is not None:
+        return example.group().strip(), text[example.end() :]
     if not text or (
         text[0].isalpha()
         and len(text) > 8

@@ -6,11 +6,12 @@ A label consists of words from a small vocabulary. The most specific of them dec
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import lru_cache
+from itertools import pairwise
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
+from agendaparse.grammar.vocabulary import WordList, cached
 
 AttendanceKind = Literal[
     "present",
@@ -49,6 +50,8 @@ _HERE: tuple[tuple[AttendanceKind, str], ...] = (
 """Words of presence, the more specific ones first."""
 
 _KINDS: dict[str, AttendanceKind] = {word: kind for kind, words in _HERE for word in words.split()}
+LABEL_WORDS: WordList[AttendanceKind] = WordList("attendance", _KINDS | _AWAY)
+"""The built-in words, from which labels are composed, and the whole labels that a profile adds."""
 _ORDER: list[AttendanceKind] = [kind for kind, _ in _HERE]
 _STATES = frozenset(
     "present presennol bresennol attendance attending attended attendees sederunt public press".split()
@@ -111,12 +114,13 @@ _POST_BEFORE = regex.compile(
 )
 _QUALIFIED = regex.compile(r"(?P<label>[^:]{4,40}:)\s*\((?:Councillors|Members|Officers)\)")
 _COLON = regex.compile(r"\s*(?:\([^()]{1,40}\)\s*)?:")
+_TITLE = regex.compile(rf"{ANY_TITLE}\b")
 _ALONE = regex.compile(r"\p{L}+")
 _LIGHT = _POSTS | _JOINING
-_VOCABULARY = _JOINING | _KINDS.keys() | _AWAY.keys()
+_VOCABULARY = _JOINING | LABEL_WORDS.built_in.keys()
 
 
-@lru_cache(maxsize=1024)  # several stages test the same paragraph
+@cached(maxsize=1024)  # several stages test the same paragraph
 def attendance_label(text: str) -> tuple[AttendanceKind, int] | None:
     """Read the attendance label at the start of a text.
 
@@ -127,6 +131,8 @@ def attendance_label(text: str) -> tuple[AttendanceKind, int] | None:
         What is announced and where the names begin, or None. Without a colon a label must be the whole text or be
         printed in capitals.
     """
+    if (added := _added_label(text)) is not None:
+        return added
     if (qualified := _QUALIFIED.fullmatch(text)) is not None and is_label(qualified["label"]):
         return (attendance_label(qualified["label"]) or ("present", 0))[0], len(text)
     if text[:1] == "(" and text[-1:] == ")":  # "(Officials)", below "In attendance"
@@ -145,6 +151,16 @@ def attendance_label(text: str) -> tuple[AttendanceKind, int] | None:
             return opening
     forms = ((kind, form.match(text)) for kind, form in _FORMS)
     return next(((kind, match.end()) for kind, match in forms if match is not None), None) or _open_label(text)
+
+
+def _added_label(text: str) -> tuple[AttendanceKind, int] | None:
+    """Read a label of the profile. It needs no colon if it is the whole text or a name follows."""
+    label = LABEL_WORDS.match_added(text)
+    mark = _MARK.match(text, label.end()) if label is not None else None
+    if label is None or mark is None or (kind := LABEL_WORDS.get(label.group())) is None:
+        return None
+    is_complete = mark["mark"].strip() or mark.end() == len(text) or _TITLE.match(text, mark.end())
+    return (kind, mark.end()) if is_complete else None
 
 
 def _open_label(text: str) -> tuple[AttendanceKind, int] | None:
@@ -171,7 +187,7 @@ def is_label(text: str) -> bool:
 
 def names_a_status(label: str) -> bool:
     """Whether a label says that people were there or were not, and not only what they are."""
-    return _has_word(label)
+    return _has_word(label) or LABEL_WORDS.match_added(label) is not None
 
 
 def label_before_names(text: str) -> tuple[AttendanceKind, int] | None:
@@ -186,6 +202,13 @@ def label_before_names(text: str) -> tuple[AttendanceKind, int] | None:
 
 def split_at_labels(text: str) -> list[str]:
     """Split a paragraph before each label inside it, as in "... Cllr Ash. Absent without apology: Cllr Elm"."""
+    added = (one.start() for one in LABEL_WORDS.find_added(text) if one.start() and _COLON.match(text, one.end()))
+    cuts = [at for at in added if text[:at].rstrip()[-1:] in ".;)" or text[at].isupper()]
+    parts = (text[start:end].rstrip() if end else text[start:] for start, end in pairwise([0, *cuts, None]))
+    return [one for part in parts for one in _split_at_built_in_labels(part)]
+
+
+def _split_at_built_in_labels(text: str) -> list[str]:
     parts: list[str] = []
     start = 0
     names = (attendance_label(text) or ("", 0))[1]  # where the names of the last label start
@@ -252,4 +275,4 @@ _PRESENT = regex.compile(
 
 def tells_present(text: str) -> bool:
     """Whether a text starts the list of those present."""
-    return _PRESENT.match(text) is not None
+    return _PRESENT.match(text) is not None or (_added_label(text) or ("",))[0] == "present"

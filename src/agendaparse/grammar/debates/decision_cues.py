@@ -10,10 +10,11 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.names.titles import ANY_TITLE, SHORT_TITLE
+from agendaparse.grammar.vocabulary import WordList
 
 Verb = Literal["resolved", "agreed", "approved", "recommended", "noted"]
 
-VERBS: dict[str, Verb] = {
+VERBS: WordList[Verb] = WordList("decisions", {
     "resolved": "resolved", "resolves": "resolved", "resolve": "resolved", "resolution": "resolved",
     "decision": "resolved", "delegated decision": "resolved", "decision taken": "resolved",
     "decision made": "resolved", "decided": "resolved", "ordered": "resolved", "determined": "resolved",
@@ -22,10 +23,10 @@ VERBS: dict[str, Verb] = {
     "noted": "noted", "notes": "noted", "received": "noted",
     "penderfynwyd": "resolved", "penderfyniad": "resolved", "cytunwyd": "agreed", "argymhellwyd": "recommended",
     "nodwyd": "noted",
-}  # fmt: skip
+})  # fmt: skip
 """The printed cue words, English and Welsh, and what each means."""
 
-_VERB = regex.any_of(VERBS)
+_VERB = VERBS.pattern
 _ADVERB = r"(?:(?:further|also|then|therefore|duly|accordingly|formally|subsequently|hereby|thereupon|thereafter)\s+)?"
 _COUNT = r"(?:\d{1,3}|none|nil|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w{3,5}teen)\b"
 _SIDE = r"(?:votes?\s+)?(?:for|in\s+favou?r|against|abst\w+)"
@@ -80,6 +81,11 @@ WITH_SUBJECT: regex.Pattern[str] = regex.compile(
     regex.VERBOSE,
 )
 """A cue with the deciding body as its subject at the start of a paragraph: "The Committee resolved:-"."""
+
+ANY_VERB_INSIDE: regex.Pattern[str] = regex.compile(
+    rf"(?<=[.;]\s|\b(?i:it\swas|{_MEETING})\s)(?i:{_QUALIFIERS}(?P<verb>{_VERB})\b{_AFTER})", regex.VERBOSE
+)
+"""Any cue inside a paragraph, after a sentence or a subject. It is only used for the cues of a profile."""
 
 _TITLE_STOP = rf"(?<=\b(?:\p{{L}}|{SHORT_TITLE}))\."
 INSIDE: regex.Pattern[str] = regex.compile(

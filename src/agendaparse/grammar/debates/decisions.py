@@ -7,21 +7,21 @@ so that "Members agreed" in an account of the debate is not a decision.
 from __future__ import annotations
 
 from dataclasses import dataclass
-from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates import decision_cues as patterns
 from agendaparse.grammar.debates.decision_cues import VERBS, Verb
 from agendaparse.grammar.meetings.minutes_words import BODY
 from agendaparse.grammar.sentences import sentence_end
-from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import lower_case
+from agendaparse.grammar.vocabulary import cached
 
 CUE_WINDOW = 260  # characters at the start of a paragraph in which an opening cue is looked for
 LONGEST_BODY_NAME = 120  # characters
 
 _PRESENT_TENSE = frozenset({"recommend", "recommends", "resolve", "resolves", "agrees", "approves", "notes"})
-_NOUNS = frozenset(word for word in VERBS if "decision" in word) | {"resolution", "penderfyniad"}
+_NOUNS = frozenset(word for word in VERBS.built_in if "decision" in word) | {"resolution", "penderfyniad"}
 _STEMS = (
     "resol", "agree", "approve", "note", "recommend", "deci", "ordered", "determined", "received", "penderfyn",
     "cytunwyd", "argymhellwyd", "nodwyd",
@@ -86,7 +86,7 @@ class Cue:
         return not self.whole and (self.capitals or self.punctuated or self.verb == "resolved")
 
 
-@lru_cache(maxsize=1024)  # the outline, the paragraphs and the decisions all ask for the same text
+@cached(maxsize=1024)  # the outline, the paragraphs and the decisions all ask for the same text
 def opening_cue(text: str, *, set_apart: bool = False) -> Cue | None:
     """Return the cue that a paragraph starts with, if any.
 
@@ -94,11 +94,11 @@ def opening_cue(text: str, *, set_apart: bool = False) -> Cue | None:
         text: A paragraph without its number.
         set_apart: Whether it is a heading or bold, which makes a bare "Resolved" a cue.
     """
-    if not contains_any(text[:CUE_WINDOW].lower(), _STEMS):
+    if not contains_any(text[:CUE_WINDOW].lower(), _STEMS) and not VERBS.added:
         return None
-    if (match := patterns.IMPERSONAL.match(text)) is not None:
+    if (match := VERBS.extend(patterns.IMPERSONAL).match(text)) is not None:
         accepted = _is_impersonal_cue(match, set_apart=set_apart)
-    elif (match := patterns.WITH_SUBJECT.match(text)) is None:
+    elif (match := VERBS.extend(patterns.WITH_SUBJECT).match(text)) is None:
         return None
     elif _verb(match) == "noted":
         return Cue("noted", 0, 0, whole=True) if _notes_a_paper(match) else None
@@ -107,7 +107,7 @@ def opening_cue(text: str, *, set_apart: bool = False) -> Cue | None:
     return _cue(match, match.start("verb"), _decision_start(match), opens=True) if accepted else None
 
 
-@lru_cache(maxsize=1024)
+@cached(maxsize=1024)
 def find_cues(text: str, *, set_apart: bool = False) -> tuple[Cue, ...]:
     """Return every cue of a paragraph: the one it starts with, and formal ones inside it."""
     first = opening_cue(text, set_apart=set_apart)
@@ -115,7 +115,17 @@ def find_cues(text: str, *, set_apart: bool = False) -> tuple[Cue, ...]:
     if contains_any(text.lower(), _FORMAL_WORDS):
         inside = patterns.INSIDE.finditer(text, first.end if first is not None else 0)
         found += [_cue(match, match.start(), match.end(), opens=False) for match in inside if _is_inner_cue(match)]
+    if VERBS.added:
+        found = sorted([*found, *_added_inner_cues(text, found)], key=lambda cue: cue.start)
     return tuple(found[1:] if found[1:] and found[0].whole else found)
+
+
+def _added_inner_cues(text: str, found: list[Cue]) -> list[Cue]:
+    """Return the cues of a profile inside a paragraph, except where a cue has been found already."""
+    matches = VERBS.extend(patterns.ANY_VERB_INSIDE).finditer(text)
+    added = (match for match in matches if VERBS.is_added(match["verb"]) and _is_inner_cue(match))
+    cues = (_cue(match, match.start(), match.end(), opens=False) for match in added)
+    return [cue for cue in cues if not any(one.start < cue.end and cue.start < one.end for one in found)]
 
 
 def announces_decision(text: str) -> bool:
@@ -143,7 +153,7 @@ def _printed(match: regex.Match[str]) -> str:
 
 
 def _verb(match: regex.Match[str]) -> Verb:
-    return VERBS[_printed(match)]
+    return VERBS.meanings()[fold(_printed(match))]
 
 
 def _rest(match: regex.Match[str]) -> str:
@@ -174,6 +184,8 @@ def _is_impersonal_cue(match: regex.Match[str], *, set_apart: bool) -> bool:
     if _NO_DECISION.match(rest):
         return False
     introduces = punctuated or _DECISION_START.match(rest) is not None
+    if VERBS.is_added(match["verb"]):
+        return introduces or not rest or match["verb"].isupper()
     if match["was"]:
         return verb != "noted" and (introduces or not rest)
     if printed in _PRESENT_TENSE:  # "Recommend approval"
@@ -210,7 +222,7 @@ def _is_cue_with_subject(match: regex.Match[str]) -> bool:
     """Check "The Committee agreed to ...". What one member agreed to is narrative, unless printed in capitals."""
     if match["that"] or (_printed(match) in _NOUNS and ":" not in match["after"]):
         return False
-    if match["verb"].isupper():
+    if match["verb"].isupper() or VERBS.is_added(match["verb"]):
         return True
     if match["individual"] or _reports_earlier_decision(match):
         return False

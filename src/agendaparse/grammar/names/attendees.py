@@ -14,6 +14,7 @@ from agendaparse.grammar.names.segments import is_key
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS, MEMBER_TITLES
 from agendaparse.grammar.names.words import SECOND_SURNAMES
 from agendaparse.grammar.text import fold
+from agendaparse.grammar.vocabulary import cached
 
 # Three capitals in a row are an organisation's ("BBC Wales") and not initials.
 _INITIALS = (  # "L. Rees Jones (Chair)"
@@ -117,7 +118,7 @@ def people_listed(text: str) -> list[PersonText]:
     return list(_people_listed(text))
 
 
-@lru_cache(maxsize=1024)  # competing readings share most of their lines
+@cached(maxsize=1024)  # competing readings share most of their lines
 def _people_listed(text: str) -> list[PersonText]:
     for short, form in _REWRITES:
         text = short.sub(form, text)

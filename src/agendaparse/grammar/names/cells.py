@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import people_listed
@@ -11,6 +10,7 @@ from agendaparse.grammar.names.job_titles import names_organisation, post_apart
 from agendaparse.grammar.names.parse import PersonText, is_job_title, opens_with_person, parse_people
 from agendaparse.grammar.names.person import (
     HONORIFIC,
+    MEMBERS,
     OFFICE,
     PARTICLE,
     STRONG,
@@ -21,6 +21,7 @@ from agendaparse.grammar.names.person import (
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.names.words import CHAIR, JOB_WORDS, NEVER_NAMES, PARTIES, RARE_SURNAMES, SURNAMES_TOO
 from agendaparse.grammar.values import has_digits
+from agendaparse.grammar.vocabulary import cached
 
 MAX_NAME_WORDS = 5
 MAX_PARTICLES = 2  # lower-case words in a name: "van der"
@@ -71,10 +72,10 @@ def is_titled_as_chair(text: str) -> bool:
     return _PRESIDES.search(text) is not None
 
 
-@lru_cache(maxsize=1024)
+@cached(maxsize=1024)
 def is_name_cell(text: str) -> bool:
     """Whether a text starts with something that can be a name, judged by its form. A surname alone counts."""
-    if is_titled(text) or _surname_first(text) is not None:
+    if is_titled(text) or _surname_first(text) is not None or MEMBERS.match_added(text) is not None:
         return True
     name = _NAME_END.split(text, maxsplit=1)[0].strip(" .*")
     words = [word for word in name.split() if not is_post_nominal(word)]
@@ -100,7 +101,7 @@ def is_description(text: str) -> bool:
     return is_job_title(text) or not parse_people(text, listed=True)
 
 
-@lru_cache(maxsize=1024)
+@cached(maxsize=1024)
 def is_prose(text: str) -> bool:
     """Whether a text is a sentence, or lists several people with commas or "and"."""
     plain = _BRACKETS.sub("", text)

@@ -8,7 +8,7 @@ from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import surname
-from agendaparse.grammar.names.person import PersonText, same_person
+from agendaparse.grammar.names.person import MEMBERS, PersonText, same_person
 from agendaparse.grammar.names.words import HONORIFICS
 
 # After an article they name a body: "the DC", "a member of the PC".
@@ -38,6 +38,9 @@ def find_known(text: str, names: Sequence[PersonText], found: Sequence[PersonTex
             if whole and not _taken(people, at, end):
                 people.append(PersonText(name=person.name, raw=person.name, start=at, end=end))
             at = text.find(person.name, end)
+    for member in MEMBERS.find_added(text):
+        if member.group()[0].isupper() and not _taken(people, *member.span()):
+            people.append(PersonText(name=member.group(), raw=member.group(), start=member.start(), end=member.end()))
     key = _key_of(tuple(names))
     for match in _INITIALS.finditer(text) if key else ():
         known = key.get(match.group().replace(".", ""))

@@ -6,8 +6,6 @@ of people. A wrong person is worse than a missing one.
 
 from __future__ import annotations
 
-from functools import lru_cache
-
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.lists import assemble
 from agendaparse.grammar.names.person import (
@@ -22,6 +20,7 @@ from agendaparse.grammar.names.person import (
 from agendaparse.grammar.names.segments import read_piece
 from agendaparse.grammar.names.split import split_list
 from agendaparse.grammar.values import has_digits
+from agendaparse.grammar.vocabulary import cached
 
 __all__ = [
     "PersonText",
@@ -77,7 +76,7 @@ def parse_people(text: str, *, listed: bool = False) -> list[PersonText]:
     return list(_people_in(text, listed))
 
 
-@lru_cache(maxsize=512)  # several stages parse the same line
+@cached(maxsize=512)  # several stages parse the same line
 def _people_in(text: str, listed: bool) -> tuple[PersonText, ...]:
     pieces = [read_piece(text, *bounds) for bounds in split_list(text)]
     return tuple(assemble(text, pieces, listed=listed))

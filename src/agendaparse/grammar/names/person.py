@@ -25,6 +25,7 @@ from agendaparse.grammar.names.words import (
 )
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import has_digits
+from agendaparse.grammar.vocabulary import WordList, cached
 
 ROLES: tuple[tuple[str, str], ...] = (
     ("chair", r"(?:vice|deputy)[\s\-]*chair\w*\s+in\s+the\s+chair|(?:co|joint)[\s\-]chair(?:man|person)?"),
@@ -74,6 +75,9 @@ class PersonText:
     start: int = 0
     end: int = 0
 
+
+MEMBERS: WordList[str] = WordList("members")
+"""The members that a profile lists, in each spelling. They are names even if they consist of ordinary words."""
 
 _OFFICE_KIND = rf"(?:(?:(?:{'|'.join(OFFICE_KINDS)}|dist\.?|cty\.?)\s+|[BCDPT]/)(?=counc|cl|coun\.))?"
 _MISPRINTED = r"c(?:llc)?[li]{2,4}r|counc[ie]l{1,3}[eo]r"  # "CllCllr", "ClIr", "Councilllor"
@@ -156,14 +160,14 @@ def parse_role(text: str) -> str | None:
     return next((role for role, pattern in _ROLE_PATTERNS if pattern.fullmatch(words)), None)
 
 
-@lru_cache(maxsize=1024)
+@cached(maxsize=1024)
 def is_job_title(text: str) -> bool:
     """Whether a text is a post, such as "Democratic Services Officer" or "Cabinet Member for Health"."""
     words = text.strip(" .").split()
     article = words[:1] == ["the"]
     words = words[1:] if article or words[:1] == ["The"] else words
     named = words and (words[0][0].isupper() or (article and words[-1] in JOB_WORDS))  # "the temporary clerk"
-    if not named or len(words) > 16 or has_digits(_STATUTE.sub("", text)):
+    if not named or len(words) > 16 or MEMBERS.is_added(text) or has_digits(_STATUTE.sub("", text)):
         return False
     plain = [word.strip(",.&") for word in words]
     if not any(
@@ -178,7 +182,7 @@ def find_people(text: str) -> list[PersonText]:
     return list(_people_in(text))
 
 
-@lru_cache(maxsize=512)  # motions, decisions and attendance search the same paragraph
+@cached(maxsize=512)  # motions, decisions and attendance search the same paragraph
 def _people_in(text: str) -> tuple[PersonText, ...]:
     found: list[PersonText] = []
     at = 0
@@ -193,6 +197,8 @@ def _people_in(text: str) -> tuple[PersonText, ...]:
 
 def name_shaped(text: str) -> bool:
     """Whether a text has the form of a full name: two to four capitalised words that are not common words."""
+    if MEMBERS.is_added(text):
+        return True
     words = text.split()
     if not 2 <= len(words) <= 4 or not all(word in _SMALL or _NAME_START.match(word) for word in words):
         return False
@@ -213,9 +219,10 @@ def build_person(match: regex.Match[str], start: int, *, strong: bool) -> tuple[
     titles = match["honorific"].strip()
     tokens = list(_NAME_TOKEN.finditer(match["name"], len(match["honorific"])))
     words = [token.group() for token in tokens]
-    count = _name_length(words, strong=strong)
+    member = MEMBERS.match_added(match["name"][len(match["honorific"]) :])
+    count = max(_name_length(words, strong=strong), len(member.group().split()) if member else 0)
     kept = _without_ending(words[:count])
-    if not _is_name(kept, strong=strong):
+    if not _is_name(kept, strong=strong or member is not None):
         return None
     letters = list(takewhile(is_post_nominal, words[count:])) if strong or count > 1 else []
     letters = [] if _ends_name(words[count - 1]) else letters

@@ -16,6 +16,7 @@ from agendaparse.grammar.names.job_titles import (
 from agendaparse.grammar.names.person import (
     CORE,
     COUNCIL_LETTERS,
+    MEMBERS,
     OFFICE_ALONE,
     STRONG,
     PersonText,
@@ -215,7 +216,7 @@ def _read_name(text: str, whole: Piece) -> Piece:
     )
     printed = match["office"]
     plural = printed if printed and is_plural_office(printed) else None
-    evident = strong is not None or (named > 0 and " " in person.name)
+    evident = strong is not None or (named > 0 and " " in person.name) or MEMBERS.is_added(person.name)
     return replace(
         whole, kind="person", value="", person=person, plural=plural, role=role, position=position,
         evident=evident or confirmed, weak=strong is None, stop=stop,

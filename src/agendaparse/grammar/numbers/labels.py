@@ -13,6 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.names.words import SECOND_SURNAMES
+from agendaparse.grammar.numbers.examples import match_unusual_number
 from agendaparse.grammar.values import look_up, parse_int
 
 BULLETS: str = "•●○◦▪▫■□◼◾⬤⚫‣⁃∙·➢➤►▶▸✓✔❖◆◇♦★*¨Ø§ü"
@@ -115,6 +116,9 @@ def parse_label(line: str, previous: Label | None = None) -> Label | None:
     stripped = line.lstrip()
     if not stripped:
         return None
+    if (example := match_unusual_number(line)) is not None:
+        kind = "number" if example["value"].isdecimal() else "reference"
+        return Label(kind, example["value"], example.group().strip(), example.end(), 0)
     first = stripped[0]
     label: Label | None = None
     if first.isdecimal():

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import dataclass
-from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import CLLR
@@ -12,6 +11,7 @@ from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.reports.label_words import COMPOSED, LABELS, SPOKEN, Field
 from agendaparse.grammar.text import fold
+from agendaparse.grammar.vocabulary import WordList, cached
 
 RELEASE_STATUSES: tuple[str, ...] = (
     r"(?:un|non-?)?restricted", r"not\s+exempt", r"(?:for\s+)?(?:general|public)\s+(?:release|publication)",
@@ -109,13 +109,13 @@ class LabelText:
     marked: bool = True
 
 
-@lru_cache(maxsize=1024)
+@cached(maxsize=1024)
 def label_field(text: str) -> Field | None:
     """Say what a text that is nothing but a label stands for; None where the vocabulary does not have it."""
     words = _words(text) if len(text) <= _LONGEST else ()
     if not words or words[0] in _SMALL or words[-1] in _SMALL:
-        return _KNOWN.get(words)
-    if (found := _KNOWN.get(words) or _COMPOSED.read(words)) is not None or "/" not in text:
+        return _KNOWN.meanings().get(words)
+    if (found := _KNOWN.meanings().get(words) or _COMPOSED.read(words)) is not None or "/" not in text:
         return found
     both = {label_field(part) for part in text.split("/")}  # "Dyddiad / Date"
     return both.pop() if len(both) == 1 else None
@@ -136,12 +136,18 @@ def _words(text: str) -> tuple[str, ...]:
     return tuple(word for word in words_of(bare) if word not in _JOINING)
 
 
-_KNOWN: dict[tuple[str, ...], Field] = {_words(word): field for field, words in LABELS.items() for word in words}
+_KNOWN = WordList("report_labels", {word: field for field, words in LABELS.items() for word in words}, key=_words)
 _COMPOSED = Phrases(COMPOSED)
-_FIRST = frozenset(word[0] for word in _KNOWN).union(*(words_of(f"{a} {b}") for _, a, b, _ in COMPOSED)) - _SMALL
 
 
-@lru_cache(maxsize=1024)
+@cached(maxsize=16)
+def _first_words() -> frozenset[str]:
+    """The words that a label can start with."""
+    built_in = {_words(label)[0] for label in _KNOWN.built_in}.union(*(words_of(f"{a} {b}") for _, a, b, _ in COMPOSED))
+    return frozenset(built_in - _SMALL).union(*(_words(label)[:1] for label in _KNOWN.added))
+
+
+@cached(maxsize=1024)
 def read_label(text: str) -> LabelText | None:
     """Read the known label a text begins with.
 
@@ -158,7 +164,7 @@ def read_label(text: str) -> LabelText | None:
         answer = question["value"][instruction.end() if instruction else 0 :].lstrip(": ")
         if field is not None or answer[:3].casefold() in ("yes", "no", "no.", "n/a"):
             return LabelText(question["label"], field or "other", answer.strip(), known=field is not None)
-    if (_words(text[:_LONGEST].split(" ", 1)[0]) or ("",))[0] not in _FIRST:
+    if (_words(text[:_LONGEST].split(" ", 1)[0]) or ("",))[0] not in _first_words():
         return None
     for mark in _MARK.finditer(text[: _LONGEST + 4]):
         label = text[: mark.start()]

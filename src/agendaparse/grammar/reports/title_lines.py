@@ -17,6 +17,7 @@ from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.grammar.reports.labels import is_generic_title, is_release_status
 from agendaparse.grammar.reports.meeting_lines import EDGE, NONE, as_name, body_and_date, is_date_line
 from agendaparse.grammar.text import fold
+from agendaparse.grammar.vocabulary import cached
 
 LineKind = Literal[
     "council", "form", "release", "status", "item", "reference", "year", "date", "meeting", "address", "department",
@@ -150,7 +151,7 @@ _STARTS_WITH_BODY = regex.compile(
 _ON_SUBJECT = regex.compile(r"(?<!-)\son\s+(?!behalf\b|Sea\b|Thames\b|Trent\b)(?=\S+\s+\S)")
 
 
-@lru_cache(maxsize=1024)
+@cached(maxsize=1024)
 def line_kind(text: str) -> LineKind:
     """Classify one line of a title block by its words."""
     if len(text) > _MAX_LINE_CHARS:

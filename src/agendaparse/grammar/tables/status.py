@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
+from agendaparse.grammar.vocabulary import WordList, cached
 
 Status = Literal["red", "amber", "green", "blue", "grey", "complete", "not_started", "missing"]
 Direction = Literal["improving", "stable", "worsening"]
@@ -23,6 +23,9 @@ COLOUR_WORDS: dict[str, Status] = {
     "llwyd": "grey",
 }  # fmt: skip
 """Names of the colours, English and Welsh."""
+
+STATUSES: WordList[Status] = WordList("statuses", COLOUR_WORDS)
+"""Words that state a status beyond doubt: the colours, and those that a profile adds."""
 
 LETTERS: dict[str, Status] = {"r": "red", "a": "amber", "g": "green", "b": "blue"}
 """Their initials, which count only if the header or a fill agrees."""
@@ -210,7 +213,7 @@ def _trailing(text: str) -> StatusText | None:
     return StatusText(found.status, found.raw, found.strength, text[: label.start()].strip())
 
 
-@lru_cache(maxsize=4096)
+@cached(maxsize=4096)
 def _full_match(text: str) -> StatusText | None:
     """A text that is a status and nothing else: "Green", "RAG: G", "Amber/Green", "Complete - Green"."""
     printed = text.strip(" .:;,-–—\"'“”" + _ARROW_CHARACTERS)
@@ -232,8 +235,8 @@ def _full_match(text: str) -> StatusText | None:
 def _meaning(words: str) -> tuple[Status | None, Strength] | None:
     """The status that some words name, and the kind of wording."""
     for said in dict.fromkeys((words, _bare(words), words.replace("-", " "))):  # "on-track"
-        if said in COLOUR_WORDS:
-            return COLOUR_WORDS[said], "colour"
+        if (status := STATUSES.meanings().get(said)) is not None:
+            return status, "colour" if said in COLOUR_WORDS else "word"
         if said in LETTERS:
             return LETTERS[said], "letter"
         if (found := _STATUS.fullmatch(said)) is not None:

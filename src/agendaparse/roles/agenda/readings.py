@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
 from itertools import pairwise
 from math import sqrt
 from typing import NamedTuple
@@ -19,6 +20,7 @@ from agendaparse.roles.agenda.entries import is_paged
 from agendaparse.roles.agenda.numbers import item_series, number_candidates, other_series
 from agendaparse.roles.agenda.unnumbered import unnumbered_titles
 from agendaparse.roles.outlines import Choice, Proposal, describe_heading, propose_by_style, score_outline
+from agendaparse.roles.outlines.examples import BY_EXAMPLE, example_bonus, propose_by_example
 from agendaparse.roles.series import Numbered
 
 PAGE_RANGES = 2.0  # the weight of an item that has a page range
@@ -69,9 +71,12 @@ def choose_items(
         series = _unnumbered(unnumbered_titles(entries, start, names_part))
     rules = Reading("rules", series)
     rivals = {one.places: one for one in _challengers(entries, start, rules, candidates, names_part)}
+    by_example = propose_by_example(entries, lambda one: one.index < start)
     readings = [rules, *(one for one in rivals.values() if _is_rival(entries, one, rules))]
+    readings += [one for one in _example_readings(by_example, candidates) if one.places != rules.places]
     paged = [at for at, entry in enumerate(entries) if is_paged(entry)]
     proposals = [_scored(entries, reading, paged) for reading in readings]
+    proposals = [replace(one, score=one.score + example_bonus(one.headings, by_example)) for one in proposals]
     ranked = sorted(range(len(readings)), key=lambda index: -proposals[index].score)
     lead = MIN_LEAD_OF_SUPERSET if series and rules.places < readings[ranked[0]].places else MIN_LEAD
     best = ranked[0] if proposals[ranked[0]].score >= proposals[0].score + lead else 0
@@ -136,6 +141,17 @@ def _challengers(
         signs = _with_signs(entries, places)
         if len(signs) >= MIN_SIGNS and 2 * len(signs) >= places.index(signs[-1]) - places.index(signs[0]):
             yield Reading(proposal.source, _unnumbered([at for at in places if signs[0] <= at <= signs[-1]]))
+
+
+def _example_readings(proposals: Sequence[Proposal], candidates: Sequence[Numbered]) -> Iterator[Reading]:
+    """The lists of items that resemble a profile's examples."""
+    by_place = {one.at: one for one in candidates}
+    for proposal in proposals:
+        places = [one.index for one in proposal.headings]
+        if proposal.headings[0].number is None:
+            yield Reading(BY_EXAMPLE, _unnumbered(places))
+        elif all(at in by_place for at in places):
+            yield Reading(BY_EXAMPLE, [by_place[at] for at in places])
 
 
 def _joins_two_lists(series: Sequence[Numbered], candidates: Sequence[Numbered]) -> bool:

@@ -26,6 +26,7 @@ from agendaparse.grammar.meetings.names import (
 )
 from agendaparse.grammar.text import fold
 from agendaparse.roles.front.council import Body, bilingual_name_lines, is_link
+from agendaparse.roles.front.known_bodies import find_known_committee
 from agendaparse.roles.front.lines import Front
 from agendaparse.roles.front.statements import statements_of
 
@@ -70,6 +71,8 @@ def committee_of(front: Front, council: Body | None, title: PackTitle | None) ->
     """
     candidates = list(_candidates(front, council))
     body = _best(_agreeing(candidates, title)) or _deciding_member(front)
+    if (known := find_known_committee(front, body.name if body else None)) is not None:
+        return Body(known[0], "printed", [known[1]])
     if council is not None and is_local_council(council.name) and (body is None or is_whole_council(body.name)):
         return council
     if body is None and title is not None:

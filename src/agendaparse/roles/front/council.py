@@ -13,6 +13,8 @@ from agendaparse.grammar.meetings.bodies import NOT_A_PLACE, find_council_name, 
 from agendaparse.grammar.meetings.names import bodies_that_meet
 from agendaparse.grammar.reports.contacts import find_emails
 from agendaparse.grammar.text import fold
+from agendaparse.grammar.vocabulary import active
+from agendaparse.roles.front.known_bodies import find_known_council
 from agendaparse.roles.front.lines import Front
 from agendaparse.roles.front.statements import statements_of
 
@@ -73,6 +75,10 @@ def council_of(front: Front, properties: Mapping[str, str], texts: Iterable[Bloc
         texts: Every block of the pack. None for minutes, which mention many councils: a name in their text is
             believed only if the heading or an e-mail address bears it out.
     """
+    if (known := find_known_council(front)) is not None:
+        return Body(known[0], "printed", [known[1]])
+    if active().council is not None:  # the profile is better evidence than a logo, the properties or the text
+        return _printed_council(front)
     return (
         _printed_council(front)
         or _pictured_council(front)

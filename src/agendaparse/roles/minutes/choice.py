@@ -27,6 +27,7 @@ from agendaparse.roles.outlines import (
     parse_heading_number,
     propose_by_style,
 )
+from agendaparse.roles.outlines.examples import propose_by_example
 
 AssignRoles = Callable[[list[Block]], None]
 
@@ -108,7 +109,7 @@ def _challengers(blocks: Sequence[Block], labelled: Sequence[Block]) -> list[Pro
         lists_people = labelled[index].has_role(LABEL) and not _has_sentence(blocks[index : index + 2])
         return index <= attendance or lists_people or _needs_number(candidate.title)
 
-    return propose_by_style(blocks, is_excluded)
+    return [*propose_by_style(blocks, is_excluded), *propose_by_example(blocks, is_excluded)]
 
 
 def _has_sentence(blocks: Sequence[Block]) -> bool:

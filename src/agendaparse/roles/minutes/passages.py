@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from functools import lru_cache
 
 from agendaparse.document import Block, Table
 from agendaparse.document.position import HANGING
 from agendaparse.grammar.debates.decisions import Cue, find_cues, opening_cue
 from agendaparse.grammar.numbers.labels import Label, parse_label
+from agendaparse.grammar.vocabulary import cached
 
 LABEL, NAMES = "attendance label", "attendance"
 ACTION, VALUE, CAPTION = "action", "value", "table caption"  # roles of blocks attached to another
@@ -26,7 +26,7 @@ def table_passage(table: Table) -> Block:
     return Block(text=table.text, pages=table.pages, table=table).copy(HANGING)
 
 
-@lru_cache(maxsize=1024)  # the same few labels recur throughout a paper
+@cached(maxsize=1024)  # the same few labels recur throughout a paper
 def _read_label(label: str) -> Label | None:
     number = parse_label(f"{label} X")
     return None if number is None or number.kind == "bullet" else number

@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
+from agendaparse.grammar.numbers.examples import match_unusual_number
 from agendaparse.grammar.numbers.labels import roman_value
 from agendaparse.grammar.values import parse_int
 
@@ -84,6 +85,8 @@ def parse_heading_number(text: str) -> HeadingNumber | None:
     Examples: "21 : Apologies", "(112) Minutes", "No. 1 Minutes", "B1 Budget", "23/89/Plan Minutes", "XIV. Budget".
     A date in words is not a number.
     """
+    if (example := match_unusual_number(text)) is not None:
+        return HeadingNumber(example["value"], *_shape_and_parts(example["value"]), example.end())
     return _parse(text[:MAX_NUMBER_CHARS])
 
 

@@ -11,6 +11,7 @@ from itertools import accumulate, pairwise
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.roles.outlines.examples import BY_EXAMPLE, example_bonus
 from agendaparse.roles.outlines.numbers import HeadingNumber
 from agendaparse.roles.outlines.proposals import EDGE_TOLERANCE, Candidate, Proposal, continuity
 from agendaparse.roles.outlines.styles import TextStyle, body_style
@@ -77,12 +78,17 @@ def choose_outline(
         min_margin: The lead that a challenger needs.
     """
     scorer = _Scorer(blocks, is_usual_title)
-    by_rules = replace(by_rules, score=scorer.score(by_rules.headings))
+    challengers = list(challengers)
+    by_example = [one for one in challengers if one.source == BY_EXAMPLE]
+
+    def with_score(one: Proposal) -> Proposal:
+        return replace(one, score=scorer.score(one.headings) + example_bonus(one.headings, by_example))
+
+    by_rules = with_score(by_rules)
     rivals = (one for one in challengers if not _is_nested(one, by_rules))
     distinct = {_key(one): one for one in (_completed(one, by_rules) for one in rivals)}
     distinct.pop(_key(by_rules), None)
-    scored = (replace(one, score=scorer.score(one.headings)) for one in distinct.values())
-    ranked = sorted(scored, key=lambda one: -one.score)
+    ranked = sorted(map(with_score, distinct.values()), key=lambda one: -one.score)
     if not ranked or ranked[0].score < max(MIN_SCORE, by_rules.score + _lead_needed(ranked[0], by_rules, min_margin)):
         return Choice(by_rules, next(iter(ranked), None), by_rules)
     return Choice(ranked[0], max([by_rules, *ranked[1:2]], key=lambda one: one.score), by_rules)

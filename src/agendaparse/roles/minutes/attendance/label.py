@@ -11,6 +11,7 @@ from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in, sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import (
+    LABEL_WORDS,
     AttendanceKind,
     attendance_label,
     is_label,
@@ -140,6 +141,9 @@ def _starts_members(passage: Block) -> bool:
 def _read_item(heading: Heading, tables: Sequence[Table], roster: Roster, *, is_opening: bool) -> None:
     """Read the lists and sentences of an item that can record attendance."""
     title = heading.title or ""
+    if LABEL_WORDS.is_added(title.rstrip(" :.")):
+        _read_lists_in_item(heading, heading.body, tables, roster, LABEL_WORDS.get(title.rstrip(" :.")))
+        return
     if len(title) < MAX_TITLE_LENGTH:
         if _SUBSTITUTES.search(title) and (APOLOGIES_TITLE.search(title) or "member" in title.lower()):
             _read_substitutes(heading, _tables_of(heading.body, tables), roster)

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance.labels import AttendanceKind
+from agendaparse.grammar.attendance.labels import LABEL_WORDS, AttendanceKind
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.parse import is_job_title, names_somebody, parse_people, parse_role
 from agendaparse.grammar.names.titles import CLLR, CLLRS
@@ -107,6 +107,9 @@ class _ListReader:
 
     def _kind_in_context(self, kind: AttendanceKind, label: str) -> AttendanceKind:
         """The status that a label gives, in view of the labels and people above it."""
+        if LABEL_WORDS.match_added(label) is not None:
+            self._heading = None
+            return kind
         present = self._members_present()
         is_sub_label = kind == "present" and not _STATES_PRESENCE.search(label)
         overrides = _CO_OPTED.search(label) and self._heading in ("officer", "also_present", "public")

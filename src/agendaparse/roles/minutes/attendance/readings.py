@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label
+from agendaparse.grammar.attendance.labels import LABEL_WORDS, AttendanceKind, attendance_label
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.cells import is_one_person, is_prose, is_titled_as_chair
 from agendaparse.grammar.names.parse import is_job_title, parse_role
@@ -120,7 +120,9 @@ def _without_title(rows: Sequence[Row]) -> Sequence[Row]:
 
 
 def _is_title(row: Row) -> bool:
-    return _TITLE_WORD.search(row.text) is not None and _ATTENDANCE_WORD.search(row.text) is None
+    if _TITLE_WORD.search(row.text) is None or _ATTENDANCE_WORD.search(row.text) is not None:
+        return False
+    return LABEL_WORDS.match_added(row.text) is None
 
 
 def _with_label(section: Section, lines: list[Statement]) -> list[Statement]:

@@ -1,0 +1,286 @@
+"""Profiles: the names and wording of one council's papers, as a user writes them in TOML.
+
+This module validates a profile. `grammar.vocabulary` makes its words known to the parser.
+"""
+
+from __future__ import annotations
+
+import os
+import tomllib
+from collections.abc import Iterator, Mapping, Sequence
+from difflib import get_close_matches
+from functools import lru_cache
+from hashlib import sha256
+from pathlib import Path
+from typing import Annotated, Any, Self
+
+from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError, model_validator
+
+from agendaparse.errors import SourceError, UsageError
+from agendaparse.grammar.text import fold, normalise
+from agendaparse.grammar.vocabulary import PaperKind, Vocabulary
+from agendaparse.models.common import FrozenMap
+
+MAX_FILE_BYTES = 256 * 1024
+MAX_WORD_CHARS = 60
+MAX_NAME_CHARS = 150
+MAX_WORDS = 100  # in one list
+MAX_NAMES = 500  # members, or committees
+MAX_EXAMPLES = 10
+MAX_PROBLEMS_SHOWN = 10
+
+_PATTERN_SIGNS = ("\\", "|", ".*", ".+", "(?", "^")
+
+
+def _literal(text: str) -> str:
+    text = " ".join(normalise(text).split())
+    if not any(map(str.isalnum, text)):
+        raise ValueError("must have a letter or a digit")
+    if any(sign in text for sign in _PATTERN_SIGNS):
+        raise ValueError(f"{text!r} looks like a regular expression; write each wording out as it is printed")
+    return text
+
+
+def _word(text: str) -> str:
+    return _literal(text).strip(" :;.?–—-")
+
+
+def _full_name(text: str) -> str:
+    if " " not in text:
+        raise ValueError(f"{text!r} needs a first name or an initial as well as the surname")
+    return text
+
+
+def _meanings(lists: Mapping[str, Sequence[str]]) -> dict[str, str]:
+    """Turn lists of words by meaning into the meaning of each word."""
+    seen: dict[str, str] = {}
+    for meaning, words in lists.items():
+        for word in words:
+            if (other := seen.setdefault(fold(word), meaning)) != meaning:
+                raise ValueError(f"{word!r} is listed under both {other!r} and {meaning!r}")
+    return {word: meaning for meaning, words in lists.items() for word in words}
+
+
+Word = Annotated[str, Field(max_length=MAX_WORD_CHARS), AfterValidator(_word)]
+Words = Annotated[tuple[Word, ...], Field(max_length=MAX_WORDS)]
+Name = Annotated[str, Field(max_length=MAX_NAME_CHARS), AfterValidator(_literal)]
+Aliases = Annotated[tuple[Name, ...], Field(max_length=MAX_WORDS)]
+
+
+class _Table(BaseModel):
+    """A table of a profile. Unknown keys are errors, because a misspelt key would silently do nothing."""
+
+    model_config = ConfigDict(frozen=True, extra="forbid")
+
+    @model_validator(mode="before")
+    @classmethod
+    def _check_keys(cls, data: Any) -> Any:
+        unknown = [str(key) for key in data if key not in cls.model_fields] if isinstance(data, Mapping) else []
+        if unknown:
+            raise ValueError("; ".join(map(cls._describe_unknown, unknown[:MAX_PROBLEMS_SHOWN])))
+        return data
+
+    @classmethod
+    def _describe_unknown(cls, key: str) -> str:
+        if key in Profile.model_fields:
+            return f"{key!r} belongs at the top of the file, above the first [table]"
+        close = get_close_matches(key.lower(), cls.model_fields, n=1)
+        hint = f"did you mean {close[0]!r}?" if close else f"the keys are {', '.join(cls.model_fields)}"
+        return f"unknown key {key[:MAX_WORD_CHARS]!r} ({hint})"
+
+
+class _WordTable(_Table):
+    """Words, listed under what they mean."""
+
+    def meanings(self) -> dict[str, str]:
+        """Return each word with its meaning."""
+        return _meanings(dict(self))
+
+    @model_validator(mode="after")
+    def _check_meanings(self) -> Self:
+        self.meanings()
+        return self
+
+
+class AttendanceLabels(_WordTable):
+    """Labels above or before a list of names, by the status of the people listed."""
+
+    present: Words = ()
+    apologies: Words = ()
+    absent: Words = ()
+    also_present: Words = ()
+    officer: Words = ()
+    virtual: Words = ()
+    substitutes: Words = ()
+
+
+class DecisionCues(_WordTable):
+    """Words that introduce a decision, by the built-in cue that they stand for."""
+
+    resolved: Words = ()
+    agreed: Words = ()
+    approved: Words = ()
+    recommended: Words = ()
+    noted: Words = ()
+
+
+class ReportLabels(_WordTable):
+    """Labels in the title block of a report, by what follows them."""
+
+    title: Words = ()
+    author: Words = ()
+    committee: Words = ()
+    date: Words = ()
+    reference: Words = ()
+    agenda_item: Words = ()
+    status: Words = ()
+    purpose: Words = ()
+    classification: Words = ()
+    key_decision: Words = ()
+    portfolio_holder: Words = ()
+    contact: Words = ()
+    wards: Words = ()
+    appendices: Words = ()
+    background_papers: Words = ()
+
+
+class RagStatuses(_WordTable):
+    """Words in the status column of a RAG table, by the status that they mean."""
+
+    red: Words = ()
+    amber: Words = ()
+    green: Words = ()
+    blue: Words = ()
+    grey: Words = ()
+    complete: Words = ()
+    not_started: Words = ()
+    missing: Words = ()
+
+
+class Profile(_Table):
+    """The names and wording of one council. Every field is optional, and words are added to the built-in ones."""
+
+    council: Name | None = Field(default=None, description="The council, for papers whose heading names none.")
+    kind: PaperKind | None = Field(default=None, description="The kind of the first paper in each file.")
+    members: tuple[Annotated[Name, AfterValidator(_full_name)], ...] = Field(
+        default=(), max_length=MAX_NAMES, description="Members' names, without 'Councillor'."
+    )
+    item_examples: tuple[Name, ...] = Field(
+        default=(), max_length=MAX_EXAMPLES, description="Item numbers or headings, copied from an agenda or minutes."
+    )
+    committees: Annotated[Mapping[Name, Aliases], Field(max_length=MAX_NAMES), AfterValidator(FrozenMap)] = Field(
+        default_factory=FrozenMap, description="The name of each committee, and the other names it is printed under."
+    )
+    attendance: AttendanceLabels = Field(default=AttendanceLabels(), description="More attendance labels.")
+    decisions: DecisionCues = Field(default=DecisionCues(), description="More decision cues.")
+    report_labels: ReportLabels = Field(default=ReportLabels(), description="More labels of report title blocks.")
+    statuses: RagStatuses = Field(default=RagStatuses(), description="More RAG status words.")
+
+    @classmethod
+    def load(cls, path: str | os.PathLike[str]) -> Profile:
+        """Read a profile from a TOML file.
+
+        Raises:
+            SourceError: The file cannot be read.
+            UsageError: It is not TOML, or not a valid profile. The message lists the keys at fault.
+        """
+        name = os.fspath(path)
+        return _validated(_read_toml(name), repr(name))
+
+    @property
+    def digest(self) -> str:
+        """A short hash of the content. Comments, layout and the order of tables in the file do not change it."""
+        return sha256(self.model_dump_json(exclude_defaults=True).encode()).hexdigest()[:12]
+
+    def committee_names(self) -> dict[str, str]:
+        """Return every name and alias of a committee, with the name that it stands for."""
+        return _meanings({name: (name, *aliases) for name, aliases in self.committees.items()})
+
+    @model_validator(mode="after")
+    def _check_committees(self) -> Self:
+        self.committee_names()
+        return self
+
+
+ProfileLike = Profile | str | os.PathLike[str] | Mapping[str, Any]
+"""A profile, the path of a TOML file that holds one, or a mapping with the same keys."""
+
+
+def as_profile(profile: ProfileLike) -> Profile:
+    """Load or validate a profile that is given as a path or a mapping.
+
+    Raises:
+        SourceError: The file cannot be read.
+        UsageError: It is not a valid profile.
+    """
+    if isinstance(profile, Profile):
+        return profile
+    if isinstance(profile, Mapping):
+        return _validated(profile, "The mapping")
+    if isinstance(profile, str | os.PathLike):
+        return Profile.load(profile)
+    raise UsageError(
+        f"A profile cannot be of type {type(profile).__name__}.",
+        remedy="Give a Profile, the path of a TOML file or a mapping.",
+    )
+
+
+@lru_cache(maxsize=16)  # equal profiles share one vocabulary, and so its compiled patterns
+def vocabulary_of(profile: Profile) -> Vocabulary:
+    """Return a profile in the form that the parser uses."""
+    return Vocabulary(
+        {
+            "attendance": profile.attendance.meanings(),
+            "decisions": profile.decisions.meanings(),
+            "report_labels": profile.report_labels.meanings(),
+            "statuses": profile.statuses.meanings(),
+            "committees": profile.committee_names(),
+            "members": {spelling: name for name in profile.members for spelling in _spellings(name)},
+        },
+        profile.council,
+        profile.kind,
+        profile.item_examples,
+    )
+
+
+def _spellings(name: str) -> tuple[str, ...]:
+    """The ways in which lists print a name: "Ann Ash", "A Ash", "A. Ash"."""
+    first, *_, last = name.split()
+    return name, f"{first[0]} {last}", f"{first[0]}. {last}"
+
+
+def _validated(data: Mapping[str, Any], name: str) -> Profile:
+    try:
+        return Profile.model_validate(dict(data))
+    except ValidationError as error:
+        problems = "".join(f"\n  {problem}" for problem in _problems(error))
+        raise UsageError(
+            f"{name} is not a valid profile:{problems}", remedy="docs/profiles.md lists the keys."
+        ) from None
+
+
+def _read_toml(name: str) -> dict[str, Any]:
+    try:
+        with Path(name).open("rb") as file:
+            content = file.read(MAX_FILE_BYTES + 1)
+    except OSError as error:
+        raise SourceError.for_path(name, error) from error
+    if len(content) > MAX_FILE_BYTES:
+        raise UsageError(
+            f"{name!r} is too large for a profile.", remedy=f"A profile has at most {MAX_FILE_BYTES // 1024} KB."
+        )
+    try:
+        return tomllib.loads(content.decode("utf-8-sig"))
+    except (tomllib.TOMLDecodeError, UnicodeDecodeError, RecursionError) as error:
+        raise UsageError(
+            f"{name!r} is not valid TOML: {error}.", remedy='Save it as UTF-8, with text in quotes: council = "...".'
+        ) from None
+
+
+def _problems(error: ValidationError) -> Iterator[str]:
+    """Describe each validation error in the terms of a TOML file."""
+    wording = {"tuple_type": 'must be a list, such as ["one", "two"]', "model_type": "must be a [table]"}
+    for problem in error.errors()[:MAX_PROBLEMS_SHOWN]:
+        key = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in problem["loc"]).lstrip(".")
+        message = wording.get(problem["type"], problem["msg"]).removeprefix("Value error, ").replace("Tuple", "List")
+        yield f"{key[:MAX_NAME_CHARS]}: {message}" if key else message
