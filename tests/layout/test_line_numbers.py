@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.document import Page
-from agendaparse.layout.line_numbers import remove_line_numbers
+from agendaparse.layout.furniture.line_numbers import remove_line_numbers
 from tests.layout.build import HEIGHT, WIDTH, run
 
 DRAFT = [

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.document import Box, Page, Run, Shape, Style
-from agendaparse.layout.watermarks import take_watermarks
+from agendaparse.layout.furniture.watermarks import take_watermarks
 
 
 def sized(size: float) -> Style:

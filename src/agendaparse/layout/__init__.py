@@ -1,6 +1,6 @@
-"""From what is drawn on pages to text in reading order: furniture out, lines, blocks, headings and tables in.
+"""Turn what is drawn on pages into furniture, blocks and tables in reading order. Start at `stages.lay_out`.
 
-This room knows how documents are set, not what a meeting is.
+This package knows how documents are typeset, and nothing about meetings. Its tolerances are in `tolerances`.
 """
 
 from agendaparse.layout.stages import lay_out

@@ -8,10 +8,9 @@ from itertools import accumulate
 from agendaparse.document import Block, BlockKind, Line, Run, Style
 from agendaparse.grammar.text import in_capitals, join_lines, normalise
 from agendaparse.layout.labels import is_label, is_reference_number, split_label
+from agendaparse.layout.tolerances import SHORT_TITLE_SHARE
 
-LINE_END_MARKS = ("-", "\u2010", "\u2011", "\u00ad", "/")  # at a line's end: the word may continue in the next
-
-SHORT = 0.25  # share of its length that a line falls short by if it ends in a manual break
+LINE_END_MARKS = ("-", "\u2010", "\u2011", "\u00ad", "/")  # at the end of a line, the word may continue on the next
 
 
 def make_block(
@@ -22,52 +21,79 @@ def make_block(
     level: int = 0,
     tag: str | None = None,
 ) -> Block:
-    """A block of these lines.
+    """Build a block from these lines.
 
     Args:
-        lines: In reading order; where `label` is given the first line opens with it.
-        label: The printed label, if the caller knows it; else it is looked for at the head of the text.
-        kind: What a tag says it is; style may still make a paragraph a heading (`mark_headings`).
-        level: Depth a tag gives.
-        tag: Role in the structure tree.
+        lines: In reading order. If `label` is given, the first line starts with it.
+        label: The printed number or bullet, if the caller knows it; by default it is parsed from the text.
+        kind: The type that a tag gives it. `mark_headings` may still make a paragraph a heading.
+        level: The depth that a tag gives it.
+        tag: Its type in the structure tree.
     """
+    label, text = _label_and_text(lines, label)
+    runs = [run for line in lines for segment in line.segments for run in segment.runs]
+    page = lines[0].page
+    block = Block("list_item" if label is not None and kind == "paragraph" else kind, text, label, list(lines), level)
+    block.capitals = in_capitals(text)
+    block.indent = lines[0].segments[0].box.x0 if label is None else _indent_after_label(lines, label)
+    block.pages = (page,) if lines[-1].page == page else tuple(dict.fromkeys([line.page for line in lines]))
+    block.tag = tag
+    if _are_plain(runs):  # most blocks
+        block.style = style = runs[0].style
+        block.bold, block.italic = style.bold, style.italic
+    else:
+        _set_mixed_style(block, runs)
+    return block
+
+
+def _label_and_text(lines: Sequence[Line], label: str | None) -> tuple[str | None, str]:
     texts = [line.text for line in lines]
+    first = lines[0].segments
     if label is not None:
         texts[0] = texts[0].removeprefix(label).lstrip()
-    elif len(lines[0].segments) > 1 and is_label(lines[0].segments[0].text):
-        label = lines[0].segments[0].text
-        texts[0] = " ".join(s.text for s in lines[0].segments[1:])
-    text = _joined(texts)
-    if label is None:
-        label, text = split_label(text)
-    runs = [run for line in lines for segment in line.segments for run in segment.runs]
-    text_runs = [run for run in runs if not run.struck and any(map(str.isalnum, run.text))] or runs
-    if label is not None and len(text_runs) > 1:
-        text_runs = [run for run in text_runs if run.text.strip() != label] or text_runs
-    elif len(text_runs) > 1 and _is_plain_number(text_runs[0], text_runs[1]):
-        text_runs = text_runs[1:]
-    style, bold, italic = _main_style(text_runs)
-    underlined = not [run for run in text_runs if not run.underlined]
-    mixed = not (bold or underlined) and bool([run for run in text_runs if run.style.bold or run.underlined])
-    return Block(
-        kind="list_item" if label is not None and kind == "paragraph" else kind,
-        text=text,
-        label=label,
-        lines=list(lines),
-        level=level,
-        style=style,
-        bold=bold,
-        italic=italic,
-        underlined=underlined,
-        capitals=in_capitals(text),
-        indent=_indent(lines, label),
-        lead=_lead(text, lines, label or "") if mixed else "",
-        bold_spans=_strong(lines) if mixed else (),
-        struck=struck_texts(runs) if [run for run in runs if run.struck] else (),
-        pages=tuple(dict.fromkeys([line.page for line in lines])) or (None,),
-        tag=tag,
-        links=tuple(dict.fromkeys([run.link for run in runs if run.link])),
-    )
+    elif len(first) > 1 and is_label(first[0].text):
+        label, texts[0] = first[0].text, " ".join([segment.text for segment in first[1:]])
+    text = _join_texts(texts)
+    return split_label(text) if label is None else (label, text)
+
+
+def _join_texts(texts: Sequence[str]) -> str:
+    """Join the texts of lines. They are normalised already, so only line ends that may split a word need care."""
+    if len(texts) == 1 and texts[0][-1:] != "\u00ad":
+        return texts[0]
+    joined = " ".join([text for text in texts if text])
+    has_address = "@" in joined or "://" in joined or "www." in joined.lower()
+    if has_address or [text for text in texts if text[-1:] in LINE_END_MARKS or text[:1] == "%"]:
+        return join_lines(texts)
+    return joined
+
+
+def _are_plain(runs: Sequence[Run]) -> bool:
+    """Whether all runs have one style, and none is underlined, struck through or a link."""
+    style = runs[0].style
+    return not [run for run in runs if run.style is not style or run.underlined or run.struck or run.link]
+
+
+def _set_mixed_style(block: Block, runs: Sequence[Run]) -> None:
+    words = _word_runs(runs, block.label)
+    block.style, block.bold, block.italic = _main_style(words)
+    block.underlined = all(run.underlined for run in words)
+    if not (block.bold or block.underlined) and any(run.style.bold or run.underlined for run in words):
+        block.lead = _lead(block.text, block.lines, block.label or "")
+        block.bold_spans = _bold_spans(runs)
+    if [run for run in runs if run.struck]:
+        block.struck = struck_texts(runs)
+    block.links = tuple(dict.fromkeys([run.link for run in runs if run.link]))
+
+
+def _word_runs(runs: Sequence[Run], label: str | None) -> Sequence[Run]:
+    """The runs whose style is that of the block: not its number, punctuation or struck-through words."""
+    words = [run for run in runs if not run.struck and any(map(str.isalnum, run.text))] or runs
+    if len(words) == 1:
+        return words
+    if label is not None:
+        return [run for run in words if run.text.strip() != label] or words
+    return words[1:] if _is_plain_number(words[0], words[1]) else words
 
 
 def _is_plain_number(first: Run, second: Run) -> bool:
@@ -77,63 +103,44 @@ def _is_plain_number(first: Run, second: Run) -> bool:
     return is_reference_number(first.text.strip())
 
 
-def _joined(texts: Sequence[str]) -> str:
-    """Join the texts of lines. They are normalised already, so only line ends that may split a word need care."""
-    if len(texts) == 1 and texts[0][-1:] != "\u00ad":
-        return texts[0]
-    for text in texts:
-        if text[-1:] in LINE_END_MARKS or text[:1] == "%" or "@" in text or "://" in text or "www." in text.lower():
-            return join_lines(texts)
-    return " ".join([text for text in texts if text])
-
-
 def struck_texts(runs: Sequence[Run]) -> tuple[str, ...]:
-    """Each stretch of struck-through words."""
-    texts: list[str] = []
-    open_text: list[str] = []
+    """Each span of struck-through words."""
+    spans: list[list[str]] = [[]]
     for run in runs:
         if run.struck:
-            open_text.append(run.text)
-        elif open_text and run.text.strip():
-            texts.append(join_lines(open_text))
-            open_text = []
-    if open_text:
-        texts.append(join_lines(open_text))
-    return tuple(text for text in texts if text)
+            spans[-1].append(run.text)
+        elif spans[-1] and run.text.strip():
+            spans.append([])
+    return tuple(text for span in spans if (text := join_lines(span)))
 
 
 def _main_style(runs: Sequence[Run]) -> tuple[Style, bool, bool]:
-    """The style that most characters have; whether all of them are bold, and italic."""
-    first = runs[0].style
-    if not [run for run in runs if run.style is not first]:
-        return first, first.bold, first.italic
+    """The style of most characters, whether all of them are bold, and whether all are italic."""
     counts: dict[Style, int] = {}
     for run in runs:
         counts[run.style] = counts.get(run.style, 0) + len(run.text)
-    most = max(counts, key=lambda style: counts[style])
+    most = max(counts, key=counts.__getitem__)
     return most, all(style.bold for style in counts), all(style.italic for style in counts)
 
 
 def _lead(text: str, lines: Sequence[Line], label: str) -> str:
     """The bold or underlined words that a text starts with."""
-    inked = 0  # spaces may be in runs or between them, so only other characters are counted
-    for words, apart in runs_behind(lines, label):
-        if not words.strip():
-            continue
-        if not apart:
+    length = 0  # spaces may be in runs or between them, so only other characters are counted
+    for words, emphasised in _runs_after_label(lines, label):
+        if words.strip() and not emphasised:
             break
-        inked += len("".join(words.split()))
-    first = lines[0]
-    if inked and max(line.box.x1 for line in lines) - first.box.x1 > SHORT * first.box.width:
-        own = len("".join(first.text.removeprefix(label).split()))  # a title on its line, and a name in bold below it
-        inked = min(inked, own) if own else inked
-    if not inked:
+        length += len("".join(words.split()))
+    if not length:
         return ""
-    ends = (at for at, ink in enumerate(accumulate(not c.isspace() for c in text), 1) if ink == inked)
+    first = lines[0]
+    if max(line.box.x1 for line in lines) - first.box.x1 > SHORT_TITLE_SHARE * first.box.width:
+        # A title on its own line ends there, even if the text below starts with a name in bold.
+        length = min(length, len("".join(first.text.removeprefix(label).split())) or length)
+    ends = (end for end, count in enumerate(accumulate(not c.isspace() for c in text), 1) if count == length)
     return text[: next(ends, len(text))]
 
 
-def runs_behind(lines: Sequence[Line], label: str) -> Iterator[tuple[str, bool]]:
+def _runs_after_label(lines: Sequence[Line], label: str) -> Iterator[tuple[str, bool]]:
     """The text of each run after a label, and whether it is bold or underlined."""
     for line in lines:
         for run in line.runs:
@@ -147,29 +154,25 @@ def runs_behind(lines: Sequence[Line], label: str) -> Iterator[tuple[str, bool]]
             yield text, run.style.bold or run.underlined
 
 
-def _strong(lines: Sequence[Line]) -> tuple[str, ...]:
-    """Each stretch of bold words."""
-    found: list[list[str]] = []
-    was = False
-    for line in lines:
-        for run in line.runs:
-            if run.style.bold and was:
-                found[-1].append(run.text)
-            elif run.style.bold and run.text.strip():
-                found.append([run.text])
-            was = run.style.bold and (was or bool(run.text.strip()))
-    return tuple(" ".join("".join(texts).split()) for texts in found)
+def _bold_spans(runs: Sequence[Run]) -> tuple[str, ...]:
+    """Each span of bold words."""
+    spans: list[list[str]] = []
+    in_span = False
+    for run in runs:
+        if run.style.bold and in_span:
+            spans[-1].append(run.text)
+        elif run.style.bold and run.text.strip():
+            spans.append([run.text])
+        in_span = run.style.bold and (in_span or bool(run.text.strip()))
+    return tuple(" ".join("".join(texts).split()) for texts in spans)
 
 
-def _indent(lines: Sequence[Line], label: str | None) -> float:
+def _indent_after_label(lines: Sequence[Line], label: str) -> float:
     """The left edge of the text after the label: of the next run, or else of the hanging second line."""
-    first = lines[0].segments[0]
-    if label is None:
-        return first.box.x0
     words = ""
     for run in lines[0].runs:
         if words and normalise(words) == label:
             return run.box.x0
         words += run.text
-    hanging = lines[1].segments[0].box.x0 if len(lines) > 1 and lines[1].page == lines[0].page else first.box.x0
-    return max(first.box.x0, hanging)
+    left = lines[0].segments[0].box.x0
+    return max(left, lines[1].segments[0].box.x0) if len(lines) > 1 and lines[1].page == lines[0].page else left

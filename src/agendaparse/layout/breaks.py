@@ -5,18 +5,25 @@ from __future__ import annotations
 import re
 
 from agendaparse.document import Line, Segment
-from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.layout.tolerances import WORD_WIDTH_SLACK
 
-JOINS = re.compile(
-    r"\b(?:and|or|of|the|an?|to|in|for|by|with|from|at|on)$|&$"
-    rf"|(?<=\S ){ANY_TITLE}\.?(?: [A-Z]\.?)*$"
+_OPEN_END = re.compile(
+    r"""(?:
+        \b(?:and|or|of|the|an?|to|in|for|by|with|from|at|on) | &                     # "the report of"
+      | (?<=\S\ )(?:Cllrs?|Councillors?|M(?:r|rs|s|iss)|Dr)\.?(?:\ [A-Z]\.?)*        # "moved by Cllr J."
+    )$""",
+    re.VERBOSE,
 )
-"""A word at the end of a line that needs another after it, or a name without its surname."""
-LEAST = 1.12  # times the mean character width: how wide a word may be drawn
+_OPEN_END_CHARS = 32  # the pattern is searched for in this many characters at the end of a line
+
+
+def needs_next_word(text: str) -> bool:
+    """Whether a line ends in a word that cannot end a sentence, or in a name without its surname."""
+    return _OPEN_END.search(text, max(len(text) - _OPEN_END_CHARS, 0)) is not None
 
 
 def had_room(above: Line | Segment, below: Line | Segment, limit: float) -> bool:
     """Whether the first word of the line below would have fitted on the line above, up to the margin `limit`."""
     text = below.text
-    letter = below.box.width / max(len(text), 1)
-    return above.box.x1 + (len(text.split(" ", 1)[0]) + 1.5) * letter * LEAST < limit
+    character_width = below.box.width / max(len(text), 1)
+    return above.box.x1 + (len(text.split(" ", 1)[0]) + 1.5) * character_width * WORD_WIDTH_SLACK < limit

@@ -1,4 +1,4 @@
-"""What the lines of a page tell of its line ends: how far right they reach, and what stands at a wrapped one."""
+"""Measure the margins and line spacing of a page, column or cell from its lines."""
 
 from __future__ import annotations
 
@@ -8,106 +8,139 @@ from statistics import median_low
 from agendaparse.document import Line, Segment
 from agendaparse.layout.block_builder import LINE_END_MARKS
 from agendaparse.layout.plain_text import is_on_grid
+from agendaparse.layout.tolerances import (
+    ALIGNED_PT,
+    DEFAULT_MAX_LEADING_EM,
+    FULL_LINE_SHARE,
+    LEADING_SLACK,
+    MAX_LEADING_EM,
+    SHORT_LINE_SHARE,
+)
 
-ALIGNED = 3.0  # points two left edges may differ
-JUSTIFIED = 2  # wrapped lines that reach the margin, at least, where text is justified
-MAX_LEADING = 1.55  # baseline to baseline, in type sizes, within one paragraph
-WIDEST = 2.5  # the same where lines are set wide apart
-FULL = 0.8  # of the way across the page: where a line ends that may have been wrapped
-TOLD = 3  # such lines that tell how far apart they are set
-SHORT = 0.5  # of the way to the margin
-KEPT = 0.9  # share of sentences wrapped at a space that end with it, where the producer keeps these
+MIN_JUSTIFIED_LINES = 2  # wrapped lines that must reach the margin to show that text is justified
+MIN_SPACING_SAMPLES = 3  # wrapped lines that are needed to measure the line spacing
+MIN_TRAILING_SPACE_SHARE = 0.9  # of the wrapped lines end in a space, if the producer keeps these
 
 
-class Reach:
-    """How far right text reaches from each left edge.
+class Margins:
+    """What the lines between one pair of margins show about how they were wrapped.
 
     Attributes:
-        left: Where the leftmost lines begin.
-        page: How far right any line reaches.
-        leading: Baseline to baseline, in type sizes, within a paragraph of theirs: more where lines are set wide apart.
-        usual: The same in most of their paragraphs; as much as `leading` where few tell.
-        running: Left edges at which a line begins in the middle of a sentence.
-        spaced: Whether the producer ends each line that it wrapped with the space it broke it at, as word processors
-            do.
+        left: The left edge of the leftmost line.
+        right: The right edge of the longest line.
+        max_leading: The widest line spacing within a paragraph, in ems.
+        usual_leading: The spacing of most paragraphs; equal to `max_leading` if too few lines show it.
+        keeps_trailing_spaces: Whether each wrapped line ends in the space it was broken at, as in Word's PDFs.
     """
 
-    __slots__ = ("_by_edge", "_by_size", "_wrapped", "leading", "left", "page", "running", "spaced", "usual")
+    __slots__ = (
+        "_continued_edges",
+        "_right_by_edge",
+        "_right_by_size",
+        "_wrapped_ends",
+        "keeps_trailing_spaces",
+        "left",
+        "max_leading",
+        "right",
+        "usual_leading",
+    )
 
     def __init__(self, lines: Sequence[Line]) -> None:
-        """Look at lines that stand between the same margins, from the top down."""
-        on_grid = bool(lines) and is_on_grid(lines[0].segments[0])
-        self.page = 0.0
-        self.left = min((line.segments[0].box.x0 for line in lines), default=0.0)
-        self.running: set[int] = set()
-        by_edge: dict[int, float] = {}
-        by_size: dict[tuple[int, int], float] = {}
-        self._wrapped: dict[tuple[int, int], list[float]] = {}
-        kept = lost = 0
+        """Measure lines, which are in order from the top down."""
+        self.left = min([line.segments[0].box.x0 for line in lines], default=0.0)
+        self.right = max([0.0, *[line.segments[-1].box.x1 for line in lines]])
+        self._continued_edges: set[int] = set()
+        self._right_by_edge: dict[int, float] = {}
+        self._right_by_size: dict[tuple[int, int], float] = {}
+        self._wrapped_ends: dict[tuple[int, int], list[float]] = {}
+        wraps: list[tuple[Segment, Segment]] = []  # the end of a line, and the rest of its sentence on the next
         above: Segment | None = None
-        steps: list[tuple[float, float]] = []  # where a line ended that runs on, and how far below the next stands
         for line in lines:
             for segment in line.segments:
-                x0, _, x1, _ = segment.box
-                left = round(x0 / ALIGNED)
-                if segment.text[:1].islower():
-                    self.running.add(left)
-                    if above is not None and abs(above.box.x0 - x0) <= ALIGNED:
-                        size = size_of(segment)
-                        steps.append((above.box.x1, (segment.runs[0].baseline - above.runs[0].baseline) / size))
-                    if not on_grid and above is not None and above.text[-1:] not in LINE_END_MARKS:
-                        ends = ends_with_space(above)
-                        kept, lost = kept + ends, lost + (not ends)
-                        place = round(above.box.x0 / ALIGNED), round(size_of(above))
-                        self._wrapped.setdefault(place, []).append(above.box.x1)
-                sized = left, round(size_of(segment))
-                if by_edge.get(left, 0.0) < x1:
-                    by_edge[left] = x1
-                if by_size.get(sized, 0.0) < x1:
-                    by_size[sized] = x1
+                self._record_extent(segment)
+                if above is not None and segment.text[:1].islower():
+                    wraps.append((above, segment))
             above = line.segments[-1]
-            self.page = max(self.page, above.box.x1)
-        self._by_edge, self._by_size = by_edge, by_size
-        wrapped = [step for x1, step in steps if x1 > FULL * self.page]
-        self.usual = self.leading = MAX_LEADING
-        if len(wrapped) >= TOLD:
-            self.usual = 1.05 * median_low(wrapped)
-            self.leading = min(max(MAX_LEADING, self.usual), WIDEST)
-        self.spaced = kept > 0 and kept >= KEPT * (kept + lost)
+        self._measure_leading(wraps)
+        self._measure_line_ends([above for above, _ in wraps if not is_on_grid(above)])
 
-    def right(self, x0: float, size: int | None = None) -> float:
-        """How far right lines reach that begin at `x0`, those of one type size or all."""
-        left = round(x0 / ALIGNED)
+    def right_of(self, x0: float, size: int | None = None) -> float:
+        """The right margin of the lines that start at `x0`, in one font size or in all; 0 if there are none."""
+        edge = _edge(x0)
         if size is None:
-            known = self._by_edge.get
-            return max(known(left - 1, 0.0), known(left, 0.0), known(left + 1, 0.0))
-        return max(self._by_size.get((near, size), 0.0) for near in (left - 1, left, left + 1))
+            known = self._right_by_edge.get
+            return max(known(edge - 1, 0.0), known(edge, 0.0), known(edge + 1, 0.0))
+        sized = self._right_by_size.get
+        return max(sized((edge - 1, size), 0.0), sized((edge, size), 0.0), sized((edge + 1, size), 0.0))
+
+    def has_wrapped_text(self, x0: float) -> bool:
+        """Whether any line starts at `x0` in the middle of a sentence."""
+        return _edge(x0) in self._continued_edges
 
     def stops_short(self, last: Segment) -> bool:
-        """Whether a line is too short to have been wrapped, and has no space at its end that says it was."""
-        return not ends_with_space(last) and last.box.width < SHORT * (self.page - last.box.x0)
+        """Whether a line is too short to have been wrapped, and has no trailing space to show that it was."""
+        return not ends_with_space(last) and last.box.width < SHORT_LINE_SHARE * (self.right - last.box.x0)
 
     def ended_by_author(self, last: Segment) -> bool:
-        """Whether a line of print that stops short of the margin was ended by its author, whatever comes next.
+        """Whether a printed line that stops before the margin ends in a manual break, whatever follows it.
 
-        So it is where the producer leaves the space at which it wraps a line and none is there, or where the lines
-        that it wrapped all reach the margin, as justified ones do.
+        It does if it lacks the trailing space that the producer leaves on wrapped lines, or if the text is justified.
         """
-        margin = self.page - ALIGNED
+        margin = self.right - ALIGNED_PT
         if last.box.x1 > margin or last.text[-1:] in LINE_END_MARKS or ends_with_space(last):
             return False
-        if self.spaced:
+        if self.keeps_trailing_spaces:
             return True
-        full = self._wrapped.get((round(last.box.x0 / ALIGNED), round(size_of(last))), ())
-        return len(full) >= JUSTIFIED and min(full) > margin
+        ends = self._wrapped_ends.get((_edge(last.box.x0), round(size_of(last))), ())
+        return len(ends) >= MIN_JUSTIFIED_LINES and min(ends) > margin
+
+    def _record_extent(self, segment: Segment) -> None:
+        x0, _, x1, _ = segment.box
+        edge = _edge(x0)
+        if segment.text[:1].islower():
+            self._continued_edges.add(edge)
+        if self._right_by_edge.get(edge, 0.0) < x1:
+            self._right_by_edge[edge] = x1
+        sized = edge, round(size_of(segment))
+        if self._right_by_size.get(sized, 0.0) < x1:
+            self._right_by_size[sized] = x1
+
+    def _measure_leading(self, wraps: Sequence[tuple[Segment, Segment]]) -> None:
+        steps = [
+            (below.runs[0].baseline - above.runs[0].baseline) / size_of(below)
+            for above, below in wraps
+            if above.box.x1 > FULL_LINE_SHARE * self.right and abs(above.box.x0 - below.box.x0) <= ALIGNED_PT
+        ]
+        self.usual_leading = self.max_leading = DEFAULT_MAX_LEADING_EM
+        if len(steps) >= MIN_SPACING_SAMPLES:
+            self.usual_leading = LEADING_SLACK * median_low(steps)
+            self.max_leading = min(max(DEFAULT_MAX_LEADING_EM, self.usual_leading), MAX_LEADING_EM)
+
+    def _measure_line_ends(self, wrapped: Sequence[Segment]) -> None:
+        at_spaces = [segment for segment in wrapped if segment.text[-1:] not in LINE_END_MARKS]
+        for segment in at_spaces:
+            self._wrapped_ends.setdefault((_edge(segment.box.x0), round(size_of(segment))), []).append(segment.box.x1)
+        kept = sum(map(ends_with_space, at_spaces))
+        self.keeps_trailing_spaces = kept > 0 and kept >= MIN_TRAILING_SPACE_SHARE * len(at_spaces)
+
+
+def _edge(x0: float) -> int:
+    """A left edge, rounded so that it can be used as a key."""
+    return round(x0 / ALIGNED_PT)
 
 
 def ends_with_space(segment: Segment) -> bool:
-    """Whether a space stands behind the last word of a piece of a line."""
+    """Whether the producer wrote a space after the last word of a segment."""
     return segment.runs[-1].text.endswith(" ")
 
 
 def size_of(segment: Segment) -> float:
-    """The type size most of a piece of a line is set in."""
+    """The font size of the longest run of a segment."""
     runs = segment.runs
-    return runs[0].style.size if len(runs) == 1 else max(runs, key=lambda r: len(r.text)).style.size
+    return runs[0].style.size if len(runs) == 1 else max(runs, key=lambda run: len(run.text)).style.size
+
+
+def baseline_of(segment: Segment) -> float:
+    """The baseline of a segment, superscripts aside."""
+    runs = segment.runs
+    return runs[0].baseline if len(runs) == 1 else max(runs, key=lambda run: run.style.size).baseline

@@ -1,4 +1,4 @@
-"""Where paragraphs end in plain text: its widths are estimates, and white of less than a line is lost."""
+"""Decide where paragraphs end in plain text, whose line widths are estimates and whose small gaps are lost."""
 
 from __future__ import annotations
 
@@ -6,44 +6,45 @@ import re
 
 from agendaparse.document import Segment
 from agendaparse.grammar.text_widths import GRID_FONT, printed_length
-from agendaparse.layout.breaks import JOINS
+from agendaparse.layout.breaks import needs_next_word
+from agendaparse.layout.tolerances import TEXT_WIDTH_ERROR_SHARE
 
-DOUBT = 0.06  # of the length of a line: as much an estimate may be wrong
-PROSE = 6  # words of a line of prose
+MIN_PROSE_SPACES = 6  # a line with fewer is not prose
 
-_CLOSED = re.compile(r"[.:;?!…][\"'”’)\]]*[-–—]?$")
-_WHOSE_ROOM = re.compile(r"\b(?:Council|Committee|Board|Town|Village|Parish|Church|Civic|County|City|Shire)$")
-_ROOM = re.compile(r"(?:Chambers?|Rooms?|Hall|Centre|Offices|Suite)\b")
-_SHOUTED = re.compile(r"[^\W\d_a-z]{4,}\b")
-_LEADS_IN = re.compile(r"[^\W\d_].*:[-–—]?$")
+_SENTENCE_END = re.compile(r"[.:;?!…][\"'”’)\]]*[-–—]?$")
+# The two halves of a venue: "Council / Chamber", "Village / Hall".
+_VENUE_START = re.compile(r"\b(?:Council|Committee|Board|Town|Village|Parish|Church|Civic|County|City|Shire)$")
+_VENUE_END = re.compile(r"(?:Chambers?|Rooms?|Hall|Centre|Offices|Suite)\b")
+_UPPER_CASE_WORD = re.compile(r"[^\W\d_a-z]{4,}\b")
+_LIST_INTRODUCTION = re.compile(r"[^\W\d_].*:[-–—]?$")
 
 
 def is_on_grid(segment: Segment) -> bool:
-    """Whether it is plain text."""
+    """Whether a segment is plain text, which its reader sets on a grid of characters."""
     return segment.runs[0].style.font == GRID_FONT
 
 
 def grid_had_room(last: Segment, segment: Segment, limit: float) -> bool:
-    """Whether the author broke the line: the next word would have fitted on it.
+    """Whether the author broke a line of plain text, because the next word would have fitted on it.
 
-    A sentence that is not finished runs on where there is any doubt. One that ends where its line does leaves the
-    question open; words in capitals, or words that lead in a list, then begin a paragraph.
+    An unfinished sentence continues unless the word clearly fitted. After a finished one, a line that starts in upper
+    case or introduces a list starts a paragraph, however full the line above is.
 
     Args:
         last: The line above.
         segment: The line below.
-        limit: How far right lines reach.
+        limit: The right margin.
     """
     if last.text.isupper() and " " in last.text and not segment.text.isupper():  # a title in capitals
         return True
-    if JOINS.search(last.text) or (_WHOSE_ROOM.search(last.text) and _ROOM.match(segment.text)):
+    if needs_next_word(last.text) or (_VENUE_START.search(last.text) and _VENUE_END.match(segment.text)):
         return False
-    letter = last.box.width / max(printed_length(last.text), 1)
-    room = limit - last.box.x1 - printed_length(" " + segment.text.split(" ", 1)[0]) * letter
-    if not _CLOSED.search(last.text):
-        if last.text.count(" ") < PROSE:
-            return room > letter
-        return room > DOUBT * last.box.width and not segment.text[0].islower()
-    if _LEADS_IN.match(segment.text) or (_SHOUTED.match(segment.text) and not last.text.isupper()):
+    character_width = last.box.width / max(printed_length(last.text), 1)
+    spare = limit - last.box.x1 - printed_length(" " + segment.text.split(" ", 1)[0]) * character_width
+    if not _SENTENCE_END.search(last.text):
+        if last.text.count(" ") < MIN_PROSE_SPACES:
+            return spare > character_width
+        return spare > TEXT_WIDTH_ERROR_SHARE * last.box.width and not segment.text[0].islower()
+    if _LIST_INTRODUCTION.match(segment.text) or (_UPPER_CASE_WORD.match(segment.text) and not last.text.isupper()):
         return True
-    return room > 0
+    return spare > 0

@@ -7,35 +7,40 @@ from itertools import groupby
 
 from agendaparse.document import Block, BlockKind, Item, Line, Run, Segment, Table, Tag
 from agendaparse.layout.block_builder import make_block
-from agendaparse.layout.blocks import LABEL_REACH, blocks_from_lines
+from agendaparse.layout.blocks import blocks_from_lines
 from agendaparse.layout.breaks import had_room
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.lines import SAME_BASELINE, lines_of
 from agendaparse.layout.margins import size_of
+from agendaparse.layout.tolerances import MAX_LABEL_GAP_PT, SHORT_LINE_PT, TITLE_SIZE_STEP_PT
 
 RunsAt = Callable[[int, int], Sequence[Run]]
 TableMaker = Callable[[Tag], Table | None]
-Paged = tuple[int, Run]
+PageRun = tuple[int, Run]
 
-HEADINGS = {"H": 1, "Title": 1, **{f"H{n}": n for n in range(1, 10)}}
-SHORT_LINE = 220.0  # points of a line that no margin broke
-SMALLER = 1.5  # points by which the type of a title is larger than that of the lines tagged with it
-BLOCKS = frozenset({"P", "Caption", "Note", "BlockQuote", "TOCI", "FENote", "BibEntry", "Code", *HEADINGS})
+HEADING_LEVELS = {"H": 1, "Title": 1, **{f"H{n}": n for n in range(1, 10)}}
+
+BLOCK_ROLES = frozenset({"P", "Caption", "Note", "BlockQuote", "TOCI", "FENote", "BibEntry", "Code", *HEADING_LEVELS})
 # Inline elements: their words belong to the block around them.
-INLINE = frozenset(
+INLINE_ROLES = frozenset(
     {"Link", "Reference", "Quote", "Annot", "Em", "Strong", "Sub", "Ruby", "Form", "Figure", "Formula", "Lbl"}
 )
 
 
 class TagFlow:
-    """Walks the structure tree into items; `used` holds the runs they took (by identity), `tabled` those of tables."""
+    """Walks the structure tree and yields its blocks and tables.
+
+    Attributes:
+        used: The ids of the runs that are in an item.
+        in_tables: The ids of those that are in a table.
+    """
 
     def __init__(self, runs_at: RunsAt, make_table: TableMaker) -> None:
         """Take a lookup of runs by page and marked-content id, and a function that builds tables."""
         self._runs_at = runs_at
         self._make_table = make_table
         self.used: set[int] = set()
-        self.tabled: set[int] = set()
+        self.in_tables: set[int] = set()
 
     def items(self, roots: Sequence[Tag]) -> Iterator[Item]:
         """Items of the trees in their order."""
@@ -43,38 +48,38 @@ class TagFlow:
             yield from self._walk(root, 0)
 
     def _walk(self, tag: Tag, nesting: int) -> Iterator[Item]:
-        if tag.role == "Table":
-            table = self._make_table(tag)
-            if table is not None:
-                runs = {id(run) for leaf in tag.leaves() for run in self._runs_at(*leaf)}
-                self.used |= runs
-                self.tabled |= runs
-                yield table
-            else:  # a wrapper: its nested tables are read; fragments of a spreadsheet are left to geometry
-                for nested in tables_in(tag):
-                    yield from self._walk(nested, nesting)
-        elif tag.role == "LI":
-            yield from self._list_item(tag, nesting)
-        elif tag.role in BLOCKS or tag.role in INLINE:
-            yield from self._block(tag, nesting)
-        elif any(not isinstance(c, Tag) for c in tag.children):
-            # Text directly between paragraphs, as in a section or the document itself, keep their place.
-            for bare, members in groupby(tag.children, key=lambda c: not isinstance(c, Tag) or c.role in INLINE):
-                if bare:
-                    yield from self._block(Tag(tag.role, list(members)), nesting)
-                else:
-                    for child in members:
-                        if isinstance(child, Tag):
-                            yield from self._walk(child, nesting + (tag.role == "L"))
-        else:
-            for child in tag.children:
+        if tag.role in BLOCK_ROLES or tag.role in INLINE_ROLES:
+            return self._block(tag, nesting)
+        if tag.role == "LI":
+            return self._list_item(tag, nesting)
+        return self._table(tag, nesting) if tag.role == "Table" else self._container(tag, nesting)
+
+    def _table(self, tag: Tag, nesting: int) -> Iterator[Item]:
+        table = self._make_table(tag)
+        if table is None:  # a wrapper: its nested tables are read, and fragments of a spreadsheet are left to geometry
+            for nested in tables_in(tag):
+                yield from self._table(nested, nesting)
+            return
+        runs = {id(run) for leaf in tag.leaves() for run in self._runs_at(*leaf)}
+        self.used |= runs
+        self.in_tables |= runs
+        yield table
+
+    def _container(self, tag: Tag, nesting: int) -> Iterator[Item]:
+        """The items of a section, list or cell. Text directly between its paragraphs makes blocks of its own."""
+        has_text = not all(isinstance(child, Tag) for child in tag.children)
+        for is_text, children in groupby(tag.children, key=lambda child: has_text and _is_inline(child)):
+            if is_text:
+                yield from self._block(Tag(tag.role, list(children)), nesting)
+                continue
+            for child in children:
                 if isinstance(child, Tag):
                     yield from self._walk(child, nesting + (tag.role == "L"))
 
     def _list_item(self, tag: Tag, nesting: int) -> Iterator[Item]:
         """The label and the first paragraph of the body make one block; the rest follow it."""
-        labels: list[Paged] = []
-        body: list[Paged] = []
+        labels: list[PageRun] = []
+        body: list[PageRun] = []
         later: list[Tag] = []
         for child in tag.children:
             if not isinstance(child, Tag):
@@ -86,55 +91,62 @@ class TagFlow:
             else:
                 later.append(child)
         label = " ".join(run.text.strip() for _, run in labels if run.text.strip() and not run.struck) or None
-        block = self._made([*labels, *body], "list_item", max(nesting, 1), "LI", label)
+        block = self._make_block([*labels, *body], "list_item", max(nesting, 1), "LI", label)
         if block is not None:
             yield block
         for child in later:
             yield from self._walk(child, nesting)
 
-    def _split_body(self, body: Tag, runs: list[Paged], later: list[Tag]) -> None:
+    def _split_body(self, body: Tag, runs: list[PageRun], later: list[Tag]) -> None:
         for child in body.children:
             if not isinstance(child, Tag):
                 runs.extend(self._leaf(child))
-            elif child.role in INLINE or (child.role in BLOCKS and not runs and not later):
+            elif child.role in INLINE_ROLES or (child.role in BLOCK_ROLES and not runs and not later):
                 runs.extend(self._own_runs(child))
                 later.extend(_nested(child))
             else:
                 later.append(child)
 
     def _block(self, tag: Tag, nesting: int) -> Iterator[Item]:
-        kind: BlockKind = "heading" if tag.role in HEADINGS else "paragraph"
-        block = self._made(self._own_runs(tag), kind, HEADINGS.get(tag.role, 0), tag.role, None)
+        kind: BlockKind = "heading" if tag.role in HEADING_LEVELS else "paragraph"
+        block = self._make_block(self._own_runs(tag), kind, HEADING_LEVELS.get(tag.role, 0), tag.role, None)
         if block is not None:
             yield from _split_paragraph(block)
         for child in _nested(tag):
             yield from self._walk(child, nesting)
 
-    def _own_runs(self, tag: Tag) -> list[Paged]:
+    def _own_runs(self, tag: Tag) -> list[PageRun]:
         """Runs of an element and of the inline elements in it, with their pages."""
-        runs: list[Paged] = []
+        runs: list[PageRun] = []
         for child in tag.children:
             if not isinstance(child, Tag):
                 runs.extend(self._leaf(child))
-            elif child.role in INLINE:
+            elif child.role in INLINE_ROLES:
                 runs.extend(self._own_runs(child))
         return runs
 
-    def _leaf(self, leaf: tuple[int, int]) -> Iterator[Paged]:
-        page, mark = leaf
-        return ((page, run) for run in self._runs_at(page, mark))
+    def _leaf(self, leaf: tuple[int, int]) -> list[PageRun]:
+        page, mcid = leaf
+        return [(page, run) for run in self._runs_at(page, mcid)]
 
-    def _made(self, runs: list[Paged], kind: BlockKind, level: int, role: str, label: str | None) -> Block | None:
-        fresh = {id(run): (page, run) for page, run in runs if id(run) not in self.used}  # a leaf may be named twice
-        if not fresh:
-            return None
-        self.used.update(fresh)
-        lines: list[Line] = []
-        for page, group in groupby(fresh.values(), key=lambda paged: paged[0]):
-            members = [run for _, run in group]
-            lines.extend(lines_of(members, page))
-            lines.extend(turned_lines(members, page))
-        return make_block(lines, label=label, kind=kind, level=level, tag=role)
+    def _make_block(
+        self, runs: list[PageRun], kind: BlockKind, level: int, role: str, label: str | None
+    ) -> Block | None:
+        used = self.used
+        pages: list[tuple[int, list[Run]]] = []
+        for page, run in runs:
+            if id(run) not in used:  # the tree may name a leaf twice
+                used.add(id(run))
+                if pages and pages[-1][0] == page:
+                    pages[-1][1].append(run)
+                else:
+                    pages.append((page, [run]))
+        lines = [line for page, members in pages for line in lines_of(members, page) + rotated_lines(members, page)]
+        return make_block(lines, label=label, kind=kind, level=level, tag=role) if lines else None
+
+
+def _is_inline(child: Tag | tuple[int, int]) -> bool:
+    return not isinstance(child, Tag) or child.role in INLINE_ROLES
 
 
 def _split_paragraph(block: Block) -> list[Block]:
@@ -155,17 +167,34 @@ def _split_paragraph(block: Block) -> list[Block]:
 
 def _has_several_paragraphs(lines: Sequence[Line]) -> bool:
     """Whether the type changes between lines, several lines are numbered, or a later line is a numbered title."""
-    if max(len(line.segments) for line in lines) > 2:  # columns
+    if [line for line in lines if len(line.segments) > 2]:  # columns
         return False
-    weights = [{run.style.bold for run in line.runs if run.text.strip()} for line in lines]
-    turn = next((at for at, weight in enumerate(weights) if weight != weights[0]), 0)
-    heavy = turn > 0 and max(map(len, weights)) == 1
-    if heavy and lines[turn - 1].box.width > SHORT_LINE:  # else a margin may have broken it
-        heavy = had_room(lines[turn - 1], lines[turn], max(line.box.x1 for line in lines))
+    styles = {run.style for line in lines for segment in line.segments for run in segment.runs}
+    if len(styles) > 1 and (_weight_changes(lines) or _size_changes(lines)):
+        return True
+    numbered = [line for line in lines[1:] if _is_numbered(line)]
+    if not numbered:
+        return False
+    return len(numbered) > 1 or _is_numbered(lines[0]) or True in _weights(numbered[0])
+
+
+def _weights(line: Line) -> set[bool]:
+    return {run.style.bold for run in line.runs if run.text.strip()}
+
+
+def _weight_changes(lines: Sequence[Line]) -> bool:
+    """Whether whole lines in bold and in plain type meet at a manual line break."""
+    weights = list(map(_weights, lines))
+    change = next((index for index, weight in enumerate(weights) if weight != weights[0]), 0)
+    if not change or max(map(len, weights)) > 1:
+        return False
+    above, below = lines[change - 1], lines[change]
+    return above.box.width <= SHORT_LINE_PT or had_room(above, below, max(line.box.x1 for line in lines))
+
+
+def _size_changes(lines: Sequence[Line]) -> bool:
     sizes = [size_of(line.segments[-1]) for line in lines]
-    points = sum(map(_is_numbered, lines))
-    titled = any(True in weight and _is_numbered(line) for weight, line in zip(weights[1:], lines[1:], strict=True))
-    return heavy or titled or max(sizes) - min(sizes) > SMALLER or points > 1
+    return max(sizes) - min(sizes) > TITLE_SIZE_STEP_PT
 
 
 def _is_numbered(line: Line) -> bool:
@@ -199,7 +228,7 @@ def _is_label_of(label: Block, block: Block) -> bool:
     left, right = label.lines[0].segments[-1], block.lines[0].segments[0]
     size = right.runs[0].style.size
     on_one_line = abs(left.runs[0].baseline - right.runs[0].baseline) <= SAME_BASELINE * size
-    return on_one_line and 0 < right.box.x0 - left.box.x1 <= LABEL_REACH
+    return on_one_line and 0 < right.box.x0 - left.box.x1 <= MAX_LABEL_GAP_PT
 
 
 def tables_in(tag: Tag) -> Iterator[Tag]:
@@ -212,8 +241,8 @@ def tables_in(tag: Tag) -> Iterator[Tag]:
                 yield from tables_in(child)
 
 
-def turned_lines(runs: Sequence[Run], page: int) -> list[Line]:
-    """One line for each run that is turned by 90 or 270 degrees, so that its words are not lost."""
+def rotated_lines(runs: Sequence[Run], page: int) -> list[Line]:
+    """One line for each run that is rotated by 90 or 270 degrees, so that its words are not lost."""
     return [Line(page, [Segment(run.text.strip(), run.box, [run])]) for run in runs if run.rotation in (90, 270)]
 
 
@@ -222,5 +251,5 @@ def _nested(tag: Tag) -> list[Tag]:
     nested: list[Tag] = []
     for child in tag.children:
         if isinstance(child, Tag):
-            nested.extend(_nested(child) if child.role in INLINE else [child])
+            nested.extend(_nested(child) if child.role in INLINE_ROLES else [child])
     return nested

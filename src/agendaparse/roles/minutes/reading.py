@@ -9,7 +9,7 @@ from agendaparse.document.position import HANGING
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.minute_numbers import cell_number, is_minute_number
-from agendaparse.layout.headings import LARGER
+from agendaparse.layout.tolerances import HEADING_SIZE_RATIO
 from agendaparse.roles.looks import forget_plain_marks
 from agendaparse.roles.minutes.forms import NoticeColumns, has_forms, read_form
 from agendaparse.roles.minutes.grids import (
@@ -88,7 +88,7 @@ def _mark_titles(passages: Sequence[Block], body_size: int) -> None:
     """Note emphasis that layout misses: larger type in a cell or a long title, and a title with a plain reference."""
     for passage in passages:
         ignore_reference_style(passage)
-        if passage.position.hanging and passage.size >= LARGER * body_size > 0 and not passage.lead:
+        if passage.position.hanging and passage.size >= HEADING_SIZE_RATIO * body_size > 0 and not passage.lead:
             passage.kind = "heading"
 
 

@@ -1,4 +1,4 @@
-"""Watermarks: lettering that lies across the text of a page, huge or at an angle, once or tiled all over it."""
+"""Find watermarks: huge or slanted text that lies across the text of a page, once or tiled."""
 
 from __future__ import annotations
 
@@ -7,45 +7,49 @@ from collections.abc import Iterator, Sequence
 from itertools import islice, pairwise
 
 from agendaparse.document import Box, Furniture, Page, Run
+from agendaparse.layout.tolerances import MIN_WATERMARK_SIZE_PT
 
-SIZE = 40.0  # points: lettering along the lines has to be huge
-CROSSED = 3  # pieces of text that it lies across, at least
-MAX_SAMPLE = 100  # runs of one lettering that are compared with the text; a map has thousands at an angle
-OUTLINED = "DRAFT"  # of the words that word processors offer, the one of five letters
+MIN_CROSSINGS = 3  # runs of the text that a watermark must touch
+MAX_SAMPLE = 100  # runs in one style that are compared with the text; a map has thousands at an angle
+OUTLINED_WORD = "DRAFT"  # the only five-letter watermark that word processors offer
 
 
 def take_watermarks(page: Page) -> Iterator[Furniture]:
     """Remove watermarks from the runs of a page and return them, one for each copy."""
-    for runs in _marks(page):
+    for runs in _text_watermarks(page):
         taken = set(map(id, runs))
         page.runs = [run for run in page.runs if id(run) not in taken]
         for copy in _copies(runs):
             box = Box.around(run.box for run in copy)
             yield Furniture("watermark", "".join(run.text for run in copy).strip(), page.number, box, copy[0].rotation)
-    letters = _outlined(page)
-    if len(letters) == len(OUTLINED):
-        yield Furniture("watermark", OUTLINED, page.number, Box.around(letters))
+    letters = _outlined_letters(page)
+    if len(letters) == len(OUTLINED_WORD):
+        yield Furniture("watermark", OUTLINED_WORD, page.number, Box.around(letters))
 
 
-def _marks(page: Page) -> Iterator[list[Run]]:
+def _text_watermarks(page: Page) -> Iterator[list[Run]]:
     """The runs of each watermark."""
     askew = defaultdict(list)
     for run in page.runs:
         if run.askew:
             askew[run.style].append(run)
-        elif run.style.size >= SIZE and _is_short(run) and _crossed([run], page) >= CROSSED:
+        elif (
+            run.style.size >= MIN_WATERMARK_SIZE_PT
+            and _is_short_and_upper_case(run)
+            and _crossings([run], page) >= MIN_CROSSINGS
+        ):
             yield [run]
     for runs in askew.values():
-        if _crossed(runs, page) >= CROSSED:
+        if _crossings(runs, page) >= MIN_CROSSINGS:
             yield runs
 
 
-def _outlined(page: Page) -> list[Box]:
-    """Huge letters in one grey that rise across a page, drawn as shapes: so word processors save their watermarks."""
+def _outlined_letters(page: Page) -> list[Box]:
+    """Huge grey shapes that rise across a page, which is how word processors save the letters of a watermark."""
     letters: dict[int, list[Box]] = defaultdict(list)
-    for shape in page.shapes:
+    for shape in [shape for shape in page.shapes if shape.kind == "drawing"]:
         grey = shape.fill is not None and shape.fill % 0x010101 == 0 and 0 < shape.fill < 0xFFFFFF
-        if shape.kind == "drawing" and grey and min(shape.box.width, shape.box.height) > SIZE:
+        if grey and min(shape.box.width, shape.box.height) > MIN_WATERMARK_SIZE_PT:
             letters[shape.fill or 0].append(shape.box)
     for boxes in letters.values():
         boxes.sort(key=lambda box: box.mid_x)
@@ -54,21 +58,21 @@ def _outlined(page: Page) -> list[Box]:
     return []
 
 
-def _is_short(run: Run) -> bool:
+def _is_short_and_upper_case(run: Run) -> bool:
     word = run.text.strip()
     return word.isupper() and len(word.split()) <= 3
 
 
-def _crossed(runs: Sequence[Run], page: Page) -> int:
-    """How often some lettering touches other text, counted up to `CROSSED`."""
+def _crossings(runs: Sequence[Run], page: Page) -> int:
+    """How many times these runs touch other text, counted up to `MIN_CROSSINGS`."""
     others = [run for run in page.runs if not run.askew and run is not runs[0]]
     sample = runs[:: len(runs) // MAX_SAMPLE + 1]
     touches = (run for run in sample for other in others if other.box.overlap(run.box) > 0)
-    return len(list(islice(touches, CROSSED)))
+    return len(list(islice(touches, MIN_CROSSINGS)))
 
 
 def _copies(runs: Sequence[Run]) -> list[list[Run]]:
-    """Letters drawn one by one, put together as far as each stands beside the one before."""
+    """Group letters that are drawn one by one into the copies of a watermark."""
     copies: list[list[Run]] = []
     for run in runs:
         near = 2 * run.style.size

@@ -16,13 +16,12 @@ from agendaparse.document import Box, Line, Notice, Page, Run
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.lines import lines_of
+from agendaparse.layout.tolerances import LINE_NUMBER_BASELINE_PT, LINE_NUMBER_MARGIN_SHARE
 
 MIN_NUMBERS = 3
 MIN_LINES = 8  # on the page that gives the evidence
 STEPS = (1, 5, 10)
-MARGIN = 0.12  # share of the page height at the top and at the bottom where running heads are not counted
 MIN_WRAPPED_WORDS = 8  # a shorter line was not wrapped
-SAME_LINE_PT = 3.0
 
 _OWN_NUMBER = regex.compile(r"\d{1,4}(?:\.\d+)*\.\s+\p{Lu}")  # "41. Allotment rents"
 
@@ -51,15 +50,15 @@ def remove_line_numbers(pages: Sequence[Page]) -> list[Notice]:
     if not removed:
         return []
     first = removed[0]
-    message = f"Line numbers were left out of {len(removed)} page{'s' * (len(removed) > 1)}."
+    message = f"Line numbers were left out of {len(removed)} PDF page{'s' * (len(removed) > 1)}."
     return [Notice("line-numbers-removed", message, first.page.number, Box.around(run.box for run in first.numbers))]
 
 
 def _numbering(page: Page) -> _Numbering | None:
     digits = [run for run in page.runs if len(run.text) <= 5 and run.text.strip().isdecimal() and not run.rotation]
-    if len(digits) < MIN_NUMBERS:
+    if len(digits) < MIN_NUMBERS or not _has_series(digits):
         return None
-    high, low = MARGIN * page.height, (1 - MARGIN) * page.height
+    high, low = LINE_NUMBER_MARGIN_SHARE * page.height, (1 - LINE_NUMBER_MARGIN_SHARE) * page.height
     words = [run for run in page.runs if not run.text.strip().isdecimal() and not run.rotation]
     body = [run.box for run in words if high < run.baseline < low]
     if not body:
@@ -76,10 +75,16 @@ def _numbering(page: Page) -> _Numbering | None:
     return None
 
 
+def _has_series(digits: Sequence[Run]) -> bool:
+    """Whether any three of the numbers are equal steps apart: a cheap test that most pages fail."""
+    values = {parse_int(run.text.strip()) or 0 for run in digits}
+    return any(value + step in values and value + 2 * step in values for value in values for step in STEPS)
+
+
 def _counts_every_line(numbers: Sequence[Run], lines: Sequence[Line], step: int) -> bool:
     """Whether no stretch of the page has more lines than its numbers allow for. Empty lines are counted as well."""
     baselines = [line.segments[0].runs[0].baseline for line in lines]
-    counted = [bisect_left(baselines, number.baseline + SAME_LINE_PT) for number in numbers]
+    counted = [bisect_left(baselines, number.baseline + LINE_NUMBER_BASELINE_PT) for number in numbers]
     between = [after - before for before, after in pairwise([0, *counted])]
     full = step == 1 or step in between[1:]
     return full and max(between) <= step and len(lines) - counted[-1] < step

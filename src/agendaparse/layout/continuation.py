@@ -1,0 +1,323 @@
+"""Decide whether a line continues the paragraph above it.
+
+It does if it is the next line down, has the same style and alignment, does not start something new, and the line
+above was wrapped rather than ended by its author. In these comments " / " marks a line break.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+
+from agendaparse.document import Segment
+from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.numbers.labels import DASH_BULLETS
+from agendaparse.grammar.text import join_lines
+from agendaparse.layout import tolerances as limit
+from agendaparse.layout.breaks import had_room, needs_next_word
+from agendaparse.layout.labels import is_range, is_reference_number, split_label
+from agendaparse.layout.margins import Margins, ends_with_space
+from agendaparse.layout.paragraphs import Candidate, Paragraph
+from agendaparse.layout.plain_text import grid_had_room, is_on_grid
+
+MAX_ROW_LABEL_WORDS = 4
+
+_FIELD_LABEL = re.compile(r"[A-Z][\w'’/]*(?: [\w'’/()&]+){0,3}:(?: |$)")  # "Wards affected: "
+_ENDS_IN_DASH = re.compile(
+    r"""[^\W_][-\u00ad\u2010\u2011]$    # "sub-"
+      | [^:]\s[-\u2013\u2014]$          # "Pages 5 -", but not "as follows: -"
+    """,
+    re.VERBOSE,
+)
+
+
+def continued_paragraph(
+    line: Candidate, paragraphs: Sequence[Paragraph], started: Sequence[Paragraph], margins: Margins
+) -> Paragraph | None:
+    """The nearest open paragraph that a segment continues, or None.
+
+    Args:
+        line: The segment.
+        paragraphs: The open paragraphs.
+        started: The paragraphs that start to its left on the same line.
+        margins: The measurements of the page or cell.
+    """
+    best: Paragraph | None = None
+    for paragraph in paragraphs:
+        nearer = best is None or paragraph.baseline > best.baseline
+        if nearer and is_next_line(line.baseline, paragraph, margins) and _continues(line, paragraph, started, margins):
+            best = paragraph
+    return best
+
+
+def is_next_line(baseline: float, paragraph: Paragraph, margins: Margins) -> bool:
+    """Whether a baseline is one line below the end of a paragraph."""
+    widest = margins.max_leading * paragraph.size
+    if paragraph.leading:
+        widest = min(widest, paragraph.leading + limit.LEADING_SLACK_PT)
+    return limit.MIN_LEADING_EM * paragraph.size < baseline - paragraph.baseline <= widest
+
+
+def completes_broken_word(segment: Segment, paragraph: Paragraph) -> bool:
+    """Whether a paragraph stops in the middle of a word, address, range or bracket that this segment completes."""
+    last = paragraph.segments[-1]
+    if not segment.text or not _same_edge(segment.box.x0, paragraph.left):
+        return False
+    if _ENDS_IN_DASH.search(last.text[-3:]) or _is_split_address(last.text, segment.text):
+        return last.runs[-1].style.bold == segment.runs[0].style.bold
+    bracket = last.text.rfind("(")
+    return bracket >= 0 and ")" not in last.text[bracket:] and ")" in segment.text
+
+
+def _continues(line: Candidate, paragraph: Paragraph, started: Sequence[Paragraph], margins: Margins) -> bool:
+    if completes_broken_word(line.segment, paragraph):
+        return True
+    return (
+        _has_same_style(line, paragraph)
+        and _is_aligned(line.segment, paragraph, margins)
+        and not _starts_new_block(line, paragraph)
+        and _was_wrapped(line, paragraph, margins)
+        and not _starts_next_row(line.segment, paragraph, started)
+    )
+
+
+def _is_split_address(above: str, below: str) -> bool:
+    """Whether an e-mail or web address continues from one line to the next."""
+    word = above.rpartition(" ")[2]
+    if "@" not in word and "://" not in word and not word.startswith("www."):
+        return False
+    return len(join_lines((above, below))) == len(above) + len(below)
+
+
+def _same_edge(x: float, other: float | None) -> bool:
+    return other is not None and abs(x - other) <= limit.ALIGNED_PT
+
+
+# Style and alignment
+
+
+def _has_same_style(line: Candidate, paragraph: Paragraph) -> bool:
+    same_size = abs(line.size - paragraph.size) <= limit.SAME_SIZE_PT
+    return same_size and not _emphasis_changes(paragraph.segments[-1], line.segment)
+
+
+def _emphasis_changes(last: Segment, segment: Segment) -> bool:
+    """Whether weight or underlining changes exactly at the line break, which is how headings end."""
+    before, after = last.runs[-1], segment.runs[0]
+    if before.style.bold == after.style.bold:
+        changes = before.underlined != after.underlined and not (before.link or after.link)
+        return changes and all(run.underlined == before.underlined for run in last.runs)
+    if segment.text[:1].islower() and last.runs[0].style.bold == after.style.bold:
+        return False  # a bold word ends a line of the sentence: "... and the **amendment** / received"
+    if after.style.bold and last.text.endswith(","):
+        return False  # the sentence continues with a name in bold
+    return _has_one_weight(last) or _has_one_weight(segment)
+
+
+def _has_one_weight(segment: Segment) -> bool:
+    return len({run.style.bold for run in segment.runs}) == 1
+
+
+def _is_aligned(segment: Segment, paragraph: Paragraph, margins: Margins) -> bool:
+    """Whether a segment is under a paragraph and shares its left edge, centre or right edge, indents aside."""
+    box, last = segment.box, paragraph.segments[-1].box
+    if box.overlap_x(last) <= 0 and box.overlap_x(paragraph.segments[0].box) <= 0:
+        return False
+    shift = box.x0 - paragraph.left
+    if abs(shift) <= (limit.ALIGNED_ON_GRID_PT if is_on_grid(segment) else limit.ALIGNED_PT):
+        return True
+    if len(paragraph.segments) == 1:
+        if paragraph.label is not None and shift < 0:
+            return _wraps_under_label(segment, paragraph, paragraph.label, margins)
+        if _is_indent(shift, segment, paragraph, margins):
+            return True
+    if abs(box.mid_x - last.mid_x) <= limit.CENTRED_PT:
+        return True
+    right_aligned = abs(box.x1 - last.x1) <= limit.RIGHT_ALIGNED_PT
+    return right_aligned and shift < limit.MAX_RAGGED_LEFT_PT and paragraph.label is None
+
+
+def _wraps_under_label(segment: Segment, paragraph: Paragraph, label: Segment, margins: Margins) -> bool:
+    """Whether a second line that starts left of the first belongs to it: the tab after a label may pass the indent."""
+    if segment.box.x0 - label.box.x0 > limit.ALIGNED_PT:
+        return True
+    return _same_edge(segment.box.x0, label.box.x0) and _continues_sentence(paragraph.segments[0], segment, margins)
+
+
+def _is_indent(shift: float, segment: Segment, paragraph: Paragraph, margins: Margins) -> bool:
+    """Whether a second line that is `shift` points right of the first shows a first-line or hanging indent."""
+    if shift < 0:
+        return -shift <= limit.MAX_FIRST_LINE_INDENT_PT and not paragraph.is_numbered
+    if shift <= limit.MAX_LABEL_INDENT_PT and paragraph.has_inline_label:
+        return True
+    if paragraph.label is not None and shift <= paragraph.size:  # spaces after a label stop short of the indent
+        return True
+    hangs = shift <= limit.MAX_HANGING_INDENT_PT and not is_on_grid(segment)
+    return hangs and _continues_sentence(paragraph.segments[0], segment, margins)
+
+
+# What starts a new block
+
+
+def _starts_new_block(line: Candidate, paragraph: Paragraph) -> bool:
+    """Whether a segment has a label of its own, or the paragraph above is only the label of something else."""
+    segment = line.segment
+    if paragraph.next_left is not None:
+        if paragraph.segments[-1].text.endswith(":"):  # a label with its value beside it
+            return True
+        if _is_margin_number(paragraph) and segment.box.x1 > paragraph.next_left:  # the text beside it wraps under it
+            return True
+    label, rest = split_label(segment.text)
+    if label is not None and not _is_mid_sentence(label, rest, paragraph):
+        return True
+    return is_on_grid(segment) and _starts_text_row(line, paragraph)
+
+
+def _is_margin_number(paragraph: Paragraph) -> bool:
+    """Whether the paragraph is only a number such as "CAB12" or "99/23"."""
+    return paragraph.label is None and len(paragraph.segments) == 1 and is_reference_number(paragraph.segments[0].text)
+
+
+def _is_mid_sentence(label: str, rest: str, paragraph: Paragraph) -> bool:
+    """Whether what looks like a label is part of a sentence: "in item / 19.03.5 as a member"."""
+    if label in DASH_BULLETS:
+        return _is_mid_sentence_dash(rest, paragraph)
+    after_word = paragraph.segments[-1].text[-1:].isalnum()
+    return after_word and label[0].isdecimal() and rest[:1].islower() and not paragraph.is_numbered
+
+
+def _is_mid_sentence_dash(rest: str, paragraph: Paragraph) -> bool:
+    last, label = paragraph.segments[-1], paragraph.label
+    if rest[:1].isdecimal():  # "aged 18 / – 25", unless the paragraph is another point of a list
+        return (label or paragraph.segments[0]).text[0] not in DASH_BULLETS and is_range(last.text, rest)
+    if not last.text[-1:].isalnum():
+        return False
+    if label is None:  # "for the new bench / – £450"
+        return rest[:1] == "£" and ends_with_space(last)
+    return label.text[0].isdecimal() and rest[:1].islower()  # "4. Minute of 13 March / – submitted for approval"
+
+
+def _starts_text_row(line: Candidate, paragraph: Paragraph) -> bool:
+    """Whether a line of plain text starts a new row of labels and values; there rows are as close as lines."""
+    text = line.segment.text
+    if not text[0].isupper():
+        return False
+    aligned = line.next_left is not None and _same_edge(line.next_left, paragraph.next_left)
+    return aligned or _FIELD_LABEL.match(text) is not None
+
+
+def _starts_next_row(segment: Segment, paragraph: Paragraph, started: Sequence[Paragraph]) -> bool:
+    """Whether a segment is the value of a new row, because another label starts to its left."""
+    label = paragraph.row_label
+    if label is None or not started or paragraph.segments[-1].text.endswith(","):
+        return False
+    if label.is_numbered:
+        return any(other.is_numbered and _same_edge(other.left, label.left) for other in started)
+    if not segment.text:  # all of it is struck through
+        return False
+    if label.segments[-1].text.endswith(":") and any(other.segments[-1].text.endswith(":") for other in started):
+        return True  # such labels may be right-aligned
+    if segment.text[0].islower() or segment.text[0] in "(&":
+        return False
+    if any(_same_edge(other.left, label.left) and other.bold == label.bold for other in started):
+        return True
+    return _is_next_row_of_names(segment, paragraph, started)
+
+
+def _is_next_row_of_names(segment: Segment, paragraph: Paragraph, started: Sequence[Paragraph]) -> bool:
+    """Whether a segment is the next name in the second of two columns beside one label."""
+    neighbour = paragraph.neighbour
+    if neighbour is None or neighbour is paragraph.row_label:
+        return False
+    return any(_same_edge(other.left, neighbour.left) for other in started) and opens_with_person(segment.text)
+
+
+# Wrapped lines and manual breaks
+
+
+def _was_wrapped(line: Candidate, paragraph: Paragraph, margins: Margins) -> bool:
+    """Whether the last line of a paragraph was broken by the software and not by its author."""
+    segment, last = line.segment, paragraph.segments[-1]
+    if paragraph.next_left is not None and _is_side_heading(segment, paragraph, paragraph.next_left):
+        return not _next_word_fits(last, segment, paragraph.next_left - limit.LABEL_COLUMN_GAP_PT)
+    if _is_next_label(line, paragraph) and line.baseline - paragraph.baseline > margins.usual_leading * line.size:
+        return False  # rows are further apart than lines
+    if not is_on_grid(segment):
+        return _was_wrapped_in_print(line, paragraph, margins)
+    if segment.runs[0].style.bold:  # a title was printed in larger type, across the whole page
+        return not grid_had_room(last, segment, margins.right / limit.TEXT_TITLE_SIZE_RATIO)
+    right = margins.right if _has_no_column(line, paragraph, margins) else _right_margin(line, paragraph, margins)
+    return not grid_had_room(last, segment, right)
+
+
+def _was_wrapped_in_print(line: Candidate, paragraph: Paragraph, margins: Margins) -> bool:
+    segment, last = line.segment, paragraph.segments[-1]
+    if (line.next_left is None or paragraph.next_left is None) and _continues_sentence(last, segment, margins):
+        return True
+    if _is_centred(line, paragraph) and not _next_word_fits(last, segment, last.box.x0 + margins.right - margins.left):
+        return True  # a centred line grows in both directions
+    if margins.ended_by_author(last) or (_has_no_column(line, paragraph, margins) and margins.stops_short(last)):
+        return False
+    return not _next_word_fits(last, segment, _right_margin(line, paragraph, margins))
+
+
+def _right_margin(line: Candidate, paragraph: Paragraph, margins: Margins) -> float:
+    """How far right the last line of a paragraph could have run."""
+    segment, last = line.segment, paragraph.segments[-1]
+    # A trailing space shows a line that was too long. Large type is then compared only with lines of its own size.
+    right = margins.right_of(paragraph.left, round(line.size) if ends_with_space(last) else None) or last.box.x1
+    values_left = paragraph.next_left
+    if line.next_left is not None and _is_next_label(line, paragraph):
+        return max(right, line.next_left - limit.LABEL_COLUMN_GAP_PT)  # a column of labels extends to the values
+    if line.next_left is None and values_left is not None and _is_row_label(paragraph) and segment.box.x1 < values_left:
+        column = values_left - limit.LABEL_COLUMN_GAP_PT
+        return column if segment.text.endswith(":") else max(right, column)  # "Start / Time:" is one label
+    return right
+
+
+def _is_side_heading(segment: Segment, paragraph: Paragraph, text_left: float) -> bool:
+    """Whether a segment is under a bold numbered heading, in a column to the left of the text."""
+    return segment.box.x1 <= text_left and segment.runs[0].style.bold and paragraph.bold and paragraph.is_numbered
+
+
+def _is_row_label(paragraph: Paragraph) -> bool:
+    """Whether the paragraph may be the label of a row: a few words without a number, with something beside them."""
+    short = paragraph.segments[-1].text.count(" ") < MAX_ROW_LABEL_WORDS
+    return short and paragraph.next_left is not None and paragraph.label is None
+
+
+def _is_next_label(line: Candidate, paragraph: Paragraph) -> bool:
+    """Whether the paragraph is the label of a row, and the segment has a value beside it in the same column."""
+    return line.next_left is not None and _same_edge(line.next_left, paragraph.next_left) and _is_row_label(paragraph)
+
+
+def _is_standalone(line: Candidate, paragraph: Paragraph) -> bool:
+    """Whether nothing is beside the segment or the paragraph."""
+    return paragraph.row_label is None and line.next_left is None and paragraph.next_left is None
+
+
+def _is_centred(line: Candidate, paragraph: Paragraph) -> bool:
+    box, last = line.segment.box, paragraph.segments[-1].box
+    return _is_standalone(line, paragraph) and not _same_edge(box.x0, last.x0) and _same_edge(box.mid_x, last.mid_x)
+
+
+def _has_no_column(line: Candidate, paragraph: Paragraph, margins: Margins) -> bool:
+    """Whether no sentence wraps at the segment's left edge, so that its lines do not show the width of a column."""
+    left = line.segment.box.x0
+    flush = _same_edge(left, paragraph.segments[-1].box.x0)
+    return flush and _is_standalone(line, paragraph) and not margins.has_wrapped_text(left)
+
+
+def _continues_sentence(last: Segment, segment: Segment, margins: Margins) -> bool:
+    """Whether a segment continues a sentence that the line above leaves unfinished."""
+    if margins.stops_short(last):
+        return False
+    text = segment.text
+    if text[:1].islower() and last.text[-1:] not in ".:;?!" and "@" not in text.split(" ", 1)[0]:
+        return True
+    return needs_next_word(last.text)
+
+
+def _next_word_fits(last: Segment, segment: Segment, right: float) -> bool:
+    """Whether the first word of `segment` would have fitted on the line above. Authors never start a line with "&"."""
+    return not segment.text.startswith("&") and had_room(last, segment, right - 1)

@@ -1,0 +1,87 @@
+"""Find page furniture by position, repetition and style: stamps, page numbers, running heads and watermarks."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+
+from agendaparse.document import Box, Furniture, FurnitureKind, Page
+from agendaparse.grammar.numbers.pages import is_blank_notice
+from agendaparse.layout.furniture.running_heads import running_heads, without_text_tables
+from agendaparse.layout.furniture.stamps import corner_labels, item_stamps, page_numbers
+from agendaparse.layout.furniture.strips import Strip, strips_of
+from agendaparse.layout.furniture.watermarks import take_watermarks
+from agendaparse.layout.tables import DrawnPages
+
+MIN_TAGGED_SHARE = 0.6  # of a page's characters are marked content, if the page is tagged
+MAX_BLANK_NOTICE_RUNS = 12
+
+
+def take_furniture(
+    pages: Sequence[Page], *, drawn: bool = True, measured: bool = True, grids: DrawnPages | None = None
+) -> dict[int, list[Furniture]]:
+    """Remove the furniture from the runs of each page, and return it by PDF page.
+
+    Args:
+        pages: All pages of the document.
+        drawn: Whether the pages have graphics, so that table rules and overlaid stamps can be seen.
+        measured: Whether the pages have their real height. A page of plain text is only as long as its text.
+        grids: The cache of each page's ruled grids, shared with later steps.
+    """
+    found = _Collected()
+    for page in pages:
+        found.by_page[page.number].extend(take_watermarks(page))
+    tagged = {page.number for page in pages if _is_tagged(page)}
+    strips = [strip for page in pages for strip in strips_of(page, drawn, measured, page.number in tagged)]
+    for strip, value in item_stamps(strips):
+        found.add(strip, "item_stamp", value)
+    for strip, kind, value in page_numbers(strips):
+        found.add(strip, kind, value)
+    for strip in corner_labels(strips):
+        found.add(strip, "item_stamp")
+    rest = [strip for strip in strips if not found.has(strip)]
+    if not drawn:
+        rest = without_text_tables(rest, pages, [strip for strip in strips if found.has(strip)])
+    for strip in running_heads(rest, pages, found.by_page, grids or DrawnPages()):
+        found.add(strip, "running_head" if strip.at_top else "running_foot")
+    found.remove_from(pages)
+    for page in pages:
+        found.by_page[page.number].extend(_take_blank_notice(page))
+    return found.by_page
+
+
+class _Collected:
+    """The furniture found so far. The first kind that a strip is given stands."""
+
+    def __init__(self) -> None:
+        self.by_page: dict[int, list[Furniture]] = defaultdict(list)
+        self._runs: set[int] = set()
+
+    def has(self, strip: Strip) -> bool:
+        return not self._runs.isdisjoint(map(id, strip.runs))
+
+    def add(self, strip: Strip, kind: FurnitureKind, value: str | None = None) -> None:
+        if not self.has(strip):
+            self._runs.update(map(id, strip.runs))
+            self.by_page[strip.page].append(Furniture(kind, strip.text, strip.page, strip.box, strip.rotation, value))
+
+    def remove_from(self, pages: Iterable[Page]) -> None:
+        taken = self._runs
+        for page in pages:
+            if self.by_page[page.number]:
+                page.runs = [run for run in page.runs if id(run) not in taken]
+
+
+def _is_tagged(page: Page) -> bool:
+    marked = sum([len(run.text) for run in page.runs if run.mcid is not None])
+    return marked > 0 and marked > MIN_TAGGED_SHARE * sum([len(run.text) for run in page.runs])
+
+
+def _take_blank_notice(page: Page) -> Iterator[Furniture]:
+    """Remove and return "This page is intentionally left blank", if that is all the page's text."""
+    if 0 < len(page.runs) <= MAX_BLANK_NOTICE_RUNS:
+        text = " ".join(run.text.strip() for run in page.runs)
+        if is_blank_notice(text):
+            box = Box.around(run.box for run in page.runs)
+            yield Furniture("blank_notice", text, page.number, box, page.runs[0].rotation)
+            page.runs = []

@@ -1,0 +1,172 @@
+"""Find running heads and feet: the outermost lines that repeat at the same height on nearby pages.
+
+On a tagged page every strip that is not marked content is furniture, repeated or not. On other pages a line counts
+only as a whole, and only if all lines between it and the edge repeat too.
+"""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise, takewhile
+
+from agendaparse.document import Furniture, Page
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.values import parse_int
+from agendaparse.layout.furniture.stamps import DIGITS
+from agendaparse.layout.furniture.strips import Strip
+from agendaparse.layout.lines import lines_of
+from agendaparse.layout.tables import DrawnPages
+from agendaparse.layout.tolerances import SAME_HEIGHT_PT
+
+MAX_PAGE_STEP = 2  # left and right pages may have different heads
+MIN_SHARED_FEET = 3  # pages that must end in the same words before these are a foot across papers
+MAX_HEADER_LINES = 4  # of a table in plain text
+MAX_HEADER_CHARS = 32  # of one of its columns
+
+# Text that repeats above tables and columns but belongs to them.
+_PART_OF_TEXT = regex.compile(
+    r""":$                                                            # a label that waits for its value
+      | ^\(?(?:all\ )?(?:figures|amounts|values)\ (?:are\ )?in\b      # "(All figures in thousands)"
+      | ^\(?£                                                         # "£000"
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+
+
+def running_heads(
+    strips: Sequence[Strip], pages: Sequence[Page], found: Mapping[int, Sequence[Furniture]], grids: DrawnPages
+) -> Iterator[Strip]:
+    """Yield the strips that are running heads or feet.
+
+    Args:
+        strips: The strips that are not stamps or page numbers.
+        pages: All pages of the document.
+        found: The stamps and page numbers, by PDF page.
+        grids: The ruled grids of the pages.
+    """
+    by_number = {page.number: page for page in pages}
+    papers = _paper_of_page(pages, found)
+    sizes = Counter(papers.values())
+    upright = [strip for strip in strips if strip.rotation == 0 and strip.text and not strip.is_tagged_content]
+    repeated: set[int] = set()
+    for copies in _grouped(upright):
+        repeats_on = _pages_with_repeats(copies, papers, sizes)
+        for strip in copies:
+            repeats = bool(repeats_on) and (strip.page in repeats_on or not papers[strip.page])
+            if not (repeats or strip.on_tagged_page) or _is_part_of_text(strip, by_number[strip.page], grids):
+                continue
+            if strip.on_tagged_page:
+                yield strip
+            else:
+                repeated.add(id(strip))
+    for rows in _rows_from_edge([strip for strip in upright if not strip.on_tagged_page]):
+        for row in takewhile(lambda row: repeated.issuperset(map(id, row)), rows):
+            yield from row
+
+
+def _is_part_of_text(strip: Strip, page: Page, grids: DrawnPages) -> bool:
+    return _PART_OF_TEXT.search(strip.text) is not None or grids.enclose(page, strip.box)
+
+
+def _paper_of_page(pages: Sequence[Page], found: Mapping[int, Sequence[Furniture]]) -> dict[int, int]:
+    """Number the papers as far as item stamps and restarted page numbers show them; 0 is before the first."""
+    papers: dict[int, int] = {}
+    item: str | None = None
+    count = 0
+    for page in pages:
+        values = {furniture.kind: furniture.value for furniture in found.get(page.number, ())}
+        stamped = values.get("item_stamp")
+        if values.get("page_number") == "1" or (stamped and stamped != item):
+            count += 1
+        item = stamped or item
+        papers[page.number] = count
+    return papers
+
+
+def _grouped(strips: Sequence[Strip]) -> list[list[Strip]]:
+    """Group the strips that have the same text, numbers aside, at the same height."""
+    groups: dict[tuple[str, int, bool], list[Strip]] = defaultdict(list)
+    for strip in strips:
+        groups[DIGITS.sub("#", strip.text), round(strip.edge_distance / SAME_HEIGHT_PT), strip.at_top].append(strip)
+    return list(groups.values())
+
+
+def _pages_with_repeats(copies: Sequence[Strip], papers: Mapping[int, int], sizes: Mapping[int, int]) -> set[int]:
+    """The pages on which a line repeats that of a nearby page.
+
+    Two papers may share a foot but not a head: there the lines are title blocks that look alike.
+    """
+    texts = {strip.page: strip.text for strip in copies}
+    is_foot = not copies[0].at_top
+    shared = is_foot and len(texts) >= MIN_SHARED_FEET
+    pages = {
+        page
+        for first, second in pairwise(sorted(texts))
+        if second - first <= MAX_PAGE_STEP and (shared or papers[first] == papers[second])
+        if _is_repeat(texts[first], texts[second], second - first)
+        for page in (first, second)
+    }
+    if is_foot and not shared and not copies[0].measured:  # the last lines of plain text are all at one height
+        return {page for page in pages if 2 * len(texts) >= sizes[papers[page]]}
+    return pages
+
+
+def _is_repeat(text: str, later: str, page_step: int) -> bool:
+    """Whether two lines are equal, or differ in one number that counts the pages; the dates of two meetings do not."""
+    if text == later:
+        return True
+    pairs = zip(DIGITS.findall(text), DIGITS.findall(later), strict=False)  # a printed "#" may be matched with digits
+    steps = [(parse_int(b) or 0) - (parse_int(a) or 0) for a, b in pairs if a != b]
+    return len(steps) == 1 and 0 < steps[0] <= page_step
+
+
+def _rows_from_edge(strips: Sequence[Strip]) -> Iterator[list[list[Strip]]]:
+    """The lines at each edge of each page, from the outermost inwards."""
+    edges: dict[tuple[int, bool], dict[int, list[Strip]]] = defaultdict(lambda: defaultdict(list))
+    for strip in strips:
+        edges[strip.page, strip.at_top][strip.row].append(strip)
+    for rows in edges.values():
+        yield [rows[row] for row in sorted(rows)]
+
+
+def without_text_tables(strips: Sequence[Strip], pages: Sequence[Page], numbers: Sequence[Strip]) -> list[Strip]:
+    """Drop the strips of plain text that belong to a table, which has no rules there to show it.
+
+    A line of more than two segments is part of a table. So are short lines that touch one, such as the first words of
+    a header, and all lines further from the edge. A line with a page number is a foot, however many segments it has.
+
+    Args:
+        strips: The strips that are not stamps or page numbers.
+        pages: All pages of the document.
+        numbers: The strips that are.
+    """
+    numbered = {(strip.page, strip.run.baseline) for strip in numbers}
+    segment_counts = {
+        page.number: {
+            run.baseline: len(line.segments)
+            for line in lines_of((r for r in page.runs if (page.number, r.baseline) not in numbered), page.number)
+            for run in line.runs
+        }
+        for page in pages
+    }
+    table_starts: dict[tuple[int, bool], int] = {}  # the outermost row of a table, for each edge of each page
+    for strip in strips:
+        if len(strip.text) <= MAX_HEADER_CHARS and _touches_table(strip, segment_counts[strip.page]):
+            edge = strip.page, strip.at_top
+            table_starts[edge] = min(strip.row, table_starts.get(edge, strip.row))
+    return [strip for strip in strips if strip.row < table_starts.get((strip.page, strip.at_top), strip.row + 1)]
+
+
+def _touches_table(strip: Strip, segment_counts: Mapping[float, int]) -> bool:
+    """Whether a line of more than two segments follows within a few lines, with no empty line between."""
+    leading = strip.box.height + 2  # as the reader of plain text sets its lines
+    last = strip.run.baseline
+    inwards = sorted(baseline for baseline in segment_counts if baseline == last or (baseline > last) == strip.at_top)
+    for baseline in (inwards if strip.at_top else inwards[::-1])[:MAX_HEADER_LINES]:
+        if abs(baseline - last) > 1.5 * leading:
+            return False
+        if segment_counts[baseline] > 2:
+            return True
+        last = baseline
+    return False

@@ -1,0 +1,82 @@
+"""The state of `layout.blocks` as it moves down a page: the open paragraphs, and the next segment to place."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from agendaparse.document import Segment
+from agendaparse.layout.labels import split_label
+
+
+class Candidate(NamedTuple):
+    """A segment that either continues an open paragraph or starts a new one.
+
+    Attributes:
+        segment: The segment.
+        label: The number or bullet to its left, if that is a segment of its own.
+        next_left: The left edge of the next segment on its line; None if it is the last.
+        baseline: Its baseline.
+        size: Its font size.
+    """
+
+    segment: Segment
+    label: Segment | None
+    next_left: float | None
+    baseline: float
+    size: float
+
+
+@dataclass(slots=True)
+class Paragraph:
+    """A paragraph under construction.
+
+    Attributes:
+        segments: One segment for each of its lines.
+        label: Its number or bullet, if that is a segment of its own.
+        left: The left edge at which its next line is expected.
+        baseline: The baseline of its last line.
+        size: The font size of its first line.
+        next_left: The left edge of whatever is to the right of its first line.
+        row_label: The first paragraph of its row, if it is not that itself.
+        neighbour: The nearest paragraph to the left of its first line.
+        leading: The distance between its last two baselines.
+    """
+
+    segments: list[Segment]
+    label: Segment | None
+    left: float
+    baseline: float
+    size: float
+    next_left: float | None
+    row_label: Paragraph | None
+    neighbour: Paragraph | None
+    leading: float | None = None
+
+    @property
+    def top(self) -> float:
+        """The baseline of its first line."""
+        return self.segments[0].runs[0].baseline
+
+    @property
+    def bold(self) -> bool:
+        """Whether it starts in bold."""
+        return self.segments[0].runs[0].style.bold
+
+    @property
+    def has_inline_label(self) -> bool:
+        """Whether its first segment starts with a number or bullet."""
+        return split_label(self.segments[0].text)[0] is not None
+
+    @property
+    def is_numbered(self) -> bool:
+        """Whether it has a number or bullet."""
+        return self.label is not None or self.has_inline_label
+
+    def add(self, line: Candidate) -> None:
+        """Append a line. The second line sets the left edge, because the first may be indented or hang."""
+        x0 = line.segment.box.x0
+        self.leading, self.baseline = line.baseline - self.baseline, line.baseline
+        if len(self.segments) == 1:
+            self.left = x0 if self.label is None and self.has_inline_label else min(self.left, x0)
+        self.segments.append(line.segment)

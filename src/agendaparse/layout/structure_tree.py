@@ -1,0 +1,121 @@
+"""Lay out the tagged part of a document, and record what is left for geometry to read."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+
+from agendaparse.document import Block, Box, Document, Furniture, Item, Page, Run, Table
+from agendaparse.layout.aligned_tables.figures import join_typed
+from agendaparse.layout.lines import lines_of
+from agendaparse.layout.tables import DrawnPages, TaggedTables, is_figure
+from agendaparse.layout.tagged import TagFlow
+
+MIN_SPREADSHEET_LINES = 4
+MIN_NUMBERS_PER_LINE = 2  # in a pasted spreadsheet, on average
+
+
+@dataclass(slots=True)
+class TaggedContent:
+    """What the structure tree gives, by PDF page. Pages without any have empty lists.
+
+    Attributes:
+        items: The blocks and tables that start on each page.
+        table_boxes: The bounding boxes of the tables on each page.
+        repeated_headers: The header rows that repeat those of a table from an earlier page.
+        runs: The ids of all their runs.
+    """
+
+    items: dict[int, list[Item]] = field(default_factory=lambda: defaultdict(list))
+    table_boxes: dict[int, list[Box]] = field(default_factory=lambda: defaultdict(list))
+    repeated_headers: dict[int, list[Furniture]] = field(default_factory=lambda: defaultdict(list))
+    runs: set[int] = field(default_factory=set)
+
+
+def drop_unclaimed_ids(document: Document) -> None:
+    """Remove the marked-content ids that no tag refers to, because some producers mark headers and footers too.
+
+    Without a structure tree the ids still distinguish the text from its furniture, unless everything has one.
+    """
+    runs = (run for page in document.pages for run in page.runs)
+    if not document.tags and any(run.mcid is None and not run.in_xobject for run in runs):
+        return
+    claimed = {leaf for tag in document.tags for leaf in tag.leaves()}
+    for page in document.pages:
+        number = page.number
+        for run in page.runs:
+            if run.mcid is not None and (number, run.mcid) not in claimed and not run.in_xobject:
+                run.mcid = None
+
+
+def read_structure_tree(document: Document, grids: DrawnPages) -> TaggedContent:
+    """Build the blocks and tables that the document's tags describe."""
+    content = TaggedContent()
+    if not document.tags:
+        return content
+    marked = _runs_by_id(document.pages)
+
+    def runs_at(page: int, mcid: int) -> Sequence[Run]:
+        return marked.get((page, mcid), ())
+
+    tables = TaggedTables(runs_at, {page.number: page for page in document.pages}, document.tags, grids)
+    flow = TagFlow(runs_at, tables.table)
+    page_number = 1
+    spreadsheets: set[int] = set()
+    for item in flow.items(document.tags):
+        page_number = item.pages[0] or page_number
+        if isinstance(item, Block) and _is_pasted_spreadsheet(item):
+            spreadsheets.update(id(run) for line in item.lines for run in line.runs)
+        else:
+            content.items[page_number].append(item)
+    content.runs = flow.used - spreadsheets | tables.claimed
+    _add_repeated_headers(content, document.pages, flow.in_tables | tables.claimed)
+    for number, items in content.items.items():
+        content.items[number] = join_typed(items)
+    for table in _tables(content):
+        for page, box in table.where:
+            if page is not None and box is not None:
+                content.table_boxes[page].append(box)
+    return content
+
+
+def _runs_by_id(pages: Iterable[Page]) -> dict[tuple[int, int], list[Run]]:
+    marked: dict[tuple[int, int], list[Run]] = defaultdict(list)
+    for page in pages:
+        number = page.number
+        for run in page.runs:
+            if run.mcid is not None and not run.in_xobject:
+                marked[number, run.mcid].append(run)
+    return marked
+
+
+def _is_pasted_spreadsheet(block: Block) -> bool:
+    """Whether what is tagged as one paragraph is columns of numbers, which geometry reads better."""
+    if len(block.lines) < MIN_SPREADSHEET_LINES:
+        return False
+    numbers = [segment for line in block.lines for segment in line.segments[1:] if is_figure(segment.text)]
+    return len(numbers) >= MIN_NUMBERS_PER_LINE * len(block.lines)
+
+
+def _tables(content: TaggedContent) -> list[Table]:
+    return [item for items in content.items.values() for item in items if isinstance(item, Table)]
+
+
+def _add_repeated_headers(content: TaggedContent, pages: Iterable[Page], in_tables: set[int]) -> None:
+    """Keep as furniture the runs of tables that are in no cell: header rows that repeat on a later page."""
+    left_over = in_tables - {
+        id(run)
+        for table in _tables(content)
+        for cell in table.cells
+        for block in cell.blocks
+        for line in block.lines
+        for segment in line.segments
+        for run in segment.runs
+    }
+    for page in pages if left_over else ():
+        runs = [run for run in page.runs if id(run) in left_over]
+        for line in lines_of(runs, page.number) if runs else ():
+            content.repeated_headers[page.number].append(
+                Furniture("repeated_heading", line.text, page.number, line.box)
+            )

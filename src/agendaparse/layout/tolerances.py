@@ -1,0 +1,59 @@
+"""The distances and ratios that layout compares positions with.
+
+The suffix of a name gives its unit: `_PT` is points (1/72 inch), `_EM` a multiple of the font size, and `_SHARE` a
+fraction of the length that its comment names. Counts of lines and words stay beside the rules that use them.
+"""
+
+# Alignment
+ALIGNED_PT = 3.0  # two left edges this close are the same edge
+ALIGNED_ON_GRID_PT = 6.0  # the same in plain text: one character
+RIGHT_ALIGNED_PT = 1.5
+CENTRED_PT = 5.0  # between the centres of two lines, or of a line and the page
+MIN_CENTRED_INDENT_PT = 18.0  # a centred line is at least this far from both margins
+SAME_ROW_EM = 0.4  # blocks whose first baselines are this close start in one row
+
+# Indents
+MAX_FIRST_LINE_INDENT_PT = 45.0
+MAX_HANGING_INDENT_PT = 24.0
+MAX_LABEL_INDENT_PT = 60.0  # a hanging indent after a number or bullet
+MAX_RAGGED_LEFT_PT = 60.0  # between the left edges of right-aligned lines
+MAX_LABEL_GAP_PT = 130.0  # from a number or bullet to its text
+LABEL_COLUMN_GAP_PT = 12.0  # assumed between a column of labels and their values
+
+# Line spacing, from baseline to baseline
+MIN_LEADING_EM = 0.5
+DEFAULT_MAX_LEADING_EM = 1.55  # within a paragraph, unless the page shows wider spacing
+MAX_LEADING_EM = 2.5
+LEADING_SLACK = 1.05  # times the usual spacing of a page
+LEADING_SLACK_PT = 2.5  # over the spacing of the same paragraph
+
+# Line lengths
+FULL_LINE_SHARE = 0.8  # of the way to the right margin: a line that ends beyond it may have been wrapped
+SHORT_LINE_SHARE = 0.5  # of the same: a line that ends before it was not
+SHORT_LINE_PT = 220.0  # the same, where the margin is not known
+SHORT_TITLE_SHARE = 0.25  # of its own length: a first line that leaves this much free ends in a manual break
+WORD_WIDTH_SLACK = 1.12  # times the mean character width: how wide a word may be drawn
+TEXT_WIDTH_ERROR_SHARE = 0.06  # of a line of plain text: the error of its estimated printed length
+
+# Font sizes
+SAME_SIZE_PT = 0.6
+TITLE_SIZE_STEP_PT = 1.5  # a title that is tagged together with its text is this much larger
+HEADING_SIZE_RATIO = 1.12  # to the body text
+TEXT_TITLE_SIZE_RATIO = 1.2  # assumed for the headings of plain text
+MIN_WATERMARK_SIZE_PT = 40.0
+
+# Prose in columns
+MIN_GUTTER_PT = 10.0
+MIN_COLUMN_WIDTH_PT = 90.0
+COLUMN_EDGE_PT = 1.5  # a line may start this far left of its column
+MAX_COLUMN_LEADING_EM = 2.2  # a line further from the others belongs to no column
+
+# Headers, footers and stamps
+HEADER_SHARE, FOOTER_SHARE = 0.13, 0.87  # of the page height: furniture is above the first or below the second
+SIDE_SHARE = 0.12  # of the page width: rotated stamps are within it
+TEXT_MARGIN_PT = 38.0  # the least depth of the header and footer on a page of plain text: three lines
+SAME_HEIGHT_PT = 3.0  # between the copies of a running head
+MIN_CORNER_LEFT_PT = 350.0  # a label in the top right corner starts beyond it
+CORNER_LABEL_SPREAD_PT = 60.0  # between the left edges of its lines
+LINE_NUMBER_MARGIN_SHARE = 0.12  # of the page height, at the top and the bottom: lines there are not numbered
+LINE_NUMBER_BASELINE_PT = 3.0  # between a line and its number
