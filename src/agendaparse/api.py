@@ -117,7 +117,7 @@ def gather(laid: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> A
 
     index = index_agenda(laid, ctx)
     cut = split(laid, index.ranges, index.titles, index.last_page)
-    papers = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed))
+    papers = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front)
     papers = file_minutes(with_profile_kind(papers, ctx), index.titles, index.texts)
     labelled = label_pack(papers, index.agenda, parts or ALL_PARTS, ctx)
     pack = extract_pack(document, labelled, parts or ALL_PARTS, ctx).model_copy(update={"parts": parts})

@@ -371,3 +371,24 @@ def test_pages_in_the_margin_belong_to_the_title_beside_them() -> None:
         ("Roads", ["7 - 24"]),
         ("Report", []),
     ]
+
+
+def test_unnumbered_items_after_the_numbered_ones() -> None:
+    found = items(
+        """
+        | 1. | **APOLOGIES** | |
+        | 2. | **PLAY AREAS** | 1 - 8 |
+        | | **ANY OTHER OPEN BUSINESS OF WHICH NOTICE WAS GIVEN BEFORE THE MEETING AND WHICH THE CHAIR ACCEPTS.** | |
+        | | **EXCLUSION OF PRESS AND PUBLIC** | |
+        | | That the public be excluded for the following items of business. | |
+        | | **PART B - CLOSED BUSINESS** | |
+        | | **ANY OTHER CLOSED BUSINESS** | |
+        """.replace("        ", "")
+    )
+    assert [(item.number, item.title[:16], item.exempt) for item in found] == [
+        ("1", "APOLOGIES", False),
+        ("2", "PLAY AREAS", False),
+        (None, "ANY OTHER OPEN B", False),
+        (None, "EXCLUSION OF PRE", False),
+        (None, "ANY OTHER CLOSED", True),
+    ]

@@ -51,6 +51,9 @@ def test_officers_are_no_bodies() -> None:
 
 def test_blank_notice() -> None:
     assert is_blank_notice("This page has been intentionally left blank")
+    assert is_blank_notice("This page is intentionally blank.")
+    assert is_blank_notice("[Page deliberately left blank]")
+    assert not is_blank_notice("Leave this page blank if you have no comments")
 
 
 def test_letters_and_party_behind_a_comma() -> None:

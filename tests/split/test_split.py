@@ -385,3 +385,27 @@ def test_a_head_without_a_title_block_needs_a_break_in_the_page_numbers() -> Non
     for own, starts in ((1, [1, 2]), (None, [1])):
         pages = [page(1, *REPORT), page(2, *head[1:], heading=head[0], own=own)]
         assert [p.first_page for p in split(document(*pages), {}).papers] == starts
+
+
+PROSE = "The swings in three parks are near the end of their life. " * 3
+
+
+@pytest.mark.parametrize(
+    ("before", "first", "starts"),
+    [
+        ("The cost is met from reserves.", "Appendix 1. Action plan", True),
+        ("Appendix 1 - Map", "Appendix 2 - Action plan", False),
+        ("The cost is met from reserves.", "Appendix 1 sets out the cost of each scheme.", False),
+    ],
+)
+def test_appendix_in_the_file_of_its_report(before: str, first: str, starts: bool) -> None:
+    pages = [page(1, *AGENDA), page(2, *REPORT, before, item="5"), page(3, first, *TEXT)]
+    papers = split(document(*pages, outline=[("Agenda", 0, 1), ("5 Flood Relief", 0, 2)]), {}).papers
+    wanted = [("report", "5", 2, 2), ("appendix", "5", 3, 3)] if starts else [("report", "5", 2, 3)]
+    assert shape(papers[1:]) == wanted
+
+
+def test_briefing_addressed_to_the_meeting_is_the_report_of_its_item() -> None:
+    briefing = page(2, "Housing Scrutiny Commission", "4 May 2031", PROSE, item="5", heading="Briefing: Play areas")
+    laid = document(page(1, *AGENDA), briefing, outline=[("Agenda", 0, 1), ("5 Play areas", 0, 2)])
+    assert shape(split(laid, {}).papers)[1] == ("report", "5", 2, 2)

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from agendaparse.document import DocumentLayout
 from agendaparse.extractors.context import Context
-from agendaparse.pipeline.kinds import likeliest_kind
+from agendaparse.pipeline.kinds import KindEvidence
 from agendaparse.roles.agenda import Agenda, ListedItem
 from agendaparse.roles.front import label_agenda
 from agendaparse.split import Paper, first_announced, front_paper
@@ -14,9 +14,13 @@ from agendaparse.split import Paper, first_announced, front_paper
 
 @dataclass(frozen=True, slots=True)
 class AgendaIndex:
-    """A labelled agenda, with its items by filing number: "5b" for sub-item (b) of item 5."""
+    """A labelled agenda, with its items by filing number: "5b" for sub-item (b) of item 5.
+
+    `front` is the evidence on the kind of the first pages, if they may be a front sheet.
+    """
 
     agenda: Agenda = field(default_factory=Agenda)
+    front: KindEvidence | None = None
 
     @property
     def numbered(self) -> dict[str, ListedItem]:
@@ -58,6 +62,8 @@ def index_agenda(laid: DocumentLayout, ctx: Context) -> AgendaIndex:
 
 
 def _index(front: Paper | None, ctx: Context) -> AgendaIndex:
-    if front is None or likeliest_kind(front, ctx) not in ("front_sheet", "supplement_letter"):
+    if front is None:
         return AgendaIndex()
-    return AgendaIndex(ctx.guarded(label_agenda, [front]) or Agenda())
+    evidence = KindEvidence(front, ctx)
+    is_front_sheet = evidence.likeliest_kind in ("front_sheet", "supplement_letter")
+    return AgendaIndex((ctx.guarded(label_agenda, [front]) if is_front_sheet else None) or Agenda(), evidence)

@@ -1,163 +1,190 @@
-"""The final kind of each paper, where the classifier left two open or the paper was published alone.
+"""Decide the final kind of each paper from the classifier's probabilities and the structure that the paper has.
 
-A paper of uncertain kind is labelled as each, on a copy, and the kind that explains more of it wins.
+The structure is found on copies, at most once for each kind, and only for papers whose kind is open.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import cached_property
 from typing import TYPE_CHECKING
 
 from agendaparse.document import Table
 from agendaparse.document.texts import opening_texts
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.rag import extract_rag_tables
-from agendaparse.extractors.workplans import extract_work_plans
+from agendaparse.extractors.rag import has_rag_table
+from agendaparse.extractors.workplans import has_work_plan
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.paper_words import says
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.agenda import ITEM, SUB_ITEM
 from agendaparse.roles.front import FrontSheet, label_front_sheet
+from agendaparse.roles.papers.first_pages import is_distribution_list, is_slide_deck
 from agendaparse.split import Paper, revise_papers
 
 if TYPE_CHECKING:
-    from agendaparse.roles.minutes import Outline
     from agendaparse.roles.report import ReportStructure
-UNLABELLED_SUPPORT = 0.4  # the support of a kind that has no structure to find, such as `other`
-FEW = 2  # people or items that make a list
+
+BASE_SUPPORT = 0.4  # the support of a kind that has no structure to find, such as `other`
+CLOSE_SCORE_RATIO = 0.5  # of the runner-up to the winner, from which a paper's kind is reported as uncertain
+MIN_LIST_LENGTH = 2  # people or items
 
 
-def resolve_kinds(papers: Sequence[Paper], ctx: Context, *, has_agenda: bool = True) -> list[Paper]:
-    """Return the papers with their final kinds, and note `section-uncertain` for each that could be of two.
+class KindEvidence:
+    """The structure that one paper has as each kind, computed on demand. A failure counts as no structure."""
+
+    def __init__(self, paper: Paper, ctx: Context) -> None:
+        """Take a paper, which is left unchanged."""
+        self.paper = paper
+        self._ctx = ctx.fresh()  # a failure is reported when the paper is labelled as its final kind
+
+    @property
+    def likeliest_kind(self) -> SectionKind:
+        """The kind with the highest product of the classifier's probability and its support."""
+        return max(self._scores, key=self._scores.__getitem__, default=self.paper.kind)
+
+    @property
+    def close_runner_up(self) -> SectionKind | None:
+        """Another kind whose structure the paper has too, and which scores nearly as high."""
+        best, scores = self.likeliest_kind, self._scores
+        close = (kind for kind in scores if kind != best and scores[kind] >= CLOSE_SCORE_RATIO * scores[best])
+        return next((kind for kind in close if self._support(kind) >= BASE_SUPPORT), None)
+
+    @cached_property
+    def _scores(self) -> dict[SectionKind, float]:
+        probabilities = self.paper.kind_probabilities if _is_uncertain(self.paper) else {}
+        return {kind: probability * self._support(kind) for kind, probability in probabilities.items()}
+
+    @cached_property
+    def has_plan(self) -> bool:
+        """Whether the paper lists future business."""
+        return bool(self._ctx.guarded(has_work_plan, self.paper))
+
+    @property
+    def is_report(self) -> bool:
+        """Whether the paper has enough of the usual parts of a report."""
+        return self._support("report") >= BASE_SUPPORT
+
+    @property
+    def names_body(self) -> bool:
+        """Whether the paper, read as a front sheet, names a council or committee."""
+        meeting = self._front_sheet.announcement
+        return meeting is not None and bool(meeting.council or meeting.committee)
+
+    @property
+    def is_data_tables(self) -> bool:
+        """Whether the paper is mostly tables that only a report would hold. RAG tables are records of their own."""
+        items = self.paper.items
+        if 2 * sum(len(item.text) for item in items if isinstance(item, Table)) < sum(len(item.text) for item in items):
+            return False
+        return not self._ctx.guarded(has_rag_table, self.paper) and bool(self._report and self._report.tables)
+
+    def _support(self, kind: SectionKind) -> float:
+        """How much of the structure of a kind the paper has, from 0 to 1."""
+        if kind == "minutes":
+            return self._minutes_support
+        if kind == "report":
+            return self._report.evidence if self._report else 0.0
+        if kind == "front_sheet":
+            return self._front_sheet_support()
+        is_plan = kind == "work_plan" and is_plan_title(self.paper.title or "") and self.has_plan
+        return 1.0 if is_plan else BASE_SUPPORT
+
+    @cached_property
+    def _report(self) -> ReportStructure | None:
+        from agendaparse.roles.report import label_report  # slow to import
+
+        return self._ctx.guarded(label_report, self.paper.copy_as("report").items)
+
+    @cached_property
+    def _front_sheet(self) -> FrontSheet:
+        copy = self.paper.copy_as("front_sheet")
+        return self._ctx.guarded(label_front_sheet, [copy], self._ctx.properties) or FrontSheet()
+
+    @cached_property
+    def _minutes_support(self) -> float:
+        from agendaparse.roles.minutes import label_minutes  # slow to import
+
+        outline = self._ctx.guarded(label_minutes, self.paper.copy_as("minutes").items)
+        if outline is None:
+            return 0.0
+        dated = any(find_dates(block.text) for block in outline.preamble)
+        present = sum(one.status in ("present", "virtual") for one in outline.attendance.entries)
+        decided = any(item.decisions for item in outline.items)
+        return (dated + 2 * (present >= MIN_LIST_LENGTH) + decided + (len(outline.items) >= MIN_LIST_LENGTH)) / 5
+
+    def _front_sheet_support(self) -> float:
+        meeting = self._front_sheet.announcement
+        details = (meeting.date, meeting.time, meeting.venue) if meeting else ()
+        items = sum(entry.has_role(ITEM, SUB_ITEM) for entry in self._front_sheet.agenda.entries)
+        return (sum(map(bool, details)) + 2 * (items > MIN_LIST_LENGTH)) / 5
+
+
+def resolve_kinds(
+    papers: Sequence[Paper], ctx: Context, *, has_agenda: bool = True, front: KindEvidence | None = None
+) -> list[Paper]:
+    """Return the papers with their final kinds, and report `section-uncertain` for each that could be of two.
 
     Args:
         papers: The papers after the split.
         ctx: Collects the diagnostics.
         has_agenda: Whether agenda items were found. A lone front sheet without any must name the body that meets.
+        front: The evidence on the first pages, if they were weighed before the split.
     """
-    resolved = revise_papers(papers, lambda paper: _resolved(paper, ctx))
-    printed = [paper for paper in resolved if paper.kind != "blank"]
-    if len(printed) != 1:
-        return resolved
-    kind = _standalone_kind(printed[0], ctx, has_agenda)
-    return revise_papers(resolved, lambda paper: paper if paper.kind == "blank" else replace(paper, kind=kind))
+    standalone = sum(paper.kind != "blank" for paper in papers) == 1
+
+    def resolve(paper: Paper) -> Paper:
+        evidence = front if front is not None and _is_same_paper(front.paper, paper) else KindEvidence(paper, ctx)
+        if _is_unrecognised_report(paper, evidence):
+            return replace(paper, kind="report", kind_probabilities={"report": 1.0})
+        kind = evidence.likeliest_kind
+        if (other := evidence.close_runner_up) is not None:
+            message = f"This paper was parsed as {kind}, but it may be {other}.".replace("_", " ")
+            ctx.add_diagnostic("section-uncertain", message, list(paper.blocks)[:1])
+        kind = _standalone_kind(kind, evidence, has_agenda=has_agenda) if standalone else kind
+        return replace(paper, kind=kind, kind_probabilities={kind: 1.0})
+
+    return revise_papers(papers, resolve)
 
 
-def likeliest_kind(paper: Paper, ctx: Context) -> SectionKind:
-    """Weigh the classifier's probability of each kind by how much structure the paper has as that kind."""
-    if not _is_uncertain(paper):
-        return paper.kind
-    return max(paper.kind_probabilities, key=lambda kind: paper.kind_probabilities[kind] * _support(paper, kind, ctx))
+def _is_same_paper(one: Paper, other: Paper) -> bool:
+    """Whether the split left the first pages as they were weighed before it."""
+    same_pages = [page.number for page in one.pages if page.items] == [p.number for p in other.pages if p.items]
+    return same_pages and one.kind == other.kind and one.kind_probabilities.keys() == other.kind_probabilities.keys()
 
 
 def _is_uncertain(paper: Paper) -> bool:
     return len(paper.kind_probabilities) > 1 and paper.kind in paper.kind_probabilities and paper.parent is None
 
 
-def _resolved(paper: Paper, ctx: Context) -> Paper:
-    if _is_unrecognised_report(paper, ctx):
-        return replace(paper, kind="report", kind_probabilities={"report": 1.0})
-    if not _is_uncertain(paper):
-        return paper
-    best = likeliest_kind(paper, ctx)
-    other = next(kind for kind in paper.kind_probabilities if kind != best)
-    message = f"Read as {best}, but it may be {other}.".replace("_", " ")
-    ctx.add_diagnostic("section-uncertain", message, list(paper.blocks)[:1])
-    return replace(paper, kind=best, kind_probabilities={best: 1.0})
-
-
-def _is_unrecognised_report(paper: Paper, ctx: Context) -> bool:
+def _is_unrecognised_report(paper: Paper, evidence: KindEvidence) -> bool:
     """Whether a paper has the structure of a report although the classifier took it for something else.
 
     The record of a decision has the labels of a forward plan, and inside a pack a report without labels looks like any
     other enclosure.
     """
-    if paper.kind == "work_plan" and not is_plan_title(paper.title or "") and not _has_plan(paper, ctx):
-        return _support(paper, "report", ctx) >= UNLABELLED_SUPPORT
+    if paper.kind == "work_plan":
+        return not is_plan_title(paper.title or "") and not evidence.has_plan and evidence.is_report
     if paper.kind != "other" or paper.first_page == 1 or _is_uncertain(paper):
         return False
-    if any(says(text, "motion form") for text in opening_texts(paper.pages[0])):
+    if is_distribution_list(paper.pages[0], paper.title) or is_slide_deck(paper.pages):
         return False
-    return _support(paper, "report", ctx) >= UNLABELLED_SUPPORT
+    return not any(says(text, "motion form") for text in opening_texts(paper.pages[0])) and evidence.is_report
 
 
-def _standalone_kind(paper: Paper, ctx: Context, has_agenda: bool) -> SectionKind:
-    """Accounts, budgets and other tables published alone are reports, whatever they call themselves."""
-    titled_plan = paper.kind in ("report", "appendix", "other") and is_plan_title(paper.title or "")
-    if paper.kind == "work_plan" or titled_plan:
-        planned = _has_plan(paper, ctx)
-        if planned and paper.kind == "work_plan":
-            return "work_plan"
-        if _support(paper, "report", ctx) >= UNLABELLED_SUPPORT or (not planned and _is_data_tables(paper, ctx)):
+def _standalone_kind(kind: SectionKind, evidence: KindEvidence, *, has_agenda: bool) -> SectionKind:
+    """The kind of a paper published alone. Accounts, budgets and other tables are then reports."""
+    if kind == "work_plan" and evidence.has_plan:
+        return kind
+    titled_as_plan = kind in ("report", "appendix", "other") and is_plan_title(evidence.paper.title or "")
+    if kind == "work_plan" or titled_as_plan:
+        if evidence.is_report or (not evidence.has_plan and evidence.is_data_tables):
             return "report"
-        return "work_plan" if planned else "other"
-    if paper.kind in ("appendix", "other") and _is_data_tables(paper, ctx):
+        return "work_plan" if evidence.has_plan else "other"
+    if kind in ("appendix", "other") and evidence.is_data_tables:
         return "report"
-    if paper.kind == "front_sheet" and not has_agenda and not _names_body(paper, ctx):
+    if kind == "front_sheet" and not has_agenda and not evidence.names_body:
         return "other"  # a poster has a date, a time and a venue too
-    return paper.kind
-
-
-def _names_body(paper: Paper, ctx: Context) -> bool:
-    meeting = _front_sheet(paper, ctx).announcement
-    return meeting is not None and bool(meeting.council or meeting.committee)
-
-
-def _front_sheet(paper: Paper, ctx: Context) -> FrontSheet:
-    return ctx.fresh().guarded(label_front_sheet, [paper.copy_as("front_sheet")], ctx.properties) or FrontSheet()
-
-
-def _has_plan(paper: Paper, ctx: Context) -> bool:
-    trial = ctx.fresh()
-    return bool(trial.guarded(extract_work_plans, [paper.copy_as("work_plan")], trial))
-
-
-def _is_data_tables(paper: Paper, ctx: Context) -> bool:
-    """Whether a paper is mostly tables that only a report would hold. RAG tables are records of their own."""
-    in_tables = sum(len(item.text) for item in paper.items if isinstance(item, Table))
-    if 2 * in_tables < sum(len(item.text) for item in paper.items):
-        return False
-    trial, copy = ctx.fresh(), paper.copy_as(paper.kind)
-    if trial.guarded(extract_rag_tables, [copy], trial):
-        return False
-    report = _report(paper, ctx)
-    return report is not None and bool(report.tables)
-
-
-def _support(paper: Paper, kind: SectionKind, ctx: Context) -> float:
-    """How much of the structure of a kind the paper has, from 0 to 1."""
-    if kind == "minutes":
-        from agendaparse.roles.minutes import label_minutes  # slow to import
-
-        outline = ctx.fresh().guarded(label_minutes, paper.copy_as(kind).items)
-        return _minutes_support(outline) if outline else 0.0
-    if kind == "report":
-        report = _report(paper, ctx)
-        return report.evidence if report else 0.0
-    if kind == "front_sheet":
-        return _front_sheet_support(_front_sheet(paper, ctx))
-    if kind == "work_plan" and is_plan_title(paper.title or "") and _has_plan(paper, ctx):
-        return 1.0
-    return UNLABELLED_SUPPORT
-
-
-def _report(paper: Paper, ctx: Context) -> ReportStructure | None:
-    from agendaparse.roles.report import label_report  # slow to import
-
-    return ctx.fresh().guarded(label_report, paper.copy_as("report").items)
-
-
-def _minutes_support(outline: Outline) -> float:
-    dated = any(find_dates(block.text) for block in outline.preamble)
-    present = sum(one.status in ("present", "virtual") for one in outline.attendance.entries)
-    decided = any(item.decisions for item in outline.items)
-    return (dated + 2 * (present >= FEW) + decided + (len(outline.items) >= FEW)) / 5
-
-
-def _front_sheet_support(sheet: FrontSheet) -> float:
-    meeting = sheet.announcement
-    announced = (meeting.date, meeting.time, meeting.venue) if meeting else ()
-    items = sum(entry.has_role(ITEM, SUB_ITEM) for entry in sheet.agenda.entries)
-    return (sum(map(bool, announced)) + 2 * (items > FEW)) / 5
+    return kind

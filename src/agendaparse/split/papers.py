@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import islice
+from itertools import islice, pairwise
 
 from agendaparse.document import DocumentLayout, Item, Notice, PageLayout
 from agendaparse.document.texts import OPENING_BLOCKS, blocks_in
@@ -13,12 +13,15 @@ from agendaparse.layout.tables import stitch
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.papers.agenda_pages import last_agenda_page
 from agendaparse.roles.papers.first_pages import (
+    appendix_names,
     asks_as_report,
     has_report_title_block,
     heads_further_minutes,
     is_appendix,
+    is_briefing,
     is_distribution_list,
     looks_like_minutes,
+    starts_with_appendix_heading,
 )
 from agendaparse.roles.papers.kinds import likely_kinds
 from agendaparse.roles.papers.titles import main_heading
@@ -153,7 +156,7 @@ def _starts(
     outlined = list(outline_starts(laid, titles))
     starts = [*outlined, *stamp_starts(laid.pages), *range_starts(ranges, paging)]
     if _is_complete(outlined, laid.pages):
-        return [*starts, *_unmarked_minutes(laid.pages, outlined)]
+        return [*starts, *_unmarked_minutes(laid.pages, outlined), *_unmarked_appendices(laid.pages, outlined)]
     front = min((start.page for start in starts if start.page > 1), default=0)
     headed = title_starts(laid.pages, titles)  # the agenda's own pages name the items too
     return [
@@ -171,6 +174,23 @@ def _unmarked_minutes(pages: Sequence[PageLayout], outlined: Sequence[Start]) ->
         if later and (run[0].number < first_item or looks_like_minutes(run[0])):
             found.extend(start for start in title_starts(run) if start.page in later)
     return found
+
+
+def _unmarked_appendices(pages: Sequence[PageLayout], outlined: Sequence[Start]) -> Iterator[Start]:
+    """Appendices without a bookmark of their own: they share a file with their report.
+
+    The appendices of an item's later papers are part of those papers.
+    """
+    first_papers = {start.page for start in outlined if start.item and not start.child}
+    for run in _cut(pages, outlined):
+        first = run[0]
+        if first.number not in first_papers or looks_like_minutes(first) or is_appendix([first], None):
+            continue
+        seen: set[str] = set()
+        for before, page in pairwise(run):
+            if starts_with_appendix_heading(page, before) and not appendix_names(page) <= seen:
+                seen |= appendix_names(page)
+                yield Start(page.number, "title", child=True)
 
 
 def _is_complete(outlined: Sequence[Start], pages: Sequence[PageLayout]) -> bool:
@@ -207,7 +227,7 @@ def _paper(pages: list[PageLayout], starts: Sequence[Start], *, first: bool, pag
         return Paper("other", title or main_heading(judged, "other"), None, pages, bookmarked=title is not None)
     likely = (None if paged else _kind_of_web_part(pages)) or likely_kinds(judged, first=first, title=title)
     likely = _as_front_sheet(likely) if front else likely
-    kind = _kind(next(iter(likely)), judged, title, first=first, child=bool(outlined and outlined.child))
+    kind = _kind(next(iter(likely)), judged, title, first=first, child=any(start.child for start in here))
     if first and kind in ("front_sheet", "supplement_letter"):
         item = None
     return Paper(
@@ -284,7 +304,8 @@ def _link_appendices(papers: Sequence[Paper]) -> None:
         item = paper.agenda_item
         if paper.kind == "blank":
             continue
-        if paper.kind == "other" and item is not None and item not in reports and asks_as_report(paper.pages):
+        is_first = item is not None and item not in reports
+        if paper.kind == "other" and is_first and (asks_as_report(paper.pages) or is_briefing(paper.pages)):
             paper.kind = "report"
         report = reports.setdefault(item, None)
         if paper.kind == "report":

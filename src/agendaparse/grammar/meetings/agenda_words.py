@@ -103,6 +103,15 @@ _SUPPLEMENT = regex.compile(
     r"(?:\s*[-–:(]?\s*(?:no\.?\s*)?(?:\d{1,2}|one|two|three|[AB]))?",
     regex.IGNORECASE,
 )
+_OTHER_BUSINESS = regex.compile(
+    r"""
+      (?:(?:discussion|consideration|notification)\s+of\s+)?
+      any\s+(?:other|urgent)\s+(?:\p{L}+\s+){0,2}(?:business|items?|matters?)\b   # Any other open business ...
+    | (?:(?:such\s+)?other\s+)?(?:business|items?|matters?)\s.{0,80}\burgen(?:t|cy)\b  # Items the Chair deems urgent
+    | (?:other\s+)?(?:urgent|late)\s+(?:\p{L}+\s+)?(?:business|items?|matters?)\b     # Urgent exempt business
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _NOTE = regex.compile("|".join(NOTE_OPENINGS), regex.IGNORECASE)
 _REPORT_OF = regex.compile(r"\b(?:reports?|updates?|presentation)\s+(?:of|by|from)\b|\badroddiad\b", regex.IGNORECASE)
 _INTERESTS = regex.compile(r"\b(?:declar|disclos)\p{L}+.{0,60}\binterests?\b", regex.IGNORECASE)
@@ -133,6 +142,11 @@ def is_standing_title(text: str) -> bool:
 def is_last_title(text: str) -> bool:
     """Whether a text is the title of an item that closes an agenda, and nothing more ("Date of next meeting")."""
     return _LAST.fullmatch(text.strip(" .")) is not None
+
+
+def is_other_business(text: str) -> bool:
+    """Whether a text is the title of the item for business that is not on the agenda, however long its wording."""
+    return _OTHER_BUSINESS.match(text) is not None
 
 
 def is_note(text: str) -> bool:

@@ -27,17 +27,6 @@ ENCLOSED_WORDS: tuple[str, ...] = (
 )  # fmt: skip
 """Patterns of what a column of papers holds where no page is named."""
 
-BLANK_NOTICES: tuple[str, ...] = (
-    "this page is intentionally left blank", "this page is left intentionally blank",
-    "this page intentionally left blank", "page intentionally left blank", "intentionally left blank",
-    "this page has been intentionally left blank", "this page has intentionally been left blank",
-    "this page has been left blank intentionally", "this page has been left intentionally blank",
-    "this page is left blank intentionally", "page left blank intentionally", "page left intentionally blank",
-    "mae'r dudalen hon yn wag yn fwriadol", "mae'r dudalen hon yn fwriadol wag",
-    "mae'r dudalen hon wedi'i gadael yn wag yn fwriadol",
-)  # fmt: skip
-"""Notices on pages the publishing system puts in, folded."""
-
 
 @dataclass(frozen=True, slots=True)
 class PageRange:
@@ -60,7 +49,20 @@ class PageRange:
     onwards: bool = False
 
 
-_LONGEST_FIRST = sorted(BLANK_NOTICES, key=len, reverse=True)
+_BLANK_NOTICE = regex.compile(
+    r"""
+    (?:
+      (?: (?:this\ )?page\ (?:(?:is|has|been|left|intentionally|deliberately|purposely)\ ){1,5}  # This page is left
+        | (?:left\ )?(?:intentionally|deliberately)\ (?:left\ )?                               # Intentionally left
+        | (?:this\ is\ an?\ )(?:intentionally\ )?                                             # This is a blank page
+      ) blank (?:\ (?:page|intentionally|deliberately|on\ purpose))?
+    | blank\ page
+    | (?:mae'r|gadawyd\ y|gadewir\ y)\ dudalen\ hon\ (?:(?:yn|fwriadol|wedi'i|wedi\ ei|gadael)\ ){1,5}
+      wag (?:\ (?:yn\ fwriadol|o\ fwriad))?                                   # Mae'r dudalen hon yn wag yn fwriadol
+    ) [\ .()/\[\]*-]*
+    """,
+    regex.VERBOSE,
+)
 _PAGE = r"p\s*a\s*g\s*e"  # spaced by a word processor, or by a font that stands in for that of a stamp
 _OF_WHAT = r"(?:(?:agenda|pack|reports?|public|document)\s+){0,2}"  # "Agenda page 12", "Pack pages 3 - 8"
 _WORDS = "|".join(PAGE_WORDS)
@@ -183,16 +185,11 @@ def counted_page(text: str) -> tuple[int, int] | None:
 
 
 def is_blank_notice(text: str) -> bool:
-    """Say whether a text is the notice on a page left blank, in English, Welsh or both."""
-    folded = " ".join(text.translate(_QUOTES).casefold().split()).strip(" .()[]*-")
-    if len(folded) > 200:
+    """Whether a text is the notice on a page left blank, in English, Welsh or both."""
+    if len(text) > 200 or not contains_any(text.lower(), ("blank", "wag")):
         return False
-    for notice in _LONGEST_FIRST:
-        if notice in folded:
-            folded = folded.replace(notice, "")
-            if not folded.strip(" .()/[]*-"):
-                return True
-    return False
+    folded = " ".join(text.translate(_QUOTES).casefold().split()).strip(" .()[]*-")
+    return not _BLANK_NOTICE.sub("", folded)
 
 
 def _range(match: regex.Match[str] | None) -> PageRange | None:

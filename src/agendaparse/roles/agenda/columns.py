@@ -95,6 +95,8 @@ def role_of_cell(cell: Cell, place: int, cells: Sequence[Cell], roles: dict[int,
         return "other"
     if role == "other" and _marks_pages(text):  # the pages share the margin with the wards
         return "pages"
+    if role == "title" and place and not is_item_number(cells[place - 1].text) and _is_pages_cell(text):
+        return "pages"  # the number shares a cell with the title, so the row's columns are not those of the header
     if role is not None:
         return "title" if role == "number" and not is_item_number(text) else role
     timed = len(cells) > 2 and _is_time(cells[0].text) and is_item_number(cells[1].text)
@@ -102,8 +104,13 @@ def role_of_cell(cell: Cell, place: int, cells: Sequence[Cell], roles: dict[int,
         return "other"
     if place == timed:
         return "number" if len(cells) > place + 1 and is_item_number(text) else "title"
-    found = parse_pages_cell(text)  # "To follow" too; a title may end with pages
-    return "pages" if found is not None and len(found.raw) >= len(text.strip()) - 4 else "title"
+    return "pages" if _is_pages_cell(text) else "title"
+
+
+def _is_pages_cell(text: str) -> bool:
+    """Whether a cell holds only pages, or words in their place such as "To follow". A title may end with pages."""
+    found = parse_pages_cell(text)
+    return found is not None and len(found.raw) >= len(text.strip()) - 4
 
 
 def _is_time(text: str) -> bool:

@@ -32,6 +32,8 @@ ATTENDANCE_BLOCKS = 25  # leading blocks within which minutes list those present
 SHORT_WORDS = 12  # words of a line in a title block
 TITLE_WORDS = 25  # words of a title that includes the body, date and venue
 APPENDIX_HEADING_CHARACTERS = 120
+MAX_SLIDE_WORDS = 90  # on an average page of a presentation
+MIN_PROSE_WORDS = 30  # of a paragraph that shows running text
 
 _KIND_SIGNS = frozenset({"minutes title", "decisions title", "report title", "agenda title", "taken alone", "held"})
 _FURTHER_PAGE = regex.compile(r"\bpage (?!1\b)\d+", regex.IGNORECASE)
@@ -148,6 +150,27 @@ def is_distribution_list(page: PageLayout, title: str | None = None) -> bool:
     return any(len(text.split()) <= SHORT_WORDS and _DISTRIBUTION_LIST.search(text) for text in titles)
 
 
+def is_slide_deck(pages: Sequence[PageLayout]) -> bool:
+    """Whether the pages are a presentation: all landscape, with little text and no title block."""
+    printed = [page for page in pages if page.items]
+    if len(printed) < TITLE_BLOCK_LABELS or not all(page.landscape for page in printed):
+        return False
+    words = sum(block.word_count for page in printed for block in blocks_in(page.items))
+    return words <= MAX_SLIDE_WORDS * len(printed) and not has_report_title_block(printed[0])
+
+
+def starts_with_appendix_heading(page: PageLayout, before: PageLayout) -> bool:
+    """Whether a page starts with "Appendix 2: Fees", and that is not the end of a list of appendices or a sentence."""
+    first = next(blocks_in(page.items), None)
+    if first is None or first.label is not None or read_appendix(first.text) is None or not is_appendix([page], None):
+        return False
+    if first.emphasised:
+        return True
+    last = [block.text for block in blocks_in(before.items[-1:])]
+    in_list = ends_report(page) or any(read_appendix(text) or lists_appendices(text) for text in last)
+    return first.word_count <= SHORT_WORDS and not first.text.endswith(".") and not in_list
+
+
 def names_report(page: PageLayout) -> bool:
     """Whether the head of a page says whose report it is or which body it is for, as most title blocks do."""
     return any(map(_REPORT_IDENTITY.match, opening_texts(page)[:LABEL_BLOCKS]))
@@ -169,6 +192,14 @@ def asks_as_report(pages: Sequence[PageLayout]) -> bool:
     first = next((page for page in pages if page.items), None)
     texts = _texts_for_labels(first) if first else []
     return any(map(_ASKS.search, texts)) and label_count(texts) >= FEW_LABELS
+
+
+def is_briefing(pages: Sequence[PageLayout]) -> bool:
+    """Whether a paper was written for a meeting without the council's form: a committee, a date and then prose."""
+    first = next((page for page in pages if page.items), None)
+    if first is None or not _names_meeting(opening_texts(first)) or looks_like_minutes(first):
+        return False
+    return any(isinstance(item, Block) and item.word_count >= MIN_PROSE_WORDS for item in first.items)
 
 
 def heads_item(page: PageLayout, known: Mapping[str, str]) -> str | None:
