@@ -17,6 +17,7 @@ from typing import Annotated, Any, Self
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError, model_validator
 
 from agendaparse.errors import SourceError, UsageError
+from agendaparse.grammar.names.titles import MEMBER_TITLE_WORDS
 from agendaparse.grammar.text import fold, normalise
 from agendaparse.grammar.vocabulary import PaperKind, Vocabulary
 from agendaparse.models.common import FrozenMap
@@ -46,6 +47,8 @@ def _word(text: str) -> str:
 
 
 def _full_name(text: str) -> str:
+    if text.split()[0].rstrip(".").lower() in MEMBER_TITLE_WORDS:
+        raise ValueError(f"write {text!r} without its title")
     if " " not in text:
         raise ValueError(f"{text!r} needs a first name or an initial as well as the surname")
     return text
@@ -115,11 +118,9 @@ class AttendanceLabels(_WordTable):
 
 
 class DecisionCues(_WordTable):
-    """Words that introduce a decision, by the built-in cue that they stand for."""
+    """Words that introduce a decision, by the kind of resolution."""
 
     resolved: Words = ()
-    agreed: Words = ()
-    approved: Words = ()
     recommended: Words = ()
     noted: Words = ()
 
@@ -198,6 +199,8 @@ class Profile(_Table):
 
     @model_validator(mode="after")
     def _check_committees(self) -> Self:
+        if misplaced := [name for name in self.committees if name in Profile.model_fields]:
+            raise ValueError(f"committees: {self._describe_unknown(misplaced[0])}")
         self.committee_names()
         return self
 

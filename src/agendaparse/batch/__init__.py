@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from agendaparse.batch.engines import Engine
     from agendaparse.batch.progress import Progress
     from agendaparse.batch.run import Summary
+    from agendaparse.profiles import ProfileLike
 
 __all__ = ["run_batch"]
 
@@ -43,6 +44,7 @@ def run_batch(
     storage: Mapping[str, Any] | None = None,
     corrections: str | os.PathLike[str] | None = None,
     council: str | None = None,
+    profile: ProfileLike | None = None,
 ) -> Summary:
     """Parse many packs into an archive.
 
@@ -66,6 +68,8 @@ def run_batch(
         corrections: A folder of corrections saved in reviews, applied to the papers they are of. Give it to every run:
             papers whose corrections changed are parsed again.
         council: Whose papers they are, for those that do not print it, such as reports published alone.
+        profile: The council's own names and wording, as in `parse`. Files that were parsed with another profile, or
+            with none, are parsed again. Its `council` is the default for the argument `council`.
 
     Returns:
         What was done.
@@ -78,17 +82,21 @@ def run_batch(
         from agendaparse.archive.inputs.sources import find
         from agendaparse.archive.storage.folder import open_store
         from agendaparse.batch.engines import make_engine
-        from agendaparse.batch.jobs import Budget, Setup
+        from agendaparse.batch.jobs import PROFILED, Budget, Setup
         from agendaparse.batch.progress import suitable
         from agendaparse.batch.run import CHUNK, Run
+        from agendaparse.profiles import as_profile
+    loaded = None if profile is None else as_profile(profile)
     if ocr and engine == "local" and (lacking := ocr_missing()):
         raise UsageError(f"Reading pictures lacks {lacking}.", remedy=INSTALL)
     listed = list(lines)
     store = open_store(out, create=True, **(storage or {}))
     reads = ocr or (ocr is None and ocr_missing() is None)
+    version += "+ocr" * reads + (f"{PROFILED}{loaded.digest}" if loaded else "")
     setup = Setup(
-        store, f"{version}+ocr" if reads else version, Budget(timeout, memory), "auto" if ocr is None else ocr, parser,
-        corrections={} if corrections is None else load_corrections(corrections), council=council,
+        store, version, Budget(timeout, memory), "auto" if ocr is None else ocr, parser,
+        corrections={} if corrections is None else load_corrections(corrections),
+        council=council or (loaded.council if loaded else None), profile=loaded,
     )  # fmt: skip
     machine = make_engine(engine, workers=workers, cluster=cluster) if isinstance(engine, str) else engine
     told = progress or suitable()

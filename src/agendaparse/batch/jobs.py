@@ -11,10 +11,13 @@ from typing import Any, Final
 
 from agendaparse.archive.storage.folder import Store
 from agendaparse.corrections import Corrections
+from agendaparse.profiles import Profile
 from agendaparse.readers import Ocr
 
 _OWN: Final = frozenset({"job", "pictured", "left"})
 CORRECTED: Final = "+corrected-"
+PROFILED: Final = "+profile-"
+"""Precedes the digest of the profile in `files.version`."""
 KILLED: Final = frozenset({"timeout", "memory", "crashed"})
 """Reasons for which a file is tried once more, alone."""
 
@@ -46,6 +49,7 @@ class Setup:
         run: Token of the run, without which nothing is committed.
         corrections: What people corrected in a paper, by the hash of its content.
         council: Whose papers they are, where they do not say so themselves.
+        profile: The council's own names and wording. It travels with each job, so workers need no file.
     """
 
     store: Store
@@ -57,6 +61,7 @@ class Setup:
     run: str | None = None
     corrections: Mapping[str, Corrections] = field(default_factory=dict)
     council: str | None = None
+    profile: Profile | None = None
 
     def version_for(self, pack: str | None) -> str:
         """What `files.version` says of a paper: the version, and which corrections were applied to it."""
@@ -135,6 +140,11 @@ class Outcome:
         values = {field.name: getattr(self, field.name) for field in fields(self) if field.name not in _OWN}
         job = {field.name: getattr(self.job, field.name) for field in fields(self.job)}
         return {**job, **values, "recorded": dt.datetime.now(dt.UTC)}
+
+
+def profile_digest(version: str | None) -> str:
+    """The digest of the profile in a value of `files.version`; empty if no profile was used."""
+    return (version or "").partition(PROFILED)[2].partition("+")[0]
 
 
 def file_id(source: str, pack: str | None) -> str:

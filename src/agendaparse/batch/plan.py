@@ -14,7 +14,7 @@ from agendaparse.archive.inputs.sources import Found
 from agendaparse.archive.names import one_name
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
-from agendaparse.batch.jobs import Job, Outcome, file_id
+from agendaparse.batch.jobs import Job, Outcome, file_id, profile_digest
 from agendaparse.batch.work import digests, unreadable
 from agendaparse.errors import SourceError
 
@@ -72,7 +72,7 @@ class Plan:
         else:
             self.known.add(job.id, sha)
             done = self.staged.get(job.id)
-            yield job if done is None else done
+            yield done if done is not None and self.known.has_current_profile(done) else job
 
     def _once(self, outcome: Outcome) -> Iterator[Outcome]:
         if self.known.has(outcome.job.id):
@@ -152,6 +152,7 @@ class Known:
                     self._packs[bytes.fromhex(pack[:32])] = bytes.fromhex(file)
                 anew = self._redo or is_older(version, self._version) or (self._retry and status == "failed")
                 anew = anew or (status == "parsed" and not (version or "").endswith(self._marks.get(pack, "")))
+                anew = anew or (status == "parsed" and profile_digest(version) != profile_digest(self._version))
                 if anew and status != "duplicate":
                     self.outdated[file] = chunk
                     if status == "parsed":
@@ -170,6 +171,10 @@ class Known:
     def _is_news(self, council: str | None, known_from: str | None) -> bool:
         """Whether the user now says whose paper it is, where the paper itself does not."""
         return self._council is not None and known_from != "front" and council != self._council
+
+    def has_current_profile(self, outcome: Outcome) -> bool:
+        """Whether a file that an interrupted run finished was parsed with this run's profile."""
+        return profile_digest(outcome.version) == profile_digest(self._version)
 
     def untouched(self, found: Found) -> bool:
         """Tell whether a file is known and has not been touched since, from its size and time alone."""

@@ -89,7 +89,8 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome:
     started = time.monotonic()
     try:
         corrected = {"corrections": setup.corrections} if job.pack in setup.corrections else {}
-        pack = _parser(setup.parser)(fetch(job.source, job.name), ocr=setup.ocr, **corrected)
+        profiled = {"profile": setup.profile} if setup.profile else {}
+        pack = _parser(setup.parser)(fetch(job.source, job.name), ocr=setup.ocr, **corrected, **profiled)
         text = compress(pack.to_json())
     except Exception as error:
         outcome = _failed(job, setup, error)

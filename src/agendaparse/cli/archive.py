@@ -18,6 +18,8 @@ from agendaparse.cli.options import (
     OcrOption,
     PagesOption,
     PasswordOption,
+    ProfileOption,
+    load_profile,
     page_range,
 )
 from agendaparse.cli.output import Output, OutputOption, TableFormat, chosen, exit_codes
@@ -163,6 +165,7 @@ def export(
     engine: EngineOption = "auto",
     ocr: OcrOption = None,
     as_form: FormOption = None,
+    profile: ProfileOption = None,
 ) -> None:
     """Export an archive or packs as SQLite, CSV, Excel, JSON Lines or text chunks.
 
@@ -184,7 +187,9 @@ def export(
             from agendaparse.models.chunk import MAX_CHARS
         if max_chars is not None and to != "chunks":
             raise UsageError("--max-chars applies only to chunks.", remedy="Use --to chunks.")
-        rows = _rowset(source, Reading(page_range(pages), password, engine, ocr, as_form))
+        rows = _rowset(
+            source, Reading(page_range(pages), password, engine, ocr, as_form, profile=load_profile(profile))
+        )
         if to == "chunks":
             _warn_of_missing_text(rows)
         if output == "-":

@@ -8,7 +8,7 @@ from typing import Annotated, Literal
 
 import typer
 
-from agendaparse.cli.options import CorrectionsOption, OcrOption
+from agendaparse.cli.options import CorrectionsOption, OcrOption, ProfileOption
 from agendaparse.cli.output import exit_codes
 from agendaparse.display.console import harmless
 from agendaparse.errors import NOTHING_READ
@@ -34,6 +34,7 @@ def batch(
     retry: Annotated[bool, typer.Option("--retry-failed", help="Try again what failed before.")] = False,
     ocr: OcrOption = None,
     corrections: CorrectionsOption = None,
+    profile: ProfileOption = None,
     council: Annotated[
         str | None, typer.Option("--council", metavar="NAME", help="The council of papers that do not print theirs.")
     ] = None,
@@ -64,7 +65,7 @@ def batch(
         lines = os.fsdecode(sys.stdin.buffer.read()).split("\n") if "-" in sources else []
         summary = run_batch(
             sources, out, lines=lines, workers=workers, timeout=timeout, memory=memory, redo=redo, retry=retry, ocr=ocr,
-            engine=engine, cluster=cluster, corrections=corrections, council=council,
+            engine=engine, cluster=cluster, corrections=corrections, council=council, profile=profile,
         )  # fmt: skip
         failed = "".join(f", {number} {reason}" for reason, number in sorted(summary.failed.items()))
         typer.echo(

@@ -8,7 +8,14 @@ from typing import Annotated
 
 import typer
 
-from agendaparse.cli.options import EngineOption, FileArgument, FormOption, OcrOption, PasswordOption
+from agendaparse.cli.options import (
+    EngineOption,
+    FileArgument,
+    FormOption,
+    OcrOption,
+    PasswordOption,
+    ProfileOption,
+)
 from agendaparse.cli.output import exit_codes, stem
 from agendaparse.display.console import harmless
 from agendaparse.errors import UsageError
@@ -34,6 +41,7 @@ def inspect(
     engine: EngineOption = "auto",
     ocr: OcrOption = None,
     as_form: FormOption = None,
+    profile: ProfileOption = None,
 ) -> None:
     """Draw a page as the library saw it: every line, block, table cell and stamp in its box.
 
@@ -49,7 +57,9 @@ def inspect(
       agendaparse inspect pack.pdf --block "apologies for absence"      why was this read so?
       agendaparse inspect pack.pdf --block "minutes[0].concluded"       what was this read from?
     """  # noqa: D301 (click wants the real character)
-    with exit_codes():
+    from agendaparse.pipeline.profile import using_profile
+
+    with exit_codes(), using_profile(profile):
         from agendaparse.display.picture import COLOURS, draw_page, page_marks, page_text
         from agendaparse.layout import lay_out
         from agendaparse.readers import FORMS, open_source, read

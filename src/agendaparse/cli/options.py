@@ -4,11 +4,14 @@ from __future__ import annotations
 
 import re
 from pathlib import Path
-from typing import Annotated, Literal
+from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
 from agendaparse.errors import UsageError
+
+if TYPE_CHECKING:
+    from agendaparse.profiles import Profile
 
 EngineName = Literal["auto", "pdfium", "pdfplumber"]
 TablesName = Literal["auto", "camelot"]
@@ -43,6 +46,10 @@ CorrectionsOption = Annotated[
         help="Corrections saved in a review: a file, or a folder of them. They are applied to the papers they are of.",
     ),
 ]
+ProfileOption = Annotated[
+    Path | None,
+    typer.Option("--profile", metavar="FILE.toml", help="A profile with the council's own names and wording."),
+]
 PartsOption = Annotated[
     str | None,
     typer.Option(
@@ -60,6 +67,15 @@ FormOption = Annotated[
     FormName | None,
     typer.Option("--as", help="Read the file as this, whatever its content looks like.", show_default=False),
 ]
+
+
+def load_profile(path: Path | None) -> Profile | None:
+    """Load the file given with `--profile`, so that a mistake in it is reported once, before any paper is read."""
+    if path is None:
+        return None
+    from agendaparse.profiles import Profile
+
+    return Profile.load(path)
 
 
 def page_range(text: str | None) -> range | None:

@@ -15,7 +15,9 @@ from agendaparse.cli.options import (
     PagesOption,
     PartsOption,
     PasswordOption,
+    ProfileOption,
     TablesOption,
+    load_profile,
     page_range,
 )
 from agendaparse.cli.output import Output, OutputOption, TableFormat, chosen, exit_codes
@@ -49,6 +51,7 @@ def parse(
     engine: EngineOption = "auto",
     ocr: OcrOption = None,
     as_form: FormOption = None,
+    profile: ProfileOption = None,
     tables: TablesOption = "auto",
     corrections: CorrectionsOption = None,
     parts: PartsOption = None,
@@ -79,7 +82,17 @@ def parse(
     """  # noqa: D301 (click wants the real character)
     with exit_codes() as outcome:
         format = _checked(format or ("markdown" if (output or "").lower().endswith(".md") else None), max_chars)
-        reading = Reading(page_range(pages), password, engine, ocr, as_form, tables, corrections, _part_names(parts))
+        reading = Reading(
+            page_range(pages),
+            password,
+            engine,
+            ocr,
+            as_form,
+            tables,
+            corrections,
+            _part_names(parts),
+            profile=load_profile(profile),
+        )
         target = Output(output, files)
         if merge and len(files) > 1:
             form = format or "json"
@@ -114,6 +127,7 @@ def sections(
     engine: EngineOption = "auto",
     ocr: OcrOption = None,
     as_form: FormOption = None,
+    profile: ProfileOption = None,
 ) -> None:
     """Show how a pack is split: which pages are the agenda, minutes, reports, appendices.
 
@@ -127,7 +141,7 @@ def sections(
         from agendaparse.display.sections import HEADER, sections_text
 
         form = "json" if json else chosen(format, output, "table")
-        reading = Reading(page_range(pages), password, engine, ocr, as_form)
+        reading = Reading(page_range(pages), password, engine, ocr, as_form, profile=load_profile(profile))
         target = Output(output, file)
         write_each(
             file, reading, lambda pack: sections_text(pack, form, terminal=target.on_terminal),

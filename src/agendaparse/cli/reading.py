@@ -15,6 +15,7 @@ from agendaparse.errors import AgendaParseError, UsageError
 
 if TYPE_CHECKING:
     from agendaparse.models import AgendaPack, PartName
+    from agendaparse.profiles import Profile
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,6 +30,7 @@ class Reading:
     tables: TablesName = "auto"
     corrections: Path | None = None
     parts: tuple[PartName, ...] | None = None
+    profile: Profile | None = None
 
     def parse(self, file: str | list[str]) -> AgendaPack:
         """Parse a file, or several as one pack; "-" is standard input."""
@@ -49,6 +51,7 @@ class Reading:
                 tables=self.tables,
                 corrections=self.corrections,
                 parts=self.parts,
+                profile=self.profile,
             )
 
 

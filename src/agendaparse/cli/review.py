@@ -8,7 +8,15 @@ from typing import Annotated
 
 import typer
 
-from agendaparse.cli.options import CorrectionsOption, FileArgument, FormOption, OcrOption, PasswordOption
+from agendaparse.cli.options import (
+    CorrectionsOption,
+    FileArgument,
+    FormOption,
+    OcrOption,
+    PasswordOption,
+    ProfileOption,
+    load_profile,
+)
 from agendaparse.cli.output import Output, OutputOption, exit_codes, stem
 from agendaparse.cli.reading import Reading
 from agendaparse.display.console import PageBar, harmless
@@ -21,6 +29,7 @@ def review(
     password: PasswordOption = None,
     ocr: OcrOption = None,
     as_form: FormOption = None,
+    profile: ProfileOption = None,
     corrections: CorrectionsOption = None,
     page: Annotated[
         int | None, typer.Option("--page", "-p", metavar="N", help="Physical page to show first, from 1.")
@@ -51,6 +60,7 @@ def review(
                 form=as_form,
                 corrections=corrections,
                 page=page,
+                profile=profile,
                 progress=bar.step,
             )
         place = target.places(file[:1], "-review.html")[0] if target.folder else Path(wanted)
@@ -68,6 +78,7 @@ def score(
     password: PasswordOption = None,
     ocr: OcrOption = None,
     as_form: FormOption = None,
+    profile: ProfileOption = None,
 ) -> None:
     """Tell how a paper is read against what was corrected in it.
 
@@ -83,7 +94,7 @@ def score(
         from agendaparse.corrections.score import as_text
 
         known = load_corrections(corrections)
-        pack = Reading(password=password, ocr=ocr, form=as_form).parse(file)
+        pack = Reading(password=password, ocr=ocr, form=as_form, profile=load_profile(profile)).parse(file)
         mine = known.get(pack.source.sha256)
         if mine is None:
             raise UsageError(

@@ -21,6 +21,8 @@ from agendaparse.display.review.pages import pictures, read_pages
 from agendaparse.display.review.parts import Part, put_together
 from agendaparse.layout import lay_out
 from agendaparse.models import AgendaPack
+from agendaparse.pipeline.profile import using_profile
+from agendaparse.profiles import ProfileLike
 from agendaparse.readers import FORMS, Form, Ocr, Source, SourceLike, open_source, read
 from agendaparse.schema import json_schema
 
@@ -37,6 +39,7 @@ def review(
     form: Form | None = None,
     corrections: str | os.PathLike[str] | None = None,
     progress: Callable[[int, int], None] | None = None,
+    profile: ProfileLike | None = None,
 ) -> str:
     """Show a document beside what was read from it.
 
@@ -50,6 +53,7 @@ def review(
         form: What to read the content as, where it would be taken for another form.
         corrections: What was saved in an earlier review of the paper, to go on from: a file, or a folder of them.
         progress: Called after each page drawn with the number of pages done and the number of all.
+        profile: The council's own names and wording, as in `parse`.
 
     Returns:
         An HTML page that works from a file, without a network: write it to one and open it in a browser.
@@ -60,15 +64,16 @@ def review(
     if isinstance(source, AgendaPack):
         return _joined(source, [], iter(()), corrections, page)
     parts: list[Part] = []
-    for one in source if isinstance(source, list | tuple) else [cast("SourceLike | Source", source)]:
-        file = one if isinstance(one, Source) else open_source(one)
-        document = read(file, password=password, ocr=ocr, form=form)
-        drawn: Iterator[tuple[int, str]] = iter(())
-        if document.media_type == FORMS["pdf"]:
-            drawn = pictures(file, password, document.pages, progress)
-        laid = lay_out(document)
-        read_pack = pack or gather(laid)
-        parts.append(Part(read_pack, read_pages(laid, read_pack), drawn))
+    with using_profile(profile):
+        for one in source if isinstance(source, list | tuple) else [cast("SourceLike | Source", source)]:
+            file = one if isinstance(one, Source) else open_source(one)
+            document = read(file, password=password, ocr=ocr, form=form)
+            drawn: Iterator[tuple[int, str]] = iter(())
+            if document.media_type == FORMS["pdf"]:
+                drawn = pictures(file, password, document.pages, progress)
+            laid = lay_out(document)
+            read_pack = pack or gather(laid)
+            parts.append(Part(read_pack, read_pages(laid, read_pack), drawn))
     whole = parts[0] if len(parts) == 1 else put_together(parts)
     return _joined(*whole, corrections, page)
 
