@@ -108,6 +108,12 @@ ENTRIES = (
         "Open the file to see what is missing. Saving it again, or as a PDF, usually makes it readable.",
     ),
     CatalogueEntry(
+        "page-text-shortened",
+        "warning",
+        "A saved meeting page has a link in place of all or part of the minutes of some items.",
+        "Parse the printed minutes, which the page also links to.",
+    ),
+    CatalogueEntry(
         "struck-text-removed",
         "info",
         "Struck-through words (tracked changes, withdrawn items) were left out of the text.",

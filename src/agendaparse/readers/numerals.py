@@ -26,7 +26,7 @@ _IRREGULAR = {
 }
 
 
-def written(count: int, way: str) -> str:
+def format_number(count: int, way: str) -> str:
     """A number as a list writes it: "3", "c", "iii", "Third"."""
     make = _WAYS.get(way)
     return make(count) if make is not None and (count > 0 or way == "decimalZero") else str(count)

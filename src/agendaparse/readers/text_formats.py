@@ -7,7 +7,7 @@ import re
 from agendaparse import limits
 from agendaparse.document import Document, Notice
 from agendaparse.errors import NotAPdfError, TooLargeError, UsageError
-from agendaparse.readers.html.error_pages import server_message
+from agendaparse.readers.html.error_pages import error_title
 from agendaparse.readers.source import Source, decode, decode_page
 
 _MARKUP = re.compile(r"<(?:script|style)[^<]*|<[^<>]*>|;base64,[\w+/]+")
@@ -31,7 +31,7 @@ def read_conversion(source: Source, kind: str, pages: range | None = None) -> Do
     """
     data = source.text_content()
     text = decode_page(data, source.called) if kind == "text/html" else decode(data)
-    if text is not None and kind == "text/html" and (said := server_message(text)) is not None:
+    if text is not None and kind == "text/html" and (said := error_title(text)) is not None:
         raise NotAPdfError(
             f"{source.called} is a web server's error page: {said!r}.",
             remedy="Download it again; its address may have changed.",

@@ -6,7 +6,7 @@ import pytest
 
 import agendaparse
 from agendaparse.errors import NotAPdfError
-from agendaparse.readers.html.error_pages import server_message
+from agendaparse.readers.html.error_pages import error_title
 
 
 @pytest.mark.parametrize(
@@ -18,7 +18,7 @@ from agendaparse.readers.html.error_pages import server_message
     ],
 )  # fmt: skip
 def test_an_error_is_told(title: str) -> None:
-    assert server_message(f"<html><head><title> {title} </title></head></html>") == title
+    assert error_title(f"<html><head><title> {title} </title></head></html>") == title
 
 
 @pytest.mark.parametrize(
@@ -26,7 +26,7 @@ def test_an_error_is_told(title: str) -> None:
     ["404 High Street: planning", "Minutes 404", "500 Homes at Mill Lane", "Lost and found", "Agenda", "410 Bus route"],
 )
 def test_a_paper_is_none(title: str) -> None:
-    assert server_message(f"<html><head><title>{title}</title></head><h1>Agenda</h1></html>") is None
+    assert error_title(f"<html><head><title>{title}</title></head><h1>Agenda</h1></html>") is None
 
 
 def test_it_is_refused_whatever_it_is_called() -> None:

@@ -11,7 +11,7 @@ import pytest
 
 import agendaparse
 from agendaparse.models import AgendaPack
-from agendaparse.readers.html.meeting_page import attendance_kind
+from agendaparse.readers.html.attendance import attendance_kind
 
 PAGES = Path(__file__).parents[3] / "fixtures" / "forms" / "pages"
 

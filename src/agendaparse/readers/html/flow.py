@@ -1,4 +1,4 @@
-"""The flow of an HTML page: headings, paragraphs, lists and tables in reading order."""
+"""Walk an HTML tree and collect its headings, paragraphs, lists and tables in reading order."""
 
 from __future__ import annotations
 
@@ -7,329 +7,249 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, BlockKind, Item, Table
+from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
-from agendaparse.readers.html.inline import Piece, make_block, text_of, without_entities
+from agendaparse.readers.html import elements
+from agendaparse.readers.html.attendance import attendance_kind, read_attendance
+from agendaparse.readers.html.inline import LineBreak, TextSpan, cleaned, make_block, text_of
+from agendaparse.readers.html.item_table import read_item_table
 from agendaparse.readers.html.lists import Lists, printed_label
-from agendaparse.readers.html.meeting_page import (
-    MeetingItem,
-    agenda_blocks,
-    attendance_in,
-    attendance_kind,
-    meeting_items,
-    minutes_blocks,
-    summary_of,
-)
-from agendaparse.readers.html.styles import Look, look_within
-from agendaparse.readers.html.tables import cells_in_order, goes_on, is_layout, make_table
+from agendaparse.readers.html.meeting_page import MeetingPage
+from agendaparse.readers.html.styles import TextStyle, style_within
+from agendaparse.readers.html.tables import cells_in_order, continues_table, is_layout, make_table
 from agendaparse.readers.numerals import BULLET
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
 
-SKIPPED = frozenset({
-    "script", "style", "noscript", "template", "head", "title", "meta", "link", "svg", "math", "object", "iframe",
-    "button", "input", "select", "textarea", "label", "audio", "video", "canvas", "map", "datalist", "colgroup",
-})  # fmt: skip
-ASIDE = frozenset({"nav", "header", "footer", "aside"})
-HEADINGS = {"h1": 1, "h2": 2, "h3": 3, "h4": 4, "h5": 5, "h6": 6, "legend": 4}
-PARAGRAPHS = frozenset({"p", "dt", "dd", "pre", "address", "caption", "figcaption", "summary", "blockquote"})
-GROUPS = frozenset({
-    "div", "section", "article", "main", "body", "html", "center", "ul", "ol", "dl", "menu", "figure", "form",
-    "fieldset", "details", "table", "thead", "tbody", "tfoot", "tr", "td", "th", "li", "hr", *ASIDE,
-})  # fmt: skip
-BLOCKS = GROUPS | PARAGRAPHS | HEADINGS.keys()
-WRAPPED = "wrapped"  # class of a line break that a converter's source had inside a paragraph
-PARTED = "parted"  # class of a line break that stands for the end of a paragraph
-MAX_HEADING = 32  # words; a longer "heading" is a paragraph that a converter mistook
+# The classes that the Markdown reader gives a `<br>` that is not the author's line break.
+WRAPPED: LineBreak = "wrapped"
+PARAGRAPH_END: LineBreak = "paragraph"
+MAX_HEADING_WORDS = 32  # a longer "heading" is a paragraph that a converter mistook
 
-_HIDDEN = regex.compile(r"display\s*:\s*none|visibility\s*:\s*hidden", regex.IGNORECASE)
-_PAGE_BREAK = regex.compile(r"page-break-(?:before|after)\s*:\s*always|break-(?:before|after)\s*:\s*page", regex.I)
-_BREAK_COMMENT = regex.compile(r"^\s*(?:new ?page|page[-_ ]?break|end (?:of )?page\b.*)\s*$", regex.I)
+_LINE_BREAKS: dict[str | None, LineBreak] = {WRAPPED: WRAPPED, PARAGRAPH_END: PARAGRAPH_END}
 _FURNITURE_COMMENT = regex.compile(r"^\s*Page(?:Header|Footer|Number)\s*=\s*\"(.*)\"\s*$", regex.I | regex.S)
-# Links that are tools of the page and no words of the document.
-_SITE_LINK = regex.compile(r"\s*(?:view (?:directions|map)|print(?:er friendly| this page)?|back to top)\s*", regex.I)
-# Classes and names of what stands around the words of a page: menus, the way to it, sharing, comments.
-_AROUND = regex.compile(
-    r"(?:^|[\s_-])(?<!(?:has|no|with|without)[_-])(?:breadcrumbs?|cookies?|skip-link|screen-reader-text|sr-only|sharedaddy"
-    r"|share|sharing|social[_-](?:bar|buttons?|icons?|links?|media)|pager|rgPager|pagination|navbar|navigation|menu"
-    r"|site-header|site-footer|page-footer|dnn_header|dnn_footer|widget-area|sidebar|related-posts|comments-area"
-    r"|comment-respond|masthead|colophon|entry-meta|entry-footer|posted-on|byline)(?=[\s_-]|$)",
-    regex.IGNORECASE,
-)
 _SPACE = regex.compile(r"[ \t\r\n]+")
 
 
 class HtmlFlow:
-    """Walks a tree once and gathers items.
+    """Walks a tree once and collects its items.
 
     Attributes:
-        items: What was found so far. Blocks with the tag "Artifact" are what the source itself calls furniture (site
+        items: The blocks and tables. Blocks with the tag "Artifact" are furniture by the source's own account (site
             navigation, page headers); those with the tag "Figure" are the alternative texts of pictures.
-        page: Page the walk is on; None until the source marks a page end.
+        page: The page that the walk is on; None if the source marks no page breaks.
+        meeting: The item and attendance tables that were found, if it is a meeting page.
     """
 
-    def __init__(self, root: HtmlElement, *, whole: bool = True) -> None:
-        """Walk the tree; where it is not the whole of a page, it is a cell of a table."""
+    def __init__(self, root: HtmlElement, *, is_cell: bool = False) -> None:
+        """Walk a whole page, or one cell of a table."""
         self.items: list[Item] = []
-        self.page: int | None = 1 if whole and any(_ends_page(element) for element in root.iter()) else None
-        self._whole = whole
-        self._open: list[Piece] = []
-        self._lists = Lists(root.xpath("string(/*//meta[@name='generator']/@content)") if whole else "")
-        self._label: str | None = None
-        self._artifact = False
-        self._meeting: list[MeetingItem] = []
-        self._attended: list[tuple[str, str]] = []
-        self._over: int | None = None  # items that stand over the agenda of a meeting page
-        if whole:
-            self._walk(root, Look())
+        self.page: int | None = 1 if not is_cell and any(map(elements.has_page_break, root.iter())) else None
+        self.meeting = MeetingPage()
+        self._is_cell = is_cell
+        self._spans: list[TextSpan] = []  # of the open paragraph
+        self._lists = Lists("" if is_cell else root.xpath("string(/*//meta[@name='generator']/@content)"))
+        self._label: str | None = None  # of the next block
+        self._in_furniture = False
+        if is_cell:
+            self._children(root, style_within(root, TextStyle(bold=root.tag == "th")))
         else:
-            self._children(root, Look(bold=root.tag == "th"))
-        self._close()
-        if self._meeting or self._attended:
-            over = summary_of(self.items if self._over is None else self.items[: self._over])
-            self.items.extend(minutes_blocks(self._meeting, over, self._attended))
+            self._walk(root, TextStyle())
+        self._end_paragraph()
+        self.items.extend(self.meeting.minutes(self.items))
 
     @property
     def page_count(self) -> int:
-        """Pages that the source marks; 0 where it marks none."""
+        """The number of pages that the source marks; 0 if it marks none."""
         return self.page or 0
 
-    def _walk(self, element: HtmlElement, look: Look) -> None:
-        """Take in an element: blocks are closed around block elements, words gathered inside."""
-        tag = element.tag
-        if not isinstance(tag, str):
+    def _walk(self, element: HtmlElement, style: TextStyle) -> None:
+        if not isinstance(element.tag, str):
             self._comment(element)
-            return
-        if tag in SKIPPED or _is_hidden(element) or (tag == "a" and _SITE_LINK.fullmatch(element.text or "")):
-            return
-        before = _breaks_before(element)
-        if before:
-            self._next_page()
-        if tag == "br":
-            kind = element.get("class")
-            self._open.append(Piece("", look, kind if kind in (WRAPPED, PARTED) else "forced"))
-        elif tag == "img":
-            self._picture(element, look)
-        elif tag == "hr":
-            self._close()
-        elif tag in HEADINGS:
-            self._heading(element, look)
-        elif tag == "table" and self._whole and (found := meeting_items(element, _cell_items)) is not None:
-            self._close()
-            self._over = len(self.items) if self._over is None else self._over
-            self.items.extend(agenda_blocks(found))
-            self._meeting.extend(found)
-        elif tag == "table" and self._whole and (attended := attendance_in(element, self._heading_over())):
-            self._close()
-            if attendance_kind(self._heading_over()) is not None:
-                self.items.pop()
-            self._attended.extend(attended)
-        elif tag == "table" and not is_layout(element):
-            self._close()
-            table = make_table(element, _cell_blocks, self.page)
-            for caption in element.iterchildren("caption"):
-                self._children(caption, look)
-                self._close()
-            last = self.items[-1] if self.items else None
-            if table is not None and isinstance(last, Table) and goes_on(element, last, table):
-                below = (replace(cell, row=cell.row + len(last.rows)) for cell in table.cells)
-                self.items[-1] = replace(last, cells=[*last.cells, *below])
-            elif table is not None and not self._artifact:
-                self.items.append(table)
-        elif tag == "table":
-            self._close()
-            for cell in cells_in_order(element):
-                self._children(cell, look)
-                self._close()
-        elif tag in ("ul", "ol", "menu"):
-            self._list(element, look)
-        elif tag == "li":
-            self._list_item(element, look)
-        elif tag in BLOCKS:
-            self._close()
-            aside = not self._artifact and (_stands_around(element) or (tag in ASIDE and not _heads_article(element)))
-            self._artifact = self._artifact or aside
-            self._children(element, look_within(element, look))
-            self._close()
-            self._artifact = self._artifact and not aside
-        elif self._label is not None and not self._open and (label := printed_label(element)) is not None:
+        elif not elements.is_skipped(element):
+            breaks_before = elements.breaks_page_before(element)
+            if breaks_before:
+                self._next_page()
+            self._element(element, style)
+            if not breaks_before and elements.has_page_break(element):
+                self._next_page()
+
+    def _element(self, element: HtmlElement, style: TextStyle) -> None:
+        read_block = self._BLOCK_READERS.get(element.tag)
+        if read_block is not None:
+            self._end_paragraph()
+            read_block(self, element, style)
+            self._end_paragraph()
+        elif element.tag == "br":
+            self._spans.append(TextSpan("", style, _LINE_BREAKS.get(element.get("class"), "manual")))
+        elif element.tag == "img":
+            if not self._in_furniture:
+                self._add_text((element.get("alt") or "").strip(), style, "Figure")
+        elif self._label is not None and not self._spans and (label := printed_label(element)) is not None:
             self._label = label
         else:
-            self._children(element, look_within(element, look))
-        if not before and _ends_page(element):
-            self._next_page()
+            self._children(element, style_within(element, style))
 
-    def _children(self, element: HtmlElement, look: Look) -> None:
-        preformatted = element.tag == "pre"
+    def _children(self, element: HtmlElement, style: TextStyle) -> None:
+        add = self._preformatted if element.tag == "pre" else self._text
         if element.text:
-            self._text(element.text, look, preformatted)
+            add(element.text, style)
         for child in element:
-            self._walk(child, look)
+            self._walk(child, style)
             if child.tail:
-                self._text(child.tail, look, preformatted)
+                add(child.tail, style)
 
-    def _text(self, text: str, look: Look, preformatted: bool) -> None:
-        if preformatted:
-            for line in text.splitlines():
-                self._open.append(Piece(line, look, "wrapped"))
-            return
-        for number, part in enumerate(text.split("\f")):
-            if number:
-                self._close()
+    def _preformatted(self, text: str, style: TextStyle) -> None:
+        self._spans.extend(TextSpan(line, style, WRAPPED) for line in text.splitlines())
+
+    def _text(self, text: str, style: TextStyle) -> None:
+        for index, part in enumerate(text.split("\f")):
+            if index:
                 self._next_page()
             words = _SPACE.sub(" ", part)
-            if words.strip() or (words and self._open):
-                self._open.append(Piece(words, look))
+            if words.strip() or (words and self._spans):
+                self._spans.append(TextSpan(words, style))
 
     def _comment(self, element: HtmlElement) -> None:
-        text = element.text or ""
-        if not isinstance(text, str):
-            return
-        if _BREAK_COMMENT.match(text):
+        if elements.has_page_break(element):
             self._next_page()
-        match = _FURNITURE_COMMENT.match(text)
-        if match:
-            self._close()
-            block = make_block([[Piece(match.group(1), Look())]], tag="Artifact", page=self.page)
-            if block is not None:
-                self.items.append(block)
-
-    def _heading_over(self) -> str:
-        """The heading that stands right over what comes next; empty where there is none."""
-        last = self.items[-1] if self.items else None
-        return last.text if isinstance(last, Block) and last.kind == "heading" else ""
+        elif isinstance(element.text, str) and (furniture := _FURNITURE_COMMENT.match(element.text)):
+            self._end_paragraph()
+            self._add_text(furniture[1], TextStyle(), "Artifact")
 
     def _next_page(self) -> None:
-        self._close()
+        self._end_paragraph()
         self.page = (self.page or 1) + 1
 
-    def _picture(self, element: HtmlElement, look: Look) -> None:
-        alt = (element.get("alt") or "").strip()
-        if alt and not self._artifact:
-            block = make_block([[Piece(alt, look)]], tag="Figure", page=self.page)
-            if block is not None:
-                self.items.append(block)
+    def _container(self, element: HtmlElement, style: TextStyle) -> None:
+        outer = self._in_furniture
+        self._in_furniture = outer or elements.is_site_furniture(element)
+        self._children(element, style_within(element, style))
+        self._end_paragraph()
+        self._in_furniture = outer
 
-    def _heading(self, element: HtmlElement, look: Look) -> None:
-        self._close()
-        self._children(element, look_within(element, look))
-        lines = [line for part, _ in _paragraphs(without_entities(self._open)) for line in part]
-        words = sum(len(text_of(line).split()) for line in lines)
-        self._open = []
-        kind: BlockKind = "heading" if words <= MAX_HEADING else "paragraph"
-        level = HEADINGS[element.tag] if kind == "heading" else 0
-        part: list[list[Piece]] = []
+    def _heading(self, element: HtmlElement, style: TextStyle) -> None:
+        self._children(element, style_within(element, style))
+        lines = [line for lines, _ in _paragraphs(cleaned(self._spans)) for line in lines if line]
+        self._spans = []
+        is_heading = sum(len(text_of(line).split()) for line in lines) <= MAX_HEADING_WORDS
+        parts: list[list[list[TextSpan]]] = [[]]
         for line in lines:
-            if part and starts_with_date(text_of(line)):  # when and where stand under the name of the meeting
-                self._add(part, kind, level)
-                part = []
-            if line:
-                part.append(line)
-        self._add(part, kind, level)
+            if parts[-1] and starts_with_date(text_of(line)):  # the date and venue under the name of a meeting
+                parts.append([])
+            parts[-1].append(line)
+        for part in parts:
+            self._add_block(part, elements.HEADING_LEVELS[element.tag] if is_heading else 0)
 
-    def _list(self, element: HtmlElement, look: Look) -> None:
-        self._close()
+    def _list(self, element: HtmlElement, style: TextStyle) -> None:
         self._lists.enter(element)
-        self._children(element, look)
-        self._close()
+        self._children(element, style)
+        self._end_paragraph()
         self._lists.leave()
 
-    def _list_item(self, element: HtmlElement, look: Look) -> None:
-        self._close()
+    def _list_item(self, element: HtmlElement, style: TextStyle) -> None:
         self._label = element.get("data-label") or self._lists.next_label(element)
-        self._children(element, look_within(element, look))
-        self._close()
-        if self._label is not None and self._label != BULLET:  # "2029." at a line start
-            block = make_block([], label=self._label, tag="LI", page=self.page)
-            if block is not None:
-                self.items.append(block)
+        self._children(element, style_within(element, style))
+        self._end_paragraph()
+        if self._label not in (None, BULLET):  # an item that is only a number: "2029." at the start of a line
+            self._append(make_block([], label=self._label, tag="LI", page=self.page))
         self._label = None
 
-    def _close(self) -> None:
-        """Make blocks of the words gathered: an author's line breaks part them, a converter's do not."""
-        pieces, self._open = without_entities(self._open), []
-        if not any(piece.text.strip() for piece in pieces):
+    def _table(self, element: HtmlElement, style: TextStyle) -> None:
+        if not self._is_cell and (self._item_table(element) or self._attendance_table(element)):
             return
-        said = len(self.items)
-        for lines, broken in _paragraphs(pieces):
-            self._add(lines, "paragraph", 0, broken=broken and len(self.items) > said)
+        if is_layout(element):
+            for cell in cells_in_order(element):
+                self._children(cell, style)
+                self._end_paragraph()
+            return
+        table = make_table(element, _cell_blocks, self.page)
+        for caption in element.iterchildren("caption"):
+            self._children(caption, style)
+            self._end_paragraph()
+        last = self.items[-1] if self.items else None
+        if table is not None and isinstance(last, Table) and continues_table(element, last, table):
+            below = (replace(cell, row=cell.row + len(last.rows)) for cell in table.cells)
+            self.items[-1] = replace(last, cells=[*last.cells, *below])
+        elif not self._in_furniture:
+            self._append(table)
 
-    def _add(self, lines: Sequence[Sequence[Piece]], kind: BlockKind, level: int, *, broken: bool = False) -> None:
+    def _item_table(self, element: HtmlElement) -> bool:
+        """Read the table if it lists the items of a meeting, and return whether it does."""
+        rows = read_item_table(element, _cell_items)
+        if rows:
+            self.items.extend(self.meeting.add_items(rows, len(self.items)))
+        return bool(rows)
+
+    def _attendance_table(self, element: HtmlElement) -> bool:
+        """Read the table if it lists who attended, and return whether it does."""
+        last = self.items[-1] if self.items else None
+        heading = last.text if isinstance(last, Block) and last.kind == "heading" else ""
+        attendees = read_attendance(element, heading)
+        if attendees and attendance_kind(heading) is not None:
+            self.items.pop()
+        self.meeting.attendees.extend(attendees)
+        return bool(attendees)
+
+    def _end_paragraph(self) -> None:
+        """Make blocks of the collected spans. An author's line breaks separate blocks; a converter's do not."""
+        spans, self._spans = self._spans, []
+        if any(span.text.strip() for span in spans):
+            count = len(self.items)
+            for lines, after_line_break in _paragraphs(cleaned(spans)):
+                self._add_block(lines, 0, after_line_break=after_line_break and len(self.items) > count)
+
+    def _add_block(
+        self, lines: Sequence[Sequence[TextSpan]], heading_level: int, *, after_line_break: bool = False
+    ) -> None:
         label, self._label = self._label, None
-        block = make_block(
-            lines,
-            kind=kind,
-            level=level or (self._lists.depth if label is not None else 0),
-            label=label,
-            tag="Artifact" if self._artifact else "H" if kind == "heading" else "LI" if label is not None else "P",
-            page=self.page,
-            broken=broken,
+        kind: BlockKind = "heading" if heading_level else "paragraph"
+        level = heading_level or (self._lists.depth if label is not None else 0)
+        tag = "Artifact" if self._in_furniture else "H" if heading_level else "LI" if label is not None else "P"
+        self._append(
+            make_block(
+                lines, kind=kind, level=level, label=label, tag=tag, page=self.page, after_line_break=after_line_break
+            )
         )
-        if block is not None:
-            self.items.append(block)
 
+    def _add_text(self, text: str, style: TextStyle, tag: str) -> None:
+        self._append(make_block([[TextSpan(text, style)]], tag=tag, page=self.page))
 
-def _cell_blocks(element: HtmlElement) -> list[Block]:
-    """The blocks of a cell; tables in it are read as text."""
-    blocks = [item for item in _cell_items(element) if isinstance(item, Block)]
-    said = [block for block in blocks if block.tag != "Figure"]
-    return said or blocks  # the alternative text of an icon counts where nothing else stands in the cell
+    def _append(self, item: Item | None) -> None:
+        if item is not None:
+            self.items.append(item)
+
+    _BLOCK_READERS = (
+        dict.fromkeys((*elements.BLOCK_TAGS, "hr"), _container)
+        | dict.fromkeys(elements.HEADING_LEVELS, _heading)
+        | dict.fromkeys(("ul", "ol", "menu"), _list)
+        | {"li": _list_item, "table": _table}
+    )
 
 
 def _cell_items(element: HtmlElement) -> list[Item]:
     """The blocks of a cell and the tables in it."""
-    return HtmlFlow(element, whole=False).items
+    return HtmlFlow(element, is_cell=True).items
 
 
-def _paragraphs(pieces: Sequence[Piece]) -> Iterator[tuple[list[list[Piece]], bool]]:
-    """The lines of each paragraph, and whether its author only broke the line before it; a wrapped line carries on."""
-    paragraph: list[list[Piece]] = [[]]
-    broken = False
-    for piece in pieces:
-        if piece.text:
-            paragraph[-1].append(piece)
-        if piece.breaks == "wrapped":
-            paragraph.append([])
-        elif piece.breaks:
-            yield paragraph, broken
-            paragraph, broken = [[]], piece.breaks != PARTED
-    yield paragraph, broken
+def _cell_blocks(element: HtmlElement) -> list[Block]:
+    """The blocks of a cell, including those of tables in it. An icon's alternative text counts only if it is alone."""
+    blocks = list(blocks_in(_cell_items(element)))
+    return [block for block in blocks if block.tag != "Figure"] or blocks
 
 
-def _stands_around(element: HtmlElement) -> bool:
-    """Whether a part belongs to the site, as its class or name says; never what holds the page's own words."""
-    said = f"{element.get('class') or ''} {element.get('id') or ''}"
-    if len(said) < 2 or element.tag in ("html", "body", "form") or _AROUND.search(said) is None:
-        return False
-    return next(element.iter("main", "article"), None) is None
-
-
-def _heads_article(element: HtmlElement) -> bool:
-    """Whether a header is that of the page's own words, with their title, and not of the site."""
-    return element.tag == "header" and any(True for _ in element.iterancestors("article", "main"))
-
-
-def _is_hidden(element: HtmlElement) -> bool:
-    style = element.get("style")
-    if style and _HIDDEN.search(style):
-        return True
-    return element.get("hidden") is not None or element.get("aria-hidden") == "true"
-
-
-def _breaks_before(element: HtmlElement) -> bool:
-    style = element.get("style") or ""
-    return "before" in style and _ends_page(element)
-
-
-def _ends_page(element: HtmlElement) -> bool:
-    """Whether the source says that a page ends here."""
-    tag = element.tag
-    if not isinstance(tag, str):
-        return isinstance(element.text, str) and _BREAK_COMMENT.match(element.text) is not None
-    if "\f" in (element.text or "") or "\f" in (element.tail or ""):
-        return True
-    style = element.get("style")
-    if style and _PAGE_BREAK.search(style):
-        return True
-    return tag in ("hr", "div") and "page" in (kind := (element.get("class") or "").lower()) and "break" in kind
+def _paragraphs(spans: Sequence[TextSpan]) -> Iterator[tuple[list[list[TextSpan]], bool]]:
+    """The lines of each paragraph, and whether only a manual line break precedes it."""
+    lines: list[list[TextSpan]] = [[]]
+    after_line_break = False
+    for span in spans:
+        if span.text:
+            lines[-1].append(span)
+        if span.line_break == WRAPPED:
+            lines.append([])
+        elif span.line_break:
+            yield lines, after_line_break
+            lines, after_line_break = [[]], span.line_break != PARAGRAPH_END
+    yield lines, after_line_break

@@ -1,153 +1,163 @@
-"""Words inside a paragraph or cell of HTML: pieces of one look, joined to lines and blocks of text."""
+"""Join the styled spans of an HTML paragraph or cell into a block."""
 
 from __future__ import annotations
 
 import html
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from itertools import groupby
+from typing import Literal
 
 from agendaparse.document import Block, BlockKind, Style
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import in_capitals, join_lines, normalise
-from agendaparse.readers.html.styles import Look
+from agendaparse.readers.html.styles import TextStyle
 
-PIXEL = 2 / 3  # points
+POINTS_PER_PIXEL = 2 / 3
+
+LineBreak = Literal["manual", "wrapped", "paragraph"]
+"""What a `<br>` stands for: the author's line break, a line that was wrapped in print, or the end of a paragraph."""
 
 _ENTITY = regex.compile(r"&(?:[a-zA-Z][a-zA-Z0-9]{1,30}|#\d{1,7}|#[xX][0-9a-fA-F]{1,6});")
-# An address whose domain has no dot, or whose next word opens with one, was broken at a line end.
-_BROKEN_ADDRESS = regex.compile(r"(?<=[\w.+-]@[\w-]+) (?=[\w-]+(?:\.[\w-]+)+(?:[\s,;)]|$))|(?<=@[\w.-]+) (?=\.\w)")
-_ORDINAL = regex.compile(r"\s*(?:st|nd|rd|th)\b\s*$", regex.IGNORECASE)
+# The space that a line end left inside an e-mail address.
+_SPACE_IN_ADDRESS = regex.compile(
+    r"""(?<=[\w.+-]@[\w-]+) \  (?=[\w-]+(?:\.[\w-]+)+(?:[\s,;)]|$))    # "clerk@otter brook.gov.uk"
+      | (?<=@[\w.-]+) \  (?=\.\w)                                      # "clerk@otterbrook .gov.uk"
+    """,
+    regex.VERBOSE,
+)
+_ORDINAL_SUFFIX = regex.compile(r"\s*(?:st|nd|rd|th)\b\s*$", regex.IGNORECASE)
 
 
 @dataclass(slots=True)
-class Piece:
-    """Words of one look; `breaks` says who ended a line after them: "forced" the author, "wrapped" a converter."""
+class TextSpan:
+    """Text in one style, and the line break that follows it, if any."""
 
     text: str
-    look: Look
-    breaks: str = ""
+    style: TextStyle
+    line_break: LineBreak | None = None
+
+    @property
+    def spaced_text(self) -> str:
+        """Its text, with a space for its line break."""
+        return f"{self.text} " if self.line_break else self.text
 
 
 def unescaped(text: str) -> str:
-    """Text whose entities were escaped twice ("&amp;amp;" in the source), made plain."""
+    """Decode entities that were escaped twice ("&amp;amp;" in the source)."""
     return html.unescape(text) if "&" in text and _ENTITY.search(text) else text
 
 
-def without_entities(pieces: Iterable[Piece]) -> list[Piece]:
-    """Pieces with entities undone and the gap before a raised ordinal ("1 <sup>st</sup>") closed."""
-    tidy: list[Piece] = []
-    for piece in pieces:
-        text = unescaped(piece.text)
-        if piece.look.raised and _ORDINAL.match(text) and tidy and tidy[-1].text.rstrip()[-1:].isdecimal():
-            tidy[-1].text = tidy[-1].text.rstrip()
-            text = text.lstrip()
-        elif text[:1].isalpha() and tidy and tidy[-1].look.raised and _ORDINAL.fullmatch(tidy[-1].text):
+def cleaned(spans: Iterable[TextSpan]) -> list[TextSpan]:
+    """The spans with entities decoded and the spaces around a raised ordinal ("1 <sup>st</sup>May") corrected."""
+    result: list[TextSpan] = []
+    for span in spans:
+        text, last = unescaped(span.text), result[-1] if result else None
+        if last is not None and _is_raised_ordinal(span) and last.text.rstrip()[-1:].isdecimal():
+            last.text, text = last.text.rstrip(), text.lstrip()
+        elif last is not None and _is_raised_ordinal(last) and text[:1].isalpha():
             text = f" {text}"
-        tidy.append(replace(piece, text=text))
-    return tidy
+        result.append(TextSpan(text, span.style, span.line_break))
+    return result
 
 
-def text_of(pieces: Iterable[Piece]) -> str:
-    """The words, struck-through ones left out."""
-    return normalise("".join(piece.text for piece in pieces if not piece.look.struck))
+def _is_raised_ordinal(span: TextSpan) -> bool:
+    return span.style.raised and _ORDINAL_SUFFIX.match(span.text) is not None
+
+
+def text_of(spans: Iterable[TextSpan]) -> str:
+    """The text of spans, without struck-through words."""
+    return normalise("".join(span.text for span in spans if not span.style.struck))
 
 
 def make_block(
-    lines: Sequence[Sequence[Piece]],
+    lines: Sequence[Sequence[TextSpan]],
     *,
     kind: BlockKind = "paragraph",
     level: int = 0,
     label: str | None = None,
     tag: str = "P",
     page: int | None = None,
-    broken: bool = False,
+    after_line_break: bool = False,
 ) -> Block | None:
-    """A block of these lines of pieces; None where they say nothing.
+    """Build a block from lines of spans; None if they are empty.
 
     Args:
-        lines: Its lines; words broken over them are joined.
-        kind: What the element says it is.
-        level: Depth of a heading or of a list item.
-        label: Label the element gives, such as the number of a list item.
-        tag: Role of the element, as in a structure tree.
-        page: Page it stands on, or None.
-        broken: Whether it is the next line of the paragraph before it.
+        lines: Its lines. Words that are split between them are joined.
+        kind: The type that its element gives it.
+        level: The depth of a heading or list item.
+        label: The label that its element gives it, such as the number of a list item.
+        tag: The type it would have in a structure tree.
+        page: The page it is on, or None.
+        after_line_break: Whether only a manual line break separates it from the block before.
     """
     text = join_lines(text_of(line) for line in lines)
-    pieces = [piece for line in lines for piece in line]
-    links = tuple(dict.fromkeys(p.look.link for p in pieces if p.look.link))
+    spans = [span for line in lines for span in line]
+    links = tuple(dict.fromkeys(span.style.link for span in spans if span.style.link))
     if "@" in text:
-        text = _whole_addresses(text, links)
-    struck = _struck(pieces)
+        text = _join_addresses(text, links)
+    struck = _struck_texts(spans)
     if not text and not label and not struck:
         return None
-    kept = [piece for piece in pieces if not piece.look.struck]
-    said = [p for p in kept if any(map(str.isalpha, p.text))] or [p for p in kept if p.text.strip()]
-    lead = _lead(kept)
-    bold = bool(said) and all(p.look.bold for p in said) and not lead
-    italic = bool(said) and all(p.look.italic for p in said)
-    return Block(
+    block = Block(
         kind="list_item" if label is not None and kind == "paragraph" else kind,
         text=text,
         label=label,
         level=level,
-        style=Style("", round(PIXEL * max((p.look.size for p in said), default=Look().size), 1), bold, italic, 0),
-        bold=bold,
-        italic=italic,
-        underlined=bool(said) and all(p.look.underlined for p in said),
         capitals=in_capitals(text),
-        lead=lead,
-        bold_spans=() if bold else _strong(kept),
-        after_line_break=broken,
+        after_line_break=after_line_break,
         struck=struck,
         pages=(page,),
         tag=tag,
         links=links,
     )
+    _set_style(block, [span for span in spans if not span.style.struck])
+    return block
 
 
-def _whole_addresses(text: str, links: Iterable[str]) -> str:
-    """The text with the e-mail addresses made whole that a converter left broken at a line end."""
+def _set_style(block: Block, spans: Sequence[TextSpan]) -> None:
+    """Give a block the style that all its words have; numbers and punctuation count only if there are no words."""
+    words = [span for span in spans if any(map(str.isalpha, span.text))] or [s for s in spans if s.text.strip()]
+    styles = [span.style for span in words] or [TextStyle()]
+    block.lead = _lead(spans)
+    block.bold = all(style.bold for style in styles) and not block.lead
+    block.italic = all(style.italic for style in styles)
+    block.underlined = all(style.underlined for style in styles)
+    block.bold_spans = () if block.bold else _bold_spans(spans)
+    size = round(POINTS_PER_PIXEL * max(style.size for style in styles), 1)
+    block.style = Style("", size, block.bold, block.italic, 0)
+
+
+def _join_addresses(text: str, links: Iterable[str]) -> str:
+    """Remove the spaces that a converter left in e-mail addresses at line ends."""
     for link in links:
         address = link.removeprefix("mailto:").partition("?")[0]
         if "@" in address and address != link and address not in text:
-            broken = r"\s?".join(map(regex.escape, address))
-            text = regex.sub(broken, lambda match: "".join(match.group().split()), text, flags=regex.IGNORECASE)
-    return _BROKEN_ADDRESS.sub("", text)
+            spaced = r"\s?".join(map(regex.escape, address))
+            text = regex.sub(spaced, lambda match: "".join(match.group().split()), text, flags=regex.IGNORECASE)
+    return _SPACE_IN_ADDRESS.sub("", text)
 
 
-def _lead(pieces: Sequence[Piece]) -> str:
-    """Strong words at the head; empty where there are none, or nothing else. A number before them may be plain."""
+def _lead(spans: Sequence[TextSpan]) -> str:
+    """The emphasised words at the start, if plain text follows them. A number before them may be plain."""
     lead = ""
-    worded = False
-    for piece in pieces:
-        strong = piece.look.bold or piece.look.underlined
-        if not strong and any(map(str.isalnum if worded else str.isalpha, piece.text)):
-            return normalise(lead) if worded else ""
-        worded = worded or (strong and any(map(str.isalpha, piece.text)))
-        lead += f"{piece.text} " if piece.breaks else piece.text
+    has_words = False
+    for span in spans:
+        emphasised = span.style.bold or span.style.underlined
+        if not emphasised and any(map(str.isalnum if has_words else str.isalpha, span.text)):
+            return normalise(lead) if has_words else ""
+        has_words = has_words or (emphasised and any(map(str.isalpha, span.text)))
+        lead += span.spaced_text
     return ""
 
 
-def _strong(pieces: Sequence[Piece]) -> tuple[str, ...]:
-    """Each stretch of bold words."""
-    texts = [
-        normalise("".join(f"{piece.text} " if piece.breaks else piece.text for piece in stretch))
-        for bold, stretch in groupby((piece for piece in pieces if piece.text.strip()), lambda piece: piece.look.bold)
-        if bold
-    ]
+def _bold_spans(spans: Sequence[TextSpan]) -> tuple[str, ...]:
+    groups = groupby((span for span in spans if span.text.strip()), lambda span: span.style.bold)
+    texts = [normalise("".join(span.spaced_text for span in group)) for bold, group in groups if bold]
     return tuple(text for text in texts if text)
 
 
-def _struck(pieces: Sequence[Piece]) -> tuple[str, ...]:
-    texts: list[str] = []
-    open_text = ""
-    for piece in (*pieces, Piece(".", Look())):
-        if piece.look.struck or not piece.text.strip():
-            open_text += piece.text
-        else:
-            if normalise(open_text):
-                texts.append(normalise(open_text))
-            open_text = ""
-    return tuple(texts)
+def _struck_texts(spans: Sequence[TextSpan]) -> tuple[str, ...]:
+    groups = groupby(spans, lambda span: span.style.struck or not span.text.strip())
+    texts = [normalise("".join(span.text for span in group)) for struck, group in groups if struck]
+    return tuple(text for text in texts if text)

@@ -1,4 +1,4 @@
-"""Lists of HTML: the label that each of their items is printed with."""
+"""Work out the number or bullet that each item of an HTML list is printed with."""
 
 from __future__ import annotations
 
@@ -9,19 +9,24 @@ from typing import TYPE_CHECKING
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.values import parse_int
-from agendaparse.readers.numerals import BULLET, written
+from agendaparse.readers.numerals import BULLET, format_number
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
 
-_SHORTENS = regex.compile(r"(?:Libre|Open)Office", regex.IGNORECASE)
+_LIBREOFFICE = regex.compile(r"(?:Libre|Open)Office", regex.IGNORECASE)
 _FLOATS = regex.compile(r"float\s*+:\s*+left", regex.IGNORECASE)
-_COUNTS = {"a": "lowerLetter", "A": "upperLetter", "i": "lowerRoman", "I": "upperRoman"}
+_LIST_STYLE = regex.compile(r"list-style(?:-type)?\s*+:\s*+([\w-]+)", regex.IGNORECASE)
+_STYLE_TYPES = {
+    "lower-alpha": "a", "lower-latin": "a", "upper-alpha": "A", "upper-latin": "A", "lower-roman": "i",
+    "upper-roman": "I", "none": "", "disc": "", "circle": "", "square": "",
+}  # fmt: skip
+_TYPE_FORMATS = {"a": "lowerLetter", "A": "upperLetter", "i": "lowerRoman", "I": "upperRoman"}
 
 
 @dataclass(slots=True)
 class _List:
-    """An open list: how it counts ("1", "a", "I"; empty for bullets), and the number that comes next."""
+    """An open list: its `type` ("1", "a", "I"; empty for bullets) and its next number."""
 
     kind: str
     number: int
@@ -30,11 +35,11 @@ class _List:
 class Lists:
     """The lists that are open, the innermost last."""
 
-    def __init__(self, writer: str = "") -> None:
-        """Begin outside of all lists; LibreOffice, if that is the writer, keeps only the last figure of "2.1"."""
+    def __init__(self, generator: str = "") -> None:
+        """Start outside all lists. If the `generator` is LibreOffice, the markup has only the last part of "2.1"."""
         self._open: list[_List] = []
-        self._left_at: dict[int, int] = {}  # depth of a list that has ended, and the number that would have come next
-        self._shortened = _SHORTENS.match(writer) is not None
+        self._next_numbers: dict[int, int] = {}  # by depth, for the lists that have ended
+        self._drops_parents = _LIBREOFFICE.match(generator) is not None
 
     @property
     def depth(self) -> int:
@@ -42,17 +47,17 @@ class Lists:
         return len(self._open)
 
     def enter(self, element: HtmlElement) -> None:
-        """Open a list; one that begins with what stands under an item carries on the list before it."""
+        """Open a list. One that starts with a nested list continues the numbering of the list before it."""
         start = parse_int(element.get("start"))
         first = 1 if start is None else start
         if "start" not in element.attrib and len(element) and element[0].tag in ("ol", "ul"):
-            first = self._left_at.get(self.depth, first)
-        self._open.append(_List(element.get("type") or "1" if element.tag == "ol" else "", first))
+            first = self._next_numbers.get(self.depth, first)
+        self._open.append(_List(_list_type(element), first))
 
     def leave(self) -> None:
         """Close the innermost list."""
         left = self._open.pop()
-        self._left_at[self.depth] = left.number
+        self._next_numbers[self.depth] = left.number
 
     def next_label(self, element: HtmlElement) -> str:
         """The label of an item."""
@@ -62,15 +67,25 @@ class Lists:
         value = parse_int(element.get("value"))
         number = current.number if value is None else value
         current.number = number + 1
-        if self._shortened:
-            figures = [str(over.number - 1) for over in takewhile(lambda over: over.kind == "1", reversed(self._open))]
-            if len(figures) > 1:
-                return ".".join(reversed(figures))
-        return f"{written(number, _COUNTS.get(current.kind, 'decimal'))}."
+        if self._drops_parents:
+            parts = [
+                str(outer.number - 1) for outer in takewhile(lambda outer: outer.kind == "1", reversed(self._open))
+            ]
+            if len(parts) > 1:
+                return ".".join(reversed(parts))
+        return f"{format_number(number, _TYPE_FORMATS.get(current.kind, 'decimal'))}."
+
+
+def _list_type(element: HtmlElement) -> str:
+    """How a list is numbered, by its style or else its `type` attribute."""
+    if element.tag != "ol":
+        return ""
+    style = _LIST_STYLE.search(element.get("style") or "")
+    return _STYLE_TYPES.get(style[1].lower() if style else "", element.get("type") or "1")
 
 
 def printed_label(element: HtmlElement) -> str | None:
-    """The label that floats beside the words of an item as words of its own; None for any other element."""
+    """The label that an element floats to the left of a list item's text; None for any other element."""
     if _FLOATS.search(element.get("style") or "") is None:
         return None
     label = normalise(element.text_content())

@@ -1,239 +1,153 @@
-"""Meeting pages of the publishing systems: a table with a row for each item, the minutes of it under its title.
+"""Turn a meeting page into the two papers that it stands for: an agenda, then minutes.
 
-Such a page is two documents in one, an agenda and minutes. They are told apart by the labels that the system itself
-prints ("Minutes:", "Decision:"); its links to files are no part of either. Who attended stands in tables of names, for
-each kind of attendance or with a column that says it.
+A publishing system shows both in one table (`item_table`), and attendance in others (`attendance`). Later stages get
+blocks in the order in which the two papers would be printed.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING
 
-from agendaparse.document import Block, Item, Table
+from agendaparse.document import Block, Item, Notice, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.readers.html.tables import rows_of
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.text import fold
+from agendaparse.readers.html.attendance import Attendee, attendance_blocks
+from agendaparse.readers.html.item_table import ItemRow
 
-if TYPE_CHECKING:
-    from lxml.html import HtmlElement
+ITEM_LEVEL = 3  # the heading level of items
+MAX_HEADINGS = 3  # that name the meeting
+MIN_REPEATED_SHARE = 0.8  # of the words of a decision are in the minutes, if these repeat it
 
-ItemsOf = Callable[["HtmlElement"], list[Item]]
-
-_NUMBER = regex.compile(
-    r"""(?x) (?: item \s+ )?
-    (?P<number> [A-Z]{0,4} [ /]? \d{1,4} (?: [/.] \d{1,4} ){0,2}      # "7", "A1", "77/30", "5.1"
-      (?: [a-z] | / [a-z]{2,8} | \( [a-z]{1,4} \) )?                  # "7a", "30/53/Plan", "7(b)"
-    ) \.?
-    """,
-    regex.IGNORECASE,
-)
-_NUMBER_HEAD = regex.compile(
-    r"(?:agenda )?(?:item )?(?:no|number|item|agenda item)\.?|min(?:ute)?s?(?: ?no\.?| number)?|rhif(?: yr? eitem)?\.?",
-    regex.IGNORECASE,
-)
-_ITEM_HEAD = regex.compile(
-    r"(?:item|title|agenda items?|description|business|details?|minutes?|eitem)", regex.IGNORECASE
-)
-_SAYS_MINUTES = regex.compile(r"minutes?|resolutions?|decisions?|penderfyniad", regex.IGNORECASE)
-MOST_TITLE = 160  # letters of an item's title
-_MINUTES = regex.compile(
-    r"(?:draft |public )?(?:minutes?|(?P<decision>decisions?|resolution|penderfyniad)|cofnodion)\s*:", regex.IGNORECASE
-)
-_DECIDED = regex.compile(r"\b(?:resolved|agreed|penderfynwyd)\b", regex.IGNORECASE)
-_FILE_SIZE = regex.compile(
-    r"\s*,?\s*(?:\(?(?:PDF|DOCX?|XLSX?|RTF)\s*,?\s*\d+(?:\.\d+)?\s*[KM]B\)?|\(\s*\d+(?:\.\d+)?\s*[KM]B\s*\))",
-    regex.IGNORECASE,
-)
-_NAME_HEAD = regex.compile(r"(?:name|attendee|member|councillor|officer|person)s?", regex.IGNORECASE)
-_SAID_HEAD = regex.compile(r"attendance|status|expected|present\??", regex.IGNORECASE)
-_ROLE_HEAD = regex.compile(r"role|position|office|capacity|title", regex.IGNORECASE)
-# Kinds of attendance, as headings and cells say them, in the order in which minutes print them; first match counts.
-_KINDS = (
-    ("Apologies", regex.compile(r"apolog|ymddiheur", regex.IGNORECASE)),
-    (
-        "Absent",
-        regex.compile(
-            r"\babsen[ct]|\bnot (?:be )?(?:present|attend|in attendance)|\bunable to|\bnon?[- ]?attend",
-            regex.IGNORECASE,
-        ),
-    ),
-    ("Also present", regex.compile(r"also present|\bothers?\b(?! officers)|guest|observer|visiting", regex.IGNORECASE)),
-    ("In attendance", regex.compile(r"in attendance|officers?\b", regex.IGNORECASE)),
-    ("Present", regex.compile(r"\bpresent\b|\battend|presennol", regex.IGNORECASE)),
-)
-_PRINTED = ("Present", "Also present", "In attendance", "Apologies", "Absent")
-_SITE_HEAD = regex.compile(r"agenda\b.*|(?:agenda )?items|eitemau", regex.IGNORECASE)  # what the page calls its parts
-_BODY = regex.compile(r"(?:committee|meeting|body)\s*:?", regex.IGNORECASE)
-_LABEL = regex.compile(r"(?:committee|meeting|body|date|time|venue|location|place)\s*:?", regex.IGNORECASE)
-_MEMBER = regex.compile(r"(?:committee|council|board|panel)?\s*members?", regex.IGNORECASE)
-_LINK_TEXT = regex.compile(
-    r"(?:share this item|additional documents?:?|view (?:the )?recorded votes?\b.*"
-    r"|view (?:the )?(?:background|additional|decision|declarations?|reasons?)\b.*"
-    r"|supporting documents?:?|(?:report )?documents?:|dogfennau ychwanegol:?)",
-    regex.IGNORECASE,
-)
+_WORD = regex.compile(r"\w+")
+_DECISION_CUE = regex.compile(r"\b(?:resolved|agreed|penderfynwyd)\b", regex.IGNORECASE)
+_RESOLUTION_START = regex.compile(r"(?i:resolved|penderfynwyd)\b|.*\b(?:RESOLVED|AGREED)\b")
+_PROPOSAL = regex.compile(r"^To \p{Ll}|\b(?:recommend|will\b|should\b|(?:is|are) (?:asked|invited))", regex.IGNORECASE)
+_SECTION_HEADING = regex.compile(r"agenda\b.*|(?:agenda )?items|eitemau|media", regex.IGNORECASE)  # of the page itself
+_COMMITTEE_LABEL = regex.compile(r"(?:committee|meeting|body)\s*:?", regex.IGNORECASE)
+_MEETING_LABEL = regex.compile(r"(?:committee|meeting|body|date|time|venue|location|place)\s*:?", regex.IGNORECASE)
+_VENUE = regex.compile(r"(?:venue|location|lleoliad)\s*:\s*\S", regex.IGNORECASE)
 
 
 @dataclass
-class MeetingItem:
-    """One row: its number or None, what the agenda says of it, and what the minutes say."""
+class MeetingPage:
+    """What the tables of a meeting page have given so far.
 
-    number: str | None
-    agenda: list[Item] = field(default_factory=list)
-    minutes: list[Item] = field(default_factory=list)
-    decision: list[Item] = field(default_factory=list)
-
-
-def meeting_items(table: HtmlElement, items_of: ItemsOf) -> list[MeetingItem] | None:
-    """The items of a meeting page's table; None for any other table.
-
-    Args:
-        table: The element.
-        items_of: Gives the blocks and tables of a cell.
+    Attributes:
+        rows: Its items.
+        attendees: Who attended.
+        header_length: How many blocks and tables come before its first item; None until one is found.
     """
-    rows = [row for row, _ in rows_of(table)]
-    heads = [" ".join(cell.text_content().split()) for cell in rows[0]] if rows else []
-    headed = len(heads) > 1 and bool(_NUMBER_HEAD.fullmatch(heads[0]) and _ITEM_HEAD.fullmatch(heads[1]))
-    named = "mgitem" in (table.get("class") or "").lower() or headed
-    minuted = headed and _SAYS_MINUTES.fullmatch(heads[-1]) is not None  # an older page, of minutes alone
-    width = len(heads) if minuted else 2
-    items: list[MeetingItem] = []
+
+    rows: list[ItemRow] = field(default_factory=list)
+    attendees: list[Attendee] = field(default_factory=list)
+    header_length: int | None = None
+
+    def add_items(self, rows: Sequence[ItemRow], position: int) -> list[Item]:
+        """Record the rows of an item table that follows `position` blocks and tables, and return their agenda."""
+        self.rows.extend(rows)
+        if self.header_length is None:
+            self.header_length = position
+        return [item for row in rows for item in _under_title(row, row.description)]
+
+    def minutes(self, page: Sequence[Item]) -> list[Item]:
+        """The minutes as a paper of their own, given the items of the whole page; empty if there are none."""
+        if not self.attendees and not any(row.minutes or row.decision for row in self.rows):
+            return []
+        header = page[: self.header_length]
+        headings = _meeting_headings(header)
+        is_draft = any("draft minutes" in block.text.lower() for block in headings)
+        return [
+            Block("heading", "Draft minutes" if is_draft else "Minutes", level=1, bold=True, tag="Document"),
+            *(replace(block) for block in headings if not _is_section_heading(block)),
+            *_meeting_details(header),
+            *attendance_blocks(self.attendees),
+            *_minute_items(self.rows),
+        ]
+
+    def notices(self) -> list[Notice]:
+        """A notice if the page only links to some of its minutes."""
+        numbers = [row.number or "(unnumbered)" for row in self.rows if row.shortened]
+        if not numbers:
+            return []
+        items = f"item{'s' * (len(numbers) > 1)} {', '.join(numbers)}"
+        return [Notice("page-text-shortened", f"The page has a link in place of the full minutes of {items}.")]
+
+
+def _meeting_headings(header: Sequence[Item]) -> list[Block]:
+    """The headings that name the meeting: the first few, or those that lead up to the first with a date."""
+    headings = [
+        item for item in header if isinstance(item, Block) and item.kind == "heading" and item.tag != "Artifact"
+    ]
+    end = next((count for count, block in enumerate(headings, 1) if find_dates(block.text)), 0)
+    return headings[: max(end, MAX_HEADINGS)][-MAX_HEADINGS:]
+
+
+def _is_section_heading(block: Block) -> bool:
+    return _SECTION_HEADING.fullmatch(block.text) is not None and not find_dates(block.text)
+
+
+def _meeting_details(header: Sequence[Item]) -> Iterator[Block]:
+    """The committee, date and venue that the page gives under labels, as the lines that minutes would print."""
+    for item in header:
+        if isinstance(item, Block) and _VENUE.match(item.text):
+            yield replace(item)
+        elif isinstance(item, Table) and item.width == 2:
+            rows = [row for row in item.rows if len(row) == 2 and row[1].text and _MEETING_LABEL.fullmatch(row[0].text)]
+            for label, value in rows if len(rows) > 1 else ():
+                text = value.text if _COMMITTEE_LABEL.fullmatch(label.text) else f"{label.text} {value.text}"
+                yield Block("paragraph", text, tag="P")
+
+
+def _minute_items(rows: Sequence[ItemRow]) -> Iterator[Item]:
+    """The items of the minutes. If the page has full minutes, they include items with nothing but a title."""
+    numbered = [row for row in rows if row.number]
+    is_complete = 2 * sum(bool(row.minutes) or row.shortened for row in numbered) > len(numbered)
+    started = False
     for row in rows:
-        if len(row) != width or row[0].tag == row[1].tag == "th":
-            continue
-        number = " ".join(row[0].text_content().split())
-        match = _NUMBER.fullmatch(number)
-        if number and match is None:
-            return None
-        told = [item for cell in row[1:] for item in items_of(cell)]
-        named = named or any(
-            _FILE_SIZE.search(item.text) for item in told[1:]
-        )  # papers to fetch: the page of a meeting
-        item = (_minuted if minuted else _item)(match["number"] if match else None, told)
-        if minuted and item.minutes and not item.agenda:
-            return None  # titles have a column of their own, or none: a table, which the minutes or a report may hold
-        items.append(item)
-    told_of = any(item.minutes for item in items)
-    alone = len(items) == 1 and "mgitem" in (table.get("class") or "").lower()
-    return items if (len(items) > 1 or alone) and (told_of or (named and any(item.number for item in items))) else None
+        if row.minutes or row.decision:
+            started = True
+            yield from _under_title(row, _with_decision(row))
+        elif is_complete and row.number:
+            yield from _under_title(row, [])
+        elif is_complete and started and row.description:
+            # An unnumbered row has one text for both papers, such as the exclusion of the public.
+            is_proposal = any(_PROPOSAL.search(item.text) for item in row.description)
+            yield from _under_title(row, [] if is_proposal else [replace(item) for item in row.description])
 
 
-def _minuted(number: str | None, told: list[Item]) -> MeetingItem:
-    """A row of a page of minutes alone: the title of the item, where it is set apart, and what was minuted."""
-    first = told[0] if told else None
-    if isinstance(first, Block) and (first.bold or first.capitals or first.underlined) and len(first.text) < MOST_TITLE:
-        return MeetingItem(number, [first], told[1:])
-    return MeetingItem(number, [], told)
+def _with_decision(row: ItemRow) -> list[Item]:
+    """The minutes of an item, with its decision unless they repeat it."""
+    minuted = set(_words(row.minutes))
+    decided = _words(row.decision)
+    is_repeated = sum(word in minuted for word in decided) >= MIN_REPEATED_SHARE * len(decided)
+    if not decided or (is_repeated and not row.shortened and _quotes_decision(row.minutes, row.decision)):
+        return row.minutes
+    if any(_RESOLUTION_START.match(item.text) for item in row.minutes) and not row.shortened:
+        return row.minutes if is_repeated else [*row.decision, *row.minutes]
+    has_cue = _DECISION_CUE.search(row.decision[0].text) or any(_RESOLUTION_START.match(i.text) for i in row.decision)
+    label = [] if has_cue else [Block("paragraph", "Decision:", tag="P")]
+    return [*row.minutes, *label, *row.decision]
 
 
-def agenda_blocks(items: list[MeetingItem]) -> Iterator[Item]:
-    """The agenda: a numbered heading for each item, and what stands under it."""
-    for item in items:
-        yield from _headed(item, item.agenda[1:])
+def _words(items: Sequence[Item]) -> list[str]:
+    return [word for item in items for word in _WORD.findall(fold(item.text))]
 
 
-def minutes_blocks(items: list[MeetingItem], heading: list[Block], attended: list[tuple[str, str]]) -> Iterator[Item]:
-    """The minutes, under a heading of their own; nothing where there are none.
-
-    Args:
-        items: The rows of the page.
-        heading: Its first headings, and what else says which meeting it was.
-        attended: Each person with the kind of attendance.
-    """
-    if not attended and not any(item.minutes for item in items):
-        return
-    draft = any("draft minutes" in block.text.lower() for block in heading)
-    yield Block("heading", "Draft minutes" if draft else "Minutes", level=1, bold=True, tag="Document")
-    yield from (replace(block) for block in heading if _SITE_HEAD.fullmatch(block.text) is None)
-    for kind in _PRINTED:
-        people = [person for said, person in attended if said == kind]
-        if people:
-            yield Block("paragraph", f"{kind}: {', '.join(people)}", lead=f"{kind}:", tag="P")
-    for item in items:
-        if item.minutes:
-            yield from _headed(item, item.minutes)
+def _quotes_decision(minutes: Sequence[Item], decision: Sequence[Item]) -> bool:
+    """Whether the minutes have the longest paragraph of a decision word for word."""
+    longest = max(decision, key=lambda item: len(item.text))
+    return " ".join(_words([longest])) in " ".join(_words(minutes))
 
 
-def summary_of(items: Sequence[Item]) -> list[Block]:
-    """What says which meeting a page is about: its first headings, and the rows of a table of labels as lines."""
-    headings = [item for item in items if isinstance(item, Block) and item.kind == "heading"][:3]
-    lines: list[Block] = []
-    for table in (item for item in items if isinstance(item, Table) and item.width == 2):
-        rows = [row for row in table.rows if len(row) == 2 and row[1].text and _LABEL.fullmatch(row[0].text)]
-        if len(rows) > 1:
-            lines.extend(Block("paragraph", _said(row[0].text, row[1].text), tag="P") for row in rows)
-    return [*headings, *lines]
-
-
-def _said(label: str, value: str) -> str:
-    """A row of labels as minutes print it: the body without a label."""
-    return value if _BODY.fullmatch(label) else f"{label} {value}"
-
-
-def attendance_in(table: HtmlElement, heading: str) -> list[tuple[str, str]]:
-    """Who attended, by a table of names; empty for any other table.
-
-    Args:
-        table: The element.
-        heading: What stands over it.
-
-    Returns:
-        The kind of attendance of each person, and the person with a role in brackets.
-    """
-    rows = [[" ".join(cell.text_content().split()) for cell in row] for row, _ in rows_of(table)]
-    if len(rows) < 2 or not rows[0] or _NAME_HEAD.fullmatch(rows[0][0]) is None:
-        return []
-    said = next((i for i, head in enumerate(rows[0]) if i and _SAID_HEAD.fullmatch(head)), None)
-    role = next((i for i, head in enumerate(rows[0]) if i and _ROLE_HEAD.fullmatch(head)), None)
-    over = attendance_kind(heading)
-    found: list[tuple[str, str]] = []
-    for row in rows[1:]:
-        kind = attendance_kind(row[said]) if said is not None and said < len(row) else over
-        if kind is None or not row[0]:
-            continue
-        office = row[role] if role is not None and role < len(row) else ""
-        told = office and _MEMBER.fullmatch(office) is None
-        found.append((kind, f"{row[0]} ({office})" if told else row[0]))
-    return found
-
-
-def attendance_kind(text: str) -> str | None:
-    """The kind of attendance that a heading or a cell says; None where it says none.
-
-    Args:
-        text: Its words: "Apologies", "Did not attend", "Present, as expected".
-    """
-    return next((kind for kind, pattern in _KINDS if pattern.search(text)), None)
-
-
-def _headed(item: MeetingItem, under: list[Item]) -> Iterator[Item]:
-    title = item.agenda[0] if item.agenda else None
-    if isinstance(title, Block):
-        label = item.number if item.number is None or "/" in item.number else f"{item.number}."
-        yield replace(title, kind="heading", label=label, level=3, bold=True, lead="")
-    yield from under
-
-
-def _item(number: str | None, told: list[Item]) -> MeetingItem:
-    item = MeetingItem(number)
-    under = item.agenda
-    for part in told:
-        if isinstance(part, Table):
-            under.append(part)
-            continue
-        text = _FILE_SIZE.sub("", part.text).strip()
-        if part.tag == "Figure" or _LINK_TEXT.fullmatch(text) or (text != part.text and item.agenda):
-            continue  # a link to a file, and its size
-        heading = _MINUTES.match(text)
-        if heading is not None and len(item.agenda) > 0:
-            under = item.decision if heading["decision"] else item.minutes
-            text = text[heading.end() :].strip()
-        if text:
-            under.append(part if text == part.text else replace(part, text=text))
-    said = " ".join(part.text for part in item.minutes)  # a decision is printed alone and again in the minutes
-    decision = [part for part in item.decision if part.text not in said]
-    if decision and not any(_DECIDED.search(part.text) for part in (decision[0], *item.minutes)):
-        decision.insert(0, Block("paragraph", "Decision:", tag="P"))  # nothing else says that it is one
-    item.minutes[:0] = decision
-    return item
+def _under_title(row: ItemRow, content: Sequence[Item]) -> Iterator[Item]:
+    """The title of a row as a numbered heading, then some of its content, in which any headings rank lower."""
+    if row.title is not None:
+        label = row.number if row.number is None or "/" in row.number or row.number[-1] == ")" else f"{row.number}."
+        yield replace(row.title, kind="heading", label=label, level=ITEM_LEVEL, bold=True, lead="", tag="Item")
+    for item in content:
+        if isinstance(item, Block) and item.kind == "heading":
+            yield replace(item, kind="paragraph", level=0, bold=True, tag="P")
+        else:
+            yield item

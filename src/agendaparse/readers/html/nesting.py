@@ -1,7 +1,7 @@
-"""Markup nested too deeply to be read: elements that were opened again and again, and seldom closed.
+"""Flatten markup that is nested too deeply to parse.
 
-An author's program that writes `<font>` before each paragraph and never ends it puts each paragraph inside the one
-before. The parser gives up at some depth, and what follows would be lost.
+An editor that writes `<font>` before each paragraph and never closes it puts each paragraph inside the one before. The
+parser stops at some depth, and the rest of the page would be lost.
 """
 
 from __future__ import annotations
@@ -10,10 +10,10 @@ from collections import Counter
 
 from agendaparse.grammar import lazy_regex as regex
 
-DEEPEST = 120  # elements inside each other; pages of publishing systems have some thirty
-MOST = 12  # elements of one name inside each other that a page may mean
-# What a parser closes by itself, or what holds nothing: however many stand open, they are not inside each other.
-_ENDED = frozenset(
+MAX_DEPTH = 120  # nested elements; the pages of publishing systems have about thirty
+MAX_SAME_NAME_DEPTH = 12  # nested elements of one name; more were left open by mistake
+# Elements that the parser closes by itself, or that are empty: these never nest, however many are left open.
+_SELF_CLOSING = frozenset(
     "p li dt dd td th tr thead tbody tfoot option optgroup br hr img input meta link col area base wbr embed param"
     " source track html head body".split()
 )
@@ -24,20 +24,20 @@ _INLINE = frozenset(
 _TAG = regex.compile(r"<(?P<end>/?)(?P<name>[a-z][a-z0-9]*)(?=[\s/>])[^<>]*>", regex.IGNORECASE)
 
 
-def flattened(text: str) -> str:
-    """The markup without the tags that nest it too deeply; those of blocks leave the beginning of a paragraph."""
-    open_now: Counter[str] = Counter()
+def flatten(text: str) -> str:
+    """Remove the tags that nest too deeply. Those of block elements become paragraph breaks."""
+    depth_now: Counter[str] = Counter()
     deepest: Counter[str] = Counter()
     for match in _TAG.finditer(text):
         name = match["name"].lower()
-        open_now[name] = max(open_now[name] + (-1 if match["end"] else 1), 0)
-        deepest[name] = max(deepest[name], open_now[name])
-    nested = {name for name, depth in deepest.items() if depth > MOST} - _ENDED
+        depth_now[name] = max(depth_now[name] + (-1 if match["end"] else 1), 0)
+        deepest[name] = max(deepest[name], depth_now[name])
+    nested = {name for name, depth in deepest.items() if depth > MAX_SAME_NAME_DEPTH} - _SELF_CLOSING
 
-    def plain(match: regex.Match[str]) -> str:
+    def replacement(match: regex.Match[str]) -> str:
         name = match["name"].lower()
         if name not in nested:
             return match.group()
         return "" if name in _INLINE else "<p>"
 
-    return _TAG.sub(plain, text)
+    return _TAG.sub(replacement, text)

@@ -1,4 +1,4 @@
-"""Web pages, and whatever else is marked up in HTML: from bytes to a `Document` without geometry."""
+"""Read a web page or other HTML into a `Document`."""
 
 from __future__ import annotations
 
@@ -13,15 +13,16 @@ from agendaparse.grammar.meetings.bodies import find_council_name
 from agendaparse.grammar.text import normalise
 from agendaparse.readers.html.flow import HtmlFlow
 from agendaparse.readers.html.inline import unescaped
-from agendaparse.readers.html.nesting import DEEPEST, flattened
-from agendaparse.readers.html.positioned import read_placed
-from agendaparse.readers.html.styles import spread
+from agendaparse.readers.html.nesting import MAX_DEPTH, flatten
+from agendaparse.readers.html.positioned import read_positioned
+from agendaparse.readers.html.styles import inline_class_styles
 from agendaparse.readers.text.reader import read_text
 
 _DECLARATION = regex.compile(r"^\s*<\?xml[^>]*\?>")
-_TOO_DEEP = f"boolean({'/*' * DEEPEST})"
-_SITE = regex.compile(r"\s+[-–|:>»›]\s+")
-# Where publishing systems and others keep the words of a page, apart from the site around them.
+_TOO_DEEP = f"boolean({'/*' * MAX_DEPTH})"
+_TITLE_SEPARATOR = regex.compile(r"\s+[-–|:>»›]\s+")
+MIN_CONTENT_WORDS = 20
+# The elements in which sites keep the content of a page, as opposed to its menus.
 _CONTENT = (
     "//main",
     "//*[@role='main']",
@@ -47,27 +48,28 @@ def read_html(text: str) -> Document:
     plain = _plain_text(root)
     if plain is not None:
         return replace(read_text(plain), properties=document.properties, language=document.language)
-    placed = read_placed(text, root)
-    if placed is not None:
-        document.pages, document.outline = placed
+    positioned = read_positioned(text, root)
+    if positioned is not None:
+        document.pages, document.outline = positioned
         document.paged, document.drawn, document.page_count = True, False, len(document.pages)
         return document
-    spread(root)
+    inline_class_styles(root)
     flow = HtmlFlow(_content(root))
     document.items = flow.items
+    document.notes += flow.meeting.notices()
     document.page_count = flow.page_count
     document.paged = flow.page is not None
     return document
 
 
 def _properties(root: lxml_html.HtmlElement) -> dict[str, str]:
-    """Title and author of a page; by custom a title ends in the name of the site."""
+    """The title and author of a page. By convention the title includes the name of the site."""
     found: dict[str, str] = {}
     title = normalise(unescaped(root.findtext(".//title") or ""))
     if title:
         found["Title"] = title
     site = root.xpath("string(//meta[@property='og:site_name' or @name='author']/@content)")
-    parts = _SITE.split(title) if len(_SITE.split(title)) > 1 else []
+    parts = _TITLE_SEPARATOR.split(title) if len(_TITLE_SEPARATOR.split(title)) > 1 else []
     council = next((part for part in parts if find_council_name(part) is not None), None)
     site = normalise(site) or council or (parts[-1] if parts else "")
     if site:
@@ -76,12 +78,12 @@ def _properties(root: lxml_html.HtmlElement) -> dict[str, str]:
 
 
 def tree_of(text: str) -> lxml_html.HtmlElement | None:
-    """The tree of some markup, whatever its faults; None where there is none."""
+    """Parse markup, however faulty; None if it is empty."""
     text = _DECLARATION.sub("", text).replace("\0", "")
     if not text.strip():
         return None
     root = _parsed(text)
-    return _parsed(flattened(text)) if root is not None and root.xpath(_TOO_DEEP) else root
+    return _parsed(flatten(text)) if root is not None and root.xpath(_TOO_DEEP) else root
 
 
 def _parsed(text: str) -> lxml_html.HtmlElement | None:
@@ -101,10 +103,19 @@ def _plain_text(root: lxml_html.HtmlElement) -> str | None:
     return text
 
 
+def _has_item_table(element: lxml_html.HtmlElement) -> bool:
+    """Whether a meeting's items are inside an element; a stray end tag in the minutes can close it before them."""
+    return bool(element.xpath("boolean(.//table[@id='mgItemTable'])"))
+
+
 def _content(root: lxml_html.HtmlElement) -> lxml_html.HtmlElement:
-    """The element that holds the words of the page; the whole page where none is marked."""
+    """The element that holds the content of the page; the whole page if none is marked as such."""
     for path in _CONTENT:
         found = root.xpath(path)
-        if len(found) == 1 and len(found[0].text_content().split()) > 20:
+        if (
+            len(found) == 1
+            and _has_item_table(found[0]) == _has_item_table(root)
+            and len(found[0].text_content().split()) > MIN_CONTENT_WORDS
+        ):
             return found[0]
     return root

@@ -1,4 +1,4 @@
-"""How words of HTML are set: by elements, and by style sheets, as far as converters and word processors use them."""
+"""Work out the style of HTML text from its elements and from the CSS that converters and word processors write."""
 
 from __future__ import annotations
 
@@ -12,29 +12,37 @@ from agendaparse.grammar.values import parse_float, parse_int
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
 
-Declared = dict[str, str]
+Declarations = dict[str, str]
 
-LOOKS = ("font-size", "font-weight", "font-style", "text-decoration", "vertical-align", "background", "border")
-"""What tells how words and cells look, and not where they stand or for whom; longer names begin with these."""
+STYLE_PROPERTIES = (
+    "font-size",
+    "font-weight",
+    "font-style",
+    "text-decoration",
+    "vertical-align",
+    "background",
+    "border",
+)
+"""The prefixes of the CSS properties that style text and cells, as opposed to positioning or hiding them."""
 
-_FOR_PAPER = regex.compile(r"@media[^{]*+\{(?:[^{}]*+\{[^{}]*+\})*+[^{}]*+\}")
+_MEDIA_RULE = regex.compile(r"@media[^{]*+\{(?:[^{}]*+\{[^{}]*+\})*+[^{}]*+\}")
 _RULE = regex.compile(r"([^{}]++)\{([^{}]*+)\}")
 _CLASS = regex.compile(r"(?:^|,)\s*+\.([\w-]++)(?=\s*+(?:,|$))")
-_REMARK = regex.compile(r"/\*(?:[^*]++|\*(?!/))*+(?:\*/|$)|<!--|-->")
+_COMMENT = regex.compile(r"/\*(?:[^*]++|\*(?!/))*+(?:\*/|$)|<!--|-->")
 _LENGTH = regex.compile(r"(-?\d*\.?\d+)\s*(px|pt|)(?![\w%.])", regex.IGNORECASE)
 _MATRIX = regex.compile(r"(?:^|\s)matrix\(([^)]*)\)")
 _DEGREES = regex.compile(r"(?:^|\s)rotate\(\s*(-?\d+(?:\.\d+)?)deg")
 _SUBSET = regex.compile(r"^['\"]?[A-Z]{6}\+")
-_BOLD = regex.compile(r"bold|black|heavy|demi", regex.IGNORECASE)
+_BOLD_FACE = regex.compile(r"bold|black|heavy|demi", regex.IGNORECASE)
 _ITALIC = regex.compile(r"ital|obli", regex.IGNORECASE)
-_HEAVY = regex.compile(r"bold|[6-9]00", regex.IGNORECASE)
-_ELEMENTS = {
+_BOLD_WEIGHT = regex.compile(r"bold|[6-9]00", regex.IGNORECASE)
+_ELEMENT_STYLES = {
     "b": "bold", "strong": "bold", "i": "italic", "em": "italic", "u": "underlined", "ins": "underlined",
     "s": "struck", "strike": "struck", "del": "struck", "sup": "raised",
 }  # fmt: skip
 _HEX = regex.compile(r"#([0-9a-f]{6}|[0-9a-f]{3})\b", regex.IGNORECASE)
 _RGB = regex.compile(r"rgba?\(\s*(\d{1,3})\D{1,3}(\d{1,3})\D{1,3}(\d{1,3})", regex.IGNORECASE)
-_NAMED = {
+_NAMED_COLOURS = {
     "red": 0xFF0000, "crimson": 0xDC143C, "darkred": 0x8B0000, "tomato": 0xFF6347, "orange": 0xFFA500,
     "darkorange": 0xFF8C00, "gold": 0xFFD700, "yellow": 0xFFFF00, "green": 0x008000, "lime": 0x00FF00,
     "limegreen": 0x32CD32, "lightgreen": 0x90EE90, "forestgreen": 0x228B22, "darkgreen": 0x006400,
@@ -44,8 +52,8 @@ _NAMED = {
 
 
 @dataclass(frozen=True, slots=True)
-class Look:
-    """How words are set, as the elements around them say; lengths are in pixels."""
+class TextStyle:
+    """The style of text, as the elements around it set it. Lengths are in pixels."""
 
     bold: bool = False
     italic: bool = False
@@ -61,132 +69,140 @@ class Look:
     colour: int = 0
 
 
-def look_within(element: HtmlElement, look: Look, said: Declared | None = None) -> Look:
-    """The look of words inside an element.
+def style_within(element: HtmlElement, style: TextStyle, declarations: Declarations | None = None) -> TextStyle:
+    """The style of the text inside an element.
 
     Args:
         element: The element.
-        look: That of the words around it.
-        said: What is said of its style; by itself alone when None.
+        style: The style of the text around it.
+        declarations: Its CSS declarations; by default those of its `style` attribute.
     """
-    said = declared(element.get("style") or "") if said is None else said
-    changed: dict[str, Any] = {}
-    if element.tag in _ELEMENTS:
-        changed[_ELEMENTS[element.tag]] = True
+    declarations = parse_declarations(element.get("style") or "") if declarations is None else declarations
+    changes: dict[str, Any] = {}
+    if element.tag in _ELEMENT_STYLES:
+        changes[_ELEMENT_STYLES[element.tag]] = True
     elif element.tag == "a" and (target := element.get("href")) and (":" in target or "#" not in target):
-        changed["link"] = target
-    if said:
-        changed |= _styled(said, look)
-    return replace(look, **changed) if changed else look
+        changes["link"] = target
+    if declarations:
+        changes |= _style_changes(declarations, style)
+    return replace(style, **changes) if changes else style
 
 
-def _styled(said: Declared, look: Look) -> dict[str, Any]:
-    """What a style changes of a look."""
-    scale, rotation = transformed(said)
-    size, leading = length(said, "font-size"), length(said, "line-height")
-    face, lines = said.get("font-family", ""), said.get("text-decoration", "") + said.get("text-decoration-line", "")
+def _style_changes(declarations: Declarations, style: TextStyle) -> dict[str, Any]:
+    """The attributes of a style that CSS declarations change."""
+    scale, rotation = parse_transform(declarations)
+    size, leading = css_length(declarations, "font-size"), css_length(declarations, "line-height")
+    face, lines = (
+        declarations.get("font-family", ""),
+        declarations.get("text-decoration", "") + declarations.get("text-decoration-line", ""),
+    )
     changes = {
-        "scale": scale != 1.0 and look.scale * scale,
-        "size": (size * look.scale if size else look.size) * scale if size or scale != 1.0 else None,
-        "leading": leading and leading * look.scale * scale,
+        "scale": scale != 1.0 and style.scale * scale,
+        "size": (size * style.scale if size else style.size) * scale if size or scale != 1.0 else None,
+        "leading": leading and leading * style.scale * scale,
         "rotation": rotation,
         "face": _SUBSET.sub("", face),
-        "bold": _HEAVY.match(said.get("font-weight", "")) is not None or _BOLD.search(face) is not None,
-        "italic": _ITALIC.search(said.get("font-style", "") + face) is not None,
+        "bold": _BOLD_WEIGHT.match(declarations.get("font-weight", "")) is not None
+        or _BOLD_FACE.search(face) is not None,
+        "italic": _ITALIC.search(declarations.get("font-style", "") + face) is not None,
         "underlined": "underline" in lines,
         "struck": "line-through" in lines,
-        "raised": said.get("vertical-align") == "super",
+        "raised": declarations.get("vertical-align") == "super",
     }
-    colour = read_colour(said.get("color", ""))
-    return {name: value for name, value in changes.items() if value} | ({} if colour is None else {"colour": colour})
+    colour = read_colour(declarations.get("color", ""))
+    changes = {name: value for name, value in changes.items() if value}
+    if declarations.get("font-weight") in ("normal", "400"):
+        changes.setdefault("bold", False)
+    return changes if colour is None else changes | {"colour": colour}
 
 
-class Styles:
-    """The rules read so far: a later one counts only for what stands behind it, as each page may bring its own."""
+class StyleSheet:
+    """The class rules read so far. A later rule applies only to what follows it, because each page may have its own."""
 
     def __init__(self) -> None:
-        """Know nothing."""
-        self._classes: dict[str, Declared] = {}
+        """Start without rules."""
+        self._classes: dict[str, Declarations] = {}
 
     @property
     def known(self) -> bool:
-        """Whether any class says anything."""
+        """Whether any class has a rule."""
         return bool(self._classes)
 
     def read(self, sheet: str) -> None:
-        """Take in a style sheet."""
-        for match in _RULE.finditer(_FOR_PAPER.sub("", _REMARK.sub("", sheet))):
+        """Add the class rules of a style sheet."""
+        for match in _RULE.finditer(_MEDIA_RULE.sub("", _COMMENT.sub("", sheet))):
             names = _CLASS.findall(match.group(1))
-            said = declared(match.group(2)) if names else {}
+            declarations = parse_declarations(match.group(2)) if names else {}
             for name in names:
-                self._classes[name] = self._classes.get(name, {}) | said
+                self._classes[name] = self._classes.get(name, {}) | declarations
 
-    def define(self, name: str, said: Declared) -> None:
-        """Take in what a class says."""
-        self._classes[name] = said
+    def define(self, name: str, declarations: Declarations) -> None:
+        """Set the declarations of a class."""
+        self._classes[name] = declarations
 
-    def named(self, name: str) -> Declared:
-        """What a class says."""
+    def named(self, name: str) -> Declarations:
+        """The declarations of a class."""
         return self._classes.get(name, {})
 
-    def of(self, element: HtmlElement) -> Declared:
-        """What its classes and an element itself say of its style."""
-        said: Declared = {}
+    def of(self, element: HtmlElement) -> Declarations:
+        """The declarations of an element's classes and of its `style` attribute."""
+        declarations: Declarations = {}
         for name in (element.get("class") or "").split():
-            said |= self._classes.get(name, {})
+            declarations |= self._classes.get(name, {})
         own = element.get("style")
-        return said | declared(own) if own else said
+        return declarations | parse_declarations(own) if own else declarations
 
 
-def spread(root: HtmlElement) -> None:
-    """Write into each element the look that its classes give it, as word processors put every look into classes."""
-    styles = Styles()
+def inline_class_styles(root: HtmlElement) -> None:
+    """Copy the text styles of each element's classes into its `style` attribute."""
+    styles = StyleSheet()
     for sheet in root.iter("style"):
         styles.read(sheet.text or "")
     if styles.known:
         for element in root.iterfind(".//*[@class]"):
-            said = styles.of(element)
-            look = "; ".join(f"{name}: {value}" for name, value in said.items() if name.startswith(LOOKS))
-            if look:
-                element.set("style", f"{look}; {element.get('style') or ''}")
+            declarations = styles.of(element)
+            style = "; ".join(
+                f"{name}: {value}" for name, value in declarations.items() if name.startswith(STYLE_PROPERTIES)
+            )
+            if style:
+                element.set("style", f"{style}; {element.get('style') or ''}")
 
 
-def declared(text: str) -> Declared:
-    """Properties and their values."""
+def parse_declarations(text: str) -> Declarations:
+    """Parse "name: value; name: value"."""
     pairs = (part.partition(":") for part in text.split(";"))
     return {name.strip().lower(): value.strip() for name, _, value in pairs if value}
 
 
-def length(said: Declared, name: str) -> float | None:
-    """A length in pixels, three of which are taken for two points; None where none is said in a measure of its own."""
-    match = _LENGTH.match(said.get(name, ""))
+def css_length(declarations: Declarations, name: str) -> float | None:
+    """A length in pixels, counting three pixels to two points; None if it is missing or relative."""
+    match = _LENGTH.match(declarations.get(name, ""))
     if match is None:
         return None
     value = parse_float(match.group(1))
     return None if value is None else value * (1.5 if match.group(2).lower() == "pt" else 1.0)
 
 
-def transformed(said: Declared) -> tuple[float, int]:
-    """How much larger words are drawn than said, and how far they are turned: 0, 90, 180 or 270 degrees clockwise."""
-    text = next((said[name] for name in ("transform", "-webkit-transform", "-moz-transform") if name in said), "")
+def parse_transform(declarations: Declarations) -> tuple[float, int]:
+    """The scale and rotation (0, 90, 180 or 270 degrees clockwise) of a CSS transform."""
+    text = next(
+        (declarations[name] for name in ("transform", "-webkit-transform", "-moz-transform") if name in declarations),
+        "",
+    )
     scale, degrees = 1.0, 0.0
     matrix = _MATRIX.search(text)
     if matrix is not None:
-        a, b = (parse_float(figure) for figure in [*matrix.group(1).split(","), ""][:2])
+        a, b = (parse_float(number) for number in [*matrix.group(1).split(","), ""][:2])
         if a is None or b is None:
             return 1.0, 0
         scale, degrees = math.hypot(a, b) or 1.0, math.degrees(math.atan2(b, a))
-    elif (turned := _DEGREES.search(text)) is not None:
-        degrees = parse_float(turned.group(1)) or 0.0
+    elif (rotate := _DEGREES.search(text)) is not None:
+        degrees = parse_float(rotate.group(1)) or 0.0
     return scale, round(degrees / 90) * 90 % 360
 
 
 def read_colour(text: str) -> int | None:
-    """The colour 0xRRGGBB that a text says; None where it says none.
-
-    Args:
-        text: A value of a style sheet: "#c00000", "#c00", "rgb(192, 0, 0)", "red".
-    """
+    """Parse a CSS colour such as "#c00", "rgb(192, 0, 0)" or "red" to 0xRRGGBB; None if there is none."""
     match = _HEX.search(text)
     if match:
         digits = match.group(1)
@@ -195,4 +211,4 @@ def read_colour(text: str) -> int | None:
     if match:
         red, green, blue = (min(parse_int(part) or 0, 255) for part in match.groups())
         return red << 16 | green << 8 | blue
-    return _NAMED.get(text.strip().lower())
+    return _NAMED_COLOURS.get(text.strip().lower())

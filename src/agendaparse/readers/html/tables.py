@@ -1,4 +1,4 @@
-"""Tables of HTML: cells at the place their spans give them."""
+"""Build tables from HTML, and distinguish them from tables that only lay out a page."""
 
 from __future__ import annotations
 
@@ -19,18 +19,18 @@ MAX_SPAN = 200
 
 BlocksOf = Callable[["HtmlElement"], list[Block]]
 
-_LINE = regex.compile(r"border[\w-]*+\s*+:[^;]{0,60}\b(?:solid|double|dotted|dashed)\b", regex.IGNORECASE)
+_BORDER = regex.compile(r"border[\w-]*+\s*+:[^;]{0,60}\b(?:solid|double|dotted|dashed)\b", regex.IGNORECASE)
 _BACKGROUND = regex.compile(r"background(?:-color)?\s*:\s*([^;]+)", regex.IGNORECASE)
 WHITE = 0xFFFFFF
 
 
 def make_table(element: HtmlElement, blocks_of: BlocksOf, page: int | None) -> Table | None:
-    """The table of one element; None where it has no words and no colours.
+    """Build the table of an element; None if it has no text, icons or colours.
 
     Args:
         element: The table.
-        blocks_of: Gives the blocks of a cell.
-        page: Page it stands on, or None.
+        blocks_of: Returns the blocks of a cell.
+        page: The page it is on, or None.
     """
     cells: list[Cell] = []
     spans = Spans()
@@ -68,15 +68,15 @@ def check_table_size(cells: int) -> None:
         raise TooLargeError.beyond("The file", limits.MAX_TABLE_CELLS, "cells in one table")
 
 
-def goes_on(element: HtmlElement, above: Table, table: Table) -> bool:
-    """Whether a table of labels and values carries on the one that it touches: in print they are one."""
+def continues_table(element: HtmlElement, above: Table, table: Table) -> bool:
+    """Whether a table of labels and values continues the one directly before it; in print they are one."""
     before = element.getprevious()
     touches = before is not None and before.tag == "table" and not (before.tail or "").strip()
     return touches and above.width == table.width == 2 and not any(cell.header for cell in (*above.cells, *table.cells))
 
 
 def is_layout(element: HtmlElement) -> bool:
-    """Whether a table only places things on the page: one cell, or other tables inside its cells."""
+    """Whether a table only lays out the page: it has one column, or no header and other tables in its cells."""
     if element.get("role") == "presentation":
         return True
     rows = [row for row, _ in rows_of(element)]
@@ -93,9 +93,9 @@ def cells_in_order(element: HtmlElement) -> Iterator[HtmlElement]:
 
 
 def rows_of(element: HtmlElement, in_head: bool = False) -> Iterator[tuple[list[HtmlElement], bool]]:
-    """The cells of each row, and whether the row stands in the table's head.
+    """The cells of each row, and whether the row is in the table's `thead`.
 
-    Rows of tables inside this one and rows without cells are left out.
+    Rows of nested tables and rows without cells are left out.
     """
     for child in element:
         if child.tag == "tr":
@@ -106,20 +106,25 @@ def rows_of(element: HtmlElement, in_head: bool = False) -> Iterator[tuple[list[
             yield from rows_of(child, in_head or child.tag == "thead")
 
 
+def cell_text(cell: HtmlElement) -> str:
+    """All the text of a cell, with single spaces."""
+    return " ".join(cell.text_content().split())
+
+
 def _span(cell: HtmlElement, name: str) -> int:
     value = (cell.get(name) or "1").strip()
     return min(max(parse_int(value) or 1, 1), MAX_SPAN)
 
 
 def _is_ruled(element: HtmlElement) -> bool:
-    """Whether lines are drawn around its cells; a converter's tables, which do not say, are taken to be."""
-    if any(_LINE.search(cell.get("style") or "") for cell in cells_in_order(element)):
+    """Whether its cells have borders. A converter's tables do not say, and are assumed to have them."""
+    if any(_BORDER.search(cell.get("style") or "") for cell in cells_in_order(element)):
         return True
     return element.get("border") != "0" and "border:none" not in (element.get("style") or "").replace(" ", "").lower()
 
 
 def _icon(svg: HtmlElement) -> Shape:
-    """An icon by its colour, and by what it says of itself to those who cannot see it."""
+    """An icon, with its colour and its alternative text."""
     alt = (svg.get("aria-label") or svg.findtext("title") or "").strip()
     colours = (read_colour(part.get(paint) or "") for part in svg.iter() for paint in ("fill", "stroke"))
     fill = next((colour for colour in colours if colour is not None), None)
@@ -128,7 +133,7 @@ def _icon(svg: HtmlElement) -> Shape:
 
 def _fill(cell: HtmlElement) -> int | None:
     """Background colour of a cell; None for none or white."""
-    said = cell.get("bgcolor")
+    attribute = cell.get("bgcolor")
     style = _BACKGROUND.search(cell.get("style") or "")
-    colour = read_colour(style.group(1)) if style else read_colour(said) if said else None
+    colour = read_colour(style.group(1)) if style else read_colour(attribute) if attribute else None
     return None if colour == WHITE else colour

@@ -17,7 +17,7 @@ from markdown_it.utils import EnvType, OptionsDict
 
 from agendaparse.document import Document
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.readers.html.flow import PARTED, WRAPPED
+from agendaparse.readers.html.flow import PARAGRAPH_END, WRAPPED
 from agendaparse.readers.html.reader import read_html
 from agendaparse.readers.html.tables import check_table_size
 from agendaparse.readers.markdown.tables import (
@@ -109,7 +109,7 @@ def _rendered(kind: str, lines: Sequence[str], by_line: bool) -> str:
         tag = "th" if headed and not place else "td"
         cells = (f"<{tag}>{render(cell.strip())}</{tag}>" for cell in [*row, *[""] * (width - len(row))])
         html += f"<tr>{''.join(cells)}</tr>"
-    html = _BREAK.sub(f'<br class="{PARTED}">', html)  # a row has no other way to part paragraphs
+    html = _BREAK.sub(f'<br class="{PARAGRAPH_END}">', html)  # a row has no other way to part paragraphs
     return f"<table>{html}</table>\n"
 
 

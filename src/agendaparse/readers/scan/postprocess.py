@@ -11,7 +11,7 @@ from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import LIGATURES
-from agendaparse.readers.numerals import written
+from agendaparse.readers.numerals import format_number
 from agendaparse.readers.scan.words import Word, by_line
 
 LOW_CONFIDENCE, HIGH_CONFIDENCE = (
@@ -139,13 +139,13 @@ def _fix_ordinals(line: Sequence[Word]) -> None:
         if found and _MONTH.match(following.text):
             day = int(found.group(1))
             if 1 <= day <= 31:
-                word.text = f"{word.text[: found.start(1)]}{written(day, 'ordinal')}"
+                word.text = f"{word.text[: found.start(1)]}{format_number(day, 'ordinal')}"
         misread = _MISREAD_DAY.fullmatch(word.text)
         if misread and _MONTH.match(following.text):
             ten, letter, ending = misread.groups()
             days = (int(ten + digit) for digit in _DAYS[letter.upper()])
             day = next(
-                (day for day in days if 1 <= day <= 31 and written(day, "ordinal") == f"{day}{ending.lower()}"), 0
+                (day for day in days if 1 <= day <= 31 and format_number(day, "ordinal") == f"{day}{ending.lower()}"), 0
             )
             word.text = f"{day}{ending}" if day else word.text
 

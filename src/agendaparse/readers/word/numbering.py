@@ -6,7 +6,7 @@ import re
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING
 
-from agendaparse.readers.numerals import BULLET, written
+from agendaparse.readers.numerals import BULLET, format_number
 from agendaparse.readers.word.markup import W, attribute_of, child_value, children_of, is_on, parse_number
 from agendaparse.readers.word.styles import Formatting, Styles, paragraph_formatting
 
@@ -145,7 +145,7 @@ class Numbering:
             if other.format in ("none", "bullet"):
                 return ""
             as_decimal = level.legal and other.format != "decimalZero"
-            return written(counters.get(index, other.start), "decimal" if as_decimal else other.format).zfill(
+            return format_number(counters.get(index, other.start), "decimal" if as_decimal else other.format).zfill(
                 other.digits
             )
 
@@ -191,7 +191,7 @@ class Numbering:
         usual = _OUTLINE_FORMATS[(depth - 1) % 4] if kind == "AUTONUMOUT" else "decimal"
         if kind == "LISTNUM":
             usual = ("decimal", "lowerLetter", "lowerRoman")[(depth - 1) % 3]
-        text = written(counters[-1], _FIELD_FORMATS.get(switches.get("\\*", ""), usual))
+        text = format_number(counters[-1], _FIELD_FORMATS.get(switches.get("\\*", ""), usual))
         return "" if "\\h" in switches else text + {"SEQ": "", "LISTNUM": ")"}.get(kind, ".")
 
 

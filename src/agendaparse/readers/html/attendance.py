@@ -1,0 +1,74 @@
+"""Read the attendance tables of a meeting page: one table for each status, or one with a column for it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import TYPE_CHECKING, NamedTuple
+
+from agendaparse.document import Block
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.readers.html.tables import cell_text, rows_of
+
+if TYPE_CHECKING:
+    from lxml.html import HtmlElement
+
+_NAME_HEADER = regex.compile(r"(?:name|attendee|member|councillor|officer|person)s?", regex.IGNORECASE)
+_STATUS_HEADER = regex.compile(r"attendance|status|expected|present\??", regex.IGNORECASE)
+_ROLE_HEADER = regex.compile(r"role|position|office|capacity|title", regex.IGNORECASE)
+_ORDINARY_MEMBER = regex.compile(r"(?:committee|council|board|panel)?\s*members?", regex.IGNORECASE)
+# How headings and cells word each status. The first match counts.
+_STATUSES = {
+    "Apologies": regex.compile(r"(?i)apolog|ymddiheur"),
+    "Absent": regex.compile(
+        r"(?i)\babsen[ct]|\bnot (?:be )?(?:present|attend|in attendance)|\bunable to|\bnon?[- ]?attend"
+    ),
+    "Also present": regex.compile(r"(?i)also present|\bothers?\b(?! officers)|guest|observer|visiting"),
+    "In attendance": regex.compile(r"(?i)in attendance|officers?\b"),
+    "Present": regex.compile(r"(?i)\bpresent\b|\battend|presennol"),
+}
+_PRINTED_ORDER = ("Present", "Also present", "In attendance", "Apologies", "Absent")
+
+
+class Attendee(NamedTuple):
+    """The label that minutes would list a person under, and the person's name with any role in brackets."""
+
+    status: str
+    name: str
+
+
+def read_attendance(table: HtmlElement, heading: str) -> list[Attendee]:
+    """The people in a table of names; empty for any other table.
+
+    Args:
+        table: The element.
+        heading: The heading above it, which gives the status unless a column does.
+    """
+    rows = [row for row, _ in rows_of(table)]
+    if len(rows) < 2 or _NAME_HEADER.fullmatch(cell_text(rows[0][0])) is None:
+        return []
+    header = list(map(cell_text, rows[0]))
+    status_column, role_column = _column(header, _STATUS_HEADER), _column(header, _ROLE_HEADER)
+    attendees: list[Attendee] = []
+    for row in rows[1:]:
+        texts: dict[int | None, str] = dict(enumerate(map(cell_text, row)))
+        name, role, status = texts[0], texts.get(role_column), attendance_kind(texts.get(status_column, heading))
+        if name and status is not None:
+            has_role = role and _ORDINARY_MEMBER.fullmatch(role) is None
+            attendees.append(Attendee(status, f"{name} ({role})" if has_role else name))
+    return attendees
+
+
+def _column(header: Sequence[str], wording: regex.Pattern[str]) -> int | None:
+    return next((index for index, text in enumerate(header) if index and wording.fullmatch(text)), None)
+
+
+def attendance_kind(text: str) -> str | None:
+    """The status in a heading or cell such as "Did not attend" or "Present, as expected"; None if it has none."""
+    return next((status for status, wording in _STATUSES.items() if wording.search(text)), None)
+
+
+def attendance_blocks(attendees: Sequence[Attendee]) -> Iterator[Block]:
+    """The lists of attendees as minutes print them: "Present: A, B"."""
+    for status in _PRINTED_ORDER:
+        if names := [attendee.name for attendee in attendees if attendee.status == status]:
+            yield Block("paragraph", f"{status}: {', '.join(names)}", lead=f"{status}:", tag="P")
