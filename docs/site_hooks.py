@@ -34,6 +34,7 @@ def reference_pages() -> dict[str, list[str]]:
             "agendaparse.batch.run.Summary",
             *(f"agendaparse.archive.{name}" for name in archive.split()),
         ],
+        "Triage": [f"agendaparse.triage.report.{name}" for name in ("CheckReport", "ReviewGroup", "CheckedPaper")],
         "Plots": ["agendaparse.display.plots.plot_rag_bars", "agendaparse.display.plots.plot_status_timeline"],
         "Errors": [path_of(one) for one in classes if issubclass(one, Exception)],
     }

@@ -295,13 +295,17 @@ def test_as_a_process(bad: Path) -> None:
 
 
 def test_progress_bar_only_on_a_terminal_and_for_long_files(monkeypatch: pytest.MonkeyPatch) -> None:
-    from agendaparse.display.console import LONG, PageBar
+    from agendaparse.display.console import MIN_PAGES_FOR_BAR, PageBar
 
     class Terminal(io.StringIO):
         def isatty(self) -> bool:
             return True
 
-    for stream, pages, shown in ((Terminal(), LONG, True), (Terminal(), LONG - 1, False), (io.StringIO(), LONG, False)):
+    for stream, pages, shown in (
+        (Terminal(), MIN_PAGES_FOR_BAR, True),
+        (Terminal(), MIN_PAGES_FOR_BAR - 1, False),
+        (io.StringIO(), MIN_PAGES_FOR_BAR, False),
+    ):
         monkeypatch.setattr(sys, "stderr", stream)
         with PageBar("pack.pdf") as bar:
             bar.step(1, pages)

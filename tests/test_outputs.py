@@ -19,7 +19,7 @@ from typer.testing import CliRunner, Result
 
 from agendaparse.archive.definitions.content_tables import TABLES
 from agendaparse.cli import app
-from agendaparse.display.console import harmless, printed
+from agendaparse.display.console import harmless, render_text
 from tests.archive import small
 
 NOTE = """# {name} Parish Council
@@ -185,7 +185,7 @@ def test_what_is_escaped_is_the_same_json() -> None:
     text = json.dumps({"a": f"ö\n{STEERING}"}, ensure_ascii=False)
     assert json.loads(harmless(text)) == json.loads(text)
     assert harmless("a\tb\nc – 😀") == "a\tb\nc – 😀"
-    assert printed(lambda console: console.print("a\x1b[2Jb", markup=False), terminal=False) == "a\\u001b[2Jb\n"
+    assert render_text(lambda console: console.print("a\x1b[2Jb", markup=False), terminal=False) == "a\\u001b[2Jb\n"
 
 
 @pytest.mark.parametrize("pages", [3, 9])

@@ -64,6 +64,7 @@ if TYPE_CHECKING:
         WorkPlanEntry,
     )
     from agendaparse.profiles import Profile
+    from agendaparse.triage import check
 
 __version__ = VERSION
 
@@ -121,6 +122,7 @@ __all__ = [
     "WorkPlan",
     "WorkPlanEntry",
     "__version__",
+    "check",
     "open_archive",
     "parse",
     "review",
@@ -129,6 +131,7 @@ __all__ = [
 
 _FUNCTION_MODULES = {
     "Profile": "agendaparse.profiles",
+    "check": "agendaparse.triage",
     "open_archive": "agendaparse.archive.open",
     "parse": "agendaparse.api",
     "review": "agendaparse.display.review",

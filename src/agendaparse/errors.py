@@ -17,8 +17,8 @@ class ExitCode:
     """One line of the table of exit codes of the `agendaparse` command.
 
     Attributes:
-        code: The number the command ends with.
-        name: The name of the exception behind it, or a word for those that have none.
+        code: The command's exit status.
+        name: The name of the corresponding exception, or a word if there is none.
         meaning: What happened, in a sentence.
         remedy: What to do next, in a sentence.
     """
@@ -29,18 +29,17 @@ class ExitCode:
     remedy: str
 
 
-_FULL: Final = 13
-"""What SQLite calls a full disk (`sqlite3.SQLITE_FULL`)."""
+_SQLITE_FULL: Final = 13  # SQLite's error code for a full disk
 
 NOTHING_READ: Final = 7
 """Exit code of `batch` for a source that does not exist or in which nothing could be read."""
 
 EXIT_CODES: tuple[ExitCode, ...] = (
-    ExitCode(0, "success", "Every file was parsed.", "Read `diagnostics` in the output for warnings."),
+    ExitCode(0, "success", "Every file was parsed.", "Check `quality.needs_review` and `diagnostics` in the output."),
     ExitCode(
         1,
         "AgendaParseError",
-        "Something went wrong that no other code describes.",
+        "An error occurred that no other code covers.",
         "If the message does not help, report it with the file and the version (`agendaparse --version`).",
     ),
     ExitCode(
@@ -53,19 +52,19 @@ EXIT_CODES: tuple[ExitCode, ...] = (
         3,
         "SourceError",
         "The file could not be found, read or written.",
-        "Check the path and the permission to read it.",
+        "Check the path and its permissions.",
     ),
     ExitCode(
         4,
         "NotAPdfError",
         "The file is empty or in an unsupported format, such as a picture or a spreadsheet.",
-        "Open the file to see what it is; a download may have saved a web page or an error in its place.",
+        "Open the file to see what it is. A failed download may have saved a web page instead.",
     ),
     ExitCode(
         5,
         "EncryptedError",
         "The file is encrypted and the password is missing or wrong.",
-        "Give the password that opens the document: `parse(source, password=...)` in Python.",
+        "Give the password with --password, or `parse(source, password=...)` in Python.",
     ),
     ExitCode(
         6,
@@ -77,7 +76,7 @@ EXIT_CODES: tuple[ExitCode, ...] = (
         NOTHING_READ,
         "nothing-read",
         "A source of `batch` does not exist, or nothing in it could be read.",
-        "Check the path in the last line; the table `files` of the archive says what is wrong with each file.",
+        "Check the path in the last line of output. The archive's `files` table gives the reason for each file.",
     ),
 )
 """Every exit code of the command, in numerical order."""
@@ -90,7 +89,7 @@ class AgendaParseError(Exception):
     """Base class of the errors that the library raises on purpose.
 
     Attributes:
-        exit_code: The number the command ends with; see `EXIT_CODES`.
+        exit_code: The command's exit status; see `EXIT_CODES`.
         remedy: What to do next, in a sentence. Python prints it under the traceback too.
     """
 
@@ -98,11 +97,11 @@ class AgendaParseError(Exception):
     remedy: str
 
     def __init__(self, message: str, *, remedy: str | None = None) -> None:
-        """Make the error.
+        """Create the error.
 
         Args:
-            message: What happened, in a sentence, with the name of the file where it is known.
-            remedy: What to do next; the remedy of the exit code when left out.
+            message: What happened, in a sentence, with the file's name if it is known.
+            remedy: What to do next. The default is the remedy of the exit code.
         """
         super().__init__(message)
         self.remedy = remedy or _BY_NUMBER[self.exit_code].remedy
@@ -122,14 +121,11 @@ class SourceError(AgendaParseError):
 
     @classmethod
     def for_path(cls, path: str | os.PathLike[str], reason: OSError) -> SourceError:
-        """Say which file could not be read and why.
+        """Create the error for a file that could not be read.
 
         Args:
             path: The path that was given.
-            reason: What the operating system answered.
-
-        Returns:
-            The error, ready to be raised.
+            reason: The operating system's error.
         """
         name = os.fspath(path)
         if isinstance(reason, FileNotFoundError):
@@ -137,7 +133,7 @@ class SourceError(AgendaParseError):
         if isinstance(reason, IsADirectoryError):
             return cls(
                 f"{name!r} is a folder, not a file.",
-                remedy="Name the files in it, or parse them all with `agendaparse batch`.",
+                remedy="Give the files in it, or parse them all with `agendaparse batch`.",
             )
         if isinstance(reason, PermissionError):
             return cls(f"No permission to read {name!r}.", remedy="Ask for permission to read it, or copy it.")
@@ -145,18 +141,16 @@ class SourceError(AgendaParseError):
 
     @classmethod
     def for_writing(cls, path: str | os.PathLike[str], reason: Exception) -> SourceError:
-        """Say what could not be written and why.
+        """Create the error for a file or folder that could not be written.
 
         Args:
             path: The file or folder.
-            reason: What the operating system, or SQLite, answered.
-
-        Returns:
-            The error, ready to be raised.
+            reason: The error from the operating system or SQLite.
         """
         name = os.fspath(path)
         number = getattr(reason, "errno", None)
-        if number in (errno.ENOSPC, errno.EDQUOT, errno.EFBIG) or getattr(reason, "sqlite_errorcode", None) == _FULL:
+        sqlite_code = getattr(reason, "sqlite_errorcode", None)
+        if number in (errno.ENOSPC, errno.EDQUOT, errno.EFBIG) or sqlite_code == _SQLITE_FULL:
             return cls(
                 f"There is no space on the disk for {name!r}.",
                 remedy="Free some space or choose a path on another disk, then run the same command again.",
@@ -178,7 +172,7 @@ class NotAPdfError(AgendaParseError):
     """The file is empty, or in a format that is unsupported or unknown.
 
     Attributes:
-        kind: What it is where it cannot be a paper, such as "spreadsheet" or "picture"; else None.
+        kind: The kind of file if it cannot be a paper, such as "spreadsheet" or "picture"; else None.
     """
 
     exit_code = 4
@@ -186,41 +180,38 @@ class NotAPdfError(AgendaParseError):
 
     @classmethod
     def for_bytes(cls, head: bytes, name: str | None = None, what: str | None = None) -> NotAPdfError:
-        """Say what was found in place of a paper.
+        """Create the error for content that is not a paper.
 
         Args:
-            head: The first bytes of the file; a few hundred are enough, none means an empty file.
+            head: The first few hundred bytes of the file; empty for an empty file.
             name: The name of the file, if it has one.
-            what: What it is where more than these bytes tell, such as "is a spreadsheet".
-
-        Returns:
-            The error, ready to be raised.
+            what: A description such as "is a spreadsheet", if more is known than the first bytes show.
         """
         return cls(f"{repr(name) if name else 'The source'} cannot be parsed: it {what or describe_bytes(head)}.")
 
 
 class EncryptedError(AgendaParseError):
-    """The PDF is locked, and no password or a wrong one was given.
+    """The file is encrypted, and no password or a wrong one was given.
 
     Attributes:
-        password_given: True when a password was given and did not fit, False when none was given.
+        password_given: True if a wrong password was given, False if none was given.
     """
 
     exit_code = 5
     password_given: bool
 
     def __init__(self, name: str | None = None, *, password_given: bool = False, remedy: str | None = None) -> None:
-        """Make the error.
+        """Create the error.
 
         Args:
             name: The name of the file, if it has one.
             password_given: Whether a password was given, and so was wrong.
-            remedy: What to do next, where a password given here does not help.
+            remedy: What to do next, if giving a password would not help.
         """
         what = repr(name) if name else "The PDF"
         if password_given:
-            message = f"{what} is encrypted and the password given does not open it."
-            remedy = remedy or "Check the password: capital letters and spaces count."
+            message = f"{what} is encrypted and the password is wrong."
+            remedy = remedy or "Check the password, including capital letters and spaces."
         else:
             message = f"{what} is encrypted and no password was given."
         super().__init__(message, remedy=remedy)
@@ -244,20 +235,31 @@ class TooLargeError(DamagedError):
 
     @classmethod
     def beyond(cls, name: str, limit: int, unit: str) -> TooLargeError:
-        """Say which limit was exceeded.
+        """Create the error for an exceeded limit.
 
         Args:
-            name: What to call the file.
+            name: The name of the file.
             limit: The limit.
             unit: What it counts, in the plural.
-
-        Returns:
-            The error, ready to be raised.
         """
         return cls(
             f"{name} is too large to read: it has more than {limit:,} {unit}.",
             remedy="Check that it is the file you meant. If it is, split it and parse the parts as a list.",
         )
+
+
+_FAILURE_REASONS: tuple[tuple[type[BaseException], str], ...] = (
+    (EncryptedError, "encrypted"),
+    (DamagedError, "damaged"),
+    (NotAPdfError, "not-a-pdf"),
+    (SourceError, "unreadable"),
+    (MemoryError, "memory"),
+)
+
+
+def failure_reason(error: BaseException) -> str:
+    """Classify why a file could not be parsed, as in the archive's `files.reason`. A bug is "defect"."""
+    return next((reason for kind, reason in _FAILURE_REASONS if isinstance(error, kind)), "defect")
 
 
 _SIGNATURES: tuple[tuple[bytes, str], ...] = (
@@ -275,7 +277,7 @@ _SIGNATURES: tuple[tuple[bytes, str], ...] = (
 
 
 def describe_bytes(head: bytes) -> str:
-    """Say in words what a file that cannot be parsed seems to be.
+    """Describe what a file that cannot be parsed appears to be.
 
     Args:
         head: The first bytes of the file.

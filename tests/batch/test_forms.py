@@ -46,7 +46,7 @@ def test_every_file_of_a_folder_is_accounted_for(tmp_path: Path) -> None:
     result = CliRunner().invoke(app, ["batch", str(folder), "--out", str(folder / "archive"), "--workers", "1"])
     assert result.exit_code == 0, result.output
     assert "5 parsed, 0 duplicates, 0 unchanged, 2 failed, 2 not-a-pdf" in result.output
-    assert "Not papers, and left: 2 parts of a web page, 2 pictures, 2 spreadsheets." in result.output
+    assert "Skipped because they are not papers: 2 parts of a web page, 2 pictures, 2 spreadsheets." in result.output
     rows = {Path(source).name: row for source, row in files(folder / "archive").items()}
     assert {name: (row["status"], row["form"]) for name, row in rows.items()} == {
         "agenda": ("parsed", "pdf"),
@@ -81,4 +81,4 @@ def test_papers_that_wait_for_ocr_are_counted(tmp_path: Path) -> None:
         pdf.save(tmp_path / "scan.pdf")
     arguments = ["batch", str(tmp_path / "scan.pdf"), "--out", str(tmp_path / "archive"), "--workers", "1", "--no-ocr"]
     result = CliRunner().invoke(app, arguments)
-    assert "1 paper has pages that are pictures and wait for OCR." in result.output
+    assert "1 paper has scanned pages that need OCR." in result.output

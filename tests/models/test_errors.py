@@ -39,7 +39,7 @@ def test_the_remedy_stands_under_the_traceback() -> None:
     ("given", "message"),
     [
         (False, "'a.pdf' is encrypted and no password was given."),
-        (True, "'a.pdf' is encrypted and the password given does not open it."),
+        (True, "'a.pdf' is encrypted and the password is wrong."),
     ],
 )
 def test_encrypted_tells_a_missing_password_from_a_wrong_one(given: bool, message: str) -> None:

@@ -1,6 +1,6 @@
 """The `agendaparse` command.
 
-What a command needs is imported when it runs, so that `agendaparse --version` and `--help` answer at once.
+Each command imports what it needs when it runs, so that `--version` and `--help` start quickly.
 """
 
 from __future__ import annotations
@@ -15,17 +15,17 @@ from typing import Annotated
 import typer
 
 from agendaparse import __version__
-from agendaparse.cli import archive, batch, explain, inspect, parse, review
+from agendaparse.cli import archive, batch, check, explain, inspect, parse, review
 from agendaparse.version import PARSER_VERSION
 
 ALLOCATIONS_PER_COLLECTION = 100_000
 
 app = typer.Typer(
     name="agendaparse",
-    help="Turn UK council agenda packs (PDF) into typed, cited data.",
+    help="Turn UK council agenda packs into typed, cited data.",
     epilog="Start with: agendaparse parse pack.pdf --format summary",
     no_args_is_help=True,
-    rich_markup_mode=None,  # plain help is quicker and can be copied from
+    rich_markup_mode=None,  # plain help starts faster and is easier to copy from
     pretty_exceptions_enable=False,
     context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 100},
 )
@@ -37,8 +37,8 @@ def _has_c_reader() -> bool:
     return loader["library"]() is not None
 
 
-def _version(wanted: bool) -> None:
-    if wanted:
+def _version(requested: bool) -> None:
+    if requested:
         reader = "C" if _has_c_reader() else "Python; install with a C compiler for the faster one"
         typer.echo(f"agendaparse {__version__} (parser {PARSER_VERSION}, PDF page reader: {reader})")
         raise typer.Exit
@@ -56,7 +56,7 @@ def main(
         bool, typer.Option("--version", callback=_version, is_eager=True, help="Print the version and exit.")
     ] = False,
 ) -> None:
-    """Turn UK council agenda packs (PDF) into typed, cited data."""
+    """Turn UK council agenda packs into typed, cited data."""
     _spare_the_collector()
     # JSON is UTF-8 whatever the terminal's own encoding is.
     for stream in (sys.stdout, sys.stderr):
@@ -65,7 +65,7 @@ def main(
 
 
 for command in (
-    parse.parse, parse.sections, inspect.inspect, review.review, review.score, batch.batch, archive.query,
-    archive.search, archive.export, explain.schema, explain.explain,
+    parse.parse, parse.sections, inspect.inspect, review.review, review.score, batch.batch, check.check,
+    archive.query, archive.search, archive.export, explain.schema, explain.explain,
 ):  # fmt: skip
     app.command()(command)

@@ -4,16 +4,15 @@ from __future__ import annotations
 
 import os
 import sys
-from collections.abc import Iterable, Sequence
-from itertools import chain
+from collections.abc import Iterable
 from pathlib import Path
-from typing import IO, TYPE_CHECKING, Annotated, Any, Final, Literal
+from typing import TYPE_CHECKING, Annotated, Any, Final, Literal
 
 import typer
 
 from agendaparse.cli.options import (
     EngineOption,
-    FormOption,
+    FormatOption,
     MaxCharsOption,
     OcrOption,
     PagesOption,
@@ -22,9 +21,9 @@ from agendaparse.cli.options import (
     load_profile,
     page_range,
 )
-from agendaparse.cli.output import Output, OutputOption, TableFormat, chosen, exit_codes
-from agendaparse.cli.reading import Reading
-from agendaparse.display.console import harmless, say
+from agendaparse.cli.output import Output, OutputOption, TableFormat, choose_format, exit_codes, write_rows
+from agendaparse.cli.reading import ParseOptions
+from agendaparse.display.console import harmless, print_message
 from agendaparse.errors import UsageError
 
 if TYPE_CHECKING:
@@ -34,19 +33,18 @@ if TYPE_CHECKING:
     from agendaparse.exporters.rowsets import Rowset
 
 
-_HIT: Final = (
+_HIT_COLUMNS: Final = (
     "citation", "council", "committee", "date", "kind", "number", "title", "text", "record_table", "record", "score",
     "agenda_item", "item_title",
 )  # fmt: skip
-"""Columns of what was found."""
 
 SinceRunOption = Annotated[bool, typer.Option("--since-run", help="Only papers that the last `batch` run added.")]
-ArchiveArgument = Annotated[str, typer.Argument(metavar="ARCHIVE", help="Folder or URL that `batch` wrote to.")]
+ArchiveArgument = Annotated[str, typer.Argument(metavar="ARCHIVE", help="The folder or URL that `batch` wrote to.")]
 
 
-def _describe_tables(asked: bool) -> None:
-    """Print what every table and column holds, and end."""
-    if asked:
+def _describe_tables(requested: bool) -> None:
+    """Print the description of every table and column, and exit."""
+    if requested:
         with exit_codes():
             from agendaparse.archive.open import archive_needed
 
@@ -58,10 +56,10 @@ def _describe_tables(asked: bool) -> None:
 
 def query(
     archive: ArchiveArgument,
-    question: Annotated[str, typer.Argument(metavar="SQL", help="One statement that reads, or - for standard input.")],
+    sql: Annotated[str, typer.Argument(metavar="SQL", help="A read-only statement, or - for standard input.")],
     format: Annotated[
         TableFormat | None,
-        typer.Option("--format", "-f", help="A table for people, or what the ending of -o says, unless you choose."),
+        typer.Option("--format", "-f", help="Output format. [default: from the extension of -o, else table]"),
     ] = None,
     output: OutputOption = None,
     since_run: SinceRunOption = False,
@@ -77,38 +75,44 @@ def query(
       agendaparse query archive "show tables"
       agendaparse query archive "select committee, count(*) from resolutions group by all"
       agendaparse query archive "from rag_rows where status = 'red'" -o red.csv
-    """  # noqa: D301 (click wants the real character)
+    """  # noqa: D301 (click needs the \b character itself)
     with exit_codes():
         from agendaparse.archive.open import open_archive
 
-        text = sys.stdin.read() if question == "-" else question
+        text = sys.stdin.read() if sql == "-" else sql
         with open_archive(archive) as opened:
-            _write_answer(opened.sql(text, since_run=since_run), chosen(format, output, "table"), Output(output))
+            _write_result(opened.sql(text, since_run=since_run), choose_format(format, output, "table"), Output(output))
 
 
 def search(
     archive: ArchiveArgument,
     words: Annotated[
-        list[str], typer.Argument(metavar="WORDS", help='Words, "a phrase", begin*; -word after -- must not occur.')
+        list[str], typer.Argument(metavar="WORDS", help='Words, "a phrase" or prefix*. To exclude: -- -word.')
     ],
-    council: Annotated[str | None, typer.Option("--council", help="Words of the council's name.")] = None,
-    committee: Annotated[str | None, typer.Option("--committee", help="Words of the committee's name.")] = None,
-    since: Annotated[str | None, typer.Option("--since", metavar="DATE", help="First date, 2019-12-10.")] = None,
-    until: Annotated[str | None, typer.Option("--until", metavar="DATE", help="Last date.")] = None,
-    kind: Annotated[str | None, typer.Option("--kind", help="minute, resolution, report, appendix and so on.")] = None,
+    council: Annotated[str | None, typer.Option("--council", help="Only councils whose name has these words.")] = None,
+    committee: Annotated[
+        str | None, typer.Option("--committee", help="Only committees whose name has these words.")
+    ] = None,
+    since: Annotated[
+        str | None, typer.Option("--since", metavar="DATE", help="Earliest meeting date, as 2019-12-10.")
+    ] = None,
+    until: Annotated[str | None, typer.Option("--until", metavar="DATE", help="Latest meeting date.")] = None,
+    kind: Annotated[
+        str | None, typer.Option("--kind", help="Only this kind of text: minute, resolution, report, appendix ...")
+    ] = None,
     since_run: SinceRunOption = False,
-    limit: Annotated[int, typer.Option("--limit", "-n", min=1, help="How many at most.")] = 10,
+    limit: Annotated[int, typer.Option("--limit", "-n", min=1, help="Maximum number of hits.")] = 10,
     format: Annotated[
         Literal["text", "csv", "json", "jsonl"] | None,
-        typer.Option("--format", "-f", help="Text for people, or what the ending of -o says, unless you choose."),
+        typer.Option("--format", "-f", help="Output format. [default: from the extension of -o, else text]"),
     ] = None,
     output: OutputOption = None,
     review: Annotated[
         Path | None,
-        typer.Option("--review", metavar="PATH", help="Write the first hit's page, beside what was read from it."),
+        typer.Option("--review", metavar="PATH", help="Write a review page that opens at the first hit."),
     ] = None,
 ) -> None:
-    """Search an archive for words; each hit names its agenda item and page.
+    """Search an archive for words; each hit gives its agenda item and page.
 
     \b
     Examples:
@@ -117,38 +121,38 @@ def search(
       agendaparse search archive budget --kind resolution --format json
       agendaparse search archive budget --review proof.html
       agendaparse search archive budget --since-run --format csv
-    """  # noqa: D301 (click wants the real character)
+    """  # noqa: D301 (click needs the \b character itself)
     with exit_codes():
         from agendaparse.archive.open import open_archive
 
         with open_archive(archive) as opened:
             hits = opened.search(
                 " ".join(words), council=council, committee=committee, since=since, until=until, kind=kind,
-                limit=limit, since_run=since_run, progress=_progress,
+                limit=limit, since_run=since_run, progress=_print_index_progress,
             )  # fmt: skip
             if review is not None and hits:
                 Output(str(review)).write(opened.review(hits[0].citation))
-        target, form = Output(output), chosen(format, output, "text")
-        if form == "json":
+        target, output_format = Output(output), choose_format(format, output, "text")
+        if output_format == "json":
             from pydantic_core import to_json
 
-            with target.one("search.json") as stream:
+            with target.open_single("search.json") as stream:
                 stream.write(to_json([_as_data(hit) for hit in hits], indent=2).decode() + "\n")
-        elif form != "text":
-            with target.one(f"search.{form}") as stream:
-                rows = ([str(hit.citation), *(getattr(hit, name) for name in _HIT[1:])] for hit in hits)
-                _write_rows(stream, _HIT, rows, form)
+        elif output_format != "text":
+            with target.open_single(f"search.{output_format}") as stream:
+                rows = ([str(hit.citation), *(getattr(hit, name) for name in _HIT_COLUMNS[1:])] for hit in hits)
+                write_rows(stream, _HIT_COLUMNS, rows, output_format)
         elif hits:
             target.write("".join(_hit_text(hit, bold=target.on_terminal) for hit in hits))
         if not hits:
-            typer.echo("agendaparse: nothing was found.", err=True)
+            typer.echo("agendaparse: no matches.", err=True)
 
 
 def export(
-    source: Annotated[list[str], typer.Argument(metavar="ARCHIVE|PACK.pdf", help="An archive, or packs.")],
+    source: Annotated[list[str], typer.Argument(metavar="ARCHIVE|PACK.pdf", help="An archive, or papers to parse.")],
     to: Annotated[
         Literal["sqlite", "csv", "jsonl", "chunks", "excel"],
-        typer.Option("--to", "--format", "-f", help="sqlite opens in Datasette; csv writes a folder."),
+        typer.Option("--to", "--format", "-f", help="Output format. csv writes a folder."),
     ],
     output: Annotated[
         str | None,
@@ -156,7 +160,7 @@ def export(
             "--output",
             "-o",
             metavar="PATH",
-            help="The file or folder; named after the source if left out.",
+            help="The file or folder to write. [default: named after the source]",
         ),
     ] = None,
     max_chars: MaxCharsOption = None,
@@ -164,7 +168,7 @@ def export(
     password: PasswordOption = None,
     engine: EngineOption = "auto",
     ocr: OcrOption = None,
-    as_form: FormOption = None,
+    input_format: FormatOption = None,
     profile: ProfileOption = None,
 ) -> None:
     """Export an archive or packs as SQLite, CSV, Excel, JSON Lines or text chunks.
@@ -176,7 +180,7 @@ def export(
       agendaparse export archive --to csv -o tables/
       agendaparse export archive --to chunks -o chunks.jsonl
       agendaparse export *.pdf --to excel -o packs.xlsx
-    """  # noqa: D301 (click wants the real character)
+    """  # noqa: D301 (click needs the \b character itself)
     with exit_codes():
         from agendaparse.archive.open import archive_needed
 
@@ -188,20 +192,20 @@ def export(
         if max_chars is not None and to != "chunks":
             raise UsageError("--max-chars applies only to chunks.", remedy="Use --to chunks.")
         rows = _rowset(
-            source, Reading(page_range(pages), password, engine, ocr, as_form, profile=load_profile(profile))
+            source, ParseOptions(page_range(pages), password, engine, ocr, input_format, profile=load_profile(profile))
         )
         if to == "chunks":
             _warn_of_missing_text(rows)
         if output == "-":
             if to not in ("jsonl", "chunks"):
-                raise UsageError(f"{to} does not go to standard output.", remedy="Name a file with -o.")
-            with Output(output).one("") as stream:
+                raise UsageError(f"{to} cannot be written to standard output.", remedy="Give a path with -o.")
+            with Output(output).open_single("") as stream:
                 stream.writelines(pack_lines(rows) if to == "jsonl" else chunk_lines(rows, max_chars or MAX_CHARS))
             return
-        ending = FORMS[to][0]
-        named = f"{Path(source[0].rstrip('/').rpartition('/')[2]).stem or 'archive'}{ending}"
-        target = Output(output or named, source)
-        place = target.folder / named if target.folder and to != "csv" else Path(output or named)
+        extension = FORMS[to][0]
+        file_name = f"{Path(source[0].rstrip('/').rpartition('/')[2]).stem or 'archive'}{extension}"
+        target = Output(output or file_name, source)
+        place = target.folder / file_name if target.folder and to != "csv" else Path(output or file_name)
         for path in write_chunks(rows, place, max_chars) if max_chars else write(rows, to, place):
             typer.echo(harmless(str(path)))
 
@@ -211,63 +215,47 @@ def _warn_of_missing_text(rowset: Rowset) -> None:
     from agendaparse.exporters.rowsets import rows
 
     if count := len({row["pack"] for row in rows(rowset, "sections") if row["block_count"] is None}):
-        say(f"Papers stored without their text give no chunks: {count}. Run `agendaparse batch` on them again.")
+        print_message(
+            f"Papers stored without their text give no chunks: {count}. Run `agendaparse batch` on them again."
+        )
 
 
-def _rowset(sources: list[str], reading: Reading) -> Rowset:
-    """An archive when the source is one, else packs."""
+def _rowset(sources: list[str], options: ParseOptions) -> Rowset:
+    """Open the source as an archive if it is one, else parse the sources."""
     from agendaparse.archive.open import open_archive
     from agendaparse.exporters.rowsets import ArchiveRows, PackRows
 
     if len(sources) > 1 or Path(sources[0]).is_file() or sources[0] == "-":
-        return PackRows(*map(reading.parse, sources))
+        return PackRows(*map(options.parse, sources))
     return ArchiveRows(open_archive(sources[0]))
 
 
-def _write_answer(answer: duckdb.DuckDBPyRelation, form: TableFormat, target: Output) -> None:
+def _write_result(result: duckdb.DuckDBPyRelation, output_format: TableFormat, target: Output) -> None:
     import duckdb
     import pyarrow as pa
 
     try:
-        columns = answer.columns
-        rows = (row for batch in pa.RecordBatchReader.from_stream(answer) for row in _rows(batch))
-        if form == "table":
+        columns = result.columns
+        rows = (row for batch in pa.RecordBatchReader.from_stream(result) for row in _rows(batch))
+        if output_format == "table":
             from agendaparse.display.answers import print_rows
-            from agendaparse.display.console import printed
+            from agendaparse.display.console import render_text
 
             width = int(os.environ.get("COLUMNS") or 160)
-            text = printed(lambda screen: print_rows(columns, rows, screen), terminal=target.on_terminal, width=width)
-            with target.one("answer.txt", styled=True) as stream:
+            text = render_text(
+                lambda screen: print_rows(columns, rows, screen), terminal=target.on_terminal, width=width
+            )
+            with target.open_single("answer.txt", styled=True) as stream:
                 stream.write(text)
         else:
-            with target.one(f"answer.{form}") as stream:
-                _write_rows(stream, columns, rows, form)
-    except duckdb.Error as error:  # what only comes out while the rows are worked out
-        raise UsageError(f"The question could not be answered: {error}", remedy="Change the statement.") from error
+            with target.open_single(f"answer.{output_format}") as stream:
+                write_rows(stream, columns, rows, output_format)
+    except duckdb.Error as error:  # raised while the rows are computed
+        raise UsageError(f"SQL error: {error}", remedy="Correct the statement.") from error
 
 
 def _rows(batch: Any) -> Iterable[tuple[Any, ...]]:
     return zip(*(column.to_pylist() for column in batch.columns), strict=True)
-
-
-def _write_rows(stream: IO[str], columns: Sequence[str], rows: Iterable[Iterable[Any]], form: str) -> None:
-    """Write rows as they come, as "csv", "json" or "jsonl"."""
-    if form == "csv":
-        from agendaparse.exporters.cells import write_rows
-
-        write_rows(stream, chain([columns], rows))
-        return
-    from pydantic_core import to_json
-
-    objects = (to_json(dict(zip(columns, row, strict=True))).decode() for row in rows)
-    if form == "jsonl":
-        stream.writelines(f"{line}\n" for line in objects)
-        return
-    start = "["
-    for line in objects:
-        stream.write(f"{start}\n  {line}")
-        start = ","
-    stream.write("[]\n" if start == "[" else "\n]\n")
 
 
 def _hit_text(hit: Hit, *, bold: bool) -> str:
@@ -284,12 +272,12 @@ def _as_data(hit: Hit) -> dict[str, Any]:
     from dataclasses import asdict
 
     data = asdict(hit)
-    del data["citation"]["bbox"]  # a place for programs that draw
+    del data["citation"]["bbox"]  # only useful for drawing
     return data | {"citation": data["citation"] | {"text": str(hit.citation)}, "snippet": hit.snippet}
 
 
-def _progress(done: int, total: int) -> None:
-    """Say on a terminal that the index is being made."""
+def _print_index_progress(done: int, total: int) -> None:
+    """Show the progress of building the search index, on a terminal only."""
     if total > 1 and sys.stderr.isatty():
         end = "\n" if done == total else ""
         print(f"\ragendaparse: indexing words, {done} of {total} parts", end=end, file=sys.stderr, flush=True)

@@ -1,10 +1,12 @@
-"""The command `agendaparse batch`."""
+"""The `agendaparse batch` command."""
 
 from __future__ import annotations
 
 import os
+import shlex
 import sys
-from typing import Annotated, Literal
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Annotated, Literal
 
 import typer
 
@@ -14,32 +16,37 @@ from agendaparse.display.console import harmless
 from agendaparse.errors import NOTHING_READ
 from agendaparse.readers.scan.availability import INSTALL, ocr_missing
 
+if TYPE_CHECKING:
+    from agendaparse.batch.run import Summary
+
 
 def batch(
     sources: Annotated[
         list[str],
         typer.Argument(
-            metavar="SOURCE", help="Folders, files, globs, zip files, URLs; - for a list on standard input."
+            metavar="SOURCE", help="Folders, files, globs, zip files or URLs; - reads a list from standard input."
         ),
     ],
     out: Annotated[str, typer.Option("--out", "-o", metavar="ARCHIVE", help="Folder or URL of the archive.")],
     workers: Annotated[
-        int | None, typer.Option("--workers", "-w", min=1, help="Files parsed at once; all processors when left out.")
+        int | None, typer.Option("--workers", "-w", min=1, help="Files to parse at once. [default: one per CPU]")
     ] = None,
-    timeout: Annotated[float, typer.Option("--timeout", min=0.1, metavar="S", help="Seconds one file may take.")] = 300,
-    memory: Annotated[int, typer.Option("--memory", min=64, metavar="MB", help="Memory one file may use.")] = 2048,
+    timeout: Annotated[
+        float, typer.Option("--timeout", min=0.1, metavar="S", help="Time limit per file, in seconds.")
+    ] = 300,
+    memory: Annotated[int, typer.Option("--memory", min=64, metavar="MB", help="Memory limit per file.")] = 2048,
     redo: Annotated[
-        bool, typer.Option("--redo/--resume", help="Parse everything again, or only what is new, changed or outdated.")
+        bool, typer.Option("--redo/--resume", help="Parse every file again, or only new, changed and outdated ones.")
     ] = False,
-    retry: Annotated[bool, typer.Option("--retry-failed", help="Try again what failed before.")] = False,
+    retry: Annotated[bool, typer.Option("--retry-failed", help="Retry the files that failed before.")] = False,
     ocr: OcrOption = None,
     corrections: CorrectionsOption = None,
     profile: ProfileOption = None,
     council: Annotated[
-        str | None, typer.Option("--council", metavar="NAME", help="The council of papers that do not print theirs.")
+        str | None, typer.Option("--council", metavar="NAME", help="The council, for papers that do not name one.")
     ] = None,
     engine: Annotated[
-        Literal["local", "dask", "ray"], typer.Option("--engine", help="Where files are parsed.")
+        Literal["local", "dask", "ray"], typer.Option("--engine", help="Parse locally, or with Dask or Ray.")
     ] = "local",
     cluster: Annotated[
         str | None, typer.Option("--cluster", metavar="ADDRESS", help="A running Dask or Ray cluster.")
@@ -47,8 +54,8 @@ def batch(
 ) -> None:
     """Parse many packs into an archive that you can query.
 
-    A file that cannot be parsed is recorded in the archive with its reason and stops nothing. Ctrl-C, a crash or
-    a power cut lose nothing that was finished: run the same command again and it goes on where it stopped.
+    A file that cannot be parsed is recorded with the reason, and the run continues. Finished files are kept after
+    Ctrl-C, a crash or a power cut: run the same command again to resume.
     The exit code is 7 when a source does not exist or nothing in it could be read.
 
     \b
@@ -58,7 +65,7 @@ def batch(
       find /srv -name '*.pdf' | agendaparse batch - --out archive
       agendaparse batch s3://bucket/packs/ --out s3://bucket/archive
       agendaparse batch packs/ --out archive --engine dask --cluster tcp://10.0.0.1:8786
-    """  # noqa: D301 (click wants the real character)
+    """  # noqa: D301 (click needs the \b character itself)
     with exit_codes():
         from agendaparse.batch import run_batch
 
@@ -67,28 +74,43 @@ def batch(
             sources, out, lines=lines, workers=workers, timeout=timeout, memory=memory, redo=redo, retry=retry, ocr=ocr,
             engine=engine, cluster=cluster, corrections=corrections, council=council, profile=profile,
         )  # fmt: skip
-        failed = "".join(f", {number} {reason}" for reason, number in sorted(summary.failed.items()))
-        typer.echo(
-            f"{summary.parsed} parsed, {summary.duplicates} duplicates, {summary.skipped} unchanged, "
-            f"{sum(summary.failed.values())} failed{failed}; {summary.pages} pages; {summary.links} links"
-        )
-        if summary.upgraded:
-            typer.echo(f"Parsed again because an older version of agendaparse had stored them: {summary.upgraded}.")
-        if summary.reassigned:
-            typer.echo(harmless(f"{summary.reassigned} of the unchanged files are now filed under {council}."))
-        if summary.left:
-            named = [
-                (n, *kind.partition(" of ")) for kind, n in sorted(summary.left.items())
-            ]  # "2 parts of a web page"
-            kinds = ", ".join(f"{n} {kind}{'s' * (n > 1)}{of}{whole}" for n, kind, of, whole in named)
-            typer.echo(f"Not papers, and left: {kinds}.")
-        if summary.pictured:
-            some = "1 paper has" if summary.pictured == 1 else f"{summary.pictured} papers have"
-            remedy = INSTALL if ocr_missing() else "Leave --no-ocr out."
-            typer.echo(f"{some} pages that are pictures and wait for OCR. {remedy}")
-        if summary.empty and not summary.interrupted:
-            typer.echo(harmless(f"Nothing could be read in {', '.join(map(repr, summary.empty))}."))
+        for line in _closing_lines(summary, out, council):
+            typer.echo(harmless(line))
     if summary.interrupted:
         raise typer.Exit(130)
     if summary.empty:
         raise typer.Exit(NOTHING_READ)
+
+
+def _closing_lines(summary: Summary, archive: str, council: str | None) -> Iterator[str]:
+    """Describe what a run did, and what needs attention."""
+    reasons = "".join(f", {number} {reason}" for reason, number in sorted(summary.failed.items()))
+    yield (
+        f"{summary.parsed} parsed, {summary.duplicates} duplicates, {summary.skipped} unchanged, "
+        f"{sum(summary.failed.values())} failed{reasons}; {summary.pages} pages; {summary.links} links"
+    )
+    if summary.upgraded:
+        yield f"Parsed again because an older version of agendaparse had stored them: {summary.upgraded}."
+    if summary.reassigned:
+        yield f"{summary.reassigned} of the unchanged files are now assigned to {council}."
+    if summary.left:
+        kinds = ", ".join(_counted(number, kind) for kind, number in sorted(summary.left.items()))
+        yield f"Skipped because they are not papers: {kinds}."
+    if summary.pictured:
+        papers = "1 paper has" if summary.pictured == 1 else f"{summary.pictured} papers have"
+        yield f"{papers} scanned pages that need OCR. {INSTALL if ocr_missing() else 'Run again without --no-ocr.'}"
+    if summary.needs_review:
+        yield (
+            f"{summary.needs_review} of the {_counted(summary.parsed, 'paper')} parsed "
+            f"need{'s' * (summary.needs_review == 1)} review. Run: agendaparse check {shlex.quote(archive)}"
+        )
+    elif summary.parsed:
+        yield "None of the papers parsed needs review."
+    if summary.empty and not summary.interrupted:
+        yield f"Nothing could be read in {', '.join(map(repr, summary.empty))}."
+
+
+def _counted(number: int, noun: str) -> str:
+    """A number with a noun: "1 picture", "2 parts of a web page"."""
+    head, of, rest = noun.partition(" of ")
+    return f"{number} {head}{'s' * (number != 1)}{of}{rest}"

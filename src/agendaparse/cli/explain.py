@@ -1,4 +1,4 @@
-"""The commands that explain what is printed: `schema` and `explain`."""
+"""The `schema` and `explain` commands."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from agendaparse.errors import EXIT_CODES
 
 
 def schema() -> None:
-    """Print the JSON Schema of what `parse` prints.
+    """Print the JSON Schema of the output of `parse`.
 
     \b
     Example:
       agendaparse schema > agendapack.schema.json
-    """  # noqa: D301 (click wants the real character)
+    """  # noqa: D301 (click needs the \b character itself)
     from agendaparse.schema import schema_text
 
     typer.echo(schema_text(), nl=False)
@@ -24,17 +24,17 @@ def schema() -> None:
 
 def explain(
     code: Annotated[
-        str | None, typer.Argument(metavar="CODE", help="A diagnostic's code or an exit code.", show_default=False)
+        str | None, typer.Argument(metavar="CODE", help="A diagnostic code or an exit code.", show_default=False)
     ] = None,
 ) -> None:
-    """Explain a diagnostic or an exit code, and what to do about it; without CODE, list them all.
+    """Explain a diagnostic code or an exit code. Without CODE, list them all.
 
     \b
     Examples:
       agendaparse explain page-range-mismatch
       agendaparse explain 5
       agendaparse explain
-    """  # noqa: D301 (click wants the real character)
+    """  # noqa: D301 (click needs the \b character itself)
     with exit_codes():
         from agendaparse.diagnostics import CATALOGUE
         from agendaparse.diagnostics import explain as explain_diagnostic

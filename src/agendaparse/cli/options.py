@@ -1,4 +1,4 @@
-"""Options that the commands which read a file have in common."""
+"""Options shared by the commands that parse files."""
 
 from __future__ import annotations
 
@@ -15,35 +15,33 @@ if TYPE_CHECKING:
 
 EngineName = Literal["auto", "pdfium", "pdfplumber"]
 TablesName = Literal["auto", "camelot"]
-FileArgument = Annotated[str, typer.Argument(metavar="FILE", help="A PDF, or - for standard input.")]
+FileArgument = Annotated[str, typer.Argument(metavar="FILE", help="A paper, or - for standard input.")]
 PagesOption = Annotated[
     str | None,
-    typer.Option("--pages", metavar="1-40", help="Read only these physical pages: 7, 1-40, 10- or -5."),
+    typer.Option("--pages", metavar="1-40", help="Read only these PDF pages: 7, 1-40, 10- or -5."),
 ]
 PasswordOption = Annotated[
     str | None,
-    typer.Option("--password", envvar="AGENDAPARSE_PASSWORD", help="What opens an encrypted PDF."),
+    typer.Option("--password", envvar="AGENDAPARSE_PASSWORD", help="The password of an encrypted PDF."),
 ]
-EngineOption = Annotated[
-    EngineName, typer.Option("--engine", help="What reads pages; pdfplumber is a slow second opinion.")
-]
+EngineOption = Annotated[EngineName, typer.Option("--engine", help="The PDF engine. pdfplumber is slower.")]
 OcrOption = Annotated[
     bool | None,
     typer.Option(
         "--ocr/--no-ocr",
-        help="Read pages that are pictures by OCR. [default: where it is installed]",
+        help="Use OCR on scanned pages. [default: if OCR is installed]",
         show_default=False,
     ),
 ]
 TablesOption = Annotated[
-    TablesName, typer.Option("--tables", help="What reads the cells of tables in a PDF; camelot is slow.")
+    TablesName, typer.Option("--tables", help="The reader for table cells in a PDF. camelot is slower.")
 ]
 CorrectionsOption = Annotated[
     Path | None,
     typer.Option(
         "--corrections",
         metavar="PATH",
-        help="Corrections saved in a review: a file, or a folder of them. They are applied to the papers they are of.",
+        help="Apply corrections saved from a review page: a file, or a folder of them.",
     ),
 ]
 ProfileOption = Annotated[
@@ -60,12 +58,12 @@ PartsOption = Annotated[
 ]
 MaxCharsOption = Annotated[
     int | None,
-    typer.Option("--max-chars", min=1, metavar="N", help="Length of the longest chunk. [default: 1500]"),
+    typer.Option("--max-chars", min=1, metavar="N", help="Maximum length of a chunk. [default: 1500]"),
 ]
-FormName = Literal["pdf", "docx", "doc", "rtf", "odt", "markdown", "html", "text", "hocr", "alto", "pdf2xml"]
-FormOption = Annotated[
-    FormName | None,
-    typer.Option("--as", help="Read the file as this, whatever its content looks like.", show_default=False),
+FormatName = Literal["pdf", "docx", "doc", "rtf", "odt", "markdown", "html", "text", "hocr", "alto", "pdf2xml"]
+FormatOption = Annotated[
+    FormatName | None,
+    typer.Option("--as", help="The input format. [default: detected from the content]", show_default=False),
 ]
 
 
@@ -85,20 +83,22 @@ def page_range(text: str | None) -> range | None:
         text: "7", "1-40", "10-" or "-5" (the first five); None for all pages.
 
     Returns:
-        The physical pages, or None for all.
+        The PDF pages, or None for all.
 
     Raises:
-        UsageError: It is none of these.
+        UsageError: The text is not a valid range.
     """
     if text is None:
         return None
     found = re.fullmatch(r"\s*(\d{1,9})?\s*(?:([-\u2013:])\s*(\d{1,9})?)?\s*", text, re.ASCII)
-    remedy = "Write one page or one run of physical pages: 7, 1-40, 10- or -5."
+    remedy = "Give one PDF page or a range: 7, 1-40, 10- or -5."
     if not found or not any(found.groups()[::2]):
         raise UsageError(f"{text!r} is not a range of pages.", remedy=remedy)
     start, dash, end = found.groups()
     first = int(start) if start else 1
     last = int(end) if end else first if not dash else 10**9
     if first < 1 or last < first:
-        raise UsageError(f"There are no pages {text.strip()}: pages count from 1, upwards.", remedy=remedy)
+        raise UsageError(
+            f"There are no pages {text.strip()}: a range starts at 1 or more and counts up.", remedy=remedy
+        )
     return range(first, last + 1)

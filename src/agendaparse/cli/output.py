@@ -1,19 +1,19 @@
-"""What the commands have in common at their end: where the answer goes, and the exit code."""
+"""Output handling shared by the commands: the destination, the format and the exit code."""
 
 from __future__ import annotations
 
 import os
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from io import TextIOBase
 from itertools import chain, count
 from pathlib import Path
-from typing import IO, Annotated, Literal, TypeVar, cast
+from typing import IO, Annotated, Any, Literal, TypeVar, cast
 
 import typer
 
-from agendaparse.display.console import complain, harmless, say
+from agendaparse.display.console import harmless, print_error, print_message
 from agendaparse.errors import AgendaParseError, SourceError, UsageError
 
 F = TypeVar("F", bound=str)
@@ -25,62 +25,62 @@ OutputOption = Annotated[
         "--output",
         "-o",
         metavar="PATH",
-        help="Write to this file, to files of their own in the folder DIR/, or to standard output (-).",
+        help="A file, a folder (DIR/) for one file per input, or - for standard output.",
     ),
 ]
 
 
-class Outcome:
-    """The exit code so far: that of the worst."""
+class ExitStatus:
+    """The highest exit code so far."""
 
     def __init__(self) -> None:
-        """Begin with success."""
+        """Start with success."""
         self.code = 0
 
     def failed(self, error: AgendaParseError) -> None:
-        """Say what went wrong, and remember its exit code."""
-        complain(error)
+        """Print an error and record its exit code."""
+        print_error(error)
         self.code = max(self.code, error.exit_code)
 
 
 @contextmanager
-def exit_codes() -> Iterator[Outcome]:
+def exit_codes() -> Iterator[ExitStatus]:
     """Turn exceptions into messages and exit codes."""
-    outcome = Outcome()
+    status = ExitStatus()
     try:
-        yield outcome
+        yield status
         sys.stdout.flush()
     except AgendaParseError as error:
-        outcome.failed(error)
-    except BrokenPipeError:  # who read the answer has had enough
+        status.failed(error)
+    except BrokenPipeError:  # the reader closed the pipe, as `head` does
         raise
     except OSError as error:
         if error.filename is None:
-            sys.stdout = open(os.devnull, "w")  # noqa: SIM115 (what it still holds would fail again at the end)
-        outcome.failed(SourceError.for_writing(error.filename or "standard output", error))
-    if outcome.code:
-        raise typer.Exit(outcome.code)
+            sys.stdout = open(os.devnull, "w")  # noqa: SIM115 (buffered output would fail again at exit)
+        status.failed(SourceError.for_writing(error.filename or "standard output", error))
+    if status.code:
+        raise typer.Exit(status.code)
 
 
 class Output:
-    """Where the answer of a command goes.
+    """The destination of a command's output.
 
     Attributes:
-        folder: The folder in which each input gets a file of its own, or None.
-        to_file: Whether it is one file.
-        on_terminal: Whether somebody reads it on a terminal; what is written there must be `harmless`.
+        folder: The folder in which each input gets its own file, or None.
+        to_file: Whether the destination is a single file.
+        on_terminal: Whether it is a terminal, for which control characters must be escaped.
     """
 
     def __init__(self, path: str | None, sources: Sequence[str] = ()) -> None:
-        """Understand `--output`.
+        """Interpret `--output`.
 
         Args:
-            path: What was given: a file, a folder ("out/" is made when it does not exist), "-" or None.
-            sources: The files that are read, which are never written over.
+            path: A file, a folder (created if it ends in "/"), "-" or None.
+            sources: The input files, which are never overwritten.
 
         Raises:
-            UsageError: It is one of the sources.
-            SourceError: The folder cannot be made.
+            UsageError: The path is one of the inputs.
+            SourceError: The folder cannot be created.
         """
         self._sources = {os.path.realpath(source) for source in sources}
         self._file = None if path in (None, "-") else Path(path or "")
@@ -92,23 +92,23 @@ class Output:
             except OSError as error:
                 raise SourceError.for_writing(self.folder, error) from error
         if self._file is not None and os.path.realpath(self._file) in self._sources:
-            raise UsageError(f"{path!r} is the file that is read.", remedy="Name another file with -o.")
+            raise UsageError(f"{path!r} is an input file.", remedy="Give another path with -o.")
         self.to_file = self._file is not None
         self.on_terminal = not self.to_file and self.folder is None and sys.stdout.isatty()
 
     def write(self, text: str) -> None:
-        """Write all of the answer at once."""
+        """Write the whole output at once."""
         with self.stream() as stream:
             stream.write(text)
 
     @contextmanager
-    def stream(self, place: Path | None = None) -> Iterator[IO[str]]:
-        """Open the answer for writing; a file appears whole or not at all.
+    def stream(self, path: Path | None = None) -> Iterator[IO[str]]:
+        """Open the output for writing. A file is written atomically.
 
         Args:
-            place: One of `places`; where the command was told to write when None.
+            path: A path from `paths_for`. The default is the destination itself.
         """
-        target = place or self._file
+        target = path or self._file
         if target is None:
             yield sys.stdout
             return
@@ -118,44 +118,44 @@ class Output:
             yield file
 
     @contextmanager
-    def one(self, name: str, *, styled: bool = False) -> Iterator[IO[str]]:
-        """Open the one answer of a command for writing.
+    def open_single(self, name: str, *, styled: bool = False) -> Iterator[IO[str]]:
+        """Open the output of a command that has only one.
 
         Args:
-            name: What it is called in a folder.
-            styled: Whether what is written is safe for a terminal already.
+            name: Its file name if the destination is a folder.
+            styled: Whether the text is already safe for a terminal.
         """
         with self.stream(self.folder / name if self.folder else None) as stream:
-            yield _Screen(stream) if self.on_terminal and not styled else stream
+            yield _EscapingStream(stream) if self.on_terminal and not styled else stream
 
-    def places(self, files: Sequence[str], ending: str) -> list[Path]:
-        """A file in the folder for each input, named after it; where two would have one name, the later gets a number.
+    def paths_for(self, files: Sequence[str], extension: str) -> list[Path]:
+        """Choose a path in the folder for each input, named after it and numbered if the name is taken.
 
         Args:
             files: The inputs.
-            ending: What their names end in.
+            extension: The extension of the output files.
 
         Returns:
-            As many different files, none of them an input.
+            A distinct path for each input. None of them is an input.
         """
         assert self.folder is not None
-        plain = {f"{stem(file)}{ending}".casefold() for file in files}
+        plain = {f"{stem(file)}{extension}".casefold() for file in files}
         found: dict[str, Path] = {}
         for file in files:
-            numbered = (f"{stem(file)}-{number}{ending}" for number in count(2))
-            names = chain([f"{stem(file)}{ending}"], (name for name in numbered if name.casefold() not in plain))
+            numbered = (f"{stem(file)}-{number}{extension}" for number in count(2))
+            names = chain([f"{stem(file)}{extension}"], (name for name in numbered if name.casefold() not in plain))
             name = next(name for name in names if name.casefold() not in found and not self._is_source(name))
             found[name.casefold()] = self.folder / name
-            if name != f"{stem(file)}{ending}":
-                say(f"{file!r} goes to {str(self.folder / name)!r}.")
+            if name != f"{stem(file)}{extension}":
+                print_message(f"The output for {file!r} is written to {str(self.folder / name)!r}.")
         return list(found.values())
 
     def _is_source(self, name: str) -> bool:
         return self.folder is not None and os.path.realpath(self.folder / name) in self._sources
 
 
-class _Screen(TextIOBase, IO[str]):
-    """A terminal that is not steered by what is written."""
+class _EscapingStream(TextIOBase, IO[str]):
+    """A stream that escapes terminal control characters."""
 
     def __init__(self, stream: IO[str]) -> None:
         self._stream = stream
@@ -164,12 +164,32 @@ class _Screen(TextIOBase, IO[str]):
         return self._stream.write(harmless(text))
 
 
-def chosen(format: F | None, output: str | None, usual: F) -> F:
-    """The form that was asked for, else the one that the ending of `--output` names, else the usual one."""
-    ending = Path(output or "").suffix.removeprefix(".").lower()
-    return format or (cast("F", ending) if ending in ("csv", "json", "jsonl") else usual)
+def write_rows(stream: IO[str], columns: Sequence[str], rows: Iterable[Iterable[Any]], output_format: str) -> None:
+    """Stream rows as "csv", "json" or "jsonl"."""
+    if output_format == "csv":
+        from agendaparse.exporters import cells
+
+        cells.write_rows(stream, chain([columns], rows))
+        return
+    from pydantic_core import to_json
+
+    objects = (to_json(dict(zip(columns, row, strict=True))).decode() for row in rows)
+    if output_format == "jsonl":
+        stream.writelines(f"{line}\n" for line in objects)
+        return
+    start = "["
+    for line in objects:
+        stream.write(f"{start}\n  {line}")
+        start = ","
+    stream.write("[]\n" if start == "[" else "\n]\n")
+
+
+def choose_format(format: F | None, output: str | None, default: F) -> F:
+    """The requested format, else the one that the extension of `--output` gives, else the default."""
+    extension = Path(output or "").suffix.removeprefix(".").lower()
+    return format or (cast("F", extension) if extension in ("csv", "json", "jsonl") else default)
 
 
 def stem(file: str) -> str:
-    """A file's name without folder and ending."""
+    """A file's name without its folder and extension."""
     return "stdin" if file == "-" else Path(file).stem

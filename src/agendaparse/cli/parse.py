@@ -1,4 +1,4 @@
-"""The commands `agendaparse parse`, which prints what a pack holds, and `sections`, which prints how it is split."""
+"""The `parse` command, which prints a pack's data, and `sections`, which prints how it is split."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import typer
 from agendaparse.cli.options import (
     CorrectionsOption,
     EngineOption,
-    FormOption,
+    FormatOption,
     MaxCharsOption,
     OcrOption,
     PagesOption,
@@ -20,8 +20,8 @@ from agendaparse.cli.options import (
     load_profile,
     page_range,
 )
-from agendaparse.cli.output import Output, OutputOption, TableFormat, chosen, exit_codes
-from agendaparse.cli.reading import Reading, write_each
+from agendaparse.cli.output import Output, OutputOption, TableFormat, choose_format, exit_codes
+from agendaparse.cli.reading import ParseOptions, write_each
 from agendaparse.display.console import harmless
 from agendaparse.errors import UsageError
 
@@ -29,19 +29,21 @@ if TYPE_CHECKING:
     from agendaparse.models import AgendaPack, PartName
 
 
-_ENDINGS = {"json": ".json", "jsonl": ".jsonl", "markdown": ".md", "chunks": ".chunks.jsonl", "summary": ".txt"}
-"""The formats of `parse`, and the endings of their files."""
+_EXTENSIONS = {"json": ".json", "jsonl": ".jsonl", "markdown": ".md", "chunks": ".chunks.jsonl", "summary": ".txt"}
+"""The formats of `parse`, and their file extensions."""
 
 
 def parse(
-    files: Annotated[list[str], typer.Argument(metavar="FILE", help="PDFs, or - for standard input.")],
+    files: Annotated[
+        list[str], typer.Argument(metavar="FILE", help="Papers (PDF, Word, HTML ...), or - for standard input.")
+    ],
     format: Annotated[
         str | None,
         typer.Option(
             "--format",
             "-f",
-            metavar=f"[{'|'.join(_ENDINGS)}]",
-            help="By default json for one file, jsonl for several, and markdown for -o FILE.md.",
+            metavar=f"[{'|'.join(_EXTENSIONS)}]",
+            help="Output format. [default: json for one file, jsonl for several, markdown for -o FILE.md]",
         ),
     ] = None,
     max_chars: MaxCharsOption = None,
@@ -50,44 +52,42 @@ def parse(
     password: PasswordOption = None,
     engine: EngineOption = "auto",
     ocr: OcrOption = None,
-    as_form: FormOption = None,
+    input_format: FormatOption = None,
     profile: ProfileOption = None,
     tables: TablesOption = "auto",
     corrections: CorrectionsOption = None,
     parts: PartsOption = None,
-    merge: Annotated[
-        bool, typer.Option("--merge", help="Take the files for one pack that was published in parts.")
-    ] = False,
+    merge: Annotated[bool, typer.Option("--merge", help="Treat the files as the parts of one pack.")] = False,
 ) -> None:
     """Parse packs and print them as JSON, Markdown or chunks.
 
-    One file gives one JSON object; several give one object a line (jsonl). A file that cannot be parsed is
-    reported on standard error and the others are parsed; the exit code is then that of the worst. Besides PDF,
-    packs are read from Word, Markdown, HTML, plain text, hOCR and ALTO.
+    One file gives one JSON object; several give one object per line (jsonl). A file that cannot be parsed is
+    reported on standard error, the others are still parsed, and the command ends with the highest exit code. The
+    input can be PDF, Word, Markdown, HTML, plain text, hOCR or ALTO.
 
     \b
     Examples:
       agendaparse parse pack.pdf                        JSON on standard output
-      agendaparse parse pack.pdf --format summary       a table for people
+      agendaparse parse pack.pdf --format summary       a readable summary
       agendaparse parse pack.pdf --format markdown      all the text
       agendaparse parse pack.pdf --format chunks        JSON Lines for search and retrieval
       agendaparse parse pack.pdf -o pack.json           JSON into a file
-      agendaparse parse *.pdf -o packs.jsonl            one line a pack
-      agendaparse parse *.pdf -o parsed/                one JSON file a pack, in this folder
+      agendaparse parse *.pdf -o packs.jsonl            one line per pack
+      agendaparse parse *.pdf -o parsed/                one JSON file per pack, in this folder
       agendaparse parse pack.pdf --pages 1-40           only the first forty pages
       agendaparse parse pack.pdf --parts agenda         only the agenda, from the first pages
-      agendaparse parse front.pdf report.pdf --merge    one pack of several files
-      agendaparse parse pack.pdf --corrections c.json   with what was corrected in a review
+      agendaparse parse front.pdf report.pdf --merge    several files as one pack
+      agendaparse parse pack.pdf --corrections c.json   with corrections from a review page
       curl -s URL | agendaparse parse -                 from standard input
-    """  # noqa: D301 (click wants the real character)
-    with exit_codes() as outcome:
-        format = _checked(format or ("markdown" if (output or "").lower().endswith(".md") else None), max_chars)
-        reading = Reading(
+    """  # noqa: D301 (click needs the \b character itself)
+    with exit_codes() as status:
+        format = _checked_format(format or ("markdown" if (output or "").lower().endswith(".md") else None), max_chars)
+        options = ParseOptions(
             page_range(pages),
             password,
             engine,
             ocr,
-            as_form,
+            input_format,
             tables,
             corrections,
             _part_names(parts),
@@ -95,30 +95,32 @@ def parse(
         )
         target = Output(output, files)
         if merge and len(files) > 1:
-            form = format or "json"
-            text = _text(reading.parse(files), form, max_chars, terminal=target.on_terminal)
+            output_format = format or "json"
+            text = _render(options.parse(files), output_format, max_chars, terminal=target.on_terminal)
             if target.folder:
-                with target.stream(target.places(files[:1], _ENDINGS[form])[0]) as stream:
+                with target.stream(target.paths_for(files[:1], _EXTENSIONS[output_format])[0]) as stream:
                     stream.write(text)
             else:
                 target.write(text)
             return
-        form = format or ("json" if len(files) == 1 or target.folder else "jsonl")
+        output_format = format or ("json" if len(files) == 1 or target.folder else "jsonl")
         write_each(
             files,
-            reading,
-            lambda pack: _text(pack, form, max_chars, terminal=target.on_terminal),
-            _ENDINGS[form],
+            options,
+            lambda pack: _render(pack, output_format, max_chars, terminal=target.on_terminal),
+            _EXTENSIONS[output_format],
             target,
-            outcome,
+            status,
         )
 
 
 def sections(
-    file: Annotated[list[str], typer.Argument(metavar="FILE", help="PDFs, or - for standard input.")],
+    file: Annotated[
+        list[str], typer.Argument(metavar="FILE", help="Papers (PDF, Word, HTML ...), or - for standard input.")
+    ],
     format: Annotated[
         TableFormat | None,
-        typer.Option("--format", "-f", help="A table for people, or what the ending of -o says, unless you choose."),
+        typer.Option("--format", "-f", help="Output format. [default: from the extension of -o, else table]"),
     ] = None,
     json: Annotated[bool, typer.Option("--json", help="The same as --format json.")] = False,
     output: OutputOption = None,
@@ -126,7 +128,7 @@ def sections(
     password: PasswordOption = None,
     engine: EngineOption = "auto",
     ocr: OcrOption = None,
-    as_form: FormOption = None,
+    input_format: FormatOption = None,
     profile: ProfileOption = None,
 ) -> None:
     """Show how a pack is split: which pages are the agenda, minutes, reports, appendices.
@@ -136,17 +138,17 @@ def sections(
       agendaparse sections pack.pdf
       agendaparse sections pack.pdf --format json
       agendaparse sections *.pdf -o sections.csv
-    """  # noqa: D301 (click wants the real character)
-    with exit_codes() as outcome:
+    """  # noqa: D301 (click needs the \b character itself)
+    with exit_codes() as status:
         from agendaparse.display.sections import HEADER, sections_text
 
-        form = "json" if json else chosen(format, output, "table")
-        reading = Reading(page_range(pages), password, engine, ocr, as_form, profile=load_profile(profile))
+        output_format = "json" if json else choose_format(format, output, "table")
+        options = ParseOptions(page_range(pages), password, engine, ocr, input_format, profile=load_profile(profile))
         target = Output(output, file)
         write_each(
-            file, reading, lambda pack: sections_text(pack, form, terminal=target.on_terminal),
-            ".txt" if form == "table" else f".{form}", target, outcome,
-            header=HEADER if form == "csv" else "",
+            file, options, lambda pack: sections_text(pack, output_format, terminal=target.on_terminal),
+            ".txt" if output_format == "table" else f".{output_format}", target, status,
+            header=HEADER if output_format == "csv" else "",
         )  # fmt: skip
 
 
@@ -158,28 +160,31 @@ def _part_names(option: str | None) -> tuple[PartName, ...] | None:
     return checked_parts(option.replace(",", " ").replace("-", "_").split())
 
 
-def _checked(form: str | None, max_chars: int | None) -> str | None:
+def _checked_format(output_format: str | None, max_chars: int | None) -> str | None:
     """Return the value of `--format` if `parse` has that format and the other options fit it."""
-    if form in ("csv", "excel", "sqlite"):
-        raise UsageError("A pack is several tables.", remedy=f"Run: agendaparse export FILE --to {form}")
-    if form is not None and form not in _ENDINGS:
-        raise UsageError(f"There is no format {form!r}.", remedy=f"Use one of: {', '.join(_ENDINGS)}.")
-    if max_chars is not None and form != "chunks":
+    if output_format in ("csv", "excel", "sqlite"):
+        raise UsageError(
+            "A pack is several tables, so this format needs `export`.",
+            remedy=f"Run: agendaparse export FILE --to {output_format}",
+        )
+    if output_format is not None and output_format not in _EXTENSIONS:
+        raise UsageError(f"There is no format {output_format!r}.", remedy=f"Use one of: {', '.join(_EXTENSIONS)}.")
+    if max_chars is not None and output_format != "chunks":
         raise UsageError("--max-chars applies only to chunks.", remedy="Add --format chunks.")
-    return form
+    return output_format
 
 
-def _text(pack: AgendaPack, form: str, max_chars: int | None, *, terminal: bool) -> str:
-    if form == "summary":
-        from agendaparse.display.console import printed
+def _render(pack: AgendaPack, output_format: str, max_chars: int | None, *, terminal: bool) -> str:
+    if output_format == "summary":
+        from agendaparse.display.console import render_text
         from agendaparse.display.summary import print_summary
 
-        return printed(lambda console: print_summary(pack, console), terminal=terminal)
-    if form == "markdown":
+        return render_text(lambda console: print_summary(pack, console), terminal=terminal)
+    if output_format == "markdown":
         text = pack.to_markdown() + "\n"  # an empty line separates it from the next file's
-    elif form == "chunks":
+    elif output_format == "chunks":
         chunks = pack.chunks() if max_chars is None else pack.chunks(max_chars)
         text = "".join(f"{chunk.to_json()}\n" for chunk in chunks)
     else:
-        text = pack.to_json(indent=2 if form == "json" else None) + "\n"
+        text = pack.to_json(indent=2 if output_format == "json" else None) + "\n"
     return harmless(text) if terminal else text

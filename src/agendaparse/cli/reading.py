@@ -1,4 +1,4 @@
-"""Reading the files that a command is given, and writing an answer for each."""
+"""Parse the files given to a command, and write the output for each."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from agendaparse.cli.options import EngineName, FormName, TablesName
-from agendaparse.cli.output import Outcome, Output
+from agendaparse.cli.options import EngineName, FormatName, TablesName
+from agendaparse.cli.output import ExitStatus, Output
 from agendaparse.errors import AgendaParseError, UsageError
 
 if TYPE_CHECKING:
@@ -19,14 +19,14 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True)
-class Reading:
-    """How files are read: the options of `parse`."""
+class ParseOptions:
+    """The command-line options that are passed on to `agendaparse.parse`."""
 
     pages: range | None = None
     password: str | None = None
     engine: EngineName = "auto"
     ocr: bool | None = None
-    form: FormName | None = None
+    form: FormatName | None = None
     tables: TablesName = "auto"
     corrections: Path | None = None
     parts: tuple[PartName, ...] | None = None
@@ -57,38 +57,38 @@ class Reading:
 
 def write_each(
     files: Sequence[str],
-    reading: Reading,
+    options: ParseOptions,
     render: Callable[[AgendaPack], str],
-    ending: str,
+    extension: str,
     target: Output,
-    outcome: Outcome,
+    status: ExitStatus,
     *,
     header: str = "",
 ) -> None:
-    """Parse files and write what is wanted of each, into files of their own or one after the other.
+    """Parse files and write the output of each, to separate files or one after another.
 
     Args:
-        files: The files.
-        reading: How they are read.
-        render: Puts a pack into words; what it gives is safe for a terminal.
-        ending: What the names of files in a folder end in.
-        target: Where to write.
-        outcome: Told of files that cannot be parsed; they do not stop the others.
-        header: What stands above the first, and in each file.
+        files: The inputs.
+        options: The options for parsing.
+        render: Formats a pack as text that is safe for a terminal.
+        extension: The extension of output files in a folder.
+        target: The destination.
+        status: Records files that cannot be parsed. They do not stop the others.
+        header: Written before the first output, or at the start of each separate file.
 
     Raises:
-        UsageError: Several files do not fit into one JSON value.
+        UsageError: Several packs would be written as one JSON value.
     """
-    if ending == ".json" and len(files) > 1 and not target.folder:
+    if extension == ".json" and len(files) > 1 and not target.folder:
         raise UsageError(
-            "Several packs do not fit into one JSON object.",
-            remedy="Use --format jsonl (one object a line), or give a folder with -o DIR/.",
+            "The json format holds only one pack.",
+            remedy="Use --format jsonl (one object per line), or give a folder with -o DIR/.",
         )
-    texts = (_rendered(file, reading, render, outcome) for file in files)
+    texts = (_render_file(file, options, render, status) for file in files)
     if target.folder:
-        for place, text in zip(target.places(files, ending), texts, strict=True):
+        for path, text in zip(target.paths_for(files, extension), texts, strict=True):
             if text is not None:
-                with target.stream(place) as stream:
+                with target.stream(path) as stream:
                     stream.write(header + text)
         return
     if target.to_file:  # which stays as it is when nothing can be parsed
@@ -102,20 +102,22 @@ def write_each(
             header = ""
 
 
-def _rendered(file: str, reading: Reading, render: Callable[[AgendaPack], str], outcome: Outcome) -> str | None:
-    """What is wanted of a file; None, and a message, when it cannot be parsed."""
+def _render_file(
+    file: str, options: ParseOptions, render: Callable[[AgendaPack], str], status: ExitStatus
+) -> str | None:
+    """Parse and format a file. If it cannot be parsed, print the error and return None."""
     try:
-        return render(reading.parse(file))
+        return render(options.parse(file))
     except AgendaParseError as error:
-        outcome.failed(error)
-    except Exception as error:  # a defect of ours must not cost the other files
+        status.failed(error)
+    except Exception as error:  # a bug must not stop the other files
         if os.environ.get("AGENDAPARSE_DEBUG"):
             raise
-        outcome.failed(
+        status.failed(
             AgendaParseError(
                 f"{file!r} could not be parsed: {type(error).__name__}: {error}",
-                remedy="This is a defect of agendaparse: report it with the file and the version. "
-                "AGENDAPARSE_DEBUG=1 shows where it happened.",
+                remedy="This is a bug in agendaparse: report it with the file and the version. "
+                "AGENDAPARSE_DEBUG=1 prints the traceback.",
             )
         )
     return None

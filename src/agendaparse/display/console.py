@@ -13,15 +13,15 @@ if TYPE_CHECKING:
     from rich.console import Console
     from rich.progress import Progress, TaskID
 
-LONG = 30  # pages; shorter files are read before a bar would be noticed
+MIN_PAGES_FOR_BAR = 30  # pages; shorter files are read before a bar would be noticed
 
 
-def complain(error: AgendaParseError) -> None:
+def print_error(error: AgendaParseError) -> None:
     """Say on standard error what happened and what to do next."""
-    say(f"{error}\n  What to do: {error.remedy}")
+    print_message(f"{error}\n  What to do: {error.remedy}")
 
 
-def say(message: str) -> None:
+def print_message(message: str) -> None:
     """Write a message to standard error."""
     print(harmless(f"agendaparse: {message}"), file=sys.stderr)
 
@@ -38,7 +38,7 @@ def harmless(text: str) -> str:
     return text.translate(_STEERING)
 
 
-def printed(show: Callable[[Console], None], *, terminal: bool, width: int = 120) -> str:
+def render_text(show: Callable[[Console], None], *, terminal: bool, width: int = 120) -> str:
     """What is shown on a console, as text that is safe for a terminal.
 
     Args:
@@ -90,7 +90,7 @@ class PageBar:
 
     def step(self, done: int, total: int) -> None:
         """Show that `done` of `total` pages are read."""
-        if total < LONG or not sys.stderr.isatty():
+        if total < MIN_PAGES_FOR_BAR or not sys.stderr.isatty():
             return
         if self._bar is None:
             from rich.console import Console

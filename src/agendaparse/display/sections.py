@@ -8,7 +8,7 @@ from typing import Final
 
 from pydantic_core import to_json
 
-from agendaparse.display.console import harmless, printed
+from agendaparse.display.console import harmless, render_text
 from agendaparse.exporters.cells import write_rows
 from agendaparse.models import AgendaPack
 
@@ -31,7 +31,7 @@ def sections_text(pack: AgendaPack, form: str, *, terminal: bool) -> str:
         from agendaparse.display.summary import print_part
 
         part = sections_part(pack.sections)._replace(title=f"Sections of {pack.source.name or 'the document'}")
-        return printed(lambda console: print_part(part, console), terminal=terminal)
+        return render_text(lambda console: print_part(part, console), terminal=terminal)
     listed = [section.model_dump(mode="json", exclude={"blocks"}) for section in pack.sections]
     if form == "json":
         text = to_json(listed, indent=2).decode() + "\n"

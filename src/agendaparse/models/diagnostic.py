@@ -1,4 +1,4 @@
-"""What was doubtful, repaired or inconsistent."""
+"""Reports of anything uncertain, repaired or inconsistent."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from agendaparse.diagnostics import CATALOGUE, Severity, explain
 from agendaparse.models.common import CountMap, Evidence, FrozenMap, Record
 
 
-def _usual_severity(data: dict[str, Any]) -> Severity:
+def _default_severity(data: dict[str, Any]) -> Severity:
     return CATALOGUE[data["code"]].severity
 
 
@@ -19,12 +19,12 @@ DiagnosticCode = Annotated[str, Field(pattern="^[a-z]+(-[a-z]+)+$")]
 
 
 class Diagnostic(Record):
-    """Something the reader of the result should know about."""
+    """Something that a user of the result should know about."""
 
-    code: DiagnosticCode = Field(description="Kebab-case code; `agendaparse explain CODE` tells what it means.")
+    code: DiagnosticCode = Field(description="Kebab-case code; `agendaparse explain CODE` explains it.")
     severity: Severity = Field(
-        default_factory=_usual_severity,
-        description="`info`, `warning` or `error`; the catalogue's unless its maker says otherwise.",
+        default_factory=_default_severity,
+        description="`info`, `warning` or `error`; by default, that of the code.",
     )
     message: str = Field(description="What was found here, in a sentence.")
     counts: CountMap = Field(
@@ -34,8 +34,8 @@ class Diagnostic(Record):
 
     @model_validator(mode="before")
     @classmethod
-    def _known(cls, data: Any) -> Any:
-        """Refuse a code outside the catalogue, unless it was read: then a later version gave it its severity."""
+    def _require_known_code(cls, data: Any) -> Any:
+        """Reject a code that is not in the catalogue, unless it has a severity, as a later version's JSON does."""
         if isinstance(data, dict) and "severity" not in data and data.get("code", "") not in CATALOGUE:
             raise ValueError(f"{data.get('code')!r} is not in the catalogue of diagnostics (agendaparse.diagnostics)")
         return data

@@ -1,0 +1,91 @@
+"""The `agendaparse check` command."""
+
+from __future__ import annotations
+
+import shlex
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Literal
+
+import typer
+
+from agendaparse.cli.options import CorrectionsOption, OcrOption, PasswordOption, ProfileOption, load_profile
+from agendaparse.cli.output import Output, OutputOption, choose_format, exit_codes, write_rows
+from agendaparse.cli.reading import ParseOptions
+from agendaparse.display.console import print_message
+from agendaparse.errors import AgendaParseError
+
+if TYPE_CHECKING:
+    from agendaparse.triage import CheckReport
+
+_COLUMNS = ("source", "council", "reasons", "coverage", "error")
+
+
+def check(
+    sources: Annotated[
+        list[str], typer.Argument(metavar="SOURCE", help="An archive, papers, folders, or JSON written by `parse`.")
+    ],
+    format: Annotated[
+        Literal["text", "csv", "json", "jsonl"] | None,
+        typer.Option("--format", "-f", help="Output format. [default: from the extension of -o, else text]"),
+    ] = None,
+    output: OutputOption = None,
+    review: Annotated[
+        Path | None,
+        typer.Option("--review", metavar="DIR", help="Write a review page for the worst paper of each group."),
+    ] = None,
+    password: PasswordOption = None,
+    ocr: OcrOption = None,
+    profile: ProfileOption = None,
+    corrections: CorrectionsOption = None,
+) -> None:
+    """List the papers whose results need review, worst first.
+
+    Papers of one council with the same main reason form one group, shown with its worst example. The csv, json and
+    jsonl formats list every paper that needs review. Papers are parsed first; archives and JSON are only read.
+
+    \b
+    Examples:
+      agendaparse check archive
+      agendaparse check archive --review to-check/      one review page for each group
+      agendaparse check archive -o to-check.csv         one row for each paper
+      agendaparse check minutes/ pack.pdf parsed.jsonl
+    """  # noqa: D301 (click needs the \b character itself)
+    with exit_codes():
+        from agendaparse.triage import check as check_sources
+
+        target, output_format = Output(output, sources), choose_format(format, output, "text")
+        options = ParseOptions(password=password, ocr=ocr, corrections=corrections, profile=load_profile(profile))
+        report = check_sources(*sources, parser=options.parse)
+        with target.open_single("check.txt" if output_format == "text" else f"check.{output_format}") as stream:
+            if output_format == "text":
+                stream.write(f"{report}\n{'' if review else _next_steps(report, sources)}")
+            else:
+                rows = ([getattr(paper, name) for name in _COLUMNS] for paper in report.needing_review)
+                write_rows(stream, _COLUMNS, rows, output_format)
+        if review is not None:
+            _write_reviews(report, Output(f"{review}/"))
+
+
+def _next_steps(report: CheckReport, sources: list[str]) -> str:
+    group = next((group for group in report.groups if group.papers[0].error is None), None)
+    if group is None:
+        return ""
+    return (
+        f"\nWhat a reason means:       agendaparse explain {group.reason}\n"
+        f"Compare with the pages:    agendaparse check {shlex.join(sources)} --review to-check/\n"
+    )
+
+
+def _write_reviews(report: CheckReport, folder: Output) -> None:
+    examples = [group.papers[0] for group in report.groups if group.papers[0].review is not None]
+    names = [paper.source.partition("::")[0] for paper in examples]  # the member's name, for a file in a zip file
+    for paper, path in zip(examples, folder.paths_for(names, "-review.html"), strict=True):
+        assert paper.review is not None
+        try:
+            page = paper.review()
+        except AgendaParseError as error:  # the paper has moved since it was parsed
+            print_message(f"No review page for {paper.source!r}: {error}")
+            continue
+        with folder.stream(path) as stream:
+            stream.write(page)
+        print_message(f"Wrote {path}")
