@@ -43,6 +43,18 @@ def test_lists_and_numbered_paragraphs_inside_an_item():
     assert summary(minutes_drawn(picture)) == expected("present: Ann Ash* / Bo Elm | apologies: Hal Box / Ida Moss")
 
 
+def test_apologies_for_lateness_do_not_continue_a_list_of_apologies():
+    picture = """Present: Councillors Ann Ash (Chair), Bo Elm and Cy Fir
+
+#0.    #APOLOGIES
+
+       Apologies were received from Councillor Di Oak.
+
+       Councillor Bo Elm submitted her apologies for lateness.
+"""
+    assert summary(minutes_drawn(picture)) == expected("present: Ann Ash* / Bo Elm / Cy Fir | apologies: Di Oak")
+
+
 def test_names_without_a_status_are_kept_as_unaccounted():
     picture = "Present: Councillors Ann Ash (Chair), Bo Elm and Cy Fir\n\nFootpath walkers: Ida Moss, Mr K Lowe\n"
     roster = label_minutes(paper_drawn(picture).items).attendance
@@ -53,3 +65,12 @@ def test_names_without_a_status_are_kept_as_unaccounted():
 def test_a_reading_that_accounts_for_every_name_is_unopposed():
     roster = label_minutes(paper_drawn(CASES["lists side by side"].split("--> ")[0]).items).attendance
     assert (roster.reading, roster.margin, roster.unaccounted) == ("rows", None, [])
+
+
+def test_a_label_that_wraps_in_running_text_is_no_part_of_the_post_before_it():
+    picture = """Present: Ann Ash (Chair), Bo Elm (Secretary), Cy Fir, Di Oak, Eve Yew, Hal
+Box (Countryside and Rights of Way Liaison Officer), Members of the
+Public: Ida Moss.
+"""
+    found = [(one.person.name, one.position) for one in minutes_drawn(picture).attendance[-2:]]
+    assert found == [("Hal Box", "Countryside and Rights of Way Liaison Officer"), ("Ida Moss", None)]

@@ -44,7 +44,7 @@ def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
         venue=meeting.venue,
         commenced=meeting.commenced or closing.commenced,
         concluded=closing.concluded or meeting.concluded,  # the heading may give the planned time
-        attendance=extract_attendance(outline.attendance.entries, ctx),
+        attendance=ctx.guarded(extract_attendance, outline.attendance, ctx) or (),
         items=_items(outline, ctx),
         agenda_item=paper.agenda_item,
         draft=meeting.draft,

@@ -7,13 +7,15 @@ from collections.abc import Iterable
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.people import make_person
 from agendaparse.models import Attendance, Declaration
-from agendaparse.roles.minutes.attendance import Attendee
+from agendaparse.roles.minutes.attendance import Attendee, Roster
 from agendaparse.roles.minutes.declarations import DeclaredInterest
 
 
-def extract_attendance(attendees: Iterable[Attendee], ctx: Context) -> tuple[Attendance, ...]:
-    """Build one record for each attendee, in printed order."""
-    return tuple(_attendance(attendee, ctx) for attendee in attendees)
+def extract_attendance(roster: Roster, ctx: Context) -> tuple[Attendance, ...]:
+    """Build one record for each attendee, in printed order. An exception from labelling is raised here."""
+    if roster.failure is not None:
+        raise roster.failure
+    return tuple(_attendance(attendee, ctx) for attendee in roster.entries)
 
 
 def extract_declarations(declared: Iterable[DeclaredInterest], ctx: Context) -> tuple[Declaration, ...]:
@@ -36,13 +38,7 @@ def _attendance(attendee: Attendee, ctx: Context) -> Attendance:
         person=make_person(person, attendee.sources, ctx, where=where),
         status=attendee.status,
         role="chair" if attendee.role == "chair" else "vice_chair" if attendee.role == "vice_chair" else None,
-        position=attendee.position and _without_cut_label(attendee.position),
+        position=attendee.position,
         substituting_for=make_person(absent, attendee.absent_sources or attendee.sources, ctx) if absent else None,
         where=where,
     )
-
-
-def _without_cut_label(position: str) -> str:
-    """Drop the start of a label that wrapped to the next line: "Ranger, Members of the" before "Public:"."""
-    post, comma, rest = position.rpartition(", ")
-    return post if comma and rest.endswith(" the") else position

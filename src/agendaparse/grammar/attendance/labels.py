@@ -58,6 +58,8 @@ _STATES = frozenset(
 ) | frozenset(_AWAY)
 """Words that state presence or absence. A label with one needs no colon."""
 _CHAIRS = frozenset("chair chairman chairwoman chairperson convener convenor cadeirydd".split())
+_UNMISTAKABLE = _STATES | _CHAIRS | frozenset("clerk councillors officers guests observers substitutes".split())
+"""Words that start a new list even if they follow a name without punctuation."""
 _VERBS = frozenset("were was from by gan".split())
 _JOINING = _VERBS | frozenset(
     """the of to for in at on and with a as who had been have has is are there those following persons people this not
@@ -224,10 +226,9 @@ def _split_at_built_in_labels(text: str) -> list[str]:
         before = text[:begin].rstrip()[-1:]
         if text[begin : begin + 1].islower() and before not in ",.;)":  # "Contact the Clerk:"
             continue
-        closed = before in (".", ";", ")")
-        if label is not None and (
-            closed or _has_word(text[begin : colon.start()], _STATES | _CHAIRS | {"clerk", "councillors"})
-        ):
+        words = text[begin : colon.start()]
+        is_set_apart = before in (".", ";", ")") or (words.isupper() and before.islower())
+        if label is not None and (is_set_apart or _has_word(words, _UNMISTAKABLE)):
             parts.append(text[start:begin].rstrip(" ("))
             start, names = begin, begin + label[1]
     return [*parts, text[start:]]

@@ -10,6 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import post_apart
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.person import HONORIFIC, name_shaped
+from agendaparse.grammar.names.run_ons import separate_run_ons
 from agendaparse.grammar.names.segments import is_key
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS, MEMBER_TITLES
 from agendaparse.grammar.names.words import SECOND_SURNAMES
@@ -58,6 +59,14 @@ _REWRITES: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], st
             regex.IGNORECASE,
         ),
         "",
+    ),
+    (  # "Vice Chairs Ann Ash and Bo Elm"
+        regex.compile(
+            r"^(?P<role>(?:Vice|Deputy|Joint|Co)[ -])(?:Chairs|Chairmen|Conven[eo]rs)\s*[:–-]?\s+"
+            r"(?P<first>[^,;()\n]{3,50}?)(?:,|\s(?:and|&))\s(?P<second>[^,;()\n]{3,50})$",
+            regex.MULTILINE,
+        ),
+        r"\g<first> (\g<role>Chair), \g<second> (\g<role>Chair)",
     ),
     (  # "Ann Ash-Chairman"
         regex.compile(
@@ -122,11 +131,12 @@ def people_listed(text: str) -> list[PersonText]:
 def _people_listed(text: str) -> list[PersonText]:
     for short, form in _REWRITES:
         text = short.sub(form, text)
-    people = parse_people("\n".join(map(post_apart, text.split("\n"))), listed=True)
+    lines = (line for printed in text.split("\n") for line in separate_run_ons(printed).split("\n"))
+    people = parse_people("\n".join(map(post_apart, lines)), listed=True)
     if "Deputy " in text:
         people = _with_deputies(text, people)
     if sum(len(person.name.split()) == 2 for person in people) >= MIN_FULL_NAMES:
-        people = [one for person in people for one in _two_names(person)]
+        people = [one for person in people for one in split_four_words(person)]
     return _with_shared_surnames(text, people)
 
 
@@ -156,7 +166,7 @@ def _with_shared_surnames(text: str, people: list[PersonText]) -> list[PersonTex
     return [replace(one, name=f"{one.name} {shared}") if one is first else one for one in people]
 
 
-def _two_names(person: PersonText) -> list[PersonText]:
+def split_four_words(person: PersonText) -> list[PersonText]:
     """Split a name of four words into two people whose comma is missing: "Ann Ash Bo Elm"."""
     names = _FOUR_WORDS.fullmatch(person.name) if person.honorific is None else None
     if names is None:

@@ -18,6 +18,7 @@ from agendaparse.grammar.names.person import (
     is_post_nominal,
     name_shaped,
 )
+from agendaparse.grammar.names.run_ons import separate_run_ons
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.names.words import CHAIR, JOB_WORDS, NEVER_NAMES, PARTIES, RARE_SURNAMES, SURNAMES_TOO
 from agendaparse.grammar.values import has_digits
@@ -105,7 +106,7 @@ def is_description(text: str) -> bool:
 def is_prose(text: str) -> bool:
     """Whether a text is a sentence, or lists several people with commas or "and"."""
     plain = _BRACKETS.sub("", text)
-    if _SENTENCE.search(plain) and not is_job_title(plain):
+    if (_SENTENCE.search(plain) and not is_job_title(plain)) or separate_run_ons(text) != text:
         return True
     if _surname_first(text) is not None and plain.count(",") == 1:
         return False

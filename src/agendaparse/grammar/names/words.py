@@ -134,7 +134,7 @@ NEVER_NAMES: frozenset[str] = ORGANISATIONS | frozenset(
     vice-chair vice-chairman village villages virtual visitors volunteers voluntary vote wales was waste
     formal matter matters application applications consideration considerations
     welcome welfare well-being wellbeing were west western with work workers working works young youth
-    these those this that
+    these those this that arrangements recording voting webcast webcasting
     abstained agreed carried declared moved noted nominated proposed proposer resolved seconded seconder voted
     monday tuesday wednesday thursday friday saturday sunday january february april june july august
     september october november december""".split()

@@ -69,7 +69,13 @@ def label_attendance(outline: Outline, items: Sequence[Item] = ()) -> Roster:
         outline: The minutes divided into items.
         items: The blocks and tables that the outline was made from.
     """
-    tables = [item for item in items if isinstance(item, Table)]
+    try:
+        return _roster_of(outline, [item for item in items if isinstance(item, Table)])
+    except Exception as error:  # a defect costs only the attendance, and the extractor reports it
+        return Roster(failure=error)
+
+
+def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     misread = list(takewhile(_is_part_of_block, outline.items))
     block = [*_below_letterhead(outline.preamble), *(one for item in misread for one in (*item.sources, *item.body))]
     roster = _read_block(block, tables)

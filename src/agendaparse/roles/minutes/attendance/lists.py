@@ -20,7 +20,9 @@ from agendaparse.roles.minutes.attendance.sentences import MENTIONS_ATTENDANCE, 
 from agendaparse.roles.minutes.attendance.statements import (
     MIN_COUNCILLORS,
     Statement,
+    has_verb,
     heads_non_attendees,
+    is_qualified_apology,
     is_surname_alone,
     is_unknown_label,
     names_councillors,
@@ -176,8 +178,12 @@ class _ListReader:
         line = self._statements[at]
         if line.is_entry and current.lines and not current.is_unfinished:
             return not self._is_heading(at, current.lines[-1])
+        if current.lines and not current.is_unfinished and _is_new_heading(line, current.lines[-1]):
+            return False
         if line.is_names or current.is_unfinished:
             return True
+        if has_verb(line.text) or is_qualified_apology(line.text):
+            return False
         if not current.lines:
             return line.block.position.follows_in_row or is_surname_alone(line.text)
         if (
@@ -226,6 +232,13 @@ class _ListReader:
 
 def _has_names_beside(line: Statement) -> bool:
     return any(parse_people(one.text) or names_somebody(one.text) for one in line.block.attached(VALUE))
+
+
+def _is_new_heading(line: Statement, above: Statement) -> bool:
+    """Whether a line of several phrases is emphasised, unlike the names above it, and has no title or post."""
+    if not line.block.emphasised or above.block.emphasised or "," in line.text:
+        return False
+    return not any(one.office or one.honorific or one.position or one.role for one in people_listed(line.text))
 
 
 def _is_bare_name(text: str) -> bool:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind
-from agendaparse.grammar.names.attendees import people_listed
+from agendaparse.grammar.names.attendees import MIN_FULL_NAMES, people_listed, split_four_words
 from agendaparse.grammar.names.cells import read_entry
 from agendaparse.grammar.names.parse import PersonText, is_job_title
 from agendaparse.grammar.names.person import STRONG, is_plural_office, singular_office
@@ -67,7 +67,7 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
         roster: Receives the people.
         has_present_label: Whether another label of the block says "Present", so that "In attendance" means others.
     """
-    found = _without_stray_words(list(_people_in(names)))
+    found = _without_stray_words(_with_run_ons_split(list(_people_in(names))))
     people = [person for person, _ in found]
     kind = _resolve_attending(people, roster, has_present_label) if names.kind == "attending" else names.kind
     clerk = _CLERK_LABEL.match(names.label) if len(people) == 1 and kind == "officer" else None
@@ -106,6 +106,13 @@ def _people_in(names: NameList) -> Iterator[Listed]:
         for person in read_entry(text):
             inherits = names.office and not person.office and not is_employee(person)
             yield replace(person, office=singular_office(names.office or "")) if inherits else person, lines
+
+
+def _with_run_ons_split(found: list[Listed]) -> list[Listed]:
+    """Split names of four words, which are two columns run together, if that leaves a list of two-word names."""
+    split = [(one, lines) for person, lines in found for one in split_four_words(person)]
+    is_plausible = len(split) > MIN_FULL_NAMES and all(person.name.count(" ") < 2 for person, _ in split)
+    return split if is_plausible else found
 
 
 def _without_stray_words(found: list[Listed]) -> list[Listed]:

@@ -15,7 +15,7 @@ from agendaparse.grammar.attendance.labels import LABEL_WORDS, AttendanceKind, a
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.cells import is_one_person, is_prose, is_titled_as_chair
 from agendaparse.grammar.names.parse import is_job_title, parse_role
-from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.grammar.names.titles import ANY_CLLR, CLLR
 from agendaparse.roles.minutes.attendance.grid import GridCell, read_grid
 from agendaparse.roles.minutes.attendance.lists import read_lists
 from agendaparse.roles.minutes.attendance.marks import (
@@ -36,7 +36,10 @@ from agendaparse.roles.minutes.attendance.statements import Statement, classify_
 MAX_PASSAGES = 250  # a longer block is running text whose headings were not found; only its paragraphs are read
 _TITLE_WORD = regex.compile(r"\b(?:council|committee|minutes?|meeting|held|\d{4})\b", regex.IGNORECASE)
 _ATTENDANCE_WORD = regex.compile(rf"pres[ie]|attend|apolog|absen|chair|{ANY_CLLR}|member|mayor|clerk|:\s", regex.I)
-_BETWEEN_NAMES = regex.compile(r"(?:[,;]\s*(?:and\s+)?|\s+(?:and|&)\s+)(?![^()]*\))")
+_RUN_ON = regex.compile(  # "* Cllr Ann Ash Cllr Bo Elm"
+    rf"(?<=[\p{{Ll}})][*†‡]?)\s+(?=(?:[*†‡+#^]\s*)?{CLLR}\.?\s)(?<={CLLR}\b.{{4,80}})(?<!\b(?:for|by|County|District)\s+)"
+)
+_BETWEEN_NAMES = regex.compile(rf"(?:[,;]\s*(?:and\s+)?|\s+(?:and|&)\s+|{_RUN_ON.pattern})(?![^()]*\))")
 
 
 @dataclass(slots=True)
@@ -149,7 +152,10 @@ def _with_marks_split(section: Section, key: Key) -> list[Row]:
 
 
 def _is_marked_prose(span: Span, key: Key) -> bool:
-    return has_symbol(span.text, key) and is_prose(span.text.translate(dict.fromkeys(map(ord, "*†‡+#^"))))
+    """Whether a span lists several people, of whom some have a mark."""
+    if not has_symbol(span.text, key):
+        return False
+    return _RUN_ON.search(span.text) is not None or is_prose(span.text.translate(dict.fromkeys(map(ord, "*†‡+#^"))))
 
 
 def _with_civic_titles(cells: Sequence[GridCell]) -> list[GridCell]:

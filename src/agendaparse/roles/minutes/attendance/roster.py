@@ -49,12 +49,14 @@ class Roster:
         reading: The reading of the attendance block that won: "rows", "cells" or "paragraphs".
         margin: Its score less that of the runner-up; about 1 for each person more. None if it was unopposed.
         unaccounted: Name-like words in the attendance block that are no attendee's name, post or note.
+        failure: The exception that stopped the labelling, or None.
     """
 
     entries: list[Attendee] = field(default_factory=list)
     reading: str = ""
     margin: float | None = None
     unaccounted: list[str] = field(default_factory=list)
+    failure: Exception | None = None
 
     @property
     def people(self) -> list[PersonText]:

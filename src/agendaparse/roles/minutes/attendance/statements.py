@@ -50,6 +50,7 @@ _QUALIFIED_APOLOGY = regex.compile(
 )
 _FIRST_WORD = regex.compile(r"\p{L}+\.?")
 _BEFORE_COLON = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\s|$|-)")
+_LAST_PHRASE = regex.compile(r"[,;.]\s(?P<words>\p{Lu}[\p{L} ]{0,40}?(?<=\b(?:of|the|for|[Ii]n|Also|Other)))$")
 _MEMBER_WORDS = regex.compile(
     rf"member|{CLLR}|alderm|representative|governor|\bward\b|group|party|mayor|clerk", regex.IGNORECASE
 )
@@ -93,7 +94,7 @@ class Statement:
 
 def classify_lines(lines: Iterable[Statement]) -> list[Statement]:
     """Split lines at labels and sentences, and find which start with a label and which are names."""
-    parts = [replace(line, block=block) for line in lines for block in _split_line(line.block)]
+    parts = [replace(line, block=block) for line in _with_wrapped_labels(lines) for block in _split_line(line.block)]
     found: list[Statement] = []
     for line, below in zip_longest(parts, parts[1:]):
         label = attendance_label(line.text) or _label_without_colon(line.text)
@@ -105,6 +106,21 @@ def classify_lines(lines: Iterable[Statement]) -> list[Statement]:
         is_entry = line.is_entry and label is None and not is_unknown_label(line.text)
         is_names = label is None and (is_entry or is_list(line.text))
         found.append(replace(line, label=label, is_names=is_names, is_entry=is_entry))
+    return found
+
+
+def _with_wrapped_labels(lines: Iterable[Statement]) -> list[Statement]:
+    """Move the start of a label to the line that has its end: "Bo Elm (Ranger), Members of the" / "Public: Cy Fir"."""
+    found: list[Statement] = []
+    for line in lines:
+        start = _LAST_PHRASE.search(found[-1].text) if found and _BEFORE_COLON.match(line.text) else None
+        label = attendance_label(f"{start['words']} {line.text}") if start is not None else None
+        if start is None or label is None or label[1] <= len(start["words"]) + 1:
+            found.append(line)
+            continue
+        above = found.pop()
+        found.append(replace(above, block=replace(above.block, text=above.text[: start.start()])))
+        found.append(replace(line, block=replace(line.block, text=f"{start['words']} {line.text}")))
     return found
 
 

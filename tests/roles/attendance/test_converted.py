@@ -1,0 +1,51 @@
+# ruff: noqa: E501  (one printed form a row)
+"""Attendance in Markdown from converters, which run lines and columns together."""
+
+import pytest
+
+import agendaparse
+from tests.roles.attendance.build import expected, summary
+
+HEAD = "## Hazelmoor District Council\n\nMinutes of the meeting of the Cabinet held on 3 March 2031\n\n"
+PRESENT = "Present: Councillors Ash, Elm and Fir\n"
+ITEMS = "\n\n## 1. Minutes\n\nResolved: That the minutes be signed.\n\n## 2. Parks\n\nResolved: That the gates be painted.\n"
+THREE = "present: Ash / Elm / Fir"
+
+
+def parse(block):
+    return agendaparse.parse((HEAD + block.replace("\n", "\n\n") + ITEMS).encode(), form="markdown")
+
+
+@pytest.mark.parametrize(
+    ("block", "people"),
+    [
+        ("Present:\nCouncillor A. Ash - Chair Councillor B. Elm - Deputy Mayor", "present: A. Ash* / B. Elm"),
+        ("Present:\nCouncillor A. Ash - Mayor Councillor B. Elm - Vice Chair", "present: A. Ash / B. Elm+"),
+        ("Present:\nAnn Ash – Chair Bo Elm – Vice Chair Cy Fir – Member", "present: Ann Ash* / Bo Elm+ / Cy Fir"),
+        ("Present:\nChair Ann Ash\nVice Chairs Bo Elm and Cy Fir\nDi Oak Eve Yew\nHal Box Ida Moss", "present: Ann Ash* / Bo Elm+ / Cy Fir+ / Di Oak / Eve Yew / Hal Box / Ida Moss"),
+        ("Present:\nAnn Ash Bo Elm Cy Fir Di Oak", "present: Ann Ash / Bo Elm / Cy Fir / Di Oak"),
+        ("Present:\nAnn Ash\nBo Wyn Elm\nCy Fir\nDi Mair Lloyd Oak", "present: Ann Ash / Bo Wyn Elm / Cy Fir / Di Mair Lloyd Oak"),
+        ("Present:\nCouncillor Ann Ash (Chair) Councillor Bo Elm Councillor Cy Fir Councillor Di Oak", "present: Ann Ash* / Bo Elm / Cy Fir / Di Oak"),
+        ("Present: Councillor Ann Ash (Chair) Councillor Bo Elm Officers: Ida Moss, Solicitor", "present: Ann Ash* / Bo Elm | officer: Ida Moss"),
+        ("PRESENT: Councillor Ann Ash (Chair) Councillor Bo Elm OTHER MEMBERS PRESENT: Councillor Di Oak OFFICER SUPPORT: Ida Moss, Solicitor", "present: Ann Ash* / Bo Elm | also_present: Di Oak | officer: Ida Moss"),
+        (PRESENT + "Officers: Ida Moss – Chief Operating Officer Hal Box – Director of Governance Eve Yew – Solicitor", THREE + " | officer: Ida Moss / Hal Box / Eve Yew"),
+        (PRESENT + "Officers: Ida Moss, Head of Parks Mr H Box, Senior Solicitor Eve Yew, Licensing Officer", THREE + " | officer: Ida Moss / Mr H Box / Eve Yew"),
+        (PRESENT + "Officers:\nIda Moss (Head of Parks) Hal Box (Solicitor) Eve Yew (Licensing Officer)", THREE + " | officer: Ida Moss / Hal Box / Eve Yew"),
+        (PRESENT + "Also present:\nCouncillor D. Oak, Executive Member for Healthy Hazelmoor Ida Moss, Chief Executive, Alder Care Trust", THREE + " | also_present: D. Oak / Ida Moss"),
+        (PRESENT + "Also present:\nCouncillor D. Oak, Cabinet Member for Clean Air, Deputy Leader", THREE + " | also_present: D. Oak"),
+        (PRESENT + "Officers:\nI. Moss (Solicitor), H. Box (Director)\n## FILMING AND SEATING ORDER\nThe Chair spoke.", THREE + " | officer: I. Moss / H. Box"),
+        ("Membership:\n\\* Cllr Ann Ash (Chairman)\n\\* Cllr Bo Elm\n\\* Cllr Cy Fir  Cllr Di Oak\n\\* Denotes attendance", "present: Ann Ash* / Bo Elm / Cy Fir | absent: Di Oak"),
+        ("Membership:\n\\* Cllr Ann Ash (Chairman) Cllr Di Oak \\* Cllr Bo Elm \\* Cllr Cy Fir\n\\* Denotes attendance", "present: Ann Ash* / Bo Elm / Cy Fir | absent: Di Oak"),
+    ],
+)  # fmt: skip
+def test_lines_run_together(block, people):
+    assert summary(parse(block).minutes[0]) == expected(people)
+
+
+def test_a_defect_in_the_attendance_loses_nothing_else(monkeypatch):
+    monkeypatch.setattr("agendaparse.roles.minutes.attendance.label.apply_elections", lambda *_: 1 / 0)
+    pack = parse(PRESENT)
+    assert pack.minutes[0].attendance == ()
+    assert [item.title for item in pack.minutes[0].items] == ["Minutes", "Parks"]
+    [failure] = [one for one in pack.diagnostics if one.code == "extractor-failed"]
+    assert "ZeroDivisionError" in failure.message
