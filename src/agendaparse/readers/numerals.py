@@ -1,4 +1,4 @@
-"""How lists write their numbers, and the sign that stands for every bullet."""
+"""Format the numbers of list items. Formats have the names that Word gives them."""
 
 from __future__ import annotations
 
@@ -26,22 +26,22 @@ _IRREGULAR = {
 }
 
 
-def format_number(count: int, way: str) -> str:
-    """A number as a list writes it: "3", "c", "iii", "Third"."""
-    make = _WAYS.get(way)
-    return make(count) if make is not None and (count > 0 or way == "decimalZero") else str(count)
+def format_number(count: int, number_format: str) -> str:
+    """Format a number as "3", "c", "iii" or "Third"; in digits if the format is unknown."""
+    make = _FORMATS.get(number_format)
+    return make(count) if make is not None and (count > 0 or number_format == "decimalZero") else str(count)
 
 
 def _letters(count: int) -> str:
-    turns, place = divmod(count - 1, 26)
-    return chr(ord("a") + place) * min(turns + 1, 10)
+    repeats, index = divmod(count - 1, 26)
+    return chr(ord("a") + index) * min(repeats + 1, 10)
 
 
 def _roman(count: int) -> str:
     text = ""
-    for figure, letters in _ROMAN if count < 4000 else ():
-        turns, count = divmod(count, figure)
-        text += letters * turns
+    for value, letters in _ROMAN if count < 4000 else ():
+        repeats, count = divmod(count, value)
+        text += letters * repeats
     return text
 
 
@@ -66,7 +66,7 @@ def _ordinal_words(count: int) -> str:
     return words.removesuffix(ending) + _IRREGULAR.get(ending, "th")
 
 
-_WAYS: dict[str, Callable[[int], str]] = {
+_FORMATS: dict[str, Callable[[int], str]] = {
     "lowerLetter": _letters,
     "upperLetter": lambda count: _letters(count).upper(),
     "lowerRoman": _roman,

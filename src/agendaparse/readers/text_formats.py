@@ -14,26 +14,26 @@ _MARKUP = re.compile(r"<(?:script|style)[^<]*|<[^<>]*>|;base64,[\w+/]+")
 
 
 def read_conversion(source: Source, kind: str, pages: range | None = None) -> Document:
-    """Read a document that is text.
+    """Read a document in a text format.
 
     Args:
         source: What to read.
         kind: Its media type.
-        pages: Physical pages wanted, from 1, where the source has pages; all when None.
+        pages: The pages to read, counted from 1, if the source has pages; all by default.
 
     Returns:
-        The document, with `pages` for forms that have geometry and `items` for the others.
+        The document, with `pages` if the format has geometry and `items` if it has none.
 
     Raises:
-        NotAPdfError: It holds no text, or what a web server said in place of the file.
+        NotAPdfError: It has no text, or is a web server's error page.
         TooLargeError: It exceeds one of the limits.
-        UsageError: None of the pages wanted exists.
+        UsageError: None of the requested pages exists.
     """
     data = source.text_content()
     text = decode_page(data, source.called) if kind == "text/html" else decode(data)
-    if text is not None and kind == "text/html" and (said := error_title(text)) is not None:
+    if text is not None and kind == "text/html" and (title := error_title(text)) is not None:
         raise NotAPdfError(
-            f"{source.called} is a web server's error page: {said!r}.",
+            f"{source.called} is a web server's error page: {title!r}.",
             remedy="Download it again; its address may have changed.",
         )
     _check_size(text or "", kind, source.called)
@@ -70,7 +70,7 @@ def _read(text: str, kind: str) -> Document:
         from agendaparse.readers.markdown.reader import read_markdown
 
         return read_markdown(text)
-    if kind in ("text/html", "application/pdf2xml+xml"):  # `pdftohtml -xml` says in elements what it says in HTML
+    if kind in ("text/html", "application/pdf2xml+xml"):  # `pdftohtml -xml` has the same structure as its HTML
         from agendaparse.readers.html.reader import read_html
 
         return read_html(text)

@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Block, DocumentLayout, Item, PageLayout
-from agendaparse.layout.conversion.pages import placed
+from agendaparse.layout.conversion.pages import on_page
 from agendaparse.roles.papers.openings import openings_in
 
 
@@ -34,7 +34,7 @@ def cut_openings(laid: DocumentLayout) -> None:
 
 def _numbered(page: PageLayout, items: Sequence[Item], number: int, opens: bool) -> PageLayout:
     furniture = [replace(piece, page=number) for piece in page.furniture]
-    kept = [placed(item, number) for item in items]
+    kept = [on_page(item, number) for item in items]
     part = replace(page, number=number, items=kept, furniture=furniture, blank=not kept)
     part.starts_paper = opens
     return part

@@ -1,1 +1,1 @@
-"""Conversions of a pack (Markdown, HTML): what is left of its pages, headings and tables is put back in place."""
+"""Restore the pages, furniture and tables of a pack that was converted to Markdown or HTML. Start at `pages`."""

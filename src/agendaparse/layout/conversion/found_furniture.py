@@ -1,75 +1,79 @@
-"""Furniture found among the items of a conversion: what it is, and what is left of the items it stood in."""
+"""The record of the furniture that is found among the items of a conversion, and of what remains of each item."""
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
 
-from agendaparse.document import FurnitureKind, Item
+from agendaparse.document import Block, FurnitureKind, Item
 
 
 @dataclass(frozen=True, slots=True)
-class Mark:
-    """One piece of furniture.
+class Remnant:
+    """A stamp, page number or running head that a converter left in the text.
 
-    `block` says that it stood alone between blocks, and not inside a sentence or a cell.
+    `standalone` is true if it was a block of its own, and not inside a sentence or cell.
     """
 
     kind: FurnitureKind
     text: str
     value: str | None = None
-    block: bool = True
+    standalone: bool = True
 
 
-@dataclass(slots=True)
-class Marks:
-    """The furniture of a list of items.
+class FoundFurniture:
+    """The furniture in a list of items, by the index of the item.
 
     Attributes:
-        items: The items, as they were.
+        items: The items, unchanged.
     """
 
-    items: Sequence[Item]
-    _found: dict[int, list[Mark]] = field(default_factory=lambda: defaultdict(list))
-    _rest: dict[int, Item | None] = field(default_factory=dict)
-    _seen: set[str | None] = field(default_factory=set)
-    _again: set[int] = field(default_factory=set)
+    def __init__(self, items: Sequence[Item]) -> None:
+        """Start with no furniture."""
+        self.items = items
+        self._found: dict[int, list[Remnant]] = defaultdict(list)
+        self._rest: dict[int, Item | None] = {}
+        self._stamped_items: set[str | None] = set()
+        self._repeated_stamps: set[int] = set()
 
-    def at(self, number: int) -> list[Mark]:
-        """Furniture that stood in an item, or that the item was."""
-        return self._found.get(number, [])
+    def at(self, index: int) -> list[Remnant]:
+        """The furniture that an item is or contains."""
+        return self._found.get(index, [])
 
-    def without(self, number: int) -> Item | None:
-        """The item without its furniture; None where it was nothing else."""
-        return self._rest.get(number, self.items[number])
+    def rest(self, index: int) -> Item | None:
+        """An item without its furniture; None if it is nothing else."""
+        return self._rest.get(index, self.items[index])
 
-    def take(self, number: int, mark: Mark) -> None:
-        """Say that an item is furniture."""
-        self._found[number].append(mark)
-        self._rest[number] = None
-        if mark.kind == "item_stamp":
-            if mark.value in self._seen:
-                self._again.add(number)
-            self._seen.add(mark.value)
+    def blocks(self) -> Iterator[tuple[int, Block]]:
+        """The blocks outside tables that are not furniture, with their indices."""
+        for index in range(len(self.items)):
+            if isinstance(item := self.rest(index), Block):
+                yield index, item
 
-    def cut(self, number: int, rest: Item | None, marks: Iterable[Mark]) -> None:
-        """Say what is left of an item."""
-        self._found[number].extend(marks)
-        self._rest[number] = rest
+    def take(self, index: int, remnant: Remnant) -> None:
+        """Record that a whole item is furniture."""
+        self.cut(index, None, [remnant])
+        if remnant.kind == "item_stamp":
+            if remnant.value in self._stamped_items:
+                self._repeated_stamps.add(index)
+            self._stamped_items.add(remnant.value)
 
-    def repeats(self, number: int) -> bool:
-        """Whether an item is a stamp that stood before: then it is not the first page of these papers."""
-        return number in self._again
+    def cut(self, index: int, rest: Item | None, remnants: Iterable[Remnant]) -> None:
+        """Record the furniture that was inside an item, and what remains of the item."""
+        self._found[index].extend(remnants)
+        self._rest[index] = rest
 
-    def stamps_stand_at_foot(self) -> bool:
-        """Whether page stamps close the pages they number: one ends the document, or item stamps follow them."""
-        stamps = [n for n in range(len(self.items)) if any(m.kind == "page_stamp" and m.block for m in self.at(n))]
-        if not stamps:
-            return False
-        followed = sum(any(m.kind == "item_stamp" for m in self.at(n + 1)) for n in stamps)
-        return stamps[-1] == len(self.items) - 1 or 2 * followed > len(stamps)
+    def is_a(self, index: int, *kinds: FurnitureKind) -> bool:
+        """Whether a whole item is furniture of one of these kinds."""
+        return any(remnant.standalone and remnant.kind in kinds for remnant in self.at(index))
 
-    def taken(self, number: int) -> bool:
-        """Whether an item is nothing but furniture."""
-        return number in self._rest and self._rest[number] is None
+    def is_repeated_stamp(self, index: int) -> bool:
+        """Whether an item repeats an earlier item stamp, and so is not on the first page of that item's papers."""
+        return index in self._repeated_stamps
+
+    def stamps_end_pages(self) -> bool:
+        """Whether page stamps are at the bottom of their pages: one ends the document, or item stamps follow most."""
+        stamps = [index for index in sorted(self._found) if self.is_a(index, "page_stamp")]
+        followed = sum(remnant.kind == "item_stamp" for index in stamps for remnant in self.at(index + 1))
+        return bool(stamps) and (stamps[-1] == len(self.items) - 1 or 2 * followed > len(stamps))

@@ -1,4 +1,4 @@
-"""Lines that a converter ran together: the body, date and place of a meeting, labels with their values."""
+"""Split lines that a converter ran together: the committee, date and venue of a meeting, and the labels after them."""
 
 from __future__ import annotations
 
@@ -8,42 +8,39 @@ from agendaparse.document import Item, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, find_times
 from agendaparse.grammar.meetings.bodies import is_committee
-from agendaparse.grammar.names.titles import CLLR
 
-MAX_WORDS = 40  # of lines that stand over a paper
+MAX_WORDS = 40  # in the heading of a paper
+MAX_TIME_GAP_CHARS = 5  # between a date and its time: ", at "
 
-_OPENS = regex.compile(r"\s+(?=\p{Lu})")
-_COUNCILLORS = regex.compile(rf"(?<= ){CLLR}\b.*")
-_LABEL = regex.compile(r"(?<=[\p{L}\d]) (?=\p{Lu}\p{Ll}+(?: (?:for|by|on|of|date))?: )")
+_BEFORE_CAPITAL = regex.compile(r"\s+(?=\p{Lu})")
+_COUNCILLORS = regex.compile(r"(?<= )(?:Councillor|Cllr)\b.*")
+_BEFORE_LABEL = regex.compile(r"(?<=[\p{L}\d]) (?=\p{Lu}\p{Ll}+(?: (?:for|by|on|of|date))?: )")  # " Despatched: "
 
 
-def parted_lines(item: Item) -> list[Item]:
-    """The lines that a block was made of, where it tells of a meeting and is no sentence; any other item alone.
-
-    The name of a body, its members, the date and time, and the place each stand on a line of their own, and so does a
-    label that follows them ("Despatched:").
-    """
-    if isinstance(item, Table) or item.label is not None or item.struck or item.text.endswith("."):
+def split_merged_lines(item: Item) -> list[Item]:
+    """The printed lines of a block that announces a meeting and is not a sentence; any other item unchanged."""
+    if isinstance(item, Table) or item.label is not None or item.struck or item.tag == "Item":
         return [item]
     text = item.text
-    if len(text.split()) > MAX_WORDS:
+    if text.endswith(".") or len(text.split()) > MAX_WORDS:
         return [item]
-    people = _COUNCILLORS.search(text)
-    if people is not None and is_committee(text[: people.start()]):
-        return [
-            replace(item, text=part, lead="", bold_spans=()) for part in (text[: people.start() - 1], people.group())
-        ]
+    lines = _committee_and_members(text) or _around_date(text)
+    return [replace(item, text=line.strip(), lead="", bold_spans=()) for line in lines if line] or [item]
+
+
+def _committee_and_members(text: str) -> list[str]:
+    members = _COUNCILLORS.search(text)
+    return [text[: members.start()], members.group()] if members and is_committee(text[: members.start()]) else []
+
+
+def _around_date(text: str) -> list[str]:
+    """The committee, the date with its time, the venue and any labels; empty unless the text has that form."""
     dates = find_dates(text)
     if not dates:
-        return [item]
-    date = dates[0]
-    end = date.end
-    times = [time for time in find_times(text) if 0 <= time.start - end < 6]
-    if times:
-        end = times[0].end
-    behind = _OPENS.match(text, end)
-    over = text[: date.start].rstrip()
-    if behind is None or ":" in over or (over and not over.split()[-1][0].isupper()):  # "Date:", "held on", a dash
-        return [item]
-    cuts = [over, text[date.start : end], *_LABEL.split(text[behind.end() :])]
-    return [replace(item, text=part.strip(), lead="", bold_spans=()) for part in cuts if part]
+        return []
+    start, end = dates[0].start, dates[0].end
+    end = next((time.end for time in find_times(text) if 0 <= time.start - end <= MAX_TIME_GAP_CHARS), end)
+    before, after = text[:start].rstrip(), _BEFORE_CAPITAL.match(text, end)
+    if after is None or ":" in before or (before and not before.split()[-1][0].isupper()):  # "Date:", "held on", a dash
+        return []
+    return [before, text[start:end], *_BEFORE_LABEL.split(text[after.end() :])]

@@ -1,46 +1,73 @@
-"""Tables of a conversion: rules that became rows, and headings that lost their span."""
+"""Repair the tables of a conversion: drop rows that were only rules, and restore merged cells."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import groupby
 
 from agendaparse.document import Cell, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.layout.conversion.table_headers import with_header_spans
 
-MAX_HEADING = 24  # words
+MAX_HEADING_WORDS = 24
+MIN_REPEATED_WORDS = 3  # a shorter text may really be the same in neighbouring cells: "Green", "March 2031"
 
 _RULE = regex.compile(r"[-–—=_:|+\s]{2,}")
 
 
-def mend_table(table: Table) -> Table:
-    """The table without rows that only rule it off or are empty, and with group headings merged across it again.
+def repair_table(table: Table) -> Table:
+    """The table without empty rows and rules, and with its merged cells merged again.
 
-    A row with words in its first cell alone stood in one merged cell, if these are set apart: a converter writes the
-    empty rest of the row out.
+    Markdown has no merged cells. Converters write the text once, followed by empty cells, or repeat it in each.
     """
-    rows = [row for row in table.rows if any(_says(cell) for cell in row)]
+    rows = _merge_repeats([row for row in table.rows if any(map(_has_content, row))], table.width)
     cells: list[Cell] = []
-    for number, row in enumerate(rows):
-        said = [cell for cell in row if cell.text or cell.fill is not None]
-        below = rows[number + 1] if number + 1 < len(rows) else []
-        if len(said) == 1 and len(row) > 1 and said[0].column == 0 and _heads(said[0], number, below):
-            cells.append(replace(said[0], row=number, colspan=table.width))
+    for index, row in enumerate(rows):
+        if _is_group_heading(row, index, rows[index + 1] if index + 1 < len(rows) else []):
+            cells.append(replace(row[0], row=index, colspan=table.width))
         else:
-            cells.extend(replace(cell, row=number, rowspan=min(cell.rowspan, len(rows) - number)) for cell in row)
+            cells.extend(replace(cell, row=index, rowspan=min(cell.rowspan, len(rows) - index)) for cell in row)
     return replace(table, cells=with_header_spans(cells, table.width))
 
 
-def _says(cell: Cell) -> bool:
+def _has_content(cell: Cell) -> bool:
     return cell.fill is not None or bool(cell.drawings) or (bool(cell.text) and _RULE.fullmatch(cell.text) is None)
 
 
-def _heads(cell: Cell, row: int, below: Sequence[Cell]) -> bool:
-    """Whether the only cell of a row with words is a heading: the first row's, or set apart and without number."""
-    if len(cell.text.split()) > MAX_HEADING or any(block.label for block in cell.blocks):
+def _merge_repeats(rows: list[list[Cell]], width: int) -> list[list[Cell]]:
+    """Merge neighbouring cells with the same text, if a heading across the table or a first row shows that habit."""
+    if any(cell.colspan > 1 for row in rows for cell in row):  # the source can express spans
+        return rows
+    grouped = [[list(cells) for _, cells in groupby(row, lambda cell: cell.text or id(cell))] for row in rows]
+    spans = {
+        (cells[0].column, len(cells))
+        for index, row in enumerate(grouped)
+        for cells in row
+        if _is_repeated_text(cells) and (index == 0 or cells[0].column == 0 or width <= len(cells) + 1)
+        if len(cells) == width > 2 or len(cells[0].text.split()) >= MIN_REPEATED_WORDS
+    }
+
+    def merged(cells: list[Cell]) -> list[Cell]:
+        return [replace(cells[0], colspan=len(cells))] if (cells[0].column, len(cells)) in spans else cells
+
+    return [[cell for cells in row for cell in merged(cells)] for row in grouped]
+
+
+def _is_repeated_text(cells: Sequence[Cell]) -> bool:
+    return len(cells) > 1 and any(map(str.isalpha, cells[0].text))
+
+
+def _is_group_heading(row: Sequence[Cell], index: int, below: Sequence[Cell]) -> bool:
+    """Whether only the first cell of a row has text, and that is the table's title or an emphasised heading."""
+    cell = row[0]
+    filled = [one for one in row if one.text or one.fill is not None]
+    if len(row) < 2 or len(filled) != 1 or filled[0].column != 0:
         return False
-    if row == 0:
-        over = len(below) > 2 and all(other.text for other in below)
-        return cell.text[:1].isupper() and (over or len(cell.text.split()) > 1)
+    words = len(cell.text.split())
+    if words > MAX_HEADING_WORDS or any(block.label for block in cell.blocks):
+        return False
+    if index == 0:
+        above_header = len(below) > 2 and all(other.text for other in below)
+        return cell.text[:1].isupper() and (above_header or words > 1)
     return cell.bold or all(block.capitals for block in cell.blocks)

@@ -20,6 +20,7 @@ ITEM_LEVEL = 3  # the heading level of items
 MAX_HEADINGS = 3  # that name the meeting
 MIN_REPEATED_SHARE = 0.8  # of the words of a decision are in the minutes, if these repeat it
 
+_TAKES_STOP = regex.compile(r"[A-Za-z]?[\d.]*[a-z]?|[ivx]+")  # "7", "7a", "b", but not "77/30" or "CAB 14"
 _WORD = regex.compile(r"\w+")
 _DECISION_CUE = regex.compile(r"\b(?:resolved|agreed|penderfynwyd)\b", regex.IGNORECASE)
 _RESOLUTION_START = regex.compile(r"(?i:resolved|penderfynwyd)\b|.*\b(?:RESOLVED|AGREED)\b")
@@ -144,7 +145,7 @@ def _quotes_decision(minutes: Sequence[Item], decision: Sequence[Item]) -> bool:
 def _under_title(row: ItemRow, content: Sequence[Item]) -> Iterator[Item]:
     """The title of a row as a numbered heading, then some of its content, in which any headings rank lower."""
     if row.title is not None:
-        label = row.number if row.number is None or "/" in row.number or row.number[-1] == ")" else f"{row.number}."
+        label = f"{row.number}." if row.number and _TAKES_STOP.fullmatch(row.number) else row.number
         yield replace(row.title, kind="heading", label=label, level=ITEM_LEVEL, bold=True, lead="", tag="Item")
     for item in content:
         if isinstance(item, Block) and item.kind == "heading":

@@ -1,7 +1,8 @@
-"""Markdown that a converter made of a pack: read as HTML, once its tables are whole enough to be parsed.
+"""Read Markdown by rendering it as HTML.
 
-markdown-it parses the syntax. What is done here is what converters get wrong: tables as lines with tabs, pipe tables
-without a heading row or with rules in the middle, cells broken over two lines, HTML tables with blank lines in them.
+markdown-it parses the syntax. This module handles what converters write and the standard does not allow: tables with
+tabs, pipe tables without a header or with rules in the middle, cells broken over two lines, and HTML tables that
+contain empty lines.
 """
 
 from __future__ import annotations
@@ -22,39 +23,39 @@ from agendaparse.readers.html.reader import read_html
 from agendaparse.readers.html.tables import check_table_size
 from agendaparse.readers.markdown.tables import (
     FENCE,
+    borderless_end,
+    borderless_rows,
+    breaks_are_line_ends,
     drawn_end,
     drawn_rows,
-    is_parted_by_line,
-    open_end,
-    open_rows,
+    mark_wrapped_lines,
     pipe_rows,
     pipes_end,
     tab_rows,
     tabs_end,
-    whole_lines,
 )
 from agendaparse.readers.numerals import BULLET
-from agendaparse.readers.text.pseudo_markdown import is_bare
+from agendaparse.readers.text.pseudo_markdown import is_pseudo_markdown
 from agendaparse.readers.text.reader import read_text
 
 # A parser ends an HTML table at an empty line.
 _HTML_TABLE = regex.compile(r"<table\b(?:(?!<table\b).)*?</table\s*>", regex.IGNORECASE | regex.DOTALL)
-_PAGE_MARK = regex.compile(r"^\s*\{(\d{1,5})\}-{8,}\s*$")  # one converter's page rule
+_PAGE_RULE = regex.compile(r"^\s*\{(\d{1,5})\}-{8,}\s*$")  # one converter's page rule
 _FRONT_MATTER = regex.compile(r"\A---[ \t]*\n(?P<lines>(?:[\w-]+[ \t]*:.*\n)+)---[ \t]*\n")
 _PROPERTY = regex.compile(r"(?m)^([\w-]+)[ \t]*:[ \t]*(.*?)[ \t]*$")
 _PICTURE_WORDS = regex.compile(
     r"<!-- Start of picture text -->(?P<words>(?:(?!<!--).)*+)<!-- End of picture text -->", regex.DOTALL
 )
-MAX_PICTURE = 30  # words that a picture holds; more are a page that a converter took for one
+MAX_PICTURE_WORDS = 30  # with more, the converter mistook a page for a picture
 _BREAK = regex.compile(r"<br\s*/?>", regex.IGNORECASE)
 _PAGE_NUMBER = regex.compile(r"\s*[-+]\s*\d{1,4}\s*[-+]\s*")
-# Word processors put a space that does not break behind the mark of a heading or list; to Markdown it is a letter.
+# Word processors put a no-break space after the marker of a heading or list item; Markdown does not count it.
 _MARKER = regex.compile(r"^( {0,3}(?:#{1,6}|[-*+]|\d{1,9}[.)]))(?! )[^\S\n\t]+", regex.MULTILINE)
-# A number is all the label that a heading has; some converters make an item of a list of it.
+# Some converters put a bullet before a numbered heading: "- **3. Budget**".
 _FALSE_BULLET = regex.compile(r"^ {0,3}[-*+] +(?=\*\*\(?\d{1,3}(?:\.\d{1,3})*[.)]?\s)", regex.MULTILINE)
 _WRAP = f'<br class="{WRAPPED}">'
-_ENDS = {"open": open_end, "tabs": tabs_end, "pipes": pipes_end, "drawn": drawn_end}
-_ROWS = {"open": open_rows, "tabs": tab_rows, "pipes": pipe_rows, "drawn": drawn_rows}
+_TABLE_ENDS = {"borderless": borderless_end, "tabs": tabs_end, "pipes": pipes_end, "drawn": drawn_end}
+_TABLE_ROWS = {"borderless": borderless_rows, "tabs": tab_rows, "pipes": pipe_rows, "drawn": drawn_rows}
 
 
 def read_markdown(text: str) -> Document:
@@ -64,52 +65,52 @@ def read_markdown(text: str) -> Document:
         text: The text of the file.
 
     Returns:
-        A document whose `items` are its blocks and tables, without name and hash; one with pages on a grid where the
-        text is plain but for its tables.
+        A document without name and hash. Its `items` are the blocks and tables, unless the text is plain apart from its
+        tables: then it has `pages`, like plain text.
     """
     text = _MARKER.sub(r"\1 ", text.replace("\r\n", "\n").replace("\r", "\n"))
-    document = read_text(text) if is_bare(text) else read_html(to_html(text))
+    document = read_text(text) if is_pseudo_markdown(text) else read_html(to_html(text))
     document.media_type = "text/markdown"
     return document
 
 
 def to_html(text: str) -> str:
-    """The text as HTML: list items keep their printed label, line ends inside a paragraph are marked."""
+    """Render Markdown as HTML in which list items keep their printed labels and wrapped lines are marked."""
     head = ""
     front = _FRONT_MATTER.match(text)
     if front is not None:
-        said = {name.lower(): value.strip("\"' ") for name, value in _PROPERTY.findall(front["lines"])}
-        head = f"<title>{escape(said.get('title', ''))}</title>"
-        head += f'<meta name="author" content="{escape(said.get("author", ""))}">'
+        properties = {name.lower(): value.strip("\"' ") for name, value in _PROPERTY.findall(front["lines"])}
+        head = f"<title>{escape(properties.get('title', ''))}</title>"
+        head += f'<meta name="author" content="{escape(properties.get("author", ""))}">'
         text = text[front.end() :]
     text = _FALSE_BULLET.sub("", _PICTURE_WORDS.sub(_picture, text))
     text = _HTML_TABLE.sub(lambda match: f"\n\n{' '.join(match.group().split())}\n\n", text)
-    by_line = is_parted_by_line(text)
+    by_line = breaks_are_line_ends(text)
     return head + "".join(_rendered(kind, chunk, by_line) for kind, chunk in _chunks(text.split("\n")))
 
 
 def _picture(match: regex.Match[str]) -> str:
-    """The words that a converter read off a picture: as its alternative text where they are few."""
+    """The text that a converter read from a picture; as its alternative text if there is little."""
     words = " ".join(match["words"].replace("<br>", " ").split())
-    return f'<img alt="{escape(words)}">' if len(words.split()) <= MAX_PICTURE else match["words"]
+    return f'<img alt="{escape(words)}">' if len(words.split()) <= MAX_PICTURE_WORDS else match["words"]
 
 
 def _rendered(kind: str, lines: Sequence[str], by_line: bool) -> str:
-    """A part of the text as HTML; a cell of a table drawn with dashes may hold several blocks."""
+    """Render one chunk as HTML. A cell of a table that is drawn with dashes may have several blocks."""
     if kind == "":
         return str(_parser().render("\n".join(lines)))
-    rows, headed = _ROWS[kind](lines)
+    rows, headed = _TABLE_ROWS[kind](lines)
     if kind == "pipes" and by_line:
-        rows = whole_lines(rows, _WRAP)
+        rows = mark_wrapped_lines(rows, _WRAP)
     render = _parser().render if kind == "drawn" else _parser().renderInline
     width = max(map(len, rows), default=0)
     check_table_size(width * len(rows))
     html = ""
-    for place, row in enumerate(rows):
-        tag = "th" if headed and not place else "td"
+    for index, row in enumerate(rows):
+        tag = "th" if headed and not index else "td"
         cells = (f"<{tag}>{render(cell.strip())}</{tag}>" for cell in [*row, *[""] * (width - len(row))])
         html += f"<tr>{''.join(cells)}</tr>"
-    html = _BREAK.sub(f'<br class="{PARAGRAPH_END}">', html)  # a row has no other way to part paragraphs
+    html = _BREAK.sub(f'<br class="{PARAGRAPH_END}">', html)  # a row has no other way to separate paragraphs
     return f"<table>{html}</table>\n"
 
 
@@ -123,12 +124,12 @@ def _parser() -> MarkdownIt:
 
 class _Parser(MarkdownIt):
     def normalizeLinkText(self, link: str) -> str:
-        """An address as it is printed."""
+        """Leave an address as it is printed."""
         return link
 
 
 class _Renderer(RendererHTML):
-    """HTML that keeps what Markdown says and HTML does not: the printed label of a list item, wrapped lines."""
+    """Keeps what standard HTML would lose: the printed label of a list item, and where lines were wrapped."""
 
     def softbreak(self, tokens: Sequence[Token], idx: int, options: OptionsDict, env: EnvType) -> str:
         return _WRAP
@@ -139,8 +140,17 @@ class _Renderer(RendererHTML):
         return f'<li data-label="{label}">'
 
 
+def _prose_lines(line: str) -> list[str]:
+    """A line outside tables, rewritten where the parser would misread it."""
+    if _PAGE_NUMBER.fullmatch(line):
+        return ["", f"\\{line.strip()}", ""]  # "- 2 -" is not a list
+    if rule := _PAGE_RULE.match(line):
+        return ["", "<!-- page break -->" if rule[1] != "0" else "", ""]
+    return [line if line.startswith("\t") else line.replace("\t", "    ")]
+
+
 def _chunks(lines: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
-    """The text cut into what is parsed apart: tables of each kind, and the rest."""
+    """Split the text into tables, each with its kind, and the prose between them, whose kind is ""."""
     plain: list[str] = []
     at = 0
     fence = ""
@@ -149,9 +159,9 @@ def _chunks(lines: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
         opened = FENCE.match(line)
         if opened and (not fence or opened.group(1).startswith(fence)):
             fence = "" if fence else opened.group(1)[:3]
-            at += 1  # what stands in a fence is text like any other: converters fence whole pages
+            at += 1  # the content of a fence is ordinary text: converters fence whole pages
             continue
-        kind, end = next(((kind, end) for kind, ends in _ENDS.items() if (end := ends(lines, at)) > at), ("", at))
+        kind, end = next(((kind, end) for kind, ends in _TABLE_ENDS.items() if (end := ends(lines, at)) > at), ("", at))
         if kind:
             if plain:
                 yield "", plain
@@ -159,13 +169,7 @@ def _chunks(lines: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
             yield kind, list(lines[at:end])
             at = end
             continue
-        mark = _PAGE_MARK.match(line)
-        if _PAGE_NUMBER.fullmatch(line):
-            plain += ["", f"\\{line.strip()}", ""]  # "- 2 -" is no list
-        elif mark:
-            plain += ["", "<!-- page break -->" if mark.group(1) != "0" else "", ""]
-        else:
-            plain.append(line.replace("\t", "    ") if line.lstrip("\t") == line else line)
+        plain += _prose_lines(line)
         at += 1
     if plain:
         yield "", plain

@@ -1,7 +1,7 @@
-"""Plain text in the clothes of Markdown: a page line by line, with here and there a pipe table of what stood apart.
+"""Recognise "Markdown" that is only the lines of a PDF, with an occasional pipe table.
 
-Some converters take the words of a PDF as they stand and call them Markdown. Its paragraphs end where lines end, not at
-empty lines, so that a parser would make one of a whole page. Such a text is read as what it is.
+Its paragraphs end at line ends and not at empty lines, so a Markdown parser would make one paragraph of each page. It
+is read as plain text instead.
 """
 
 from __future__ import annotations
@@ -10,31 +10,37 @@ from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
 
-MIN_BROKEN = 0.1  # share of lines that end though the next word had fitted
+MIN_MANUAL_BREAK_SHARE = 0.1  # of the lines end although the next word would have fitted
+SHORT_LINE_SHARE = 0.7  # of the longest line: a word clearly fitted if the line would still be this short
 
-_MARKS = regex.compile(
-    r"^ {0,3}(?:#{1,6} |```|~~~)|(?<!\*)\*\*[^*\s]|\]\([^)\s]+\)|</?(?:table|b|i|p|br|sup|u|div|span)\b|\t.*\t|\\$"
-    r"|^[\s:]*-{3,}:?\s*\|",
-    regex.MULTILINE | regex.IGNORECASE,
+_MARKDOWN_SYNTAX = regex.compile(
+    r"""^\ {0,3}(?:\#{1,6}\ |```|~~~)                  # a heading or code fence
+      | (?<!\*)\*\*[^*\s]                              # bold
+      | \]\([^)\s]+\)                                  # a link
+      | </?(?:table|b|i|p|br|sup|u|div|span)\b         # HTML
+      | \t.*\t | ^[\s:]*-{3,}:?\s*\|                   # a table with tabs, or without outer bars
+      | \\$                                            # a hard line break
+    """,
+    regex.MULTILINE | regex.IGNORECASE | regex.VERBOSE,
 )
 _ROW = regex.compile(r"\|.*\|")
 _RULE = regex.compile(r"\|(?: ?:?-+:? ?\|)+")
 _BAR = regex.compile(r"(?<!\\)\|")
 
 
-def is_bare(text: str) -> bool:
-    """Whether a text has nothing of Markdown but pipe tables, and ends its paragraphs without an empty line."""
-    if _MARKS.search(text) is not None:
+def is_pseudo_markdown(text: str) -> bool:
+    """Whether a text has no Markdown but pipe tables, and ends its paragraphs without an empty line."""
+    if _MARKDOWN_SYNTAX.search(text) is not None:
         return False
     lines = [line for line in text.split("\n") if _ROW.fullmatch(line) is None]
-    joints = [(above, below) for above, below in pairwise(lines) if above.strip() and below.strip()]
-    room = max((len(above) for above, _ in joints), default=0)
-    broken = sum(len(above) + 1 + len(below.split()[0]) <= 0.7 * room for above, below in joints)
-    return broken > MIN_BROKEN * len(joints)
+    pairs = [(above, below) for above, below in pairwise(lines) if above.strip() and below.strip()]
+    width = max((len(above) for above, _ in pairs), default=0)
+    broken = sum(len(above) + 1 + len(below.split()[0]) <= SHORT_LINE_SHARE * width for above, below in pairs)
+    return broken > MIN_MANUAL_BREAK_SHARE * len(pairs)
 
 
 def as_columns(text: str) -> str:
-    """The text with white in place of the bars of its pipe tables, which are padded to stand in columns."""
+    """Replace the bars of pipe tables by spaces. Their cells are padded, so the columns line up."""
     if "|" not in text:
         return text
     lines = (line.rstrip() for line in text.split("\n"))

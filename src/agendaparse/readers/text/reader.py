@@ -1,6 +1,6 @@
-"""Plain text: set on a grid of characters, so that columns, tables and furniture are found as on a drawn page.
+"""Read plain text by setting it on a grid of characters, so that layout can find columns, tables and furniture.
 
-Form feeds part pages, as `pdftotext` writes them. The grid is only a way to read: it is never cited.
+Form feeds separate pages, as in the output of `pdftotext`. Positions on the grid are never cited.
 """
 
 from __future__ import annotations
@@ -13,22 +13,22 @@ from agendaparse.grammar.text import ZERO_WIDTH
 from agendaparse.grammar.text_widths import GRID_FONT, printed_length
 from agendaparse.readers.text.headings import heading_rows, right_margin
 from agendaparse.readers.text.pseudo_markdown import as_columns
-from agendaparse.readers.text.side_labels import is_flow, with_columns
+from agendaparse.readers.text.side_labels import lacks_layout, with_side_labels
 
-WIDTH, HEIGHT, SIZE = 6.0, 12.0, 10.0  # points of a character and of its type
+WIDTH, HEIGHT, SIZE = 6.0, 12.0, 10.0  # of a character cell and of the font, in points
 TAB = 8
-MARGIN = 1  # lines over and under the text of a page
-WIDE = 3  # spaces that part columns; two may stand between words of a justified line
+MARGIN_LINES = 1  # above and below the text of a page
+COLUMN_GAP_CHARS = 3  # the words of a justified line may be two spaces apart
 
-# On a grid each character has a column, so what takes no room must not have one.
-_UNSEEN = dict.fromkeys(map(ord, ZERO_WIDTH)) | {
+# On a grid each character has a column, so characters without width must be removed.
+_INVISIBLE = dict.fromkeys(map(ord, ZERO_WIDTH)) | {
     code: " " for code in (*range(32), *range(127, 160)) if chr(code) not in "\t\n\f"
 }
 _STYLE = Style(GRID_FONT, SIZE, False, False, 0)
 _BOLD = Style(GRID_FONT, SIZE, True, False, 0)
 _SPACES = regex.compile(r"(?<=\S) {2,}(?=\S)")
-_GAP = regex.compile(rf" {{{WIDE},}}")
-_PAGES = regex.compile(r"(?<=\S) (?=\(Pages?\s[\d\s–-]+\)?$)")  # a full title leaves one space to its pages
+_GAP = regex.compile(rf" {{{COLUMN_GAP_CHARS},}}")
+_BEFORE_PAGE_RANGE = regex.compile(r"(?<=\S) (?=\(Pages?\s[\d\s–-]+\)?$)")  # after a long title there is only one space
 _RULE = regex.compile(r"\s*([-=_*~─═])\1{2,}\s*")
 
 
@@ -39,33 +39,32 @@ def read_text(text: str) -> Document:
         text: The text of the file.
 
     Returns:
-        A document whose pages hold the words on a grid, without name and hash; `paged` is False where no form feed
-        stands.
+        A document without name and hash, whose pages have the text on a grid. `paged` is False without form feeds.
     """
-    text = as_columns(text.replace("\r\n", "\n").replace("\r", "\n").translate(_UNSEEN))
-    if is_flow(text):
-        text = with_columns(_SPACES.sub(" ", text))
-    sheets = text.split("\f")
-    while len(sheets) > 1 and not sheets[-1].strip():
-        sheets.pop()
+    text = as_columns(text.replace("\r\n", "\n").replace("\r", "\n").translate(_INVISIBLE))
+    if lacks_layout(text):
+        text = with_side_labels(_SPACES.sub(" ", text))
+    page_texts = text.split("\f")
+    while len(page_texts) > 1 and not page_texts[-1].strip():
+        page_texts.pop()
     document = Document("", "", "text/plain", paged="\f" in text, measured=False, drawn=False)
-    pages = list(map(_lines, sheets))
+    pages = list(map(_lines, page_texts))
     if not any(line for lines in pages for line in lines):
         return document
     width = max(len(line) for lines in pages for line in lines) * WIDTH + 2 * WIDTH
     document.pages = [_page(number, lines, heading_rows(lines), width) for number, lines in enumerate(pages, 1)]
-    document.page_count = len(sheets) if document.paged else 0
+    document.page_count = len(page_texts) if document.paged else 0
     return document
 
 
-def _lines(sheet: str) -> list[str]:
-    """The lines of a page, with white before the pages that stand beside a title."""
-    lines = (line.expandtabs(TAB).rstrip() for line in sheet.rstrip().lstrip("\n").split("\n"))
-    return [_PAGES.sub(" " * WIDE, line) for line in lines]
+def _lines(page_text: str) -> list[str]:
+    """The lines of a page, with a column gap before any page range that follows a title."""
+    lines = (line.expandtabs(TAB).rstrip() for line in page_text.rstrip().lstrip("\n").split("\n"))
+    return [_BEFORE_PAGE_RANGE.sub(" " * COLUMN_GAP_CHARS, line) for line in lines]
 
 
 def _page(number: int, lines: Sequence[str], headings: set[int], width: float) -> Page:
-    page = Page(number, width, (len(lines) + 2 * MARGIN) * HEIGHT)
+    page = Page(number, width, (len(lines) + 2 * MARGIN_LINES) * HEIGHT)
     margin = right_margin(lines)
     for row, line in enumerate(lines):
         if not line or _RULE.fullmatch(line):
@@ -75,22 +74,22 @@ def _page(number: int, lines: Sequence[str], headings: set[int], width: float) -
         start = 0
         for end, begin in [*(gap.span() for gap in _GAP.finditer(line)), (len(line), len(line))]:
             if line[start:end].strip():
-                room = begin - start - WIDE if begin < len(line) else margin - start
-                page.runs.append(_run(line[start:end], row, start, style, room))
+                available = begin - start - COLUMN_GAP_CHARS if begin < len(line) else margin - start
+                page.runs.append(_run(line[start:end], row, start, style, available))
             start = begin
     return page
 
 
-def _run(text: str, row: int, column: int, style: Style, room: float) -> Run:
-    """A run as long as its letters are in print, so far as there is room before the next: line ends tell of wraps."""
+def _run(text: str, row: int, column: int, style: Style, available: float) -> Run:
+    """A run with its estimated printed length, which shows whether its line was wrapped; at most `available` wide."""
     words = text.lstrip()
     column += len(text) - len(words) + 1
-    length = max(min(printed_length(words), room - len(text) + len(words)), 1)
-    x0, top = column * WIDTH, (row + MARGIN) * HEIGHT
+    length = max(min(printed_length(words), available - len(text) + len(words)), 1)
+    x0, top = column * WIDTH, (row + MARGIN_LINES) * HEIGHT
     return Run(words, Box(x0, top + 1, x0 + length * WIDTH, top + HEIGHT - 1), top + 0.75 * HEIGHT, style)
 
 
 def _underlines(below: str, line: str) -> bool:
-    """Whether the line below is a rule as long as the words, which sets a heading apart."""
+    """Whether the line below is a rule as long as the text, which marks a heading."""
     rule, words = below.strip(), line.strip()
     return bool(rule) and _RULE.fullmatch(below) is not None and abs(len(rule) - len(words)) <= 2

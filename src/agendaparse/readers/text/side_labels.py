@@ -1,8 +1,8 @@
-"""Plain text without its layout: what stood side by side on the page stands one under the other.
+"""Restore the side labels of plain text that lost its layout.
 
-Many programs write the words of a PDF in their order and nothing of their places. A number or label then stands alone,
-with white under it, and what stood beside it follows. It is put beside it again, so that such a text is read like one
-that kept its columns.
+Many programs write the text of a PDF in reading order without positions. A number or label is then alone on its line,
+and the text that was beside it follows after an empty line. The two are put side by side again, so that the text can
+be read like one that kept its layout.
 """
 
 from __future__ import annotations
@@ -12,33 +12,33 @@ from itertools import groupby, pairwise
 
 from agendaparse.grammar import lazy_regex as regex
 
-COLUMNS = 0.1  # share of the lines with words in columns, from which on a text kept its layout
-LEAST = 2  # labels that stand alone in such a text
-APART = 3  # spaces between a label and what it labels
-BESIDE = 7  # characters from a number to the words beside it
-LONG = 40  # characters of a line of prose
+MIN_COLUMN_SHARE = 0.1  # of the lines have columns or indents, in a text that kept its layout
+MIN_LONE_LABELS = 2  # in a text that lost it
+LABEL_GAP_CHARS = 3  # between the longest label and the values
+NUMBER_INDENT_CHARS = 7  # of the text beside a number
+MIN_PROSE_CHARS = 40
 
-_GRID = regex.compile(r"^ {3,}\S|\S {3,}\S")
+_COLUMN_GAP = regex.compile(r"^ {3,}\S|\S {3,}\S")
 _NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,3}|\p{L}|[ivx]{1,5})[.)]?|[•▪●◦o]")
 _LABEL = regex.compile(r"\p{Lu}[^:.]{1,40}:")
 _GAP = regex.compile(r"(?<=^\(?[\p{L}\d.]{1,8}[.)]?) {3,}")
-_OPEN = regex.compile(r"[\p{L}\d,]$")
+_OPEN_END = regex.compile(r"[\p{L}\d,]$")
 
 
-def is_flow(text: str) -> bool:
-    """Whether the lines of a text were never set in columns."""
+def lacks_layout(text: str) -> bool:
+    """Whether a text has hardly any columns or indents."""
     lines = [line for line in text.split("\n") if line.strip()]
-    return sum(_GRID.search(line) is not None for line in lines) < COLUMNS * len(lines)
+    return sum(_COLUMN_GAP.search(line) is not None for line in lines) < MIN_COLUMN_SHARE * len(lines)
 
 
-def with_columns(text: str) -> str:
-    """The text with its numbers and labels beside what they label; unchanged where it kept its columns."""
-    sheets = [sheet.split("\n") for sheet in text.split("\f")]
-    alone = sum(_is_label(a.strip()) and not b.strip() for lines in sheets for a, b in pairwise(lines[:-2]))
-    indented = sum(line.startswith("  ") for lines in sheets for line in lines)
-    if alone < LEAST or indented >= alone:
+def with_side_labels(text: str) -> str:
+    """The text with lone numbers and labels beside their text; unchanged if it has few."""
+    pages = [page.split("\n") for page in text.split("\f")]
+    lone_labels = sum(_is_label(a.strip()) and not b.strip() for lines in pages for a, b in pairwise(lines[:-2]))
+    indented = sum(line.startswith("  ") for lines in pages for line in lines)
+    if lone_labels < MIN_LONE_LABELS or indented >= lone_labels:
         return text
-    return "\f".join("\n".join(_page([_GAP.sub("  ", line) for line in lines])) for lines in sheets)
+    return "\f".join("\n".join(_rearranged([_GAP.sub("  ", line) for line in lines])) for lines in pages)
 
 
 def _is_label(line: str) -> bool:
@@ -46,43 +46,44 @@ def _is_label(line: str) -> bool:
 
 
 def _is_numbered(line: str) -> bool:
-    """Whether a line has its own number, and is not what a number above it stood beside."""
+    """Whether a line has its own number, and so does not belong to a number above it."""
     head = line.partition(" ")[0]
     return not head.isalpha() and _NUMBER.fullmatch(head) is not None
 
 
-def _page(lines: list[str]) -> list[str]:
-    """The lines of a page, labels beside their words: of several numbers in a row each has the next words below."""
-    width = max((len(line) for line in lines if _LABEL.fullmatch(line)), default=0) + APART
+def _rearranged(lines: list[str]) -> list[str]:
+    """The lines of a page with labels beside their text. Consecutive lone numbers take the next texts in turn."""
+    width = max((len(line) for line in lines if _LABEL.fullmatch(line)), default=0) + LABEL_GAP_CHARS
     found: list[str] = []
     waiting: list[str] = []
-    beside = 0
-    for stanza in _stanzas(lines):
-        line = stanza[0]
-        if len(stanza) == 1 and _is_label(line) and not (line.isdecimal() and not found):  # the page's own number
+    indent = 0
+    for group in _line_groups(lines):
+        line = group[0]
+        if len(group) == 1 and _is_label(line) and not (line.isdecimal() and not found):  # the page's own number
             if waiting and (line.endswith(":") or waiting[-1].endswith(":")):
-                found.extend(("", *waiting, "", line))  # whose words follow is not told
+                found.extend(("", *waiting, "", line))  # it is unclear which of them the next text belongs to
                 waiting = []
             else:
                 waiting.append(line)
             continue
         if waiting and not _is_numbered(line):
             label = waiting.pop(0)
-            beside = width if label.endswith(":") else BESIDE
-            found.extend(("", label.ljust(beside) + line, *(" " * beside + words for words in stanza[1:])))
-        elif found and line[0].islower() and len(found[-1]) > LONG and _OPEN.search(found[-1]):  # white in a sentence
-            found.extend(" " * beside + words for words in stanza)
+            indent = width if label.endswith(":") else NUMBER_INDENT_CHARS
+            found.extend(("", label.ljust(indent) + line, *(" " * indent + words for words in group[1:])))
+        elif found and line[0].islower() and len(found[-1]) > MIN_PROSE_CHARS and _OPEN_END.search(found[-1]):
+            # An empty line inside a sentence.
+            found.extend(" " * indent + words for words in group)
         else:
-            beside = 0
-            found.extend(("", *stanza))
+            indent = 0
+            found.extend(("", *group))
     return [*found, *waiting]
 
 
-def _stanzas(lines: Sequence[str]) -> Iterator[list[str]]:
-    """Lines between white; a label that ends them is apart."""
-    for said, stanza in groupby(lines, lambda line: bool(line.strip())):
-        if said:
-            *words, last = [line.rstrip() for line in stanza]
+def _line_groups(lines: Sequence[str]) -> Iterator[list[str]]:
+    """The groups of lines between empty lines. A label at the end of a group is a group of its own."""
+    for has_text, group in groupby(lines, lambda line: bool(line.strip())):
+        if has_text:
+            *words, last = [line.rstrip() for line in group]
             if words and _is_label(last.strip()):
                 yield words
                 yield [last]
