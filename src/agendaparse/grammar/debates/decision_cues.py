@@ -22,7 +22,7 @@ VERBS: WordList[Verb] = WordList("decisions", {
     "recommended": "recommended", "recommends": "recommended", "recommend": "recommended",
     "noted": "noted", "notes": "noted", "received": "noted",
     "penderfynwyd": "resolved", "penderfyniad": "resolved", "cytunwyd": "agreed", "argymhellwyd": "recommended",
-    "nodwyd": "noted",
+    "nodwyd": "noted", "r e s o l v e d": "resolved", "resolutions": "resolved",
 })  # fmt: skip
 """The printed cue words, English and Welsh, and what each means."""
 
@@ -31,7 +31,9 @@ _ADVERB = r"(?:(?:further|also|then|therefore|duly|accordingly|formally|subseque
 _COUNT = r"(?:\d{1,3}|none|nil|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w{3,5}teen)\b"
 _SIDE = r"(?:votes?\s+)?(?:for|in\s+favou?r|against|abst\w+)"
 _MAJORITY = rf"""
-    (?: (?: unanimously | yn\s+unfrydol | nem\.?\s*con\.? | in\s+principle | on\s+a\s+(?:vote|show\s+of\s+hands)
+    (?: (?: unanimously | yn\s+unfrydol | nem\.?\s*con\.? | in\s+principle | (?:on|following)\s+a\s+(?:(?:named|recorded)\s+)?(?:vote|show\s+of\s+hands)
+          | under\s+delegated\s+(?:powers|authority) | further(?=\s*(?::|that\b|to\s+(?!the\b)))
+          | with\s[^:;.]{{3,90}}?\s(?:abstaining|dissenting|voting\s+against)(?=,?\s+(?:that|to)\b|\s*:)
           | by\s+(?:a\s+)?(?:\w+\s+)?(?:majority|unanimous)(?:\s+(?:vote|decision))? | by\s+all(?:\s+present)?\b
           | by\s+(?:assent|affirmation|consensus)
           | by\s+{_COUNT}\s+(?:votes?\s+)?to\s+{_COUNT}(?:,?\s+(?:and|with)\s+{_COUNT}\s+abst\w+)?  # by 9 votes to 1
@@ -43,11 +45,12 @@ _BRACKET = r"""
              | [^()]{0,60}\b(?i:for|against|favou?r|unanim\w+|majority|vot\w+|abst\w+|dissent\w*)\b[^()]{0,90} )
         \) \s* )"""
 _AFTER = rf"""
-    (?P<after> (?:\s+of\s+(?:the\s+)?{BODY}(?=\s*:))?                   # Decision of the Committee:
+    (?P<after> (?:\s+(?:of|by)\s+(?:the\s+)?{BODY}(?=\s*:|\s+that\b))?  # Decision of the Committee:
         \s* (?:[:–—-]\s*(?=\((?i:unanim|by\s|nem|with\s|\d+\s)))?       # RESOLVED: (unanimously)
-        {_BRACKET}? ,?\s* (?:(?i:{_MAJORITY}),?\s*)? (?i:as\s+follows\s*(?=[:;–—-]|$))?
-        (?: [:;]\s*[-–—]* | [-–—]+(?::|\s|$) | \.(?=\s*$) )? \s* )"""
-_INTRODUCTION = r"""  # "Accordingly", "After a long discussion", "On being put to the vote,"
+        {_BRACKET}? ,?\s* (?:(?i:{_MAJORITY}),?\s*)?
+        (?i:(?:(?:the\s+recommendations?,?\s+)?as\s+follows|the\s+following(?:\s+recommendations?)?)\s*(?=[:;–—-]|$))?
+        (?: [:;/]\s*[-–—]* | [-–—]+(?::|\s|$) | \.(?=\s*$|\s+That\b) )? \s* )"""
+INTRODUCTION: str = r"""  # "Accordingly", "After a long discussion", "On being put to the vote,"
     (?: (?: accordingly | therefore | whereupon | thereafter
           | (?:up)?on\s(?:being\sput\sto\sthe\s(?:vote|meeting)|a\svote(?:\sbeing\staken)?)
           | (?:after|following)\s(?:\w+\s){0,3}?(?:debate|discussions?|consideration|deliberations?|vote)
@@ -62,7 +65,7 @@ _MEETING = r"""
 IMPERSONAL: regex.Pattern[str] = regex.compile(
     rf"""
     (?:(?:[-–—*]|\d+\.)\s*)?
-    (?P<was>{_INTRODUCTION}it\s+(?:was|is)\s*[:,]?\s+{_MOVED})?
+    (?P<was>{INTRODUCTION}it\s+(?:was|is)\s*[:,]?\s+{_MOVED})?
     {_QUALIFIERS}(?P<verb>{_VERB})\b{_AFTER}""",
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -71,7 +74,7 @@ IMPERSONAL: regex.Pattern[str] = regex.compile(
 WITH_SUBJECT: regex.Pattern[str] = regex.compile(
     rf"""
     (?P<that>That\s+(?=the\s))? (?!That\b)
-    (?P<subject> (?i:{_INTRODUCTION}) (?:[Tt]he\s+|[Tt]his\s+)?
+    (?P<subject> (?i:{INTRODUCTION}) (?:[Tt]he\s+|[Tt]his\s+)?
         (?: {BODY_FOR}(?:\s+and\s+\p{{Ll}}+(?=\s+noted))? | Members | Councillors | Meeting | MEETING | MEMBERS
           | (?P<individual> Leader(?:\s+of\s+the\s+Council)? | Mayor
               | (?:Cabinet|Executive|Lead|Portfolio)\s+(?:Member|Holder)(?:\s+for\s+[\p{{L}},\ &]{{3,80}}?)? )
@@ -128,7 +131,7 @@ ADDRESSEE: regex.Pattern[str] = regex.compile(
 MOVERS_NOTE: regex.Pattern[str] = regex.compile(
     r"""
       \((?:proposed|proposer|moved|prop|on\s+(?:a|the)\s+motion)\b[^()]{3,120}\)\s*     # (proposed Cllr Ash)
-    | on\s+the\s+(?:motion|proposal|proposition)\s+of\s[^:;]{3,90}?\bseconded\s+by\s[^,:;]{3,60}[,:]\s*
+    | (?:to\s+recommend,\s+)?on\s+the\s+(?:motion|proposal|proposition)\s+of\s[^:;]{3,90}?\bseconded\s+by\s[^,:;]{3,60}[,:]\s*
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )

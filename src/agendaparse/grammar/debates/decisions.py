@@ -21,10 +21,10 @@ CUE_WINDOW = 260  # characters at the start of a paragraph in which an opening c
 LONGEST_BODY_NAME = 120  # characters
 
 _PRESENT_TENSE = frozenset({"recommend", "recommends", "resolve", "resolves", "agrees", "approves", "notes"})
-_NOUNS = frozenset(word for word in VERBS.built_in if "decision" in word) | {"resolution", "penderfyniad"}
+_NOUNS = frozenset(word for word in VERBS.built_in if "decision" in word) | {"resolution", "resolutions", "penderfyniad"}
 _STEMS = (
     "resol", "agree", "approve", "note", "recommend", "deci", "ordered", "determined", "received", "penderfyn",
-    "cytunwyd", "argymhellwyd", "nodwyd",
+    "cytunwyd", "argymhellwyd", "nodwyd", "r e s o l",
 )  # fmt: skip
 _FORMAL_WORDS = ("resolved", "agreed", "decided", "approved", "recommended", "penderfynwyd")
 _PUNCTUATION = regex.compile(r"[:;–—-]|(?i:as\s+follows)")

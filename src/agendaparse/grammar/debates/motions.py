@@ -61,6 +61,7 @@ _SECONDING = regex.compile(
     r"\b(?:second(?:ed|er|s|ing|\s+by)|proposer|mover|prop|sec|eiliwyd|cynigiwyd"
     r"|(?:motion|proposition|proposal)\s+(?:of|by|from))\b"
 )
+_CAPTION_WITH_MOVERS = regex.compile(r"(?:motion|(?:\w+ )?amendment)(?: \w)? ?\(")
 _NOTICE = regex.compile(r"to\s+be\s+(?:moved|proposed|seconded)\b", regex.IGNORECASE)
 _MOVED = regex.compile(r"\b(?:proposed|moved)\b")
 _SUBJECT_BEFORE = regex.compile(  # tells the verb from the adjective in "the proposed decision"
@@ -76,7 +77,7 @@ _WORDING = regex.compile(
     r"""
     [\s,;:]* (?:(?:as|by\s+way\s+of)\s+an?\s+(?:\w+\s+)?(?:amendment|motion)[\s,:]*)?
     (?:(?:(?:an?|the)\s+(?:\w+\s+)?)?(?:motion|amendment|recommendation|proposal)s?\b[^:“"]{0,120}?)?
-    (?: [:;]\s*[-–—]*\s* | (?=\bthat\b|\bto\s|[“"]|\b[fb]od\b) )
+    (?: [:;]\s*[-–—]*\s* | [-–—]\s+(?=(?:that|to)\s) | (?=\bthat\b|\bto\s|[“"]|\b[fb]od\b) )
     (?P<wording>.+)""",
     _FLAGS | regex.DOTALL,
 )
@@ -110,7 +111,8 @@ _CHANGES_WORDING = regex.compile(
     regex.IGNORECASE,
 )
 _CALLED_AMENDMENT = regex.compile(
-    r"(?:^\W*|\bas\s+|\bway\s+of\s+)(?:an|the\s+following|a\s+\w+)\s+(?:\w+\s+)?amendment\b|^\W*amendment\b",
+    r"(?:^\W*|\bas\s+|\bway\s+of\s+)(?:an|the\s+following|a\s+\w+)\s+(?:\w+\s+)?amendment\b"
+    r"|^\W*(?:as\s+|by\s+way\s+of\s+)?amendment\b",
     regex.IGNORECASE,
 )
 _RECALLED = regex.compile(  # "the motion, as proposed by", "having been moved by"
@@ -176,6 +178,8 @@ def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
 def tells_move(text: str) -> bool:
     """Return whether a paragraph has words for moving or seconding: a cheap test before `find_moves`."""
     lower = text.lower()
+    if _CAPTION_WITH_MOVERS.match(lower):
+        return True
     if not contains_any(lower, _MOVE_STEMS):
         return False
     if _SECONDING.search(lower):
@@ -249,7 +253,12 @@ def _move(text: str, form: Form, match: regex.Match[str], masked: _MaskedText) -
     before, rest = text[:start].rpartition(". ")[2], text[end : sentence_end(text, end)]
     wording, follows = _wording(form, between, rest, text[end:].strip())
     named = question_named(_WORDING_START.split(f"{called} {rest}", maxsplit=1)[0][:OBJECT_WINDOW])
-    formal = seconder is not None or (groups.get("verb") or "").lower() == "moved" or bool(question_named(called))
+    formal = (
+        seconder is not None
+        or form == "motion_of"
+        or (groups.get("verb") or "").lower() == "moved"
+        or bool(question_named(called))
+    )
     recalled = form in ("motion_of", "noun") or _RECALLED.search(before) is not None
     kind = _kind(named, before, wording or f"{between} {rest}".strip())
     formal = formal or _SECONDED_BY_SOMEBODY.search(text, end) is not None

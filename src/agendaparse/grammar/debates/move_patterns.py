@@ -10,8 +10,8 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 
 Form = Literal[
-    "active", "seconder_first", "around", "passive", "both", "motion_of", "noun", "mover", "informal", "by",
-    "seconded_by", "seconds",
+    "active", "seconder_first", "around", "passive", "both", "motion_of", "noun", "caption", "mover", "informal",
+    "by", "seconded_by", "seconds",
 ]  # fmt: skip
 
 _MOVER = r"\x00(?P<mover>\d+)\x01"
@@ -26,15 +26,17 @@ _QUESTION = r"""
     (?: amendment | motion | recommendations? | proposal | proposition | resolution | closure | adoption
       | approval | refusal | deferral | acceptance | report(?=\s*[.,;]|\s+and\b|$) )\b"""
 _APPOSITION = r"(?:\s*,\s*(?:the\s+)?[\p{L}&’'\ -]{3,70}?,|\s*\([^()\x00]{2,80}\))?"  # ", Leader of the Council,"
+_SUBMITTED = r"(?:put\s+forward|submitted|tabled)"
 _SECONDED = r"(?:duly\s+|formally\s+)?(?:seconded|supported(?=\s+by))"
 
 _PATTERNS: dict[Form, str] = {
     # Mr A proposed, and Mr B seconded ...; Cllr A moved the report, seconded by Cllr B
     "active": rf"""
-        {_MOVER}{_APPOSITION}\s*,?\s*(?:[^\x00.;]{{3,90}}?\band\s+)?{_ADVERBS}(?:proposed|moved|nominated)\b(?!\s+by\b)
+        {_MOVER}{_APPOSITION}\s*,?\s*(?:[^\x00.;]{{3,90}}?\band\s+)?{_ADVERBS}
+        (?: proposed | moved | nominated | {_SUBMITTED}(?=\s+(?:\w+\s+){{1,2}}(?:motion|amendment)\b) )\b(?!\s+by\b)
         (?P<object> \s*{_SOMEBODY}(?:\s+(?:as|for|to)\b[^\x00.]{{0,60}}?)? | (?:[^\x00.]|\.(?=\d)){{0,240}}? )
         {_LINK}(?:(?:and|which|which\s+was|was)\s+)?
-        (?: seconded\s+(?:by\s+)?{_SECONDER} | {_SECONDER}{_APPOSITION}\s*,?\s*{_ADVERBS}seconded\b )""",
+        (?: seconded\s+(?:by\s+)?{_SECONDER} | {_SECONDER}{_APPOSITION}\s*,?\s*{_ADVERBS}seconded\b(?!\s+by\b) )""",
     # Councillor A, seconded by Councillor B, moved that ...
     "seconder_first": rf"""
         {_MOVER}{_APPOSITION}\s*[,(]?\s*{_SECONDED}\s+by,?\s+{_SECONDER}{_APPOSITION}\s*[,)]?\s*
@@ -45,9 +47,11 @@ _PATTERNS: dict[Form, str] = {
         \s*(?:[,;.]|(?=\sand\s))\s*{_LINK}seconded\s+(?:by\s+)?{_SECONDER}""",
     # The motion was moved by Cllr A and seconded by Cllr B; Proposed: Cllr A Seconded: Cllr B
     "passive": rf"""
-        (?P<subject> (?:the\s+)?(?:report\s+and\s+)?
-            (?:recommendations?(?:\s+\w{{1,4}})?|motion|amendment|proposal|report|item|resolution)\s+(?:was|were)\s+ )?
-        \b(?:proposed|proposer|prop\.?|moved|mover|approved|nominated|cynigiwyd|cynigydd)\s*
+        (?P<subject> (?:the\s+|an?\s+)?(?:report\s+and\s+|following\s+)?
+            (?:recommendations?(?:\s+\w{{1,4}})?|motion|amendment|proposal|report|item|resolution)\s+(?:was|were)\s+
+          | ^(?:\w+\s+)?amendment\s*[:–-]?\s* )?
+        \b(?: proposed|proposer|prop\.?|moved|mover|approved|nominated|cynigiwyd|cynigydd
+            | (?<=(?:motion|amendment)\s(?:was\s)?){_SUBMITTED} )\s*
         (?: [:\-–]\s* | (?P<object>(?:as|for)\s+[^\x00.;:]{{2,50}}?)\s+(?=by\b) )?
         (?:by\b\s*:?\s*|gan\s+)?(?:y\s+)?\(?{_MOVER}{_APPOSITION}
         \s*[;,.)(\]/\-–]*{_LINK}[(\[]?\s*(?:ac\s+)?(?:second(?:ed|er)?|sec\.?|2nd(?:ed)?|eiliwyd|eilydd)
@@ -57,9 +61,16 @@ _PATTERNS: dict[Form, str] = {
     # on the motion of Cllr A, seconded by Cllr B
     "motion_of": rf"""
         \b(?:on|upon)\s+(?:the\s+|a\s+)?(?:motion|proposition|proposal)\s+(?:of|by|from)\s+{_MOVER}{_APPOSITION}
-        \s*,?{_LINK}seconded\s+by\s+{_SECONDER}""",
+        (?: \s*,?{_LINK}seconded\s+by\s+{_SECONDER} | \s*,?\s*(?:and\s+)?duly\s+seconded\b )""",
     # the motion of Cllr A, seconded by Cllr B, to let the hall was lost
-    "noun": rf"(?P<subject>{_QUESTION})\s+(?:of|by|from)\s+{_MOVER}\s*,?\s*(?:and\s+)?seconded\s+by\s+{_SECONDER}",
+    "noun": rf"""
+        (?P<subject>{_QUESTION})\s+(?:(?:standing\s+)?in\s+the\s+name\s+of|of|by|from)\s+{_MOVER}
+        \s*[,(]?\s*(?:and\s+)?seconded\s+by\s+{_SECONDER}\)?""",
+    # Amendment: Cllr A, seconded by Cllr B; Motion (Councillors A and B)
+    "caption": rf"""
+        ^(?P<subject>(?:motion|(?:\w+\s+)?amendment)(?:\s+\w)?)\s*
+        (?: [:–-]\s*(?:by\s+)?{_MOVER}\s*[,(]?\s*seconded\s+by\s+{_SECONDER}\)?
+          | \(\s*{_MOVER}\s*(?:and|/|&)\s*{_SECONDER}\s*\) )""",
     # Cllr A moved an amendment
     "mover": rf"""
         {_MOVER}{_APPOSITION}\s*,?\s*(?:[^\x00.;]{{3,60}}?(?:,|\band)\s+)?{_ADVERBS}
@@ -71,7 +82,8 @@ _PATTERNS: dict[Form, str] = {
         (?=\p{{Ll}}+ing\b|to\s|an?\s|the\s|{_SOMEBODY}(?:\.|\s+(?:as|for|to\s+be)\s))""",
     # An amendment was moved by Cllr A; It was moved by Cllr A; Moved by Cllr A
     "by": rf"""
-        (?: (?P<subject>{_QUESTION}[^\x00.]{{0,60}}?|\bit)\s+(?:was|were)\s+{_ADVERBS} | ^[-–\s]* )
+        (?: (?P<subject>{_QUESTION}[^\x00.]{{0,60}}?|\bit)\s+(?:was|were)\s+{_ADVERBS}
+          | ^[-–\s]*(?:(?P<subject>(?:\w+\s+)?amendment|motion)\s*[:–-]?\s*)? )
         (?P<verb>proposed|moved)\s+by:?\s+{_MOVER}""",
     # The amendment was seconded by Cllr B
     "seconded_by": rf"""

@@ -55,6 +55,8 @@ OFFICE_WINDOW = 120  # characters before a name in which its office is looked fo
 def people_in(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
     """Return everybody in a paragraph who can be a mover or a seconder, in printed order."""
     plain = _CAPITALISED_KEYWORD.sub(lambda match: match.group().lower(), text)
+    if plain.endswith(")") and plain.startswith(("Motion", "Amendment")):  # "Motion (Councillors Ash and Elm)"
+        plain = plain[:-1]
     titled = [_without_full_stop(person) for person in find_people(plain)]
     people = [_with_office(text, person) for person in find_known(text, attending, titled)]
     by_office = [holder_of(match, attending) for match in _BY_OFFICE.finditer(text)]

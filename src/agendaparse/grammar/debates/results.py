@@ -25,7 +25,7 @@ _STEMS = (
     "vot", "favour", "unanim", "substantive", " put", "against", "agreed", "approved", "adopted", "accepted",
     "rejected", "abst", "by all",
     "successful", "finding", "referred", "show of hands", "division", "incorporat",
-    "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol",
+    "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol", "o blaid",
 )  # fmt: skip
 _QUESTION = r"(?:motion|amendment|recommendations?|proposal|proposition|resolution)"
 _NOT_ASSERTED = regex.compile(
@@ -56,7 +56,7 @@ _PUT = regex.compile(
     | \bput\s+to\s+(?:the\s+)?(?:meeting|council|committee|members)\b(?!\s+that)
     | \b(?:{_QUESTION}|amended),?\s+(?:was|were|being)\s+(?:then\s+)?(?:put\b(?!\s+forward)|voted\s+(?:up)?on)
     | \bput\s+the\s+(?:\w+\s+)?{_QUESTION} | \bput\s+(?:the|part)\b.{0, 600}?\bto\s+(?:the\s+|a\s+)?vote
-    | \bon\s+being\s+put\b
+    | \bon\s+being\s+put\b | \bon\s+a\s+(?:further|second|subsequent)\s+vote\b
     """,
     _FLAGS,
 )
@@ -156,6 +156,7 @@ class Result:
         put: Whether it says that the question was put to the vote.
         accepted: Whether it says that the mover of the motion accepted an amendment, so that no vote was needed.
         decided: What was done with an application, where the clause says that instead of "carried" or "lost".
+        on_division: Whether it calls the vote a division.
     """
 
     start: int
@@ -166,6 +167,7 @@ class Result:
     put: bool = False
     accepted: bool = False
     decided: Aim | None = None
+    on_division: bool = False
 
 
 @lru_cache(maxsize=2048)  # the outline, the decisions and the debate all ask for the same text
@@ -217,7 +219,8 @@ def _result(clause: str, start: int) -> Result | None:
     counted = vote is not None and (vote.unanimous or len(vote.counts) > 1)
     if not (voted or vote or _DECLARED.search(clause) or _AFTER_SECONDER.search(clause) or "ubstantive" in clause):
         return None
-    result = _with_outcome(Result(start, end, reference_in(clause), vote=vote, put=put), clause)
+    result = Result(start, end, reference_in(clause), vote=vote, put=put, on_division="a division" in clause)
+    result = _with_outcome(result, clause)
     if counted or (result.outcome is not None and _AFTER_SECONDER.search(clause)):
         return result
     if _HYPOTHETICAL.search(clause) and not (voted and (put or result.outcome)):

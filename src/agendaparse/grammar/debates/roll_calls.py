@@ -33,11 +33,12 @@ _HEADING = regex.compile(
     (?: ^ | (?<=[.;:,)–-]\s|\band\s|\bvoted\s) | (?<=\s)(?=(?-i:[FA])[a-z]+\b[^:()]{{0,16}}[:(]) )
     (?:(?P<count>{NUMBER})\s+(?![-–]))?                                 # 4 Councillors voted in favour
     (?:the\s+following\s+(?:(?P<count>{NUMBER})\s+)?)?
+    (?:(?:total\s+)?number\s+of\s+|total\s+(?=votes))?
     (?P<subject> (?:(?:there|those|members?|{ANY_CLLR}|votes?)\s+){{0,2}}
                  (?:(?:who\s+)?(?:voting|voted|cast|recorded)\s+)? )
     {_SIDE}
     (?:\s+from\s+voting(?:\s+on)?)? (?:\s+(?:of\s+)?(?:the\s+)?(?P<question>{_QUESTION}))?
-    (?P<verb>\s+(?:was|were))?
+    (?P<verb>\s+(?:was|were|there\s+voted))?
     (?: \s*[:=–—-]*\s* (?: \(\s*(?:votes\s+)?(?P<count>{NUMBER})(?:\s+(?:votes?|members?|councillors?))?\s*\)
                          | (?!a\b)(?P<count>{NUMBER})(?:\s+(?:votes?|members?))?
                            (?=\s*(?:[-–—:;,.()]|$|as\s+follows|(?-i:\p{{Lu}}))) ) )?

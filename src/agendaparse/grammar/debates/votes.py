@@ -64,7 +64,8 @@ _COUNT_FIRST: dict[Side, regex.Pattern[str]] = {  # "7 members voting for"
 }
 _SIDE_FIRST: dict[Side, regex.Pattern[str]] = {  # "For the motion: 7"
     side: regex.compile(
-        rf"\b{words}(?:\s+(?:of\s+)?the\s+\w+(?:\s+\w+)??)?\s*(?:(?P<mark>[:=–—(-]+)\s*|\s)(?!a\b)(?P<n>{NUMBER})",
+        rf"\b{words}(?:\s+(?:of\s+)?the\s+\w+(?:\s+\w+)??)?\s*"
+        rf"(?:(?P<mark>[:=–—(-]+|\b(?:was|were)(?=\s+\d))\s*|\s)(?!a\b)(?P<n>{NUMBER})",
         regex.IGNORECASE,
     )
     for side, words in SIDES.items()
@@ -80,9 +81,13 @@ _SCORE = regex.compile(
     | (?P<first>{NUMBER})\s+votes?\s+to\s+(?P<second>{NUMBER})                          # 31 votes to 29
     | \b(?:carried|lost|agreed|defeated|passed|vot(?:e|es|ed|ing)\s*:?)\s*(?:by\s+)?
       (?P<first>\d{{1,3}})\s*(?:[-–:]|to)\s*(?P<second>\d{{1,3}})\b(?![-/]\d|\s*[ap]\.?m)   # carried 5-2
+    | (?=(?P<first>{NUMBER}))(?P<second>{NUMBER})\s+votes\s+(?:each|all|apiece)\b       # tied at 3 votes each
     | \(\s*(?P<first>\d{{1,3}})\s*[-–]\s*(?P<second>\d{{1,3}})\s*\)                     # (5-2)
     """,
     regex.IGNORECASE | regex.VERBOSE,
+)
+_THREE_COUNTS = regex.compile(  # "Voting: 5-1-1" is for, against and abstaining; a date has a longer last part
+    r"\bvot(?:e|es|ed|ing)\s*[:–-]?\s*\(?(\d{1,2})\s?[-–:]\s?(\d{1,2})\s?[-–:]\s?(\d)\b", regex.IGNORECASE
 )
 _UNANIMOUS = regex.compile(
     r"""
@@ -168,6 +173,8 @@ def outcome_by_majority(counts: Mapping[Side, int]) -> Outcome | None:
 
 def _score(text: str) -> dict[Side, int] | None:
     """Read "by 10 votes to 3". The score does not say which side is which, so the outcome decides."""
+    if (three := _THREE_COUNTS.search(text)) is not None:
+        return {side: parse_int(count) or 0 for side, count in zip(SIDES, three.groups(), strict=True)}
     match = _SCORE.search(text)
     if match is None:
         return None
@@ -188,10 +195,13 @@ def _counts_by_side(text: str) -> dict[Side, int]:
         for patterns in (_COUNT_FIRST, _SIDE_FIRST)
     ]
     best = max(readings, key=_plausibility)
+    abstained = readings[0].get("abstentions")  # "for: 7, against: 2, and there was 1 abstention"
+    if abstained and all(match.span("n") != abstained.span("n") for match in best.values()):
+        best.setdefault("abstentions", abstained)
     return {side: count for side, match in best.items() if (count := parse_number(match["n"])) is not None}
 
 
 def _plausibility(reading: Mapping[Side, regex.Match[str]]) -> tuple[int, bool, int]:
     """Rank a reading by its number of sides, then by a colon or bracket before a count, then by its start."""
-    labelled = any((match.groupdict().get("mark") or " ")[0] in ":=(" for match in reading.values())
+    labelled = any((match.groupdict().get("mark") or " ")[0] in ":=(w" for match in reading.values())
     return len(reading), labelled, -min((match.start() for match in reading.values()), default=0)

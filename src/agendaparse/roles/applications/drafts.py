@@ -19,7 +19,9 @@ _BEFORE_REFERENCE = regex.compile(
     regex.I,
 )
 _NARRATIVE = regex.compile(
-    r"\b(?:was|were|had|has|have|is|are|be|would|will|declared|considered|presented|spoke|noted|reported)\b", regex.I
+    r"""\b(?: was|were|had|has|have|is|are|be|would|will|declared|considered|presented|spoke|noted|reported
+          | (?:committee|members)\ (?:\w+ly\ )?(?:approved|granted|refused|deferred|agreed|resolved|voted) )\b""",
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _NOT_A_DESCRIPTION = regex.compile(
     rf"^(?:the|this|an?|{ANY_TITLE}|members|note|see)\b|\b(?:report|officer|pages?|item)\b", regex.I

@@ -131,7 +131,8 @@ def _starts_another(line: Line, references: Sequence[Reference], draft: Draft) -
         if {one.text for one in references} <= {one.text for one in draft.references}:
             return False
         if not draft.references:
-            return _is_decided(draft) or len(draft.remarks) > 1
+            has_address = bool(draft.site and address_score(draft.site) > 1)  # its reference may come much later
+            return _is_decided(draft) or (len(draft.remarks) > 1 and not has_address)
         site, proposal = draft.subject  # linked references may have a line each, beside the site and the proposal
         return bool(draft.remarks or proposal or (site and not references[0].is_listed_building))
     if line.decision is not None or not _is_decided(draft):
@@ -164,7 +165,10 @@ def _without_cue(lines: Sequence[Line], resolution: Resolution) -> str:
 
 def _verdict(draft: Draft, decisions: Sequence[str]) -> Verdict | None:
     """The last decision with an outcome; else the recommendation if it was accepted; else what the narrative says."""
-    verdicts = [verdict for text in decisions if (verdict := read_decision(text)) is not None]
+    cued = [
+        line.text for line in draft.remarks if line.decision is not None and line.text.lower().startswith("approved")
+    ]
+    verdicts = [verdict for text in (*cued, *decisions) if (verdict := read_decision(text)) is not None]
     if verdicts:
         return next((one for one in reversed(verdicts) if one.outcome), verdicts[-1])
     narrative = text_of([line for line in draft.remarks if line.decision is None and line.field is None])

@@ -9,10 +9,10 @@ from itertools import takewhile, zip_longest
 from agendaparse.document import Block, Role
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decision_cues import VOTE_NOTE
+from agendaparse.grammar.debates.decision_cues import INTRODUCTION, VOTE_NOTE
 from agendaparse.grammar.debates.decisions import Cue, decision_end, opening_cue, trailer_start
 from agendaparse.grammar.debates.motions import find_moves, tells_move
-from agendaparse.grammar.debates.narrative import is_action, is_narrative, is_operative, is_unfinished
+from agendaparse.grammar.debates.narrative import is_action, is_finished, is_narrative, is_operative, is_unfinished
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
@@ -28,7 +28,9 @@ _LEAD_IN_ALONE = regex.compile(
 )
 _BARE_THAT = regex.compile(r"that\W*", regex.IGNORECASE)
 _BODY_BEFORE_LIST = regex.compile(
-    rf"(?P<that>that\s+)?(?:the\s+)?(?:{BODY_FOR}|Members)\s*(?:[:;]\s*[-–—]*|[-–—]+)", regex.IGNORECASE
+    rf"""{INTRODUCTION}(?P<that>that\s+)?(?:the\s+)?(?:{BODY_FOR}|Members)
+    (?:\s+(?:unanimously|thereafter|therefore|then))? \s*(?:[:;]\s*[-–—]*|[-–—]+)?""",
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _DECIDED_CLAUSE = regex.compile(
     r"(?:(?:also|further|unanimously)\s+)?(?:agreed|approved|noted|resolved|recommended|endorsed|authorised|delegated|"
@@ -156,7 +158,7 @@ def _interrupts(block: Block) -> bool:
 def _listed_under_body(body: Sequence[Block], index: int, starts: Set[int]) -> Decision | None:
     """Read a list under "The Council:-" whose entries start with a verb: "i. NOTED ...", "ii. AGREED ..."."""
     block = body[index]
-    if index + 1 == len(body) or not starts_list(body[index + 1]) or not is_unfinished(block.text):
+    if index + 1 == len(body) or not starts_list(body[index + 1]) or is_finished(block.text):
         return None
     lead = _BODY_BEFORE_LIST.fullmatch(block.text)
     if lead is None or not _DECIDED_CLAUSE.match(body[index + 1].text):

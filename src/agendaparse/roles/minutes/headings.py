@@ -52,6 +52,9 @@ _PART = regex.compile(
     r"part\s+(?:\d|[A-C]|I{1,3}|one|two)\b", regex.IGNORECASE
 )  # "PART II - MINUTES" is a group heading
 _CLAUSE = regex.compile(r"\p{Ll}{2}")  # "1) the report be noted", but not "2. a) Minutes"
+_CLOSING_BUSINESS = regex.compile(
+    r"other\s+business|urgent|exclusion|correspondence|\bA\.?O\.?C?\.?B\b", regex.IGNORECASE
+)
 _SUM_LAST = regex.compile(r"£\s?\d[\d,.]*\s*$")
 
 
@@ -204,10 +207,17 @@ def _with_unnumbered(
     misprinted = [t for t in misprinted if t.form in ("#", last.form)]  # "SR/080/15" is a site
     if misprinted:
         return [*ahead, *chain, *misprinted]
+    if _has_subheadings_like(last, [t for t in unnumbered if first.at < t.at < last.at], lines):
+        known = [t for t in known if _CLOSING_BUSINESS.search(lines[t.at].text)]
     end = next((t.at for t in unnumbered if t.at > last.at and NEXT_MEETING.search(lines[t.at].text)), len(lines))
     tables = {at - 1 for at in range(last.at, len(lines)) if lines[at].table is not None}
     after = (t for t in known if last.at + 1 < t.at < end and t.marks >= last.marks and t.at not in tables)
     return [*ahead, *chain, *(t for t in after if t.indent <= last.indent + INDENTED and t.size >= last.size - 1)]
+
+
+def _has_subheadings_like(item: Numbered, within_items: Sequence[Numbered], lines: Sequence[Block]) -> bool:
+    """Whether earlier items have unnumbered subheadings in the style of an item's title."""
+    return any(one.marks == item.marks and lines[one.at].emphasised for one in within_items)
 
 
 def _with_leading_numbers(

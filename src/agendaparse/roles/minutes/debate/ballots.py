@@ -18,9 +18,25 @@ def join_ballots(events: Iterable[Event]) -> list[Event]:
             _absorb(last, event)
         elif isinstance(last, Ballot) and isinstance(event, Division) and not (last.tally or last.outcome):
             joined[-1] = event  # "On a division there voted:" only announces it
+        elif isinstance(last, Division) and isinstance(event, Division) and _names_voters_of(last, event):
+            _add_voters(last, event)
         else:
             joined.append(event)
     return joined
+
+
+def _names_voters_of(counted: Division, named: Division) -> bool:
+    """Return whether a division only adds the names to the one before, which gave the counts."""
+    sizes = [{reference.kind: side.size for reference, side in one.supporters} for one in (counted, named)]
+    has_names = [any(side.voters for _, side in one.supporters) for one in (counted, named)]
+    return has_names == [False, True] and sizes[0] == sizes[1]
+
+
+def _add_voters(counted: Division, named: Division) -> None:
+    for _, side in named.supporters:
+        side.count = side.size
+    counted.supporters, counted.abstentions = named.supporters, named.abstentions or counted.abstentions
+    counted.sources += named.sources
 
 
 def _is_same_vote(first: Ballot, second: Ballot) -> bool:

@@ -84,6 +84,7 @@ class Ballot:
         put: Whether they say that it was put to the vote.
         decided: What was done with an application, if they say that instead of the outcome.
         with_movers: Whether it is in the sentence that names the movers, and so about their question.
+        on_division: Whether the minutes call it a division.
         label: The number of the paragraph that it starts in.
     """
 
@@ -93,6 +94,7 @@ class Ballot:
     outcome: Outcome | None = None
     decided: Aim | None = None
     with_movers: bool = False
+    on_division: bool = False
     label: str | None = None
     sources: list[Block] = field(default_factory=list)
 

@@ -55,6 +55,10 @@ class Debate:
                 self._on_seconded(event)
             case Accepted():
                 self._on_accepted(event)
+            case Ballot() if self._decides_between_rivals(event):
+                sides = event.tally.sides
+                supporters = [(Reference("motion"), sides["ayes"]), (Reference("amendment"), sides["noes"])]
+                self._on_division(Division(supporters, sides.get("abstentions"), event.sources))
             case Ballot():
                 self._on_ballot(event)
             case Division():
@@ -186,6 +190,11 @@ class Debate:
         return self._push(Question("substantive", label=ballot.label))
 
     # Which question is meant
+
+    def _decides_between_rivals(self, ballot: Ballot) -> bool:
+        """Return whether "on a division the motion was carried by 4 votes to 3" also defeats a pending amendment."""
+        motion_won = ballot.reference.kind == "motion" and ballot.outcome == ballot.tally.majority == "carried"
+        return ballot.on_division and motion_won and [one.kind for one in self._pending] == ["original", "amendment"]
 
     def _question_put(self, ballot: Ballot) -> Question | None:
         """Return the question that a ballot is about, and create it if the minutes did not report its moving."""

@@ -151,7 +151,8 @@ class EventReader:
         results = (
             [] if is_clause and not moves else [one for one in find_results(text) if not _is_wording(one, moves, text)]
         )
-        self._add_results([one for one in results if not moves or one.end <= moves[0].start], text, block)
+        before_moves = text[: moves[0].start] if moves else text
+        self._add_results([one for one in results if one.end <= len(before_moves)], before_moves, block)
         for move, following in zip_longest(moves, moves[1:]):
             own = [one for one in results if move.start < one.end <= (following.start if following else len(text))]
             end = max(end, self._add_move(move, index, is_last=following is None, voted=bool(own)))
@@ -228,7 +229,8 @@ class EventReader:
 
     def _add_results(self, results: Sequence[Result], text: str, block: Block, move: Move | None = None) -> None:
         sources = list(block.sources)
-        if move is None and (division := parse_division(text)) and (results or "vot" in text.lower()):
+        stated = text if move is None else " ".join(text[one.start : one.end] for one in results)
+        if (division := parse_division(stated)) and (results or "vot" in stated.lower()):
             self._events.append(Division([(one.reference, TallySide(one.count)) for one in division], None, sources))
             results = [one for one in results if "casting" in text[one.start : one.end] and not one.vote]
         for result in results:
@@ -244,6 +246,7 @@ class EventReader:
                     outcome=result.outcome,
                     decided=result.decided,
                     with_movers=with_movers,
+                    on_division=result.on_division,
                     label=self._labels.get(id(block)),
                     sources=list(sources),
                 )

@@ -7,15 +7,22 @@ from dataclasses import dataclass, field
 
 from agendaparse.document import Block, Box, Table
 from agendaparse.document.texts import sources_of
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.questions import Reference
 from agendaparse.grammar.debates.roll_calls import SideText, find_roll, parse_division_column
 from agendaparse.grammar.debates.voters import find_voters, is_known, split_count
 from agendaparse.grammar.names.parse import PersonText
+from agendaparse.grammar.values import parse_int
 from agendaparse.roles.minutes.debate.events import Ballot, Division
 from agendaparse.roles.minutes.debate.tally import Source, Tally, TallySide
 
 SAME_ROW = 4.0  # points between the tops of two headings that are side by side
 COLUMN_TOLERANCE = 40.0  # points by which a name may start to the left of its heading
+
+_OUTCOME_ALONE = regex.compile(  # capitalised like a name: "Motion Carried"
+    r"(?:the\s+)?(?:(?:motion|amendment)\s+)?(?:carried|lost|defeated|agreed|resolved|approved)\W*", regex.IGNORECASE
+)
+_TOTAL = regex.compile(r"(?:total(?:\s+votes)?[\s:=–-]*\(?|\()(?P<count>\d{1,3})\)?\.?", regex.IGNORECASE)  # "Total: 4"
 
 
 @dataclass(slots=True)
@@ -161,13 +168,17 @@ def _add_names(side: RollSide, block: Block, attending: Sequence[PersonText]) ->
     if not votes.voters and text.strip(" .").lower() in ("none", "nil", "0"):
         votes.add(block.sources, 0)
         return True
+    if votes.voters and (total := _TOTAL.fullmatch(block.full_text)) is not None:
+        votes.add(block.sources, parse_int(total["count"]))
+        return True
     if votes.count is not None:
         lacks_names = len(votes.voters) < votes.count
     else:
         lacks_names = not votes.voters or is_known(text.split(",")[0], attending)
     if block.number is not None and block.number.kind == "letter" and block.number.value.isupper():
         text = block.full_text  # an initial
-    return lacks_names and add_voters(votes, text, block.sources, attending)
+    is_outcome = _OUTCOME_ALONE.fullmatch(text) is not None
+    return lacks_names and not is_outcome and add_voters(votes, text, block.sources, attending)
 
 
 def _names_in(table: Table) -> str:
