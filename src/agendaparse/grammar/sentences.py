@@ -1,4 +1,4 @@
-"""Sentence boundaries in minutes, where full stops also follow initials and abbreviations."""
+"""Where sentences end, and whether a line or a paragraph continues in the next one."""
 
 from __future__ import annotations
 
@@ -6,6 +6,9 @@ from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import SHORT_TITLE
+from agendaparse.grammar.text import JOINING_WORDS
+
+ENDING_CHARS = 16  # at the end of a text, which the patterns for its last word need
 
 _SENTENCE_END = regex.compile(
     rf"""
@@ -18,6 +21,30 @@ _SENTENCE_END = regex.compile(
     )""",
     regex.VERBOSE,
 )
+
+_OPEN_END = regex.compile(rf"(?:[,&/(\-–—]|\b(?!A$)(?i:{JOINING_WORDS}))$")  # "Appendix A" is complete
+_LEAD_IN_END = regex.compile(r"(?:[:;,–—-]|\b(?:that|to|and|or|the|as\s+follows|following))\s*$", regex.IGNORECASE)
+_FULL_STOP_END = regex.compile(r"[.!?][\"”’)]*$")
+
+
+def ends_mid_phrase(text: str) -> bool:
+    """Return whether a line breaks off within a phrase: after a comma, a dash or a word such as "of" or "and"."""
+    return _OPEN_END.search(text, max(0, len(text) - ENDING_CHARS)) is not None
+
+
+def is_unfinished(text: str) -> bool:
+    """Return whether a paragraph leads into the next: it ends in a colon, a comma or a word such as "that"."""
+    return _LEAD_IN_END.search(text, max(0, len(text) - ENDING_CHARS)) is not None
+
+
+def is_finished(text: str) -> bool:
+    """Return whether a text ends in a full stop."""
+    return _FULL_STOP_END.search(text, max(0, len(text) - ENDING_CHARS)) is not None
+
+
+def continues_sentence(above: str, below: str) -> bool:
+    """Return whether one text is the rest of another: it starts in lower case, after no closing punctuation."""
+    return below[:1].islower() and above[-1:] not in ".:;!?"
 
 
 def sentence_end(text: str, start: int = 0) -> int:

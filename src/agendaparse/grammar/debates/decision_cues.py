@@ -31,7 +31,8 @@ _ADVERB = r"(?:(?:further|also|then|therefore|duly|accordingly|formally|subseque
 _COUNT = r"(?:\d{1,3}|none|nil|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|\w{3,5}teen)\b"
 _SIDE = r"(?:votes?\s+)?(?:for|in\s+favou?r|against|abst\w+)"
 _MAJORITY = rf"""
-    (?: (?: unanimously | yn\s+unfrydol | nem\.?\s*con\.? | in\s+principle | (?:on|following)\s+a\s+(?:(?:named|recorded)\s+)?(?:vote|show\s+of\s+hands)
+    (?: (?: unanimously | yn\s+unfrydol | nem\.?\s*con\.? | in\s+principle
+          | (?:on|following)\s+a\s+(?:(?:named|recorded)\s+)?(?:vote|show\s+of\s+hands)
           | under\s+delegated\s+(?:powers|authority) | further(?=\s*(?::|that\b|to\s+(?!the\b)))
           | with\s[^:;.]{{3,90}}?\s(?:abstaining|dissenting|voting\s+against)(?=,?\s+(?:that|to)\b|\s*:)
           | by\s+(?:a\s+)?(?:\w+\s+)?(?:majority|unanimous)(?:\s+(?:vote|decision))? | by\s+all(?:\s+present)?\b
@@ -124,14 +125,15 @@ VOTE_NOTE: regex.Pattern[str] = regex.compile(
 """How a decision was voted on, printed on its own line under the cue: "(by 9 votes to 1)"."""
 
 ADDRESSEE: regex.Pattern[str] = regex.compile(
-    rf"\(?(?i:to)\s+(?i:the\s+)?(?:{BODY}|FULL\s+COUNCIL|EXECUTIVE)\)?\s*(?:[:;–—-]+\s*|$)"
+    rf"\(?(?i:to)\s+(?i:the\s+)?(?:{BODY}|FULL\s+COUNCIL|EXECUTIVE)\)?\s*(?:[:;–—-]+\s*|$|(?=(?i:that)\b))"
 )
 """The body between a cue and its recommendation: "RECOMMENDED to Council: ..."."""
 
 MOVERS_NOTE: regex.Pattern[str] = regex.compile(
     r"""
       \((?:proposed|proposer|moved|prop|on\s+(?:a|the)\s+motion)\b[^()]{3,120}\)\s*     # (proposed Cllr Ash)
-    | (?:to\s+recommend,\s+)?on\s+the\s+(?:motion|proposal|proposition)\s+of\s[^:;]{3,90}?\bseconded\s+by\s[^,:;]{3,60}[,:]\s*
+    | (?:to\s+recommend,\s+)?on\s+the\s+(?:motion|proposal|proposition)\s+of\s[^:;]{3,90}?
+      \bseconded\s+by\s[^,:;]{3,60}[,:]\s*
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )

@@ -21,7 +21,7 @@ CUE_WINDOW = 260  # characters at the start of a paragraph in which an opening c
 LONGEST_BODY_NAME = 120  # characters
 
 _PRESENT_TENSE = frozenset({"recommend", "recommends", "resolve", "resolves", "agrees", "approves", "notes"})
-_NOUNS = frozenset(word for word in VERBS.built_in if "decision" in word) | {"resolution", "resolutions", "penderfyniad"}
+_NOUNS = frozenset(word for word in VERBS.built_in if "decision" in word or "resolution" in word) | {"penderfyniad"}
 _STEMS = (
     "resol", "agree", "approve", "note", "recommend", "deci", "ordered", "determined", "received", "penderfyn",
     "cytunwyd", "argymhellwyd", "nodwyd", "r e s o l",

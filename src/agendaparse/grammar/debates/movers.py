@@ -47,6 +47,9 @@ _BARE_PAIR = regex.compile(  # "Proposed by S. Ash, seconded by O. Elm": the pos
     (?i:second(?:ed|er)?|sec)\b\.?(?:\sby)?\s*[:–-]?\s*(?P<seconder>{_ANY_NAME})""",
     regex.VERBOSE,
 )
+_SECONDER_IN_CAPTION = regex.compile(  # "Motion (Councillors Ash and Elm)"
+    rf"(?:Motion|Amendment)[^()]{{0,4}}\([^()]{{3,60}}?(?:\sand\s|/)(?P<name>{_ANY_NAME})\)", regex.VERBOSE
+)
 _INITIAL_AND_SURNAME = regex.compile(r"(?:\p{Lu}\.\s?)+\p{Lu}\p{Ll}[\p{L}'’-]+")
 _BETWEEN_MOVERS = regex.compile(r"[,/&]|\band\b|\s[-–—]\s")
 OFFICE_WINDOW = 120  # characters before a name in which its office is looked for
@@ -55,8 +58,6 @@ OFFICE_WINDOW = 120  # characters before a name in which its office is looked fo
 def people_in(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
     """Return everybody in a paragraph who can be a mover or a seconder, in printed order."""
     plain = _CAPITALISED_KEYWORD.sub(lambda match: match.group().lower(), text)
-    if plain.endswith(")") and plain.startswith(("Motion", "Amendment")):  # "Motion (Councillors Ash and Elm)"
-        plain = plain[:-1]
     titled = [_without_full_stop(person) for person in find_people(plain)]
     people = [_with_office(text, person) for person in find_known(text, attending, titled)]
     by_office = [holder_of(match, attending) for match in _BY_OFFICE.finditer(text)]
@@ -96,6 +97,8 @@ def _bare_names(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
         if any(same_person(match["name"], person) is not None for person in attending)
     ]
     paired = [match.span(group) for match in _BARE_PAIR.finditer(text) for group in ("mover", "seconder")]
+    if (caption := _SECONDER_IN_CAPTION.match(text)) is not None:
+        paired.append(caption.span("name"))
     return [
         PersonText(name=text[start:end], raw=text[start:end], start=start, end=end) for start, end in [*known, *paired]
     ]

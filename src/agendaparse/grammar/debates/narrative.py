@@ -77,9 +77,6 @@ _ACTION = regex.compile(
     r"[(\[]?\s*(?:actions?(?:\s?\(s\))?(?:\s+(?:by|for|owner|points?|required))?\s*(?:[:–—]|-\s)|no\s+action\b.{0,10}$)",
     regex.IGNORECASE,
 )
-_LEAD_IN_END = regex.compile(r"(?:[:;,–—-]|\b(?:that|to|and|or|the|as\s+follows|following))\s*$", regex.IGNORECASE)
-_FULL_STOP_END = regex.compile(r"[.!?][\"”’)]*$")
-ENDING = 16  # characters at the end of a text that these two patterns need
 MAIN_VERB_WINDOW = 160  # characters from the start of a paragraph in which its main verb is expected
 
 
@@ -115,13 +112,3 @@ def is_reason(text: str) -> bool:
     """Return whether a paragraph is labelled "Reason:", as the one after each planning condition is."""
     match = _AFTERWORD.match(text)
     return match is not None and match["reason"] is not None
-
-
-def is_unfinished(text: str) -> bool:
-    """Return whether a text needs more to follow: it ends in a colon, a comma or a word such as "that"."""
-    return _LEAD_IN_END.search(text, max(0, len(text) - ENDING)) is not None
-
-
-def is_finished(text: str) -> bool:
-    """Return whether a text ends in a full stop."""
-    return _FULL_STOP_END.search(text, max(0, len(text) - ENDING)) is not None

@@ -116,10 +116,11 @@ ITEM_REFERENCE: regex.Pattern[str] = regex.compile(
 PAGE_REFERENCE: regex.Pattern[str] = regex.compile(
     r"""
     \(\s*(?:agenda\s+)?(?:pages?|pp?\.|tudalen(?:nau)?)\s*\d+(?:\s*(?:[-–—]|to)\s*\d+)?\s*\)\.?$   # (Pages 1 - 10)
+    | \(\s*\d{1,2}:\d\d(?::\d\d)?(?:\s?[ap]m)?\s*\)$                                                  # (17:31)
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-"""The pages of the agenda pack, after the title of a minute."""
+"""The pages of the agenda pack, or the time in the webcast, after the title of a minute."""
 
 DECLARATIONS_TITLE: regex.Pattern[str] = regex.compile(
     r"declar\w*\s+(?:of|by)\b.*interest|disclos\w*\s+of\b.*interest|\binterests?\b.*declar|members['’]?\s+interests|"

@@ -11,8 +11,9 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import Field, field_of, split_labelled
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.applications.subjects import address_score
+from agendaparse.grammar.sentences import ends_mid_phrase
 
-_OPEN_END = regex.compile(r"(?:\b(?:of|to|under|and|applications?|permission|no|number|ref\w*)\.?|[&,:(–-])$", regex.I)
+_BEFORE_REFERENCE = regex.compile(r"(?:\b(?:under|applications?|permission|no|number|ref\w*)\.?|:)$", regex.IGNORECASE)
 MAX_STREET = 25  # characters after a house number, which layout takes for the number of a paragraph
 
 
@@ -51,7 +52,8 @@ def _entries(block: Block, text: str) -> Iterator[str]:
     for above, line in pairwise(block.lines if "/" in text else ()):
         first = line.text.partition(" ")[0]
         found = find_references(first) if "/" in first else []
-        if not found or not found[0].certain or found[0].start or _OPEN_END.search(above.text):
+        starts_with_reference = bool(found) and found[0].certain and found[0].start == 0
+        if not starts_with_reference or ends_mid_phrase(above.text) or _BEFORE_REFERENCE.search(above.text):
             continue
         before, reference, after = text.partition(f" {first}")
         if reference and not after.lstrip()[:1].islower():

@@ -15,13 +15,13 @@ from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.names.parse import is_job_title, opens_with_person
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.plain_text import grid_had_room, is_on_grid
 from agendaparse.roles.minutes.passages import VALUE, pair, passage_of
 
-_OPEN_END = regex.compile(
-    rf"(?:[,;&(/]|[-–—]|\b(?:and|of|the|for|at|in|on|to|by|from|a|an|with|{ANY_TITLE}|held|"
-    r"county|district|borough|city|town|parish|ward|community|unitary))\s*\.?$",
+_NEEDS_NAME = regex.compile(  # "... and Councillor", "Ashby District"
+    rf"(?:;|\b(?:{ANY_TITLE}|held|county|district|borough|city|town|parish|ward|community|unitary))\s*\.?$",
     regex.IGNORECASE,
 )
 _NAME_AND_POST = regex.compile(r"(?P<name>\p{Lu}\p{Ll}+(?:\s+\p{Lu}[\p{L}'’\-]*\.?){1,2}),\s+(?P<post>\p{Lu}[^;:()]*)")
@@ -100,7 +100,7 @@ def _split(block: Block, margins: Margins) -> list[Block]:
 def _broken(above: Line, below: Line, margins: Margins, *, centred: bool) -> bool:
     """Whether a line break is manual: the next word would have fitted, or the next line is another person."""
     before, after = above.text.rstrip(), below.text.lstrip()
-    if not before or not after or above.page != below.page or _OPEN_END.search(before):
+    if not before or not after or above.page != below.page or ends_mid_phrase(before) or _NEEDS_NAME.search(before):
         return False
     if after[0].islower() or after[0] in "(&–—-":
         return False

@@ -47,12 +47,18 @@ def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[
     if subjects := _proposal_of(blocks).headings:
         challengers = _around_forms(blocks, subjects, challengers, assign_roles)
     choice = choose_outline(blocks, _proposal_of(by_rules), challengers, is_usual_title=STANDING_ITEMS.search)
-    unnumbered = find_unnumbered_items(blocks, choice.best.headings)
+    unnumbered = find_unnumbered_items(blocks, choice.best.headings, _after_attendance(by_rules, choice.best))
     if not choice.rules_won:
         return _labelled(blocks, [choice.best, unnumbered], assign_roles), choice
     for heading in unnumbered.headings:
         _mark_heading(by_rules[heading.index], heading, unnumbered.source)
     return by_rules, choice
+
+
+def _after_attendance(labelled: Sequence[Block], outline: Proposal) -> int:
+    """The index after the last attendance label above the first item; 0 if there is none."""
+    first = outline.headings[0].index if outline.headings else 0
+    return max((index + 1 for index in range(first) if labelled[index].has_role(LABEL)), default=0)
 
 
 def _labelled(blocks: Sequence[Block], outlines: Iterable[Proposal], assign_roles: AssignRoles) -> list[Block]:

@@ -13,17 +13,10 @@ from enum import Enum, auto
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.clauses import labels_in
-from agendaparse.grammar.debates.narrative import (
-    is_action,
-    is_afterword,
-    is_finished,
-    is_narrative,
-    is_operative,
-    is_reason,
-    is_unfinished,
-)
+from agendaparse.grammar.debates.narrative import is_action, is_afterword, is_narrative, is_operative, is_reason
 from agendaparse.grammar.meetings.minutes_words import BODY
 from agendaparse.grammar.numbers.labels import Label, follows
+from agendaparse.grammar.sentences import is_finished, is_unfinished
 
 MAX_GAP = 8  # blocks without evidence that may lie between two parts of one text
 MAX_CAPTION_WORDS = 16

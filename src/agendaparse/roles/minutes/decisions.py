@@ -12,10 +12,11 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decision_cues import INTRODUCTION, VOTE_NOTE
 from agendaparse.grammar.debates.decisions import Cue, decision_end, opening_cue, trailer_start
 from agendaparse.grammar.debates.motions import find_moves, tells_move
-from agendaparse.grammar.debates.narrative import is_action, is_finished, is_narrative, is_operative, is_unfinished
+from agendaparse.grammar.debates.narrative import is_action, is_narrative, is_operative, is_reason
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
+from agendaparse.grammar.sentences import is_finished, is_unfinished
 from agendaparse.roles.minutes.clauses import DecisionClause, find_clauses
 from agendaparse.roles.minutes.continuation import Continuation, starts_list
 from agendaparse.roles.minutes.lines import DECIDED
@@ -41,6 +42,7 @@ _LINK_TO_NEXT_CUE = regex.compile(  # "... be paid and it was" before another "R
     r"(?:\s+and)?(?:\s+(?:[Ii]t\s+was|The\s+\p{Lu}[\p{L}-]+|(?<=\.\s)(?:Members|Councillors))"
     r"(?:\s+(?:also|further|then))?)?\s*$"
 )
+_HAS_OWN_REASONS = regex.compile(r"reason|condition|refus|permission", regex.IGNORECASE)
 MAX_BLOCKS_AFTER_NOTING = 2  # with more text after it, "The Committee noted the report" only introduces the item
 
 
@@ -104,6 +106,8 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
     if (listed := _listed_under_body(body, index, starts)) is not None:
         return [listed]
     cues = [cue for cue in cues_in(block) if not (cue.present_tense and _is_motion_text(body, index))]
+    if _heads_decisions(body, index):
+        cues = [Cue("resolved", 0, len(block.text), punctuated=True)]
     found = []
     for cue, following in zip_longest(cues, cues[1:]):
         stop = decision_end(block.text, cue, following)
@@ -113,6 +117,12 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
             _continue_below(decision, body, starts)
         found.append(decision)
     return found
+
+
+def _heads_decisions(body: Sequence[Block], index: int) -> bool:
+    """Return whether "Decisions" heads the meeting's own. In a parish it often heads those of the district council."""
+    is_heading = body[index].text.lower().rstrip(":- ") == "decisions"
+    return is_heading and index + 1 < len(body) and is_operative(body[index + 1].text)
 
 
 def _continue_below(decision: Decision, body: Sequence[Block], starts: Set[int]) -> None:
@@ -126,8 +136,19 @@ def _continue_below(decision: Decision, body: Sequence[Block], starts: Set[int])
 
     blocks = Continuation(decision.first, decision.head, starts, interrupts).read(body[at:])
     if blocks:
-        decision.members = [block for block in blocks if not is_action(block.text)]
+        decision.members = _without_notes(blocks, decision.head)
         decision.end = at + len(blocks)
+
+
+def _without_notes(blocks: Sequence[Block], head: str) -> list[Block]:
+    """Leave out the action or the reason after each clause. The reasons for a refusal or a condition are kept."""
+    kept: list[Block] = []
+    keeps_reasons = _HAS_OWN_REASONS.search(head) is not None
+    for block in blocks:
+        if not is_action(block.text) and (keeps_reasons or not is_reason(block.text)):
+            kept.append(block)
+            keeps_reasons = keeps_reasons or _HAS_OWN_REASONS.search(block.text) is not None
+    return kept
 
 
 def _completes_cue(block: Block, decision: Decision) -> bool:

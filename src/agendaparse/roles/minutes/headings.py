@@ -14,6 +14,7 @@ from operator import itemgetter
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.labels import CONSULTEE, REGULATORY_BODY
 from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.meetings.minutes_words import NEXT_MEETING, STANDING_ITEMS
 from agendaparse.grammar.numbers.references import find_reference
@@ -34,6 +35,7 @@ from agendaparse.roles.series import (
 
 MAX_TITLE_CHARS = 200
 MAX_STANDALONE_CHARS = 160  # characters of a title that is a paragraph of its own
+TITLE_BLOCKS = 4  # at the start of minutes, which name the council and the committee
 COUNTING = ("number", "decimal", "reference")
 LETTERS = ("letter", "roman")
 SECOND = 2.0  # a series that starts higher may have unnumbered items before it
@@ -167,7 +169,8 @@ def _unnumbered(lines: Sequence[Block], at: int, looks: Mapping[int, Look], know
         title, set_apart=True
     ) is not None:
         return None
-    if at not in known and (find_reference(title) is not None or _PART.match(title) or labels_decision(title)):
+    is_listed_case = find_reference(title) is not None and not _decides_applications(lines)
+    if at not in known and (is_listed_case or _PART.match(title) or labels_decision(title)):
         return None
     below = lines[at + 1] if at + 1 < len(lines) else None
     if marks:
@@ -182,6 +185,12 @@ def _unnumbered(lines: Sequence[Block], at: int, looks: Mapping[int, Look], know
         )
     weight += (USUAL_TITLE if STANDING_ITEMS.search(title) else 0.0) + (KNOWN if at in known else 0.0)
     return Numbered(at, line.number.value if line.number else "", "", 0.0, marks, line.indent, line.size, weight)
+
+
+def _decides_applications(lines: Sequence[Block]) -> bool:
+    """Whether these are the minutes of a planning authority's committee, in which each application is an item."""
+    opening = " ".join(line.text for line in lines[:TITLE_BLOCKS])
+    return REGULATORY_BODY.search(opening) is not None and CONSULTEE.search(opening) is None
 
 
 def _with_unnumbered(
@@ -207,17 +216,23 @@ def _with_unnumbered(
     misprinted = [t for t in misprinted if t.form in ("#", last.form)]  # "SR/080/15" is a site
     if misprinted:
         return [*ahead, *chain, *misprinted]
-    if _has_subheadings_like(last, [t for t in unnumbered if first.at < t.at < last.at], lines):
-        known = [t for t in known if _CLOSING_BUSINESS.search(lines[t.at].text)]
+    subheading = _first_subheading_like(last, first.at, lines)
+    known = [t for t in known if t.at <= subheading or _CLOSING_BUSINESS.search(lines[t.at].text)]
     end = next((t.at for t in unnumbered if t.at > last.at and NEXT_MEETING.search(lines[t.at].text)), len(lines))
     tables = {at - 1 for at in range(last.at, len(lines)) if lines[at].table is not None}
     after = (t for t in known if last.at + 1 < t.at < end and t.marks >= last.marks and t.at not in tables)
     return [*ahead, *chain, *(t for t in after if t.indent <= last.indent + INDENTED and t.size >= last.size - 1)]
 
 
-def _has_subheadings_like(item: Numbered, within_items: Sequence[Numbered], lines: Sequence[Block]) -> bool:
-    """Whether earlier items have unnumbered subheadings in the style of an item's title."""
-    return any(one.marks == item.marks and lines[one.at].emphasised for one in within_items)
+def _first_subheading_like(item: Numbered, start: int, lines: Sequence[Block]) -> int:
+    """The index of the first unnumbered block within the items that is set like an item's title; the end if none is."""
+    alike = (
+        at
+        for at, line in enumerate(lines[start:], start)
+        if line.emphasised and line.label is None and line.role is None and look_of(line).marks == item.marks
+        if at < item.at or not STANDING_ITEMS.search(line.text)
+    )
+    return next(alike, len(lines))
 
 
 def _with_leading_numbers(

@@ -10,6 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
 from agendaparse.grammar.names.titles import ANY_CLLR, SHORT_TITLE
+from agendaparse.grammar.sentences import continues_sentence
 from agendaparse.roles.minutes.passages import only_decides, unlabel_title
 
 MAX_HEAD_BLOCKS = 5  # blocks at the top of a page that may be its running head
@@ -96,7 +97,7 @@ def _was_split(before: Block, block: Block) -> bool:
         return before.text[-1:].isalpha()
     counted = before.number is not None and before.number.count is not None
     if counted and block.label is None and block.text[:1].islower():  # hangs beside its number
-        return before.text[-1:] not in ".:;!?" and not only_decides(before)
+        return continues_sentence(before.text, block.text) and not only_decides(before)
     initial = block.label is None or (block.number is not None and block.number.kind == "letter")
     return initial and _NAME_OPENED.search(before.text) is not None and block.full_text[:1].isupper()
 

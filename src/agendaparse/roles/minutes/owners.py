@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Block
+from agendaparse.grammar.sentences import continues_sentence
 from agendaparse.roles.minutes.lines import MARGIN, OWNER
 from agendaparse.roles.minutes.passages import ACTION
 
@@ -33,4 +34,4 @@ def take_owners(body: Sequence[Block]) -> list[Block]:
 def _continues(interrupted: Block, block: Block) -> bool:
     """Whether a block continues the sentence that a name at the margin interrupted."""
     plain = block.label is None and block.table is None and not block.bullet
-    return plain and block.text[:1].islower() and interrupted.text[-1:] not in ".:;!?"
+    return plain and continues_sentence(interrupted.text, block.text)

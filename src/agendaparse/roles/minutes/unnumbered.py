@@ -3,10 +3,15 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.debates.narrative import is_narrative
+from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
+from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.roles.minutes.titles import SENTENCE_WORD
 from agendaparse.roles.outlines import Candidate, Proposal, describe_heading, style_of
 from agendaparse.roles.outlines.proposals import EDGE_TOLERANCE
 
@@ -23,30 +28,53 @@ _PROCEDURAL_TITLE = regex.compile(
 )
 
 
-def find_unnumbered_items(blocks: Sequence[Block], headings: Sequence[Candidate]) -> Proposal:
-    """Find the unnumbered headings between numbered ones that are set like them and have a procedural title.
+def find_unnumbered_items(blocks: Sequence[Block], headings: Sequence[Candidate], start: int) -> Proposal:
+    """Find the unnumbered headings that are set like the numbered ones and head items too.
 
-    Style alone is not enough, because the subheadings of a minute are often set like its title.
+    Between numbered items a procedural title is needed, because subheadings are often set like titles.
+
+    Args:
+        blocks: The blocks of the minutes.
+        headings: The item headings found so far.
+        start: The index after the attendance.
     """
     numbered = [one for one in headings if one.number is not None]
     found: list[Candidate] = []
-    if numbered:
-        style = Counter(one.style for one in numbered).most_common(1)[0][0]
-        indent = max(blocks[one.index].indent for one in numbered)
-        taken = {one.index for one in headings}
-        for index in range(numbered[0].index + 1, numbered[-1].index):
-            block = blocks[index]
-            if block.label or block.role or not block.emphasised or index in taken or index + 1 in taken:
-                continue
-            is_set_alike = style_of(block) == style and block.indent <= indent + EDGE_TOLERANCE
-            if is_set_alike and _is_new_business(block.text, [*headings, *found]):
-                found.append(describe_heading(blocks, index, numbered=False))
-    return Proposal("procedural headings set like the numbered ones", tuple(found))
+    for index in _set_alike(blocks, numbered, start) if numbered else ():
+        if any(one.index in (index, index + 1) for one in headings):
+            continue
+        if index < headings[0].index:
+            is_item = start > 0 and _is_opening_business(blocks[index], blocks[index + 1])
+        else:
+            is_item = _is_new_business(blocks[index].text, [*headings, *found])
+        if is_item:
+            found.append(describe_heading(blocks, index, numbered=False))
+    return Proposal("unnumbered headings set like the numbered ones", tuple(found))
+
+
+def _set_alike(blocks: Sequence[Block], numbered: Sequence[Candidate], start: int) -> Iterator[int]:
+    """The indexes of the unnumbered blocks before the last heading that have the style and indent of the headings."""
+    style = Counter(one.style for one in numbered).most_common(1)[0][0]
+    indent = max(blocks[one.index].indent for one in numbered)
+    for index in range(start, numbered[-1].index):
+        block = blocks[index]
+        is_plain_heading = block.emphasised and block.text and not (block.label or block.role or block.table)
+        if is_plain_heading and block.indent <= indent + EDGE_TOLERANCE and style_of(block) == style:
+            yield index
+
+
+def _is_opening_business(title: Block, below: Block) -> bool:
+    """Whether a heading before the first number has narrative under it: "WEBCASTING", "The Chair said ..."."""
+    is_preamble = attendance_label(title.text) or GROUP_HEADING.match(title.text) or opens_with_person(title.text)
+    is_title = title.text[-1] not in ".:" and not SENTENCE_WORD.search(title.text) and not is_preamble
+    return is_title and not below.emphasised and is_narrative(below.text)
 
 
 def _is_new_business(title: str, headings: Sequence[Candidate]) -> bool:
     """Whether a title is procedural, and no item deals with that business already."""
     kind = _kind_of(title)
+    if kind == "interests" and not title.isupper():  # Scottish minutes have this subheading in any item
+        return False
     return kind is not None and all(_kind_of(one.title) != kind for one in headings)
 
 

@@ -11,6 +11,7 @@ from typing import NamedTuple
 from agendaparse.document import Block, Line
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.minute_numbers import cell_number
+from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout.breaks import had_room
 from agendaparse.roles.outlines.numbers import parse_heading_number, step_between
@@ -25,7 +26,6 @@ UNFINISHED_SLACK = 0.5  # the same for a line that ends with "and", a dash or an
 MAX_LABEL_CHARS = 24
 MAX_FRAGMENT_CHARS = 10  # of the part of a number that fits on one line of its cell
 
-_OPEN_END = regex.compile(r"(?:[,&/(\-–—]|\b(?i:and|of|the|for|at|in|on|to|by|from|with|or))$")
 _LIST_LABEL = regex.compile(r"\(\w{1,4}\)|\w{1,4}\)|\p{L}{1,3}\.")  # (a), 1), iv.
 _WRAPPED_NUMBER = regex.compile(
     r"""
@@ -75,7 +75,7 @@ def _continues(title: Block, block: Block, margin: float) -> bool:
     left = min(title.left, title.indent)
     if not left - MAX_HANGING_INDENT * title.position.hanging - ALIGNMENT <= block.left <= left + MAX_HANGING_INDENT:
         return False
-    unfinished = _OPEN_END.search(title.text) is not None or title.text.count("(") > title.text.count(")")
+    unfinished = ends_mid_phrase(title.text) or title.text.count("(") > title.text.count(")")
     same_page = title.lines[-1].page == block.lines[0].page  # otherwise the spacing is no evidence
     slack = (UNFINISHED_SLACK if unfinished else RIGHT_INDENT if same_page else 0.0) * (margin - left)
     return not title.text.endswith((":", ":-")) and not had_room(title.lines[-1], block.lines[0], margin - slack)

@@ -7,9 +7,10 @@ from collections.abc import Sequence, Set
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motions import MotionKind, find_moves, tells_move
-from agendaparse.grammar.debates.narrative import is_finished, is_operative, is_proceedings
+from agendaparse.grammar.debates.narrative import is_operative, is_proceedings
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
+from agendaparse.grammar.sentences import is_finished
 from agendaparse.roles.minutes.continuation import Continuation, starts_list
 from agendaparse.roles.minutes.passages import opening_of
 from agendaparse.roles.minutes.quotations import is_quotation, opens_quotation, quotation_end
