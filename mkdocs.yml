@@ -6,6 +6,46 @@ use_directory_urls: false # so that the site also works when it is opened from d
 exclude_docs: |
   *.py
   __pycache__/
+nav:
+  - Home: index.md
+  - Getting started: getting-started.md
+  - Parsing:
+      - parse.md
+      - decisions.md
+      - applications.md
+      - rag-tables.md
+      - tables.md
+      - text.md
+      - ocr.md
+  - Checking and correcting:
+      - review.md
+      - inspect.md
+  - Archives:
+      - archives.md
+      - queries.md
+      - search.md
+      - export.md
+      - scale.md
+  - Reference:
+      - known-limits.md
+      - accuracy.md
+      - performance.md
+      - formats.md
+      - limits.md
+      - diagnostics.md
+      - archive-tables.md
+      - archive-linking.md
+  - Python API:
+      - api.md
+      - reference/functions.md
+      - reference/models.md
+      - reference/archives.md
+      - reference/plots.md
+      - reference/errors.md
+  - For contributors:
+      - design.md
+      - reasons.md
+      - archive-storage.md
 hooks:
   - docs/site_hooks.py
 theme:
@@ -13,6 +53,7 @@ theme:
   highlightjs: false # it would be loaded from another site
 validation:
   anchors: warn
+  omitted_files: warn # every page must be in the navigation
 markdown_extensions:
   - toc:
       permalink: true

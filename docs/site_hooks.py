@@ -17,6 +17,10 @@ import agendaparse
 from agendaparse import models
 
 README = Path(__file__).parents[1] / "README.md"
+QUERY_CLASSES = (
+    "search.Hit", "citations.Citation", "meetings.ArchivedMeeting", "meetings.MeetingDocument", "tables.Tables",
+    "tables.TableReader", "people.ArchivedPerson", "people.Mention", "history.RagHistory", "history.RagPoint",
+)  # fmt: skip
 LINK = re.compile(r"(!?\[([^\]]*)\])\(([^)#:]+)(#[^)]*)?\)")  # a link to another file of the repository
 
 
@@ -24,15 +28,15 @@ def reference_pages() -> dict[str, list[str]]:
     """Map the title of each page of the reference to the objects that it documents."""
     public = [getattr(agendaparse, name) for name in agendaparse.__all__]
     classes = [one for one in public if inspect.isclass(one) and one is not models.AgendaPack]
-    archive = "reader.Archive search.Hit citations.Citation meetings.ArchivedMeeting meetings.Telling tables.Tables"
-    archive += " tables.TableReader people.ArchivedPerson history.RagHistory"
+
     return {
         "Functions": [*(path_of(one) for one in public if inspect.isfunction(one))],
         "Models": [path_of(one) for one in (models.AgendaPack, *classes) if not issubclass(one, Exception)],
         "Archives": [
             "agendaparse.batch.run_batch",
             "agendaparse.batch.run.Summary",
-            *(f"agendaparse.archive.{name}" for name in archive.split()),
+            "agendaparse.archive.reader.Archive",
+            *(f"agendaparse.archive.query.{name}" for name in QUERY_CLASSES),
         ],
         "Triage": [f"agendaparse.triage.report.{name}" for name in ("CheckReport", "ReviewGroup", "CheckedPaper")],
         "Plots": ["agendaparse.display.plots.plot_rag_bars", "agendaparse.display.plots.plot_status_timeline"],
