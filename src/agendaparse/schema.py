@@ -1,6 +1,6 @@
 """The JSON Schema of a parsed pack, made from the models.
 
-`python -m agendaparse.schema` writes `docs/schema.json` anew after a change to the models.
+`python -m agendaparse.schema` regenerates `docs/schema.json` after a change to the models.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from typing import Any
 from agendaparse.models import AgendaPack
 
 DEFAULT_PATH = Path("docs/schema.json")
-"""Where the published schema stands, from the root of the repository."""
+"""Path of the published schema, relative to the root of the repository."""
 
 
 def json_schema() -> dict[str, Any]:
@@ -30,20 +30,12 @@ def json_schema() -> dict[str, Any]:
 
 
 def schema_text() -> str:
-    """Write the schema as JSON text.
-
-    Returns:
-        The text, indented by two spaces, with a line feed at the end.
-    """
+    """Return the schema as indented JSON text."""
     return json.dumps(json_schema(), indent=2, ensure_ascii=False) + "\n"
 
 
 def write_schema(path: Path = DEFAULT_PATH) -> None:
-    """Write the schema to a file.
-
-    Args:
-        path: The file; its folder is made if need be.
-    """
+    """Write the schema to a file, creating its folder if necessary."""
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(schema_text(), encoding="utf-8")
 

@@ -21,12 +21,12 @@ class AgendaItem(MarkdownMixin, Record):
         default=None, description="Decision or application number in the title ('24/00109'), or null."
     )
     description: str | None = Field(default=None, description="Text under the title, or null.")
-    pages: PageRange | None = Field(default=None, description="Printed pack pages of its papers, or null.")
+    pages: PageRange | None = Field(default=None, description="Printed page numbers of its papers, or null.")
     contacts: tuple[Contact, ...] = Field(default=(), description="Officers named beside the item.")
     group: str | None = Field(
-        default=None, description="Heading the item stands under ('UNRESTRICTED ITEMS'), or null."
+        default=None, description="Heading that the item is listed under ('UNRESTRICTED ITEMS'), or null."
     )
-    exempt: bool = Field(default=False, description="True when it is taken without press and public.")
+    exempt: bool = Field(default=False, description="True if the press and public are excluded.")
     exemption: str | None = Field(
         default=None, description="Printed ground of the exemption (Schedule 12A paragraph 3), or null."
     )

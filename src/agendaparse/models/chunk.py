@@ -1,4 +1,4 @@
-"""A piece of text for a search index or a language model."""
+"""A chunk of text for a search index or a language model."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ class TextChunk:
 
     @property
     def id(self) -> str:
-        """A UUID made from the file's hash and the chunk's place and text, so the same in every run."""
+        """A UUID made from the file's hash and the chunk's position and text. It is the same in every run."""
         return str(self.metadata["id"])
 
     def to_json(self) -> str:

@@ -50,16 +50,16 @@ class FrozenMap(dict[K, V]):
     clear = pop = popitem = setdefault = update = _refuse
 
 
-def _to_minute(value: dt.time) -> dt.time:
+def _validate_time(value: dt.time) -> dt.time:
     if value.tzinfo is not None or value.second or value.microsecond:
-        raise ValueError("a time is local and has no seconds: HH:MM")
+        raise ValueError("a time must be local and without seconds (HH:MM)")
     return value
 
 
-def _tidy_box(box: tuple[float, float, float, float]) -> tuple[float, float, float, float]:
+def _validate_box(box: tuple[float, float, float, float]) -> tuple[float, float, float, float]:
     x0, top, x1, bottom = (round(edge, 2) + 0.0 for edge in box)
     if x0 > x1 or top > bottom:
-        raise ValueError("a box is [x0, top, x1, bottom] with x0 <= x1 and top <= bottom")
+        raise ValueError("a box must be [x0, top, x1, bottom] with x0 <= x1 and top <= bottom")
     return x0, top, x1, bottom
 
 
@@ -67,21 +67,21 @@ TextMap = Annotated[Mapping[str, str], AfterValidator(FrozenMap)]
 """Printed label or column → printed text, in printed order."""
 
 CountMap = Annotated[Mapping[str, int], AfterValidator(FrozenMap)]
-"""What is counted → its number."""
+"""Name → count."""
 
 TimeOfDay = Annotated[
     dt.time,
-    AfterValidator(_to_minute),
+    AfterValidator(_validate_time),
     PlainSerializer(lambda value: value.strftime("%H:%M"), return_type=str, when_used="json"),
     WithJsonSchema({"type": "string", "pattern": "^([01][0-9]|2[0-3]):[0-5][0-9]$"}),
 ]
 """Local time to the minute; `HH:MM` in JSON."""
 
-BBox = Annotated[tuple[FiniteFloat, FiniteFloat, FiniteFloat, FiniteFloat], AfterValidator(_tidy_box)]
+BBox = Annotated[tuple[FiniteFloat, FiniteFloat, FiniteFloat, FiniteFloat], AfterValidator(_validate_box)]
 """`[x0, top, x1, bottom]` in PDF points from the top-left corner of the page as read, to two decimals."""
 
-PhysicalPage = Annotated[int, Field(ge=1)]
-"""A physical page of the document, from 1."""
+PdfPage = Annotated[int, Field(ge=1)]
+"""A PDF page: the position of a page in the file, from 1, as opposed to its printed page number."""
 
 
 class Model(BaseModel):
@@ -120,14 +120,14 @@ class Model(BaseModel):
 
 
 class Where(Model):
-    """A place in the document where something is printed; the evidence of a record.
+    """The page and box where a record is printed: its evidence.
 
-    A record that runs over several pages has one of these per page. Where the source has no pages or no
-    geometry (Markdown, the document's properties) the fields that cannot be given are null.
+    A record that runs over several pages has one of these per page. If the source has no pages or no
+    geometry (Markdown, file properties), those fields are null.
     """
 
-    page: PhysicalPage | None = Field(description="Physical page, from 1; null where the source has no pages.")
-    label: str | None = Field(default=None, description="Page number printed on the page, as printed, or null.")
+    page: PdfPage | None = Field(description="PDF page, from 1; null where the source has no pages.")
+    label: str | None = Field(default=None, description="Printed page number, or null.")
     bbox: BBox | None = Field(
         default=None,
         description=(
@@ -178,7 +178,7 @@ class MarkdownMixin:
 
 
 class PageRange(Model):
-    """A range of *printed* pack pages, both ends included."""
+    """An inclusive range of printed page numbers."""
 
     first: int = Field(description="First printed page.")
     last: int = Field(description="Last printed page; the same as `first` for a single page.")
@@ -186,7 +186,7 @@ class PageRange(Model):
     @model_validator(mode="after")
     def _in_order(self) -> PageRange:
         if self.first > self.last:
-            raise ValueError(f"a page range runs forwards, not from {self.first} to {self.last}")
+            raise ValueError(f"the first page of a range ({self.first}) is after its last page ({self.last})")
         return self
 
     def __contains__(self, page: object) -> bool:
@@ -207,15 +207,13 @@ class Person(Record):
 
     name: str = Field(
         description=(
-            "Name as printed, honorific kept ('Dr. Canet', 'Mr P V Barrington-King'), office prefix and "
-            "post-nominal letters left out."
+            "Name as printed, with any honorific ('Dr. Reed', 'Mr P V Ashby-Holt') but without the office prefix "
+            "and post-nominal letters."
         )
     )
     office: str | None = Field(default=None, description="Office prefix as printed ('Cllr.', 'Councillor'), or null.")
-    post_nominals: tuple[str, ...] = Field(
-        default=(), description="Post-nominal letters, one text each ('OBE'), in printed order."
-    )
-    raw: str | None = Field(default=None, description="The whole name exactly as printed, office and letters included.")
+    post_nominals: tuple[str, ...] = Field(default=(), description="Post-nominal letters ('OBE'), in printed order.")
+    raw: str | None = Field(default=None, description="The full name as printed, with office and post-nominals.")
     where: Evidence = ()
 
 
@@ -241,12 +239,12 @@ class Clause(Record):
     """A lettered or numbered clause of a resolution or recommendation."""
 
     label: str = Field(description="Letter or number as printed, without brackets or full stop ('a' for '(a)').")
-    text: str = Field(description="The clause's words, its label left out, verbatim.")
+    text: str = Field(description="Text of the clause without its label, verbatim.")
     where: Evidence = ()
 
 
 def _quoted(text: str) -> str:
-    """A text in quotation marks, cut at a word."""
+    """Quote a text, truncated at a word boundary."""
     return repr(text if len(text) <= REPR_CHARS else text[: REPR_CHARS - 1].rsplit(" ", 1)[0] + "…")
 
 
@@ -257,8 +255,8 @@ def number_key(number: str) -> str:
     """
     text = number.casefold()
     key = ""
-    for at, char in enumerate(text):
-        before, after = key[-1:], text[at + 1 : at + 2]
+    for index, char in enumerate(text):
+        before, after = key[-1:], text[index + 1 : index + 2]
         if char.isdecimal() and before == "0" and not (key[-2:-1].isdecimal() or key[-2:-1] == "."):
             key = key[:-1]  # a leading zero
         separates = char == "." and before.isalnum() and after.isalnum()
@@ -268,33 +266,33 @@ def number_key(number: str) -> str:
     return key
 
 
-def same_number(number: str | None, asked: str | int) -> bool:
+def same_number(number: str | None, query: str | int) -> bool:
     """Return whether a printed number equals the given one, as `number_key` compares them.
 
     Args:
         number: A number as the models hold it ("5a"), or None.
-        asked: A number as somebody may type it ("5A.", "(a)", 5).
+        query: A number as somebody may type it ("5A.", "(a)", 5).
 
     Returns:
         True when they are the same.
     """
-    return number is not None and number_key(number) == number_key(str(asked))
+    return number is not None and number_key(number) == number_key(str(query))
 
 
-def best_match(names: list[str | None], asked: str) -> int | None:
+def best_match(names: list[str | None], query: str) -> int | None:
     """Find the heading that equals a text, else one that starts with it, else one that contains it.
 
     Args:
         names: Headings in printed order; None never matches.
-        asked: What is looked for, in any case ("financial").
+        query: The text to look for, in any case ("financial").
 
     Returns:
         The index of the first best match, or None.
     """
-    wanted = asked.casefold().strip()
+    wanted = query.casefold().strip()
     folded = [None if name is None else name.casefold() for name in names]
-    for fits in (str.__eq__, str.startswith, str.__contains__):
+    for matches in (str.__eq__, str.startswith, str.__contains__):
         for index, name in enumerate(folded):
-            if name is not None and fits(name, wanted):
+            if name is not None and matches(name, wanted):
                 return index
     return None

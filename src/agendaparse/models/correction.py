@@ -1,4 +1,4 @@
-"""What a person corrected in a result."""
+"""Manual corrections that were applied to a result."""
 
 from __future__ import annotations
 
@@ -9,21 +9,21 @@ from pydantic import Field
 from agendaparse.models.common import Evidence, Record
 
 CorrectionAction = Literal["correct", "add", "strike"]
-"""A field got another value, a record was added, or one was taken out."""
+"""`correct` changes a field, `add` adds a record, and `strike` removes one."""
 
 
 class Correction(Record):
-    """A fact of this result that is not as it was read, because somebody corrected it."""
+    """A manual correction that was applied to this result."""
 
-    action: CorrectionAction = Field(description="What was done.")
+    action: CorrectionAction = Field(description="The kind of change.")
     path: str = Field(
         description=(
-            "The field or record ('minutes[0].items[3].title'); of one taken out, where it stood. For a pack merged "
-            "of several files it is the path in the result of its own file."
+            "Path of the field or record ('minutes[0].items[3].title'); for a removed record, its former path. In a "
+            "merged pack, the path refers to the result of its own file."
         )
     )
     read: str | None = Field(
         default=None,
-        description="What had been read there: a text as it is, anything else as JSON; null when nothing was.",
+        description="The value before the correction: text as it is, other types as JSON; null if there was none.",
     )
     where: Evidence = ()

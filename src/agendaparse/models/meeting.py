@@ -10,10 +10,10 @@ from pydantic import Field
 from agendaparse.models.common import Contact, Evidence, Person, Record, Signatory, TimeOfDay
 
 MeetingKind = Literal["ordinary", "annual", "extraordinary", "special", "emergency", "budget", "adjourned"]
-"""Kind of meeting, where the document says it."""
+"""Kind of meeting, if the document states it."""
 
 MemberRole = Literal["chair", "vice_chair", "member", "substitute", "co_opted", "ex_officio"]
-"""Part a member plays on the committee."""
+"""A member's role on the committee."""
 
 
 class Meeting(Record):
@@ -23,22 +23,22 @@ class Meeting(Record):
         default=None,
         description=(
             "Council named on the front sheet, in the logo's alternative text or in the document's "
-            "properties; else the name the document uses of itself (diagnostic `council-from-text`)."
+            "properties; else the name inferred from its text (diagnostic `council-from-text`)."
         ),
     )
     committee: str | None = Field(
         default=None, description="Body that meets, as printed; for a parish council the council itself."
     )
     date: dt.date | None = Field(default=None, description="Date of the meeting.")
-    time: TimeOfDay | None = Field(default=None, description="Local time at which it begins.")
-    venue: str | None = Field(default=None, description="Place, as printed.")
+    time: TimeOfDay | None = Field(default=None, description="Local start time.")
+    venue: str | None = Field(default=None, description="Venue, as printed.")
     published: dt.date | None = Field(default=None, description="Date the agenda was despatched or is dated.")
     kind: MeetingKind | None = Field(default=None, description="Kind of meeting where printed, else null.")
     supplement: bool = Field(default=False, description="True when the document adds to an agenda already published.")
-    contacts: tuple[Contact, ...] = Field(default=(), description="Officers to ask about the meeting.")
+    contacts: tuple[Contact, ...] = Field(default=(), description="Contact officers for the meeting.")
     signatories: tuple[Signatory, ...] = Field(
         default=(),
-        description="Those who signed the summons; one with a telephone or e-mail is a contact too.",
+        description="Signatories of the summons. Those with a telephone number or e-mail are also in `contacts`.",
     )
     notices: tuple[str, ...] = Field(
         default=(), description="Standing notices, verbatim: fire drill, recording, public participation."
@@ -47,9 +47,9 @@ class Meeting(Record):
 
 
 class Member(Record):
-    """A member of the committee as its membership is printed."""
+    """An entry in the printed membership of the committee."""
 
-    person: Person = Field(description="Who it is.")
-    role: MemberRole = Field(default="member", description="Part played on the committee.")
+    person: Person = Field(description="The person.")
+    role: MemberRole = Field(default="member", description="Role on the committee.")
     party: str | None = Field(default=None, description="Party or group as printed, or null.")
     where: Evidence = ()

@@ -49,7 +49,7 @@ class ItemPapers(MarkdownMixin):
 
     @property
     def pages(self) -> tuple[int, ...]:
-        """The physical pages of the sections, from 1. `item.pages` has the printed range that the agenda gives."""
+        """The PDF pages of the sections, from 1. `item.pages` has the printed range that the agenda gives."""
         return tuple(page for section in self.sections for page in section.pages)
 
 

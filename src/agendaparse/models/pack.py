@@ -39,7 +39,7 @@ TextLayer = Literal["native", "ocr", "mixed", "none"]
 """Where the document's text comes from: a text layer, OCR, both, or there is none."""
 
 PartName = Literal["meeting", "membership", "agenda", "minutes", "reports", "rag_tables", "work_plans", "sections"]
-"""A part of a pack that `parse` can be asked for, named like its field in `AgendaPack`."""
+"""A value for the `parts` argument of `parse`: the name of a field in `AgendaPack`."""
 
 
 class Source(Model):
@@ -49,7 +49,7 @@ class Source(Model):
     sha256: str = Field(pattern="^[0-9a-f]{64}$", description="SHA-256 of the bytes, in hexadecimal.")
     media_type: str = Field(default="application/pdf", description="Internet media type.")
     page_count: int | None = Field(
-        default=None, ge=0, description="Number of physical pages; null where the source has no pages."
+        default=None, ge=0, description="Number of PDF pages; null where the source has no pages."
     )
     title: str | None = Field(default=None, description="Title in the document's properties, or null.")
     producer: str | None = Field(default=None, description="Program that made the file, or null.")
@@ -93,7 +93,7 @@ class AgendaPack(MarkdownMixin, Model):
     )
     parts: tuple[PartName, ...] | None = Field(
         default=None,
-        description="The parts that were asked for, or null for a full parse. Other parts are then empty.",
+        description="The parts that were requested, or null for a full parse. Other parts are then empty.",
     )
 
     def item(self, number: str | int) -> AgendaItem | None:
@@ -168,7 +168,7 @@ class AgendaPack(MarkdownMixin, Model):
         return frame
 
     def to_json(self, *, indent: int | None = None) -> str:
-        """Write the pack as JSON, in the form the published schema describes.
+        """Return the pack as JSON, in the format that the published schema describes.
 
         Args:
             indent: Spaces per level; None for one line.

@@ -40,22 +40,22 @@ class RagRow(Record):
     ref_raw: str | None = Field(
         default=None, description="The reference exactly as printed, or null when none is printed."
     )
-    group: str | None = Field(default=None, description="Heading row it stands under, or null.")
+    group: str | None = Field(default=None, description="Heading row of its group, or null.")
     title: str | None = Field(default=None, description="The action, measure or indicator, verbatim.")
     status: RagStatus | None = Field(default=None, description="Status, normalised; null when not found.")
     status_raw: str | None = Field(default=None, description="Printed word of the status, or null.")
     status_source: StatusSource | None = Field(default=None, description="What the status was read from.")
-    previous_status: RagStatus | None = Field(default=None, description="Status of the period before, or null.")
+    previous_status: RagStatus | None = Field(default=None, description="Status in the previous period, or null.")
     direction: Direction | None = Field(default=None, description="Direction of travel, or null.")
     due: str | None = Field(default=None, description="When it is due, as printed ('March 2020'), or null.")
-    lead: str | None = Field(default=None, description="Who leads, as printed, or null.")
-    partners: str | None = Field(default=None, description="Who helps, as printed, or null.")
+    lead: str | None = Field(default=None, description="Lead officer or body, as printed, or null.")
+    partners: str | None = Field(default=None, description="Partners, as printed, or null.")
     target: str | None = Field(default=None, description="Target with its unit, as printed, or null.")
     tolerance: str | None = Field(
         default=None, description="Floor, threshold or tolerance printed with the target ('90%', '±5%'), or null."
     )
     actual: str | None = Field(default=None, description="Latest result with its unit, as printed, or null.")
-    previous: str | None = Field(default=None, description="Result of the period before, as printed, or null.")
+    previous: str | None = Field(default=None, description="Result in the previous period, as printed, or null.")
     history: tuple[RagPeriod, ...] = Field(
         default=(), description="Each period printed side by side, the latest included; empty for a single period."
     )
@@ -68,13 +68,13 @@ class RagRow(Record):
 
 
 class RagTable(MarkdownMixin, Record):
-    """A table of red, amber and green, whole even when it runs over several pages."""
+    """A red/amber/green (RAG) status table. One that runs over several pages is joined."""
 
     title: str | None = Field(
         default=None, description="Caption, nearest heading, or first header cell when that names the set."
     )
     agenda_item: str | None = Field(default=None, description="Number of its agenda item, or null.")
-    report: str | None = Field(default=None, description="Title of the report it stands in, or null.")
+    report: str | None = Field(default=None, description="Title of the report it is in, or null.")
     period: str | None = Field(
         default=None,
         description="Period reported on, as printed ('Quarter 2, 1st July 2019 - 30th Sept 2019').",
@@ -101,8 +101,8 @@ class RagTable(MarkdownMixin, Record):
         """Turn the rows into a pandas data frame.
 
         Returns:
-            One line per row, with a column for each field of `RagRow` except `history`, `cells` and `where`, and
-            `page`: the physical page on which the row begins.
+            One row per `RagRow`, with a column for each field of `RagRow` except `history`, `cells` and `where`, and
+            `page`: the PDF page on which the row starts.
 
         Raises:
             ImportError: pandas is not installed.

@@ -32,10 +32,10 @@ class Consideration(Record):
 
 
 class Recommendation(Record):
-    """What the report asks a body to decide. Printed twice, it is one."""
+    """What the report asks a body to decide. A recommendation that is printed twice has one record."""
 
     to: str | None = Field(default=None, description="Body it is addressed to, or null.")
-    text: str = Field(description="Its words, the lead-in ('Cabinet is asked to:') left out, verbatim.")
+    text: str = Field(description="The text without its lead-in ('Cabinet is asked to:'), verbatim.")
     clauses: tuple[Clause, ...] = Field(default=(), description="Its lettered or numbered clauses.")
     where: Evidence = ()
 
@@ -44,13 +44,13 @@ class ReportParagraph(Record):
     """A paragraph of a report's body, with the bullets under it."""
 
     number: str | None = Field(default=None, description="Number as printed ('2.4'), or null.")
-    text: str = Field(default="", description="Its words, number and bullets left out, verbatim.")
+    text: str = Field(default="", description="The text without its number and bullets, verbatim.")
     bullets: tuple[str, ...] = Field(default=(), description="Bulleted texts under it, in printed order.")
     where: Evidence = ()
 
 
 class Part(Record):
-    """A headed part of a report's body. Parts are in one list; `level` tells how deep each stands."""
+    """A headed part of a report's body. Parts form a flat list, and `level` gives the depth."""
 
     number: str | None = Field(default=None, description="Number of the heading as printed, or null.")
     heading: str | None = Field(default=None, description="Heading without its number; null before the first one.")
@@ -62,7 +62,7 @@ class Part(Record):
 
 
 class Implication(Record):
-    """What the report says of one kind of consequence."""
+    """One section of implications, such as financial or legal."""
 
     kind: str = Field(description="Printed heading without its number ('Financial Implications').")
     text: str = Field(description="The text under it, verbatim.")
@@ -79,7 +79,7 @@ class EqualityAnswer(Record):
 
 
 class BackgroundPaper(Record):
-    """A paper the report rests on."""
+    """A document that the report lists as a background paper."""
 
     title: str = Field(description="Its title, verbatim.")
     url: str | None = Field(default=None, description="Where it can be read, or null.")
@@ -94,21 +94,21 @@ class Report(MarkdownMixin, Record):
     committee: str | None = Field(default=None, description="Body it is written for, or null.")
     date: dt.date | None = Field(default=None, description="Date of the meeting it is written for, or null.")
     agenda_item: str | None = Field(default=None, description="Number of its agenda item, or null.")
-    pages: PageRange | None = Field(default=None, description="Printed pack pages of its agenda item, or null.")
-    author: str | None = Field(default=None, description="Whose report it is ('Report of', 'From'), as printed.")
-    status: str | None = Field(default=None, description="What it is for ('For Decision'), as printed.")
+    pages: PageRange | None = Field(default=None, description="Printed page numbers of its agenda item, or null.")
+    author: str | None = Field(default=None, description="The author ('Report of', 'From'), as printed.")
+    status: str | None = Field(default=None, description="Its status ('For Decision'), as printed.")
     classification: str | None = Field(default=None, description="'Unrestricted' or 'Exempt', as printed.")
     header: TextMap = Field(
         default_factory=FrozenMap,
         description="Every printed label of the title block, without its colon → its text.",
     )
-    key_decision: bool | None = Field(default=None, description="Whether it is a key decision; null when not said.")
+    key_decision: bool | None = Field(default=None, description="Whether it is a key decision; null if not stated.")
     also_considered_by: tuple[Consideration, ...] = Field(default=(), description="Other bodies that consider it.")
     executive_summary: str | None = Field(default=None, description="The executive summary, verbatim, or null.")
     supports: str | None = Field(default=None, description="The 'supports the Key Aim of' text, or null.")
     portfolio_holders: tuple[Person, ...] = Field(default=(), description="Portfolio holders named.")
     contact_officers: tuple[Contact, ...] = Field(
-        default=(), description="Officers to ask; an extension goes in `telephone`."
+        default=(), description="Contact officers; an extension goes in `telephone`."
     )
     recommendations: tuple[Recommendation, ...] = Field(default=(), description="What it recommends.")
     applications: tuple[Application, ...] = Field(
@@ -116,7 +116,7 @@ class Report(MarkdownMixin, Record):
     )
     reason_for_recommendation: str | None = Field(default=None, description="The printed reason, verbatim, or null.")
     purpose: str | None = Field(
-        default=None, description="The 'Purpose of report' text, which stays in `content` too, or null."
+        default=None, description="The 'Purpose of report' text, which is also in `content`, or null."
     )
     wards: str | None = Field(default=None, description="Wards affected, as printed, or null.")
     content: tuple[Part, ...] = Field(
@@ -125,14 +125,14 @@ class Report(MarkdownMixin, Record):
     )
     implications: tuple[Implication, ...] = Field(
         default=(),
-        description="Financial, legal and other implications; numbered ones stand in `content` too.",
+        description="Financial, legal and other implications; numbered ones are also in `content`.",
     )
     equality: tuple[EqualityAnswer, ...] = Field(default=(), description="Answers of the equality form.")
     appendices: tuple[str, ...] = Field(
-        default=(), description="Appendices attached, verbatim; entries marked No or None are not."
+        default=(), description="Listed appendices, verbatim, except entries marked No or None."
     )
-    background_papers: tuple[BackgroundPaper, ...] = Field(default=(), description="Papers it rests on.")
-    signatories: tuple[Signatory, ...] = Field(default=(), description="Those who signed it.")
+    background_papers: tuple[BackgroundPaper, ...] = Field(default=(), description="Listed background papers.")
+    signatories: tuple[Signatory, ...] = Field(default=(), description="Its signatories.")
     tables: tuple[Table, ...] = Field(
         default=(), description="Every table of the report and its appendices that has no field of its own."
     )
@@ -142,11 +142,11 @@ class Report(MarkdownMixin, Record):
         """Find a part of the body by its heading.
 
         Args:
-            heading: The heading or the beginning or a piece of it, in any case ("Financial").
+            heading: The heading or any part of it, in any case ("Financial").
 
         Returns:
-            The part with that very heading, else the first that begins with it, else the first that holds it,
-            else None.
+            The part with exactly that heading, else the first whose heading starts with it, else the first whose
+            heading contains it, else None.
         """
         index = best_match([part.heading for part in self.content], heading)
         return None if index is None else self.content[index]
@@ -155,7 +155,7 @@ class Report(MarkdownMixin, Record):
         """Find an implication by its printed heading.
 
         Args:
-            kind: The heading or the beginning or a piece of it, in any case ("Legal").
+            kind: The heading or any part of it, in any case ("Legal").
 
         Returns:
             The best match, as in `section`, or None.

@@ -6,7 +6,7 @@ from typing import Literal
 
 from pydantic import Field, model_validator
 
-from agendaparse.models.common import Evidence, MarkdownMixin, PhysicalPage, Record
+from agendaparse.models.common import Evidence, MarkdownMixin, PdfPage, Record
 from agendaparse.models.quality import Quality
 from agendaparse.models.table import Table
 
@@ -36,8 +36,8 @@ class SectionBlock(Record):
     label: str | None = Field(default=None, description="Number or bullet as printed ('2.1', '(a)', '•'), or null.")
     text: str = Field(default="", description="The text without its label; empty for a table.")
     table: Table | None = Field(default=None, description="The table; null for other kinds.")
-    row_pages: tuple[PhysicalPage, ...] = Field(
-        default=(), description="For a table on several pages, the physical page where each row starts; else empty."
+    row_pages: tuple[PdfPage, ...] = Field(
+        default=(), description="For a table on several pages, the PDF page where each row starts; else empty."
     )
     where: Evidence = ()
 
@@ -56,14 +56,14 @@ class Section(MarkdownMixin, Record):
     kind: SectionKind = Field(description="The kind of document.")
     title: str | None = Field(
         default=None,
-        description="The outline's title without item number, else the printed heading, or null.",
+        description="Title of its bookmark without the item number, else the printed heading, or null.",
     )
     agenda_item: str | None = Field(default=None, description="Number of its agenda item, or null.")
-    first_page: PhysicalPage | None = Field(
-        default=None, description="First physical page, from 1; null where the source has no pages."
+    first_page: PdfPage | None = Field(
+        default=None, description="First PDF page, from 1; null where the source has no pages."
     )
-    last_page: PhysicalPage | None = Field(
-        default=None, description="Last physical page, included; null where the source has no pages."
+    last_page: PdfPage | None = Field(
+        default=None, description="Last PDF page, inclusive; null where the source has no pages."
     )
     blocks: tuple[SectionBlock, ...] = Field(
         default=(),
@@ -80,7 +80,7 @@ class Section(MarkdownMixin, Record):
 
     @property
     def pages(self) -> range:
-        """The physical pages, from 1; empty if the source has no pages."""
+        """The PDF pages, from 1; empty if the source has no pages."""
         return range(self.first_page, self.last_page + 1) if self.first_page and self.last_page else range(0)
 
     @property
@@ -91,7 +91,9 @@ class Section(MarkdownMixin, Record):
     @model_validator(mode="after")
     def _in_order(self) -> Section:
         if (self.first_page is None) != (self.last_page is None):
-            raise ValueError("a section has both a first and a last page, or neither")
+            raise ValueError("a section must have both a first and a last page, or neither")
         if self.first_page is not None and self.last_page is not None and self.first_page > self.last_page:
-            raise ValueError(f"a section runs forwards, not from {self.first_page} to {self.last_page}")
+            raise ValueError(
+                f"the first page of a section ({self.first_page}) is after its last page ({self.last_page})"
+            )
         return self

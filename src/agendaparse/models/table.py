@@ -14,14 +14,14 @@ if TYPE_CHECKING:
 
 
 class Table(MarkdownMixin, Record):
-    """A table as printed, whole even when it runs over several pages."""
+    """A table as printed. One that runs over several pages is joined."""
 
     title: str | None = Field(default=None, description="Caption or nearest heading, or null.")
     columns: tuple[str, ...] = Field(
         default=(), description="Header texts in order; a column with no text at all is left out."
     )
     rows: tuple[tuple[str, ...], ...] = Field(
-        default=(), description="Rows of cell texts, an empty cell is an empty text."
+        default=(), description="Rows of cell text; an empty cell is an empty string."
     )
     notes: str | None = Field(default=None, description="Unit or footnote, not the caption, or null.")
     where: Evidence = ()
@@ -35,7 +35,7 @@ class Table(MarkdownMixin, Record):
         Returns:
             One dictionary per row, column → cell text, in printed order.
         """
-        names = self._names()
+        names = self._column_names()
         return [dict(zip(names, row, strict=False)) for row in self.rows]
 
     def to_frame(self) -> pd.DataFrame:
@@ -58,7 +58,7 @@ class Table(MarkdownMixin, Record):
         from agendaparse.grammar.numbers.amounts import column_of_figures
         from agendaparse.grammar.tables.money_columns import column_units
 
-        frame = pd.DataFrame.from_records(self.to_records(), columns=self._names())
+        frame = pd.DataFrame.from_records(self.to_records(), columns=self._column_names())
         units: dict[str, str] = {}
         column_unit = column_units(self.columns, self.rows, (self.title, self.notes))
         for name, default_unit in zip(frame.columns, column_unit, strict=True):
@@ -71,11 +71,11 @@ class Table(MarkdownMixin, Record):
         frame.attrs["units"] = units
         return frame
 
-    def _names(self) -> list[str]:
+    def _column_names(self) -> list[str]:
         """A unique name for each column."""
         names: list[str] = []
-        for place in range(1, max([len(self.columns), *map(len, self.rows)]) + 1):
-            header = self.columns[place - 1] if place <= len(self.columns) else ""
-            name = header or f"column {place}"
-            names.append(f"{name} (column {place})" if name in names else name)
+        for position in range(1, max([len(self.columns), *map(len, self.rows)]) + 1):
+            header = self.columns[position - 1] if position <= len(self.columns) else ""
+            name = header or f"column {position}"
+            names.append(f"{name} (column {position})" if name in names else name)
         return names

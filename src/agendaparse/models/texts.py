@@ -1,4 +1,4 @@
-"""The texts of a result, in whatever record they stand."""
+"""Iterate over all strings in a result."""
 
 from __future__ import annotations
 
@@ -10,15 +10,15 @@ _NOT_TEXT = frozenset({"source", "diagnostics", "where", "sections"})
 
 
 def texts_in(value: object) -> Iterator[str]:
-    """Every text of a record, or of several, wherever it stands; what tells of the file and of places is left out."""
-    left = [value]
-    while left:  # a generator for each record in a record would cost several times as much
-        one = left.pop()
-        if isinstance(one, str):
-            yield one
-        elif isinstance(one, BaseModel):
-            left += [child for name, child in reversed(one.__dict__.items()) if child and name not in _NOT_TEXT]
-        elif isinstance(one, dict):
-            left += [part for key, child in reversed(one.items()) for part in (child, key)]
-        elif isinstance(one, tuple):
-            left += reversed(one)
+    """Yield every string in a record or tuple of records, except source, evidence, diagnostics and sections."""
+    stack = [value]
+    while stack:  # a stack, because recursive generators are several times slower
+        current = stack.pop()
+        if isinstance(current, str):
+            yield current
+        elif isinstance(current, BaseModel):
+            stack += [child for name, child in reversed(current.__dict__.items()) if child and name not in _NOT_TEXT]
+        elif isinstance(current, dict):
+            stack += [part for key, child in reversed(current.items()) for part in (child, key)]
+        elif isinstance(current, tuple):
+            stack += reversed(current)

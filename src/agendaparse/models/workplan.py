@@ -20,7 +20,7 @@ class WorkPlanEntry(Record):
 
 
 class RegisterEntry(Record):
-    """A row of a forward-plan register: one decision to come."""
+    """A row of a forward-plan register: one planned decision."""
 
     title: str = Field(description="Title of the decision, verbatim.")
     date: dt.date | None = Field(default=None, description="Date of the decision; null when it is not a single day.")
@@ -28,26 +28,26 @@ class RegisterEntry(Record):
     decision_taker: str | None = Field(default=None, description="Who decides, as printed, or null.")
     lead_officer: str | None = Field(default=None, description="Who is responsible, as printed, or null.")
     kind: str | None = Field(default=None, description="Kind of decision or item, as printed, or null.")
-    key_decision: bool | None = Field(default=None, description="Whether it is a key decision; null when not said.")
-    exempt: bool | None = Field(default=None, description="Whether it is taken in private; null when not said.")
+    key_decision: bool | None = Field(default=None, description="Whether it is a key decision; null if not stated.")
+    exempt: bool | None = Field(default=None, description="Whether it is taken in private; null if not stated.")
     summary: str | None = Field(default=None, description="What it is about, verbatim, or null.")
     cells: TextMap = Field(default_factory=FrozenMap, description="Every column → full cell text.")
     where: Evidence = ()
 
 
 with warnings.catch_warnings():
-    # The data model's word `register` is also a method of abstract base classes (ABCMeta.register),
-    # which nobody calls on a work plan; pydantic warns of it.
+    # The field `register` shadows ABCMeta.register, which makes pydantic warn.
+    # That method is never called on a work plan.
     warnings.filterwarnings("ignore", message='Field name "register"')
 
     class WorkPlan(MarkdownMixin, Record):
         """A work programme or forward plan."""
 
         title: str | None = Field(default=None, description="Title without the as-at note, or null.")
-        as_at: dt.date | None = Field(default=None, description="Day on which it was drawn up, or null.")
+        as_at: dt.date | None = Field(default=None, description="Date on which it was drawn up, or null.")
         entries: tuple[WorkPlanEntry, ...] = Field(
             default=(),
-            description="Meetings and their items; for a register its rows grouped by meeting date.",
+            description="Meetings and their items; for a register, its rows grouped by meeting date.",
         )
         register: tuple[RegisterEntry, ...] = Field(
             default=(), description="Its rows, when it is printed as a forward-plan register."
