@@ -17,7 +17,7 @@ from typing import Any
 import pytest
 from typer.testing import CliRunner, Result
 
-from agendaparse.archive.definitions.content_tables import TABLES
+from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.cli import app
 from agendaparse.display.console import harmless, render_text
 from tests.archive import small

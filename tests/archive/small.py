@@ -81,7 +81,7 @@ def pack(
     date: dt.date,
     *,
     council: str = ELMBURY,
-    told: tuple[m.Minutes, ...] = (),
+    earlier_minutes: tuple[m.Minutes, ...] = (),
     rated: tuple[m.RagTable, ...] = (),
     published: dt.date | None = None,
     items: int = 1,
@@ -93,7 +93,7 @@ def pack(
             council=council, committee=committee, date=date, published=published or date - dt.timedelta(8), where=at(1)
         ),
         agenda=tuple(m.AgendaItem(number=str(n + 1), title=f"Item {n + 1}", where=at(1)) for n in range(items)),
-        minutes=told,
+        minutes=earlier_minutes,
         rag_tables=rated,
         sections=(m.Section(kind="front_sheet", title=name, first_page=1, last_page=2, where=at(1)),),
     )
@@ -103,29 +103,37 @@ def packs() -> list[m.AgendaPack]:
     spring, summer, autumn, winter = DAYS
     lit = "The centres opened late; a decision on White Oak is due."
     return [
-        pack("elmbury-06.pdf", CABINET, summer, rated=(rag(summer, "green"),), told=(
+        pack("elmbury-06.pdf", CABINET, summer, rated=(rag(summer, "green"),), earlier_minutes=(
             minutes(CABINET, spring, ["Pett", "Mrs. Hill", "Ann Clark"], lit, mover="Pett"),)),
         pack("elmbury-06-v2.pdf", CABINET, summer, rated=(rag(summer, "green"),), items=2,
              published=summer - dt.timedelta(2)),
         pack("elmbury-09.pdf", CABINET, autumn, rated=(rag(autumn, "amber", title="Repair all lamps along the path"),),
-             told=(minutes(CABINET, summer, ["Robert Pett", "Mrs. Hill", "B. Clark"], lit, mover="Clark"),)),
-        pack("elmbury-12.pdf", CABINET, winter, rated=(rag(winter, "red"),), told=(
+             earlier_minutes=(minutes(CABINET, summer, ["Robert Pett", "Mrs. Hill", "B. Clark"], lit, mover="Clark"),)),
+        pack("elmbury-12.pdf", CABINET, winter, rated=(rag(winter, "red"),), earlier_minutes=(
             minutes(SCRUTINY, autumn, ["Hill", "Mr. Hill", "Bella Clark", "Ann Clark"], "Nothing of note."),)),
-        pack("ashwick-12.pdf", CABINET, winter, council=ASHWICK, rated=(rag(winter, "green"),), told=(
+        pack("ashwick-12.pdf", CABINET, winter, council=ASHWICK, rated=(rag(winter, "green"),), earlier_minutes=(
             minutes(CABINET, autumn, ["J. Pett"], "A leisure centre of white stone.", council=ASHWICK),)),
         pack("../../evil.pdf", "=cmd|' /C calc'!A0", winter, council=ASHWICK),
     ]  # fmt: skip
 
 
+def store_pack(store: Store, result: m.AgendaPack, source: str) -> Row:
+    """Write a pack's JSON and return its row for `files`."""
+    sha = result.source.sha256
+    store.write(json_name(sha, "0"), compress(result.to_json()))
+    return {
+        "id": sha[:12],
+        "pack": sha,
+        "name": result.source.name,
+        "source": source,
+        "status": "parsed",
+        "json": json_name(sha, "0"),
+        "version": "0",
+    }
+
+
 def add(store: Store, chunk: str, some: list[m.AgendaPack], *, failed: bool = False) -> None:
-    rows: list[Row] = []
-    for one in some:
-        sha = one.source.sha256
-        store.write(json_name(sha, "0"), compress(one.to_json()))
-        rows.append(
-            {"id": sha[:12], "pack": sha, "name": one.source.name, "source": f"/srv/{one.source.name}",
-             "status": "parsed", "json": json_name(sha, "0"), "version": "0"}
-        )  # fmt: skip
+    rows = [store_pack(store, one, f"/srv/{one.source.name}") for one in some]
     if failed:
         rows.append({"id": "lost", "name": "locked.pdf", "source": "/srv/locked.pdf", "status": "failed",
                      "reason": "encrypted"})  # fmt: skip

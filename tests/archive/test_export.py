@@ -1,4 +1,4 @@
-"""Exports: everything gets out, opens in Datasette and spreadsheets, and nothing gets out of its folder or runs."""
+"""Exports are complete, open in Datasette and spreadsheets, escape formulas and write only to their target."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ from hypothesis import strategies as st
 from typer.testing import CliRunner
 
 from agendaparse import SourceError
-from agendaparse.archive.definitions.content_tables import TABLES
+from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.reader import Archive
 from agendaparse.cli import app
-from agendaparse.exporters.cells import DANGEROUS, flat, neutralise
-from agendaparse.exporters.excel import LETTERS, write_excel
+from agendaparse.exporters.cells import FORMULA_PREFIXES, escape_formula, flat
+from agendaparse.exporters.excel import MAX_CELL_CHARS, write_excel
 from agendaparse.exporters.export import FORMS, export
 from agendaparse.exporters.rowsets import ArchiveRows, PackRows
 from agendaparse.models import AgendaPack
@@ -83,7 +83,7 @@ def test_sqlite_opens_in_datasette(sqlite: Path) -> None:
     asyncio.run(ask())
 
 
-def test_csv_holds_no_formula_and_figures_stay(archive: Archive, tmp_path: Path) -> None:
+def test_csv_escapes_formulas_but_not_numbers(archive: Archive, tmp_path: Path) -> None:
     (tmp_path / "declarations.csv").write_text("of an earlier export")
     written = export(ArchiveRows(archive), "csv", tmp_path)
     assert {path.name for path in written} == {path.name for path in tmp_path.iterdir()}
@@ -97,24 +97,27 @@ def test_csv_holds_no_formula_and_figures_stay(archive: Archive, tmp_path: Path)
     assert {row["committee"] for row in rows["meetings"]} >= {"'=cmd|' /C calc'!A0"}
 
 
-@given(st.text() | st.builds(lambda head, tail: head + tail, st.sampled_from([*DANGEROUS, " =", "\u00a0@"]), st.text()))
+@given(
+    st.text()
+    | st.builds(lambda head, tail: head + tail, st.sampled_from([*FORMULA_PREFIXES, " =", "\u00a0@"]), st.text())
+)
 def test_no_text_is_a_formula(text: str) -> None:
-    cell = neutralise(text)
+    cell = escape_formula(text)
     assert cell in (text, f"'{text}")
-    if cell.lstrip().startswith(DANGEROUS) or cell.startswith(DANGEROUS):
+    if cell.lstrip().startswith(FORMULA_PREFIXES) or cell.startswith(FORMULA_PREFIXES):
         assert all(letter in "0123456789.,+-%£$€ \t\n" for letter in cell.strip())
         assert sum(letter in "+-" for letter in cell) == 1  # nothing is worked out
 
 
 @given(st.decimals(allow_nan=False, allow_infinity=False, places=2, min_value=-(10**9), max_value=10**9))
-def test_figures_stay_figures(number: object) -> None:
+def test_numbers_are_not_escaped(number: object) -> None:
     for figure in (f"{number}", f"{number:,}", f"{number:+}%"):
-        assert neutralise(figure) == figure
+        assert escape_formula(figure) == figure
 
 
 @pytest.mark.parametrize("text", ["-2+3", "+44 1234 567890", "-", "--1", "-1,23", "-2.3\n=1", "-A1", "+1e5", "-1 2"])
-def test_what_only_looks_like_a_figure(text: str) -> None:
-    assert neutralise(text) == f"'{text}"
+def test_text_that_only_resembles_a_number_is_escaped(text: str) -> None:
+    assert escape_formula(text) == f"'{text}"
 
 
 def test_excel_has_a_sheet_per_table_and_no_formula(archive: Archive, tmp_path: Path) -> None:
@@ -131,7 +134,7 @@ def test_excel_has_a_sheet_per_table_and_no_formula(archive: Archive, tmp_path: 
     assert first["meeting_date"] == "2030-06-04"
 
 
-def test_excel_cuts_what_does_not_fit_and_says_so(tmp_path: Path) -> None:
+def test_excel_truncates_long_text_and_reports_it(tmp_path: Path) -> None:
     openpyxl = pytest.importorskip("openpyxl")
     long = small.pack("long.pdf", small.CABINET, small.DAYS[0], items=5)
     long = long.model_copy(update={"agenda": (*long.agenda[:4], long.agenda[4].model_copy(update={"description": "ab\x01" * 20_000}))})  # fmt: skip  # noqa: E501
@@ -140,7 +143,7 @@ def test_excel_cuts_what_does_not_fit_and_says_so(tmp_path: Path) -> None:
     assert [name for name in book.sheetnames if name.startswith("agenda")] == ["agenda_items", "agenda_items (2)"]
     assert ("agenda_items", 5, 1, TABLES["agenda_items"].meaning) in list(book["contents"].values)
     text = list(book["agenda_items (2)"].values)[-1][TABLES["agenda_items"].names.index("description")]
-    assert len(text) == LETTERS
+    assert len(text) == MAX_CELL_CHARS
     assert text.endswith("ab […]") or text.endswith("a […]")
 
 
@@ -151,7 +154,7 @@ def test_jsonl_is_what_parse_prints(archive: Archive, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("form", FORMS)
-def test_one_pack_with_every_field_gets_out(form: str, tmp_path: Path) -> None:
+def test_a_pack_with_every_field_is_exported(form: str, tmp_path: Path) -> None:
     pytest.importorskip("openpyxl")
     target = tmp_path / "out"
     written = export(PackRows(example_pack()), form, target)
@@ -162,7 +165,7 @@ def test_one_pack_with_every_field_gets_out(form: str, tmp_path: Path) -> None:
 
 
 @pytest.mark.parametrize("form", FORMS)
-def test_names_in_an_archive_reach_no_other_folder(archive: Archive, form: str, tmp_path: Path) -> None:
+def test_names_in_an_archive_do_not_affect_output_paths(archive: Archive, form: str, tmp_path: Path) -> None:
     inside = tmp_path / "a" / "b" / "out"
     inside.parent.mkdir(parents=True)
     before = set(tmp_path.rglob("*"))
@@ -172,7 +175,7 @@ def test_names_in_an_archive_reach_no_other_folder(archive: Archive, form: str, 
     assert all(path.is_relative_to(inside.parent) for path in made)
 
 
-def test_a_broken_export_leaves_the_earlier_one(archive: Archive, tmp_path: Path) -> None:
+def test_a_failed_export_keeps_the_earlier_file(archive: Archive, tmp_path: Path) -> None:
     class Broken(ArchiveRows):
         def packs(self):  # type: ignore[no-untyped-def]
             yield next(ArchiveRows(self.archive).packs())
@@ -194,7 +197,7 @@ def test_flat_values() -> None:
     assert (flat(None), flat(True), flat(2.5)) == (None, True, 2.5)
 
 
-def test_the_command_export(folder: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_export_command(folder: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     of_archive = CliRunner().invoke(app, ["export", folder, "--to", "csv"])
     assert of_archive.exit_code == 0

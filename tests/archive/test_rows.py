@@ -8,7 +8,7 @@ import json
 import pytest
 
 from agendaparse.archive.build.rows import rows_of, tables_of
-from agendaparse.archive.definitions.content_tables import RECORDS, TABLES
+from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.names import meeting_key, person_key
 from tests.models.example import pack as example_pack
 
@@ -27,7 +27,7 @@ def rows(pack):
 
 def test_every_table_has_rows_that_fit_its_schema(pack, rows):
     tables = tables_of(pack)
-    assert set(tables) == set(RECORDS)
+    assert set(tables) == set(RECORD_TABLES)
     for name, table in tables.items():
         assert table.schema.equals(TABLES[name].schema, check_metadata=True)
         assert table.num_rows == len(rows[name])
@@ -48,7 +48,7 @@ def test_ids_are_unique_and_the_same_every_time(pack, rows):
     assert ids == again
 
 
-def test_an_id_is_the_place_in_the_json(pack, rows):
+def test_an_id_is_the_path_in_the_json(pack, rows):
     data = json.loads(pack.to_json())
     checked = 0
     for table in ("agenda_items", "minutes", "attendance", "resolutions", "motions", "votes", "rag_rows", "reports"):
@@ -122,7 +122,7 @@ def test_evidence_is_the_first_page(pack, rows):
         (("Elmbury Town Council", "Cabinet"), ("Elmbury Town Council", "Cabinet Committee"), False),
     ],
 )
-def test_meeting_keys_meet_where_only_case_and_signs_differ(one, other, same):
+def test_meeting_keys_ignore_case_and_punctuation(one, other, same):
     day = dt.date(2020, 1, 2)
     assert (meeting_key(*one, day) == meeting_key(*other, day)) is same
 

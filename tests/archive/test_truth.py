@@ -1,23 +1,24 @@
-"""Questions asked of an archive of real papers, several of one meeting among them, held against gold facts."""
+"""Queries on an archive of real papers, compared with answers computed from the gold facts."""
 
 from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 
 import agendaparse
+from agendaparse.archive.build.writer import write_chunk
+from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.reader import Archive
-from agendaparse.batch import run_batch
-from agendaparse.batch.progress import Progress
+from agendaparse.archive.storage.folder import open_store
+from tests.archive.small import store_pack
 from tests.archive.truth import Gold, plain, true_answers
-from tests.corpus import has_text
+from tests.corpus import has_text, parsed
 from tests.gate.papers import Paper, papers
 
-SLOW = (".doc", ".rtf")  # what another program has to open
-ASKED = ("meeting", "minutes", "reports", "rag_tables", "work_plans")
+SLOW = (".doc", ".rtf")  # these need LibreOffice
+GOLD_KEYS = ("meeting", "minutes", "reports", "rag_tables", "work_plans")
 MINUTE = "coalesce(minutes.title, minutes.number)"
 QUESTIONS = {
     "meetings": (0, "select council, meeting_date from meetings where source <> 'report'"),
@@ -76,15 +77,15 @@ QUESTIONS = {
         "and lower(minutes.title) = lower(plan.title)",
     ),
 }
-"""Question → rows that are read wrongly today, and how it is asked. Fewer are welcome."""
+"""Question → the number of wrong rows that is tolerated, and its SQL."""
 
 
 def chosen() -> list[Paper]:
-    """Papers with gold facts that are read in a moment."""
+    """The papers with gold facts that need neither OCR nor LibreOffice."""
     real = [
         paper
         for paper in papers()
-        if not paper.wide and paper.suite.startswith(("packs", "round")) and any(map(paper.gold.get, ASKED))
+        if not paper.wide and paper.suite.startswith(("packs", "round")) and any(map(paper.gold.get, GOLD_KEYS))
     ]
     return [one for one in real if one.path.suffix not in SLOW and (one.path.suffix != ".pdf" or has_text(one.path))]
 
@@ -93,30 +94,32 @@ PAPERS = chosen()
 
 
 def is_translation(paper: Paper) -> bool:
-    """Whether the same paper is there in English: the archive answers in one language, once."""
+    """Whether this is the Welsh version of a paper that is also there in English. The archive keeps one of them."""
     return "-cy-" in paper.name and any(paper.name.replace("-cy-", "-en-") == other.name for other in PAPERS)
 
 
-def lay_out(here: Path) -> None:
-    """Put the papers into a folder for each council, which is all that some of them know it by."""
+def sources() -> Iterator[tuple[str, Paper]]:
+    """Give each paper a path in a folder named after its council, because some papers do not name it."""
     names: dict[str, Counter[str]] = defaultdict(Counter)
     for paper in PAPERS:
-        told: list[Gold] = [paper.gold.get("meeting") or {}, *(paper.gold.get("minutes") or ())]  # type: ignore[misc]
-        names[paper.body].update(one["council"] for one in told if one.get("council"))
+        records: list[Gold] = [paper.gold.get("meeting") or {}, *(paper.gold.get("minutes") or ())]  # type: ignore[misc]
+        names[paper.body].update(one["council"] for one in records if one.get("council"))
     for paper in PAPERS:
         council = max(names[paper.body], key=names[paper.body].__getitem__, default=f"{paper.body.title()} Council")
-        folder = here / paper.body / council
-        folder.mkdir(parents=True, exist_ok=True)
-        (folder / paper.name.replace("/", "-")).symlink_to(paper.path)
+        yield f"/papers/{paper.body}/{council}/{paper.name.replace('/', '-')}", paper
 
 
 @pytest.fixture(scope="module")
 def archive(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Archive]:
-    """An archive of all the papers."""
-    here = tmp_path_factory.mktemp("real")
-    lay_out(here / "papers")
-    run_batch([str(here / "papers")], here / "archive", ocr=False, progress=Progress())
-    with agendaparse.open_archive(here / "archive") as opened:
+    """An archive of all the papers, built from the results that other tests of this run have parsed."""
+    store = open_store(tmp_path_factory.mktemp("real") / "archive", create=True)
+    rows = {}
+    for source, paper in sorted(sources(), key=lambda pair: pair[0]):
+        pack = parsed(paper.path)
+        rows.setdefault(pack.source.sha256, store_pack(store, pack, source))
+    assert write_chunk(store, "c1", list(rows.values())) == []
+    update_links(store)
+    with agendaparse.open_archive(store.url) as opened:
         yield opened
 
 
@@ -128,7 +131,7 @@ def test_each_fact_counts_once_and_none_is_lost(archive: Archive) -> None:
     for question, (misread, sql) in QUESTIONS.items():
         rows = [(bodies[council], *map(plain, rest)) for council, *rest in archive.sql(sql).fetchall()]
         true, found = truth[question], truth[question].known(rows)
-        assert true.asked, question
+        assert true.covered, question
         differ = (true.rows - found) + (found - true.rows)
         if differ.total() > misread:
             wrong[question] = differ

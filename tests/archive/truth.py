@@ -1,7 +1,7 @@
-"""True answers to questions that people ask of an archive, counted from gold facts; nothing of the package is asked.
+"""Compute the expected answers to archive queries from gold facts, without using the package.
 
-A row is the body, the day of the meeting, and what was asked for. What two papers of one meeting print counts once.
-Gold facts leave out what nobody looked at: answers about such parts of a meeting are neither right nor wrong.
+A row is the council, the meeting date and the queried values. A fact in two papers of one meeting counts once. Parts of
+a meeting that the gold does not cover are not scored.
 """
 
 from __future__ import annotations
@@ -21,42 +21,45 @@ _SMALL = frozenset("the and cllr cllrs councillor alderman mr mrs ms miss dr".sp
 
 @dataclass
 class Truth:
-    """The true rows, and what they are known of: the beginnings of rows that were looked at.
+    """The expected rows of a query.
 
-    Rows in doubt are those of which the page does not say whether they belong here.
+    Attributes:
+        rows: The rows.
+        covered: The row prefixes that the gold covers.
+        ambiguous: Rows that the page neither supports nor rules out.
     """
 
     rows: Counter[Row] = field(default_factory=Counter)
-    asked: set[Row] = field(default_factory=set)
-    doubtful: set[Row] = field(default_factory=set)
+    covered: set[Row] = field(default_factory=set)
+    ambiguous: set[Row] = field(default_factory=set)
 
     def known(self, rows: Iterable[Row]) -> Counter[Row]:
-        """Leave out the rows about which nothing is known."""
-        told = (row for row in rows if row not in self.doubtful)
-        return Counter(row for row in told if any(row[:size] in self.asked for size in range(1, len(row) + 1)))
+        """Keep only the rows that the gold covers."""
+        minutes_in = (row for row in rows if row not in self.ambiguous)
+        return Counter(row for row in minutes_in if any(row[:size] in self.covered for size in range(1, len(row) + 1)))
 
 
 def plain(value: object) -> str:
-    """Words as they are compared: without case, signs, and titles of people."""
+    """Normalise a value for comparison: no case, punctuation or honorifics."""
     text = "" if value is None else str(value).casefold().replace("’", "").replace("'", "")
     return " ".join(word for word in re.findall(r"\w+", text) if word not in _SMALL)
 
 
 def true_answers(papers: Iterable[tuple[str, Gold]]) -> dict[str, Truth]:
-    """Question → its true answer, from whose each paper is and what it says."""
+    """Map each question to its expected answer, given the council and gold of each paper."""
     found: dict[str, Truth] = defaultdict(Truth)
     minuted: dict[Row, dict[str, list[str]]] = defaultdict(dict)  # body and day → title of a minute → what was decided
     reported: set[Row] = set()
     for body, gold in papers:
-        told: dict[str, Counter[Row]] = defaultdict(Counter)
+        minutes_in: dict[str, Counter[Row]] = defaultdict(Counter)
         for question, part, values in _facts(gold):
             place = (body, *map(plain, part))
-            found[question].asked.add(place)
-            told[question].update((*place, *map(plain, value)) for value in values)
-        for question, rows in told.items():
+            found[question].covered.add(place)
+            minutes_in[question].update((*place, *map(plain, value)) for value in values)
+        for question, rows in minutes_in.items():
             found[question].rows |= rows
         for minutes in gold.get("minutes", ()):
-            found["who attended"].doubtful |= {  # a guest among those present
+            found["who attended"].ambiguous |= {  # a guest among those present
                 (body, plain(minutes.get("date")), plain(one["person"]["name"]))
                 for one in minutes.get("attendance", ())
                 if one.get("status") is None
@@ -75,9 +78,9 @@ def true_answers(papers: Iterable[tuple[str, Gold]]) -> dict[str, Truth]:
 
 
 def _facts(gold: Gold) -> Iterator[Fact]:
-    """A question, the part of a meeting that was looked at, and the rows that stand there."""
-    sittings = [gold.get("meeting") or {}, *(gold.get("minutes") or ())]
-    for date in {one["date"] for one in sittings if one.get("date")}:
+    """Yield a question, the part of a meeting that the gold covers, and the expected rows there."""
+    meetings = [gold.get("meeting") or {}, *(gold.get("minutes") or ())]
+    for date in {one["date"] for one in meetings if one.get("date")}:
         yield "meetings", (date,), [()]
     for minutes in gold.get("minutes", ()):
         yield from _minuted(minutes)
@@ -93,7 +96,8 @@ def _facts(gold: Gold) -> Iterator[Fact]:
     for table in gold.get("rag_tables", ()):
         red = [row for row in table["rows"] if row["status"] == "red"]
         turned = [(row["title"],) for row in red if row.get("previous_status") not in (None, "red")]
-        yield "indicators turned red", (table["title"],), turned
+        if "title" in table:
+            yield "indicators turned red", (table["title"],), turned
     for plan in gold.get("work_plans", ()):
         listed = [(entry["date"], entry["title"]) for entry in plan.get("register", ())]
         listed = listed or [(entry["date"], title) for entry in plan.get("entries", ()) for title in entry["items"]]

@@ -1,14 +1,16 @@
-"""What the tests of archives share: reading one whole, and comparing two."""
+"""Helpers for reading and comparing archives."""
 
 from __future__ import annotations
 
+import subprocess
+import time
 from pathlib import Path
 from typing import Any
 
-from agendaparse.archive.build.writer import read_part
-from agendaparse.archive.definitions.content_tables import TABLES
+from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.folder import Store, open_store
-from agendaparse.archive.storage.manifest import load
+from agendaparse.archive.storage.manifest import load_catalogue
+from agendaparse.archive.storage.migrations import read_part
 
 MEASURED = {"recorded", "added", "seconds", "peak_mb"}
 """Columns of `files` that differ from run to run."""
@@ -16,14 +18,14 @@ MEASURED = {"recorded", "added", "seconds", "peak_mb"}
 
 def table(store: Store, name: str) -> list[dict[str, Any]]:
     """All rows of a table, in the order of their ids."""
-    catalogue = load(store)
+    catalogue = load_catalogue(store)
     chunks = [chunk for chunk, manifest in catalogue.chunks.items() if name in manifest.tables]
     rows = [row for chunk in chunks for row in read_part(store, name, chunk).to_pylist()]
     return sorted(rows, key=lambda row: row["id"])
 
 
 def content(path: Path | str) -> dict[str, list[dict[str, Any]]]:
-    """All rows of all tables, without what was measured and what the measurements are quoted in."""
+    """All rows of all tables, without the times and memory figures that vary between runs."""
     store = open_store(path)
     tables = {name: table(store, name) for name in TABLES}
     for row in tables["files"]:
@@ -35,7 +37,7 @@ def content(path: Path | str) -> dict[str, list[dict[str, Any]]]:
 
 
 def assert_same(one: Path | str, other: Path | str) -> None:
-    """Two archives hold the same rows, each once."""
+    """Assert that two archives have the same rows, without duplicates."""
     left, right = content(one), content(other)
     for name in TABLES:
         ids = [row["id"] for row in left[name]]
@@ -46,6 +48,13 @@ def assert_same(one: Path | str, other: Path | str) -> None:
             assert not differs, f"{name} {mine['id']} {mine.get('name')}"
 
 
+def wait_for_packs(process: subprocess.Popen[str], archive: Path, count: int) -> None:
+    """Wait until a running batch has stored a number of packs."""
+    while len(list(archive.glob("packs/*/*"))) < count:
+        assert process.poll() is None, process.communicate()
+        time.sleep(0.02)
+
+
 def files(path: Path | str) -> dict[str, dict[str, Any]]:
-    """Rows of the table `files` by their place."""
+    """The rows of the table `files`, by source."""
     return {row["source"]: row for row in table(open_store(path), "files")}

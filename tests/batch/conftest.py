@@ -1,40 +1,49 @@
-"""The heap of 60 files, and its archive as a run without trouble makes it."""
+"""Fixtures that the tests of `batch` share: a folder of files, its archive, and running workers."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
-from agendaparse.batch import run_batch
+from agendaparse.batch import engines, run_batch
 from agendaparse.batch.engines import Local
 from agendaparse.batch.progress import Progress
 from fixtures.archive import make
 
-BUDGET = {"timeout": 10.0, "memory": 350}
-"""What the files of the heap that hang or eat memory go over; the first of a process may take 4 s when all is busy."""
+BUDGET = {"timeout": 300.0, "memory": 300}
+"""Limits that only `glutton.pdf` exceeds, however busy the machine is."""
 
 
 @pytest.fixture(scope="session")
 def heap(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The folder of the 60 files."""
-    folder = tmp_path_factory.mktemp("heap")
+    """A folder of 59 good and broken files. The file that hangs is beside it, so that only one test waits for it."""
+    folder = tmp_path_factory.mktemp("input") / "heap"
     make(folder)
+    (folder / "broken/hangs.pdf").rename(folder.with_name("hangs.pdf"))
     return folder
 
 
 @pytest.fixture(scope="session")
 def engine() -> Iterator[Local]:
-    """Two workers whose processes serve all tests that do not harm them."""
+    """Two workers that all tests reuse, because starting their processes takes longer than most tests."""
     local = Local(2)
     yield local
     local.close()
 
 
+@pytest.fixture
+def shared_workers(engine: Local, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Make the command line use `engine` instead of starting its own workers."""
+    borrowed = SimpleNamespace(width=engine.width, submit=engine.submit, interrupt=engine.interrupt, close=lambda: None)
+    monkeypatch.setattr(engines, "make_engine", lambda *_, **__: borrowed)
+
+
 @pytest.fixture(scope="session")
 def undisturbed(heap: Path, engine: Local, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The archive of the heap, made in one go."""
+    """The archive of `heap`, from a run without interruptions."""
     out = tmp_path_factory.mktemp("undisturbed") / "archive"
     run_batch([str(heap)], out, engine=engine, progress=Progress(), **BUDGET)
     return out

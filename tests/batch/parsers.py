@@ -1,4 +1,4 @@
-"""Parsers that stand in for `agendaparse.parse`: quick ones, and ones that misbehave as a file tells them to."""
+"""Stand-ins for `agendaparse.parse`: a quick one, a slow one, and one that misbehaves on demand."""
 
 from __future__ import annotations
 

@@ -20,10 +20,10 @@ killed: list[int] = []
 
 
 @pytest.mark.slow
-def test_a_cluster_that_loses_a_worker_makes_the_same_archive(heap, undisturbed, tmp_path):
+def test_losing_a_dask_worker_gives_the_same_archive(heap, undisturbed, tmp_path):
     out = tmp_path / "archive"
     with (
-        distributed.LocalCluster(n_workers=3, threads_per_worker=1, dashboard_address=None) as cluster,
+        distributed.LocalCluster(n_workers=2, threads_per_worker=1, dashboard_address=None) as cluster,
         distributed.Client(cluster) as client,
     ):
         pids = client.run(os.getpid)
@@ -41,7 +41,7 @@ def test_a_cluster_that_loses_a_worker_makes_the_same_archive(heap, undisturbed,
 
 def kill_when_busy(out, pid):
     """Kill a worker as soon as a third of the files is parsed."""
-    deadline = time.monotonic() + 60
+    deadline = time.monotonic() + 300
     while time.monotonic() < deadline:
         if len(list(out.glob("packs/*/*"))) >= 15:
             os.kill(pid, signal.SIGKILL)

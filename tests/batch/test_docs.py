@@ -1,38 +1,85 @@
-"""docs/archives.md: every example before `## Questions` does what it shows."""
+"""The examples in the pages about archives give the output that they show."""
 
 from __future__ import annotations
 
+import csv
 import doctest
 import re
 import shlex
+import shutil
 
 import pytest
 from typer.testing import CliRunner
 
 from agendaparse.cli import app
-from tests.conftest import ROOT
+from fixtures.archive import ashcombe
+from tests.conftest import FIXTURES, ROOT
+from tests.docs.test_examples import NEED_AN_ARCHIVE
+from tests.text.papers import MINUTES
 
-TEXT = (ROOT / "docs" / "archives.md").read_text(encoding="utf-8").partition("\n## Questions\n")[0]
-BLOCKS = re.findall(r"^```(\w+)\n(.*?)^```$", TEXT, re.MULTILINE | re.DOTALL)
+FLAGS = doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE
 
 
-def test_the_examples_of_making_an_archive(heap, tmp_path, monkeypatch):
-    pytest.importorskip("distributed")
-    pytest.importorskip("duckdb")
+def read_page(name):
+    return (ROOT / "docs" / name).read_text(encoding="utf-8")
+
+
+def split_command(example):
+    """Separate a command from its output. A command ends with the line that closes its quotation marks."""
+    lines = example.splitlines(keepends=True)
+    end = next(end for end in range(1, len(lines) + 1) if "".join(lines[:end]).count('"') % 2 == 0)
+    return "".join(lines[:end]), "".join(lines[end:])
+
+
+def run_console(code):
+    for example in filter(str.strip, re.split(r"^\$ ", code, flags=re.MULTILINE)):
+        command, shown = split_command(example)
+        program, *arguments = shlex.split(command)
+        assert program == "agendaparse"
+        result = CliRunner().invoke(app, arguments)
+        assert result.exit_code == 0, (command, result.output)
+        if shown.strip():
+            matches = doctest.OutputChecker().check_output(shown.strip(), result.stdout.strip(), FLAGS)
+            assert matches, f"{command}printed:\n{result.stdout}"
+
+
+def run_page(name):
+    names = {}
+    for language, code in re.findall(r"^```(\w+)\n(.*?)^```$", read_page(name), re.MULTILINE | re.DOTALL):
+        if language == "console":
+            run_console(code)
+        elif language == "pycon":
+            test = doctest.DocTestParser().get_doctest(code, names, name, name, 0)
+            failures = []
+            doctest.DocTestRunner(verbose=False, optionflags=FLAGS).run(test, out=failures.append, clear_globs=False)
+            assert not failures, "".join(failures)
+            names = test.globs
+        else:
+            assert language == "sh", f"{name} has a {language} example that is not run"
+
+
+@pytest.mark.usefixtures("shared_workers")
+def test_examples_run_in_page_order(heap, tmp_path, monkeypatch):
+    for module in ("duckdb", "openpyxl", "polars"):
+        pytest.importorskip(module)
     monkeypatch.chdir(tmp_path)
     (tmp_path / "heap").symlink_to(heap)
-    assert {language for language, _ in BLOCKS} == {"console", "pycon"}
-    for language, code in BLOCKS:
-        if language == "pycon":
-            test = doctest.DocTestParser().get_doctest(code, {}, "archives.md", "archives.md", 0)
-            said: list[str] = []
-            doctest.DocTestRunner().run(test, out=said.append)
-            assert not said, "".join(said)
-            continue
-        for part in filter(str.strip, re.split(r"^\$ ", code, flags=re.MULTILINE)):
-            command, _, shown = part.partition("\n")
-            name, *arguments = shlex.split(command)
-            assert name == "agendaparse"
-            result = CliRunner().invoke(app, arguments)
-            assert result.exit_code == 0, (command, result.output)
-            assert result.stdout.strip() == shown.strip(), command
+    (tmp_path / "fixtures").symlink_to(FIXTURES)
+    ashcombe.make(tmp_path / "ashcombe")
+    shutil.copy(FIXTURES / "packs/wickmere-parish/agenda.pdf", tmp_path / "pack.pdf")
+    (tmp_path / "payments.md").write_text(MINUTES, encoding="utf-8")
+    for name in NEED_AN_ARCHIVE:
+        run_page(name)
+    exported = {"packs.sqlite", "packs.metadata.json", "tables", "packs.jsonl", "packs.xlsx", "pack.xlsx"}
+    assert exported <= {path.name for path in tmp_path.iterdir()}
+
+
+def test_ten_questions_show_the_true_answers():
+    section = read_page("queries.md").partition("\n## Ten questions\n")[2].partition("\n## ")[0]
+    examples = re.findall(r"^### ([^\n]+)\n.*?^```console\n\$ (.*?)^```$", section, re.MULTILINE | re.DOTALL)
+    shown = {
+        question: [tuple(row) for row in csv.reader(split_command(example)[1].splitlines())][1:]
+        for question, example in examples
+    }
+    assert shown == ashcombe.answers()
+    assert len(shown) == 10

@@ -1,4 +1,4 @@
-"""How a run of `batch` ends: its last line, its exit code, and what it says when it cannot write."""
+"""The last line and exit code of `batch`, and its errors when the archive cannot be written."""
 
 from __future__ import annotations
 
@@ -11,18 +11,19 @@ import pytest
 from typer.testing import CliRunner, Result
 
 from agendaparse import SourceError, UsageError
-from agendaparse.archive.storage import folder as layout
-from agendaparse.archive.storage import lock
+from agendaparse.archive.storage import folder, lock
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.cli import app
 from agendaparse.errors import NOTHING_READ
+
+pytestmark = pytest.mark.usefixtures("shared_workers")
 
 
 def batch(*arguments: object) -> Result:
     return CliRunner().invoke(app, ["batch", *map(str, arguments), "--workers", "1"])
 
 
-def test_a_source_that_is_not_there_is_told_each_time(tmp_path: Path) -> None:
+def test_a_missing_source_is_reported_in_every_run(tmp_path: Path) -> None:
     (tmp_path / "empty").mkdir()
     for _ in range(2):
         ended = batch(tmp_path / "empty", "nosuch\x1b[2J.pdf", "--out", tmp_path / "archive")
@@ -48,19 +49,19 @@ def test_a_folder_of_broken_files(tmp_path: Path) -> None:
         (errno.EIO, "Input/output error", "disk"),
     ],
 )
-def test_what_keeps_an_archive_from_being_written_is_named(
+def test_write_errors_name_their_cause(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, number: int, words: str, remedy: str
 ) -> None:
     def refuse(path: str) -> None:
         raise OSError(number, os.strerror(number), path)
 
-    monkeypatch.setattr(layout, "_opened", refuse)
+    monkeypatch.setattr(folder, "_open_for_writing", refuse)
     with pytest.raises(SourceError, match=words) as caught:
         open_store(tmp_path / "archive", create=True)
     assert remedy in caught.value.remedy
 
 
-def test_an_archive_one_may_not_write_to(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_read_only_archive(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     store = open_store(tmp_path / "archive", create=True)
     before = Path.open
 
@@ -74,7 +75,9 @@ def test_an_archive_one_may_not_write_to(tmp_path: Path, monkeypatch: pytest.Mon
         pass
 
 
-def test_a_disk_without_locks_is_not_taken_for_another_run(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_filesystem_without_locks_is_not_mistaken_for_another_run(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     store = open_store(tmp_path / "archive", create=True)
     with lock.locked(store), pytest.raises(UsageError, match="Another run"), lock.locked(store):
         pass
@@ -83,6 +86,6 @@ def test_a_disk_without_locks_is_not_taken_for_another_run(tmp_path: Path, monke
         raise OSError(errno.ENOLCK, "No locks available")
 
     monkeypatch.setattr(fcntl, "flock", refuse)
-    with pytest.raises(SourceError, match="knows no locks") as caught, lock.locked(store):
+    with pytest.raises(SourceError, match="does not support locks") as caught, lock.locked(store):
         pass
-    assert "disk of this machine" in caught.value.remedy
+    assert "local disk" in caught.value.remedy

@@ -1,10 +1,11 @@
-"""A folder as people have it: papers of every form and what lies beside them, each accounted for."""
+"""A realistic folder, with papers in every format and unrelated files. Each file is accounted for."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
 import pikepdf
+import pytest
 from typer.testing import CliRunner
 
 from agendaparse.cli import app
@@ -13,6 +14,8 @@ from fixtures.render.manifest import load
 from fixtures.render.stored import stored
 from tests.batch.archives import files
 from tests.readers.word.build import docx, p, packed
+
+pytestmark = pytest.mark.usefixtures("shared_workers")
 
 
 def fill(folder: Path) -> None:
@@ -69,7 +72,7 @@ def test_every_file_of_a_folder_is_accounted_for(tmp_path: Path) -> None:
     assert "0 parsed, 0 duplicates, 13 unchanged, 0 failed" in again.output
 
 
-def test_papers_that_wait_for_ocr_are_counted(tmp_path: Path) -> None:
+def test_papers_that_need_ocr_are_counted(tmp_path: Path) -> None:
     with pikepdf.new() as pdf:
         page = pdf.add_blank_page(page_size=(595, 842))
         grey = pikepdf.Dictionary(

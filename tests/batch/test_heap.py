@@ -1,4 +1,4 @@
-"""The archive of the heap: everything that can be read is in it, everything else is in `files` with its reason."""
+"""The archive of the `heap` fixture has every readable file, and a reason for each of the others."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ import json
 import pytest
 
 import agendaparse
-from agendaparse.archive.definitions.content_tables import TABLES
+from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.folder import decompress, open_store
-from agendaparse.archive.storage.manifest import load
+from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
 from fixtures.archive import ODD
@@ -25,21 +25,28 @@ def store(undisturbed):
 
 def test_every_file_is_accounted_for(heap, undisturbed):
     rows = files(undisturbed)
-    assert len(rows) == 60
+    assert len(rows) == 59
     assert {row["status"] for row in rows.values()} == {"parsed", "duplicate", "failed"}
     failed = {name: row["reason"] for name, row in rows.items() if row["status"] == "failed"}
-    assert failed == {str(heap / name): reason for name, reason in ODD.items()}
+    assert failed == {str(heap / name): reason for name, reason in ODD.items() if reason != "timeout"}
     for row in rows.values():
         assert (row["message"] is not None) == (row["status"] == "failed")
         if row["status"] == "failed":
             assert row["remedy"]
 
 
-def test_killed_files_were_tried_twice_and_nothing_else(undisturbed):
+def test_only_killed_files_are_tried_twice(undisturbed):
     attempts = {row["name"]: row["attempts"] for row in files(undisturbed).values()}
-    assert attempts.pop("hangs.pdf") == attempts.pop("glutton.pdf") == 2
+    assert attempts.pop("glutton.pdf") == 2
     assert attempts.pop("agenda (copy).pdf") == 0
     assert set(attempts.values()) == {1}
+
+
+def test_a_pdf_that_hangs_times_out_twice(heap, engine, tmp_path):
+    run_batch([str(heap.with_name("hangs.pdf"))], tmp_path / "out", engine=engine, progress=Progress(), timeout=1)
+    (row,) = files(tmp_path / "out").values()
+    assert (row["status"], row["reason"], row["attempts"]) == ("failed", ODD["broken/hangs.pdf"], 2)
+    assert "--timeout" in row["remedy"]
 
 
 def test_a_duplicate_in_a_zip_file_points_to_the_file_that_was_parsed(undisturbed):
@@ -112,7 +119,7 @@ def test_a_second_run_does_nothing_and_rewrites_nothing(heap, undisturbed, engin
     before = state()
     summary = run_batch([str(heap)], undisturbed, engine=engine, progress=Progress(), **BUDGET)
     assert (summary.parsed, summary.duplicates, summary.failed) == (0, 0, {})
-    assert summary.skipped == 60
+    assert summary.skipped == 59
     assert state() == before
 
 
@@ -120,4 +127,4 @@ def test_nothing_is_left_in_staging(undisturbed, store):
     assert list(store.names("staging")) == []
     assert store.drafts() == []
     assert not store.exists("run")
-    assert load(store).replaced == frozenset()
+    assert load_catalogue(store).replaced == frozenset()

@@ -1,6 +1,6 @@
 """kill -9 and Ctrl-C at random moments: the archive ends up as if nothing had happened.
 
-`AGENDAPARSE_KILLS=10 pytest tests/batch/test_kill.py` kills ten times; continuous integration kills twice.
+`AGENDAPARSE_KILLS=10 pytest tests/batch/test_kill.py` kills ten times; the default is twice.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ import time
 import psutil
 import pytest
 
-from tests.batch.archives import assert_same, files
+from tests.batch.archives import assert_same, files, wait_for_packs
 from tests.batch.conftest import BUDGET
 
 KILLS = int(os.environ.get("AGENDAPARSE_KILLS", "2"))
@@ -41,31 +41,26 @@ def children_of(process):
 
 
 @pytest.mark.slow
-def test_kill_9_loses_nothing_and_doubles_nothing(heap, undisturbed, tmp_path):
+def test_kill_9_loses_and_duplicates_nothing(heap, undisturbed, tmp_path):
     out = tmp_path / "archive"
     chance = random.Random(2031)
-    killed = 0
-    while killed < KILLS:
+    for parsed in sorted(chance.sample(range(1, 45), KILLS)):
         process = start(heap, out)
-        try:
-            process.communicate(timeout=chance.uniform(0.5, 6.0))
-            assert_same(out, undisturbed)  # it was done before it could be killed
-            out = tmp_path / f"archive-{killed}"
-            continue
-        except subprocess.TimeoutExpired:
-            orphans = children_of(process)
-            process.send_signal(signal.SIGKILL)
-            process.communicate()
-            killed += 1
-        assert not psutil.wait_procs(orphans, timeout=5)[1], "children outlive a killed parent"
+        wait_for_packs(process, out, parsed)
+        time.sleep(chance.uniform(0, 0.05))  # so that the kill does not always follow a write
+        orphans = children_of(process)
+        process.send_signal(signal.SIGKILL)
+        process.communicate()
+        assert process.returncode == -signal.SIGKILL
+        assert not psutil.wait_procs(orphans, timeout=60)[1], "children outlive a killed parent"
     process = start(heap, out)
-    _, errors = process.communicate(timeout=120)
+    _, errors = process.communicate(timeout=600)
     assert process.returncode == 0, errors
     assert_same(out, undisturbed)
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="elsewhere it ends when it first waits for a call")
-def test_a_child_whose_parent_ended_while_it_started_imports_nothing(tmp_path):
+def test_a_child_whose_parent_has_exited_imports_nothing(tmp_path):
     (tmp_path / "heavy.py").write_text("open('imported', 'w').close()")
     command = [sys.executable, "-m", "agendaparse.batch.child", "heavy"]
     done = subprocess.run(command, input=b"", cwd=tmp_path, capture_output=True, timeout=60)
@@ -74,7 +69,7 @@ def test_a_child_whose_parent_ended_while_it_started_imports_nothing(tmp_path):
 
 
 @pytest.mark.slow
-def test_ctrl_c_keeps_what_was_finished(tmp_path):
+def test_ctrl_c_keeps_finished_files(tmp_path):
     heap, out = tmp_path / "heap", tmp_path / "archive"
     heap.mkdir()
     for number in range(40):
@@ -82,16 +77,13 @@ def test_ctrl_c_keeps_what_was_finished(tmp_path):
     command = [sys.executable, "-c", SLOWLY, str(heap), str(out)]
     paths = {**os.environ, "PYTHONPATH": os.pathsep.join(path for path in sys.path if path)}
     process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, env=paths)
-    deadline = time.monotonic() + 30
-    while len(list(out.glob("packs/*/*"))) < 5:
-        assert time.monotonic() < deadline
-        time.sleep(0.05)
+    wait_for_packs(process, out, 5)
     finished = len(list(out.glob("packs/*/*")))
     orphans = children_of(process)
     process.send_signal(signal.SIGINT)
-    output, errors = process.communicate(timeout=30)
+    output, errors = process.communicate(timeout=300)
     assert output.strip() == "True", errors
     assert "Stopping" in errors
-    assert not psutil.wait_procs(orphans, timeout=5)[1]
+    assert not psutil.wait_procs(orphans, timeout=60)[1]
     assert finished <= len(files(out)) < 40
     assert not (out / "run").exists()

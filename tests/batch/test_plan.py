@@ -1,4 +1,4 @@
-"""The parent: what it plans, what it tells, and how little memory it needs."""
+"""The parent process: planning, progress reports and memory use."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ import pytest
 from typer.testing import CliRunner
 
 from agendaparse.archive.storage.folder import open_store
-from agendaparse.archive.storage.manifest import load
+from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.batch import run_batch
 from agendaparse.batch.engines import make_engine
 from agendaparse.batch.jobs import Job, Outcome
@@ -79,7 +79,7 @@ def test_the_parent_needs_little_memory_for_ten_thousand_packs(tmp_path):
         (None, "0.2.0", False),
     ],
 )
-def test_what_is_done_again_by_another_version(version, than, older):
+def test_is_older(version, than, older):
     assert is_older(version, than) is older
 
 
@@ -87,28 +87,28 @@ def outcome(status="parsed", **values):
     return Outcome(Job("0" * 32, "/packs/a.pdf", "a.pdf", "0" * 64), status, pages=10, **values)
 
 
-def test_log_lines_tell_rate_remaining_time_and_failures():
+def test_log_lines_show_rate_remaining_time_and_failures():
     stream = io.StringIO()
-    with Lines(stream, every=0) as told:
-        told.total = 4
-        told.done(outcome())
-        told.done(outcome("failed", reason="encrypted", message="It is locked."))
-        told.retrying(outcome("failed", reason="timeout", message="It was not finished."))
+    with Lines(stream, every=0) as progress:
+        progress.total = 4
+        progress.done(outcome())
+        progress.done(outcome("failed", reason="encrypted", message="It is locked."))
+        progress.retrying(outcome("failed", reason="timeout", message="It was not finished."))
     lines = stream.getvalue().splitlines()
     assert "1 of 4 files" in lines[0]
     assert "left" in lines[0]
     assert "files/s" in lines[0]
     assert "failed (encrypted): /packs/a.pdf: It is locked." in stream.getvalue()
-    assert "to be tried again alone" in stream.getvalue()
+    assert "will be retried" in stream.getvalue()
     assert "1 failed" in lines[-1]
 
 
 def test_a_terminal_gets_a_bar(monkeypatch, capsys):
     monkeypatch.setenv("TERM", "xterm")
-    with Terminal() as told:
-        told.total = 2
-        told.done(outcome())
-        told.done(outcome("failed", reason="damaged", message="[not markup]"))
+    with Terminal() as progress:
+        progress.total = 2
+        progress.done(outcome())
+        progress.done(outcome("failed", reason="damaged", message="[not markup]"))
     shown = capsys.readouterr().err
     assert "2/2" in shown
     assert "[not markup]" in shown
@@ -122,7 +122,7 @@ def test_engines_are_refused_with_a_remedy():
         make_engine("local", cluster="tcp://nowhere:1")
 
 
-def test_reading_pictures_needs_what_reads_them(tmp_path, monkeypatch):
+def test_ocr_needs_tesseract(tmp_path, monkeypatch):
     monkeypatch.setenv("PATH", "")
     with pytest.raises(UsageError, match="tesseract"):
         run_batch([], tmp_path / "archive", ocr=True, progress=Progress())
@@ -141,7 +141,7 @@ def test_an_archive_on_a_filesystem_that_is_not_local(tmp_path, engine):
         assert summary.parsed == expected
     store = open_store("dir://archive", **storage)
     assert store.local is None
-    assert load(store).rows("files") == 5
+    assert load_catalogue(store).rows("files") == 5
 
 
 def test_the_command(heap, tmp_path):
@@ -152,7 +152,7 @@ def test_the_command(heap, tmp_path):
     assert f"{len(some)} parsed, 0 duplicates, 0 unchanged, 1 failed, 1 not-a-pdf" in result.output
 
 
-def test_the_command_refuses_what_is_no_archive(heap):
+def test_the_command_refuses_a_folder_that_is_not_an_archive(heap):
     result = CliRunner().invoke(app, ["batch", str(heap), "--out", str(heap)])
     assert result.exit_code == 2
     assert "not empty" in result.output

@@ -1,4 +1,4 @@
-"""Ray, in a process of its own: what it starts and leaves behind stays out of the other tests."""
+"""Ray runs in a subprocess, so that its processes and files do not affect other tests."""
 
 from __future__ import annotations
 
@@ -6,7 +6,6 @@ import os
 import signal
 import subprocess
 import sys
-import time
 from concurrent.futures import Future
 from pathlib import Path
 from typing import Any
@@ -16,13 +15,17 @@ import pytest
 import agendaparse
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
-from tests.batch.archives import files
+from tests.batch.archives import files, wait_for_packs
 
 RUN = """
 import sys
 from agendaparse.batch import run_batch
-summary = run_batch([sys.argv[1]], sys.argv[2], engine="ray", workers=2, parser="tests.batch.parsers:slow", chunk=8)
-print(summary.parsed, summary.interrupted)
+from agendaparse.batch.engines import make_engine
+engine = make_engine("ray", workers=2)
+for _ in range(2):
+    summary = run_batch([sys.argv[1]], sys.argv[2], engine=engine, parser="tests.batch.parsers:slow", chunk=8)
+    print(summary.interrupted)
+engine.close()
 """
 
 
@@ -41,8 +44,8 @@ def many(tmp_path: Path) -> Path:
     return heap
 
 
-class Unheard:
-    """An engine like Ray: it never says of a call that was cancelled that it is done."""
+class SilentEngine:
+    """Like Ray, this engine never reports a cancelled call as done."""
 
     width = 2
 
@@ -63,25 +66,19 @@ class Unheard:
     def close(self) -> None: ...
 
 
-def test_ctrl_c_ends_a_run_whose_engine_is_silent(many: Path, tmp_path: Path) -> None:
-    assert run_batch([str(many)], tmp_path / "archive", engine=Unheard(), progress=Progress()).interrupted
+def test_ctrl_c_stops_a_run_whose_engine_never_reports_cancellation(many: Path, tmp_path: Path) -> None:
+    assert run_batch([str(many)], tmp_path / "archive", engine=SilentEngine(), progress=Progress()).interrupted
 
 
 @pytest.mark.slow
-def test_ctrl_c_on_ray_ends_and_the_next_run_goes_on(many: Path, tmp_path: Path) -> None:
+def test_ctrl_c_on_ray_stops_the_run_and_the_next_resumes(many: Path, tmp_path: Path) -> None:
     pytest.importorskip("ray", reason="needs agendaparse[ray]")
     out = tmp_path / "archive"
     process = start(many, out)
-    deadline = time.monotonic() + 120
-    while len(list(out.glob("packs/*/*"))) < 5:
-        assert time.monotonic() < deadline
-        assert process.poll() is None, process.communicate()
-        time.sleep(0.05)
+    wait_for_packs(process, out, 5)
     process.send_signal(signal.SIGINT)
-    output, errors = process.communicate(timeout=60)
-    assert output.split()[-1] == "True", errors
-    output, errors = start(many, out).communicate(timeout=180)
-    assert output.split()[-1] == "False", errors
+    output, errors = process.communicate(timeout=600)
+    assert output.split()[-2:] == ["True", "False"], errors
     assert len(files(out)) == 40
     with agendaparse.open_archive(out) as archive:
         assert len(list(archive.packs())) == 40

@@ -1,4 +1,4 @@
-"""Runs with a stand-in for the parser: what is done again, what is not, and what becomes of files that misbehave."""
+"""Runs with a stand-in parser: which files are parsed again, and what happens to files that misbehave."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ import pytest
 
 import agendaparse
 from agendaparse.archive.storage.folder import open_store
-from agendaparse.archive.storage.lock import Superseded, check, locked
-from agendaparse.archive.storage.manifest import load, sweep, vacuum
+from agendaparse.archive.storage.lock import Superseded, check_token, locked
+from agendaparse.archive.storage.manifest import load_catalogue, sweep, vacuum
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
 from agendaparse.errors import UsageError
@@ -22,7 +22,7 @@ WILD = "tests.batch.parsers:wild"
 
 
 class Notes(Progress):
-    """Keeps what it is told."""
+    """Records its messages."""
 
     def __init__(self):
         super().__init__()
@@ -43,7 +43,7 @@ def heap(tmp_path):
 
 @pytest.fixture
 def run(engine):
-    """Run over a folder with processes that are there already."""
+    """Run `batch` on a folder with the shared workers."""
 
     def go(heap, tmp_path, **options):
         options = {"engine": engine, "chunk": 3, "parser": QUICK, "progress": Progress(), "ocr": False, **options}
@@ -74,22 +74,22 @@ def test_a_run_adds_files_and_rewrites_none(run, heap, tmp_path):
     assert len(table(open_store(out), "agenda_items")) == 8
 
 
-def test_what_the_last_run_brought_can_be_asked_alone(run, heap, tmp_path):
+def test_since_run_selects_the_papers_of_the_last_run(run, heap, tmp_path):
     run(heap, tmp_path)
     (heap / "new.pdf").write_text("Item of tonight")
     run(heap, tmp_path)
     with agendaparse.open_archive(tmp_path / "archive") as archive:
-        asked = "select title from agenda_items"
-        assert archive.sql(asked, since_run=True).fetchall() == [("Item of tonight",)]
-        assert len(archive.sql(asked).fetchall()) == 8
+        query = "select title from agenda_items"
+        assert archive.sql(query, since_run=True).fetchall() == [("Item of tonight",)]
+        assert len(archive.sql(query).fetchall()) == 8
         assert [hit.text for hit in archive.search("item", since_run=True)] == ["Item of tonight"]
     run(heap, tmp_path)
     run(heap, tmp_path, redo=True)
     with agendaparse.open_archive(tmp_path / "archive") as archive:
-        assert archive.sql(asked, since_run=True).fetchall() == archive.search("item", since_run=True) == []
+        assert archive.sql(query, since_run=True).fetchall() == archive.search("item", since_run=True) == []
 
 
-def test_a_run_that_goes_on_counts_with_the_one_broken_off(run, heap, tmp_path):
+def test_a_resumed_run_counts_as_the_interrupted_one(run, heap, tmp_path):
     run(heap, tmp_path)
     store = open_store(tmp_path / "archive")
     store.remove(list(store.names("runs"))[-1])  # it never came to its end
@@ -149,13 +149,13 @@ def test_redo_parses_everything_and_keeps_every_row_once(run, heap, tmp_path):
     assert run(heap, tmp_path, redo=True).parsed == 7
     assert content(tmp_path / "archive") == before
     store = open_store(tmp_path / "archive")
-    assert len(load(store).replaced) == 3
-    assert vacuum(store, load(store)) > 6
-    assert load(store).replaced == frozenset()
+    assert len(load_catalogue(store).replaced) == 3
+    assert vacuum(store, load_catalogue(store)) > 6
+    assert load_catalogue(store).replaced == frozenset()
     assert content(tmp_path / "archive") == before
 
 
-def test_what_a_new_version_cannot_read_stays_as_the_old_one_read_it(run, heap, tmp_path):
+def test_the_old_result_stays_if_a_new_version_fails(run, heap, tmp_path):
     (heap / "odd.pdf").write_text("fail")
     run(heap, tmp_path, version="1.0")
     summary = run(heap, tmp_path, version="1.1", parser=WILD)
@@ -168,8 +168,8 @@ def test_files_that_misbehave_are_recorded_and_stop_nothing(run, heap, tmp_path)
     for text in ("hang", "eat", "crash", "fail", "noise"):
         (heap / f"{text}.pdf").write_text(text)
     (heap / "once.pdf").write_text(f"once {tmp_path / 'mark'}")
-    told = Notes()
-    summary = run(heap, tmp_path, parser=WILD, timeout=1.5, memory=250, progress=told)
+    progress = Notes()
+    summary = run(heap, tmp_path, parser=WILD, timeout=1.5, memory=250, progress=progress)
     assert summary.failed == {"timeout": 1, "memory": 1, "crashed": 1, "defect": 1}
     assert summary.parsed == 9
     rows = {row["name"]: row for row in files(tmp_path / "archive").values()}
@@ -178,12 +178,12 @@ def test_files_that_misbehave_are_recorded_and_stop_nothing(run, heap, tmp_path)
     }  # fmt: skip
     assert "SIGABRT" in rows["crash.pdf"]["message"]
     assert "ZeroDivisionError" in rows["fail.pdf"]["message"]
-    assert sum("tried again alone" in note for note in told.notes) == 4
-    assert sum(note.startswith("failed") for note in told.notes) == 4
+    assert sum("will be retried" in note for note in progress.notes) == 4
+    assert sum(note.startswith("failed") for note in progress.notes) == 4
     assert run(heap, tmp_path, parser=WILD).skipped == 13
 
 
-def test_what_failed_is_tried_again_when_asked_for(run, heap, tmp_path):
+def test_retry_parses_failed_files_again(run, heap, tmp_path):
     (heap / "odd.pdf").write_text("fail")
     run(heap, tmp_path, parser=WILD)
     assert run(heap, tmp_path, parser=QUICK).parsed == 0
@@ -195,7 +195,7 @@ def test_what_failed_is_tried_again_when_asked_for(run, heap, tmp_path):
         assert [hit.text for hit in archive.search("fail", since_run=True)] == ["fail"]
 
 
-def test_what_fails_in_every_version_is_tried_once_in_each(run, heap, tmp_path):
+def test_a_failing_file_is_tried_once_for_each_version(run, heap, tmp_path):
     (heap / "odd.pdf").write_text("fail")
     run(heap, tmp_path, parser=WILD, version="1.0")
     assert run(heap, tmp_path, parser=WILD, version="1.1").failed == {"defect": 1}
@@ -225,18 +225,18 @@ def test_two_runs_do_not_write_at_once(run, heap, tmp_path):
     run(heap, tmp_path)
     store = open_store(tmp_path / "archive")
     with locked(store) as token:
-        check(store, token)
+        check_token(store, token)
         with pytest.raises(UsageError, match="Another run"):
             run(heap, tmp_path)
 
 
-def test_a_run_that_is_over_cannot_commit(run, heap, tmp_path):
+def test_a_superseded_run_cannot_commit(run, heap, tmp_path):
     run(heap, tmp_path)
     store = open_store(tmp_path / "archive")
     with pytest.raises(Superseded):
-        check(store, "an old token")
+        check_token(store, "an old token")
     with locked(store), pytest.raises(Superseded):
-        check(store, "an old token")
+        check_token(store, "an old token")
 
 
 def test_half_written_chunks_are_invisible_and_swept_away(run, heap, tmp_path):
@@ -245,9 +245,9 @@ def test_half_written_chunks_are_invisible_and_swept_away(run, heap, tmp_path):
     before = content(tmp_path / "archive")
     part = next(store.names("tables/agenda_items"))
     store.write("tables/agenda_items/c-half.parquet", store.read(part)[:100])
-    (tmp_path / "archive/query/tables/agenda_items/.draft-x-1-2").write_bytes(b"half")
+    (tmp_path / "archive/tables/agenda_items/.draft-x-1-2").write_bytes(b"half")
     assert content(tmp_path / "archive") == before
-    assert sweep(store, load(store)) == 2
+    assert sweep(store, load_catalogue(store)) == 2
     assert content(tmp_path / "archive") == before
 
 
@@ -260,15 +260,15 @@ def test_damaged_json_is_parsed_again_by_the_next_run(run, heap, tmp_path):
     store.write("packs/00/broken.json.zst", b"not compressed")
     lost = write_chunk(store, "c-new", [{**row, "id": "f" * 32, "json": "packs/00/broken.json.zst"}])
     assert lost == ["f" * 32]
-    assert "c-new" not in load(store).chunks
+    assert "c-new" not in load_catalogue(store).chunks
 
 
-def test_a_folder_of_other_things_is_no_archive(heap):
+def test_a_folder_of_other_files_is_not_an_archive(heap):
     with pytest.raises(UsageError, match="not empty"):
         run_batch([str(heap)], heap, parser=QUICK, progress=Progress())
 
 
-def test_a_paper_that_names_no_council_is_of_the_one_the_user_names(run, tmp_path):
+def test_a_paper_without_a_council_gets_the_users(run, tmp_path):
     paper = tmp_path / "wall.md"
     paper.write_text("# Mill Lane\n\nReport to: Cabinet\n\n## Recommendation\n\nThat the wall be mended.\n")
     run(paper, tmp_path, council="The Elmbury Town Council", parser="agendaparse.api:parse")

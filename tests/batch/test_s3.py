@@ -1,4 +1,4 @@
-"""An archive in a bucket, on a server of this machine that speaks S3."""
+"""An archive in a bucket, on a local mock of S3."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ QUICK = "tests.batch.parsers:quick"
 
 @pytest.fixture(scope="module")
 def bucket() -> Iterator[str]:
-    """The address of a bucket; nothing but this server is asked."""
+    """The URL of a bucket on the mock server. No other server is contacted."""
     import s3fs
 
     logging.getLogger("werkzeug").setLevel(logging.ERROR)
@@ -43,17 +43,18 @@ def bucket() -> Iterator[str]:
 
 
 @pytest.fixture
-def knowing(bucket: str) -> Iterator[Local]:
-    """Workers that were started where the server's address was known."""
-    local = Local(2)
+def s3_workers(bucket: str) -> Iterator[Local]:
+    """Workers whose environment has the mock server's address."""
+    local = Local(1)
     yield local
     local.close()
 
 
 def test_a_second_commit_sees_the_first(bucket: str, tmp_path: Path) -> None:
-    store = small.write(f"{bucket}/{tmp_path.name}")
+    store = open_store(f"{bucket}/{tmp_path.name}", create=True)
+    small.add(store, "c1", small.packs()[-1:], failed=True)
     with agendaparse.open_archive(store.url) as reader:
-        assert len(reader.tables.files) == 7
+        assert len(reader.tables.files) == 2
         import s3fs
 
         # Another process: it shares no list of what the bucket holds.
@@ -64,13 +65,13 @@ def test_a_second_commit_sees_the_first(bucket: str, tmp_path: Path) -> None:
         assert "c9" in reader.refresh().catalogue.chunks
 
 
-def test_runs_from_a_bucket_into_a_bucket(bucket: str, tmp_path: Path, knowing: Local) -> None:
+def test_runs_from_a_bucket_into_a_bucket(bucket: str, tmp_path: Path, s3_workers: Local) -> None:
     import s3fs
 
     files = s3fs.S3FileSystem()
     for name in ("a.pdf", "b [2].pdf"):
         files.pipe_file(f"{bucket}/packs-{tmp_path.name}/{name}", name.encode())
-    options = {"engine": knowing, "parser": QUICK, "progress": Progress()}
+    options = {"engine": s3_workers, "parser": QUICK, "progress": Progress()}
     first = run_batch([f"{bucket}/packs-{tmp_path.name}/"], f"{bucket}/{tmp_path.name}", **options)
     files.pipe_file(f"{bucket}/packs-{tmp_path.name}/c.pdf", b"c")
     second = run_batch([f"{bucket}/packs-{tmp_path.name}/"], f"{bucket}/{tmp_path.name}", **options)

@@ -18,7 +18,11 @@ from tests.conftest import FIXTURES, ROOT
 BLOCK = re.compile(r"^```(python|pycon)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 PAGES = {path.name: path.read_text("utf8") for path in (ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md")))}
 EXAMPLES = {name: blocks for name, text in PAGES.items() if (blocks := BLOCK.findall(text))}
-NEED_AN_ARCHIVE = {"archives.md"}  # run by tests/archive/test_archives_md.py and tests/batch/test_docs.py
+# Run by tests/batch/test_docs.py in this order, because later pages query the archive that earlier ones build.
+NEED_AN_ARCHIVE = (
+    "getting-started.md", "archives.md", "queries.md", "search.md", "export.md", "archive-linking.md",
+    "archive-storage.md",
+)  # fmt: skip
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""The rated tables of a pack as one frame."""
+"""The RAG tables of a pack as one data frame."""
 
 from __future__ import annotations
 

@@ -70,7 +70,7 @@ def test_a_report_reads_from_start_to_end() -> None:
     assert not text.endswith("\n\n")
 
 
-def test_what_the_body_holds_is_not_printed_again() -> None:
+def test_text_in_the_body_is_not_repeated() -> None:
     assert REPORT.to_markdown().count("None.") == 1
 
 
@@ -93,7 +93,7 @@ def rendered(report: Report) -> tuple[set[str], list[str]]:
     return {tag for tag, _ in found}, [address for _, address in found if address]
 
 
-def test_nothing_that_is_printed_runs() -> None:
+def test_printed_text_cannot_become_a_script() -> None:
     evil = "<script>alert(1)</script> ![x](javascript:alert(2)) &lt;b&gt;"
     urls = ["javascript:alert(3)", "JaVaScRiPt:x", "data:text/html,<script>", "javascript&colon;alert(4)",
             "\tjavascript:x", 'https://example.org/a b(c)" onmouseover="x?a=1&b=2', "papers/one.pdf"]  # fmt: skip

@@ -45,7 +45,7 @@ def parts(data: bytes, pack: AgendaPack) -> list[bytes]:
     return [part(data, min(pages), max(pages)) for pages in ranges.values()]
 
 
-def test_papers_one_by_one(whole_bytes: bytes, whole: AgendaPack) -> None:
+def test_separate_papers_merge_into_the_pack(whole_bytes: bytes, whole: AgendaPack) -> None:
     merged = agendaparse.parse(parts(whole_bytes, whole))
     assert [item.number for item in merged.agenda] == [item.number for item in whole.agenda]
     assert [(r.title, r.agenda_item, r.pages) for r in merged.reports] == [
@@ -56,7 +56,7 @@ def test_papers_one_by_one(whole_bytes: bytes, whole: AgendaPack) -> None:
     assert len(merged.source.files) == len(parts(whole_bytes, whole))
 
 
-def test_every_fact_says_its_file(whole_bytes: bytes, whole: AgendaPack) -> None:
+def test_all_evidence_names_its_file(whole_bytes: bytes, whole: AgendaPack) -> None:
     files = parts(whole_bytes, whole)
     merged = agendaparse.parse(files)
     assert {place.file for item in merged.agenda for place in item.where} == {"file 1"}
@@ -65,7 +65,7 @@ def test_every_fact_says_its_file(whole_bytes: bytes, whole: AgendaPack) -> None
     assert not any(place.file for item in whole.agenda for place in item.where)
 
 
-def test_what_is_in_the_pack_and_alone_counts_once(whole_bytes: bytes, whole: AgendaPack) -> None:
+def test_a_paper_in_the_pack_and_in_its_own_file_is_kept_once(whole_bytes: bytes, whole: AgendaPack) -> None:
     merged = agendaparse.parse([whole_bytes, *parts(whole_bytes, whole)[1:]])
     assert len(merged.reports) == len(whole.reports)
     assert len(merged.minutes) == len(whole.minutes)
@@ -109,7 +109,7 @@ Council Chamber, Town Hall
 """
 
 
-def test_files_that_disagree_say_so() -> None:
+def test_conflicting_files_get_a_diagnostic() -> None:
     front = FRONT.format(time="7.00 pm", pages="(to follow)")
     later = FRONT.format(time="6.30 pm", pages="(Pages 5 - 9)") + "\n4. **Ferry** (Pages 10 - 12)\n"
     merged = agendaparse.parse([front.encode(), later.encode()])
@@ -130,6 +130,6 @@ MINUTES = """# Larkholme Parish Council
 """
 
 
-def test_like_minutes_of_two_days_are_two() -> None:
+def test_similar_minutes_of_two_dates_are_both_kept() -> None:
     merged = agendaparse.parse([MINUTES.format(day=day).encode() for day in ("4 March", "1 April")])
     assert [minutes.date.month for minutes in merged.minutes if minutes.date] == [3, 4]

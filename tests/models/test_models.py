@@ -103,7 +103,7 @@ class TestEveryModel:
             setattr(found, name, getattr(found, name))
         assert isinstance(hash(found), int)
 
-    def test_passes_over_unknown_fields(self, model: type[m.Model], pack: m.AgendaPack) -> None:
+    def test_ignores_unknown_fields(self, model: type[m.Model], pack: m.AgendaPack) -> None:
         found = next(entry for entry in walk(pack) if type(entry) is model)
         assert model.model_validate(found.model_dump() | {"colour_of_hat": "red"}) == found
 
@@ -180,7 +180,7 @@ class TestRefusals:
         with pytest.raises(ValidationError, match="or neither"):
             m.Section(kind="other", first_page=6)
 
-    def test_page_nought(self) -> None:
+    def test_page_zero(self) -> None:
         with pytest.raises(ValidationError):
             m.Where(page=0)
 

@@ -57,7 +57,7 @@ def _opens(title: Words, text: Words) -> float:
     return 0.0
 
 
-def holding(texts: Sequence[str], blocks: Sequence[Block], places: range) -> Labels:
+def chunks_with(texts: Sequence[str], blocks: Sequence[Block], places: range) -> Labels:
     """Whether each block is mostly one of the texts or contains most of one. Lead-ins and short lines are skipped."""
     quoted = [_phrases(text) for text in texts]
     every = set().union(*quoted)
@@ -98,7 +98,7 @@ def _decisions(gold: Gold, blocks: Sequence[Block]) -> Labels:
     found: Labels = {}
     for (number, start), (following, end) in pairwise(places.items()):
         if following == number + 1 and (texts := _texts(items[number], "resolutions")) is not None:
-            found |= holding(texts, blocks, range(start + 1, end))
+            found |= chunks_with(texts, blocks, range(start + 1, end))
     return found
 
 
@@ -106,7 +106,7 @@ def _recommendations(gold: Gold, blocks: Sequence[Block]) -> Labels:
     told = [_texts(report, "recommendations") for report in gold.get("reports") or ()]
     if not told or None in told:
         return {}
-    return holding([text for texts in told for text in texts or ()], blocks, range(len(blocks)))
+    return chunks_with([text for texts in told for text in texts or ()], blocks, range(len(blocks)))
 
 
 TASKS = {

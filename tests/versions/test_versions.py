@@ -18,7 +18,7 @@ from pydantic import ValidationError
 import agendaparse
 from agendaparse import SourceError
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
-from agendaparse.archive.definitions.content_tables import TABLES
+from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage import migrations
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.models import AgendaPack

@@ -1,4 +1,4 @@
-"""What can be imported without the libraries an archive needs: `open_archive`, and what says that one is missing."""
+"""`open_archive`, in a module that can be imported without the optional `archive` dependencies."""
 
 from __future__ import annotations
 
@@ -16,11 +16,7 @@ if TYPE_CHECKING:
 
 @contextmanager
 def archive_needed() -> Iterator[None]:
-    """Say what to install where an import within fails.
-
-    Raises:
-        UsageError: A library that archives need is not installed.
-    """
+    """Turn an `ImportError` inside the block into a `UsageError` that says what to install."""
     try:
         yield
     except ImportError as error:
@@ -34,14 +30,14 @@ def open_archive(path: str | os.PathLike[str], **options: Any) -> Archive:
     """Open an archive that `agendaparse batch` made.
 
     Args:
-        path: Its folder, or the URL of it on any filesystem that fsspec knows (`s3://bucket/archive`).
-        **options: What fsspec is given to open the filesystem, such as keys.
+        path: Its folder, or its URL on any filesystem that fsspec supports (`s3://bucket/archive`).
+        **options: Storage options for fsspec, such as credentials.
 
     Returns:
-        The archive, to read from and to ask.
+        The archive.
 
     Raises:
-        SourceError: There is no archive, or a later version wrote it.
+        SourceError: There is no archive at the path, or a later version wrote it.
         UsageError: A library that archives need is not installed.
     """
     with archive_needed():

@@ -10,17 +10,17 @@ from typing import TYPE_CHECKING, Any
 import pyarrow.compute as pc
 
 from agendaparse.archive.inputs.sources import fetch
-from agendaparse.archive.query.citations import Citation, citation, file_names, whole_pack
+from agendaparse.archive.query.citations import Citation, citation, file_names, load_pack
 from agendaparse.archive.query.connections import Connections
-from agendaparse.archive.query.history import RagHistory, follow
+from agendaparse.archive.query.history import RagHistory, find_histories
 from agendaparse.archive.query.meetings import ArchivedMeeting, find_meeting, to_date
 from agendaparse.archive.query.people import ArchivedPerson, find_people
-from agendaparse.archive.query.results import Shown
+from agendaparse.archive.query.results import NotebookDisplay
 from agendaparse.archive.query.search import Hit, SearchIndex
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.text_chunks import archive_chunks
 from agendaparse.archive.storage.folder import Store
-from agendaparse.archive.storage.manifest import Catalogue, last_run, load
+from agendaparse.archive.storage.manifest import Catalogue, last_run, load_catalogue
 from agendaparse.archive.storage.migrations import read_pack
 from agendaparse.deferred import deferred
 from agendaparse.errors import SourceError
@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     import duckdb
 
 
-class Archive(Shown):
+class Archive(NotebookDisplay):
     """A snapshot of an archive. Call `refresh` to see what was committed after it was opened.
 
     Attributes:
@@ -46,19 +46,19 @@ class Archive(Shown):
     def __init__(self, store: Store) -> None:
         """Read the manifests; `agendaparse.open_archive` does this for you."""
         self.store = store
-        self._catalogue = load(store)
+        self._catalogue = load_catalogue(store)
         self.tables = Tables(self._catalogue)
 
     def __enter__(self) -> Archive:
-        """The archive itself."""
+        """Return the archive."""
         return self
 
     def __exit__(self, *_: object) -> None:
-        """Close it."""
+        """Close the archive."""
         self.close()
 
     def __repr__(self) -> str:
-        """Its location and its row counts."""
+        """Return the location and the main row counts."""
         counts = ", ".join(
             f"{len(self.tables[name]):,} {name}" for name in ("files", "meetings", "minutes", "rag_rows")
         )
@@ -76,7 +76,7 @@ class Archive(Shown):
             The archive itself.
         """
         self.close()
-        self._catalogue = load(self.store)
+        self._catalogue = load_catalogue(self.store)
         self.tables = Tables(self._catalogue)
         return self
 
@@ -105,10 +105,10 @@ class Archive(Shown):
         Raises:
             UsageError: The statement is invalid or is not read-only, or DuckDB is not installed.
         """
-        from agendaparse.archive.query.sql import Questions  # DuckDB takes a moment to import
+        from agendaparse.archive.query.sql import SqlConnection  # DuckDB takes a moment to import
 
-        tables = self._new if since_run else self.tables
-        return self._connections.mine(f"sql {since_run}", lambda: Questions(tables)).ask(query, params)
+        tables = self._last_run_tables if since_run else self.tables
+        return self._connections.for_thread(f"sql {since_run}", lambda: SqlConnection(tables)).run(query, params)
 
     def meeting(
         self, council: str | None = None, committee: str | None = None, date: dt.date | str | None = None
@@ -118,13 +118,13 @@ class Archive(Shown):
         Args:
             council: Council, or enough words of its name.
             committee: Body that met, or enough words of its name.
-            date: The date, or ISO text; None where only one meeting fits the rest.
+            date: The date, or ISO text. It can be omitted if only one meeting matches the names.
 
         Returns:
             The meeting, or None when the archive has none.
 
         Raises:
-            UsageError: Several meetings fit; the message names them.
+            UsageError: Several meetings match. The message lists them.
         """
         return find_meeting(self.tables, council, committee, date)
 
@@ -166,12 +166,12 @@ class Archive(Shown):
                 higher. Use quotation marks for a phrase, `leis*` for a prefix and `-word` to exclude a word.
             council: Only councils whose name has these words.
             committee: Only committees whose name has these words.
-            since: First date of meetings.
-            until: Last date of meetings.
+            since: Earliest meeting date.
+            until: Latest meeting date.
             kind: Only this kind of text; see the table `paragraphs`.
-            limit: How many hits at most.
+            limit: Maximum number of hits.
             since_run: Only the papers that the last run of `batch` added.
-            progress: Called while the index is made, with the number of chunks done and to do.
+            progress: Called while the index is built, with the number of chunks done and the total.
 
         Returns:
             The hits, best first, each with its agenda item and page.
@@ -179,7 +179,7 @@ class Archive(Shown):
         Raises:
             UsageError: There is nothing to search for, the kind is unknown, or an argument is too long.
         """
-        index = self._connections.mine("words", lambda: SearchIndex(self.tables))
+        index = self._connections.for_thread("words", lambda: SearchIndex(self.tables))
         index.update(progress)
         return index.search(
             words, council=council, committee=committee, since=to_date(since), until=to_date(until), kind=kind,
@@ -194,21 +194,21 @@ class Archive(Shown):
         council: str | None = None,
         committee: str | None = None,
     ) -> list[RagHistory]:
-        """Follow an action, measure or indicator through the periods it was rated in.
+        """Follow an action, measure or indicator from period to period.
 
         Args:
-            ref: Its reference ("CS 3.1"), with or without spaces and full stops as printed.
-            title: Words of its title, when it has no reference or the reference is not enough.
+            ref: Its reference ("CS 3.1"). Spaces and full stops are ignored.
+            title: Words of its title, if it has no reference or the reference is ambiguous.
             council: Only councils whose name has these words.
             committee: Only committees whose name has these words.
 
         Returns:
-            A history for each council, committee and action that fits, the longest first.
+            A history for each matching council, committee and action, the longest first.
 
         Raises:
-            UsageError: Neither reference nor title was given.
+            UsageError: Neither a reference nor a title was given.
         """
-        return follow(self.tables, ref, title=title, council=council, committee=committee)
+        return find_histories(self.tables, ref, title=title, council=council, committee=committee)
 
     def pack(self, sha256: str) -> AgendaPack:
         """Load a pack as `parse` returned it.
@@ -222,7 +222,7 @@ class Archive(Shown):
         Raises:
             KeyError: The archive holds no such pack.
         """
-        return whole_pack(self._catalogue, sha256)
+        return load_pack(self._catalogue, sha256)
 
     def packs(self) -> Iterator[AgendaPack]:
         """Load every pack, one at a time."""
@@ -244,18 +244,18 @@ class Archive(Shown):
         return archive_chunks(self.tables, max_chars)
 
     def review(self, cited: Citation | ArchivedMeeting | str) -> str:
-        """Show a document beside what was read from it, as `agendaparse.review` does.
+        """Show a document beside its result, as `agendaparse.review` does.
 
         Args:
-            cited: The citation of a hit, row or telling, whose page is shown first; or the column `pack`; or a meeting,
-                whose papers are shown as one pack.
+            cited: A citation, whose page is shown first; a value of the column `pack`; or a meeting, whose papers are
+                shown as one pack.
 
         Returns:
-            An HTML page that works from a file.
+            A self-contained HTML page.
 
         Raises:
-            KeyError: The archive holds no such pack.
-            SourceError: Its file is no longer where it was read.
+            KeyError: The archive has no such pack.
+            SourceError: The original file has been moved or changed.
         """
         page: str = deferred("review")(self, cited)
         return page
@@ -279,9 +279,8 @@ class Archive(Shown):
                 return file
         name = next((row["name"] for row in files if row["name"]), sha256[:12])
         raise SourceError(
-            f"The file that {name} was read from is gone or has changed.",
-            remedy="Find it, and give it with what the archive holds: "
-            "agendaparse.review(path, pack=archive.pack(sha256)).",
+            f"The original of {name} has been moved, deleted or changed.",
+            remedy="If you have a copy, run: agendaparse.review(path, pack=archive.pack(sha256)).",
         )
 
     def cite(self, row: Mapping[str, Any]) -> Citation:
@@ -297,8 +296,8 @@ class Archive(Shown):
         return Connections()
 
     @property
-    def _new(self) -> Tables:
-        """The tables, with only what the last run brought."""
+    def _last_run_tables(self) -> Tables:
+        """The tables, restricted to what the last run added."""
         began = last_run(self.store)
         added = self.tables["files"].filter(pc.field("added") >= began)
         fresh = added.to_arrow("pack")["pack"].drop_null().combine_chunks()

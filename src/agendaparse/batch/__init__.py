@@ -1,4 +1,4 @@
-"""Batch: many files into one archive, overnight, with nothing lost and nothing done twice."""
+"""Parse many files into one archive, in parallel and resumably."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from agendaparse.readers.scan.availability import INSTALL, ocr_missing
 from agendaparse.version import PARSER_VERSION
 
 if TYPE_CHECKING:
-    from agendaparse.archive.inputs.sources import Found
+    from agendaparse.archive.inputs.sources import FoundFile
     from agendaparse.batch.engines import Engine
     from agendaparse.batch.progress import Progress
     from agendaparse.batch.run import Summary
@@ -46,36 +46,36 @@ def run_batch(
     council: str | None = None,
     profile: ProfileLike | None = None,
 ) -> Summary:
-    """Parse many packs into an archive.
+    """Parse many files into an archive.
 
     Args:
-        sources: Folders, files, globs, zip files and URLs; "-" stands for `lines`.
-        out: Folder or URL of the archive; made when there is none.
-        lines: More sources, one a line.
-        workers: Files parsed at once on this machine; all processors when None.
-        timeout: Seconds one file may take.
-        memory: Megabytes one file may use.
-        redo: Parse everything again, not only what is new, changed or parsed by an older version.
-        retry: Parse again what failed, say with a longer timeout.
-        ocr: Read pages that are pictures; where OCR is installed when None.
-        engine: "local", "dask" or "ray", or an engine that is there already and is left open.
+        sources: Folders, files, globs, zip files and URLs; "-" means `lines`.
+        out: Folder or URL of the archive, which is created if necessary.
+        lines: More sources, one per line.
+        workers: Number of files to parse at once on this machine. The default is the number of processors.
+        timeout: Time limit for one file, in seconds.
+        memory: Memory limit for one file, in megabytes.
+        redo: Parse every file again, not only those that are new, changed or parsed by an older version.
+        retry: Also parse the files that failed before, for example with a longer timeout.
+        ocr: Whether to read scanned pages. By default they are read if OCR is installed.
+        engine: "local", "dask" or "ray"; or an existing engine, which is left open.
         cluster: Address of a running cluster.
-        chunk: Files that are committed together.
-        parser: Function that parses, as "module:name", where another is wanted than `agendaparse.parse`.
-        version: Its version; what an older one parsed is parsed again.
-        progress: What is told while it runs; a bar or log lines on standard error when None.
-        storage: What fsspec is given to open the archive's filesystem, such as keys.
-        corrections: A folder of corrections saved in reviews, applied to the papers they are of. Give it to every run:
-            papers whose corrections changed are parsed again.
-        council: Whose papers they are, for those that do not print it, such as reports published alone.
+        chunk: Number of files that are committed together.
+        parser: The function to call instead of `agendaparse.parse`, as "module:name".
+        version: The parser's version. Files that an older version parsed are parsed again.
+        progress: The progress reporter. The default is a bar or log lines on standard error.
+        storage: Storage options for the archive's fsspec filesystem, such as credentials.
+        corrections: A folder of corrections saved from review pages. Pass it to every run: papers whose corrections
+            have changed are parsed again.
+        council: The council of papers that do not print theirs, such as separately published reports.
         profile: The council's own names and wording, as in `parse`. Files that were parsed with another profile, or
             with none, are parsed again. Its `council` is the default for the argument `council`.
 
     Returns:
-        What was done.
+        A summary of the run.
 
     Raises:
-        UsageError: An option makes no sense, an extra is missing, or another run is writing to the archive.
+        UsageError: An option is invalid, an extra is missing, or another run is writing to the archive.
         SourceError: The archive cannot be read or written.
     """
     with archive_needed():
@@ -84,41 +84,40 @@ def run_batch(
         from agendaparse.batch.engines import make_engine
         from agendaparse.batch.jobs import PROFILED, Budget, Setup
         from agendaparse.batch.progress import suitable
-        from agendaparse.batch.run import CHUNK, Run
+        from agendaparse.batch.run import FILES_PER_CHUNK, Run
         from agendaparse.profiles import as_profile
     loaded = None if profile is None else as_profile(profile)
     if ocr and engine == "local" and (lacking := ocr_missing()):
-        raise UsageError(f"Reading pictures lacks {lacking}.", remedy=INSTALL)
+        raise UsageError(f"OCR needs {lacking}, which is not installed.", remedy=INSTALL)
     listed = list(lines)
     store = open_store(out, create=True, **(storage or {}))
-    reads = ocr or (ocr is None and ocr_missing() is None)
-    version += "+ocr" * reads + (f"{PROFILED}{loaded.digest}" if loaded else "")
+    uses_ocr = ocr or (ocr is None and ocr_missing() is None)
+    stored_version = version + "+ocr" * uses_ocr + (f"{PROFILED}{loaded.digest}" if loaded else "")
     setup = Setup(
-        store, version, Budget(timeout, memory), "auto" if ocr is None else ocr, parser,
+        store, stored_version, Budget(timeout, memory), "auto" if ocr is None else ocr, parser,
         corrections={} if corrections is None else load_corrections(corrections),
         council=council or (loaded.council if loaded else None), profile=loaded,
     )  # fmt: skip
-    machine = make_engine(engine, workers=workers, cluster=cluster) if isinstance(engine, str) else engine
-    told = progress or suitable()
+    running_engine = make_engine(engine, workers=workers, cluster=cluster) if isinstance(engine, str) else engine
+    reporter = progress or suitable()
     try:
-        with told:
-            told.count(lambda: find(sources, listed))
+        with reporter:
+            reporter.count(lambda: find(sources, listed))
             empty: list[str] = []
-            summary = Run(setup, machine, told, chunk=chunk or CHUNK).go(
-                told.passing(_watched(sources, listed, empty)), redo=redo, retry=retry
+            summary = Run(setup, running_engine, reporter, chunk=chunk or FILES_PER_CHUNK).execute(
+                reporter.passing(_find_tracking_empty(sources, listed, empty)), redo=redo, retry=retry
             )
-            fruitless = bool(summary.failed or summary.left) and not (
-                summary.parsed or summary.duplicates or summary.skipped
-            )
-            summary.empty = tuple(sources if fruitless else empty)
+            rejected = summary.failed or summary.left
+            accepted = summary.parsed or summary.duplicates or summary.skipped
+            summary.empty = tuple(sources if rejected and not accepted else empty)
             return summary
     finally:
-        if machine is not engine:
-            machine.close()
+        if running_engine is not engine:
+            running_engine.close()
 
 
-def _watched(sources: Sequence[str], lines: Sequence[str], empty: list[str]) -> Iterator[Found]:
-    """Find the files of each source, and note the sources that have none that could be read."""
+def _find_tracking_empty(sources: Sequence[str], lines: Sequence[str], empty: list[str]) -> Iterator[FoundFile]:
+    """Yield the files of each source, and append to `empty` the sources that have no readable file."""
     from agendaparse.archive.inputs.sources import find
 
     for source in sources:

@@ -1,7 +1,7 @@
-"""The process in which files are parsed: `python -m agendaparse.batch.child`, fed by a `Warden`.
+"""The process that parses files: `python -m agendaparse.batch.child`, started by a `Supervisor`.
 
-It reads calls (pickled, with their length before them) from standard input and writes results to standard output.
-Modules named on its command line are imported before the first call.
+It reads length-prefixed, pickled calls from standard input and writes the results to standard output. Modules named on
+its command line are imported before the first call.
 """
 
 from __future__ import annotations
@@ -23,11 +23,11 @@ from importlib import import_module
 from typing import Any, BinaryIO
 
 READY = "ready"
-"""What it says when it can take calls, so that the time it takes to start is counted to no file."""
+"""The child's first message. The supervisor waits for it, so that startup time does not count against a file."""
 
 _LENGTH = struct.Struct("!Q")
 _DEATH_SIGNAL = 1  # PR_SET_PDEATHSIG
-_GRACE = 30.0  # seconds after which a child that nobody watches any more ends itself
+_GRACE_SECONDS = 30.0  # time past its limit after which an unsupervised call makes the child exit
 
 
 def send(stream: BinaryIO, message: object) -> None:
@@ -43,26 +43,26 @@ def receive(stream: BinaryIO) -> Any:
     Raises:
         EOFError: The other side is gone.
     """
-    head = stream.read(_LENGTH.size)
-    if len(head) < _LENGTH.size:
+    header = stream.read(_LENGTH.size)
+    if len(header) < _LENGTH.size:
         raise EOFError
-    (length,) = _LENGTH.unpack(head)
+    (length,) = _LENGTH.unpack(header)
     data = stream.read(length)
     if len(data) < length:
         raise EOFError
     return pickle.loads(data)
 
 
-def _end_with_parent() -> None:
-    """See to it that this process ends when the parent does, even while it hangs in a call that never returns."""
+def _exit_with_parent() -> None:
+    """Make this process exit when its parent does, even if it is stuck in a call that never returns."""
     parent = os.getppid()
     if sys.platform == "linux":
-        # Asked of the kernel, because a library that hangs may hold the lock without which no thread here can run.
+        # The kernel must do this, because a library that hangs may hold the GIL.
         with contextlib.suppress(OSError, AttributeError):
             ctypes.CDLL(None).prctl(_DEATH_SIGNAL, signal.SIGKILL)
         hung_up = select.poll()
         hung_up.register(sys.stdin, select.POLLHUP)
-        if hung_up.poll(0):  # the parent ended while this process started, before it could be watched
+        if hung_up.poll(0):  # the parent exited before the signal was requested
             os._exit(3)
     threading.Thread(target=_watch_parent, args=(parent,), daemon=True).start()
 
@@ -76,36 +76,36 @@ def _watch_parent(parent: int) -> None:
 def main() -> None:
     """Serve calls until the parent is gone."""
     calls, results = sys.stdin.buffer, os.fdopen(os.dup(1), "wb")
-    os.dup2(2, 1)  # what libraries print must not reach the parent as a message
+    os.dup2(2, 1)  # keep output from libraries out of the message stream
     with contextlib.suppress(ValueError):
-        signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl-C is the parent's to answer
+        signal.signal(signal.SIGINT, signal.SIG_IGN)  # the parent handles Ctrl-C
     faulthandler.enable()
     if os.name == "posix":
-        _end_with_parent()
+        _exit_with_parent()
     for module in sys.argv[1:]:
         with contextlib.suppress(ImportError):
             import_module(module)
     gc.collect()
-    gc.freeze()  # what is imported stays; to walk it after every file would take as long as to read a page
+    gc.freeze()  # scanning the imported modules after every file would take as long as parsing a page
     send(results, READY)
     while True:
         try:
             function, args, seconds = receive(calls)
         except EOFError:
             return
-        # Without its warden a call that hangs must still end; this timer needs no Python to run.
-        faulthandler.dump_traceback_later(seconds + _GRACE, exit=True)
+        # A call that hangs must end even if the supervisor is gone. This timer does not need the GIL.
+        faulthandler.dump_traceback_later(seconds + _GRACE_SECONDS, exit=True)
         try:
-            answer: tuple[bool, object] = True, function(*args)
+            reply: tuple[bool, object] = True, function(*args)
         except BaseException as error:
-            answer = False, (error if _picklable(error) else RuntimeError(repr(error)), traceback.format_exc())
+            reply = False, (error if _picklable(error) else RuntimeError(repr(error)), traceback.format_exc())
         faulthandler.cancel_dump_traceback_later()
         try:
-            send(results, answer)
+            send(results, reply)
         except BrokenPipeError:
             return
-        del answer, args
-        gc.collect(1)  # what is left of this call; what older ones left for good is not walked again
+        del reply, args
+        gc.collect(1)  # only the young generations, which hold this call's garbage
 
 
 def _picklable(error: BaseException) -> bool:

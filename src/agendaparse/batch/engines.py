@@ -1,4 +1,4 @@
-"""Engines: where work runs. Each takes functions and gives futures; the work itself is the same on all of them."""
+"""Engines: this machine, Dask or Ray. Each runs functions and returns futures, and the work is the same on all."""
 
 from __future__ import annotations
 
@@ -14,27 +14,27 @@ from agendaparse.extras import install_command
 
 
 class Engine(Protocol):
-    """What a run needs of an engine."""
+    """The interface that a run needs from an engine."""
 
     @property
     def width(self) -> int:
         """Number of files that are parsed at once."""
 
     def submit(self, function: Callable[..., Any], *args: object) -> Future[Any]:
-        """Call a function somewhere, now or later."""
+        """Schedule a call."""
 
     def interrupt(self) -> None:
-        """End what runs, as far as this is possible."""
+        """Stop the running calls, if possible."""
 
     def close(self) -> None:
-        """Let go of everything."""
+        """Release all resources."""
 
 
 class Local:
-    """This machine: a thread per worker, each of which keeps a process (see `warden`)."""
+    """This machine: a thread for each worker, each with a supervised child process."""
 
     def __init__(self, workers: int) -> None:
-        """Start nothing yet."""
+        """Create the thread pool. Processes start on first use."""
         self.width = workers
         self._pool = ThreadPoolExecutor(workers, thread_name_prefix="worker")
 
@@ -43,11 +43,11 @@ class Local:
         return self._pool.submit(function, *args)
 
     def interrupt(self) -> None:
-        """End the processes of calls that run."""
+        """Kill the processes of the running calls."""
         stop_all()
 
     def close(self) -> None:
-        """Wait for what runs, and end the processes."""
+        """Wait for the running calls, then stop the processes."""
         self._pool.shutdown(wait=True, cancel_futures=True)
         close_all()
 
@@ -56,16 +56,11 @@ class Dask:
     """A Dask cluster. Each thread of a worker keeps a process for parsing, as on one machine."""
 
     def __init__(self, cluster: str | None, workers: int) -> None:
-        """Connect to a cluster, or start one here.
-
-        Args:
-            cluster: Address of its scheduler; None starts one on this machine.
-            workers: Number of workers of the one that is started here.
-        """
+        """Connect to the scheduler at `cluster`, or start a local cluster with `workers` workers if that is None."""
         try:
             distributed: Any = import_module("distributed")
         except ImportError as error:
-            raise UsageError("The engine dask is not installed.", remedy=f"Run: {install_command('dask')}") from error
+            raise UsageError("Dask is not installed.", remedy=f"Run: {install_command('dask')}") from error
         self._cluster: Any = None
         try:
             if cluster is None:
@@ -76,26 +71,26 @@ class Dask:
         except (OSError, ValueError) as error:
             raise UsageError(
                 f"There is no Dask scheduler at {cluster!r}: {error}.",
-                remedy="Give the address it prints when it starts, such as tcp://10.0.0.1:8786.",
+                remedy="Use the address that the scheduler prints at startup, such as tcp://10.0.0.1:8786.",
             ) from error
         self._pool = self._client.get_executor(pure=False, retries=3)
 
     @property
     def width(self) -> int:
-        """Threads of all workers; it changes when workers come and go."""
+        """Total number of worker threads. It changes as workers join and leave."""
         threads: dict[str, int] = self._client.nthreads()
         return max(1, sum(threads.values()))
 
     def submit(self, function: Callable[..., Any], *args: object) -> Future[Any]:
-        """Call a function on the cluster; it is called again elsewhere when its worker dies."""
+        """Schedule a call on the cluster. It is retried elsewhere if its worker dies."""
         future: Future[Any] = self._pool.submit(function, *args)
         return future
 
     def interrupt(self) -> None:
-        """Nothing: what runs on the cluster is left to end, and is found in the staging folder."""
+        """Do nothing. Running calls finish, and the next run finds their results in the staging folder."""
 
     def close(self) -> None:
-        """Leave the cluster."""
+        """Disconnect, and stop the cluster if it is local."""
         self._pool.shutdown(wait=False)
         self._client.close()
         if self._cluster is not None:
@@ -106,52 +101,44 @@ class Ray:
     """A Ray cluster."""
 
     def __init__(self, cluster: str | None, workers: int) -> None:
-        """Connect to a cluster, or start one here.
-
-        Args:
-            cluster: Its address; None starts one on this machine.
-            workers: Number of workers of the one that is started here.
-        """
+        """Connect to the cluster at `cluster`, or start a local one with `workers` workers if that is None."""
         try:
             ray: Any = import_module("ray")
         except ImportError as error:
-            raise UsageError("The engine ray is not installed.", remedy=f"Run: {install_command('ray')}") from error
+            raise UsageError("Ray is not installed.", remedy=f"Run: {install_command('ray')}") from error
         self._ray = ray
-        os.environ.setdefault("RAY_USAGE_STATS_ENABLED", "0")  # nothing is told to anybody unless the user says so
-        here = {"num_cpus": workers, "include_dashboard": False}
+        os.environ.setdefault("RAY_USAGE_STATS_ENABLED", "0")  # no telemetry unless the user opts in
+        local_options = {"num_cpus": workers, "include_dashboard": False}
         try:
-            ray.init(address=cluster, log_to_driver=False, **({} if cluster else here))
+            ray.init(address=cluster, log_to_driver=False, **({} if cluster else local_options))
         except (ConnectionError, ValueError) as error:
             raise UsageError(f"There is no Ray cluster at {cluster!r}: {error}.") from error
         self.width = max(1, int(ray.cluster_resources().get("CPU", 1)))
         self._call = ray.remote(max_retries=3)(_call)
 
     def submit(self, function: Callable[..., Any], *args: object) -> Future[Any]:
-        """Call a function on the cluster; it is called again elsewhere when its worker dies."""
+        """Schedule a call on the cluster. It is retried elsewhere if its worker dies."""
         future: Future[Any] = self._call.remote(function, *args).future()
         return future
 
     def interrupt(self) -> None:
-        """Nothing: what runs on the cluster is left to end, and is found in the staging folder."""
+        """Do nothing. Running calls finish, and the next run finds their results in the staging folder."""
 
     def close(self) -> None:
-        """Leave the cluster."""
+        """Disconnect, and stop the cluster if it is local."""
         self._ray.shutdown()
 
 
 def make_engine(name: str, *, workers: int | None = None, cluster: str | None = None) -> Engine:
-    """Make an engine.
+    """Create an engine.
 
     Args:
         name: "local", "dask" or "ray".
-        workers: Number of workers on this machine; all its processors when None.
+        workers: Number of workers on this machine. The default is the number of processors.
         cluster: Address of a running cluster.
 
-    Returns:
-        The engine.
-
     Raises:
-        UsageError: It is unknown, not installed, or not reached.
+        UsageError: The engine is unknown, not installed or unreachable.
     """
     count = workers or processors()
     if name == "local":

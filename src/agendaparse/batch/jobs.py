@@ -1,4 +1,4 @@
-"""What is handed to a worker, and what comes back."""
+"""The messages between a run and its workers: settings, jobs and outcomes."""
 
 from __future__ import annotations
 
@@ -14,21 +14,21 @@ from agendaparse.corrections import Corrections
 from agendaparse.profiles import Profile
 from agendaparse.readers import Ocr
 
-_OWN: Final = frozenset({"job", "pictured", "left"})
+_NOT_COLUMNS: Final = frozenset({"job", "pictured", "left"})
 CORRECTED: Final = "+corrected-"
 PROFILED: Final = "+profile-"
 """Precedes the digest of the profile in `files.version`."""
 KILLED: Final = frozenset({"timeout", "memory", "crashed"})
-"""Reasons for which a file is tried once more, alone."""
+"""The reasons for failure after which a file is retried on its own."""
 
 
 @dataclass(frozen=True, slots=True)
 class Budget:
-    """What one file may use.
+    """The limits for one file.
 
     Attributes:
         seconds: Wall-clock time.
-        memory_mb: Memory of its process and the processes it starts.
+        memory_mb: Memory of its process and all subprocesses.
     """
 
     seconds: float = 300.0
@@ -37,18 +37,18 @@ class Budget:
 
 @dataclass(frozen=True, slots=True)
 class Setup:
-    """What all jobs of a run share.
+    """The settings that all jobs of a run share.
 
     Attributes:
         store: The archive.
-        version: Version that parses, as recorded in `files.version`.
-        budget: What one file may use.
-        ocr: Whether pictures of text are read, as `agendaparse.parse` takes it.
-        parser: The function that parses, as "module:name"; it takes what `agendaparse.parse` takes.
+        version: The parser version, as recorded in `files.version`.
+        budget: The limits for one file.
+        ocr: The `ocr` argument for the parser.
+        parser: The parse function, as "module:name". It has the signature of `agendaparse.parse`.
         recycle: Number of files after which a process is replaced by a new one.
         run: Token of the run, without which nothing is committed.
-        corrections: What people corrected in a paper, by the hash of its content.
-        council: Whose papers they are, where they do not say so themselves.
+        corrections: Saved corrections, by the hash of their paper.
+        council: The council of papers that do not print theirs.
         profile: The council's own names and wording. It travels with each job, so workers need no file.
     """
 
@@ -64,9 +64,9 @@ class Setup:
     profile: Profile | None = None
 
     def version_for(self, pack: str | None) -> str:
-        """What `files.version` says of a paper: the version, and which corrections were applied to it."""
-        mine = self.corrections.get(pack or "")
-        return self.version if mine is None else f"{self.version}{CORRECTED}{mine.mark}"
+        """The value of `files.version` for a paper: the parser version, and a mark of its corrections."""
+        saved = self.corrections.get(pack or "")
+        return self.version if saved is None else f"{self.version}{CORRECTED}{saved.mark}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,11 +75,11 @@ class Job:
 
     Attributes:
         id: Its key in the table `files`.
-        source: A path or URL that leads to it.
+        source: Its path or URL.
         name: Its name without folder.
         pack: SHA-256 of its content, None when it could not be read.
-        size: Bytes, if known.
-        modified: Time of modification or entity tag, if known.
+        size: Size in bytes, if known.
+        modified: Modification time or entity tag, if known.
     """
 
     id: str
@@ -92,9 +92,10 @@ class Job:
 
 @dataclass(frozen=True, slots=True)
 class Outcome:
-    """What became of a file; the fields are columns of `files`, except `pictured` and `left`.
+    """The result of a job.
 
-    `pictured` says that pages of it wait for OCR, `left` that it cannot be a paper.
+    The fields are columns of `files`, except `pictured` (some pages need OCR) and `left` (the file is not a paper).
+    Their names are stored in the staging folder, so they must stay compatible between versions.
     """
 
     job: Job
@@ -115,11 +116,11 @@ class Outcome:
 
     @property
     def retry(self) -> bool:
-        """Whether the file is to be tried once more, alone."""
+        """Whether the file should be tried once more, on its own."""
         return self.status == "failed" and self.reason in KILLED and self.attempts < 2
 
     def to_json(self) -> bytes:
-        """Write it for the staging folder."""
+        """Serialise it for the staging folder."""
         return json.dumps(asdict(self)).encode()
 
     @classmethod
@@ -136,8 +137,8 @@ class Outcome:
             raise ValueError(f"not an outcome: {error}") from error
 
     def row(self) -> dict[str, Any]:
-        """The row of the table `files`, as far as it is known without the pack."""
-        values = {field.name: getattr(self, field.name) for field in fields(self) if field.name not in _OWN}
+        """The columns of `files` that are known without reading the pack."""
+        values = {field.name: getattr(self, field.name) for field in fields(self) if field.name not in _NOT_COLUMNS}
         job = {field.name: getattr(self.job, field.name) for field in fields(self.job)}
         return {**job, **values, "recorded": dt.datetime.now(dt.UTC)}
 
@@ -148,5 +149,5 @@ def profile_digest(version: str | None) -> str:
 
 
 def file_id(source: str, pack: str | None) -> str:
-    """Key of a file: the same place with other content is another file."""
+    """Return the key of a file. The same location with different content is a different file."""
     return hashlib.sha256(f"{source}\0{pack or ''}".encode(errors="surrogatepass")).hexdigest()[:32]

@@ -1,4 +1,4 @@
-"""The plan: from files that were found, and what the archive holds of them, to jobs, one after the other."""
+"""Plan a run: compare the input files with the archive, and yield a job for each one that needs parsing."""
 
 from __future__ import annotations
 
@@ -9,36 +9,37 @@ from concurrent.futures import Future
 from dataclasses import dataclass, field
 from hashlib import blake2b
 from itertools import islice
+from typing import Any
 
-from agendaparse.archive.inputs.sources import Found
-from agendaparse.archive.names import one_name
+from agendaparse.archive.inputs.sources import FoundFile
+from agendaparse.archive.names import canonical_name
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.batch.jobs import Job, Outcome, file_id, profile_digest
-from agendaparse.batch.work import digests, unreadable
+from agendaparse.batch.work import hash_files, unreadable_outcome
 from agendaparse.errors import SourceError
 
 _COLUMNS = ("id", "source", "size", "modified", "pack", "status", "version", "council", "council_from")
 _NUMBERS = re.compile(r"\d+")
-_TOGETHER = 16  # files hashed in one call
+_FILES_PER_HASH_CALL = 16
 
 Submit = Callable[..., Future[list[str | SourceError]]]
 
 
 @dataclass(slots=True)
 class Plan:
-    """Decides for each file what is to be done with it.
+    """Decides what to do with each input file.
 
     Attributes:
-        known: What the archive holds; files planned are added to it.
-        staged: What an interrupted run had finished.
-        submit: Hashes files somewhere.
-        ahead: Number of calls to have under way.
-        skipped: Number of files that need nothing.
-        reassigned: Files that were found and need only the user's council, not another parse.
+        known: The files in the archive. Planned files are added to it.
+        staged: The outcomes that an interrupted run left, by file id.
+        submit: The engine's `submit`, used for hashing.
+        ahead: Number of hashing calls to keep in flight.
+        skipped: Number of files that need no work.
+        reassigned: Ids of files that need only the user's council, not another parse.
     """
 
-    known: Known
+    known: KnownFiles
     staged: dict[str, Outcome]
     submit: Submit
     ahead: int = 4
@@ -46,48 +47,41 @@ class Plan:
     reassigned: list[str] = field(default_factory=list)
     _seen: set[str] = field(default_factory=set)
 
-    def __call__(self, found: Iterable[Found]) -> Iterator[Job | Outcome]:
-        """Plan the files in the order they are found.
-
-        Args:
-            found: The files.
-
-        Yields:
-            A job for each file that is to be parsed; an outcome for each whose fate is known without.
-        """
+    def __call__(self, found: Iterable[FoundFile]) -> Iterator[Job | Outcome]:
+        """Yield, in order, a job for each file that needs parsing, or an outcome if that is already known."""
         for file, sha in self._hashed(found):
             if isinstance(sha, SourceError) or file.reason:
-                outcome = unreadable(file, sha if isinstance(sha, SourceError) else None)
-                yield from self._once(outcome)
+                outcome = unreadable_outcome(file, sha if isinstance(sha, SourceError) else None)
+                yield from self._unless_known(outcome)
             else:
                 yield from self._decide(file, sha)
 
-    def _decide(self, file: Found, sha: str) -> Iterator[Job | Outcome]:
+    def _decide(self, file: FoundFile, sha: str) -> Iterator[Job | Outcome]:
         job = Job(file_id(file.source, sha), file.source, file.name, sha, file.size, file.modified)
-        first = self.known.first(sha)
+        first_with_content = self.known.first_with_content(sha)
         if self.known.has(job.id):
             self.skipped += 1
-        elif first is not None and first != job.id:
-            yield from self._once(Outcome(job, "duplicate", duplicate_of=first, attempts=0))
+        elif first_with_content is not None and first_with_content != job.id:
+            yield from self._unless_known(Outcome(job, "duplicate", duplicate_of=first_with_content, attempts=0))
         else:
             self.known.add(job.id, sha)
             done = self.staged.get(job.id)
             yield done if done is not None and self.known.has_current_profile(done) else job
 
-    def _once(self, outcome: Outcome) -> Iterator[Outcome]:
+    def _unless_known(self, outcome: Outcome) -> Iterator[Outcome]:
         if self.known.has(outcome.job.id):
             self.skipped += 1
         else:
             self.known.add(outcome.job.id, outcome.job.pack)
             yield outcome
 
-    def _hashed(self, found: Iterable[Found]) -> Iterator[tuple[Found, str | SourceError]]:
-        """Hash files some way ahead, and hand them on in their order."""
-        waiting: deque[tuple[list[Found], Future[list[str | SourceError]]]] = deque()
-        fresh = (file for file in found if not self._rests(file))
+    def _hashed(self, found: Iterable[FoundFile]) -> Iterator[tuple[FoundFile, str | SourceError]]:
+        """Yield the files in order with their hashes, which are computed ahead in the engine."""
+        waiting: deque[tuple[list[FoundFile], Future[list[str | SourceError]]]] = deque()
+        fresh = (file for file in found if not self._can_skip(file))
         while True:
-            while len(waiting) < self.ahead and (batch := list(islice(fresh, _TOGETHER))):
-                waiting.append((batch, self.submit(digests, [file for file in batch if not file.reason])))
+            while len(waiting) < self.ahead and (batch := list(islice(fresh, _FILES_PER_HASH_CALL))):
+                waiting.append((batch, self.submit(hash_files, [file for file in batch if not file.reason])))
             if not waiting:
                 return
             batch, future = waiting.popleft()
@@ -95,40 +89,40 @@ class Plan:
             for file in batch:
                 yield file, "" if file.reason else next(hashes)
 
-    def _rests(self, file: Found) -> bool:
+    def _can_skip(self, file: FoundFile) -> bool:
         self.reassigned += self.known.of_other_council.pop(file.source, [])
-        untouched = self.known.untouched(file)
-        self.skipped += untouched
-        return untouched
+        is_unchanged = self.known.is_unchanged(file)
+        self.skipped += is_unchanged
+        return is_unchanged
 
 
-class Known:
-    """Files and packs of an archive, and which of them are to be parsed anew.
+class KnownFiles:
+    """An index of the files in an archive. Keys are stored as bytes, to keep it small for millions of files.
 
     Attributes:
-        outdated: File → chunk it stands in, for files that are to be parsed anew.
-        parsed: Those of them that could be parsed before.
-        from_older_parser: Those of them that an older parser stored.
-        outdated_in: Chunk → number of such files.
-        of_other_council: Source → its current files that print no council and are not filed under the user's.
+        outdated: File id → its chunk, for files that must be parsed again.
+        parsed: The outdated files that were parsed successfully before.
+        from_older_parser: The outdated files that an older parser stored.
+        outdated_in: Chunk → its number of outdated files.
+        of_other_council: Source → its current files that print no council and do not yet have the user's.
     """
 
     def __init__(
         self, version: str, *, redo: bool = False, retry: bool = False, marks: Mapping[str, str] | None = None,
         council: str | None = None,
     ) -> None:  # fmt: skip
-        """Know nothing yet.
+        """Start with an empty index.
 
         Args:
-            version: The version that parses now.
-            redo: Take everything for outdated.
-            retry: Take what failed for outdated.
-            marks: Paper → mark of its corrections; one that was parsed with others, or none, is outdated.
+            version: The current parser version.
+            redo: Treat every file as outdated.
+            retry: Treat failed files as outdated.
+            marks: Pack → mark of its corrections. A paper that was parsed with other corrections or none is outdated.
             council: The council that the user names for papers that do not print theirs.
         """
         self._version, self._redo, self._retry = version, redo, retry
-        self._marks, self._council = marks or {}, one_name(council)
-        self._untouched: set[bytes] = set()
+        self._marks, self._council = marks or {}, canonical_name(council)
+        self._unchanged: set[bytes] = set()
         self._files: set[bytes] = set()
         self._packs: dict[bytes, bytes] = {}
         self.outdated: dict[str, str] = {}
@@ -137,74 +131,78 @@ class Known:
         self.from_older_parser: set[str] = set()
         self.outdated_in: Counter[str] = Counter()
 
-    def learn(self, catalogue: Catalogue) -> Known:
-        """Read the table `files`.
-
-        Returns:
-            Itself.
-        """
-        for chunk, manifest in catalogue.chunks.items():
-            if "files" not in manifest.tables:
-                continue
-            columns = read_part(catalogue.store, "files", chunk, _COLUMNS).to_pydict()
-            for file, source, size, modified, pack, status, version, *whose in zip(*columns.values(), strict=True):
-                if pack is not None and status != "duplicate":
-                    self._packs[bytes.fromhex(pack[:32])] = bytes.fromhex(file)
-                anew = self._redo or is_older(version, self._version) or (self._retry and status == "failed")
-                anew = anew or (status == "parsed" and not (version or "").endswith(self._marks.get(pack, "")))
-                anew = anew or (status == "parsed" and profile_digest(version) != profile_digest(self._version))
-                if anew and status != "duplicate":
-                    self.outdated[file] = chunk
-                    if status == "parsed":
-                        self.parsed.add(file)
-                    if is_older(_without_options(version), _without_options(self._version) or ""):
-                        self.from_older_parser.add(file)
-                    self.outdated_in[chunk] += 1
-                    continue
-                if status == "parsed" and self._is_news(*whose):
-                    self.of_other_council.setdefault(source, []).append(file)
-                self._files.add(bytes.fromhex(file))
-                if pack is not None and modified is not None:
-                    self._untouched.add(_mark(source, size, modified))
+    def load(self, catalogue: Catalogue) -> KnownFiles:
+        """Index the table `files` of an archive, and return this object."""
+        for chunk in catalogue.chunks_with("files"):
+            for row in read_part(catalogue.store, "files", chunk, _COLUMNS).to_pylist():
+                if row["pack"] is not None and row["status"] != "duplicate":
+                    self._packs[bytes.fromhex(row["pack"][:32])] = bytes.fromhex(row["id"])
+                if self._is_outdated(row):
+                    self._add_outdated(row, chunk)
+                else:
+                    self._add_current(row)
         return self
 
-    def _is_news(self, council: str | None, known_from: str | None) -> bool:
-        """Whether the user now says whose paper it is, where the paper itself does not."""
-        return self._council is not None and known_from != "front" and council != self._council
+    def _is_outdated(self, row: Mapping[str, Any]) -> bool:
+        if row["status"] == "duplicate":
+            return False
+        if self._redo or is_older(row["version"], self._version):
+            return True
+        if row["status"] == "failed":
+            return self._retry
+        if profile_digest(row["version"]) != profile_digest(self._version):
+            return True
+        return not (row["version"] or "").endswith(self._marks.get(row["pack"], ""))
+
+    def _add_outdated(self, row: Mapping[str, Any], chunk: str) -> None:
+        self.outdated[row["id"]] = chunk
+        self.outdated_in[chunk] += 1
+        if row["status"] == "parsed":
+            self.parsed.add(row["id"])
+        if is_older(_without_options(row["version"]), _without_options(self._version) or ""):
+            self.from_older_parser.add(row["id"])
+
+    def _add_current(self, row: Mapping[str, Any]) -> None:
+        self._files.add(bytes.fromhex(row["id"]))
+        if row["status"] == "parsed" and self._needs_council(row["council"], row["council_from"]):
+            self.of_other_council.setdefault(row["source"], []).append(row["id"])
+        if row["pack"] is not None and row["modified"] is not None:
+            self._unchanged.add(_stat_key(row["source"], row["size"], row["modified"]))
+
+    def _needs_council(self, council: str | None, council_from: str | None) -> bool:
+        """Whether a paper that prints no council should get the one that the user now names."""
+        return self._council is not None and council_from != "front" and council != self._council
 
     def has_current_profile(self, outcome: Outcome) -> bool:
-        """Whether a file that an interrupted run finished was parsed with this run's profile."""
+        """Return whether a file that an interrupted run finished was parsed with this run's profile."""
         return profile_digest(outcome.version) == profile_digest(self._version)
 
-    def untouched(self, found: Found) -> bool:
-        """Tell whether a file is known and has not been touched since, from its size and time alone."""
-        return found.modified is not None and _mark(found.source, found.size, found.modified) in self._untouched
+    def is_unchanged(self, found: FoundFile) -> bool:
+        """Return whether a file is up to date, judging only by its size and modification time."""
+        return found.modified is not None and _stat_key(found.source, found.size, found.modified) in self._unchanged
 
     def has(self, file: str) -> bool:
-        """Tell whether a file of this key needs nothing."""
+        """Return whether the file with this id needs no work."""
         return bytes.fromhex(file) in self._files
 
-    def first(self, pack: str) -> str | None:
-        """The file that holds this content already, or None."""
+    def first_with_content(self, pack: str) -> str | None:
+        """Return the id of the first file with this content, or None."""
         file = self._packs.get(bytes.fromhex(pack[:32]))
         return file.hex() if file else None
 
     def add(self, file: str, pack: str | None) -> None:
-        """Remember a file that is taken care of."""
+        """Record a file as planned."""
         self._files.add(bytes.fromhex(file))
         if pack is not None:
             self._packs.setdefault(bytes.fromhex(pack[:32]), bytes.fromhex(file))
 
 
 def is_older(version: str | None, than: str) -> bool:
-    """Tell whether what one version recorded is to be done again by another.
+    """Return whether a stored result is outdated: its version is lower, or it is equal and only `than` has OCR.
 
     Args:
-        version: What is recorded; None for files that never reached a parser.
-        than: The version that parses now; with "+ocr" when it reads pictures.
-
-    Returns:
-        True when its number is lower, or when only the later one reads pictures.
+        version: The stored version; None for files that never reached a parser.
+        than: The current version, with "+ocr" if it uses OCR.
     """
     if version is None:
         return False
@@ -223,6 +221,6 @@ def _numbers(version: str) -> tuple[int, ...]:
     return tuple(int(number) for number in _NUMBERS.findall(version))
 
 
-def _mark(source: str, size: int | None, modified: str | None) -> bytes:
+def _stat_key(source: str, size: int | None, modified: str | None) -> bytes:
     text = f"{source}\0{size}\0{modified}"
     return blake2b(text.encode(errors="surrogatepass"), digest_size=16).digest()

@@ -1,4 +1,4 @@
-"""What a run tells while it runs: a bar on a terminal, plain log lines elsewhere."""
+"""Progress reporting for a run: a bar on a terminal, and log lines elsewhere."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING, Self, TextIO
 
-from agendaparse.archive.inputs.sources import Found
+from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.batch.jobs import Outcome
 from agendaparse.display.console import harmless
 
@@ -18,34 +18,34 @@ if TYPE_CHECKING:
 
 
 class Progress:
-    """Counts what is done; this one tells nothing. A context manager."""
+    """A silent progress reporter that only keeps counts, and the base class of the others. A context manager."""
 
     def __init__(self) -> None:
-        """Begin at nothing."""
+        """Start all counts at zero."""
         self.total: int | None = None
         self.finished = 0
         self.skipped = 0
         self.failed = 0
         self.pages = 0
-        self._began = time.monotonic()
+        self._started = time.monotonic()
 
     def __enter__(self) -> Self:
-        """Itself."""
+        """Start reporting."""
         return self
 
     def __exit__(self, *_: object) -> None:
-        """Show nothing any more."""
+        """Stop reporting."""
 
-    def count(self, find: Callable[[], Iterable[Found]]) -> None:
-        """Count the files in the background, so that the time that remains can be told."""
+    def count(self, find: Callable[[], Iterable[FoundFile]]) -> None:
+        """Count the input files in the background, to estimate the remaining time."""
         threading.Thread(target=lambda: self._count(find), daemon=True).start()
 
-    def passing(self, found: Iterable[Found]) -> Iterator[Found]:
-        """Watch files on their way into the plan."""
+    def passing(self, found: Iterable[FoundFile]) -> Iterator[FoundFile]:
+        """Pass the input files through. A subclass can override this to observe them."""
         yield from found
 
     def done(self, outcome: Outcome) -> None:
-        """A file is done for good."""
+        """Record the final outcome of a file."""
         self.finished += 1
         if outcome.status == "failed" and not outcome.left:
             self.failed += 1
@@ -56,47 +56,47 @@ class Progress:
             self.note(f"failed ({outcome.reason}): {outcome.job.source}: {outcome.message}")
 
     def retrying(self, outcome: Outcome) -> None:
-        """A file was killed and will be tried once more."""
-        self.note(f"killed ({outcome.reason}), to be tried again alone: {outcome.job.source}: {outcome.message}")
+        """Report that a file's process was killed and that the file will be retried."""
+        self.note(f"killed ({outcome.reason}), will be retried on its own: {outcome.job.source}: {outcome.message}")
 
     def note(self, text: str) -> None:
-        """Tell something."""
+        """Report a message."""
 
     def show(self) -> None:
-        """Show how far it is."""
+        """Update the display."""
 
     def rates(self) -> str:
-        """Rates and failures in words."""
-        seconds = max(time.monotonic() - self._began, 1e-6)
+        """Format the rates and the number of failures."""
+        seconds = max(time.monotonic() - self._started, 1e-6)
         words = f"{self.finished / seconds:.1f} files/s, {self.pages / seconds:.0f} pages/s"
         return f"{words}, {self.failed} failed" if self.failed else words
 
     def remaining(self) -> float | None:
-        """Seconds that remain at this rate, or None when they cannot be told."""
+        """Estimate the remaining seconds, or return None if that is not yet possible."""
         if not self.total or not self.finished:
             return None
         left = max(0, self.total - self.finished - self.skipped)
-        return left * (time.monotonic() - self._began) / self.finished
+        return left * (time.monotonic() - self._started) / self.finished
 
-    def _count(self, find: Callable[[], Iterable[Found]]) -> None:
+    def _count(self, find: Callable[[], Iterable[FoundFile]]) -> None:
         self.total = sum(1 for _ in find())
 
 
 class Lines(Progress):
-    """A line now and then, for logs."""
+    """Reports progress as periodic log lines."""
 
     def __init__(self, stream: TextIO | None = None, *, every: float = 30.0) -> None:
-        """Begin at nothing.
+        """Set up the log.
 
         Args:
-            stream: Where lines are written; standard error when None.
-            every: Seconds between two lines.
+            stream: The output; standard error by default.
+            every: Seconds between progress lines.
         """
         super().__init__()
         self._stream, self._every, self._last = stream or sys.stderr, every, time.monotonic()
 
     def __exit__(self, *_: object) -> None:
-        """Say how it ended."""
+        """Write a final line."""
         self._line()
 
     def note(self, text: str) -> None:
@@ -104,7 +104,7 @@ class Lines(Progress):
         print(f"{time.strftime('%H:%M:%S')} {harmless(text)}", file=self._stream, flush=True)
 
     def show(self) -> None:
-        """Write a line when it is time for one."""
+        """Write a progress line if one is due."""
         if time.monotonic() - self._last >= self._every:
             self._line()
 
@@ -117,10 +117,10 @@ class Lines(Progress):
 
 
 class Terminal(Progress):
-    """A bar, with failures above it."""
+    """Reports progress as a bar, with failures printed above it."""
 
     def __init__(self) -> None:
-        """Show the bar when entered."""
+        """Create the bar."""
         super().__init__()
         from rich.console import Console
         from rich.progress import BarColumn, MofNCompleteColumn, TextColumn
@@ -132,7 +132,7 @@ class Terminal(Progress):
         self._task: TaskID = self._bar.add_task("", total=None)
 
     def __enter__(self) -> Self:
-        """Show it."""
+        """Show the bar."""
         self._bar.start()
         return self
 
@@ -153,7 +153,7 @@ class Terminal(Progress):
 
 
 def suitable() -> Progress:
-    """A bar where standard error is a terminal, lines where it is not."""
+    """Return a `Terminal` if standard error is a terminal, and `Lines` otherwise."""
     return Terminal() if sys.stderr.isatty() else Lines()
 
 

@@ -1,4 +1,4 @@
-"""A run: from sources to committed chunks, whatever happens on the way."""
+"""The main loop of a run: submit jobs, retry killed files, commit chunks and handle interruption."""
 
 from __future__ import annotations
 
@@ -10,42 +10,42 @@ from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from agendaparse.archive.inputs.sources import Found
+from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.archive.storage.folder import staged_name
 from agendaparse.archive.storage.lock import locked
-from agendaparse.archive.storage.manifest import begin_run, end_run, load, new_chunk, sweep
+from agendaparse.archive.storage.manifest import begin_run, end_run, load_catalogue, new_chunk, sweep
 from agendaparse.batch.engines import Engine
 from agendaparse.batch.jobs import Job, Outcome, Setup
-from agendaparse.batch.plan import Known, Plan
+from agendaparse.batch.plan import KnownFiles, Plan
 from agendaparse.batch.progress import Progress
 from agendaparse.batch.supervisor import Killed
-from agendaparse.batch.work import commit, link, process, reassign, staged
+from agendaparse.batch.work import commit, link, process, read_staged, reassign
 from agendaparse.errors import SourceError
 
-CHUNK = 64
-"""Files of a chunk, and so rows of one pack and the next in one Parquet file."""
+FILES_PER_CHUNK = 64
+"""Default number of files that are committed together."""
 
-_AHEAD = 3  # jobs under way for each that can run at once
-_GLANCE = 0.25  # seconds between two looks at whether the run is interrupted
+_JOBS_PER_WORKER = 3  # submitted ahead, so that no worker waits
+_POLL_SECONDS = 0.25  # between checks for an interruption
 
 
 @dataclass(slots=True)
 class Summary:
-    """What a run did.
+    """The counts for a finished run.
 
     Attributes:
         parsed: Files parsed.
         duplicates: Files with the content of another.
         failed: Reason → number of files.
-        left: Files that are no papers, by kind.
-        pictured: Papers with pages that wait for OCR.
-        skipped: Files that needed nothing.
+        left: Kind → number of files that are not papers.
+        pictured: Papers with scanned pages that were not read, for lack of OCR.
+        skipped: Files that were already up to date.
         pages: Pages of the files parsed.
         links: Links in the archive.
-        interrupted: Whether it was stopped before its end.
+        interrupted: Whether the run was stopped early.
         empty: Sources that do not exist, or in which nothing could be read.
         upgraded: How many of the parsed files replace the result of an older parser.
-        reassigned: How many of the skipped files were filed under the council that the user named.
+        reassigned: How many of the skipped files were given the council that the user named.
         needs_review: How many of the parsed files need review.
     """
 
@@ -84,29 +84,23 @@ class _Chunk:
     """Files that will be committed together.
 
     Attributes:
-        replaces: The chunk they stood in when an older version parsed them.
-        expected: Files still to be planned for it; None while that is not known.
-        open: Jobs planned and not finished.
+        replaces: The stored chunk that they were in, if they are being parsed again.
+        expected: Number of files still to be planned for it; None while that is unknown.
+        pending: Number of jobs that are planned but not finished.
+        outcomes: The finished files.
     """
 
     replaces: str | None = None
     expected: int | None = None
-    open: int = 0
+    pending: int = 0
     outcomes: list[Outcome] = field(default_factory=list)
 
 
 class Run:
-    """One run. Make it, and call `go` once."""
+    """One batch run. Call `execute` once."""
 
-    def __init__(self, setup: Setup, engine: Engine, progress: Progress, *, chunk: int = CHUNK) -> None:
-        """Prepare a run.
-
-        Args:
-            setup: What its jobs share.
-            engine: Where work is done.
-            progress: What is told to the user.
-            chunk: Files of a chunk.
-        """
+    def __init__(self, setup: Setup, engine: Engine, progress: Progress, *, chunk: int = FILES_PER_CHUNK) -> None:
+        """Prepare a run that commits `chunk` files at a time."""
         self._setup, self._engine, self._progress, self._size = setup, engine, progress, chunk
         self._summary = Summary()
         self._from_older_parser: set[str] = set()
@@ -115,47 +109,44 @@ class Run:
         self._commits: dict[Future[list[str]], list[Outcome]] = {}
         self._current = _Chunk()
         self._full: list[_Chunk] = []
-        self._anew: dict[str, _Chunk] = {}
-        self._late: list[tuple[Job, _Chunk]] = []
+        self._replacements: dict[str, _Chunk] = {}
+        self._retries: list[tuple[Job, _Chunk]] = []
         self._parsed_before: set[str] = set()
 
     def stop(self) -> None:
-        """End the run soon: what is finished is committed, what runs is given up."""
+        """Ask the run to stop. Finished files are committed, and running jobs are abandoned."""
         self._stop.set()
 
-    def go(self, found: Iterable[Found], *, redo: bool = False, retry: bool = False) -> Summary:
-        """Parse what is new, changed or outdated.
+    def execute(self, found: Iterable[FoundFile], *, redo: bool = False, retry: bool = False) -> Summary:
+        """Parse the files that are new, changed or outdated.
 
         Args:
-            found: The files.
-            redo: Parse everything again.
-            retry: Parse again what failed.
-
-        Returns:
-            What was done.
+            found: The input files.
+            redo: Parse every file again.
+            retry: Also parse the files that failed before.
 
         Raises:
             SourceError: The archive cannot be written.
             UsageError: Another run is writing to it.
         """
         store = self._setup.store
-        with locked(store) as token, _interrupts(self):
+        with locked(store) as token, _handle_interrupts(self):
             self._setup = replace(self._setup, run=token)
-            catalogue = load(store)
+            catalogue = load_catalogue(store)
             begin_run(store)
-            if store.local is not None:  # elsewhere nobody can say that no other run is writing
+            if store.local is not None:  # without a lock, another run could still be writing
                 sweep(store, catalogue)
             marks = {pack: one.mark for pack, one in self._setup.corrections.items()}
-            known = Known(self._setup.version, redo=redo, retry=retry, marks=marks, council=self._setup.council).learn(
-                catalogue
-            )
+            known = KnownFiles(
+                self._setup.version, redo=redo, retry=retry, marks=marks, council=self._setup.council
+            ).load(catalogue)
             self._parsed_before, self._from_older_parser = known.parsed, known.from_older_parser
             plan = Plan(
-                known, {} if redo or retry else staged(store), self._engine.submit, ahead=2 * self._engine.width
+                known, {} if redo or retry else read_staged(store), self._engine.submit, ahead=2 * self._engine.width
             )
             try:
-                self._work(plan(found), known)
-                self._alone()
+                self._run_jobs(plan(found), known)
+                self._retry_killed()
             finally:
                 self._finish()
             self._summary.skipped = plan.skipped
@@ -168,45 +159,45 @@ class Run:
             self._summary.interrupted = self._stop.is_set()
         return self._summary
 
-    def _work(self, planned: Iterator[Job | Outcome], known: Known) -> None:
-        """Keep the engine busy until all that is planned is done."""
+    def _run_jobs(self, planned: Iterator[Job | Outcome], known: KnownFiles) -> None:
+        """Keep the engine busy until all planned jobs are finished."""
         more = True
         while (more or self._jobs) and not self._stop.is_set():
-            while more and len(self._jobs) < _AHEAD * self._engine.width and not self._stop.is_set():
+            while more and len(self._jobs) < _JOBS_PER_WORKER * self._engine.width and not self._stop.is_set():
                 item = next(planned, None)
                 if item is None:
                     more = False
                 else:
-                    self._begin(item, known)
-            self._gather()
+                    self._start(item, known)
+            self._collect()
 
-    def _begin(self, item: Job | Outcome, known: Known) -> None:
+    def _start(self, item: Job | Outcome, known: KnownFiles) -> None:
         job = item if isinstance(item, Job) else item.job
         chunk = self._chunk_of(job, known)
-        chunk.open += 1
+        chunk.pending += 1
         if isinstance(item, Job):
             self._jobs[self._engine.submit(process, item, self._setup)] = (item, chunk)
         else:
-            self._ended(item, chunk)
+            self._record(item, chunk)
 
-    def _chunk_of(self, job: Job, known: Known) -> _Chunk:
+    def _chunk_of(self, job: Job, known: KnownFiles) -> _Chunk:
         old = known.outdated.pop(job.id, None)
         if old is not None:
-            chunk = self._anew.setdefault(old, _Chunk(old, known.outdated_in[old]))
+            chunk = self._replacements.setdefault(old, _Chunk(old, known.outdated_in[old]))
             assert chunk.expected is not None
             chunk.expected -= 1
             return chunk
-        if len(self._current.outcomes) + self._current.open >= self._size:
+        if len(self._current.outcomes) + self._current.pending >= self._size:
             full, self._current = self._current, _Chunk()
             full.expected = 0
             self._full.append(full)
             self._commit_when_done(full)
         return self._current
 
-    def _gather(self) -> None:
-        """Take in what has ended since the last look."""
+    def _collect(self) -> None:
+        """Wait briefly, then handle the jobs and commits that have finished."""
         running: list[Future[Any]] = [*self._jobs, *self._commits]
-        done, _ = wait(running, timeout=_GLANCE, return_when=FIRST_COMPLETED)
+        done, _ = wait(running, timeout=_POLL_SECONDS, return_when=FIRST_COMPLETED)
         for future in done:
             if future in self._commits:
                 self._committed(future)
@@ -214,7 +205,7 @@ class Run:
                 job, chunk = self._jobs.pop(future)
                 outcome = self._outcome(future, job)
                 if outcome is not None:
-                    self._ended(outcome, chunk)
+                    self._record(outcome, chunk)
 
     def _outcome(self, future: Future[Outcome], job: Job, attempt: int = 1) -> Outcome | None:
         try:
@@ -224,30 +215,30 @@ class Run:
         except SourceError:  # the archive cannot be written
             self.stop()
             raise
-        except Exception as error:  # an engine gave it up, such as a cluster whose workers died of it
+        except Exception as error:  # the engine gave up, for example because the job kept killing workers
             text = f"{type(error).__name__}: {error}"
             return Outcome(job, "failed", self._setup.version, "crashed", text, attempts=attempt)
 
-    def _ended(self, outcome: Outcome, chunk: _Chunk) -> None:
-        chunk.open -= 1
+    def _record(self, outcome: Outcome, chunk: _Chunk) -> None:
+        chunk.pending -= 1
         if outcome.retry:
             self._progress.retrying(outcome)
             if chunk.replaces is None:
                 chunk = _Chunk(expected=0)
-            chunk.open += 1
-            self._late.append((outcome.job, chunk))
+            chunk.pending += 1
+            self._retries.append((outcome.job, chunk))
             return
         self._summary.count(outcome)
         self._summary.upgraded += outcome.status == "parsed" and outcome.job.id in self._from_older_parser
         self._progress.done(outcome)
         if outcome.status == "failed" and outcome.job.id in self._parsed_before:
-            self._setup.store.remove(staged_name(outcome.job.id))  # what an older version could read is better
+            self._setup.store.remove(staged_name(outcome.job.id))  # keep the earlier result
         else:
             chunk.outcomes.append(outcome)
         self._commit_when_done(chunk)
 
     def _commit_when_done(self, chunk: _Chunk) -> None:
-        if chunk.expected == 0 and not chunk.open and chunk.outcomes:
+        if chunk.expected == 0 and not chunk.pending and chunk.outcomes:
             outcomes, chunk.outcomes = chunk.outcomes, []
             if chunk in self._full:
                 self._full.remove(chunk)
@@ -260,63 +251,65 @@ class Run:
         lost = set(future.result())
         for outcome in outcomes:
             if outcome.job.id in lost:
-                self._progress.note(f"{outcome.job.source}: its JSON is damaged; run again to parse it anew.")
+                self._progress.note(
+                    f"{outcome.job.source}: its stored JSON is damaged; the next run will parse it again."
+                )
 
-    def _alone(self) -> None:
-        """Try files that were killed once more, one at a time, with nothing beside them."""
-        late, self._late = self._late, []
-        gathered = _Chunk()
-        for job, chunk in late:
+    def _retry_killed(self) -> None:
+        """Retry the files whose process was killed, one at a time and with nothing else running."""
+        retries, self._retries = self._retries, []
+        retried = _Chunk()
+        for job, chunk in retries:
             if self._stop.is_set():
                 return
             while self._commits:
-                self._gather()
+                self._collect()
             future = self._engine.submit(process, job, self._setup, 2)
             while not future.done() and not self._stop.is_set():
-                wait([future], timeout=_GLANCE)
+                wait([future], timeout=_POLL_SECONDS)
             if self._stop.is_set():
-                self._jobs[future] = (job, gathered)
+                self._jobs[future] = (job, retried)
                 return
             outcome = self._outcome(future, job, 2)
             if outcome is None:
                 continue
             if chunk.replaces is None:
-                chunk = gathered
-                chunk.open += 1
-            self._ended(outcome, chunk)
-        gathered.expected = 0
-        self._commit_when_done(gathered)
+                chunk = retried
+                chunk.pending += 1
+            self._record(outcome, chunk)
+        retried.expected = 0
+        self._commit_when_done(retried)
 
     def _finish(self) -> None:
-        """Commit what is finished; after an interruption, give up what runs."""
+        """Abandon any running jobs, and commit all finished files."""
         while self._jobs:
             for future in list(self._jobs):
-                if future.cancel():  # `wait` does not tell of these unless the engine does
+                if future.cancel():  # with some engines, `wait` never reports a cancelled future
                     del self._jobs[future]
             self._engine.interrupt()
-            self._gather()
-        for chunk in [self._current, *self._full, *self._anew.values()]:
-            chunk.expected, chunk.open = 0, 0
+            self._collect()
+        for chunk in [self._current, *self._full, *self._replacements.values()]:
+            chunk.expected, chunk.pending = 0, 0
             self._commit_when_done(chunk)
         while self._commits:
-            self._gather()
+            self._collect()
 
 
 @contextmanager
-def _interrupts(run: Run) -> Iterator[None]:
-    """Answer the first Ctrl-C by ending the run in order, the second one at once."""
+def _handle_interrupts(run: Run) -> Iterator[None]:
+    """Stop the run cleanly on the first Ctrl-C or SIGTERM, and immediately on the second."""
 
-    def answer(number: int, frame: object) -> None:
+    def on_signal(number: int, frame: object) -> None:
         if run._stop.is_set():
             raise KeyboardInterrupt
-        run._progress.note("Stopping; what is finished is kept. Once more to stop at once.")
+        run._progress.note("Stopping. Finished files are kept. Press Ctrl-C again to stop immediately.")
         run.stop()
 
     if threading.current_thread() is not threading.main_thread():
         yield
         return
     signals = (signal.SIGINT, signal.SIGTERM)
-    before = [signal.signal(number, answer) for number in signals]
+    before = [signal.signal(number, on_signal) for number in signals]
     try:
         yield
     finally:

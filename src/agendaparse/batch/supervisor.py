@@ -1,4 +1,4 @@
-"""The warden: runs calls in a process of their own, and ends the process when a call goes over its budget."""
+"""Run calls in a child process, and kill the process if a call exceeds its time or memory limit."""
 
 from __future__ import annotations
 
@@ -21,214 +21,208 @@ from agendaparse.batch.jobs import Budget
 
 T = TypeVar("T")
 
-_GLANCE = 0.05  # seconds between two looks at the memory
-_CENSUS = 1.0  # seconds between two counts of the processes a child has started
+_POLL_SECONDS = 0.05  # between checks of time and memory
+_RESCAN_SECONDS = 1.0  # between searches for the child's subprocesses
 _MB = 1 << 20
-_START = 120.0  # seconds a new process may take to start, on a machine that has too much to do
+_START_SECONDS = 120.0  # time allowed for a child to start, even on an overloaded machine
 
 
 class Killed(Exception):
-    """The process was ended, or ended itself, before the call returned.
+    """The child was killed or died before the call returned.
 
     Attributes:
         reason: "timeout", "memory", "crashed" or "interrupted".
         message: What happened, in a sentence.
         seconds: How long it ran.
-        peak_mb: Most memory it was seen to use.
+        peak_mb: The highest memory use that was observed.
     """
 
     def __init__(self, reason: str, message: str, seconds: float, peak_mb: int) -> None:
-        """Make the exception."""
+        """Store the details."""
         super().__init__(reason, message, seconds, peak_mb)
         self.reason, self.message, self.seconds, self.peak_mb = reason, message, seconds, peak_mb
 
 
-class Warden:
-    """Keeps one child process. Not to be shared by threads, but for `kill`."""
+class Supervisor:
+    """Manages one child process. Only `kill` may be called from another thread."""
 
     def __init__(self, recycle: int = 200, preload: tuple[str, ...] = ()) -> None:
-        """Start nothing yet.
+        """Configure the supervisor. The child starts with the first call.
 
         Args:
-            recycle: Number of calls after which the process is replaced by a new one.
-            preload: Modules it imports when it starts, so that this is counted to no call.
+            recycle: Number of calls after which the child is replaced by a new one.
+            preload: Modules that the child imports at startup, outside any call's time limit.
         """
         self._preload = preload
         self._recycle = recycle
         self._process: subprocess.Popen[bytes] | None = None
-        self._answers: queue.SimpleQueue[Any] = queue.SimpleQueue()
-        self._errors: Any = None
+        self._replies: queue.SimpleQueue[Any] = queue.SimpleQueue()
+        self._stderr: Any = None
         self._calls = 0
         self._stopped = False
 
     def call(self, function: Callable[..., T], *args: object, budget: Budget) -> T:
-        """Call a function in the child.
-
-        Args:
-            function: A function of a module; it and its arguments are pickled.
-            args: Its arguments.
-            budget: What it may use.
-
-        Returns:
-            What it returned.
+        """Call a module-level function in the child, and return its result. The function and arguments are pickled.
 
         Raises:
-            Killed: It went over its budget, or the process died.
-            Exception: What it raised.
+            Killed: The call exceeded its budget, or the process died.
+            Exception: Whatever the function raised.
         """
         if self._process is None or self._process.poll() is not None or self._calls >= self._recycle:
-            self._renew()
+            self._restart()
         process = self._process
         assert process is not None
         assert process.stdin is not None
         self._calls += 1
         started = time.monotonic()
-        peak = 0
         try:
             send(process.stdin, (function, args, budget.seconds))  # type: ignore[arg-type]
         except OSError:
-            raise self._dead(started, peak) from None
-        deadline = started + budget.seconds
-        gauge = _Gauge(process.pid)
+            raise self._crashed(started, 0) from None
+        gauge = _MemoryGauge(process.pid)
+        succeeded, value = self._wait_for_reply(gauge, budget, started)
+        if not succeeded:
+            error, trace = value
+            error.add_note(trace)
+            raise error
+        if gauge.megabytes() > budget.memory_mb // 2:
+            self._calls = self._recycle  # a process does not return memory, so the next call gets a new one
+        result: T = value
+        return result
+
+    def _wait_for_reply(self, gauge: _MemoryGauge, budget: Budget, started: float) -> tuple[bool, Any]:
+        """Wait for the result of a call. Kill the child if it exceeds the budget or the run is interrupted."""
+        peak = 0
         while True:
-            try:
-                answer = self._answers.get(timeout=_GLANCE)
-            except queue.Empty:
-                used = gauge.megabytes()
-                peak = max(peak, used)
-                if self._stopped:
-                    raise self._end("interrupted", "The run was interrupted.", started, peak) from None
-                if used > budget.memory_mb:
-                    text = f"It used {used} MB of memory; {budget.memory_mb} are allowed."
-                    raise self._end("memory", text, started, peak) from None
-                if time.monotonic() > deadline:
-                    text = f"It was not finished after {budget.seconds:g} seconds."
-                    raise self._end("timeout", text, started, peak) from None
-                continue
-            if answer is None:
-                raise self._dead(started, peak)
-            fine, value = answer
-            if not fine:
-                error, trace = value
-                error.add_note(trace)
-                raise error
-            result: T = value
-            if gauge.megabytes() > budget.memory_mb // 2:
-                self._calls = self._recycle  # it does not give its memory back
-            return result
+            with contextlib.suppress(queue.Empty):
+                reply: tuple[bool, Any] | None = self._replies.get(timeout=_POLL_SECONDS)
+                if reply is None:
+                    raise self._crashed(started, peak)
+                return reply
+            used = gauge.megabytes()
+            peak = max(peak, used)
+            if self._stopped:
+                raise self._abort("interrupted", "The run was interrupted.", started, peak)
+            if used > budget.memory_mb:
+                text = f"It used {used} MB of memory; the limit is {budget.memory_mb} MB."
+                raise self._abort("memory", text, started, peak)
+            if time.monotonic() - started > budget.seconds:
+                raise self._abort("timeout", f"It was not finished after {budget.seconds:g} seconds.", started, peak)
 
     def kill(self) -> None:
-        """End the process and refuse further calls; may be called from another thread."""
+        """Interrupt the running call and refuse to start a new child. This may be called from another thread."""
         self._stopped = True
 
     def close(self) -> None:
-        """End the process."""
+        """Stop the child."""
         process, self._process = self._process, None
         if process is not None:
-            _end(process)
-        if self._errors is not None:
-            self._errors.close()
-            self._errors = None
+            _kill_group(process)
+        if self._stderr is not None:
+            self._stderr.close()
+            self._stderr = None
 
-    def _renew(self) -> None:
+    def _restart(self) -> None:
         self.close()
         if self._stopped:
             raise Killed("interrupted", "The run was interrupted.", 0.0, 0)
-        self._errors = tempfile.TemporaryFile()  # noqa: SIM115 (closed with the process)
+        self._stderr = tempfile.TemporaryFile()  # noqa: SIM115 (closed with the process)
         self._process = subprocess.Popen(
-            [sys.executable, "-P", "-m", "agendaparse.batch.child", *self._preload],  # -P: not the current folder
+            [sys.executable, "-P", "-m", "agendaparse.batch.child", *self._preload],  # -P: ignore the current folder
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
-            stderr=self._errors,
+            stderr=self._stderr,
             env={**os.environ, "PYTHONPATH": os.pathsep.join(path for path in sys.path if path)},
-            start_new_session=True,  # its own group, so that what it starts is ended with it
+            start_new_session=True,  # its own process group, so that its subprocesses are killed with it
         )
         self._calls = 0
-        self._answers = queue.SimpleQueue()
-        threading.Thread(target=_listen, args=(self._process.stdout, self._answers), daemon=True).start()
+        self._replies = queue.SimpleQueue()
+        threading.Thread(target=_forward_replies, args=(self._process.stdout, self._replies), daemon=True).start()
         started = time.monotonic()
         try:
-            if self._answers.get(timeout=_START) != READY:
-                raise self._dead(started, 0)
+            if self._replies.get(timeout=_START_SECONDS) != READY:
+                raise self._crashed(started, 0)
         except queue.Empty:
-            raise self._end("crashed", f"Its process did not start in {_START:g} seconds.", started, 0) from None
+            raise self._abort(
+                "crashed", f"Its process did not start in {_START_SECONDS:g} seconds.", started, 0
+            ) from None
 
-    def _end(self, reason: str, message: str, started: float, peak: int) -> Killed:
+    def _abort(self, reason: str, message: str, started: float, peak: int) -> Killed:
         self.close()
         return Killed(reason, message, time.monotonic() - started, peak)
 
-    def _dead(self, started: float, peak: int) -> Killed:
+    def _crashed(self, started: float, peak: int) -> Killed:
         process, code, last = self._process, None, ""
         if process is not None:
             with contextlib.suppress(subprocess.TimeoutExpired):
                 code = process.wait(5)
-        if self._errors is not None:
-            self._errors.seek(max(0, self._errors.seek(0, os.SEEK_END) - 4000))
-            lines = self._errors.read().decode(errors="replace").strip().splitlines()
+        if self._stderr is not None:
+            self._stderr.seek(max(0, self._stderr.seek(0, os.SEEK_END) - 4000))
+            lines = self._stderr.read().decode(errors="replace").strip().splitlines()
             last = next((line for line in lines if line.startswith("Fatal")), lines[-1] if lines else "")
-        text = f"Its process died with {_cause(code)}{': ' + last if last else ''}."
-        return self._end("crashed", text, started, peak)
+        text = f"Its process died with {_exit_cause(code)}{': ' + last if last else ''}."
+        return self._abort("crashed", text, started, peak)
 
 
-class _Gauge:
-    """The memory of a process and of those it started."""
+class _MemoryGauge:
+    """Measures the resident memory of a process and its descendants."""
 
     def __init__(self, pid: int) -> None:
         self._pid = pid
         self._all: list[psutil.Process] = []
-        self._counted = float("-inf")
+        self._scanned_at = float("-inf")
 
     def megabytes(self) -> int:
         now = time.monotonic()
         total = 0
         with contextlib.suppress(psutil.Error):
-            if now - self._counted > _CENSUS:
+            if now - self._scanned_at > _RESCAN_SECONDS:
                 process = psutil.Process(self._pid)
                 self._all = [process, *process.children(recursive=True)]
-                self._counted = now
+                self._scanned_at = now
         for process in self._all:
             with contextlib.suppress(psutil.Error):
                 total += process.memory_info().rss
         return int(total // _MB)
 
 
-_all: set[Warden] = set()
-_mine = threading.local()
+_all: set[Supervisor] = set()
+_local = threading.local()
 
 
-def my_warden(recycle: int, preload: tuple[str, ...] = ()) -> Warden:
-    """The warden of this thread, made on first use with what `Warden` takes."""
-    warden: Warden | None = getattr(_mine, "warden", None)
-    if warden is None or warden not in _all or warden._stopped:
-        warden = _mine.warden = Warden(recycle, preload)
-        _all.add(warden)
-    return warden
+def thread_supervisor(recycle: int, preload: tuple[str, ...] = ()) -> Supervisor:
+    """Return the current thread's supervisor, creating it on first use."""
+    supervisor: Supervisor | None = getattr(_local, "warden", None)
+    if supervisor is None or supervisor not in _all or supervisor._stopped:
+        supervisor = _local.warden = Supervisor(recycle, preload)
+        _all.add(supervisor)
+    return supervisor
 
 
 def stop_all() -> None:
-    """End the children of all threads; calls that run raise `Killed` with the reason "interrupted"."""
-    for warden in list(_all):
-        warden.kill()
+    """Interrupt the children of all threads. Running calls raise `Killed` with the reason "interrupted"."""
+    for supervisor in list(_all):
+        supervisor.kill()
 
 
 def close_all() -> None:
-    """End all idle children, after the threads that used them."""
+    """Stop all children. The threads that used them must have finished."""
     while _all:
         _all.pop().close()
 
 
-def _listen(stream: Any, answers: queue.SimpleQueue[Any]) -> None:
-    """Pass on what the child says; None when it is gone."""
+def _forward_replies(stream: Any, replies: queue.SimpleQueue[Any]) -> None:
+    """Put the child's messages on a queue, followed by None when it exits."""
     try:
         while True:
-            answers.put(receive(stream))
+            replies.put(receive(stream))
     except Exception:
-        answers.put(None)
+        replies.put(None)
     finally:
         stream.close()
 
 
-def _end(process: subprocess.Popen[bytes]) -> None:
+def _kill_group(process: subprocess.Popen[bytes]) -> None:
     with contextlib.suppress(OSError):
         if process.stdin is not None:
             process.stdin.close()
@@ -240,7 +234,7 @@ def _end(process: subprocess.Popen[bytes]) -> None:
     process.wait()
 
 
-def _cause(code: int | None) -> str:
+def _exit_cause(code: int | None) -> str:
     if code is None:
         return "an unknown cause"
     if code < 0:

@@ -1,4 +1,4 @@
-"""The unit of work: one file, from its bytes to its JSON in the archive. The same on every engine."""
+"""The functions that workers run, on every engine: hash, parse, commit and link."""
 
 from __future__ import annotations
 
@@ -10,11 +10,11 @@ from typing import Any
 
 from agendaparse.archive.build.collect import Row
 from agendaparse.archive.build.writer import set_council, write_chunk
-from agendaparse.archive.inputs.sources import Found, digest, fetch
+from agendaparse.archive.inputs.sources import FoundFile, digest, fetch
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import Store, compress, json_name, staged_name
 from agendaparse.batch.jobs import Budget, Job, Outcome, Setup, file_id
-from agendaparse.batch.supervisor import Killed, Warden, my_warden
+from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
 from agendaparse.errors import AgendaParseError, DamagedError, EncryptedError, NotAPdfError, SourceError
 from agendaparse.readers import FORMS
 
@@ -28,11 +28,11 @@ _REASONS: tuple[tuple[type[BaseException], str], ...] = (
 _REMEDIES = {
     "timeout": "Run again with --retry-failed and a longer --timeout.",
     "memory": "Run again with --retry-failed and more --memory.",
-    "crashed": "Report it with the file and the version: its parser must not crash.",
-    "defect": "Report it with the file and the version: it is a defect of agendaparse.",
+    "crashed": "This is a bug in agendaparse. Please report it, with the file and the version.",
+    "defect": "This is a bug in agendaparse. Please report it, with the file and the version.",
 }
-_FORMS = {media_type: form for form, media_type in FORMS.items()}
-_MODULES = {
+_FORMAT_BY_MEDIA_TYPE = {media_type: form for form, media_type in FORMS.items()}
+_PRELOADED_MODULES = {
     "agendaparse.api:parse": (
         "agendaparse.api",
         "agendaparse.readers.pdf",
@@ -46,24 +46,19 @@ _UNBOUNDED = Budget(seconds=86_400.0, memory_mb=1 << 20)
 
 
 def process(job: Job, setup: Setup, attempt: int = 1) -> Outcome:
-    """Parse a file in a process of its own, under its budget, and record what became of it.
-
-    What is finished is in the archive's staging folder before this returns.
+    """Parse a file in the supervised child process. The outcome is in the staging folder before this returns.
 
     Args:
         job: The file.
-        setup: What the run's jobs share.
-        attempt: 1, or 2 when it is tried once more.
-
-    Returns:
-        What became of it.
+        setup: The run's settings.
+        attempt: 1, or 2 for the retry.
 
     Raises:
         Killed: The run was interrupted.
         SourceError: The archive could not be written.
     """
     try:
-        return _warden(setup).call(parse_job, job, setup, attempt, budget=setup.budget)
+        return _supervisor(setup).call(parse_job, job, setup, attempt, budget=setup.budget)
     except Killed as kill:
         if kill.reason == "interrupted":
             raise
@@ -76,51 +71,36 @@ def process(job: Job, setup: Setup, attempt: int = 1) -> Outcome:
 
 
 def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome:
-    """Parse a file here, and write its JSON and its outcome to the archive.
-
-    Args:
-        job: The file.
-        setup: What the run's jobs share.
-        attempt: 1, or 2 when it is tried once more.
-
-    Returns:
-        What became of it.
-    """
+    """Parse a file in the current process, and write its JSON and outcome to the archive."""
     started = time.monotonic()
     try:
         corrected = {"corrections": setup.corrections} if job.pack in setup.corrections else {}
         profiled = {"profile": setup.profile} if setup.profile else {}
-        pack = _parser(setup.parser)(fetch(job.source, job.name), ocr=setup.ocr, **corrected, **profiled)
-        text = compress(pack.to_json())
+        pack = _import_parser(setup.parser)(fetch(job.source, job.name), ocr=setup.ocr, **corrected, **profiled)
+        data = compress(pack.to_json())
     except Exception as error:
         outcome = _failed(job, setup, error)
     else:
         sha = pack.source.sha256  # the file may have changed since it was found
-        job = job if sha == job.pack else _changed(job, sha)
+        job = job if sha == job.pack else _with_hash(job, sha)
         version = setup.version_for(sha if corrected else None)
-        setup.store.write(json_name(sha, version), text)
-        form = _FORMS.get(pack.source.media_type)
-        pictured = form == "pdf" and any(doubt.code == "no-text-layer" for doubt in pack.diagnostics)
+        setup.store.write(json_name(sha, version), data)
+        form = _FORMAT_BY_MEDIA_TYPE.get(pack.source.media_type)
+        pictured = form == "pdf" and any(diagnostic.code == "no-text-layer" for diagnostic in pack.diagnostics)
         outcome = Outcome(
             job, "parsed", version, pages=pack.source.page_count, form=form, pictured=pictured,
             needs_review=None if pack.quality is None else pack.quality.needs_review,
         )  # fmt: skip
-    outcome = _measured(outcome, attempt, time.monotonic() - started)
+    outcome = _with_measurements(outcome, attempt, time.monotonic() - started)
     setup.store.write(staged_name(job.id), outcome.to_json())
     return outcome
 
 
 def commit(setup: Setup, chunk: str, outcomes: list[Outcome], replaces: tuple[str, ...] = ()) -> list[str]:
-    """Write finished files as a chunk of the archive, in the process that parses.
-
-    Args:
-        setup: What the run's jobs share.
-        chunk: Name of the chunk.
-        outcomes: The finished files.
-        replaces: Chunks whose place it takes.
+    """Write finished files as a chunk, in the child process, and clear them from the staging folder.
 
     Returns:
-        Ids of files whose JSON is damaged; they have to be parsed again.
+        The ids of files whose JSON is damaged. They must be parsed again.
     """
     rows: list[Row] = []
     for outcome in outcomes:
@@ -129,24 +109,24 @@ def commit(setup: Setup, chunk: str, outcomes: list[Outcome], replaces: tuple[st
             row["json"] = json_name(outcome.job.pack, outcome.version)
             row["council"] = setup.council
         rows.append(row)
-    lost = _warden(setup).call(write_chunk, setup.store, chunk, rows, replaces, setup.run, budget=_UNBOUNDED)
+    lost = _supervisor(setup).call(write_chunk, setup.store, chunk, rows, replaces, setup.run, budget=_UNBOUNDED)
     for outcome in outcomes:
         setup.store.remove(staged_name(outcome.job.id))
     return lost
 
 
 def reassign(setup: Setup, files: list[str]) -> None:
-    """File stored papers under the council that the user names, without parsing them again."""
-    _warden(setup).call(set_council, setup.store, files, setup.council, setup.run, budget=_UNBOUNDED)
+    """Set the user's council on stored papers, without parsing them again."""
+    _supervisor(setup).call(set_council, setup.store, files, setup.council, setup.run, budget=_UNBOUNDED)
 
 
 def link(setup: Setup) -> int:
-    """Bring the links between documents up to date, in the process that parses."""
-    return _warden(setup).call(update_links, setup.store, setup.run, budget=_UNBOUNDED)
+    """Update the links between documents, in the child process."""
+    return _supervisor(setup).call(update_links, setup.store, setup.run, budget=_UNBOUNDED)
 
 
-def digests(found: list[Found]) -> list[str | SourceError]:
-    """Hash files; for those that cannot be read, say why."""
+def hash_files(found: list[FoundFile]) -> list[str | SourceError]:
+    """Return the hash of each file, or the error if it cannot be read."""
     results: list[str | SourceError] = []
     for file in found:
         try:
@@ -156,8 +136,8 @@ def digests(found: list[Found]) -> list[str | SourceError]:
     return results
 
 
-def staged(store: Store) -> dict[str, Outcome]:
-    """Read what an interrupted run had finished: file id → its outcome."""
+def read_staged(store: Store) -> dict[str, Outcome]:
+    """Read the outcomes that an interrupted run left, by file id."""
     outcomes: dict[str, Outcome] = {}
     for name in store.names("staging"):
         try:
@@ -169,16 +149,18 @@ def staged(store: Store) -> dict[str, Outcome]:
     return outcomes
 
 
-def unreadable(found: Found, error: SourceError | None = None) -> Outcome:
-    """The outcome of a file that is not handed to a worker because it cannot be read at all."""
+def unreadable_outcome(found: FoundFile, error: SourceError | None = None) -> Outcome:
+    """Return the outcome for a file that cannot be read, and so never reaches a worker."""
     job = Job(file_id(found.source, None), found.source, found.name, None, found.size, found.modified)
-    remedy = error.remedy if error else "Look at the file; if it is sound, unpack or copy it and run again."
+    remedy = (
+        error.remedy if error else "Check that the file exists and opens. If it does, unpack or copy it and run again."
+    )
     message = str(error) if error else found.message
     return Outcome(job, "failed", reason=found.reason or "unreadable", message=message, remedy=remedy)
 
 
-def _warden(setup: Setup) -> Warden:
-    return my_warden(setup.recycle, ("agendaparse.batch.work", *_MODULES.get(setup.parser, ())))
+def _supervisor(setup: Setup) -> Supervisor:
+    return thread_supervisor(setup.recycle, ("agendaparse.batch.work", *_PRELOADED_MODULES.get(setup.parser, ())))
 
 
 def _failed(job: Job, setup: Setup, error: Exception) -> Outcome:
@@ -191,16 +173,16 @@ def _failed(job: Job, setup: Setup, error: Exception) -> Outcome:
     return Outcome(job, "failed", setup.version, reason, message, _REMEDIES[reason])
 
 
-def _measured(outcome: Outcome, attempt: int, seconds: float) -> Outcome:
+def _with_measurements(outcome: Outcome, attempt: int, seconds: float) -> Outcome:
     return replace(outcome, attempts=attempt, seconds=round(seconds, 3), peak_mb=_peak_mb())
 
 
-def _changed(job: Job, sha: str) -> Job:
+def _with_hash(job: Job, sha: str) -> Job:
     return replace(job, id=file_id(job.source, sha), pack=sha)
 
 
 def _peak_mb() -> int | None:
-    """Most memory this process has used so far."""
+    """Peak memory of this process so far."""
     if sys.platform == "win32":
         return None
     import resource
@@ -209,6 +191,6 @@ def _peak_mb() -> int | None:
     return int(used >> 20) if sys.platform == "darwin" else int(used >> 10)
 
 
-def _parser(name: str) -> Any:
+def _import_parser(name: str) -> Any:
     module, _, function = name.partition(":")
     return getattr(import_module(module), function)

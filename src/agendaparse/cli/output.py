@@ -112,9 +112,9 @@ class Output:
         if target is None:
             yield sys.stdout
             return
-        from agendaparse.exporters.whole import whole_file
+        from agendaparse.exporters.atomic import atomic_write
 
-        with whole_file(target) as draft, draft.open("w", encoding="utf-8", newline="") as file:
+        with atomic_write(target) as draft, draft.open("w", encoding="utf-8", newline="") as file:
             yield file
 
     @contextmanager

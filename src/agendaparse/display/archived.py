@@ -13,7 +13,7 @@ from lxml.html.builder import E
 from agendaparse.archive.query.history import RagHistory
 from agendaparse.archive.query.meetings import ArchivedMeeting
 from agendaparse.archive.query.people import ArchivedPerson
-from agendaparse.archive.query.results import Listing, Shown
+from agendaparse.archive.query.results import NotebookDisplay, ResultList
 from agendaparse.archive.query.search import Hit
 from agendaparse.archive.reader import Archive
 from agendaparse.display.parts import ATTENDED, DECISIONS, Mark, joined, page_name
@@ -24,13 +24,13 @@ from agendaparse.models.rag import RagStatus
 TEXT = 400  # letters of a text that a table shows
 
 
-def to_html(shown: Shown) -> str:
+def to_html(shown: NotebookDisplay) -> str:
     """Show something of an archive as HTML."""
     return markup(_view(shown))
 
 
 @singledispatch
-def _view(shown: Shown) -> HtmlElement:
+def _view(shown: NotebookDisplay) -> HtmlElement:
     raise TypeError(f"{type(shown).__name__} has no table")
 
 
@@ -47,7 +47,7 @@ def _archive(archive: Archive) -> HtmlElement:
 
 
 @_view.register
-def _listing(found: Listing) -> HtmlElement:  # type: ignore[type-arg]
+def _listing(found: ResultList) -> HtmlElement:  # type: ignore[type-arg]
     if not found:
         return E.p("Nothing was found.")
     if isinstance(found[0], Hit):

@@ -1,1 +1,1 @@
-"""The ways out: a pack, or a part of it, in other forms."""
+"""Exporters: write a pack or an archive as Markdown, CSV, Excel, SQLite, JSON Lines or a data frame."""

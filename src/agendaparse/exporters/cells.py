@@ -1,4 +1,4 @@
-"""Values as they go into a cell of a spreadsheet: flat, and never a formula."""
+"""Convert values to spreadsheet cells, with protection against formula injection."""
 
 from __future__ import annotations
 
@@ -10,21 +10,14 @@ from typing import IO, Any, Final
 
 from agendaparse.grammar import lazy_regex as regex
 
-DANGEROUS: Final = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
-"""What a spreadsheet may take for the beginning of a formula; full-width forms are taken so in some languages."""
+FORMULA_PREFIXES: Final = ("=", "+", "-", "@", "\t", "\r", "\n", "＝", "＋", "－", "＠")
+"""Characters that can start a formula. The full-width forms do so in some locales."""
 
-_FIGURE = regex.compile(r"[+-]\s?[£$€]?(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?:\.[0-9]+)?\s?%?")
+_SIGNED_NUMBER = regex.compile(r"[+-]\s?[£$€]?(?:[0-9]{1,3}(?:,[0-9]{3})+|[0-9]+)(?:\.[0-9]+)?\s?%?")
 
 
 def flat(value: Any) -> str | int | float | bool | None:
-    """Put a value of an archive's table into one cell.
-
-    Args:
-        value: Text, number, yes or no, date, list or null.
-
-    Returns:
-        Text, numbers and null as they are; dates in ISO form; lists and their records as JSON.
-    """
+    """Convert an archive value to a scalar: dates and times to ISO text, and lists to JSON."""
     if value is None or isinstance(value, str | bool | int | float):
         return value
     if isinstance(value, dt.date | dt.time):
@@ -32,41 +25,33 @@ def flat(value: Any) -> str | int | float | bool | None:
     return json.dumps(value, ensure_ascii=False, default=str)
 
 
-def neutralise(text: str) -> str:
-    """Keep a spreadsheet from running a text as a formula.
-
-    Args:
-        text: Any text, such as a title somebody printed into a pack.
-
-    Returns:
-        The text, behind an apostrophe when it begins, spaces aside, like a formula. Figures ("-2.3", "+4%",
-        "-£1,200") stay as they are.
-    """
-    if not text.startswith(DANGEROUS) and not text.lstrip().startswith(DANGEROUS):
+def escape_formula(text: str) -> str:
+    """Prefix an apostrophe to text that a spreadsheet could run as a formula. Numbers such as "-2.3" are unchanged."""
+    if not text.startswith(FORMULA_PREFIXES) and not text.lstrip().startswith(FORMULA_PREFIXES):
         return text
-    return text if _FIGURE.fullmatch(text) else f"'{text}"
+    return text if _SIGNED_NUMBER.fullmatch(text) else f"'{text}"
 
 
-def safe(value: Any) -> str | int | float | bool | None:
-    """Put a value into one cell of a spreadsheet, as no formula."""
+def safe_cell(value: Any) -> str | int | float | bool | None:
+    """Convert a value to a scalar that a spreadsheet will not run as a formula."""
     cell = flat(value)
-    return neutralise(cell) if isinstance(cell, str) else cell
+    return escape_formula(cell) if isinstance(cell, str) else cell
 
 
 def write_rows(file: IO[str], rows: Iterable[Iterable[Any]]) -> None:
-    """Write rows as CSV, every text in quotation marks and no text a formula.
+    """Write rows as CSV, with all text quoted and formulas escaped.
 
     Args:
-        file: Where to write them, opened with `newline=""`.
-        rows: The rows, the names of the columns first.
+        file: A file opened with `newline=""`.
+        rows: The header row, followed by the data.
     """
-    # In countries whose separator is ";" a bare text would fall into cells, the second of which could be a formula.
+    # Where the list separator is ";", unquoted text could be split, and its second cell could be a formula.
     writer = csv.writer(file, quoting=csv.QUOTE_NONNUMERIC)
-    writer.writerows([_written(value) for value in row] for row in rows)
+    writer.writerows([_csv_value(value) for value in row] for row in rows)
 
 
-def _written(value: Any) -> str | int | float:
-    cell = safe(value)
+def _csv_value(value: Any) -> str | int | float:
+    cell = safe_cell(value)
     if cell is None:
         return ""
     return str(cell).lower() if isinstance(cell, bool) else cell

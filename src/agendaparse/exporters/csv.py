@@ -6,23 +6,24 @@ from collections.abc import Iterator
 from itertools import chain
 from pathlib import Path
 
-from agendaparse.archive.definitions.content_tables import TABLES
+from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.exporters.atomic import atomic_write
 from agendaparse.exporters.cells import write_rows
 from agendaparse.exporters.printed import printed_tables
 from agendaparse.exporters.rowsets import Rowset, rows
-from agendaparse.exporters.whole import whole_file
 
 
 def write_csv(rowset: Rowset, folder: Path) -> list[Path]:
-    """Write one CSV file per table that has rows.
+    """Write one UTF-8 CSV file for each table that has rows. Lists are JSON, and nulls are empty.
+
+    Each table printed in minutes or reports also gets a file of its own in the subfolder `printed`.
 
     Args:
         rowset: What to write.
-        folder: Where to write it; made when it does not exist. Other files in it stay.
+        folder: The output folder, which is created if necessary. Unrelated files in it are kept.
 
     Returns:
-        The files, UTF-8, with a line of column names. Lists are JSON, nulls are empty. Each table that minutes and
-        reports print is a file of its own in the folder `printed`.
+        The files written.
     """
     folder.mkdir(parents=True, exist_ok=True)
     written: list[Path] = []
@@ -31,9 +32,9 @@ def write_csv(rowset: Rowset, folder: Path) -> list[Path]:
         first = next(found, None)
         target = folder / f"{name}.csv"
         if first is None:
-            target.unlink(missing_ok=True)  # of an earlier export, it would be taken for part of this one
+            target.unlink(missing_ok=True)  # a file left by an earlier export would look like part of this one
             continue
-        with whole_file(target) as draft, draft.open("w", encoding="utf-8", newline="") as file:
+        with atomic_write(target) as temporary, temporary.open("w", encoding="utf-8", newline="") as file:
             cells = ((row[column] for column in table.names) for row in chain([first], found))
             write_rows(file, chain([table.names], cells))
         written.append(target)
@@ -46,6 +47,6 @@ def _write_printed(rowset: Rowset, folder: Path) -> Iterator[Path]:
     for number, (_, _, table) in enumerate(printed_tables(rowset), 1):
         folder.mkdir(exist_ok=True)
         target = folder / f"table-{number:03}.csv"
-        with whole_file(target) as draft, draft.open("w", encoding="utf-8", newline="") as file:
+        with atomic_write(target) as temporary, temporary.open("w", encoding="utf-8", newline="") as file:
             write_rows(file, chain([table.columns] if table.columns else [], table.rows))
         yield target

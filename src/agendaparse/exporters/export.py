@@ -1,4 +1,4 @@
-"""`export`: one way out of an archive or a pack, by name."""
+"""Choose an exporter by the name of its format."""
 
 from __future__ import annotations
 
@@ -19,18 +19,18 @@ FORMS: Final[dict[str, tuple[str, Callable[[Rowset, Path], list[Path]]]]] = {
     "chunks": (".chunks.jsonl", write_chunks),
     "excel": (".xlsx", write_excel),
 }
-"""Form → the ending of its file (or folder), and what writes it."""
+"""Format → the suffix of its file or folder, and its writer."""
 
 
 def export(rowset: Rowset, form: str, target: Path) -> list[Path]:
-    """Write an archive or a pack in another form.
+    """Write an archive or some packs in another format.
 
     Args:
         rowset: What to write.
         form: "sqlite", "csv", "jsonl", "chunks" or "excel".
-        target: The file, or the folder for "csv".
+        target: The output file, or the folder for "csv".
 
     Returns:
-        What was written: never anything but `target`, files in it, or files beside it that begin with its name.
+        The files written: `target`, files inside it, or files beside it that start with its name.
     """
     return FORMS[form][1](rowset, target)

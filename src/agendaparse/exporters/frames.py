@@ -9,19 +9,15 @@ if TYPE_CHECKING:
 
     from agendaparse.models import AgendaPack
 
-ABOUT = ("council", "committee", "date", "agenda_item", "item_title", "table", "period")
-"""Columns that say where a row comes from; the columns of `RagTable.to_frame` follow."""
+CONTEXT_COLUMNS = ("council", "committee", "date", "agenda_item", "item_title", "table", "period")
+"""Columns for the meeting, agenda item and table of a row."""
 
 
 def rag_frame(pack: AgendaPack) -> pd.DataFrame:
-    """Every row of every rated table of a pack in one frame.
+    """Return the rows of all RAG tables of a pack as one data frame.
 
-    Args:
-        pack: The parsed pack.
-
-    Returns:
-        One line per row: the meeting (`council`, `committee`, `date`), the agenda item and its title, the table and
-        its period, then the columns of `RagTable.to_frame`. A pack without such tables gives a frame without lines.
+    The columns are `CONTEXT_COLUMNS`, followed by those of `RagTable.to_frame`. A pack without RAG tables gives an
+    empty frame.
 
     Raises:
         ImportError: pandas is not installed.
@@ -33,7 +29,7 @@ def rag_frame(pack: AgendaPack) -> pd.DataFrame:
     for table in pack.rag_tables:
         frame = table.to_frame()
         item = pack.item(table.agenda_item) if table.agenda_item is not None else None
-        about = (
+        context = (
             meeting.council if meeting else None,
             meeting.committee if meeting else None,
             meeting.date if meeting else None,
@@ -42,12 +38,12 @@ def rag_frame(pack: AgendaPack) -> pd.DataFrame:
             table.title,
             table.period,
         )
-        for place, (name, value) in enumerate(zip(ABOUT, about, strict=True)):
-            frame.insert(place, name, [value] * len(frame))
+        for position, (name, value) in enumerate(zip(CONTEXT_COLUMNS, context, strict=True)):
+            frame.insert(position, name, [value] * len(frame))
         frames.append(frame)
     if not frames:
         empty = RagTable().to_frame()
-        return empty.reindex(columns=[*ABOUT, *empty.columns])
+        return empty.reindex(columns=[*CONTEXT_COLUMNS, *empty.columns])
     import pandas as pd
 
     return pd.concat(frames, ignore_index=True)

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
+from agendaparse.exporters.atomic import atomic_write
 from agendaparse.exporters.rowsets import Rowset
-from agendaparse.exporters.whole import whole_file
 from agendaparse.models.chunk import MAX_CHARS
 
 
@@ -31,6 +31,6 @@ def chunk_lines(rowset: Rowset, max_chars: int = MAX_CHARS) -> Iterator[str]:
 
 
 def _write(lines: Iterable[str], target: Path) -> list[Path]:
-    with whole_file(target) as draft, draft.open("w", encoding="utf-8", newline="\n") as file:
+    with atomic_write(target) as temporary, temporary.open("w", encoding="utf-8", newline="\n") as file:
         file.writelines(lines)
     return [target]

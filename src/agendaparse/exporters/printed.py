@@ -1,40 +1,35 @@
-"""The printed tables of an archive or a pack, each to be written as it stands on its page."""
+"""The tables printed in minutes and reports, for exporters that write each one separately."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import islice
 from typing import Final, NamedTuple
 
 from agendaparse.exporters.rowsets import Rowset
 from agendaparse.models import AgendaPack, Table
 
-MOST: Final = 500
-"""Tables that are written one by one; `table_cells` holds all of them."""
+MAX_TABLES: Final = 500
+"""The most tables that are written separately. `table_cells` always has all of them."""
 
 
-class Printed(NamedTuple):
-    """A table, the file it was read from, and what it stands under."""
+class PrintedTable(NamedTuple):
+    """A table, the name of its file, and its title or else that of its minute or report."""
 
     source: str | None
     title: str | None
     table: Table
 
 
-def printed_tables(rowset: Rowset) -> Iterator[Printed]:
-    """Every table of minutes and reports that is no rated table, in printed order, `MOST` at the most."""
-    count = 0
-    for pack in rowset.packs():
-        for printed in _tables(pack):
-            if count == MOST:
-                return
-            count += 1
-            yield printed
+def printed_tables(rowset: Rowset) -> Iterator[PrintedTable]:
+    """Return the first `MAX_TABLES` tables of minutes and reports, in printed order. RAG tables are not included."""
+    return islice((printed for pack in rowset.packs() for printed in _tables(pack)), MAX_TABLES)
 
 
-def _tables(pack: AgendaPack) -> Iterator[Printed]:
+def _tables(pack: AgendaPack) -> Iterator[PrintedTable]:
     name = pack.source.name
     for minutes in pack.minutes:
         for item in minutes.items:
-            yield from (Printed(name, table.title or item.title, table) for table in item.tables)
+            yield from (PrintedTable(name, table.title or item.title, table) for table in item.tables)
     for report in pack.reports:
-        yield from (Printed(name, table.title or report.title, table) for table in report.tables)
+        yield from (PrintedTable(name, table.title or report.title, table) for table in report.tables)

@@ -1,4 +1,4 @@
-"""What is exported: the rows of an archive, or of one pack, table by table and batch by batch."""
+"""The input of exporters: the rows of an archive or of some packs, behind one interface."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ from typing import TYPE_CHECKING, Any, Protocol
 
 import pyarrow as pa
 
-from agendaparse.archive.build.meeting_context import setting_of
-from agendaparse.archive.build.rows import tables_of, to_arrow
-from agendaparse.archive.names import SHORT
-from agendaparse.archive.query.tables import each_meeting
+from agendaparse.archive.build.meeting_context import context_of
+from agendaparse.archive.build.rows import file_columns, tables_of, to_arrow
+from agendaparse.archive.names import ID_HASH_CHARS
+from agendaparse.archive.query.tables import combine_meetings
 from agendaparse.models import AgendaPack, TextChunk
 
 if TYPE_CHECKING:
@@ -27,7 +27,7 @@ class Rowset(Protocol):
         """The rows of a table, batch by batch."""
 
     def packs(self) -> Iterator[AgendaPack]:
-        """The packs whole, one after the other."""
+        """The full results, one pack at a time."""
 
     def chunks(self, max_chars: int) -> Iterator[TextChunk]:
         """The text of the packs, cut for search and retrieval."""
@@ -44,7 +44,7 @@ class ArchiveRows:
         return self.archive.tables[table].batches()
 
     def packs(self) -> Iterator[AgendaPack]:
-        """The packs whole, one after the other."""
+        """The full results, one pack at a time."""
         return self.archive.packs()
 
     def chunks(self, max_chars: int) -> Iterator[TextChunk]:
@@ -53,34 +53,30 @@ class ArchiveRows:
 
 
 class PackRows:
-    """The rows of some packs, as an archive that holds nothing else would have them."""
+    """The rows that an archive of only these packs would have."""
 
     def __init__(self, *packs: AgendaPack) -> None:
-        """Make all rows of the packs; one that was given twice counts once."""
+        """Build the rows of the packs. A pack that is given twice is included once."""
         self._packs = {pack.source.sha256: pack for pack in packs}
-        self._tables = [self._made(pack) for pack in self._packs.values()]
+        self._tables = [self._build_tables(pack) for pack in self._packs.values()]
 
-    def _made(self, pack: AgendaPack) -> dict[str, pa.Table]:
-        source, setting = pack.source, setting_of(pack)
-        about: Row = {
-            "id": source.sha256[:SHORT],
+    def _build_tables(self, pack: AgendaPack) -> dict[str, pa.Table]:
+        source, context = pack.source, context_of(pack)
+        file_row: Row = {
+            "id": source.sha256[:ID_HASH_CHARS],
             "pack": source.sha256,
             "source": source.name,
             "name": source.name,
             "status": "parsed",
-            "pages": source.page_count,
-            "text_layer": source.text_layer,
-            "language": source.language,
-            "producer": source.producer,
-            "meeting": setting.key or (f"{source.sha256[:SHORT]}/meeting" if pack.meeting else None),
+            **file_columns(pack, context),
         }
-        return {"files": to_arrow("files", [about]), **tables_of(pack, setting)}
+        return {"files": to_arrow("files", [file_row]), **tables_of(pack, context)}
 
     def batches(self, table: str) -> Iterator[pa.RecordBatch]:
         """The rows of a table."""
         if table == "meetings":
-            told = [tables[table] for tables in self._tables if table in tables]
-            return iter(each_meeting(pa.concat_tables(told)).to_batches() if told else [])
+            meetings = [tables[table] for tables in self._tables if table in tables]
+            return iter(combine_meetings(pa.concat_tables(meetings)).to_batches() if meetings else [])
         return (batch for tables in self._tables if table in tables for batch in tables[table].to_batches())
 
     def packs(self) -> Iterator[AgendaPack]:

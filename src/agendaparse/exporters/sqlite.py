@@ -1,4 +1,4 @@
-"""A SQLite file that opens in Datasette: foreign keys, full-text search, and names to read instead of keys."""
+"""Export to SQLite for Datasette, with foreign keys, full-text indexes and row labels."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from typing import Any, Final
 import pyarrow as pa
 
 from agendaparse.archive.definitions.columns import ArchiveTable, Column
-from agendaparse.archive.definitions.content_tables import TABLES
+from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.errors import SourceError
+from agendaparse.exporters.atomic import atomic_write
 from agendaparse.exporters.cells import flat
 from agendaparse.exporters.rowsets import Rowset, rows
-from agendaparse.exporters.whole import whole_file
 
-SEARCHED: Final = {
+FULL_TEXT_COLUMNS: Final = {
     "agenda_items": ("title", "description"),
     "minutes": ("title", "text"),
     "resolutions": ("text",),
@@ -32,59 +32,59 @@ SEARCHED: Final = {
 }
 """Table → columns of its full-text index."""
 
-# Datasette shows the column `title` (or `name`) of a row that another points to.
+# Datasette labels a foreign key with the column `title` (or `name`) of the row it refers to.
 LABELS: Final = {
     "meetings": "coalesce(committee, council, 'Meeting') || coalesce(', ' || meeting_date, '')",
     "motions": "coalesce(substr(text, 1, 80), kind || ' motion')",
 }
-"""Table → expression of a column `title` that is made for it."""
+"""Table → SQL expression for its generated column `title`."""
 
 _INDEXED: Final = ("pack", "meeting_key", "meeting_date", "person_key", "ref", "code", "kind")
-_TOKENS: Final = "porter unicode61 remove_diacritics 2"
+_TOKENIZER: Final = "porter unicode61 remove_diacritics 2"
 
 
 def write_sqlite(rowset: Rowset, target: Path) -> list[Path]:
-    """Write everything into a SQLite file, and beside it what Datasette wants to know of it.
+    """Write all tables to a SQLite file, and Datasette's metadata beside it.
 
     Args:
         rowset: What to write.
-        target: The file; one that is there is replaced.
+        target: The output file, which is replaced if it exists.
 
     Returns:
-        The file, and `NAME.metadata.json`.
+        The database and `NAME.metadata.json`.
 
     Raises:
-        SourceError: It cannot be written.
+        SourceError: A file cannot be written.
     """
     try:
-        return _written(rowset, target)
+        return _write_database(rowset, target)
     except sqlite3.OperationalError as error:
         raise SourceError.for_writing(target, error) from error
 
 
-def _written(rowset: Rowset, target: Path) -> list[Path]:
-    with whole_file(target) as draft, closing(sqlite3.connect(draft, isolation_level=None)) as db:
-        db.execute("pragma journal_mode = off")  # a draft that is broken off is thrown away
+def _write_database(rowset: Rowset, target: Path) -> list[Path]:
+    with atomic_write(target) as temporary, closing(sqlite3.connect(temporary, isolation_level=None)) as db:
+        db.execute("pragma journal_mode = off")  # the temporary file is discarded on failure
         db.execute("pragma synchronous = off")
         db.execute("begin")
         db.execute(_PACKS)
         for table in TABLES.values():
             db.execute(_create(table))
-            marks = ", ".join("?" * len(table.columns))
-            columns = ", ".join(map(_name, table.names))
-            insert = f"insert or replace into {_name(table.name)} ({columns}) values ({marks})"
-            for some in _portions(rows(rowset, table.name)):
-                db.executemany(insert, ([_value(row[name]) for name in table.names] for row in some))
+            placeholders = ", ".join("?" * len(table.columns))
+            columns = ", ".join(map(_quoted, table.names))
+            insert = f"insert or replace into {_quoted(table.name)} ({columns}) values ({placeholders})"
+            for batch in _batched(rows(rowset, table.name)):
+                db.executemany(insert, ([_value(row[name]) for name in table.names] for row in batch))
         db.execute(_FILL_PACKS)
         for table in TABLES.values():
             for statement in _indexes(table):
                 db.execute(statement)
         db.execute("commit")
         db.execute("analyze")
-    notes = target.with_name(f"{target.stem}.metadata.json")
-    with whole_file(notes) as draft:
-        draft.write_text(json.dumps(_metadata(target.stem), indent=2, ensure_ascii=False) + "\n", encoding="utf-8")
-    return [target, notes]
+    metadata = target.with_name(f"{target.stem}.metadata.json")
+    with atomic_write(metadata) as temporary:
+        temporary.write_text(json.dumps(_metadata(target.stem), indent=2, ensure_ascii=False) + "\n", encoding="utf-8")
+    return [target, metadata]
 
 
 _PACKS = """
@@ -106,18 +106,18 @@ def _create(table: ArchiveTable) -> str:
     lines = [_column(column) for column in table.columns]
     if table.name in LABELS:
         lines.append(f"title text generated always as ({LABELS[table.name]}) stored")
-    return f"create table {_name(table.name)} (\n    {(',' + chr(10) + '    ').join(lines)}\n)"
+    return f"create table {_quoted(table.name)} (\n    {(',' + chr(10) + '    ').join(lines)}\n)"
 
 
 def _column(column: Column) -> str:
-    line = f"{_name(column.name)} {_type(column.type)}"
+    line = f"{_quoted(column.name)} {_type(column.type)}"
     if column.name == "id":
         line += " primary key"
     elif column.name in ("pack", "to_pack"):
         line += " references packs (id)"
     elif column.references:
         owner, _, key = column.references.partition(".")
-        line += f" references {_name(owner)} ({key})"
+        line += f" references {_quoted(owner)} ({key})"
     return line
 
 
@@ -128,16 +128,16 @@ def _type(kind: pa.DataType) -> str:
 
 
 def _indexes(table: ArchiveTable) -> Iterator[str]:
-    name = _name(table.name)
+    name = _quoted(table.name)
     for column in table.columns:
         if column.references or column.name in _INDEXED:
-            yield f"create index {_name(f'{table.name}_{column.name}')} on {name} ({_name(column.name)})"
-    if searched := SEARCHED.get(table.name):
-        # Datasette finds the index of a table by the very words content="...".
-        index = _name(f"{table.name}_fts")
+            yield f"create index {_quoted(f'{table.name}_{column.name}')} on {name} ({_quoted(column.name)})"
+    if searched := FULL_TEXT_COLUMNS.get(table.name):
+        # Datasette finds the index of a table by the exact text content="...".
+        index = _quoted(f"{table.name}_fts")
         yield (
             f'create virtual table {index} using fts5 ({", ".join(searched)}, content="{table.name}", '
-            f"tokenize='{_TOKENS}')"
+            f"tokenize='{_TOKENIZER}')"
         )
         yield f"insert into {index} ({index}) values ('rebuild')"
 
@@ -154,22 +154,22 @@ def _metadata(database: str) -> dict[str, Any]:
     tables["packs"] = {"description": "A document that was parsed.", "label_column": "name"}
     return {
         "title": "Council agenda packs",
-        "description": "Read by agendaparse from the packs that councils publish; every row names its page.",
+        "description": "Parsed by agendaparse from published council papers. Every row cites its page.",
         "databases": {database: {"tables": tables}},
     }
 
 
-def _portions(found: Iterable[dict[str, Any]], size: int = 2_000) -> Iterator[list[dict[str, Any]]]:
-    numbers = iter(found)
-    while some := list(islice(numbers, size)):
-        yield some
+def _batched(found: Iterable[dict[str, Any]], size: int = 2_000) -> Iterator[list[dict[str, Any]]]:
+    iterator = iter(found)
+    while batch := list(islice(iterator, size)):
+        yield batch
 
 
 def _value(value: Any) -> str | int | float | None:
     flattened = flat(value)
-    # A lone surrogate, as damaged fonts give them, is no text to SQLite.
+    # SQLite rejects lone surrogates, which damaged fonts can produce.
     return flattened.encode("utf-8", "replace").decode() if isinstance(flattened, str) else flattened
 
 
-def _name(name: str) -> str:
+def _quoted(name: str) -> str:
     return f'"{name}"'

@@ -1,6 +1,6 @@
-"""A pack that was published as several files, put together: front sheet, minutes, reports and supplements as one.
+"""Merge the results for a pack that was published as several files.
 
-Each file is parsed alone; what is merged here is results, so that no extractor knows of files.
+Each file is parsed on its own and only the results are merged, so no extractor needs to know about files.
 """
 
 from agendaparse.merge.packs import merge_packs

@@ -1,4 +1,4 @@
-"""The agenda and the meeting of several files: the front sheet's, with what the other files add."""
+"""Merge the meeting and agenda of several files: the front sheet leads, and the other files fill its gaps."""
 
 from __future__ import annotations
 
@@ -11,12 +11,13 @@ from agendaparse.models.common import Model, same_number
 
 R = TypeVar("R", bound=Model)
 
-# Where the files of one meeting may well differ.
-_OWN = frozenset({"where", "supplement", "published", "notices", "contacts", "signatories", "kind"})
+MIN_PARTIAL_TITLE_CHARS = 13  # a shorter title could be part of another by chance
+# Fields in which the files of one meeting can differ without contradicting each other.
+_MAY_DIFFER = frozenset({"where", "supplement", "published", "notices", "contacts", "signatories", "kind"})
 
 
 def lead_pack(packs: Sequence[AgendaPack]) -> AgendaPack:
-    """The pack that leads: the one with an agenda, no supplement, the longest; the first where there is none."""
+    """Choose the leading file: the one with the longest agenda that is not a supplement, else the first."""
 
     def rank(pack: AgendaPack) -> tuple[bool, int, bool]:
         supplement = pack.meeting is not None and pack.meeting.supplement
@@ -25,36 +26,40 @@ def lead_pack(packs: Sequence[AgendaPack]) -> AgendaPack:
     return max(packs, key=rank)
 
 
-def merge_meetings(lead: Meeting | None, others: Iterable[Meeting | None], doubts: list[Diagnostic]) -> Meeting | None:
-    """The meeting as the leading file announces it; what it leaves open, the others fill."""
+def merge_meetings(
+    lead: Meeting | None, others: Iterable[Meeting | None], diagnostics: list[Diagnostic]
+) -> Meeting | None:
+    """Return the leading file's meeting, with missing fields filled from the other files."""
     for other in others:
         if other is None:
             continue
-        lead = other if lead is None else _filled(lead, other, "the meeting", _OWN, doubts)
+        lead = other if lead is None else _fill_gaps(lead, other, "the meeting", _MAY_DIFFER, diagnostics)
     return lead
 
 
 def merge_agendas(
-    lead: Sequence[AgendaItem], others: Iterable[Sequence[AgendaItem]], doubts: list[Diagnostic]
+    lead: Sequence[AgendaItem], others: Iterable[Sequence[AgendaItem]], diagnostics: list[Diagnostic]
 ) -> tuple[AgendaItem, ...]:
-    """One agenda: items of one number are one, items of a supplement stand behind the one they follow there."""
+    """Merge items with the same number. A new item is inserted after the item that precedes it in its own file."""
     merged = list(lead)
     for agenda in others:
-        behind = len(merged) - 1
+        previous = len(merged) - 1
         for item in agenda:
-            place = _place(merged, item)
-            if place is None:
-                behind += 1
-                merged.insert(behind, item)
+            index = _index_of(merged, item)
+            if index is None:
+                previous += 1
+                merged.insert(previous, item)
             else:
                 name = f"item {item.number}" if item.number else f"the item {item.title!r}"
-                merged[place] = _filled(merged[place], item, name, frozenset({"where", "group", "level"}), doubts)
-                behind = place
+                merged[index] = _fill_gaps(
+                    merged[index], item, name, frozenset({"where", "group", "level"}), diagnostics
+                )
+                previous = index
     return tuple(merged)
 
 
 def find_item(agenda: Iterable[AgendaItem], title: str | None) -> AgendaItem | None:
-    """The numbered item with a title, or with one that holds it or is held by it; None where there is not just one."""
+    """Find the only numbered item whose title equals the given one, or else contains it or is contained in it."""
     wanted = fold(title or "")
     if not wanted:
         return None
@@ -62,38 +67,38 @@ def find_item(agenda: Iterable[AgendaItem], title: str | None) -> AgendaItem | N
     exact = [item for words, item in numbered if words == wanted]
     if exact:
         return exact[0] if len(exact) == 1 else None
-    long = [(words, item) for words, item in numbered if min(len(words), len(wanted)) > 12]
-    held = [item for words, item in long if words in wanted or wanted in words]
-    return held[0] if len(held) == 1 else None
+    long = [(words, item) for words, item in numbered if min(len(words), len(wanted)) >= MIN_PARTIAL_TITLE_CHARS]
+    partial = [item for words, item in long if words in wanted or wanted in words]
+    return partial[0] if len(partial) == 1 else None
 
 
-def _place(agenda: Sequence[AgendaItem], item: AgendaItem) -> int | None:
-    for place, known in enumerate(agenda):
+def _index_of(agenda: Sequence[AgendaItem], item: AgendaItem) -> int | None:
+    for index, known in enumerate(agenda):
         if item.number is not None and same_number(known.number, item.number):
-            return place
+            return index
         if item.number is None and known.number is None and fold(known.title) == fold(item.title):
-            return place
+            return index
     return None
 
 
-def _filled(lead: R, other: R, name: str, own: frozenset[str], doubts: list[Diagnostic]) -> R:
-    """The record with its gaps filled from another; where both say different things the first holds, and it is said."""
+def _fill_gaps(lead: R, other: R, name: str, may_differ: frozenset[str], diagnostics: list[Diagnostic]) -> R:
+    """Fill a record's empty fields from another. On a conflict, keep the first value and add a diagnostic."""
     changed: dict[str, object] = {}
     for field, value in other.__dict__.items():
-        mine = getattr(lead, field)
+        own = getattr(lead, field)
         if field == "where" or not value:
             continue
-        if not mine:
+        if not own:
             changed[field] = value
-        elif field not in own and not _agree(mine, value):
-            doubts.append(
-                doubt(
-                    "files-disagree", f"{name}: {field} is {mine!s} in one file and {value!s} in another", lead, other
+        elif field not in may_differ and not _agree(own, value):
+            diagnostics.append(
+                merge_diagnostic(
+                    "files-disagree", f"{name}: {field} is {own!s} in one file and {value!s} in another", lead, other
                 )
             )
     if changed:
-        mine = getattr(lead, "where", ())
-        changed["where"] = (*mine, *(place for place in getattr(other, "where", ()) if place not in mine))
+        own = getattr(lead, "where", ())
+        changed["where"] = (*own, *(place for place in getattr(other, "where", ()) if place not in own))
     return lead.model_copy(update=changed) if changed else lead
 
 
@@ -104,7 +109,7 @@ def _agree(a: object, b: object) -> bool:
     return a == b or isinstance(a, (tuple, bool))
 
 
-def doubt(code: Literal["files-disagree", "document-repeated"], message: str, *records: Model) -> Diagnostic:
-    """Say something of records of several files, with the first place of each."""
+def merge_diagnostic(code: Literal["files-disagree", "document-repeated"], message: str, *records: Model) -> Diagnostic:
+    """Build a diagnostic that cites the first page of each record."""
     places: list[Where] = [place for record in records for place in getattr(record, "where", ())[:1]]
     return Diagnostic(code=code, message=message, where=tuple(dict.fromkeys(places)))

@@ -1,4 +1,4 @@
-"""Which file a fact came from: every piece of evidence gets the file's name."""
+"""Record in all evidence which file it came from."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ M = TypeVar("M", bound=BaseModel)
 
 
 def file_names(packs: Sequence[AgendaPack]) -> list[str]:
-    """A name for each file, no two alike; "file 2" where bytes were given."""
+    """Return a unique name for each file; "file 2" for one that was given as bytes."""
     names: list[str] = []
     for number, pack in enumerate(packs, 1):
         name = pack.source.name or f"file {number}"
@@ -22,18 +22,18 @@ def file_names(packs: Sequence[AgendaPack]) -> list[str]:
 
 
 def from_file(model: M, name: str) -> M:
-    """The model with `file` set on all evidence in it."""
-    return with_places(model, lambda place: place.model_copy(update={"file": name}))
+    """Return a copy of the model with `file` set on all its evidence."""
+    return map_evidence(model, lambda place: place.model_copy(update={"file": name}))
 
 
-def with_places(model: M, changed_place: Callable[[Where], Where]) -> M:
-    """The model with another place for each in it."""
+def map_evidence(model: M, transform: Callable[[Where], Where]) -> M:
+    """Return a copy of the model with `transform` applied to every `Where` in it."""
     if isinstance(model, Where):
-        return cast("M", changed_place(model))
+        return cast("M", transform(model))
     changed: dict[str, object] = {}
     for field, value in model.__dict__.items():
         if isinstance(value, BaseModel):
-            changed[field] = with_places(value, changed_place)
+            changed[field] = map_evidence(value, transform)
         elif isinstance(value, tuple) and value and isinstance(value[0], BaseModel):
-            changed[field] = tuple(with_places(one, changed_place) for one in value)
+            changed[field] = tuple(map_evidence(one, transform) for one in value)
     return model.model_copy(update=changed) if changed else model

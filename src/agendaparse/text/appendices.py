@@ -1,4 +1,4 @@
-"""Match an appendix that was published as a file of its own to its report, by what the two say."""
+"""Match an appendix that was published as a file of its own to its report, by titles, labels and item numbers."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ _ITEM = re.compile(r"\bitem\s*(?:no\s*)?0*(\d{1,3}[a-z]?)\b")
 
 
 class ListedReport(NamedTuple):
-    """What a report says that can identify its appendices."""
+    """The fields of a report that can identify its appendices."""
 
     title: str | None
     agenda_item: str | None
@@ -42,7 +42,7 @@ def appendix_heading(pack: AgendaPack) -> str | None:
     return " | ".join(dict.fromkeys(filter(None, (first.title, *opening, name))))
 
 
-def report_by_words(heading: str, reports: Sequence[ListedReport]) -> list[int]:
+def match_by_title(heading: str, reports: Sequence[ListedReport]) -> list[int]:
     """Return the indexes of the reports that list the appendix by its title, or else whose title it repeats."""
     words, label = set(_words(heading)), _label(heading)
 
@@ -60,7 +60,7 @@ def report_by_words(heading: str, reports: Sequence[ListedReport]) -> list[int]:
     return [index for index in listing if index in titled] or listing or titled
 
 
-def report_by_number(heading: str, reports: Sequence[ListedReport]) -> list[int]:
+def match_by_number(heading: str, reports: Sequence[ListedReport]) -> list[int]:
     """Among the reports of one meeting, return those that an item number or a label such as "Appendix B" points to."""
     if (item := named_item(heading)) is not None:
         return [index for index, report in enumerate(reports) if (report.agenda_item or "").casefold() == item]

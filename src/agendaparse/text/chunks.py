@@ -21,7 +21,7 @@ _ID_NAMESPACE = uuid.uuid5(uuid.NAMESPACE_URL, "agendaparse:chunk")
 _SENTENCE_END = re.compile(r"[.!?;][\"'”’)]* ")
 
 
-class _Piece(NamedTuple):
+class _Span(NamedTuple):
     """Text that is not divided further: a block, part of a long block, or some rows of a table."""
 
     text: str
@@ -45,9 +45,9 @@ def chunks_of(
     chunks = []
     seen: Counter[str] = Counter()
     for passage in passages_of(pack) if passages is None else passages:
-        for pieces in _grouped(_pieces(passage, max_chars), max_chars):
-            text = "\n\n".join(piece.text for piece in pieces)
-            metadata = _metadata(pack, passage, pieces)
+        for spans in _group_spans(_spans(passage, max_chars), max_chars):
+            text = "\n\n".join(span.text for span in spans)
+            metadata = _metadata(pack, passage, spans)
             key = f"{pack.source.sha256}\n{passage.section_index}\n{metadata['first_page']}\n{text}"
             seen[key] += 1
             name = f"{seen[key]}\n{key}"
@@ -55,13 +55,13 @@ def chunks_of(
     return chunks
 
 
-def _pieces(passage: Passage, max_chars: int) -> Iterator[_Piece]:
+def _spans(passage: Passage, max_chars: int) -> Iterator[_Span]:
     for block, headings in passage.with_headings():
         if block.table is not None:
-            yield from (_Piece(text, where, headings, False) for text, where in _table_parts(block, max_chars))
+            yield from (_Span(text, where, headings, False) for text, where in _table_parts(block, max_chars))
         else:
             parts = _split(block.full_text, max_chars)
-            yield from (_Piece(text, block.where, headings, block.kind == "heading") for text in parts)
+            yield from (_Span(text, block.where, headings, block.kind == "heading") for text in parts)
 
 
 def _split(text: str, limit: int) -> Iterator[str]:
@@ -86,12 +86,12 @@ def _table_parts(block: SectionBlock, limit: int) -> Iterator[tuple[str, Sequenc
     repeated = [header] if header and table.rows and len(header) < MAX_HEADER * limit else []
     for text in (table.title, table.notes, None if repeated else header):
         yield from ((part, block.where[:1]) for part in _split(text or "", limit))
-    room = limit - (len(header) + 1 if repeated else 0)
+    available = limit - (len(header) + 1 if repeated else 0)
     lines: list[str] = []
     length = first_row = last_row = 0
     for row, cells in enumerate(table.rows):
-        for line in _split(" | ".join(cells), room):
-            if lines and length + len(line) > room:
+        for line in _split(" | ".join(cells), available):
+            if lines and length + len(line) > available:
                 yield "\n".join([*repeated, *lines]), pages_of_rows(block, first_row, last_row + 1)
                 lines, length, first_row = [], 0, row
             lines.append(line)
@@ -100,31 +100,31 @@ def _table_parts(block: SectionBlock, limit: int) -> Iterator[tuple[str, Sequenc
         yield "\n".join([*repeated, *lines]), pages_of_rows(block, first_row, last_row + 1)
 
 
-def _grouped(pieces: Iterable[_Piece], max_chars: int) -> Iterator[list[_Piece]]:
-    """Fill chunks with pieces. A heading is kept with the text after it whenever both fit."""
-    group: list[_Piece] = []
+def _group_spans(spans: Iterable[_Span], max_chars: int) -> Iterator[list[_Span]]:
+    """Fill chunks with spans. A heading is kept with the text after it whenever both fit."""
+    group: list[_Span] = []
     length = 0
-    for piece in pieces:
-        new_topic = piece.is_heading and group and not group[-1].is_heading and length >= MIN_FILL * max_chars
-        if group and (new_topic or length + len(piece.text) > max_chars):
+    for span in spans:
+        new_topic = span.is_heading and group and not group[-1].is_heading and length >= MIN_FILL * max_chars
+        if group and (new_topic or length + len(span.text) > max_chars):
             headings = list(takewhile(lambda one: one.is_heading, reversed(group)))[::-1]
-            if _length(headings) + len(piece.text) > max_chars:
+            if _length(headings) + len(span.text) > max_chars:
                 headings = []
             yield group[: len(group) - len(headings)]
             group, length = headings, _length(headings)
-        group.append(piece)
-        length += _length([piece])
+        group.append(span)
+        length += _length([span])
     if group:
         yield group
 
 
-def _length(pieces: Sequence[_Piece]) -> int:
-    """Characters of the pieces, with the empty line after each."""
-    return sum(len(piece.text) + 2 for piece in pieces)
+def _length(spans: Sequence[_Span]) -> int:
+    """Total length of the spans, with the empty line after each."""
+    return sum(len(span.text) + 2 for span in spans)
 
 
-def _metadata(pack: AgendaPack, passage: Passage, pieces: Sequence[_Piece]) -> dict[str, str | int | None]:
-    places = [place for piece in pieces for place in piece.where]
+def _metadata(pack: AgendaPack, passage: Passage, spans: Sequence[_Span]) -> dict[str, str | int | None]:
+    places = [place for span in spans for place in span.where]
     pages = [place.page for place in places if place.page is not None]
     return {
         "council": passage.council,
@@ -134,7 +134,7 @@ def _metadata(pack: AgendaPack, passage: Passage, pieces: Sequence[_Piece]) -> d
         "item_title": passage.item_title,
         "section_kind": passage.section.kind,
         "section_title": passage.section.title,
-        "heading_path": " > ".join(_common_headings(pieces)) or None,
+        "heading_path": " > ".join(_common_headings(spans)) or None,
         "first_page": min(pages, default=None),
         "last_page": max(pages, default=None),
         "printed_page": places[0].label if places else None,
@@ -143,7 +143,7 @@ def _metadata(pack: AgendaPack, passage: Passage, pieces: Sequence[_Piece]) -> d
     }
 
 
-def _common_headings(pieces: Sequence[_Piece]) -> list[str]:
+def _common_headings(spans: Sequence[_Span]) -> list[str]:
     """The headings that all the body text of a chunk is under."""
-    paths = [piece.headings for piece in pieces if not piece.is_heading] or [pieces[0].headings]
+    paths = [span.headings for span in spans if not span.is_heading] or [spans[0].headings]
     return [level[0] for level in takewhile(lambda level: len(set(level)) == 1, zip(*paths, strict=False))]

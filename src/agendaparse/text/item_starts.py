@@ -32,7 +32,7 @@ class Position(NamedTuple):
 class _Match(IntEnum):
     """How well a text matches the heading of an item, weakest first."""
 
-    PLACE_ONLY = 0
+    BOX_ONLY = 0
     TITLE_INSIDE = 1
     TITLE_FIRST = 2
     NUMBER_INSIDE = 3
@@ -81,7 +81,7 @@ def agenda_end(blocks: Sequence[SectionBlock], last: AgendaItem, start: Position
     printed = " ".join(_words(f"{last.group or ''} {last.number or ''} {last.title} {last.description or ''}"))
     for index in range(start.block + 1, len(blocks)):
         block = blocks[index]
-        inside = any(_overlap(mine, other) for mine in block.where for other in last.where)
+        inside = any(_overlap(own, other) for own in block.where for other in last.where)
         if not inside and " ".join(_words(block.full_text)) not in printed:
             return Position(index)
     return Position(len(blocks))
@@ -100,15 +100,15 @@ def _lines(blocks: Sequence[SectionBlock]) -> Iterator[_Line]:
 def _find(item: Item, lines: Sequence[_Line], first_line: int, after: Position) -> tuple[int, Position] | None:
     """The index of the line that matches the item's heading best, and the start of the heading in it."""
     number, title = _words(item.number or ""), _words(_opening_text(item))
-    place = item.where[0] if item.where else None
+    evidence = item.where[0] if item.where else None
     best: tuple[_Match, int, Position] | None = None
     for index in range(first_line, len(lines)):
         line = lines[index]
-        if not _may_start_at(line.block, place):
+        if not _may_start_at(line.block, evidence):
             continue
         match, word = _match(line.words, number, title)
         position = line.position_of(word)
-        if position <= after or (match is _Match.PLACE_ONLY and not (place and place.bbox)):
+        if position <= after or (match is _Match.BOX_ONLY and not (evidence and evidence.bbox)):
             continue
         if best is None or match > best[0]:
             best = match, index, position
@@ -127,14 +127,14 @@ def _match(words: list[str], number: list[str], title: list[str]) -> tuple[_Matc
     """Compare a line with a heading. Also returns the index of the word at which the heading starts."""
     heading = number + title[:TITLE_WORDS]
     if not words or not heading:
-        return _Match.PLACE_ONLY, 0
+        return _Match.BOX_ONLY, 0
     if (number and words[: len(heading)] == heading) or words == title:
         return _Match.EXACT if words != title or not number else _Match.NUMBER_INSIDE, 0
     if number and title and (at := _index(words, heading)) is not None:
         return _Match.NUMBER_INSIDE, at if at > 1 else 0  # "Item 4" and "Minute 12" start with their first word
     at = _index(words, title[:TITLE_WORDS]) if title else None
     if at is None:
-        return _Match.PLACE_ONLY, 0
+        return _Match.BOX_ONLY, 0
     return (_Match.TITLE_FIRST, 0) if at <= len(number) + 1 else (_Match.TITLE_INSIDE, at)
 
 
@@ -143,16 +143,16 @@ def _index(words: list[str], phrase: list[str]) -> int | None:
     return next((at for at in starts if words[at : at + len(phrase)] == phrase), None)
 
 
-def _may_start_at(block: SectionBlock, place: Where | None) -> bool:
+def _may_start_at(block: SectionBlock, evidence: Where | None) -> bool:
     """Whether a block covers the first line of an item, as far as the source has pages and boxes."""
-    if place is None or place.page is None:
+    if evidence is None or evidence.page is None:
         return True
-    for mine in block.where:
-        if mine.page != place.page:
+    for own in block.where:
+        if own.page != evidence.page:
             continue
-        if mine.bbox is None or place.bbox is None:
+        if own.bbox is None or evidence.bbox is None:
             return True
-        return _overlap(mine, place) and mine.bbox[1] < place.bbox[1] + FIRST_LINE_PT
+        return _overlap(own, evidence) and own.bbox[1] < evidence.bbox[1] + FIRST_LINE_PT
     return False
 
 
@@ -167,7 +167,7 @@ def _overlap(a: Where, b: Where) -> bool:
 def _with_group_heading(
     blocks: Sequence[SectionBlock], start: Position, item: Item, previous: Position | None
 ) -> Position:
-    """Move a start back over the heading of the item's group ("Part II"), which is no part of the item before."""
+    """Move a start back over the heading of the item's group ("Part II"), which is not part of the item before."""
     before = Position(start.block - 1)
     if start.offset or start.block == 0 or not item.group or (previous is not None and before <= previous):
         return start

@@ -66,16 +66,16 @@ def passages_of(pack: AgendaPack) -> Iterator[Passage]:
             continue
         if id(section) in reports:
             last_report = pack.reports[reports[id(section)][0]]
-        whole = _whole_section(pack, index, last_report if section.kind in ("report", "appendix") else None)
+        base = _whole_section(pack, index, last_report if section.kind in ("report", "appendix") else None)
         if id(section) in minutes:
             number = minutes[id(section)][0]
-            passages = _minute_passages(whole, pack.minutes[number], f"minutes/{number}")
+            passages = _minute_passages(base, pack.minutes[number], f"minutes/{number}")
         elif section.kind in _AGENDA_KINDS:
-            passages = _agenda_passages(whole, pack)
+            passages = _agenda_passages(base, pack)
         elif id(section) in reports:
-            passages = iter([replace(whole, record=f"reports/{reports[id(section)][0]}")])
+            passages = iter([replace(base, record=f"reports/{reports[id(section)][0]}")])
         else:
-            passages = iter([whole])
+            passages = iter([base])
         yield from (passage for passage in passages if passage.blocks)
 
 
@@ -114,41 +114,41 @@ def _whole_section(pack: AgendaPack, index: int, report: Report | None) -> Passa
     )
 
 
-def _minute_passages(whole: Passage, minutes: Minutes, path: str) -> Iterator[Passage]:
+def _minute_passages(base: Passage, minutes: Minutes, path: str) -> Iterator[Passage]:
     """The heading and attendance, then one passage for each minute."""
-    whole = replace(
-        whole, council=minutes.council or whole.council, committee=minutes.committee, date=minutes.date,
+    base = replace(
+        base, council=minutes.council or base.council, committee=minutes.committee, date=minutes.date,
         item_number=None, item_title=None, record=path,
     )  # fmt: skip
-    starts = item_starts(whole.blocks, minutes.items)
-    bounds = [*(position for _, position in starts), Position(len(whole.blocks))]
-    yield replace(whole, blocks=_between(whole.blocks, Position(0), bounds[0]))
+    starts = item_starts(base.blocks, minutes.items)
+    bounds = [*(position for _, position in starts), Position(len(base.blocks))]
+    yield replace(base, blocks=_between(base.blocks, Position(0), bounds[0]))
     for (index, _), (start, end) in zip(starts, pairwise(bounds), strict=True):
         item = minutes.items[index]
         yield replace(
-            whole, blocks=_between(whole.blocks, start, end), item_number=item.number, item_title=item.title,
+            base, blocks=_between(base.blocks, start, end), item_number=item.number, item_title=item.title,
             record=f"{path}/items/{index}", starts_item=True,
         )  # fmt: skip
 
 
-def _agenda_passages(whole: Passage, pack: AgendaPack) -> Iterator[Passage]:
+def _agenda_passages(base: Passage, pack: AgendaPack) -> Iterator[Passage]:
     """The summons, one passage for each agenda item, and the notices after the last."""
-    listed = [index for index, item in enumerate(pack.agenda) if file_of(item) == file_of(whole.section)]
-    found = item_starts(whole.blocks, [pack.agenda[index] for index in listed])
+    listed = [index for index, item in enumerate(pack.agenda) if file_of(item) == file_of(base.section)]
+    found = item_starts(base.blocks, [pack.agenda[index] for index in listed])
     if not found:
-        yield whole
+        yield base
         return
     starts = [(listed[index], position) for index, position in found]
     last_index, last_start = starts[-1]
-    bounds = [*(position for _, position in starts), agenda_end(whole.blocks, pack.agenda[last_index], last_start)]
+    bounds = [*(position for _, position in starts), agenda_end(base.blocks, pack.agenda[last_index], last_start)]
     numbers = full_numbers(pack.agenda)
-    yield replace(whole, blocks=_between(whole.blocks, Position(0), bounds[0]))
+    yield replace(base, blocks=_between(base.blocks, Position(0), bounds[0]))
     for (index, _), (start, end) in zip(starts, pairwise(bounds), strict=True):
         yield replace(
-            whole, blocks=_between(whole.blocks, start, end), item_number=numbers[index],
+            base, blocks=_between(base.blocks, start, end), item_number=numbers[index],
             item_title=pack.agenda[index].title, record=f"agenda/{index}", starts_item=True,
         )  # fmt: skip
-    yield replace(whole, blocks=whole.blocks[bounds[-1].block :])
+    yield replace(base, blocks=base.blocks[bounds[-1].block :])
 
 
 def _between(blocks: Sequence[SectionBlock], start: Position, end: Position) -> tuple[SectionBlock, ...]:

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse import models
-from agendaparse.archive.build.collect import Entry
+from agendaparse.archive.build.collect import RowNode
 
 
-def add_applications(parent: Entry, applications: Sequence[models.Application]) -> None:
+def add_applications(parent: RowNode, applications: Sequence[models.Application]) -> None:
     """Add the applications of a minute or a report.
 
     A report only recommends an outcome. That goes in `recommendation`, so a query on `outcome` finds only decisions.

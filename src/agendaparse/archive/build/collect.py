@@ -1,4 +1,4 @@
-"""Collecting the rows of one pack. A row takes from its record what bears a column's name; the rest is said apart."""
+"""Collect the rows of one pack. A column is filled from the record's field of the same name unless a value is given."""
 
 from __future__ import annotations
 
@@ -9,36 +9,36 @@ from functools import cache
 from typing import Any, Final
 
 from agendaparse import models
-from agendaparse.archive.build.meeting_context import Setting
+from agendaparse.archive.build.meeting_context import MeetingContext
 from agendaparse.archive.definitions.columns import CELLS, CLAUSES, Column
-from agendaparse.archive.definitions.content_tables import RECORDS, TABLES
-from agendaparse.archive.names import SHORT, person_key
+from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
+from agendaparse.archive.names import ID_HASH_CHARS, person_key
 from agendaparse.grammar.tables.money_columns import read_money
 
 Row = dict[str, Any]
 
-_PLACE: Final = ("id", "pack", "council", "committee", "meeting_date", "meeting_key", "page", "label", "bbox")
-"""Columns that say where a row belongs, whatever its record has under these names."""
+_CONTEXT_COLUMNS: Final = ("id", "pack", "council", "committee", "meeting_date", "meeting_key", "page", "label", "bbox")
+"""Columns that come from a row's context, even if its record has fields with these names."""
 
 _TEXT_OWNERS: Final = frozenset({"agenda_items", "meetings", "minutes", "reports", "sections"})
 
 
 @dataclass(frozen=True)
-class Entry:
-    """A row that was added, for what hangs on it: its words, the people it names, the records under it.
+class RowNode:
+    """A row that has been added, to which child rows, text and mentions of people can be attached.
 
     Attributes:
         rows: Table → all rows of the pack.
         pack: Hash of the pack.
-        table: The table it stands in.
-        id: Its key: the beginning of the hash, and its place in the pack's JSON.
-        setting: The meeting it belongs to.
+        table: Its table.
+        id: Its key: the prefix of the hash, and its path in the pack's JSON.
+        context: The meeting it belongs to.
         where: Its evidence.
-        title: Title of the item, report or row, which is searched with its words.
-        number: Number printed there.
+        title: Title of the item, report or row, which is indexed with its text.
+        number: Printed number of that item or row.
         agenda_item: Number of the agenda item that it belongs to.
         item_title: Title of that item or, in minutes, of the minute.
-        entries: The rows that text can belong to, by `id`; shared by all rows of the pack.
+        text_owners: The rows that text can belong to, by `id`; shared by all rows of the pack.
         table_blocks: The tables in the pack's full text, by their last row, each with the text above it.
     """
 
@@ -46,129 +46,131 @@ class Entry:
     pack: str
     table: str
     id: str
-    setting: Setting
+    context: MeetingContext
     where: Sequence[models.Where] = ()
     title: str | None = None
     number: str | None = None
     agenda_item: str | None = None
     item_title: str | None = None
-    entries: dict[str, Entry] = field(default_factory=dict)
+    text_owners: dict[str, RowNode] = field(default_factory=dict)
     table_blocks: Mapping[tuple[str, ...], tuple[models.SectionBlock, str]] = field(default_factory=dict)
 
     @classmethod
-    def of_pack(cls, pack: models.AgendaPack, setting: Setting) -> Entry:
-        """Begin with a pack that has no rows yet."""
+    def of_pack(cls, pack: models.AgendaPack, context: MeetingContext) -> RowNode:
+        """Return the root node for a pack, which has no rows yet."""
         sha = pack.source.sha256
         return cls(
-            {name: [] for name in RECORDS}, sha, "", sha[:SHORT], setting,
-            agenda_item=setting.agenda_item, item_title=setting.item_title, table_blocks=_table_blocks(pack),
+            {name: [] for name in RECORD_TABLES}, sha, "", sha[:ID_HASH_CHARS], context,
+            agenda_item=context.agenda_item, item_title=context.item_title, table_blocks=_table_blocks(pack),
         )  # fmt: skip
 
-    def under_item(self, number: str | None, title: str | None) -> Entry:
+    def under_item(self, number: str | None, title: str | None) -> RowNode:
         """Return this row, with the item that the rows added under it belong to."""
         return replace(self, agenda_item=number, item_title=title)
 
     @property
     def record(self) -> str | None:
-        """What other rows know it by; a meeting is the same row for all its papers."""
-        return self.setting.meeting if self.table == "meetings" else self.id
+        """The id that other rows refer to. All documents of a meeting share the meeting's id."""
+        return self.context.meeting if self.table == "meetings" else self.id
 
     def add(
         self,
         table: str,
-        step: str,
+        path: str,
         record: object = None,
         /,
         *,
         where: Sequence[models.Where] = (),
-        setting: Setting | None = None,
+        context: MeetingContext | None = None,
         **values: Any,
-    ) -> Entry:
-        """Add a row under this one.
+    ) -> RowNode:
+        """Add a child row.
 
         Args:
             table: Its table.
-            step: Its place under this row in the pack's JSON.
-            record: What it is made of.
-            where: Its evidence, where that is not the record's; else that of this row.
-            setting: The meeting it belongs to; that of this row when None.
-            values: Columns that the record has under another name, or not at all.
+            path: Its path in the pack's JSON, relative to this row.
+            record: The model that supplies its columns.
+            where: Its evidence. The default is the record's, or else this row's.
+            context: Its meeting. The default is this row's.
+            values: Columns that the record lacks or has under another name.
 
         Returns:
-            The row.
+            The node for the new row.
         """
-        about, setting = TABLES[table], setting or self.setting
+        definition, context = TABLES[table], context or self.context
         where = where or getattr(record, "where", ()) or self.where
         title, number = (getattr(record, name, None) or getattr(self, name) for name in ("title", "number"))
-        entry = Entry(
-            self.rows, self.pack, table, f"{self.id}/{step}", setting, where, title, number,
-            self.agenda_item, self.item_title, self.entries, self.table_blocks,
+        node = RowNode(
+            self.rows, self.pack, table, f"{self.id}/{path}", context, where, title, number,
+            self.agenda_item, self.item_title, self.text_owners, self.table_blocks,
         )  # fmt: skip
         if table in _TEXT_OWNERS:
-            self.entries[entry.id] = entry
-        place = (where[0].page, where[0].label, where[0].bbox) if where else (None, None, None)
+            self.text_owners[node.id] = node
+        evidence = (where[0].page, where[0].label, where[0].bbox) if where else (None, None, None)
         parents = {
-            column: setting.meeting if other == "meetings" else self.id
-            for column, (other, _) in about.foreign_keys.items()
+            column: context.meeting if other == "meetings" else self.id
+            for column, (other, _) in definition.foreign_keys.items()
         }
-        known = (entry.id, self.pack, setting.council, setting.committee, setting.date, setting.key, *place)
+        known = (node.id, self.pack, context.council, context.committee, context.date, context.key, *evidence)
         self.rows[table].append(
-            {**_printed(record, table), **parents, **values, **dict(zip(_PLACE, known, strict=True))}
+            {**_column_values(record, table), **parents, **values, **dict(zip(_CONTEXT_COLUMNS, known, strict=True))}
         )
-        return entry
+        return node
 
-    def say(
+    def add_text(
         self,
         kind: str,
         text: str | None,
-        step: str = "",
+        path: str = "",
         *,
         where: Sequence[models.Where] = (),
         title: str | None = None,
         number: str | None = None,
     ) -> None:
-        """Add a piece of its text for full-text search; its title alone where there is no text."""
+        """Add a row to `paragraphs` for full-text search. Without text, the title is used."""
         title = title or self.title
         if text or title:
             self.add(
-                "paragraphs", f"{step}/text".lstrip("/"), where=where, kind=kind, title=title,
+                "paragraphs", f"{path}/text".lstrip("/"), where=where, kind=kind, title=title,
                 number=number or self.number, text=text or title, record_table=self.table, record=self.record,
                 agenda_item=self.agenda_item, item_title=self.item_title,
             )  # fmt: skip
 
-    def name(
+    def add_person(
         self,
         person: models.Person | models.Contact | models.Signatory | None,
         part: str,
-        step: str = "",
+        path: str = "",
         *,
         where: Sequence[models.Where] = (),
         party: str | None = None,
         position: str | None = None,
     ) -> None:
-        """Add the mention of a person."""
+        """Add a mention to `people`."""
         if person is not None and person.name:
             self.add(
-                "people", f"{step}/{part}".lstrip("/"), where=person.where or where,
+                "people", f"{path}/{part}".lstrip("/"), where=person.where or where,
                 name=person.name, person_key=person_key(person.name), office=getattr(person, "office", None),
                 raw=getattr(person, "raw", None) or person.name, part=part,
                 record_table=self.table, record=self.record, party=party, position=position,
             )  # fmt: skip
 
-    def contacts(self, people: Iterable[models.Contact | models.Signatory], part: str, step: str) -> None:
+    def add_contacts(self, people: Iterable[models.Contact | models.Signatory], part: str, path: str) -> None:
         """Add the mentions of contacts or signatories."""
         for index, one in enumerate(people):
-            self.name(one, part, f"{step}/{index}", position=one.role)
+            self.add_person(one, part, f"{path}/{index}", position=one.role)
 
-    def tables(self, tables: Iterable[models.Table]) -> None:
+    def add_tables(self, tables: Iterable[models.Table]) -> None:
         """Add the cells of its tables. Their words are indexed with the full text, if the pack has that."""
         for index, table in enumerate(tables):
-            step = f"tables/{index}"
-            self.cells(table, step)
+            path = f"tables/{index}"
+            self.add_cells(table, path)
             if not self.table_blocks:
-                self.say("table", table_text([table.columns, *table.rows]), step, where=table.where, title=table.title)
+                self.add_text(
+                    "table", table_text([table.columns, *table.rows]), path, where=table.where, title=table.title
+                )
 
-    def cells(self, table: models.Table, step: str) -> None:
+    def add_cells(self, table: models.Table, path: str) -> None:
         """Add the cells of a table that have text, with their numbers and amounts of money."""
         block, lead_in = self.table_blocks.get(table.rows[-1] if table.rows else (), (None, None))
         pages = block.row_pages if block is not None and len(block.row_pages) == len(table.rows) else ()
@@ -180,7 +182,7 @@ class Entry:
                 if not text:
                     continue
                 self.add(
-                    "table_cells", f"{step}/rows/{index}/{column}", where=where,
+                    "table_cells", f"{path}/rows/{index}/{column}", where=where,
                     table_title=table.title or self.title, row=index, column=column,
                     header=(table.columns[column] or None) if column < len(table.columns) else None,
                     text=text, number=amount and amount.number, unit=amount and amount.unit,
@@ -203,17 +205,17 @@ def _table_blocks(pack: models.AgendaPack) -> dict[tuple[str, ...], tuple[models
     return found
 
 
-@cache  # to ask a record for what it does not have takes longer than all else here
-def _shared(kind: type, table: str) -> tuple[Column, ...]:
-    """The columns that records of a kind have something for."""
+@cache  # looking up missing attributes on a model is the slowest step here
+def _matching_columns(kind: type, table: str) -> tuple[Column, ...]:
+    """The columns of a table for which a type of record has an attribute."""
     fields = getattr(kind, "model_fields", ())
     return tuple(column for column in TABLES[table].columns if column.name in fields or hasattr(kind, column.name))
 
 
-def _printed(record: object, table: str) -> Row:
-    """What a record says under the names of the columns."""
+def _column_values(record: object, table: str) -> Row:
+    """The values of a record for the columns of a table."""
     values: Row = {}
-    for column in _shared(type(record), table):  # type: ignore[arg-type]
+    for column in _matching_columns(type(record), table):  # type: ignore[arg-type]
         value = getattr(record, column.name)
         if column.type == CLAUSES and value is not None:
             value = [{"label": clause.label, "text": clause.text} for clause in value]

@@ -9,7 +9,7 @@ from dataclasses import replace
 from itertools import groupby
 
 from agendaparse import models
-from agendaparse.archive.build.collect import Entry, Row, table_text
+from agendaparse.archive.build.collect import Row, RowNode, table_text
 from agendaparse.grammar.numbers.amounts import SCALE
 from agendaparse.grammar.tables.money_columns import column_units
 from agendaparse.text.passages import Passage, pages_of_rows, passages_of
@@ -38,7 +38,7 @@ class _Indexed:
         return text if _WORD.search(text) else ""
 
 
-def add_full_text(paper: Entry, pack: models.AgendaPack) -> None:
+def add_full_text(paper: RowNode, pack: models.AgendaPack) -> None:
     """Add every block that is not yet in `paragraphs`. The rows of all typed records must have been added."""
     by_page: dict[int | None, list[Row]] = defaultdict(list)
     for row in paper.rows["paragraphs"]:
@@ -54,22 +54,22 @@ def add_full_text(paper: Entry, pack: models.AgendaPack) -> None:
     _add_money_tables(paper, pack)
 
 
-def _owner(paper: Entry, passage: Passage) -> Entry:
+def _owner(paper: RowNode, passage: Passage) -> RowNode:
     """The row that the text belongs to: its agenda item, minutes, minute or report, else its section."""
-    return paper.entries[f"{paper.id}/{passage.record or f'sections/{passage.section_index}'}"]
+    return paper.text_owners[f"{paper.id}/{passage.record or f'sections/{passage.section_index}'}"]
 
 
-def _add_passage(owner: Entry, passage: Passage, step: str, indexed: _Indexed, indexed_rows: _Indexed) -> None:
+def _add_passage(owner: RowNode, passage: Passage, path: str, indexed: _Indexed, indexed_rows: _Indexed) -> None:
     kind = _KIND_BY_TABLE.get(owner.table) or _KIND_BY_SECTION.get(passage.section.kind, passage.section.kind)
     for number, (block, headings) in enumerate(passage.with_headings()):
         under = headings[-1:] if block.kind != "heading" and not passage.starts_item else ()
         title = " – ".join(dict.fromkeys(filter(None, (owner.title, *under)))) or None
         if block.table is not None:
             for part, (text, where) in enumerate(_table_pages(block, indexed_rows)):
-                owner.say("table", text, f"{step}/{number}/{part}", where=where, title=title)
+                owner.add_text("table", text, f"{path}/{number}/{part}", where=where, title=title)
         elif text := indexed.rest_of(block.text):
             label = block.label if block.label and _WORD.search(block.label) else None
-            owner.say(kind, text, f"{step}/{number}", where=block.where, title=title, number=label)
+            owner.add_text(kind, text, f"{path}/{number}", where=block.where, title=title, number=label)
 
 
 def _table_pages(block: models.SectionBlock, indexed: _Indexed) -> Iterator[tuple[str, Sequence[models.Where]]]:
@@ -85,7 +85,7 @@ def _table_pages(block: models.SectionBlock, indexed: _Indexed) -> Iterator[tupl
         first, head = first + count, []
 
 
-def _add_money_tables(paper: Entry, pack: models.AgendaPack) -> None:
+def _add_money_tables(paper: RowNode, pack: models.AgendaPack) -> None:
     """Add the cells of tables of money that are in no report or minutes, such as payments listed on an agenda."""
     in_reports = {id(section) for report in pack.reports for section in pack.appendices_of(report)}
     for index, section in enumerate(pack.sections):
@@ -94,8 +94,8 @@ def _add_money_tables(paper: Entry, pack: models.AgendaPack) -> None:
         for number, block in enumerate(section.blocks):
             table = block.table
             if table is not None and _has_money(table):
-                owner = replace(paper.entries[f"{paper.id}/sections/{index}"], where=block.where)
-                owner.cells(table, f"blocks/{number}/table")
+                owner = replace(paper.text_owners[f"{paper.id}/sections/{index}"], where=block.where)
+                owner.add_cells(table, f"blocks/{number}/table")
 
 
 def _has_money(table: models.Table) -> bool:

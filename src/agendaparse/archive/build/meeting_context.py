@@ -1,4 +1,4 @@
-"""Which meeting a paper is for: from its own words, from what the user says, from the names of file and folders."""
+"""Determine a paper's meeting from its text, from the user's `--council`, and from file and folder names."""
 
 from __future__ import annotations
 
@@ -11,37 +11,41 @@ from pathlib import PurePosixPath
 from typing import Any, Final
 from urllib.parse import unquote
 
-from agendaparse.archive.names import committee_name, levelled, meeting_key, one_name
+from agendaparse.archive.names import canonical_name, committee_name, meeting_key, normalise_name
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import find_council_name, is_council_name
 from agendaparse.grammar.reports.contacts import find_emails
 from agendaparse.models import AgendaPack
 from agendaparse.models.texts import texts_in
 
-_INFERRED: Final = ("council-from-text", "meeting-from-properties")
-_APART: Final = regex.compile(r"[-_+\s]+")
-_DAY: Final = regex.compile(
+_INFERRED_CODES: Final = ("council-from-text", "meeting-from-properties")
+_SEPARATORS: Final = regex.compile(r"[-_+\s]+")
+_DATE: Final = regex.compile(
     r"(?<!\d)(?P<year>(?:19|20)\d\d)(?P<sign>[-_. ]?)(?P<month>\d\d)(?P=sign)(?P<day>\d\d)(?!\d)"
 )
-_OF_BODY: Final = regex.compile(r"\s+(?:committee|meeting)$", regex.IGNORECASE)
-_NO_PLACE: Final = regex.compile(
-    r"^(?:the )?(?:council of the )?(?:(?:royal |london |metropolitan )*borough|city) of |[^\p{L}\s]"
-    r"|\b(?:(?:county|district|borough|city|town|parish|community|metropolitan|mayoral|combined) )*"
-    r"(?:council|authority)$"
+_BODY_SUFFIX: Final = regex.compile(r"\s+(?:committee|meeting)$", regex.IGNORECASE)
+_NOT_PLACE_NAME: Final = regex.compile(
+    r"""(?x)
+      ^ (?:the\ )? (?:council\ of\ the\ )?                                  # "the council of the city of "
+        (?: (?:royal\ |london\ |metropolitan\ )*borough | city ) \ of\x20   # "london borough of "
+    | [^\p{L}\s]                                                            # digits and punctuation
+    | \b (?: (?:county|district|borough|city|town|parish|community|metropolitan|mayoral|combined) \x20 )*
+      (?:council|authority) $                                               # "district council"
+    """
 )
 
 
 @dataclass(frozen=True)
-class Setting:
+class MeetingContext:
     """The meeting that a paper, or a part of it, is for.
 
     Attributes:
         council: Its council, under the name the archive gives it.
         committee: The body that meets.
-        date: Its day.
+        date: Its date.
         council_from: How the council is known: "front", "user", "text", "pack" or "folder".
         meeting_from: How committee and date are known: "front", "text", "pack" or "folder".
-        telling: The row of `all_meetings` in which the paper tells of it; None where it has none.
+        document_row: The id of the paper's own row in `all_meetings`, or None.
         agenda_item: The agenda item that a paper published alone was matched to.
         item_title: Title of that item.
         overruled: Names that the parser inferred for the council and that the user's name replaces.
@@ -52,57 +56,59 @@ class Setting:
     date: dt.date | None = None
     council_from: str | None = None
     meeting_from: str | None = None
-    telling: str | None = None
+    document_row: str | None = None
     agenda_item: str | None = None
     item_title: str | None = None
     overruled: frozenset[str] = frozenset()
 
     @cached_property
     def key(self) -> str | None:
-        """What the papers of one meeting have in common; None where something of it is not known."""
+        """The `meeting_key`, or None if the council, committee or date is unknown."""
         return meeting_key(self.council, self.committee, self.date)
 
     @property
     def meeting(self) -> str | None:
-        """The row of `meetings`, which all papers of the meeting have in common where it is known."""
-        return self.key or self.telling
+        """The id in `meetings`: the shared key if it is known, else this document's own row."""
+        return self.key or self.document_row
 
-    def of(
-        self, council: str | None, committee: str | None, date: dt.date | None, telling: str | None = None
-    ) -> Setting:
-        """The meeting that a part of the paper is for, of this council unless it names another."""
-        name = self.council if council in self.overruled else one_name(council) or self.council
+    def for_meeting(
+        self, council: str | None, committee: str | None, date: dt.date | None, document_row: str | None = None
+    ) -> MeetingContext:
+        """Return the context for a part of the paper. The council is inherited unless the part names another."""
+        name = self.council if council in self.overruled else canonical_name(council) or self.council
         committee = name if committee in self.overruled else committee
-        return replace(self, council=name, committee=committee_name(committee, name), date=date, telling=telling)
+        return replace(
+            self, council=name, committee=committee_name(committee, name), date=date, document_row=document_row
+        )
 
 
-def setting_of(pack: AgendaPack, council: str | None = None, source: str | None = None) -> Setting:
-    """Find out which meeting a paper is for.
+def context_of(pack: AgendaPack, council: str | None = None, source: str | None = None) -> MeetingContext:
+    """Determine which meeting a paper is for.
 
     Args:
         pack: The paper.
-        council: Whose it is, as the user says.
-        source: Where it was found; names of folders and files are hints where the paper itself says nothing.
+        council: The council that the user named.
+        source: Its path or URL. Folder and file names are used as hints for what the paper does not state.
     """
-    name, known_from = _council_of(pack, council, source or "")
-    whose = Setting(name, council_from=known_from, overruled=_inferred_names(pack) if council else frozenset())
+    name, council_from = _council_of(pack, council, source or "")
+    base = MeetingContext(name, council_from=council_from, overruled=_inferred_names(pack) if council else frozenset())
     if pack.meeting or pack.minutes:
-        told = pack.meeting or (pack.minutes[0] if len(pack.minutes) == 1 else None)
+        heading = pack.meeting or (pack.minutes[0] if len(pack.minutes) == 1 else None)
         # A heading that names the council alone is that of the council's own meeting.
-        own = whose.of(told.council, told.committee or told.council, told.date) if told else whose
+        own = base.for_meeting(heading.council, heading.committee or heading.council, heading.date) if heading else base
         return replace(own, meeting_from="front")
     written_for = {(report.committee, report.date) for report in pack.reports}
     committee, date = written_for.pop() if len(written_for) == 1 else (None, None)
     date = date or next((plan.as_at for plan in pack.work_plans if plan.as_at), None)
-    if date is None and (hinted := _day_in(source or "")):
-        return replace(whose.of(None, committee, hinted), meeting_from="folder")
-    return replace(whose.of(None, committee, date), meeting_from="text" if date else None)
+    if date is None and (hinted := _date_from_path(source or "")):
+        return replace(base.for_meeting(None, committee, hinted), meeting_from="folder")
+    return replace(base.for_meeting(None, committee, date), meeting_from="text" if date else None)
 
 
-def setting_of_file(pack: AgendaPack, row: Mapping[str, Any]) -> Setting:
+def context_of_file(pack: AgendaPack, row: Mapping[str, Any]) -> MeetingContext:
     """Return the meeting that a paper names, completed from its row of `files` by what it was matched to."""
     named = row.get("council") if row.get("council_from") in (None, "user") else None
-    own = setting_of(pack, named, row.get("source"))
+    own = context_of(pack, named, row.get("source"))
     if own.meeting_from == "front":
         return own
     own = replace(own, agenda_item=row.get("agenda_item"), item_title=row.get("item_title"))
@@ -110,24 +116,24 @@ def setting_of_file(pack: AgendaPack, row: Mapping[str, Any]) -> Setting:
         own = replace(own, council=row["council"], council_from="pack")
     if not row.get("committee"):
         return own
-    return replace(own.of(None, row["committee"], row["meeting_date"]), meeting_from=row["meeting_from"])
+    return replace(own.for_meeting(None, row["committee"], row["meeting_date"]), meeting_from=row["meeting_from"])
 
 
-def _council_of(pack: AgendaPack, said: str | None, source: str) -> tuple[str | None, str | None]:
-    """The council, and how it is known."""
+def _council_of(pack: AgendaPack, given: str | None, source: str) -> tuple[str | None, str | None]:
+    """The council's name and the value for `council_from`, from the most reliable source that has one."""
     found = _council_names(pack)
     inferred = _inferred_names(pack)
     if name := next((name for name in found if name not in inferred), None):
-        return one_name(name), "front"
-    if said:
-        return one_name(said), "user"
-    addressed = (_OF_BODY.sub("", report.committee or "") for report in pack.reports)
+        return canonical_name(name), "front"
+    if given:
+        return canonical_name(given), "user"
+    addressed = (_BODY_SUFFIX.sub("", report.committee or "") for report in pack.reports)
     if name := next(filter(None, [*found, *map(find_council_name, addressed)]), None):
-        return one_name(name), "text"
-    if name := _named(pack):
-        return one_name(name), "text"
-    name = _of_folder(source)
-    return one_name(name), "folder" if name else None
+        return canonical_name(name), "text"
+    if name := _council_from_text(pack):
+        return canonical_name(name), "text"
+    name = _council_from_folder(source)
+    return canonical_name(name), "folder" if name else None
 
 
 def _council_names(pack: AgendaPack) -> list[str]:
@@ -136,11 +142,11 @@ def _council_names(pack: AgendaPack) -> list[str]:
 
 def _inferred_names(pack: AgendaPack) -> frozenset[str]:
     """The names of councils that the parser took from running text or file properties, as its diagnostics report."""
-    messages = [levelled(one.message) for one in pack.diagnostics if one.code in _INFERRED]
-    return frozenset(name for name in _council_names(pack) if any(levelled(name) in text for text in messages))
+    messages = [normalise_name(one.message) for one in pack.diagnostics if one.code in _INFERRED_CODES]
+    return frozenset(name for name in _council_names(pack) if any(normalise_name(name) in text for text in messages))
 
 
-def _named(pack: AgendaPack) -> str | None:
+def _council_from_text(pack: AgendaPack) -> str | None:
     """The council whose e-mail addresses a document gives; without any, the one it names far more than all others."""
     names: Counter[str] = Counter()
     domains: set[str] = set()
@@ -149,40 +155,40 @@ def _named(pack: AgendaPack) -> str | None:
         if "@" in text:
             domains.update(found.value.partition("@")[2].casefold() for found in find_emails(text))
         if name := find_council_name(text):
-            names[levelled(name)] += 1
-            spelled.setdefault(levelled(name), name)
+            names[normalise_name(name)] += 1
+            spelled.setdefault(normalise_name(name), name)
     if domains:
-        own = [name for name in spelled.values() if any(_writes_from(name, domain) for domain in domains)]
+        own = [name for name in spelled.values() if any(_owns_domain(name, domain) for domain in domains)]
         return own[0] if len(own) == 1 else None
     (most, count), (_, second) = (*names.most_common(2), ("", 0), ("", 0))[:2]
     return spelled[most] if count > 2 * max(second, 1) else None
 
 
-def _writes_from(name: str, domain: str) -> bool:
+def _owns_domain(name: str, domain: str) -> bool:
     """Whether a domain is the council's: derby.gov.uk is Derby City Council's, derbyshire.gov.uk is not."""
-    place = "".join(regex.escape(word) for word in _NO_PLACE.sub(" ", name.casefold()).split())
-    return bool(place) and _domain_of(place).match(domain) is not None
+    place = "".join(regex.escape(word) for word in _NOT_PLACE_NAME.sub(" ", name.casefold()).split())
+    return bool(place) and _domain_pattern(place).match(domain) is not None
 
 
 @cache
-def _domain_of(place: str) -> regex.Pattern[str]:
+def _domain_pattern(place: str) -> regex.Pattern[str]:
     return regex.compile(rf"{place}(?:-\w+|(?:city|council|[cbdt]c|[ml]bc)*)\.")
 
 
-def _of_folder(source: str) -> str | None:
-    """A folder that bears the name of a council, the nearest first."""
+def _council_from_folder(source: str) -> str | None:
+    """The name of the nearest folder that is named after a council."""
     for folder in reversed(PurePosixPath(unquote(source)).parts[:-1]):
-        name = folder.strip() if " " in folder.strip() else _APART.sub(" ", folder).strip()
+        name = folder.strip() if " " in folder.strip() else _SEPARATORS.sub(" ", folder).strip()
         name = name.title() if name in (name.lower(), name.upper()) else name
         if is_council_name(name):
             return name
     return None
 
 
-def _day_in(source: str) -> dt.date | None:
-    """The day that the name of the file, or of the nearest folder that has one, begins or ends with."""
+def _date_from_path(source: str) -> dt.date | None:
+    """The year-month-day date in the file's name, or else in the nearest folder name that has one."""
     for part in reversed(PurePosixPath(unquote(source)).parts):
-        for found in _DAY.finditer(part):
+        for found in _DATE.finditer(part):
             try:
                 return dt.date(*(int(found[name]) for name in ("year", "month", "day")))
             except ValueError:

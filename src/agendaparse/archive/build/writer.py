@@ -1,54 +1,50 @@
-"""Writing a chunk: from the JSON of its packs to one Parquet part per table, made visible by the manifest."""
+"""Write a chunk: build one Parquet part per table from the JSON of its packs, then commit the manifest."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
 import pyarrow as pa
 import pyarrow.compute as pc
 import pyarrow.parquet as pq
 
 from agendaparse.archive.build.collect import Row
-from agendaparse.archive.build.meeting_context import setting_of_file
-from agendaparse.archive.build.rows import tables_of, to_arrow
+from agendaparse.archive.build.meeting_context import context_of_file
+from agendaparse.archive.build.rows import file_columns, tables_of, to_arrow
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
-from agendaparse.archive.definitions.content_tables import TABLES
-from agendaparse.archive.names import SHORT
-from agendaparse.archive.storage.folder import Store, part_name, raise_format
-from agendaparse.archive.storage.lock import check
-from agendaparse.archive.storage.manifest import Manifest, load, new_chunk
-from agendaparse.archive.storage.migrations import as_written, read_pack, read_part, upgrade, version_of
-from agendaparse.text.appendices import appendix_heading
+from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.storage.folder import Store, part_name, upgrade_format
+from agendaparse.archive.storage.lock import check_token
+from agendaparse.archive.storage.manifest import Catalogue, Manifest, load_catalogue, new_chunk
+from agendaparse.archive.storage.migrations import read_pack, read_part, read_raw_part, upgrade, version_of
 
 Parts = dict[str, list[pa.Table]]
 
-_MATCHED = ("committee", "meeting_date", "meeting_from", "agenda_item", "item_title", "appendix_to")
+_LINKED_COLUMNS = ("committee", "meeting_date", "meeting_from", "agenda_item", "item_title", "appendix_to")
 """Columns of `files` that may come from other papers of the same council."""
 
 
 def write_chunk(
     store: Store, chunk: str, files: Sequence[Row], replaces: Sequence[str] = (), run: str | None = None
 ) -> list[str]:
-    """Write the parts of a chunk, then its manifest.
-
-    Doing it again, or in two places at once, gives the same files.
+    """Write the parts of a chunk, then its manifest. Repeating the call, even concurrently, gives the same files.
 
     Args:
         store: The archive.
         chunk: Name of the chunk.
-        files: Rows of the table `files`; those with `json` bring the rows of their pack with them.
-        replaces: Chunks whose place it takes; what they hold of other files is carried over.
-        run: Token of the run that commits, as `lock.locked` gave it.
+        files: Rows of the table `files`. For those with `json`, the rows of the pack are written too.
+        replaces: Chunks that it supersedes. Their rows for other files are carried over.
+        run: The run's token, from `lock.locked`.
 
     Returns:
-        Ids of files left out because their JSON could not be read; they are to be parsed again.
+        The ids of files that were left out because their JSON is unreadable. They must be parsed again.
     """
     parts: Parts = {name: [] for name in TABLES}
     kept: list[Row] = []
     lost: list[str] = []
-    before = _read_before(store, replaces)
+    previous = _previous_rows(store, replaces)
     for row in files:
-        row = {**row, "added": row.get("recorded")} | _kept_from(before.get(row["id"]), row)
+        row = {**row, "added": row.get("recorded")} | _inherited_columns(previous.get(row["id"]), row)
         if row.get("json") is None:
             kept.append(row)
             continue
@@ -57,36 +53,16 @@ def write_chunk(
         except (OSError, ValueError):
             lost.append(row["id"])
             continue
-        setting = setting_of_file(pack, row)
-        tables = tables_of(pack, setting)
-        for name, table in tables.items():
+        context = context_of_file(pack, row)
+        for name, table in tables_of(pack, context).items():
             parts[name].append(table)
-        source, quality = pack.source, pack.quality
-        kept.append(
-            {
-                **row,
-                "pages": source.page_count,
-                "needs_review": quality and quality.needs_review,
-                "review_reasons": quality and list(quality.reasons),
-                "coverage": quality and quality.coverage,
-                "text_layer": source.text_layer,
-                "language": source.language,
-                "producer": source.producer,
-                "meeting": setting.key or (f"{source.sha256[:SHORT]}/meeting" if pack.meeting else None),
-                "council": setting.council,
-                "council_from": setting.council_from,
-                "committee": setting.committee,
-                "meeting_date": setting.date,
-                "meeting_from": setting.meeting_from,
-                "appendix": appendix_heading(pack),
-            }
-        )
+        kept.append(row | file_columns(pack, context))
     if not kept:
         return lost
     parts["files"].append(to_arrow("files", kept))
     packs = {row["pack"] for row in kept if row.get("json")}
     for old in replaces:
-        _carry(store, old, parts, packs, {row["id"] for row in kept})
+        _carry_over(store, old, parts, packs, {row["id"] for row in kept})
     commit_tables(store, chunk, parts, replaces, run)
     return lost
 
@@ -100,23 +76,42 @@ def set_council(store: Store, files: Collection[str], council: str, run: str | N
         council: The name.
         run: Token of the run that commits, from `lock.locked`.
     """
-    wanted = pa.array(sorted(files), pa.string())
-    named = dict.fromkeys(_MATCHED) | {"council": council, "council_from": "user"}
-    for chunk in load(store).holding("files"):
-        table = read_part(store, "files", chunk)
-        if rows := table.filter(pc.is_in(table["id"], value_set=wanted)).to_pylist():
-            write_chunk(store, new_chunk(), [row | named for row in rows], [chunk], run)
+    selected = select_files(load_catalogue(store), pc.field("id").isin(pa.array(sorted(files), pa.string())))
+    columns = dict.fromkeys(_LINKED_COLUMNS) | {"council": council, "council_from": "user"}
+    update_files(store, selected, lambda _: columns, run)
 
 
-def _read_before(store: Store, chunks: Iterable[str]) -> dict[str, Row]:
-    """The rows of the files in some chunks that could be read, by id."""
+def select_files(catalogue: Catalogue, condition: pc.Expression) -> dict[str, list[Row]]:
+    """Return the rows of `files` that match a condition, by chunk."""
+    parts = ((chunk, read_part(catalogue.store, "files", chunk)) for chunk in catalogue.chunks_with("files"))
+    return {chunk: rows for chunk, part in parts if (rows := part.filter(condition).to_pylist())}
+
+
+def update_files(
+    store: Store, files: Mapping[str, Sequence[Row]], changes: Callable[[Row], Row], run: str | None = None
+) -> None:
+    """Change some rows of `files`, and rebuild the rows of their packs from the stored JSON.
+
+    Args:
+        store: The archive.
+        files: The rows, from `select_files`.
+        changes: Returns the columns to set in a row. Chunks in which nothing changes are not rewritten.
+        run: The run's token, from `lock.locked`.
+    """
+    for chunk, rows in files.items():
+        if changed := [new for row in rows if (new := row | changes(row)) != row]:
+            write_chunk(store, new_chunk(), changed, [chunk], run)
+
+
+def _previous_rows(store: Store, chunks: Iterable[str]) -> dict[str, Row]:
+    """The rows of `files` in some chunks, by id, except those that failed."""
     columns = ("id", "status", "added", "recorded", "council", "council_from")
     rows = (row for chunk in chunks for row in read_part(store, "files", chunk, columns).to_pylist())
     return {row["id"]: row for row in rows if row["status"] != "failed"}
 
 
-def _kept_from(old: Row | None, new: Row) -> Row:
-    """What a file keeps when it is written again: when it was added, and the council that the user named."""
+def _inherited_columns(old: Row | None, new: Row) -> Row:
+    """The columns that survive a rewrite: when the file was added, and the council that the user named."""
     if old is None:
         return {}
     council = {"council": old["council"]} if old["council_from"] == "user" and not new.get("council") else {}
@@ -124,36 +119,32 @@ def _kept_from(old: Row | None, new: Row) -> Row:
 
 
 def commit_tables(store: Store, chunk: str, parts: Parts, replaces: Iterable[str] = (), run: str | None = None) -> None:
-    """Write Arrow tables as the parts of a chunk, then its manifest.
-
-    Args:
-        store: The archive.
-        chunk: Name of the chunk.
-        parts: Table → pieces of it.
-        replaces: Chunks whose place it takes.
-        run: Token of the run that commits, as `lock.locked` gave it.
+    """Write Arrow tables as the parts of a chunk, then its manifest. The other arguments are those of `write_chunk`.
 
     Raises:
         Superseded: Another run has taken over the archive.
     """
     counts: dict[str, int] = {}
-    for name, pieces in parts.items():
-        table = pa.concat_tables(pieces, promote_options="default") if pieces else None
+    for name, tables in parts.items():
+        table = pa.concat_tables(tables, promote_options="default") if tables else None
         if table is not None and table.num_rows:
             sink = pa.BufferOutputStream()
             pq.write_table(table, sink, compression="zstd", row_group_size=100_000)
             store.write(part_name(name, chunk), sink.getvalue(), flush=True)
             counts[name] = table.num_rows
-    check(store, run)
-    raise_format(store)
+    check_token(store, run)
+    upgrade_format(store)
     Manifest(chunk, counts, tuple(replaces)).commit(store)
 
 
-def _carry(store: Store, chunk: str, parts: Parts, packs: Collection[str], files: Collection[str]) -> None:
-    """Add what a replaced chunk holds of packs and files that are not written anew, later versions' columns too."""
-    manifest = load(store).chunks.get(chunk)
+def _carry_over(store: Store, chunk: str, parts: Parts, packs: Collection[str], files: Collection[str]) -> None:
+    """Add a replaced chunk's rows for the packs and files that are not being rewritten.
+
+    Tables and columns that a later version added are kept.
+    """
+    manifest = load_catalogue(store).chunks.get(chunk)
     for name in manifest.tables if manifest else ():
-        written = as_written(store, name, chunk)
+        written = read_raw_part(store, name, chunk)
         table = upgrade(name, written) if name in TABLES else written
         if version_of(written.schema) == SCHEMA_VERSION:
             for column in set(written.column_names) - set(table.column_names):

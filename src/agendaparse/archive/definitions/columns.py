@@ -1,4 +1,4 @@
-"""What a table of the archive is made of: columns with a type and a meaning, and keys that point to other tables."""
+"""Types for declaring the archive's tables: columns with a type, a description and an optional foreign key."""
 
 from __future__ import annotations
 
@@ -10,14 +10,14 @@ from typing import Final
 import pyarrow as pa
 
 SCHEMA_VERSION: Final = 2
-"""Format of the archive. Older ones are read through `storage.migrations`, later ones are refused; columns and tables
-that a later version added to this format are passed over."""
+"""Format of the archive. Older formats are read through `storage.migrations`, and later ones are refused.
+Columns and tables that a later version added to this format are ignored."""
 
 TEXT = pa.string()
-NUMBER = pa.int32()
-YES_NO = pa.bool_()
-DAY = pa.date32()
-MOMENT = pa.timestamp("us", tz="UTC")
+INTEGER = pa.int32()
+BOOLEAN = pa.bool_()
+DATE = pa.date32()
+TIMESTAMP = pa.timestamp("us", tz="UTC")
 SECONDS = pa.float64()
 DECIMAL = pa.float64()
 TEXTS = pa.list_(pa.string())
@@ -33,8 +33,8 @@ class Column:
     Attributes:
         name: Its name.
         type: Its Arrow type.
-        meaning: What stands in it, in a sentence.
-        references: "table.id" when it points to a row of another table.
+        meaning: Its description.
+        references: "table.id" if it is a foreign key.
     """
 
     name: str
@@ -56,7 +56,7 @@ class ArchiveTable:
         name: Its name, which is also its folder.
         meaning: What a row is, in a sentence.
         columns: Its columns in order.
-        label: The column that names a row to people.
+        label: The column to display as a row's name.
     """
 
     name: str
@@ -79,7 +79,7 @@ class ArchiveTable:
 
     @cached_property
     def foreign_keys(self) -> dict[str, tuple[str, str]]:
-        """Column → the table and column it points to."""
+        """Column → the table and column that it refers to."""
         keys: dict[str, tuple[str, str]] = {}
         for column in self.columns:
             if column.references:
@@ -88,10 +88,32 @@ class ArchiveTable:
         return keys
 
 
-Entry = tuple[str, pa.DataType, str] | tuple[str, pa.DataType, str, str]
-"""A column as it is written down: name, type, meaning, and what it points to."""
+ColumnSpec = tuple[str, pa.DataType, str] | tuple[str, pa.DataType, str, str]
+"""The specification of a column: name, type, description and, for a foreign key, its target."""
 
 
-def table_of(name: str, meaning: str, columns: Iterable[Entry], label: str = "id") -> ArchiveTable:
-    """A table from its columns as they are written down."""
+def define_table(name: str, meaning: str, columns: Iterable[ColumnSpec], label: str = "id") -> ArchiveTable:
+    """Build a table from the specifications of its columns."""
     return ArchiveTable(name, meaning, tuple(Column(*column) for column in columns), label)
+
+
+_PACK = (
+    ("id", TEXT, "Primary key: the prefix of the pack's hash and the record's path in its JSON."),
+    ("pack", TEXT, "SHA-256 of the document it was read from, in hexadecimal; see `files.pack`."),
+)
+_MEETING = (
+    ("council", TEXT, "Council of the meeting, under one name however it is printed."),
+    ("committee", TEXT, "Committee, under one name. A meeting of the full council has the council's name."),
+    ("meeting_date", DATE, "Date of the meeting."),
+    ("meeting_key", TEXT, "Normalised council, committee and date; null when one is not known."),
+)
+_EVIDENCE = (
+    ("page", INTEGER, "PDF page on which the record starts, from 1."),
+    ("label", TEXT, "Printed page number of that page."),
+    ("bbox", BOX, "[x0, top, x1, bottom] on that page, in points from the top-left corner."),
+)
+
+
+def define_record_table(name: str, meaning: str, columns: Iterable[ColumnSpec], label: str = "title") -> ArchiveTable:
+    """Build a table of records: the keys, the meeting, the given columns and the evidence."""
+    return define_table(name, meaning, (*_PACK, *_MEETING, *columns, *_EVIDENCE), label)

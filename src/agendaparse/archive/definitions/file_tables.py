@@ -1,23 +1,33 @@
-"""The archive's tables of documents themselves: which files were found, and which belong together."""
+"""The tables about files: which were found, which belong together, and which records are copies."""
 
 from __future__ import annotations
 
 import pyarrow as pa
 
-from agendaparse.archive.definitions.columns import DAY, DECIMAL, MOMENT, NUMBER, SECONDS, TEXT, TEXTS, YES_NO, table_of
+from agendaparse.archive.definitions.columns import (
+    BOOLEAN,
+    DATE,
+    DECIMAL,
+    INTEGER,
+    SECONDS,
+    TEXT,
+    TEXTS,
+    TIMESTAMP,
+    define_table,
+)
 
-FILES = table_of(
+FILES = define_table(
     "files",
-    "A file that was found, and what became of it. Files with the same `pack` have the same content.",
+    "An input file and its outcome. Files with the same `pack` have the same content.",
     (
-        ("id", TEXT, "Key: hash of the place and the content."),
+        ("id", TEXT, "Primary key: a hash of the location and the content."),
         ("pack", TEXT, "SHA-256 of the content; null when it could not be read at all."),
         ("source", TEXT, "Where it was found: a path or URL; `zip://member::file.zip` inside a zip file."),
         ("name", TEXT, "File name without folder."),
-        ("size", pa.int64(), "Bytes."),
-        ("modified", TEXT, "Time of modification or entity tag, to tell an untouched file."),
+        ("size", pa.int64(), "Size in bytes."),
+        ("modified", TEXT, "Modification time or entity tag, used to skip unchanged files."),
         ("status", TEXT, "`parsed`, `duplicate` (same content as another file) or `failed`."),
-        ("duplicate_of", TEXT, "The file that was parsed in its place.", "files.id"),
+        ("duplicate_of", TEXT, "The identical file that was parsed instead.", "files.id"),
         (
             "reason",
             TEXT,
@@ -27,18 +37,18 @@ FILES = table_of(
         (
             "form",
             TEXT,
-            "What it is: `pdf`, `docx`, `doc`, `rtf`, `odt`, `html`, `markdown`, `text`, `hocr`, `alto`, "
-            "`pdf2xml`; for what is no paper its kind, such as `spreadsheet` or `picture`.",
+            "Format: `pdf`, `docx`, `doc`, `rtf`, `odt`, `html`, `markdown`, `text`, `hocr`, `alto`, "
+            "`pdf2xml`; for a file that is not a paper, its kind, such as `spreadsheet` or `picture`.",
         ),
         ("message", TEXT, "What happened, in a sentence."),
         ("remedy", TEXT, "What to do next."),
-        ("attempts", NUMBER, "How often it was tried."),
+        ("attempts", INTEGER, "Number of attempts."),
         ("seconds", SECONDS, "How long the parse took."),
-        ("peak_mb", NUMBER, "Most memory its process used, in megabytes."),
-        ("pages", NUMBER, "Number of physical pages."),
+        ("peak_mb", INTEGER, "Peak memory of its process, in megabytes."),
+        ("pages", INTEGER, "Number of PDF pages."),
         (
             "needs_review",
-            YES_NO,
+            BOOLEAN,
             "Whether a person should check the result. Null if the file was not parsed, or by a version before 0.2.",
         ),
         ("review_reasons", TEXTS, "The codes of the diagnostics that call for review, most serious first."),
@@ -47,21 +57,21 @@ FILES = table_of(
         ("language", TEXT, "Language of the text."),
         ("producer", TEXT, "Program that made the file."),
         ("meeting", TEXT, "The meeting it announces, or is written for.", "meetings.id"),
-        ("council", TEXT, "Whose paper it is."),
+        ("council", TEXT, "The council that published it."),
         (
             "council_from",
             TEXT,
-            "How that is known: `front` (printed on a front sheet or in a heading), `user` (`batch --council`), "
+            "Source of `council`: `front` (printed on a front sheet or in a heading), `user` (`batch --council`), "
             "`text` (inferred from its text), `pack` (the report or meeting it is attached to) or `folder` (a hint: "
             "its folder has that name).",
         ),
-        ("committee", TEXT, "Body that meets."),
-        ("meeting_date", DAY, "Day of the meeting; of a plan the day it was drawn up."),
+        ("committee", TEXT, "The committee."),
+        ("meeting_date", DATE, "Date of the meeting; for a work plan, the date it was drawn up."),
         (
             "meeting_from",
             TEXT,
-            "How they are known: `front` (it has an agenda or minutes), `text` (what its reports are written "
-            "for), `pack` (the meeting that lists it) or `folder` (a hint: a file or folder names the day).",
+            "Source of committee and date: `front` (it has an agenda or minutes), `text` (what its reports are written "
+            "for), `pack` (the meeting that lists it) or `folder` (a hint: a file or folder names the date).",
         ),
         ("agenda_item", TEXT, "For a report or appendix published alone, the agenda item it was matched to."),
         ("item_title", TEXT, "Title of that item, or of the report that an appendix is attached to."),
@@ -70,20 +80,20 @@ FILES = table_of(
         (
             "version",
             TEXT,
-            "Version that read it; `+ocr` if it could read pictures, `+corrected-…` if corrected.",
+            "Parser version, followed by `+ocr`, `+profile-…` and `+corrected-…` if these were used.",
         ),
         ("json", TEXT, "Path of the full JSON inside the archive, compressed with Zstandard."),
-        ("recorded", MOMENT, "When this row was made."),
-        ("added", MOMENT, "When it came into the archive or, if it failed before, could be read."),
+        ("recorded", TIMESTAMP, "When this row was made."),
+        ("added", TIMESTAMP, "When it was added or, if it had failed before, first parsed successfully."),
     ),
     label="name",
 )
 
-LINKS = table_of(
+LINKS = define_table(
     "links",
     "Two documents that belong together: two editions of one agenda, a supplement, the minutes of a meeting.",
     (
-        ("id", TEXT, "Key: both hashes and the kind."),
+        ("id", TEXT, "Primary key: both hashes and the kind."),
         ("pack", TEXT, "SHA-256 of the later document."),
         ("to_pack", TEXT, "SHA-256 of the document it follows."),
         (
@@ -92,21 +102,21 @@ LINKS = table_of(
             "`republished` (another edition of one agenda), `supplement` (adds to it), `minutes` (those of "
             "the meeting the other announced) or `report` (written for it, and published alone).",
         ),
-        ("meeting_key", TEXT, "The meeting both tell of."),
-        ("evidence", TEXT, "What the link rests on, in a sentence."),
+        ("meeting_key", TEXT, "The meeting that both belong to."),
+        ("evidence", TEXT, "The reason for the link, in a sentence."),
     ),
 )
 
-COPIES = table_of(
+COPIES = define_table(
     "copies",
     "A record that repeats another of the same meeting: minutes published again, a report of an earlier edition. The "
     "tables leave it out; `all_minutes`, `all_reports` and so on have it.",
     (
-        ("id", TEXT, "Key: the record that is left out, with all that stands in it."),
+        ("id", TEXT, "Primary key: the id of the copy. Rows nested in it are left out too."),
         ("pack", TEXT, "SHA-256 of its document."),
-        ("to_pack", TEXT, "SHA-256 of the document whose record counts."),
-        ("same_as", TEXT, "The record that counts."),
+        ("to_pack", TEXT, "SHA-256 of the document with the preferred record."),
+        ("same_as", TEXT, "Id of the preferred record."),
         ("meeting_key", TEXT, "The meeting both belong to."),
-        ("differs", TEXTS, "Minutes only: where the copy says something else, such as a draft."),
+        ("differs", TEXTS, "Minutes only: where the copy, such as a draft, differs."),
     ),
 )

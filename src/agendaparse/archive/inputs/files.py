@@ -1,7 +1,7 @@
-"""Opening a file wherever it is: on a disk, on another machine, inside a zip file.
+"""Open a file that is on a disk, on a server or inside a zip file.
 
-An address is text. A local path is its own address; one whose name is not UTF-8 is written as a `file:` URL. A file in
-a zip file is `zip://MEMBER::ZIPFILE`, and each member has an address of its own, whatever it is called.
+An address is a string. A local path is its own address, unless it is not valid UTF-8; then it is a `file:` URL. A file
+in a zip file is `zip://MEMBER::ZIPFILE`, where MEMBER is unique even if the zip file repeats a name.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ _LOCAL: Final = "file://"
 
 
 def filesystem_of(url: str, **options: Any) -> tuple[Any, str]:
-    """The filesystem a URL is on, and its path there. What others write is seen: no listing is remembered."""
+    """Return the filesystem and path of a URL. Listings are not cached, so files written by others are seen."""
     filesystem, path = fsspec.core.url_to_fs(url, **{"use_listings_cache": False, **options})
     return filesystem, path
 
@@ -41,14 +41,14 @@ def address(path: str) -> str:
 
 
 def members(archive: zipfile.ZipFile) -> dict[str, zipfile.ZipInfo]:
-    """The members of a zip file by what `zip://…::` calls them: their names, made different where they are not."""
+    """Map the name of each member in `zip://NAME::` to the member. Repeated names get a suffix."""
     found: dict[str, zipfile.ZipInfo] = {}
-    met: Counter[str] = Counter()
+    repeats: Counter[str] = Counter()
     for member in archive.infolist():
         name = plain = member.filename.replace("::", ":%3A")
         while name in found:
-            met[plain] += 1
-            name = f"{plain}#{met[plain] + 1}"
+            repeats[plain] += 1
+            name = f"{plain}#{repeats[plain] + 1}"
         found[name] = member
     return found
 
@@ -59,7 +59,7 @@ def opened(source: str, *, seek: bool = False) -> Iterator[BinaryIO]:
 
     Args:
         source: Its address.
-        seek: Whether parts of it will be read; else a web server is asked for the whole at once.
+        seek: Whether random access is needed. If not, a web server is sent a single request.
 
     Raises:
         SourceError: It cannot be opened.
@@ -68,34 +68,34 @@ def opened(source: str, *, seek: bool = False) -> Iterator[BinaryIO]:
         if source.startswith("zip://"):
             member, _, outer = source.removeprefix("zip://").partition("::")
             with opened_zip(outer) as archive, archive.open(members(archive)[member]) as inner:
-                yield inner  # type: ignore[misc]  # IO[bytes] is one
-        elif "://" not in source or _is_ours(source):
+                yield inner  # type: ignore[misc]  # IO[bytes] behaves as BinaryIO
+        elif "://" not in source or _is_encoded_path(source):
             with open(_path(source), "rb") as file:
                 yield file
         else:
-            with _remote(source, seek=seek) as file:
+            with _open_remote(source, seek=seek) as file:
                 yield file
     except OSError as error:
         raise SourceError.for_path(source, error) from error
     except (zipfile.BadZipFile, KeyError, NotImplementedError, RuntimeError, EOFError) as error:
-        raise SourceError(f"{source!r} could not be taken out of its zip file: {error}.") from error
+        raise SourceError(f"{source!r} could not be extracted from its zip file: {error}.") from error
 
 
 @contextmanager
 def opened_zip(source: str) -> Iterator[zipfile.ZipFile]:
-    """Open a zip file by its address, also where the server only hands it out whole."""
+    """Open a zip file by its address. It is downloaded first if the server does not support range requests."""
     with opened(source, seek=True) as file:
-        if _gives_parts(file):
+        if _supports_ranges(file):
             with zipfile.ZipFile(file) as archive:
                 yield archive
             return
     filesystem, path = filesystem_of(source)
-    copy = _copied(source, str(filesystem.info(path)))
+    copy = _download(source, str(filesystem.info(path)))
     with zipfile.ZipFile(Path(copy.name, "copy.zip")) as archive:
         yield archive
 
 
-def _gives_parts(file: BinaryIO) -> bool:
+def _supports_ranges(file: BinaryIO) -> bool:
     try:
         if file.seekable():
             file.seek(-1, os.SEEK_END)
@@ -105,23 +105,23 @@ def _gives_parts(file: BinaryIO) -> bool:
     return False
 
 
-def _remote(source: str, *, seek: bool) -> Any:
-    filesystem, path = filesystem_of(source)  # `fsspec.open` would take "[" in a name for a pattern
-    whole = {} if seek or not source.startswith(("http://", "https://")) else {"block_size": 0}
-    return filesystem.open(path, "rb", **whole)
+def _open_remote(source: str, *, seek: bool) -> Any:
+    filesystem, path = filesystem_of(source)  # `fsspec.open` would treat "[" in a name as a glob
+    options = {} if seek or not source.startswith(("http://", "https://")) else {"block_size": 0}
+    return filesystem.open(path, "rb", **options)
 
 
 @lru_cache(maxsize=1)
-def _copied(source: str, about: str) -> TemporaryDirectory[str]:
-    """Copy a file from a server to this disk, once for all that is taken out of it."""
+def _download(source: str, version: str) -> TemporaryDirectory[str]:
+    """Download a file to a temporary folder. `version` is only part of the cache key."""
     folder = TemporaryDirectory(prefix="agendaparse-")
-    with _remote(source, seek=False) as file, Path(folder.name, "copy.zip").open("wb") as copy:
+    with _open_remote(source, seek=False) as file, Path(folder.name, "copy.zip").open("wb") as copy:
         shutil.copyfileobj(file, copy, 1 << 20)
     return folder
 
 
-def _is_ours(source: str) -> bool:
-    """Tell a URL that `address` made from one in which "%" stands for itself."""
+def _is_encoded_path(source: str) -> bool:
+    """Whether a `file:` URL was percent-encoded by `address`, as opposed to having a literal "%" in its name."""
     return source.startswith(_LOCAL) and "%" in source and not os.path.lexists(source.removeprefix(_LOCAL))
 
 

@@ -1,6 +1,6 @@
-"""Where packs come from: folders, globs, zip files, lists and URLs, each file found once and in a settled order.
+"""Expand folders, globs, zip files, lists and URLs into files, in a deterministic order.
 
-Nothing is ever written under a name that comes from here: the archive names its files by their content.
+No name from a source is used for writing: the archive names its files by their content.
 """
 
 from __future__ import annotations
@@ -19,34 +19,34 @@ from agendaparse.archive.storage.folder import FORMAT
 from agendaparse.errors import SourceError
 from agendaparse.readers.source import readable_name
 
-MAX_FILE: Final = 1 << 30
-"""Bytes of the largest file that is read."""
+MAX_FILE_BYTES: Final = 1 << 30
+"""Larger files are refused."""
 
 MAX_MEMBERS: Final = 200_000
 MAX_RATIO: Final = 200
-"""A zip file that promises more than this times its size, and more than `BOMB_FROM`, is not opened."""
-BOMB_FROM: Final = 256 << 20
+"""A zip file is refused if it unpacks to more than this times its size and more than `MIN_BOMB_BYTES`."""
+MIN_BOMB_BYTES: Final = 256 << 20
 
 _ZIP: Final = ".zip"
-_PAPERS: Final = (".pdf", _ZIP)
-"""Endings of what is taken also where its name says that it is hidden."""
-_OURS: Final = "archive.json"
-_SYSTEM: Final = frozenset({"thumbs.db", "desktop.ini", "icon\r"})
-_GLOB: Final = frozenset("*?[")
-_PIECE: Final = 1 << 20
+_NEVER_HIDDEN: Final = (".pdf", _ZIP)
+"""Files with these extensions are read even if they are hidden."""
+_ARCHIVE_DESCRIPTOR: Final = "archive.json"
+_SYSTEM_FILES: Final = frozenset({"thumbs.db", "desktop.ini", "icon\r"})
+_GLOB_CHARS: Final = frozenset("*?[")
+_READ_BYTES: Final = 1 << 20
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
-    """A file that was found.
+class FoundFile:
+    """An input file.
 
     Attributes:
-        source: A path or URL that leads to it again.
-        name: Its name without folder.
-        size: Bytes, if known.
-        modified: Time of modification or entity tag, if known.
-        reason: Why it cannot be read, such as "unsafe-archive"; None when it can.
-        message: That in a sentence.
+        source: Its path or URL.
+        name: Its name without the folder.
+        size: Size in bytes, if known.
+        modified: Modification time or entity tag, if known.
+        reason: Why it cannot be read, such as "unsafe-archive"; None if it can.
+        message: That reason as a sentence.
     """
 
     source: str
@@ -57,16 +57,16 @@ class Found:
     message: str | None = None
 
 
-def find(sources: Iterable[str], lines: Iterable[str] = ()) -> Iterator[Found]:
-    """Find the files that sources name.
+def find(sources: Iterable[str], lines: Iterable[str] = ()) -> Iterator[FoundFile]:
+    """Find the files in some sources.
 
     Args:
-        sources: Folders (with all that is in them, but for what the system hides there, and archives of ours),
-            files, globs, zip files and URLs; "-" stands for `lines`.
-        lines: More sources, one a line, as from standard input.
+        sources: Folders, files, globs, zip files and URLs; "-" means `lines`. Folders are searched recursively, without
+            hidden files and agendaparse archives.
+        lines: More sources, one per line, as read from standard input.
 
     Yields:
-        Each file, folders in the order of their names. What is missing or unsafe has a `reason`.
+        Each file, sorted by name within a folder. A missing or unsafe file has a `reason`.
     """
     for source in sources:
         if source == "-":
@@ -77,7 +77,7 @@ def find(sources: Iterable[str], lines: Iterable[str] = ()) -> Iterator[Found]:
             yield from _folder(os.path.abspath(source))
         elif os.path.lexists(source):
             yield from _file(os.path.abspath(source))
-        elif _GLOB & set(source):
+        elif _GLOB_CHARS & set(source):
             paths = sorted(glob.iglob(source, recursive=True, include_hidden=True))
             if not paths:
                 yield _problem(source, "unreadable", f"Nothing matches {source!r}.")
@@ -88,69 +88,59 @@ def find(sources: Iterable[str], lines: Iterable[str] = ()) -> Iterator[Found]:
             yield _problem(os.path.abspath(source), "unreadable", f"There is no file {source!r}.")
 
 
-def digest(found: Found) -> str:
-    """Hash a file without keeping it.
-
-    Returns:
-        Its SHA-256 in hexadecimal.
+def digest(found: FoundFile) -> str:
+    """Return the SHA-256 of a file in hexadecimal, without holding the file in memory.
 
     Raises:
-        SourceError: It cannot be read, or is larger than `MAX_FILE`.
+        SourceError: It cannot be read, or is larger than `MAX_FILE_BYTES`.
     """
     sha = hashlib.sha256()
-    for piece in _pieces(found.source):
-        sha.update(piece)
+    for block in _read_blocks(found.source):
+        sha.update(block)
     return sha.hexdigest()
 
 
-class _Named(BytesIO):
-    """Bytes that know the name of the file they were."""
+class _NamedBytes(BytesIO):
+    """An in-memory file with a name."""
 
     name: str = ""
 
 
 def fetch(source: str, name: str) -> str | BinaryIO:
-    """Get hold of a file in the form `parse` takes.
-
-    Args:
-        source: A path or URL as in `Found.source`.
-        name: The name it is to have.
-
-    Returns:
-        The path of a local file, or the content of any other.
+    """Return an input for `parse`: the path of a local file, or else the content as a file object called `name`.
 
     Raises:
-        SourceError: It cannot be read, or is larger than `MAX_FILE`.
+        SourceError: It cannot be read, or is larger than `MAX_FILE_BYTES`.
     """
     if "://" not in source:
         return source
-    held = _Named()
-    held.writelines(_pieces(source))
-    held.seek(0)
-    held.name = name
-    return held
+    content = _NamedBytes()
+    content.writelines(_read_blocks(source))
+    content.seek(0)
+    content.name = name
+    return content
 
 
-def _pieces(source: str) -> Iterator[bytes]:
-    """Read a file piece by piece; a web server's pieces may be short."""
+def _read_blocks(source: str) -> Iterator[bytes]:
+    """Read a file in blocks. A web server's blocks may be short."""
     size = 0
     with opened(source) as file:
-        while piece := _reading(file, source):
-            size += len(piece)
-            if size > MAX_FILE:
-                raise SourceError(f"{source!r} is larger than {MAX_FILE >> 20} MB.")
-            yield piece
+        while block := _read_block(file, source):
+            size += len(block)
+            if size > MAX_FILE_BYTES:
+                raise SourceError(f"{source!r} is larger than {MAX_FILE_BYTES >> 20} MB.")
+            yield block
 
 
-def _reading(file: BinaryIO, source: str) -> bytes:
+def _read_block(file: BinaryIO, source: str) -> bytes:
     try:
-        return file.read(_PIECE)
-    except Exception as error:  # every library for remote files and compression has its own
+        return file.read(_READ_BYTES)
+    except Exception as error:  # each filesystem and compression library has its own exceptions
         raise SourceError(f"{source!r} could not be read: {error}.") from error
 
 
-def _problem(source: str, reason: str, message: str) -> Found:
-    return Found(source, _name(source.partition("::")[0]), reason=reason, message=message)
+def _problem(source: str, reason: str, message: str) -> FoundFile:
+    return FoundFile(source, _name(source.partition("::")[0]), reason=reason, message=message)
 
 
 def _name(path: str) -> str:
@@ -159,9 +149,9 @@ def _name(path: str) -> str:
     return "".join(char for char in last if char.isprintable())
 
 
-def _folder(path: str) -> Iterator[Found]:
+def _folder(path: str) -> Iterator[FoundFile]:
     for folder, folders, files in os.walk(path):
-        if _OURS in files and _is_archive(os.path.join(folder, _OURS)):
+        if _ARCHIVE_DESCRIPTOR in files and _is_archive(os.path.join(folder, _ARCHIVE_DESCRIPTOR)):
             folders.clear()
             continue
         folders.sort()
@@ -170,100 +160,106 @@ def _folder(path: str) -> Iterator[Found]:
                 yield from _file(os.path.join(folder, name))
 
 
-def _is_archive(about: str) -> bool:
-    """Whether a file is the one that stands at the top of an archive of ours."""
+def _is_archive(path: str) -> bool:
+    """Whether a file is the `archive.json` of an agendaparse archive."""
     try:
-        with open(about, "rb") as file:
+        with open(path, "rb") as file:
             return FORMAT.encode() in file.read(1000)
     except OSError:
         return False
 
 
 def _is_hidden(path: str) -> bool:
-    """Whether a file in a folder is the system's or a program's, and not its owner's."""
+    """Whether a file is hidden, or belongs to the operating system or an editor."""
     parts = path.lower().replace("\\", "/").split("/")
-    if parts[-1].endswith(_PAPERS):
+    if parts[-1].endswith(_NEVER_HIDDEN):
         return False
-    return parts[-1] in _SYSTEM or any(part.startswith((".", "~$", "__macosx")) for part in parts)
+    return parts[-1] in _SYSTEM_FILES or any(part.startswith((".", "~$", "__macosx")) for part in parts)
 
 
-def _file(path: str) -> Iterator[Found]:
-    place = address(path)
+def _file(path: str) -> Iterator[FoundFile]:
+    location = address(path)
     try:
-        about = os.stat(path)
+        status = os.stat(path)
     except OSError as error:
-        yield _problem(place, "unreadable", str(SourceError.for_path(place, error)))
+        yield _problem(location, "unreadable", str(SourceError.for_path(location, error)))
         return
-    if not stat.S_ISREG(about.st_mode):  # a pipe or device might never end
-        yield _problem(place, "unreadable", f"{place!r} is not a regular file.")
+    if not stat.S_ISREG(status.st_mode):  # a pipe or device might never end
+        yield _problem(location, "unreadable", f"{location!r} is not a regular file.")
     elif path.lower().endswith(_ZIP):
-        yield from _zip(place, about.st_size)
+        yield from _zip(location, status.st_size)
     else:
-        yield Found(place, readable_name(os.path.basename(path)), about.st_size, str(about.st_mtime_ns))
+        yield FoundFile(location, readable_name(os.path.basename(path)), status.st_size, str(status.st_mtime_ns))
 
 
-def _zip(source: str, size: int | None) -> Iterator[Found]:
-    """Look into a zip file; archives inside it are not opened."""
+def _zip(source: str, size: int | None) -> Iterator[FoundFile]:
+    """List the files in a zip file. Nested zip files are not opened."""
     try:
         with opened_zip(source) as archive:
-            held = members(archive)
+            entries = members(archive)
     except SourceError as error:
         yield _problem(source, "damaged", str(error))
         return
-    promised = sum(member.file_size for member in held.values())
-    packed = size if size is not None else sum(member.compress_size for member in held.values())
-    if len(held) > MAX_MEMBERS or (promised > BOMB_FROM and promised > MAX_RATIO * packed):
-        text = f"{source!r} promises {promised >> 20} MB in {len(held)} files from {packed >> 10} kB."
+    unpacked = sum(member.file_size for member in entries.values())
+    packed = size if size is not None else sum(member.compress_size for member in entries.values())
+    if len(entries) > MAX_MEMBERS or (unpacked > MIN_BOMB_BYTES and unpacked > MAX_RATIO * packed):
+        text = f"{source!r} would unpack from {packed >> 10} kB to {unpacked >> 20} MB in {len(entries)} files."
         yield _problem(source, "unsafe-archive", text)
         return
-    for called, member in sorted(held.items()):
+    for key, member in sorted(entries.items()):
         name = member.filename
-        place = f"zip://{called}::{source}"
+        location = f"zip://{key}::{source}"
         if member.is_dir():
             continue
         if name.lower().endswith(_ZIP):
-            yield _problem(place, "unsafe-archive", f"{name!r} is an archive inside an archive; unpack it first.")
+            yield _problem(location, "unsafe-archive", f"{name!r} is a zip file inside a zip file; unpack it first.")
         elif _is_hidden(name.lstrip("./\\")):
             continue
         elif member.flag_bits & 1:
-            yield _problem(place, "encrypted", f"{name!r} is locked inside its zip file.")
-        elif member.file_size > MAX_FILE:
-            yield _problem(place, "too-large", f"{name!r} promises {member.file_size >> 20} MB.")
+            yield _problem(location, "encrypted", f"{name!r} is encrypted inside its zip file.")
+        elif member.file_size > MAX_FILE_BYTES:
+            yield _problem(location, "too-large", f"{name!r} would unpack to {member.file_size >> 20} MB.")
         else:
-            yield Found(place, _name(name), member.file_size, f"crc:{member.CRC:08x}")
+            yield FoundFile(location, _name(name), member.file_size, f"crc:{member.CRC:08x}")
 
 
-def _remote(url: str) -> Iterator[Found]:
+def _remote(url: str) -> Iterator[FoundFile]:
     try:
         filesystem, path = filesystem_of(url)
-        protocol = url.partition("://")[0]
-        if _GLOB & set(path) and not filesystem.exists(path):
-            infos = list(filesystem.glob(path, detail=True).values())
-        elif url.endswith("/") or (protocol not in ("http", "https") and filesystem.isdir(path)):
-            held = filesystem.find(path, detail=True)
-            ours = tuple(name.removesuffix(_OURS) for name in held if name.endswith(f"/{_OURS}"))
-            infos = [
-                info
-                for name, info in held.items()
-                if not (name.startswith(ours) if ours else False) and not _is_hidden(name.removeprefix(path))
-            ]
-        else:
-            infos = [filesystem.info(path)]
-    except Exception as error:  # every filesystem has its own
+        infos = _list_remote(filesystem, path, url)
+    except Exception as error:  # each filesystem has its own exceptions
         yield _problem(url, "unreadable", f"{url!r} could not be read: {type(error).__name__}: {error}")
         return
     for info in sorted(infos, key=lambda info: str(info["name"])):
         if info.get("type") == "directory":
             continue
-        place = str(filesystem.unstrip_protocol(info["name"]))
+        location = str(filesystem.unstrip_protocol(info["name"]))
         size = info.get("size")
-        if place.lower().endswith(_ZIP):
-            yield from _zip(place, size)
+        if location.lower().endswith(_ZIP):
+            yield from _zip(location, size)
         else:
-            yield Found(place, _name(place), size, _tag(info))
+            yield FoundFile(location, _name(location), size, _version_tag(info))
 
 
-def _tag(info: dict[str, Any]) -> str | None:
+def _list_remote(filesystem: Any, path: str, url: str) -> list[dict[str, Any]]:
+    """The fsspec details of the files that a glob, folder or single URL refers to."""
+    if _GLOB_CHARS & set(path) and not filesystem.exists(path):
+        return list(filesystem.glob(path, detail=True).values())
+    is_folder = url.endswith("/") or (not url.startswith(("http://", "https://")) and filesystem.isdir(path))
+    if not is_folder:
+        return [filesystem.info(path)]
+    files = filesystem.find(path, detail=True)
+    archives = tuple(
+        name.removesuffix(_ARCHIVE_DESCRIPTOR) for name in files if name.endswith(f"/{_ARCHIVE_DESCRIPTOR}")
+    )
+    return [
+        info
+        for name, info in files.items()
+        if not name.startswith(archives) and not _is_hidden(name.removeprefix(path))
+    ]
+
+
+def _version_tag(info: dict[str, Any]) -> str | None:
     for key in ("ETag", "etag", "content_hash", "mtime", "LastModified", "last_modified", "created"):
         if info.get(key):
             return str(info[key])

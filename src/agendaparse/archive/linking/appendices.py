@@ -9,12 +9,12 @@ from dataclasses import dataclass, field
 import pyarrow.compute as pc
 
 from agendaparse.archive.build.collect import Row
-from agendaparse.archive.build.writer import write_chunk
+from agendaparse.archive.build.writer import select_files, update_files
 from agendaparse.archive.linking.standalone import folder_of
 from agendaparse.archive.storage.folder import Store
-from agendaparse.archive.storage.manifest import Catalogue, load, new_chunk
-from agendaparse.archive.storage.migrations import read_part, read_parts
-from agendaparse.text.appendices import ListedReport, named_item, report_by_number, report_by_words
+from agendaparse.archive.storage.manifest import Catalogue, load_catalogue
+from agendaparse.archive.storage.migrations import read_parts
+from agendaparse.text.appendices import ListedReport, match_by_number, match_by_title, named_item
 
 _MEETING = ("council", "committee", "meeting_date")
 
@@ -29,27 +29,16 @@ class _Papers:
 
 
 def attach_appendices(store: Store, run: str | None = None) -> None:
-    """Write the rows of each separate appendix again if exactly one report or meeting fits it.
+    """Write the rows of each separate appendix again if exactly one report or meeting matches it.
 
     Args:
         store: The archive.
         run: Token of the run that commits, from `lock.locked`.
     """
-    catalogue = load(store)
-    appendices = {chunk: rows for chunk in catalogue.holding("files") if (rows := _appendix_files(store, chunk))}
-    if not appendices:
-        return
-    papers = _read_papers(catalogue)
-    for chunk, rows in appendices.items():
-        changed = [new for row in rows if (new := row | _attachment(row, papers)) != row]
-        if changed:
-            write_chunk(store, new_chunk(), changed, [chunk], run)
-
-
-def _appendix_files(store: Store, chunk: str) -> list[Row]:
-    files = read_part(store, "files", chunk)
-    rows: list[Row] = files.filter(pc.is_valid(files["appendix"])).to_pylist()
-    return rows
+    catalogue = load_catalogue(store)
+    if appendices := select_files(catalogue, pc.field("appendix").is_valid()):
+        papers = _read_papers(catalogue)
+        update_files(store, appendices, lambda appendix: _attachment(appendix, papers), run)
 
 
 def _read_papers(catalogue: Catalogue) -> _Papers:
@@ -74,17 +63,17 @@ def _rows(catalogue: Catalogue, table: str, *columns: str) -> Iterator[Row]:
 
 
 def _attachment(appendix: Row, papers: _Papers) -> Row:
-    """The columns of `files` that attach an appendix; empty if nothing fits, or more than one paper does."""
+    """The columns of `files` that attach an appendix; empty unless exactly one paper matches."""
     heading, folder = appendix["appendix"], folder_of(appendix)
-    beside = [row for row in papers.reports_by_folder[folder] if _may_belong(appendix, row)]
+    in_folder = [row for row in papers.reports_by_folder[folder] if _may_belong(appendix, row)]
     of_council = papers.reports_by_council[appendix["council"]] if appendix["council"] else []
-    for reports in (beside, [row for row in of_council if _may_belong(appendix, row)]):
-        if report := _only([reports[index] for index in report_by_words(heading, _listed(reports))]):
+    for reports in (in_folder, [row for row in of_council if _may_belong(appendix, row)]):
+        if report := _only([reports[index] for index in match_by_title(heading, _listed(reports))]):
             return _to_report(appendix, report, "pack")
     meetings = _meetings_served(papers.meetings_by_folder[folder])
     if len({tuple(row[name] for name in _MEETING) for row in meetings}) > 1:
-        return {}  # a folder with the papers of several meetings says nothing
-    if report := _only([beside[index] for index in report_by_number(heading, _listed(beside))]):
+        return {}  # a folder with the papers of several meetings is no evidence
+    if report := _only([in_folder[index] for index in match_by_number(heading, _listed(in_folder))]):
         return _to_report(appendix, report, "folder")
     if meetings and _may_belong(appendix, meetings[0]):
         item = appendix["agenda_item"] or named_item(heading)

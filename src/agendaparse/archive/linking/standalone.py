@@ -10,11 +10,11 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.build.collect import Row
-from agendaparse.archive.build.writer import write_chunk
-from agendaparse.archive.names import levelled
+from agendaparse.archive.build.writer import select_files, update_files
+from agendaparse.archive.names import normalise_name
 from agendaparse.archive.storage.folder import Store
-from agendaparse.archive.storage.manifest import Catalogue, load, new_chunk
-from agendaparse.archive.storage.migrations import read_part, read_parts
+from agendaparse.archive.storage.manifest import Catalogue, load_catalogue
+from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.merge.agendas import find_item
 from agendaparse.models import AgendaItem
 
@@ -22,21 +22,18 @@ Meeting = tuple[str, dt.date]
 """Committee and date."""
 
 
-def match_lone_papers(store: Store, run: str | None = None) -> None:
-    """Write the rows of each such paper again if exactly one meeting fits it.
+def match_standalone_papers(store: Store, run: str | None = None) -> None:
+    """Write the rows of each such paper again if exactly one meeting matches it.
 
     Args:
         store: The archive.
         run: Token of the run that commits, from `lock.locked`.
     """
-    catalogue = load(store)
-    papers = {chunk: rows for chunk in catalogue.holding("files") if (rows := _unmatched(catalogue, chunk))}
-    if not papers:
-        return
-    matcher = _Matcher(catalogue, [row for rows in papers.values() for row in rows])
-    for chunk, rows in papers.items():
-        if changed := [new for row in rows if (new := row | matcher.match(row)) != row]:
-            write_chunk(store, new_chunk(), changed, [chunk], run)
+    catalogue = load_catalogue(store)
+    matched = pc.field("meeting_from").isin(["front", "pack"]) | pc.field("appendix_to").is_valid()
+    if papers := select_files(catalogue, pc.field("json").is_valid() & ~matched):
+        matcher = _Matcher(catalogue, [row for rows in papers.values() for row in rows])
+        update_files(store, papers, matcher.match, run)
 
 
 def folder_of(file: Row) -> str:
@@ -59,20 +56,20 @@ class _Matcher:
             self._agendas[row["meeting_key"]].append(AgendaItem(number=row["number"], title=row["title"]))
 
     def match(self, paper: Row) -> Row:
-        """The columns of `files` that the one fitting meeting gives a paper; empty if nothing fits."""
-        beside = self._councils[folder_of(paper)]
-        council = paper["council"] or (next(iter(beside)) if len(beside) == 1 else None)
+        """The columns of `files` for the only meeting that matches a paper; empty if there is none."""
+        folder_councils = self._councils[folder_of(paper)]
+        council = paper["council"] or (next(iter(folder_councils)) if len(folder_councils) == 1 else None)
         items = self._listed.get((council or "", self._titles.get(paper["pack"], "")), {})
         by_folder = not items and paper["meeting_from"] == "folder"
         candidates = self._on_date[paper["council"], paper["meeting_date"]] if by_folder else items
-        fitting = [meeting for meeting in candidates if _fits(paper, *meeting)]
-        if len(fitting) != 1:
+        matching = [meeting for meeting in candidates if _agrees(paper, *meeting)]
+        if len(matching) != 1:
             return self._item_of_own_meeting(paper)
-        columns = dict(items.get(fitting[0], {}))
+        columns = dict(items.get(matching[0], {}))
         if paper["council"] is None:
             columns |= {"council": council, "council_from": "pack"}
-        if fitting[0] != (paper["committee"], paper["meeting_date"]):
-            committee, date = fitting[0]
+        if matching[0] != (paper["committee"], paper["meeting_date"]):
+            committee, date = matching[0]
             columns |= {"committee": committee, "meeting_date": date, "meeting_from": "folder" if by_folder else "pack"}
         return columns
 
@@ -81,14 +78,6 @@ class _Matcher:
         agenda = self._agendas[paper["meeting"]]
         item = find_item(dict.fromkeys(agenda), self._titles.get(paper["pack"]))
         return {"agenda_item": item.number, "item_title": item.title} if item else {}
-
-
-def _unmatched(catalogue: Catalogue, chunk: str) -> list[Row]:
-    """The files of a chunk that have no agenda or minutes and are not yet matched to another paper."""
-    files = read_part(catalogue.store, "files", chunk)
-    matched = pc.field("meeting_from").isin(["front", "pack"]) | pc.field("appendix_to").is_valid()
-    rows: list[Row] = files.filter(pc.field("json").is_valid() & ~matched).to_pylist()
-    return rows
 
 
 def _councils_by_folder(catalogue: Catalogue) -> Mapping[str, set[str]]:
@@ -140,7 +129,7 @@ def _rows(
         yield from part.filter(pc.is_in(stored, value_set=wanted)).to_pylist()
 
 
-def _fits(paper: Row, committee: str, date: dt.date) -> bool:
+def _agrees(paper: Row, committee: str, date: dt.date) -> bool:
     """Whether a paper's committee and date agree with a meeting's. Either may use a shorter name of the committee."""
-    mine, other = (set(levelled(name or "").split()) for name in (paper["committee"], committee))
-    return (mine <= other or other <= mine) and paper["meeting_date"] in (None, date)
+    own, other = (set(normalise_name(name or "").split()) for name in (paper["committee"], committee))
+    return (own <= other or other <= own) and paper["meeting_date"] in (None, date)

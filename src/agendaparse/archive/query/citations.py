@@ -1,4 +1,4 @@
-"""Where a fact of an archive can be checked: the page, the file it is in, and all that was read of it."""
+"""Citations: the file and page that a row of an archive was read from."""
 
 from __future__ import annotations
 
@@ -24,9 +24,9 @@ class Citation:
     Attributes:
         pack: SHA-256 of the document.
         file: Name of the file, where known.
-        page: Physical page, from 1, or None where the source has no pages.
-        label: Number printed on the page, or None.
-        bbox: Its place on that page, `[x0, top, x1, bottom]` in points, where known.
+        page: PDF page, from 1, or None if the source has no pages.
+        label: Printed page number, or None.
+        bbox: The box on that page, `[x0, top, x1, bottom]` in points, where known.
     """
 
     pack: str
@@ -36,31 +36,23 @@ class Citation:
     bbox: tuple[float, float, float, float] | None = field(default=None, repr=False, compare=False)
 
     def __str__(self) -> str:
-        """Name the page to a person: "pack.pdf, page 12 (sheet 14 of the PDF)"."""
+        """Format as "pack.pdf, printed page 12 (PDF page 14)"."""
         name = self.file or self.pack[:16]
         if self.page is None:
             return name
         if self.label is None:
-            return f"{name}, sheet {self.page} of the PDF"
-        return f"{name}, page {self.label} (sheet {self.page} of the PDF)"
+            return f"{name}, PDF page {self.page}"
+        return f"{name}, printed page {self.label} (PDF page {self.page})"
 
 
 def citation(row: Mapping[str, Any], files: Mapping[str, str]) -> Citation:
-    """Cite the page a row was read from.
-
-    Args:
-        row: A row of any table of records.
-        files: `pack` → name of its file.
-
-    Returns:
-        The citation.
-    """
+    """Cite the page of a row. `files` maps `pack` to a file name."""
     box = row.get("bbox")
     return Citation(row["pack"], files.get(row["pack"]), row.get("page"), row.get("label"), tuple(box) if box else None)
 
 
-def cited(kind: Callable[..., T], row: Mapping[str, Any], files: Mapping[str, str], **others: object) -> T:
-    """Make something of a row: what bears the names of its columns, its day as `date`, and its citation."""
+def from_row(kind: Callable[..., T], row: Mapping[str, Any], files: Mapping[str, str], **others: object) -> T:
+    """Build a dataclass from the columns that match its fields, plus `date` and `citation`."""
     same = {field.name: row[field.name] for field in fields(cast(Any, kind)) if field.name in row}
     return kind(**same, date=row["meeting_date"], citation=citation(row, files), **others)
 
@@ -75,8 +67,8 @@ def file_names(catalogue: Catalogue, packs: Collection[str]) -> dict[str, str]:
     return names
 
 
-def whole_pack(catalogue: Catalogue, sha256: str) -> AgendaPack:
-    """Read a pack whole; see `Archive.pack`."""
+def load_pack(catalogue: Catalogue, sha256: str) -> AgendaPack:
+    """Load a pack from its stored JSON; see `Archive.pack`."""
     names = [row["json"] for row in TableReader("files", catalogue).where(pack=sha256).rows("json") if row["json"]]
     if not names:
         raise KeyError(sha256)

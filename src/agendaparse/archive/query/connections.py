@@ -1,4 +1,4 @@
-"""Connections to databases that belong to one thread each, so that an archive can be asked from several."""
+"""Thread-local database connections, so that several threads can query one archive."""
 
 from __future__ import annotations
 
@@ -9,26 +9,26 @@ from weakref import WeakSet
 
 
 class Closable(Protocol):
-    """What can be closed."""
+    """Anything with a `close` method."""
 
     def close(self) -> None:
-        """Let go of it."""
+        """Release the resource."""
 
 
 C = TypeVar("C", bound=Closable)
 
 
 class Connections:
-    """The open connections of an archive. Those of a thread go with it."""
+    """The open connections of an archive. A thread's connections are released when it ends."""
 
     def __init__(self) -> None:
-        """Open nothing yet."""
+        """Start without connections."""
         self._threads = threading.local()
         self._all: WeakSet[Closable] = WeakSet()
         self._lock = threading.Lock()
 
-    def mine(self, name: str, connect: Callable[[], C]) -> C:
-        """This thread's connection of a name, opened when it is first wanted."""
+    def for_thread(self, name: str, connect: Callable[[], C]) -> C:
+        """Return the current thread's connection with this name, opening it on first use."""
         connection: C | None = getattr(self._threads, name, None)
         if connection is None:
             connection = connect()
@@ -38,7 +38,7 @@ class Connections:
         return connection
 
     def close(self) -> None:
-        """Close those of all threads."""
+        """Close the connections of all threads."""
         with self._lock:
             for connection in list(self._all):
                 connection.close()

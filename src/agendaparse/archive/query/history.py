@@ -1,4 +1,4 @@
-"""Rated actions and indicators, followed from period to period."""
+"""Follow the actions and indicators of RAG tables from period to period."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from typing import TYPE_CHECKING, Any
 import pyarrow as pa
 import pyarrow.compute as pc
 
-from agendaparse.archive.query.citations import Citation, cited, file_names
-from agendaparse.archive.query.results import Listing, Shown
+from agendaparse.archive.query.citations import Citation, file_names, from_row
+from agendaparse.archive.query.results import NotebookDisplay, ResultList
 from agendaparse.archive.query.tables import Tables
 from agendaparse.errors import UsageError
 from agendaparse.grammar import lazy_regex as regex
@@ -19,15 +19,15 @@ from agendaparse.grammar.text import fold
 if TYPE_CHECKING:
     import pandas as pd
 
-ALIKE = 0.5
-"""Share of words that two titles under one reference must have in common to be one action, reworded."""
+MIN_TITLE_OVERLAP = 0.5
+"""Share of the shorter title's words that two rows with one reference must have in common to be the same action."""
 
-_LETTERS = regex.compile(r"\p{L}+|\p{N}+")
+_TOKEN = regex.compile(r"\p{L}+|\p{N}+")
 
 
 @dataclass(frozen=True, slots=True)
 class RagPoint:
-    """How an action stood in one period.
+    """The status of an action in one period.
 
     Attributes:
         date: Date of the meeting it was reported to.
@@ -40,7 +40,7 @@ class RagPoint:
         target: Target as printed.
         actual: Result as printed.
         due: When it was due, as printed.
-        lead: Who led, as printed.
+        lead: Lead officer or body, as printed.
         commentary: Commentary, verbatim.
         citation: The page.
     """
@@ -61,14 +61,14 @@ class RagPoint:
 
 
 @dataclass(frozen=True, slots=True)
-class RagHistory(Shown):
+class RagHistory(NotebookDisplay):
     """One action, measure or indicator of one council and committee.
 
     Attributes:
         council: Council.
         committee: Body reported to.
         ref: Reference, as last printed.
-        points: How it stood, oldest first.
+        points: Its status in each period, oldest first.
     """
 
     council: str | None
@@ -88,65 +88,69 @@ class RagHistory(Shown):
 
     @property
     def changes(self) -> tuple[tuple[RagPoint, RagPoint], ...]:
-        """Neighbouring points whose status differs."""
+        """The pairs of consecutive points whose statuses differ."""
         pairs = zip(self.points, self.points[1:], strict=False)
         return tuple((before, after) for before, after in pairs if before.status != after.status)
 
     def to_pandas(self) -> pd.DataFrame:
-        """One line per point."""
+        """Return a data frame with one row for each point."""
         import pandas as pd
 
         return pd.DataFrame([asdict(point) | {"citation": str(point.citation)} for point in self.points])
 
 
-def follow(
+def find_histories(
     tables: Tables, ref: str | None, *, title: str | None, council: str | None, committee: str | None
 ) -> list[RagHistory]:
-    """Follow an action through the periods it was rated in; see `Archive.rag_history`."""
-    if not _level(ref) and not (title or "").strip():
-        raise UsageError("There is nothing to follow.", remedy='Give a reference (ref="CS 3.1") or words of a title.')
+    """Find the histories of the matching actions; see `Archive.rag_history`."""
+    if not _normalise(ref) and not (title or "").strip():
+        raise UsageError(
+            "A reference or a title is needed.", remedy='For example: ref="CS 3.1" or title="street lamps".'
+        )
     table = tables["rag_rows"].named("council", council).named("committee", committee).named("title", title)
     if ref is not None:
         printed = pc.unique(table.to_arrow("ref")["ref"].drop_null()).to_pylist()
-        same = [other for other in printed if _level(other) == _level(ref)]
+        same = [other for other in printed if _normalise(other) == _normalise(ref)]
         table = table.filter(pc.field("ref").isin(pa.array(same, pa.string())))
     rows = sorted(table.rows(), key=_order)
     files = file_names(tables.catalogue, {row["pack"] for row in rows})
-    strands: dict[tuple[str, ...], list[list[dict[str, Any]]]] = {}
+    series: dict[tuple[str, ...], list[list[dict[str, Any]]]] = {}
     for row in rows:
-        _add(strands.setdefault(tuple(_level(row[name]) for name in ("council", "committee", "ref")), []), row)
+        _add(series.setdefault(tuple(_normalise(row[name]) for name in ("council", "committee", "ref")), []), row)
     histories = [
-        RagHistory(row["council"], row["committee"], row["ref"], tuple(cited(RagPoint, one, files) for one in strand))
-        for group in strands.values()
-        for strand in group
-        for row in strand[-1:]
+        RagHistory(
+            row["council"], row["committee"], row["ref"], tuple(from_row(RagPoint, one, files) for one in one_series)
+        )
+        for group in series.values()
+        for one_series in group
+        for row in one_series[-1:]
     ]
-    return Listing(sorted(histories, key=lambda history: -len(history.points)))
+    return ResultList(sorted(histories, key=lambda history: -len(history.points)))
 
 
-def _add(strands: list[list[dict[str, Any]]], row: dict[str, Any]) -> None:
-    """Add a row to the strand it goes on, the one with the very title before others; or begin a strand."""
-    fitting = [strand for strand in reversed(strands) if _goes_on(strand[-1], row)]
-    same = [strand for strand in fitting if _level(strand[-1]["title"]) == _level(row["title"])]
-    if fitting:
-        (same or fitting)[0].append(row)
+def _add(series: list[list[dict[str, Any]]], row: dict[str, Any]) -> None:
+    """Append a row to the series that it continues, preferring an identical title, or start a new series."""
+    matching = [one_series for one_series in reversed(series) if _continues(one_series[-1], row)]
+    same = [one_series for one_series in matching if _normalise(one_series[-1]["title"]) == _normalise(row["title"])]
+    if matching:
+        (same or matching)[0].append(row)
     else:
-        strands.append([row])
+        series.append([row])
 
 
-def _goes_on(before: dict[str, Any], after: dict[str, Any]) -> bool:
-    """Say on its title whether a row tells of the same action as an earlier one under the same reference."""
+def _continues(before: dict[str, Any], after: dict[str, Any]) -> bool:
+    """Whether a row is the same action as an earlier row with the same reference, judging by their titles."""
     if before["rag_table"] == after["rag_table"]:
         return False  # two rows of one table are two actions
-    first, second = (set(_LETTERS.findall(fold(row["title"] or ""))) for row in (before, after))
+    first, second = (set(_TOKEN.findall(fold(row["title"] or ""))) for row in (before, after))
     if before["ref"] is None or not (first and second):
         return first == second
-    return len(first & second) >= ALIKE * min(len(first), len(second))
+    return len(first & second) >= MIN_TITLE_OVERLAP * min(len(first), len(second))
 
 
 def _order(row: dict[str, Any]) -> tuple[dt.date, str, str]:
     return row["as_at"] or row["meeting_date"] or dt.date.min, row["pack"], row["id"]
 
 
-def _level(text: str | None) -> str:
-    return " ".join(_LETTERS.findall(fold(text or "")))
+def _normalise(text: str | None) -> str:
+    return " ".join(_TOKEN.findall(fold(text or "")))

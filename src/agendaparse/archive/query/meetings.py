@@ -9,16 +9,16 @@ from typing import Any
 
 import pyarrow.compute as pc
 
-from agendaparse.archive.names import check_name, committee_name, is_whole_council, meeting_key, one_name
-from agendaparse.archive.query.citations import Citation, citation, file_names, whole_pack
-from agendaparse.archive.query.results import Shown
+from agendaparse.archive.names import canonical_name, check_name, committee_name, is_whole_council, meeting_key
+from agendaparse.archive.query.citations import Citation, citation, file_names, load_pack
+from agendaparse.archive.query.results import NotebookDisplay
 from agendaparse.archive.query.tables import Tables
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack
 
 
 @dataclass(frozen=True, slots=True)
-class Telling:
+class MeetingDocument:
     """A document about a meeting.
 
     Attributes:
@@ -32,28 +32,37 @@ class Telling:
     citation: Citation
 
 
+Telling = MeetingDocument
+"""The original name of `MeetingDocument`."""
+
+
 @dataclass(frozen=True)
-class ArchivedMeeting(Shown):
+class ArchivedMeeting(NotebookDisplay):
     """A meeting, combined from all documents about it.
 
     Attributes:
         council: Council, as the first of them prints it.
         committee: Body that met, as the first of them prints it.
         date: Its date.
-        tellings: The documents: agendas in the order they were published, supplements, minutes.
+        tellings: The original name of `documents`.
         tables: The tables of the archive, narrowed to this meeting.
     """
 
     council: str
     committee: str
     date: dt.date
-    tellings: tuple[Telling, ...]
+    tellings: tuple[MeetingDocument, ...]
     tables: Tables = field(repr=False)
 
+    @property
+    def documents(self) -> tuple[MeetingDocument, ...]:
+        """The agendas in order of publication, then supplements, minutes and separate reports."""
+        return self.tellings
+
     def packs(self) -> Iterator[AgendaPack]:
-        """Load the documents, in the order of `tellings`."""
-        for pack in dict.fromkeys(telling.citation.pack for telling in self.tellings):
-            yield whole_pack(self.tables.catalogue, pack)
+        """Load the full result for each of `documents`, in order."""
+        for pack in dict.fromkeys(document.citation.pack for document in self.documents):
+            yield load_pack(self.tables.catalogue, pack)
 
 
 def find_meeting(
@@ -62,15 +71,15 @@ def find_meeting(
     """Find one meeting; see `Archive.meeting`."""
     check_name(council)
     check_name(committee)
-    day, told = to_date(date), tables["all_meetings"].filter(pc.field("meeting_key").is_valid())
-    body = one_name(council)
-    exact = meeting_key(body, committee_name(committee, body), day)
-    rows = told.where(meeting_key=exact).rows() if exact else []
+    wanted_date, candidates = to_date(date), tables["all_meetings"].filter(pc.field("meeting_key").is_valid())
+    body = canonical_name(council)
+    exact = meeting_key(body, committee_name(committee, body), wanted_date)
+    rows = candidates.where(meeting_key=exact).rows() if exact else []
     if not rows:
-        whole = committee is not None and is_whole_council(committee)
-        told = told.named("council", council).named("committee", None if whole else committee)
-        rows = (told.where(meeting_date=day) if day else told).rows()
-        if whole:  # format 1 stored the body as printed ("County Council"), later formats the council's name
+        whole_council = committee is not None and is_whole_council(committee)
+        candidates = candidates.named("council", council).named("committee", None if whole_council else committee)
+        rows = (candidates.where(meeting_date=wanted_date) if wanted_date else candidates).rows()
+        if whole_council:  # format 1 stored the body as printed ("County Council"), later formats the council's name
             rows = [row for row in rows if committee_name(row["committee"], row["council"]) == row["council"]]
     keys = sorted({row["meeting_key"] for row in rows})
     if not keys:
@@ -78,7 +87,7 @@ def find_meeting(
     if len(keys) > 1:
         shown = [", ".join(key.split("|")) for key in keys[:5]] + ["…"] * (len(keys) > 5)
         raise UsageError(
-            f"{len(keys)} meetings fit: {'; '.join(shown)}.", remedy="Say more of the council, committee or date."
+            f"{len(keys)} meetings match: {'; '.join(shown)}.", remedy="Give more of the names, or the date."
         )
     rows.sort(key=_order)
     first, files = rows[0], file_names(tables.catalogue, [row["pack"] for row in rows])
@@ -86,23 +95,25 @@ def find_meeting(
         first["council"],
         first["committee"],
         first["meeting_date"],
-        tuple(Telling(_kind(row), row["published"], citation(row, files)) for row in rows),
+        tuple(MeetingDocument(_kind(row), row["published"], citation(row, files)) for row in rows),
         Tables(tables.catalogue, {"meeting_key": pc.field("meeting_key") == keys[0]}),
     )
 
 
 def to_date(value: dt.date | str | None) -> dt.date | None:
-    """Read a date given as such or as ISO text.
+    """Convert ISO text to a date. A date or None is returned unchanged.
 
     Raises:
-        UsageError: It is neither.
+        UsageError: The text is not an ISO date.
     """
     if value is None or isinstance(value, dt.date):
         return value
     try:
         return dt.date.fromisoformat(value)
     except ValueError:
-        raise UsageError(f"{value[:40]!r} is not a date.", remedy="Write year-month-day: 2019-12-10.") from None
+        raise UsageError(
+            f"{value[:40]!r} is not a date.", remedy="Use the form YYYY-MM-DD, such as 2019-12-10."
+        ) from None
 
 
 def _kind(row: dict[str, Any]) -> str:

@@ -1,4 +1,4 @@
-"""What an archive gives to people: a notebook shows it as a table."""
+"""Notebook display for the results of archive queries."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from agendaparse.deferred import deferred
 T = TypeVar("T")
 
 
-class Shown:
-    """Something of an archive that a notebook shows as a table."""
+class NotebookDisplay:
+    """Mixin that displays an object as a table in a notebook."""
 
     __slots__ = ()
 
@@ -19,5 +19,5 @@ class Shown:
         return html
 
 
-class Listing(Shown, list[T]):
+class ResultList(NotebookDisplay, list[T]):
     """A list whose entries are the rows of a table in a notebook."""

@@ -6,7 +6,7 @@ import tempfile
 from collections.abc import Mapping
 from typing import Final
 
-from agendaparse.archive.definitions.content_tables import RECORDS
+from agendaparse.archive.definitions.schema import RECORD_TABLES
 from agendaparse.archive.query.tables import Tables
 from agendaparse.errors import UsageError
 from agendaparse.extras import install_command
@@ -16,18 +16,18 @@ try:
 except ImportError as missing:
     raise UsageError("SQL needs DuckDB.", remedy=f"Run: {install_command('archive')}") from missing
 
-_READING: Final = frozenset({"SELECT", "EXPLAIN", "MULTI"})  # a pivot counts as several statements
-_LISTING: Final = ("duckdb_", "information_schema", "pg_catalog", "sqlite_master")  # what lists the tables there are
+_READ_ONLY: Final = frozenset({"SELECT", "EXPLAIN", "MULTI"})  # a pivot counts as several statements
+_CATALOGUE_WORDS: Final = ("duckdb_", "information_schema", "pg_catalog", "sqlite_master")  # these list all tables
 _HELP: Final = "`show tables` lists the tables, `describe minutes` the columns of one."
 
 
-class Questions:
-    """A connection to DuckDB that sees the tables of an archive and nothing else."""
+class SqlConnection:
+    """A DuckDB connection that can see only the tables of an archive."""
 
     def __init__(self, tables: Tables) -> None:
-        """Connect, and settle what may be read: no file, since the tables come through Arrow."""
-        self._tables, self._unseen = tables, {*tables, *(f"all_{name}" for name in RECORDS)}
-        # DuckDB lets a question read what lies in its own folder for scratch files, so it gets an empty one.
+        """Connect with file access disabled. The tables are supplied through Arrow."""
+        self._tables, self._unregistered = tables, {*tables, *(f"all_{name}" for name in RECORD_TABLES)}
+        # DuckDB lets a query read its temporary folder, so it gets an empty one.
         self._scratch = tempfile.TemporaryDirectory(prefix="agendaparse-")
         self._connection = duckdb.connect(
             config={"autoinstall_known_extensions": "false", "autoload_known_extensions": "false"}
@@ -38,44 +38,37 @@ class Questions:
         self._connection.execute("set python_enable_replacements = false")
         self._connection.execute("set lock_configuration = true")
 
-    def _show(self, query: str) -> None:
-        """Show the tables a question names, since each reads the feet of all its files; else all."""
+    def _register_tables(self, query: str) -> None:
+        """Register only the tables that a query names, if possible, because each reads all its Parquet footers."""
         try:
             named = {name.lower() for name in self._connection.get_table_names(query)}
         except duckdb.Error:
             named = set()
-        listing = not named or any(word in query.lower() for word in _LISTING)
-        for name in sorted(self._unseen if listing else self._unseen & named):
+        needs_all = not named or any(word in query.lower() for word in _CATALOGUE_WORDS)
+        for name in sorted(self._unregistered if needs_all else self._unregistered & named):
             self._connection.register(name, self._tables[name].scanned())
-            self._unseen.remove(name)
+            self._unregistered.remove(name)
 
-    def ask(self, query: str, params: Mapping[str, object] | None = None) -> duckdb.DuckDBPyRelation:
-        """Ask in SQL.
-
-        Args:
-            query: One statement that reads.
-            params: Values for `$name` in it.
-
-        Returns:
-            The answer.
+    def run(self, query: str, params: Mapping[str, object] | None = None) -> duckdb.DuckDBPyRelation:
+        """Run one read-only statement, with `params` as the values for `$name`.
 
         Raises:
-            UsageError: The statement cannot be understood, or does not read.
+            UsageError: The statement is invalid or is not read-only.
         """
         try:
             kinds = [statement.type.name for statement in duckdb.extract_statements(query)]
-            if len(kinds) != 1 or kinds[0] not in _READING:
+            if len(kinds) != 1 or kinds[0] not in _READ_ONLY:
                 raise UsageError(
-                    "An archive is asked with one statement that reads.",
-                    remedy="Begin with select, from, with, describe, show, summarize, pivot or explain.",
+                    "A query must be a single read-only statement.",
+                    remedy="Start with select, from, with, describe, show, summarize, pivot or explain.",
                 )
-            self._show(query)
-            answer = self._connection.sql(query, params=dict(params) if params else None)
+            self._register_tables(query)
+            relation = self._connection.sql(query, params=dict(params) if params else None)
         except duckdb.Error as error:
-            raise UsageError(f"The question was not understood: {error}", remedy=_HELP) from error
-        if answer is None:
-            raise UsageError("The statement has no answer.", remedy=_HELP)
-        return answer
+            raise UsageError(f"SQL error: {error}", remedy=_HELP) from error
+        if relation is None:
+            raise UsageError("The statement returns no result.", remedy=_HELP)
+        return relation
 
     def close(self) -> None:
         """Close the connection."""

@@ -12,7 +12,7 @@ import pyarrow.compute as pc
 import pyarrow.dataset as ds
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION, ArchiveTable
-from agendaparse.archive.definitions.content_tables import RECORD, RECORDS, TABLES
+from agendaparse.archive.definitions.schema import RECORD_ID, RECORD_TABLES, TABLES
 from agendaparse.archive.names import name_patterns
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import STEPS, read_parts
@@ -25,25 +25,25 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class TableReader:
-    """One table, or the rows of it that were asked for.
+    """A lazy view of a table, or of some of its rows.
 
-    It has an Arrow C stream, so `polars.from_arrow`, `pyarrow.table` and DuckDB take it as it is.
+    It implements the Arrow C stream interface, so `polars.from_arrow`, `pyarrow.table` and DuckDB accept it.
 
     Attributes:
         name: Its name.
         catalogue: The chunks it is read from.
-        condition: What its rows must fulfil, or None for all.
-        made: What gives its rows, where they do not stand in the files as they are.
+        condition: The filter on its rows, or None.
+        compute: A function that returns the rows, for a table that is derived and not stored.
     """
 
     name: str
     catalogue: Catalogue
     condition: pc.Expression | None = None
-    made: Callable[[], pa.Table] | None = None
+    compute: Callable[[], pa.Table] | None = None
 
     @property
     def about(self) -> ArchiveTable:
-        """What its rows and columns mean."""
+        """The table's definition, with descriptions of its rows and columns."""
         return TABLES[self.name]
 
     @property
@@ -53,7 +53,7 @@ class TableReader:
 
     def __len__(self) -> int:
         """Number of rows."""
-        if self.condition is None and self.made is None:
+        if self.condition is None and self.compute is None:
             return self.catalogue.rows(self.name)
         return int(self.dataset.count_rows(filter=self.condition))
 
@@ -62,14 +62,14 @@ class TableReader:
         return f"<{self.name}: {len(self):,} rows of {', '.join(self.columns)}>"
 
     def __arrow_c_stream__(self, requested_schema: object = None) -> object:
-        """Hand the rows over to any library that speaks Arrow."""
+        """Export the rows through the Arrow C stream interface."""
         return self.to_arrow().__arrow_c_stream__(requested_schema)
 
     @cached_property
     def dataset(self) -> ds.Dataset:
-        """The Parquet files as one Arrow dataset under the schema of today."""
-        if self.made is not None:
-            return ds.dataset(self.made())
+        """The Parquet files as one Arrow dataset in the current schema, without the filter."""
+        if self.compute is not None:
+            return ds.dataset(self.compute())
         schema, store = self.about.schema, self.catalogue.store
         if outdated(self.catalogue, self.name):
             return ds.dataset([ds.dataset(part) for part in read_parts(self.catalogue, self.name)])
@@ -80,31 +80,18 @@ class TableReader:
         return ds.dataset(paths, schema=schema, format="parquet", filesystem=filesystem)
 
     def scanned(self) -> ds.Dataset:
-        """The rows as a dataset, for what takes one."""
+        """Return the filtered rows as an Arrow dataset."""
         return self.dataset if self.condition is None else self.dataset.filter(self.condition)
 
     def filter(self, condition: pc.Expression | None) -> TableReader:
-        """Take only some rows.
-
-        Args:
-            condition: An Arrow expression, such as `pyarrow.compute.field("ayes") > 40`.
-
-        Returns:
-            The table with fewer rows; nothing is read yet.
-        """
+        """Return a lazy view of the rows that match an Arrow expression, such as `pc.field("ayes") > 40`."""
         if condition is None:
             return self
         both = condition if self.condition is None else self.condition & condition
         return replace(self, condition=both)
 
     def where(self, **values: object) -> TableReader:
-        """Take only the rows that have these values, by column.
-
-        Args:
-            **values: Column → value, None for null.
-
-        Returns:
-            The table with fewer rows; nothing is read yet.
+        """Return a lazy view of the rows that have the given values, such as `status="red"`. None matches null.
 
         Raises:
             UsageError: The table has no such column.
@@ -120,45 +107,25 @@ class TableReader:
         return narrowed
 
     def named(self, column: str, words: str | None) -> TableReader:
-        """Take only the rows in which a name has all the words asked for; all rows when None."""
+        """Return a lazy view of the rows in which a column has all the given words. None matches every row."""
         narrowed = self
         for pattern in name_patterns(words):
             narrowed = narrowed.filter(pc.match_substring_regex(pc.field(column), pattern, ignore_case=True))
         return narrowed
 
     def to_arrow(self, *columns: str) -> pa.Table:
-        """Read the rows as an Arrow table.
-
-        Args:
-            *columns: Columns wanted; all when none is named.
-
-        Returns:
-            The table.
-        """
+        """Read the given columns, or all of them, as an Arrow table."""
         return self.dataset.to_table(columns=list(columns) or None, filter=self.condition)
 
     def to_pandas(self, *columns: str) -> pd.DataFrame:
-        """Read the rows as a pandas frame whose columns are the Arrow columns themselves, without a copy.
-
-        Args:
-            *columns: Columns wanted; all when none is named.
-
-        Returns:
-            The frame; missing values are `pandas.NA`.
-        """
+        """Read the given columns, or all of them, as an Arrow-backed pandas frame. Missing values are `pandas.NA`."""
         import pandas as pd
 
         frame: pd.DataFrame = self.to_arrow(*columns).to_pandas(types_mapper=pd.ArrowDtype)
         return frame
 
     def to_polars(self, *columns: str) -> pl.DataFrame:
-        """Read the rows as a polars frame, which takes over the Arrow columns.
-
-        Args:
-            *columns: Columns wanted; all when none is named.
-
-        Returns:
-            The frame.
+        """Read the given columns, or all of them, as a polars frame.
 
         Raises:
             UsageError: polars is not installed.
@@ -172,7 +139,7 @@ class TableReader:
         return frame
 
     def batches(self, *columns: str) -> Iterator[pa.RecordBatch]:
-        """Read the rows batch by batch, for tables that do not fit into memory."""
+        """Read the rows batch by batch, for tables that do not fit in memory."""
         # File by file: the dataset as a whole would read many ahead.
         for fragment in self.dataset.get_fragments(filter=self.condition):
             yield from fragment.to_batches(
@@ -188,35 +155,39 @@ class TableReader:
 class Tables(Mapping[str, TableReader]):
     """The tables of an archive by name: `tables["minutes"]` or `tables.minutes`.
 
-    Each record counts once. `tables.all_minutes` and so on have it as often as it was published.
+    Each record is included once. `tables.all_minutes` and so on have it as often as it was published.
     """
 
     def __init__(self, catalogue: Catalogue, only: Mapping[str, pc.Expression] | None = None) -> None:
-        """Take the tables of a catalogue, or some of their rows.
+        """Open the tables of a catalogue, optionally filtered.
 
         Args:
             catalogue: The archive.
-            only: Column → what the rows of tables that have it must fulfil; tables with none of them have no rows.
+            only: Column → filter for the tables that have that column. Tables with none of the columns are empty.
         """
         self.catalogue, self._only = catalogue, only
 
     @cached_property
     def _readers(self) -> dict[str, TableReader]:
         copies = TableReader("copies", self.catalogue).to_arrow("id")["id"].combine_chunks()
-        record = pc.replace_substring_regex(pc.field("id"), RECORD, r"\1")
-        once = ~record.isin(copies) if len(copies) else None
-        whole = {name: self._narrowed(TableReader(name, self.catalogue)) for name in TABLES}
-        known = pc.field("meeting_key").is_valid()  # a copy of minutes without a day is no other meeting
-        told = whole["meetings"].filter(None if once is None else once | known)
-        readers = {name: reader.filter(once) if name in RECORDS else reader for name, reader in whole.items()}
-        readers["meetings"] = TableReader(told.name, self.catalogue, made=cache(lambda: each_meeting(told.to_arrow())))
-        return readers | {f"all_{name}": whole[name] for name in RECORDS}
+        record = pc.replace_substring_regex(pc.field("id"), RECORD_ID, r"\1")
+        not_a_copy = ~record.isin(copies) if len(copies) else None
+        with_copies = {name: self._narrowed(TableReader(name, self.catalogue)) for name in TABLES}
+        known = pc.field("meeting_key").is_valid()  # a copy of undated minutes is not another meeting
+        documents = with_copies["meetings"].filter(None if not_a_copy is None else not_a_copy | known)
+        readers = {
+            name: reader.filter(not_a_copy) if name in RECORD_TABLES else reader for name, reader in with_copies.items()
+        }
+        readers["meetings"] = TableReader(
+            documents.name, self.catalogue, compute=cache(lambda: combine_meetings(documents.to_arrow()))
+        )
+        return readers | {f"all_{name}": with_copies[name] for name in RECORD_TABLES}
 
     def _narrowed(self, reader: TableReader) -> TableReader:
         if self._only is None:
             return reader
-        told = (condition for column, condition in self._only.items() if column in reader.columns)
-        return reader.filter(next(told, pc.scalar(False)))
+        documents = (condition for column, condition in self._only.items() if column in reader.columns)
+        return reader.filter(next(documents, pc.scalar(False)))
 
     def __getitem__(self, name: str) -> TableReader:
         """A table by name."""
@@ -241,42 +212,35 @@ class Tables(Mapping[str, TableReader]):
         return "\n".join(f"{name:<18} {len(reader):>10,}" for name, reader in self.items())
 
 
-def each_meeting(told: pa.Table) -> pa.Table:
-    """Put the rows in which papers tell of one meeting together.
-
-    Args:
-        told: Rows of `all_meetings`.
-
-    Returns:
-        A row for each meeting: that of the paper which counts most, its gaps filled from the others.
-    """
-    ids = pc.coalesce(told["meeting_key"], told["id"])
+def combine_meetings(documents: pa.Table) -> pa.Table:
+    """Combine rows of `all_meetings` into one row per meeting: the preferred document's, filled in from the others."""
+    ids = pc.coalesce(documents["meeting_key"], documents["id"])
     counts = pc.value_counts(ids)
     several = pc.is_in(ids, value_set=counts.field("values").filter(pc.greater(counts.field("counts"), 1)))
-    told = told.set_column(0, told.schema.field(0), ids)
+    documents = documents.set_column(0, documents.schema.field(0), ids)
     groups: dict[str, list[dict[str, Any]]] = {}
-    for row in sorted(told.filter(several).to_pylist(), key=_weight):
+    for row in sorted(documents.filter(several).to_pylist(), key=_preference):
         groups.setdefault(row["id"], []).append(row)
     rows = []
     for first, *others in groups.values():
         agenda = next((row for row in (first, *others) if row["source"] == "agenda"), first)
-        filled = {name: next((row[name] for row in (first, *others) if row[name]), None) for name in _FILLED}
+        filled = {name: next((row[name] for row in (first, *others) if row[name]), None) for name in _MERGED_COLUMNS}
         papers = list(dict.fromkeys(row["pack"] for row in (first, *others)))
         rows.append({**first, **filled, "supplement": agenda["supplement"], "papers": papers})
-    return pa.concat_tables([told.filter(pc.invert(several)), pa.Table.from_pylist(rows, told.schema)])
+    return pa.concat_tables([documents.filter(pc.invert(several)), pa.Table.from_pylist(rows, documents.schema)])
 
 
-_FILLED = ("time", "concluded", "venue", "kind", "published", "agenda_item", "next_meeting", "notices")
+_MERGED_COLUMNS = ("time", "concluded", "venue", "kind", "published", "agenda_item", "next_meeting", "notices")
 
 
-def _weight(row: Mapping[str, Any]) -> tuple[int, bool, int, int, str]:
-    """Order of papers on one meeting: approved minutes, drafts, the last edition of the agenda, what adds to it."""
+def _preference(row: Mapping[str, Any]) -> tuple[int, bool, int, int, str]:
+    """Sort key for the documents of a meeting: approved minutes, drafts, the latest agenda, supplements, reports."""
     published = row["published"].toordinal() if row["published"] else 0
     kind = ("minutes", "agenda", "report").index(row["source"])
     return kind, bool(row["draft"] or row["supplement"]), -published, -(row["items"] or 0), row["pack"]
 
 
 def outdated(catalogue: Catalogue, name: str) -> bool:
-    """Say whether some part of a table must be brought to the schema of today by more than null columns."""
-    held = [manifest.schema_version for manifest in catalogue.chunks.values() if name in manifest.tables]
-    return any(name in STEPS.get(step, {}) for version in held for step in range(version, SCHEMA_VERSION))
+    """Return whether a table has a part that needs a migration, beyond adding null columns."""
+    versions = [manifest.schema_version for manifest in catalogue.chunks.values() if name in manifest.tables]
+    return any(name in STEPS.get(step, {}) for version in versions for step in range(version, SCHEMA_VERSION))

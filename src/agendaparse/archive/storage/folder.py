@@ -1,12 +1,12 @@
-"""Where things stand in an archive, and the one door through which they are read and written.
+"""The layout of an archive's folder, and `Store`, through which all its files are read and written.
 
 ```
 archive.json                          format and schema version
-manifests/CHUNK.json                  what a chunk holds; a chunk without manifest does not exist
+manifests/CHUNK.json                  the contents of a chunk; a chunk without one is ignored
 tables/TABLE/CHUNK.parquet            its rows
 packs/AB/HASH-VERSION.json.zst        the full JSON of each pack
-runs/BEGAN, runs/BEGAN.ended          when runs began, and that they ended
-staging/FILE.json                     files that are finished, until their chunk is committed
+runs/BEGAN, runs/BEGAN.ended          markers for the start and end of each run
+staging/FILE.json                     outcomes of finished files whose chunk is not yet committed
 ```
 """
 
@@ -30,23 +30,23 @@ from agendaparse.errors import SourceError, UsageError
 from agendaparse.extras import install_command
 
 FORMAT: Final = "agendaparse-archive"
-_DRAFT: Final = ".draft-"
+_TEMPORARY_PREFIX: Final = ".draft-"
 
 
 @dataclass(frozen=True)
 class Store:
-    """An archive's folder, on a local disk or any fsspec filesystem. It can be sent to another process.
+    """An archive's folder, on a local disk or any fsspec filesystem. It can be pickled.
 
     Attributes:
         url: Path or URL of the folder.
-        options: What fsspec is given to open the filesystem.
+        options: Storage options for fsspec.
     """
 
     url: str
     options: Mapping[str, Any] = field(default_factory=dict)
 
     @cached_property
-    def _place(self) -> tuple[Any, str]:
+    def _location(self) -> tuple[Any, str]:
         try:
             filesystem, root = filesystem_of(self.url, **self.options)
         except (ImportError, ValueError) as error:
@@ -57,84 +57,84 @@ class Store:
         return filesystem, root.rstrip("/") or "/"
 
     def __getstate__(self) -> dict[str, Any]:
-        """Leave the open filesystem behind when sent to another process."""
+        """Pickle without the open filesystem."""
         return {"url": self.url, "options": self.options}
 
     @property
     def filesystem(self) -> Any:
-        """The fsspec filesystem, for readers that take one."""
-        return self._place[0]
+        """The fsspec filesystem."""
+        return self._location[0]
 
     @property
     def local(self) -> Path | None:
-        """The folder on the local disk, or None when it is elsewhere."""
+        """The folder on the local disk, or None for a remote archive."""
         protocol = self.filesystem.protocol
-        here = "file" in (protocol if isinstance(protocol, tuple | list) else (protocol,))
-        return Path(self._place[1]) if here else None
+        is_local = "file" in (protocol if isinstance(protocol, tuple | list) else (protocol,))
+        return Path(self._location[1]) if is_local else None
 
     def path(self, name: str) -> str:
-        """The path of a name in the archive, as the filesystem wants it."""
-        return f"{self._place[1]}/{name}"
+        """Return the filesystem's path for a name in the archive."""
+        return f"{self._location[1]}/{name}"
 
     def exists(self, name: str) -> bool:
-        """Tell whether there is a file of this name."""
+        """Return whether a file exists."""
         return bool(self.filesystem.exists(self.path(name)))
 
     def read(self, name: str) -> bytes:
-        """Read a file whole."""
+        """Return the content of a file."""
         data: bytes = self.filesystem.cat_file(self.path(name))
         return data
 
     def names(self, folder: str) -> Iterator[str]:
-        """Names of the files in a folder and below, drafts left out, in order."""
-        yield from (name for name in self._found(folder) if _DRAFT not in name)
+        """Yield the sorted names of the files in a folder and its subfolders, except temporary files."""
+        yield from (name for name in self._list_files(folder) if _TEMPORARY_PREFIX not in name)
 
     def write(self, name: str, data: bytes | pa.Buffer, *, flush: bool = False) -> None:
-        """Write a file whole or not at all: a reader never finds half of it.
+        """Write a file atomically.
 
         Args:
             name: Its name in the archive.
             data: Its content.
-            flush: Wait until the disk has it, so that it survives a power failure too.
+            flush: Sync it to disk, so that it survives a power failure.
         """
         target = self.path(name)
         folder, _, last = target.rpartition("/")
-        draft = f"{folder}/{_DRAFT}{last}-{os.getpid()}-{secrets.token_hex(4)}"
+        temporary = f"{folder}/{_TEMPORARY_PREFIX}{last}-{os.getpid()}-{secrets.token_hex(4)}"
         if self.local is None:
             self.filesystem.makedirs(folder, exist_ok=True)
-            self.filesystem.pipe_file(draft, bytes(data))
-            self.filesystem.cp_file(draft, target)  # `mv` of many filesystems takes "[" in a name for a pattern
-            self.filesystem.rm_file(draft)
+            self.filesystem.pipe_file(temporary, bytes(data))
+            self.filesystem.cp_file(temporary, target)  # `mv` often treats "[" in a name as a glob
+            self.filesystem.rm_file(temporary)
             return
         try:
-            with _opened(draft) as file:
+            with _open_for_writing(temporary) as file:
                 file.write(data)
                 if flush:
                     file.flush()
                     os.fsync(file.fileno())
-            os.replace(draft, target)
+            os.replace(temporary, target)
         except OSError as error:
             with suppress(OSError):
-                os.unlink(draft)
+                os.unlink(temporary)
             raise SourceError.for_writing(target, error) from error
 
     def remove(self, name: str) -> None:
-        """Delete a file; it may be gone already."""
+        """Delete a file if it exists."""
         with suppress(FileNotFoundError):
             self.filesystem.rm_file(self.path(name))
 
     def drafts(self) -> list[str]:
-        """Names of half-written files that a killed process left."""
-        return [name for name in self._found("") if _DRAFT in name]
+        """Return the names of the temporary files that killed processes left behind."""
+        return [name for name in self._list_files("") if _TEMPORARY_PREFIX in name]
 
-    def _found(self, folder: str) -> list[str]:
+    def _list_files(self, folder: str) -> list[str]:
         root = self.path("")
         with suppress(FileNotFoundError):
             return [path[path.index(root) + len(root) :] for path in sorted(self.filesystem.find(self.path(folder)))]
         return []
 
 
-def _opened(path: str) -> Any:
+def _open_for_writing(path: str) -> Any:
     try:
         return open(path, "wb")
     except FileNotFoundError:
@@ -147,44 +147,33 @@ def open_store(url: str | os.PathLike[str], *, create: bool = False, **options: 
 
     Args:
         url: Path or URL of the folder.
-        create: Make the archive when there is none.
-        options: What fsspec is given to open the filesystem.
-
-    Returns:
-        The store.
+        create: Create the archive if it does not exist.
+        options: Storage options for fsspec.
 
     Raises:
-        SourceError: There is no archive, or it is of a later schema version.
-        UsageError: The folder holds other things.
+        SourceError: There is no archive, or it has a later format.
+        UsageError: The folder is not empty and is not an archive.
     """
     text = os.fspath(url)
     store = Store(text if "://" in text else os.path.abspath(text), options)
     if store.exists("archive.json"):
-        about = json.loads(store.read("archive.json"))
-        readable(store, about["schema_version"] if about.get("format") == FORMAT else None)
+        descriptor = json.loads(store.read("archive.json"))
+        check_version(store, descriptor["schema_version"] if descriptor.get("format") == FORMAT else None)
         return store
     if not create:
         raise SourceError(
-            f"There is no archive at {text!r}.", remedy="Make one: agendaparse batch FOLDER --out ARCHIVE"
+            f"There is no archive at {text!r}.", remedy="Create one: agendaparse batch FOLDER --out ARCHIVE"
         )
     if store.local is not None and store.local.is_dir() and any(store.local.iterdir()):
         raise UsageError(
-            f"The folder {text!r} is not empty and is no archive.", remedy="Give a new or empty folder with --out."
+            f"The folder {text!r} is not empty and is not an archive.", remedy="Give a new or empty folder with --out."
         )
-    _declare(store)
+    _write_descriptor(store)
     return store
 
 
-def readable(store: Store, version: int | None) -> None:
-    """Refuse what this version would show only in part.
-
-    Args:
-        store: The archive.
-        version: Format of it or of a chunk; None when it is of another kind.
-
-    Raises:
-        SourceError: A later version wrote it.
-    """
+def check_version(store: Store, version: int | None) -> None:
+    """Raise `SourceError` if the format version of an archive or chunk is unknown (None) or later than ours."""
     if version is None or version > SCHEMA_VERSION:
         raise SourceError(
             f"{store.url!r} was written by a later version of agendaparse.",
@@ -192,16 +181,16 @@ def readable(store: Store, version: int | None) -> None:
         )
 
 
-def raise_format(store: Store) -> None:
-    """Say that the archive is of today's format, before the first chunk that an older version must not read."""
-    about = json.loads(store.read("archive.json")) if store.exists("archive.json") else {}
-    if about.get("schema_version", 0) < SCHEMA_VERSION:
-        _declare(store)
+def upgrade_format(store: Store) -> None:
+    """Record the current format in `archive.json`. Call this before committing a chunk in that format."""
+    descriptor = json.loads(store.read("archive.json")) if store.exists("archive.json") else {}
+    if descriptor.get("schema_version", 0) < SCHEMA_VERSION:
+        _write_descriptor(store)
 
 
-def _declare(store: Store) -> None:
-    about = {"format": FORMAT, "schema_version": SCHEMA_VERSION}
-    store.write("archive.json", json.dumps(about, indent=2).encode(), flush=True)
+def _write_descriptor(store: Store) -> None:
+    descriptor = {"format": FORMAT, "schema_version": SCHEMA_VERSION}
+    store.write("archive.json", json.dumps(descriptor, indent=2).encode(), flush=True)
 
 
 def part_name(table: str, chunk: str) -> str:
@@ -210,7 +199,7 @@ def part_name(table: str, chunk: str) -> str:
 
 
 def json_name(pack: str, version: str) -> str:
-    """Name of the full JSON of a pack as one version parsed it."""
+    """Name of the full JSON of a pack, for one parser version."""
     return f"packs/{pack[:2]}/{pack}-{version}.json.zst"
 
 

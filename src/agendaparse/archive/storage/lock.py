@@ -1,8 +1,8 @@
-"""One run at a time on an archive.
+"""Allow only one run at a time to write to an archive.
 
-On a local disk a lock keeps a second run out; it ends with the process, however that ends. Everywhere there is a
-fence besides: a run leaves its token in the file `run`, and nobody commits under another token. So what a killed run
-still has under way somewhere (on a cluster, say) cannot commit what the next run is doing already.
+On a local disk, a file lock keeps a second run out, and is released however the process ends. Every filesystem also has
+a fencing token: a run writes its token to the file `run`, and a commit with any other token is refused. This stops work
+left over from a killed run, for example on a cluster, from committing what the next run is already doing.
 """
 
 from __future__ import annotations
@@ -19,9 +19,9 @@ from typing import BinaryIO
 from agendaparse.archive.storage.folder import Store
 from agendaparse.errors import SourceError, UsageError
 
-_TOKEN = "run"
-_HELD = (errno.EAGAIN, errno.EACCES, errno.EDEADLK)  # what systems say of a lock that another process has
-_PAUSE = 1.5  # seconds in which a commit that has passed the fence is surely written
+_TOKEN_FILE = "run"
+_LOCK_HELD_ERRORS = (errno.EAGAIN, errno.EACCES, errno.EDEADLK)  # varies by operating system
+_TAKEOVER_SECONDS = 1.5  # time allowed for a commit that has already passed the token check
 
 
 class Superseded(Exception):
@@ -30,67 +30,59 @@ class Superseded(Exception):
 
 @contextmanager
 def locked(store: Store) -> Iterator[str]:
-    """Hold the archive for writing.
+    """Lock the archive for writing.
 
     Yields:
-        The token of this run, for `check`.
+        The token of this run, for `check_token`.
 
     Raises:
-        UsageError: Another run on this machine holds it.
-        SourceError: It cannot be written to or locked.
+        UsageError: Another run on this machine holds the lock.
+        SourceError: The archive cannot be written or locked.
     """
     if store.local is None:
         with _fenced(store) as token:
             yield token
         return
-    with _opened(Path(store.local, "lock")) as file:
+    with _open_lock_file(Path(store.local, "lock")) as file:
         try:
             _lock(file.fileno())
         except OSError as error:
-            if error.errno in _HELD:
+            if error.errno in _LOCK_HELD_ERRORS:
                 raise UsageError(
                     f"Another run is writing to {store.url!r}.",
-                    remedy="Wait until it has ended, or give another --out.",
+                    remedy="Wait for it to finish, or use another --out.",
                 ) from None
             raise SourceError(
-                f"The disk of {store.url!r} knows no locks: {error.strerror or error}.",
-                remedy="Make the archive on a disk of this machine, and copy it there when the run has ended.",
+                f"The filesystem of {store.url!r} does not support locks: {error.strerror or error}.",
+                remedy="Build the archive on a local disk, and copy it there afterwards.",
             ) from error
         with _fenced(store) as token:
             yield token
 
 
-def _opened(path: Path) -> BinaryIO:
+def _open_lock_file(path: Path) -> BinaryIO:
     try:
         return path.open("ab")
     except OSError as error:
         raise SourceError.for_writing(path.parent, error) from error
 
 
-def check(store: Store, token: str | None) -> None:
-    """Refuse to commit for a run that is over.
-
-    Args:
-        store: The archive.
-        token: Token of the run; None when there is no run, as in a test.
-
-    Raises:
-        Superseded: It is not the run that holds the archive.
-    """
-    if token is not None and (not store.exists(_TOKEN) or store.read(_TOKEN) != token.encode()):
+def check_token(store: Store, token: str | None) -> None:
+    """Raise `Superseded` unless the token is that of the current run. None, for writes outside a run, always passes."""
+    if token is not None and (not store.exists(_TOKEN_FILE) or store.read(_TOKEN_FILE) != token.encode()):
         raise Superseded(f"another run is writing to {store.url!r}")
 
 
 @contextmanager
 def _fenced(store: Store) -> Iterator[str]:
     token = secrets.token_hex(16)
-    killed = store.exists(_TOKEN)
-    store.write(_TOKEN, token.encode())
-    if killed:
-        time.sleep(_PAUSE)
+    taking_over = store.exists(_TOKEN_FILE)
+    store.write(_TOKEN_FILE, token.encode())
+    if taking_over:
+        time.sleep(_TAKEOVER_SECONDS)
     yield token
-    check(store, token)
-    store.remove(_TOKEN)  # not after an error: what that run had under way may still come
+    check_token(store, token)
+    store.remove(_TOKEN_FILE)  # kept after an error, so that the next run waits for commits in progress
 
 
 if sys.platform == "win32":

@@ -1,7 +1,7 @@
-"""Chunks and their manifests: the one file whose appearance makes the parts of a chunk visible.
+"""Chunks and their manifests.
 
-A chunk is what is committed at once: one Parquet file per table for some dozens of files. It is never changed. When
-its packs are parsed anew, a later chunk says that it replaces it.
+A chunk is the unit of commit: one Parquet file (a part) per table, for a few dozen files. It becomes visible when its
+manifest is written, and is never modified. When its packs are parsed again, a later chunk replaces it.
 """
 
 from __future__ import annotations
@@ -15,23 +15,23 @@ from dataclasses import asdict, dataclass, field, fields
 from typing import Final
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
-from agendaparse.archive.storage.folder import Store, part_name, readable
+from agendaparse.archive.storage.folder import Store, check_version, part_name
 from agendaparse.errors import UsageError
 
 _RUNS: Final = "runs"
 _ENDED: Final = ".ended"
-_MOMENT: Final = "%Y%m%dT%H%M%S%f"
+_TIME_FORMAT: Final = "%Y%m%dT%H%M%S%f"
 
 
 @dataclass(frozen=True)
 class Manifest:
-    """What a chunk holds.
+    """The contents of a chunk.
 
     Attributes:
         chunk: Its name.
-        tables: Table → number of rows; tables without rows have no part.
-        replaces: Chunks that are to be ignored for this one.
-        schema_version: Version of its tables.
+        tables: Table → number of rows. Tables without rows have no part.
+        replaces: The chunks that this one supersedes.
+        schema_version: Format version of its tables.
         created: When it was committed.
     """
 
@@ -48,47 +48,41 @@ class Manifest:
 
 @dataclass(frozen=True)
 class Catalogue:
-    """The chunks that make up the archive at one moment.
+    """A snapshot of the chunks that make up an archive.
 
     Attributes:
-        store: Where they are.
-        chunks: Chunk → its manifest, replaced ones left out, in the order of their names.
-        replaced: Chunks that were replaced and could be deleted.
+        store: The archive's folder.
+        chunks: Name → manifest of each current chunk, sorted by name.
+        replaced: Chunks that were replaced and can be deleted.
     """
 
     store: Store
     chunks: Mapping[str, Manifest]
     replaced: frozenset[str]
 
-    def holding(self, table: str) -> list[str]:
+    def chunks_with(self, table: str) -> list[str]:
         """The chunks that have rows of a table."""
         return [chunk for chunk, manifest in self.chunks.items() if table in manifest.tables]
 
     def paths(self, table: str) -> list[str]:
-        """Paths of the Parquet files of a table, as the store's filesystem wants them."""
-        return [self.store.path(part_name(table, chunk)) for chunk in self.holding(table)]
+        """Filesystem paths of the Parquet files of a table."""
+        return [self.store.path(part_name(table, chunk)) for chunk in self.chunks_with(table)]
 
     def rows(self, table: str) -> int:
         """Number of rows of a table."""
         return sum(manifest.tables.get(table, 0) for manifest in self.chunks.values())
 
 
-def load(store: Store) -> Catalogue:
-    """Read the manifests of an archive.
-
-    Args:
-        store: The archive.
-
-    Returns:
-        What it holds now; chunks committed later are not seen.
+def load_catalogue(store: Store) -> Catalogue:
+    """Read the manifests of an archive. Chunks that are committed later are not included.
 
     Raises:
-        SourceError: A later version wrote some of it.
+        SourceError: A later version wrote one of the chunks.
     """
     names = list(store.names("manifests"))
     with ThreadPoolExecutor(1 if store.local else 16) as pool:
         manifests = [_read(data) for data in pool.map(store.read, names)]
-    readable(store, max((manifest.schema_version for manifest in manifests), default=0))
+    check_version(store, max((manifest.schema_version for manifest in manifests), default=0))
     written = {manifest.chunk for manifest in manifests}
     replaced = frozenset(chunk for manifest in manifests for chunk in manifest.replaces if chunk in written)
     kept = {manifest.chunk: manifest for manifest in manifests if manifest.chunk not in replaced}
@@ -96,47 +90,47 @@ def load(store: Store) -> Catalogue:
 
 
 def begin_run(store: Store) -> None:
-    """Note that a run begins. One that goes on where another was broken off counts as the same run."""
-    noted = list(store.names(_RUNS))
-    if not noted or noted[-1].endswith(_ENDED):
+    """Record the start of a run. Resuming an interrupted run does not start a new one."""
+    markers = list(store.names(_RUNS))
+    if not markers or markers[-1].endswith(_ENDED):
         store.write(f"{_RUNS}/{new_chunk('')}", b"begun")
 
 
 def end_run(store: Store) -> None:
-    """Note that the run came to its end."""
+    """Record that the current run has finished."""
     store.write(f"{list(store.names(_RUNS))[-1]}{_ENDED}", b"ended")
 
 
 def last_run(store: Store) -> dt.datetime:
-    """When the last run began; `files.added` tells what it brought.
+    """Return the start time of the last run, for comparison with `files.added`.
 
     Raises:
-        UsageError: The archive was made by a version that did not note when its runs began.
+        UsageError: The archive was written by a version that did not record runs.
     """
-    noted = list(store.names(_RUNS))
-    if not noted:
-        raise UsageError("The archive does not say what its last run brought.", remedy="Run batch on it once more.")
-    began = noted[-1].removeprefix(f"{_RUNS}/").partition("-")[0]
-    return dt.datetime.strptime(f"{began}+0000", f"{_MOMENT}%z")
+    markers = list(store.names(_RUNS))
+    if not markers:
+        raise UsageError("The archive has no record of its last run.", remedy="Run batch on it once more.")
+    started = markers[-1].removeprefix(f"{_RUNS}/").partition("-")[0]
+    return dt.datetime.strptime(f"{started}+0000", f"{_TIME_FORMAT}%z")
 
 
 def new_chunk(kind: str = "c") -> str:
     """Make a name for a chunk; names sort by time."""
-    return f"{kind}{dt.datetime.now(dt.UTC):{_MOMENT}}-{secrets.token_hex(3)}"
+    return f"{kind}{dt.datetime.now(dt.UTC):{_TIME_FORMAT}}-{secrets.token_hex(3)}"
 
 
 def chunk_since(moment: dt.datetime) -> str:
-    """A name that sorts before those of all chunks of files that were made from then on."""
-    return f"c{moment:{_MOMENT}}"
+    """Return a name that sorts before every chunk of files created at or after a time."""
+    return f"c{moment:{_TIME_FORMAT}}"
 
 
 def sweep(store: Store, catalogue: Catalogue) -> int:
-    """Delete what killed runs left half written: drafts, and parts that no manifest names.
+    """Delete the leftovers of killed runs: temporary files, and parts without a manifest.
 
-    Only the one process that holds the archive's lock may do this.
+    The caller must hold the archive's lock.
 
     Returns:
-        How many files were deleted.
+        The number of files deleted.
     """
     known = {*catalogue.chunks, *catalogue.replaced}
     orphans = [name for name in store.names("tables") if name.rpartition("/")[2].removesuffix(".parquet") not in known]
@@ -144,10 +138,10 @@ def sweep(store: Store, catalogue: Catalogue) -> int:
 
 
 def vacuum(store: Store, catalogue: Catalogue) -> int:
-    """Delete chunks that later ones replaced; readers that opened the archive before will miss them.
+    """Delete replaced chunks. Readers that opened the archive before the replacement must refresh it.
 
     Returns:
-        How many files were deleted.
+        The number of files deleted.
     """
     gone = catalogue.replaced
     parts = [name for name in store.names("tables") if name.rpartition("/")[2].removesuffix(".parquet") in gone]
@@ -164,6 +158,6 @@ def _delete(store: Store, names: Iterable[str]) -> int:
 
 
 def _read(data: bytes) -> Manifest:
-    held = json.loads(data)
-    known = {field.name: held[field.name] for field in fields(Manifest)}
-    return Manifest(**{**known, "replaces": tuple(held["replaces"])})
+    stored = json.loads(data)
+    known = {field.name: stored[field.name] for field in fields(Manifest)}
+    return Manifest(**{**known, "replaces": tuple(stored["replaces"])})

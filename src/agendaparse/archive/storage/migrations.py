@@ -1,7 +1,7 @@
-"""Reading what stands in an archive, whichever version wrote it: its tables come as those of today.
+"""Read the parts of an archive in the current format, whichever version wrote them.
 
-Parts are never rewritten. What reads a part asks here for the columns of today; an archive of several versions is
-read as one. A step that cannot be made from the columns alone (a new table) is made by `batch --redo`.
+Parts are never rewritten; they are migrated as they are read, so one archive can mix formats. Data that cannot be
+derived from the stored columns, such as a new table, needs `batch --redo`.
 """
 
 from __future__ import annotations
@@ -14,7 +14,7 @@ import pyarrow.compute as pc
 import pyarrow.parquet as pq
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
-from agendaparse.archive.definitions.content_tables import TABLES
+from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.storage.folder import Store, decompress, part_name
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.models import AgendaPack
@@ -22,17 +22,17 @@ from agendaparse.models import AgendaPack
 Step = Callable[[pa.Table], pa.Table]
 
 
-def _one_meeting(table: pa.Table) -> pa.Table:
-    """Each paper had a meeting of its own; now all that tell of one have it in common."""
-    place = table.schema.get_field_index("meeting")
+def _share_meeting_ids(table: pa.Table) -> pa.Table:
+    """Format 1 gave each document its own meeting id. Since format 2, all documents of a meeting share one."""
+    index = table.schema.get_field_index("meeting")
     shared = pc.if_else(pc.is_valid(table["meeting"]), pc.coalesce(table["meeting_key"], table["meeting"]), None)
-    return table.set_column(place, table.schema.field(place), shared)
+    return table.set_column(index, table.schema.field(index), shared)
 
 
 STEPS: Final[dict[int, dict[str, Step]]] = {
-    1: {name: _one_meeting for name, table in TABLES.items() if {"meeting", "meeting_key"} <= set(table.names)}
+    1: {name: _share_meeting_ids for name, table in TABLES.items() if {"meeting", "meeting_key"} <= set(table.names)}
 }
-"""Version → what turns its tables into those of the next, where they differ by more than new columns."""
+"""Format version → table → migration to the next version. New columns need no migration."""
 
 
 def version_of(schema: pa.Schema) -> int:
@@ -43,16 +43,13 @@ def version_of(schema: pa.Schema) -> int:
 def upgrade(
     name: str, table: pa.Table, *, steps: Mapping[int, Mapping[str, Step]] = STEPS, to: int = SCHEMA_VERSION
 ) -> pa.Table:
-    """Bring a part to the columns of today.
+    """Convert a part to the current schema. Removed columns are dropped, and new ones are null.
 
     Args:
         name: The table's name.
         table: The part as it was written.
-        steps: The steps to take.
-        to: Version wanted.
-
-    Returns:
-        The rows under the schema of today: columns that are gone left out, new ones null.
+        steps: The migrations to apply.
+        to: The target format version.
     """
     for version in range(version_of(table.schema), to):
         if step := steps.get(version, {}).get(name):
@@ -66,29 +63,19 @@ def upgrade(
 
 
 def read_part(store: Store, table: str, chunk: str, columns: Collection[str] | None = None) -> pa.Table:
-    """Read one part under the schema of today.
-
-    Args:
-        store: The archive.
-        table: Name of the table.
-        chunk: Name of the chunk.
-        columns: Those wanted; all when None.
-
-    Returns:
-        Its rows.
-    """
-    found = upgrade(table, as_written(store, table, chunk, columns))
+    """Read the given columns (all by default) of one part, in the current schema."""
+    found = upgrade(table, read_raw_part(store, table, chunk, columns))
     return found if columns is None else found.select(list(columns))
 
 
 def read_parts(catalogue: Catalogue, table: str, columns: Collection[str] | None = None) -> Iterator[pa.Table]:
     """Read a table part by part, as `read_part` does."""
-    for chunk in catalogue.holding(table):
+    for chunk in catalogue.chunks_with(table):
         yield read_part(catalogue.store, table, chunk, columns)
 
 
-def as_written(store: Store, table: str, chunk: str, columns: Collection[str] | None = None) -> pa.Table:
-    """Read one part with the columns it was written with; of today's format only those wanted."""
+def read_raw_part(store: Store, table: str, chunk: str, columns: Collection[str] | None = None) -> pa.Table:
+    """Read one part without migrating it. `columns` is ignored for an older format, whose migration may need others."""
     file = pq.ParquetFile(pa.BufferReader(store.read(part_name(table, chunk))))
     if columns is None or version_of(file.schema_arrow) < SCHEMA_VERSION:
         return file.read()
@@ -96,13 +83,5 @@ def as_written(store: Store, table: str, chunk: str, columns: Collection[str] | 
 
 
 def read_pack(store: Store, name: str) -> AgendaPack:
-    """Read the full JSON of a pack.
-
-    Args:
-        store: The archive.
-        name: `files.json`.
-
-    Returns:
-        The pack.
-    """
+    """Load a pack from its stored JSON. `name` is the value of `files.json`."""
     return AgendaPack.from_json(decompress(store.read(name)))

@@ -7,7 +7,7 @@ from itertools import accumulate
 from typing import Any, NamedTuple
 
 from agendaparse.merge import merge_packs
-from agendaparse.merge.provenance import file_names, with_places
+from agendaparse.merge.provenance import file_names, map_evidence
 from agendaparse.models import AgendaPack, Where
 
 
@@ -44,4 +44,4 @@ def put_together(parts: Sequence[Part]) -> Part:
         for name, part in zip(names, parts, strict=True)
         for number, address in part.drawn
     )
-    return Part(with_places(merge_packs([part.pack for part in parts]), moved), pages, drawn)
+    return Part(map_evidence(merge_packs([part.pack for part in parts]), moved), pages, drawn)

@@ -1,4 +1,4 @@
-"""The document behind a hit, shown beside what the archive holds of it."""
+"""The review page for a search hit."""
 
 from __future__ import annotations
 

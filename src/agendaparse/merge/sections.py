@@ -6,10 +6,10 @@ from collections.abc import Iterator, Sequence
 
 from agendaparse.models import AgendaPack, Report, Section
 from agendaparse.models.navigation import file_of
-from agendaparse.text.appendices import ListedReport, appendix_heading, named_item, report_by_number, report_by_words
+from agendaparse.text.appendices import ListedReport, appendix_heading, match_by_number, match_by_title, named_item
 
 
-def filed_sections(packs: Sequence[AgendaPack], reports: Sequence[Report]) -> Iterator[Section]:
+def assign_sections(packs: Sequence[AgendaPack], reports: Sequence[Report]) -> Iterator[Section]:
     """Yield the sections of all files.
 
     Args:
@@ -27,8 +27,8 @@ def filed_sections(packs: Sequence[AgendaPack], reports: Sequence[Report]) -> It
             title = pack.reports[0].title
             update = {"agenda_item": next((one.agenda_item for one in main_reports if one.title == title), None)}
         for section in pack.sections:
-            unfiled = section.agenda_item is None and section.kind in ("report", "appendix", "other")
-            yield section.model_copy(update=update) if unfiled else section
+            unassigned = section.agenda_item is None and section.kind in ("report", "appendix", "other")
+            yield section.model_copy(update=update) if unassigned else section
 
 
 def _file(pack: AgendaPack) -> str | None:
@@ -37,5 +37,5 @@ def _file(pack: AgendaPack) -> str | None:
 
 def _item_of_appendix(heading: str, reports: Sequence[Report]) -> str | None:
     listed = [ListedReport(report.title, report.agenda_item, report.appendices) for report in reports]
-    found = report_by_words(heading, listed) or report_by_number(heading, listed)
+    found = match_by_title(heading, listed) or match_by_number(heading, listed)
     return reports[found[0]].agenda_item if len(found) == 1 else named_item(heading)

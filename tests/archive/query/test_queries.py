@@ -1,4 +1,4 @@
-"""Questions: tables in every form, SQL that only reads, meetings, histories; local and elsewhere."""
+"""Tables, SQL, meetings and RAG histories, on local and remote archives."""
 
 from __future__ import annotations
 
@@ -16,12 +16,12 @@ from typer.testing import CliRunner, Result
 
 import agendaparse
 from agendaparse import SourceError, UsageError
-from agendaparse.archive.definitions.content_tables import RECORDS, TABLES
+from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.reader import Archive
 from agendaparse.cli import app
 from tests.archive import small
 
-SHOWN = {*TABLES, *(f"all_{name}" for name in RECORDS)}
+SHOWN = {*TABLES, *(f"all_{name}" for name in RECORD_TABLES)}
 
 
 def run(*arguments: str) -> Result:
@@ -36,7 +36,7 @@ def remote() -> Iterator[Archive]:
         yield opened
 
 
-def test_every_table_reads_alike_in_arrow_pandas_and_polars(archive: Archive) -> None:
+def test_every_table_is_the_same_in_arrow_pandas_and_polars(archive: Archive) -> None:
     assert set(archive.tables) == set(TABLES)
     for name, table in archive.tables.items():
         arrow = table.to_arrow()
@@ -52,7 +52,7 @@ def test_pandas_takes_the_arrow_columns_without_a_copy(archive: Archive) -> None
     assert pa.table(archive.tables.paragraphs).equals(table)  # the Arrow C stream
 
 
-def test_rows_are_narrowed_by_value_and_by_expression(archive: Archive) -> None:
+def test_rows_are_filtered_by_value_and_by_expression(archive: Archive) -> None:
     red = archive.tables.rag_rows.where(status="red", council=small.ELMBURY)
     assert [row["ref"] for row in red.rows("ref")] == ["CSAP 3.1"]
     assert len(archive.tables.votes.filter(pc.field("ayes") > 4)) == 2
@@ -86,7 +86,7 @@ def test_sql_reads_nothing_else_and_writes_nothing(archive: Archive, statement: 
         archive.sql(statement)
 
 
-def test_every_table_is_there_for_each_first_question(folder: str) -> None:
+def test_every_table_is_available_to_the_first_query(folder: str) -> None:
     listing = "select count(distinct table_name) from information_schema.tables"
     for question, answer in (
         ("select count(*) from (show tables)", [(len(SHOWN),)]),
@@ -100,7 +100,7 @@ def test_every_table_is_there_for_each_first_question(folder: str) -> None:
 
 
 @pytest.mark.parametrize("name", ["council=Elsewhere/ref=7", "packs [2031] *", "it's"])
-def test_the_folder_an_archive_lies_in_means_nothing(archive: Archive, tmp_path: Path, name: str) -> None:
+def test_special_characters_in_the_archive_path_have_no_effect(archive: Archive, tmp_path: Path, name: str) -> None:
     small.write(tmp_path / name)
     question = "select council, ref, title from rag_rows order by all"
     with agendaparse.open_archive(tmp_path / name) as opened:
@@ -115,7 +115,7 @@ def test_sql_does_not_read_other_scratch_files(folder: str) -> None:
             opened.sql(f"from read_csv('{other.name}')")
 
 
-def test_an_archive_answers_several_threads(folder: str) -> None:
+def test_several_threads_can_query_one_archive(folder: str) -> None:
     def ask(number: int) -> tuple[int, int]:
         rows = opened.sql("select count(*) from rag_rows where status = 'green'").fetchall()
         return rows[0][0], len(opened.search("lamps", limit=3))
@@ -128,7 +128,7 @@ def test_an_archive_answers_several_threads(folder: str) -> None:
         assert ask(0) == (6, 3)
 
 
-def test_an_archive_elsewhere_answers_alike(archive: Archive, remote: Archive) -> None:
+def test_a_remote_archive_gives_the_same_results(archive: Archive, remote: Archive) -> None:
     question = "select id, title, meeting_date from rag_rows where status = 'green' order by id"
     assert remote.sql(question).fetchall() == archive.sql(question).fetchall()
     for name in ("meetings", "people"):
@@ -137,7 +137,7 @@ def test_an_archive_elsewhere_answers_alike(archive: Archive, remote: Archive) -
     assert history == archive.rag_history("CSAP 3.1")
 
 
-def test_search_elsewhere_keeps_its_index_in_the_cache_folder(
+def test_a_remote_archive_is_indexed_in_the_cache_folder(
     remote: Archive, archive: Archive, tmp_path: object, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
@@ -153,7 +153,7 @@ def test_search_elsewhere_keeps_its_index_in_the_cache_folder(
         (None, None, "2030-06-04"),
     ],
 )
-def test_a_meeting_and_every_document_that_tells_of_it(
+def test_a_meeting_lists_all_its_documents(
     archive: Archive, council: str | None, committee: str | None, date: dt.date | str
 ) -> None:
     meeting = archive.meeting(council, committee, date)
@@ -165,10 +165,10 @@ def test_a_meeting_and_every_document_that_tells_of_it(
     assert [pack.source.name for pack in meeting.packs()] == ["elmbury-06.pdf", "elmbury-06-v2.pdf", "elmbury-09.pdf"]
     assert len(meeting.tables.attendance) == 3
     assert len(meeting.tables.files) == 0  # a table that does not know of meetings
-    assert str(meeting.tellings[0].citation) == "elmbury-06.pdf, page 1 (sheet 3 of the PDF)"
+    assert str(meeting.tellings[0].citation) == "elmbury-06.pdf, printed page 1 (PDF page 3)"
 
 
-def test_meetings_that_are_not_there_or_not_one(archive: Archive) -> None:
+def test_missing_and_ambiguous_meetings(archive: Archive) -> None:
     assert archive.meeting("Elmbury", "Planning", "2030-06-04") is None
     assert archive.meeting("Elm", "Cabinet", "1999-01-01") is None
     with pytest.raises(UsageError, match="2 meetings fit: ashwick"):
@@ -198,7 +198,7 @@ def test_a_history_crosses_quarters_rewordings_and_editions(archive: Archive) ->
         archive.rag_history()
 
 
-def test_two_actions_under_one_reference_stay_two(tmp_path: object) -> None:
+def test_two_actions_with_one_reference_stay_separate(tmp_path: object) -> None:
     store = small.write(f"{tmp_path}/archive")
     other = small.rag(dt.date(2031, 3, 4), "blue", title="Sell the town hall")
     small.add(store, "c9", [small.pack("later.pdf", small.CABINET, dt.date(2031, 3, 4), rated=(other,))])
@@ -210,16 +210,16 @@ def test_two_actions_under_one_reference_stay_two(tmp_path: object) -> None:
     ]
 
 
-def test_packs_come_whole(archive: Archive) -> None:
+def test_packs_are_loaded_in_full(archive: Archive) -> None:
     assert [pack.source.name for pack in archive.packs()] == [pack.source.name for pack in small.packs()]
     first = small.packs()[0]
     assert archive.pack(first.source.sha256) == first
-    assert str(archive.cite(archive.tables.rag_rows.rows()[0])).endswith(".pdf, page 9 (sheet 11 of the PDF)")
+    assert str(archive.cite(archive.tables.rag_rows.rows()[0])).endswith(".pdf, printed page 9 (PDF page 11)")
     with pytest.raises(KeyError):
         archive.pack("0" * 64)
 
 
-def test_what_is_committed_later_is_seen_after_refresh(tmp_path: object) -> None:
+def test_later_commits_are_seen_after_refresh(tmp_path: object) -> None:
     store = small.write(f"{tmp_path}/archive")
     with agendaparse.open_archive(store.url) as opened:
         assert opened.sql("select count(*) from files").fetchall() == [(7,)]
@@ -233,7 +233,7 @@ def test_no_archive(tmp_path: object) -> None:
         agendaparse.open_archive(f"{tmp_path}/nothing")
 
 
-def test_the_command_query(folder: str) -> None:
+def test_query_command(folder: str) -> None:
     table = run("query", folder, "select name, status from files order by name limit 2")
     assert table.exit_code == 0
     assert "│ ../../evil.pdf" in table.stdout

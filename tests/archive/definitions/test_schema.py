@@ -1,11 +1,11 @@
-"""The tables: documented, keyed, and free of words that SQL keeps for itself."""
+"""The table definitions have keys and descriptions, and the reference page is current."""
 
 from __future__ import annotations
 
 import pyarrow as pa
 import pytest
 
-from agendaparse.archive.definitions.content_tables import TABLES
+from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.describe import PAGE, markdown
 from tests.conftest import ROOT
 
@@ -32,7 +32,7 @@ def test_foreign_keys_point_to_columns_that_exist():
             assert key in TABLES[other].names
 
 
-def test_the_tables_of_the_issue_are_there():
+def test_the_core_tables_exist():
     wanted = """meetings members agenda_items minutes attendance resolutions motions votes reports recommendations
     rag_rows work_plan_entries sections diagnostics files paragraphs""".split()
     assert set(wanted) <= set(TABLES)
@@ -44,8 +44,8 @@ def test_the_documentation_is_up_to_date():
 
 def test_the_description_names_every_column():
     text = markdown()
-    shared = text.split("\n### ")[0]
+    shared = text.split("\n## `")[0]
     for table in TABLES.values():
-        part = text.split(f"### `{table.name}`\n")[1].split("\n### ")[0]
+        part = text.split(f"## `{table.name}`\n")[1].split("\n## ")[0]
         for column in table.names:
             assert f"| `{column}` |" in shared + part

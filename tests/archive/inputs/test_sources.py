@@ -1,4 +1,4 @@
-"""Sources: everything named is found once or said to be missing, and nothing that is found can do harm."""
+"""Every source is found once or reported as unreadable, and hostile zip files are refused."""
 
 from __future__ import annotations
 
@@ -40,11 +40,11 @@ def names(*given, lines=()):
     return [found.name for found in find([str(source) for source in given], lines)]
 
 
-def test_a_folder_is_searched_in_a_settled_order(folder):
+def test_a_folder_is_listed_in_a_deterministic_order(folder):
     assert names(folder) == ["[odd] name*.pdf", "a.PDF", "b.pdf", "notes.txt", "c.pdf"]
 
 
-def test_what_the_system_and_we_put_in_a_folder_is_passed_over(folder):
+def test_hidden_files_and_archives_in_a_folder_are_skipped(folder):
     for name in (".DS_Store", "Thumbs.db", "~$minutes.docx", ".git/config", "__MACOSX/._b.docx", "out/packs/a.json"):
         path = folder / name
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -55,11 +55,11 @@ def test_what_the_system_and_we_put_in_a_folder_is_passed_over(folder):
     assert sorted(names(f"file://{folder}/")) == sorted(names(folder))
 
 
-def test_a_file_is_taken_whatever_its_ending(folder):
+def test_a_named_file_is_found_whatever_its_extension(folder):
     assert names(folder / "notes.txt", folder / "[odd] name*.pdf") == ["notes.txt", "[odd] name*.pdf"]
 
 
-def test_globs_reach_down(folder):
+def test_globs_are_recursive(folder):
     assert names(folder / "**" / "?.pdf") == ["b.pdf", "c.pdf"]
 
 
@@ -74,14 +74,14 @@ def test_a_relative_path_becomes_absolute(folder, monkeypatch):
 
 
 @pytest.mark.parametrize("given", ["nothing.pdf", "no*thing", "file:///no/such.pdf", "nosuch://bucket/x.pdf"])
-def test_what_is_missing_is_said(given):
+def test_a_missing_source_is_reported(given):
     (found,) = find([given])
     assert found.reason == "unreadable"
     assert found.message
 
 
 @pytest.mark.skipif(not hasattr(os, "mkfifo"), reason="no pipes here")
-def test_a_pipe_is_not_waited_for(folder):
+def test_a_pipe_is_not_opened(folder):
     os.mkfifo(folder / "pipe.pdf")
     (pipe,) = [found for found in find([str(folder)]) if found.name == "pipe.pdf"]
     assert pipe.reason == "unreadable"
@@ -94,7 +94,7 @@ def test_urls_of_any_filesystem(folder):
     assert digest(found) == hashlib.sha256(b"b.pdf").hexdigest()
 
 
-def test_zip_files_are_looked_into(folder):
+def test_zip_files_are_listed(folder):
     zipped(folder / "old.zip", {"2019/z.pdf": b"z", "2019/a.pdf": b"a", "readme.txt": b"no"})
     found = [one for one in find([str(folder)]) if one.source.startswith("zip://")]
     assert [one.name for one in found] == ["a.pdf", "z.pdf", "readme.txt"]
@@ -104,7 +104,7 @@ def test_zip_files_are_looked_into(folder):
 
 
 @pytest.mark.parametrize("name", ["../../etc/passwd.pdf", "/root/x.pdf", "..\\..\\windows\\x.pdf", "a\nb\x07.pdf"])
-def test_names_inside_zip_files_lead_nowhere(tmp_path, name):
+def test_names_in_zip_files_cannot_traverse_paths(tmp_path, name):
     zipped(tmp_path / "evil.zip", {name: b"x"})
     (found,) = find([str(tmp_path / "evil.zip")])
     assert "/" not in found.name
@@ -113,7 +113,7 @@ def test_names_inside_zip_files_lead_nowhere(tmp_path, name):
     assert digest(found) == hashlib.sha256(b"x").hexdigest()
 
 
-def test_an_archive_inside_an_archive_is_not_opened(tmp_path):
+def test_a_nested_zip_file_is_not_opened(tmp_path):
     inner = BytesIO()
     with zipfile.ZipFile(inner, "w") as archive:
         archive.writestr("a.pdf", b"a")
@@ -122,7 +122,7 @@ def test_an_archive_inside_an_archive_is_not_opened(tmp_path):
     assert found.reason == "unsafe-archive"
 
 
-def test_a_bomb_is_not_opened(tmp_path, monkeypatch):
+def test_a_zip_bomb_is_not_opened(tmp_path, monkeypatch):
     monkeypatch.setattr(sources, "BOMB_FROM", 1 << 20)
     zipped(tmp_path / "bomb.zip", {f"{n}.pdf": bytes(1 << 20) for n in range(4)})
     (found,) = find([str(tmp_path / "bomb.zip")])
@@ -130,8 +130,8 @@ def test_a_bomb_is_not_opened(tmp_path, monkeypatch):
     assert "promises 4 MB" in found.message
 
 
-def test_a_member_that_promises_too_much_is_not_taken(tmp_path, monkeypatch):
-    monkeypatch.setattr(sources, "MAX_FILE", 1000)
+def test_an_oversized_member_is_refused(tmp_path, monkeypatch):
+    monkeypatch.setattr(sources, "MAX_FILE_BYTES", 1000)
     zipped(tmp_path / "big.zip", {"big.pdf": bytes(2000), "small.pdf": b"x"})
     assert [found.reason for found in find([str(tmp_path / "big.zip")])] == ["too-large", None]
 
@@ -140,14 +140,14 @@ def test_a_member_that_lies_about_its_size_is_cut_off(tmp_path, monkeypatch):
     path = zipped(tmp_path / "liar.zip", {"a.pdf": bytes(50_000)})
     data = path.read_bytes().replace((50_000).to_bytes(4, "little"), (10).to_bytes(4, "little"))
     path.write_bytes(data)
-    monkeypatch.setattr(sources, "MAX_FILE", 20_000)
+    monkeypatch.setattr(sources, "MAX_FILE_BYTES", 20_000)
     (found,) = find([str(path)])
     assert found.size == 10
     with pytest.raises(SourceError):
         digest(found)
 
 
-def test_a_locked_member_and_a_broken_zip_are_said(tmp_path):
+def test_an_encrypted_member_and_a_broken_zip_are_reported(tmp_path):
     path = zipped(tmp_path / "locked.zip", {"a.pdf": b"a"})
     data = bytearray(path.read_bytes())
     data[data.index(b"PK\x01\x02") + 8] |= 1
@@ -157,7 +157,7 @@ def test_a_locked_member_and_a_broken_zip_are_said(tmp_path):
 
 
 def test_a_file_that_is_too_large_is_not_kept_in_memory(tmp_path, monkeypatch):
-    monkeypatch.setattr(sources, "MAX_FILE", 100)
+    monkeypatch.setattr(sources, "MAX_FILE_BYTES", 100)
     (tmp_path / "large.pdf").write_bytes(bytes(200))
     (found,) = find([str(tmp_path)])
     with pytest.raises(SourceError, match="larger"):
@@ -178,7 +178,7 @@ def read(found: sources.Found) -> bytes:
 
 
 @pytest.mark.filterwarnings("ignore:Duplicate name")
-def test_members_of_one_name_and_odd_names_are_all_taken(tmp_path: Path) -> None:
+def test_members_with_repeated_or_odd_names_are_all_found(tmp_path: Path) -> None:
     with zipfile.ZipFile(tmp_path / "odd.zip", "w") as archive:
         for name, data in (("a.pdf", b"1"), ("a.pdf", b"2"), ("a.pdf#2", b"no"), ("Item 4::report.pdf", b"3")):
             archive.writestr(name, data)
@@ -198,7 +198,7 @@ def test_a_name_that_is_not_utf_8_has_an_address_in_text(tmp_path: Path) -> None
 
 @pytest.fixture
 def web(tmp_path: Path) -> Iterator[tuple[Path, str]]:
-    """A folder, and its address on a web server that knows no ranges."""
+    """A folder, and its URL on a web server without range requests."""
     pytest.importorskip("aiohttp", reason="needs agendaparse[http]")
 
     class Quiet(SimpleHTTPRequestHandler):

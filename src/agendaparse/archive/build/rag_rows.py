@@ -9,12 +9,12 @@ from itertools import combinations
 from typing import NamedTuple
 
 from agendaparse import models
-from agendaparse.archive.build.collect import Entry
+from agendaparse.archive.build.collect import RowNode
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.periods import last_day
 from agendaparse.grammar.text import fold
 
-SIMILAR = 0.6  # share of the shorter title's words that two wordings of one indicator have in common
+MIN_TITLE_OVERLAP = 0.6  # share of the shorter title's words that two wordings of one indicator have in common
 _STOP_WORDS = frozenset(
     "a an and are by for in number of percentage proportion that the to were which who with".split()
 )
@@ -29,38 +29,38 @@ Position = tuple[int, int]
 """The index of a table in the pack, and of a row in the table."""
 
 
-class _Rated(NamedTuple):
+class _Candidate(NamedTuple):
     position: Position
     row: models.RagRow
     columns: tuple[str, ...]
     words: frozenset[str]
 
 
-def add_rag_rows(parents: Sequence[Entry], pack: models.AgendaPack) -> None:
+def add_rag_rows(parents: Sequence[RowNode], pack: models.AgendaPack) -> None:
     """Add the rows of a pack's RAG tables, and the periods printed beside each; `parents` has an entry per table."""
-    written = next((report.date for report in pack.reports if report.date), None)
+    report_date = next((report.date for report in pack.reports if report.date), None)
     dates = [
-        _as_at(table.period, paper.setting.date or written) or paper.setting.date
+        _as_at(table.period, paper.context.date or report_date) or paper.context.date
         for paper, table in zip(parents, pack.rag_tables, strict=True)
     ]
     repeats = find_repeats(pack.rag_tables, dates)
     omitted = set(repeats.values())
     for number, (paper, table) in enumerate(zip(parents, pack.rag_tables, strict=True)):
-        step = f"rag_tables/{number}"
+        path = f"rag_tables/{number}"
         for index, row in enumerate(table.rows):
             if (number, index) in omitted:
                 continue
             if (repeat := repeats.get((number, index))) is not None:
                 other = pack.rag_tables[repeat[0]].rows[repeat[1]]
                 row = row.model_copy(update={name: getattr(row, name) or getattr(other, name) for name in _FIELDS})
-            entry = paper.add(
-                "rag_rows", f"{step}/rows/{index}", row, where=row.where or table.where,
-                rag_table=f"{paper.id}/{step}", table_title=table.title, period=table.period, as_at=dates[number],
+            node = paper.add(
+                "rag_rows", f"{path}/rows/{index}", row, where=row.where or table.where,
+                rag_table=f"{paper.id}/{path}", table_title=table.title, period=table.period, as_at=dates[number],
                 agenda_item=paper.agenda_item, report_title=table.report, position=index, group_heading=row.group,
             )  # fmt: skip
-            entry.say("rag", row.commentary, title=row.title or table.title, number=row.ref)
-            for place, period in enumerate(row.history):
-                entry.add("rag_periods", f"history/{place}", period, as_at=_as_at(period.period, dates[number]))
+            node.add_text("rag", row.commentary, title=row.title or table.title, number=row.ref)
+            for period_index, period in enumerate(row.history):
+                node.add("rag_periods", f"history/{period_index}", period, as_at=_as_at(period.period, dates[number]))
 
 
 def _as_at(period: str | None, reported: dt.date | None) -> dt.date | None:
@@ -77,12 +77,12 @@ def find_repeats(tables: Sequence[models.RagTable], dates: Sequence[dt.date | No
     Returns:
         For the fuller row of each pair, the position of the row that repeats it.
     """
-    pairs: list[tuple[_Rated, _Rated]] = []
+    pairs: list[tuple[_Candidate, _Candidate]] = []
     paired: set[Position] = set()
     for _, one, other in sorted(_candidates(tables, dates), key=lambda candidate: -candidate[0]):
         if not {one.position, other.position} & paired:
             paired |= {one.position, other.position}
-            pairs.append((one, other) if _filled(one.row) > _filled(other.row) else (other, one))
+            pairs.append((one, other) if _filled_fields(one.row) > _filled_fields(other.row) else (other, one))
     # Similar wording alone is not enough: it must hold for most of the summary table.
     matched = Counter(repeat.position[0] for _, repeat in pairs)
     return {
@@ -94,23 +94,23 @@ def find_repeats(tables: Sequence[models.RagTable], dates: Sequence[dt.date | No
 
 def _candidates(
     tables: Sequence[models.RagTable], dates: Sequence[dt.date | None]
-) -> Iterator[tuple[float, _Rated, _Rated]]:
+) -> Iterator[tuple[float, _Candidate, _Candidate]]:
     """The pairs of rows with one agenda item, period and status that may be one indicator, with their similarity."""
-    groups: dict[object, dict[int, list[_Rated]]] = defaultdict(lambda: defaultdict(list))
+    groups: dict[object, dict[int, list[_Candidate]]] = defaultdict(lambda: defaultdict(list))
     for number, table in enumerate(tables):
         for index, row in enumerate(table.rows):
             words = frozenset(_WORD.findall(fold(row.title or ""))) - _STOP_WORDS
             if words:
-                rated = _Rated((number, index), row, table.columns, words)
-                groups[table.agenda_item, dates[number], row.status][number].append(rated)
+                candidate = _Candidate((number, index), row, table.columns, words)
+                groups[table.agenda_item, dates[number], row.status][number].append(candidate)
     for first, second in (pair for group in groups.values() for pair in combinations(group.values(), 2)):
         for one, other in ((one, other) for one in first for other in second):
-            if _may_be_one(one, other):
+            if _may_be_same(one, other):
                 yield len(one.words & other.words) / len(one.words | other.words), one, other
 
 
-def _may_be_one(one: _Rated, other: _Rated) -> bool:
-    if len(one.words & other.words) < SIMILAR * min(len(one.words), len(other.words)):
+def _may_be_same(one: _Candidate, other: _Candidate) -> bool:
+    if len(one.words & other.words) < MIN_TITLE_OVERLAP * min(len(one.words), len(other.words)):
         return False
     values = [(getattr(one.row, name), getattr(other.row, name)) for name in ("ref", "actual", "target")]
     if any(a and b and fold(a) != fold(b) for a, b in values):
@@ -121,5 +121,5 @@ def _may_be_one(one: _Rated, other: _Rated) -> bool:
     return one.words == other.words and any(a and b for a, b in values[:2])
 
 
-def _filled(row: models.RagRow) -> int:
+def _filled_fields(row: models.RagRow) -> int:
     return sum(getattr(row, name) is not None for name in _FIELDS)

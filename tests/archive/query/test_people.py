@@ -1,4 +1,4 @@
-"""People: who is one person, on what evidence, and what is left doubtful."""
+"""Merging spellings into people, with evidence and warnings."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ import pytest
 
 from agendaparse import UsageError
 from agendaparse.archive.query.citations import Citation
-from agendaparse.archive.query.people import ArchivedPerson, Mention, tell_apart
+from agendaparse.archive.query.people import ArchivedPerson, Mention, resolve_people
 from agendaparse.archive.reader import Archive
 from tests.archive import small
 
@@ -27,11 +27,11 @@ def mention(
 
 
 def spellings(*mentions: Mention) -> list[set[str]]:
-    return [set(person.spellings) for person in tell_apart(mentions)]
+    return [set(person.spellings) for person in resolve_people(mentions)]
 
 
 def test_a_surname_and_a_whole_name_of_one_committee() -> None:
-    (person,) = tell_apart([mention("Pett", 2020), mention("Robert Pett", 2021)])
+    (person,) = resolve_people([mention("Pett", 2020), mention("Robert Pett", 2021)])
     assert person.name == "Robert Pett"
     (evidence,) = person.evidence
     assert (evidence.kind, evidence.committees) == ("surname", ("Cabinet",))
@@ -51,15 +51,15 @@ def test_a_surname_and_a_whole_name_of_one_committee() -> None:
         (mention("A. Clark"), mention("B. Clark", 2021)),
     ],
 )
-def test_what_stays_two(mentions: tuple[Mention, ...]) -> None:
-    assert len(tell_apart(mentions)) == 2
+def test_spellings_that_are_not_merged(mentions: tuple[Mention, ...]) -> None:
+    assert len(resolve_people(mentions)) == 2
 
 
-def test_initials_that_fit_one_person_and_those_that_fit_two() -> None:
+def test_initials_that_match_one_person_or_two() -> None:
     assert spellings(mention("P V Barrington-King"), mention("Peter Barrington-King", 2021)) == [
         {"Peter Barrington-King", "P V Barrington-King"}
     ]
-    people = tell_apart([mention("Ann Clark"), mention("Alan Clark"), mention("A. Clark", 2021)])
+    people = resolve_people([mention("Ann Clark"), mention("Alan Clark"), mention("A. Clark", 2021)])
     assert [set(person.spellings) for person in people] == [{"Alan Clark"}, {"Ann Clark"}, {"A. Clark"}]
     assert people[2].doubts == (
         "'A. Clark' may be 'Alan Clark': the names agree, but it fits several people.",
@@ -68,14 +68,14 @@ def test_initials_that_fit_one_person_and_those_that_fit_two() -> None:
     assert people[0].doubts == ("'A. Clark' may be this person: the names agree, but it fits several people.",)
 
 
-def test_a_whole_name_is_one_person_over_many_years_and_committees() -> None:
+def test_a_full_name_is_one_person_across_years_and_committees() -> None:
     assert spellings(mention("Jane Olive Pett", 2001), mention("Jane Pett", 2023, "Planning")) == [
         {"Jane Olive Pett", "Jane Pett"}
     ]
 
 
-def test_the_list_of_a_meeting_tells_who_moved() -> None:
-    people = tell_apart(
+def test_the_attendance_list_identifies_a_mover() -> None:
+    people = resolve_people(
         [
             mention("Ann Clark", 2020),
             mention("Bob Clark", 2021),
@@ -87,7 +87,7 @@ def test_the_list_of_a_meeting_tells_who_moved() -> None:
 
 
 def test_a_councillor_who_is_also_a_contact_is_noted() -> None:
-    (person,) = tell_apart([mention("Ann Hale"), mention("Ann Hale", part="contact", record_table="meetings")])
+    (person,) = resolve_people([mention("Ann Hale"), mention("Ann Hale", part="contact", record_table="meetings")])
     assert person.doubts == ("'Ann Hale' is named as councillor and as officer.",)
 
 

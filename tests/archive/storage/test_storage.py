@@ -1,4 +1,4 @@
-"""The door to the archive, its manifests, its links and its older versions."""
+"""The store, manifests, links and migrations."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ import pytest
 from agendaparse import models
 from agendaparse.archive.build.rows import tables_of, to_arrow
 from agendaparse.archive.build.writer import commit_tables, read_part, write_chunk
-from agendaparse.archive.definitions.content_tables import TABLES
+from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import compress, decompress, json_name, open_store
-from agendaparse.archive.storage.manifest import Manifest, load, new_chunk
+from agendaparse.archive.storage.manifest import Manifest, load_catalogue, new_chunk
 from agendaparse.archive.storage.migrations import upgrade
 from agendaparse.errors import SourceError, UsageError
 
@@ -26,7 +26,7 @@ def store(request, tmp_path):
     return open_store(f"memory://{tmp_path.name}-{request.node.name}", create=True)
 
 
-def test_files_are_written_whole_and_listed_without_drafts(store):
+def test_writes_are_atomic_and_temporary_files_are_not_listed(store):
     store.write("a/b/one.json", b"1")
     store.write("a/two.json", b"2", flush=True)
     store.write("a/b/one.json", b"3")
@@ -45,12 +45,12 @@ def test_a_store_can_be_sent_to_another_process(store):
     assert pickle.loads(pickle.dumps(store)).read("x") == b"1"
 
 
-def test_json_comes_back(store):
+def test_compressed_json_round_trips(store):
     text = '{"a": "ö"}' * 1000
     assert decompress(compress(text)).decode() == text
 
 
-def test_there_must_be_an_archive_to_open(tmp_path):
+def test_opening_a_missing_archive_is_an_error(tmp_path):
     with pytest.raises(SourceError, match="no archive"):
         open_store(tmp_path)
 
@@ -62,20 +62,20 @@ def test_a_later_schema_is_refused(tmp_path):
         open_store(tmp_path / "archive")
 
 
-def test_an_unknown_filesystem_is_said(tmp_path):
+def test_an_unknown_filesystem_is_reported(tmp_path):
     with pytest.raises(UsageError, match="cannot be opened"):
         open_store("nosuch://bucket/archive", create=True)
 
 
-def test_only_committed_chunks_that_nothing_replaces_count(store):
+def test_the_catalogue_has_only_committed_current_chunks(store):
     Manifest("c1", {"files": 2}).commit(store)
     Manifest("c2", {"files": 3, "links": 1}, replaces=("c1",)).commit(store)
-    catalogue = load(store)
+    catalogue = load_catalogue(store)
     assert list(catalogue.chunks) == ["c2"]
     assert catalogue.replaced == {"c1"}
     assert catalogue.rows("files") == 3
-    assert catalogue.holding("links") == ["c2"]
-    assert catalogue.holding("votes") == []
+    assert catalogue.chunks_with("links") == ["c2"]
+    assert catalogue.chunks_with("votes") == []
 
 
 def test_names_of_chunks_sort_by_time():
@@ -88,12 +88,12 @@ def pack(name, *, published=None, supplement=False, minutes=False, items=1, date
     meeting = models.Meeting(
         council="Elmbury Town Council", committee="Planning", date=date, published=published, supplement=supplement
     )
-    told = models.Minutes(council="Elmbury Town Council", committee="PLANNING", date=dt.date(2031, 4, 1))
+    earlier_minutes = models.Minutes(council="Elmbury Town Council", committee="PLANNING", date=dt.date(2031, 4, 1))
     return models.AgendaPack(
         source=models.Source(name=name, sha256=name.encode().hex().ljust(64, "0")),
         meeting=meeting,
         agenda=tuple(models.AgendaItem(title="Item") for _ in range(items)),
-        minutes=(told,) if minutes else (),
+        minutes=(earlier_minutes,) if minutes else (),
     )
 
 
@@ -109,7 +109,7 @@ def put(store, *packs, replaces=()):
 
 
 def linked(store):
-    catalogue = load(store)
+    catalogue = load_catalogue(store)
     chunks = [chunk for chunk, manifest in catalogue.chunks.items() if "links" in manifest.tables]
     rows = [row for chunk in chunks for row in read_part(store, "links", chunk).to_pylist()]
     return sorted((bytes.fromhex(row["pack"]).strip(b"\0").decode(), row["kind"],
@@ -128,12 +128,12 @@ def test_documents_of_one_meeting_are_linked(store):
         ("second", "republished", "first"),
     ]
     assert linked(store) == expected
-    chunks = load(store).chunks
+    chunks = load_catalogue(store).chunks
     assert update_links(store) == 3
-    assert load(store).chunks == chunks  # nothing new, nothing written
+    assert load_catalogue(store).chunks == chunks  # nothing new, nothing written
 
 
-def test_links_that_have_become_wrong_are_replaced(store):
+def test_stale_links_are_replaced(store):
     day = dt.date(2031, 3, 20)
     put(store, pack("first", published=day), pack("third", published=day + dt.timedelta(6)))
     update_links(store)
@@ -142,17 +142,17 @@ def test_links_that_have_become_wrong_are_replaced(store):
     assert linked(store) == [("second", "republished", "first"), ("third", "republished", "second")]
 
 
-def test_what_a_chunk_replaces_is_carried_over(store):
+def test_other_rows_of_a_replaced_chunk_are_carried_over(store):
     old = put(store, pack("one"), pack("two"))
     put(store, pack("one", items=3), replaces=[old])
-    catalogue = load(store)
+    catalogue = load_catalogue(store)
     assert len(catalogue.chunks) == 1
     (chunk,) = catalogue.chunks
     assert read_part(store, "agenda_items", chunk).num_rows == 4
     assert read_part(store, "files", chunk).num_rows == 2
 
 
-def test_an_older_part_is_read_with_the_columns_of_today():
+def test_an_older_part_is_read_with_the_current_columns():
     schema = pa.schema([("id", pa.string()), ("pack", pa.string()), ("headline", pa.string())],
                        metadata={"schema_version": "0"})  # fmt: skip
     old = pa.table({"id": ["a"], "pack": ["b"], "headline": ["Budget"]}, schema=schema)
@@ -165,12 +165,12 @@ def test_an_older_part_is_read_with_the_columns_of_today():
     assert new.to_pylist()[0] | {"id": "a", "title": "Budget", "number": None} == new.to_pylist()[0]
 
 
-def test_parts_of_today_pass_unchanged():
+def test_current_parts_are_not_migrated():
     for name, table in tables_of(pack("one")).items():
         assert upgrade(name, table).equals(table)
 
 
 def test_no_part_is_written_for_a_table_without_rows(store):
     commit_tables(store, "c1", {"files": [], "links": [to_arrow("links", [])]})
-    assert load(store).chunks["c1"].tables == {}
+    assert load_catalogue(store).chunks["c1"].tables == {}
     assert list(store.names("tables")) == []

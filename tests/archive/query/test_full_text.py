@@ -10,12 +10,12 @@ from typer.testing import CliRunner
 
 import agendaparse
 from agendaparse import models as m
-from agendaparse.archive.build.meeting_context import setting_of
+from agendaparse.archive.build.meeting_context import context_of
 from agendaparse.archive.build.rows import rows_of
 from agendaparse.archive.build.writer import write_chunk
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import compress, json_name, open_store
-from agendaparse.archive.storage.manifest import load
+from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.cli import app
 from tests.archive import small
 from tests.text.papers import AGENDA, APPENDIX, MINUTES, REPORT, block, pack_of, table_block
@@ -37,9 +37,9 @@ def archive_of(folder, papers, council=None):
                      "json": json_name(sha, "0"), "council": council})  # fmt: skip
     write_chunk(store, "c1", rows)
     update_links(store)
-    settled = load(store).chunks
+    settled = load_catalogue(store).chunks
     update_links(store)
-    assert load(store).chunks == settled
+    assert load_catalogue(store).chunks == settled
     return agendaparse.open_archive(store.url)
 
 
@@ -110,9 +110,9 @@ def test_the_users_council_wins_over_a_name_from_running_text():
     meeting = m.Meeting(council=small.ASHWICK, committee="Cabinet", date=DAY)
     printed = pack_of(meeting=meeting, minutes=(m.Minutes(council=small.ASHWICK),))
     inferred = printed.model_copy(update={"diagnostics": (note,)})
-    assert setting_of(printed, small.ELMBURY).council == small.ASHWICK
-    assert (setting_of(inferred).council, setting_of(inferred).council_from) == (small.ASHWICK, "text")
-    meetings = rows_of(inferred, setting_of(inferred, small.ELMBURY))["meetings"]
+    assert context_of(printed, small.ELMBURY).council == small.ASHWICK
+    assert (context_of(inferred).council, context_of(inferred).council_from) == (small.ASHWICK, "text")
+    meetings = rows_of(inferred, context_of(inferred, small.ELMBURY))["meetings"]
     assert [row["council"] for row in meetings] == [small.ELMBURY] * 2
 
 

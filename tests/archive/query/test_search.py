@@ -1,4 +1,4 @@
-"""Search: what is typed, what is found, and an index that keeps up and mends itself."""
+"""Full-text search: query syntax, ranking, filters and index maintenance."""
 
 from __future__ import annotations
 
@@ -22,19 +22,19 @@ from agendaparse.cli import app
 from tests.archive import small
 
 
-def test_words_in_any_form_with_the_page(archive: Archive) -> None:
+def test_words_match_in_any_inflection_and_cite_their_page(archive: Archive) -> None:
     hits = archive.search("white oak centre decisions")
     assert {hit.citation.file for hit in hits} == {"elmbury-06.pdf", "elmbury-09.pdf"}
     hit = hits[0]
     assert (hit.kind, hit.title, hit.number) == ("minute", "White Oak Leisure Centre", "12.1")
     assert hit.snippet == "The centres opened late; a decision on White Oak is due."
-    assert str(hit.citation) == "elmbury-06.pdf, page 2 (sheet 4 of the PDF)"
+    assert str(hit.citation) == "elmbury-06.pdf, printed page 2 (PDF page 4)"
     assert hit.record is not None
     assert hit.record_table == "minutes"
     assert hit.record in {row["id"] for row in archive.tables.minutes.rows("id")}
 
 
-def test_words_that_stand_together_come_first(archive: Archive) -> None:
+def test_adjacent_words_rank_first(archive: Archive) -> None:
     texts = [hit.text for hit in archive.search("leisure centre", kind="minute")]
     assert texts[0] == "A leisure centre of white stone."
     assert [hit.score for hit in archive.search("white")] == sorted(
@@ -62,7 +62,7 @@ def test_filters_and_operators(archive: Archive, words: str, options: dict[str, 
 
 
 @pytest.mark.parametrize(
-    ("council", "asked"),
+    ("council", "queries"),
     [
         ("Stow-on-the-Marsh District Council", ["Stow-on-the-Marsh", "stow on the marsh", "Marsh"]),
         ("Queen’s Ferry Town Council", ["Queen's Ferry", "queens ferry", "Queen’s", "queen"]),
@@ -71,11 +71,11 @@ def test_filters_and_operators(archive: Archive, words: str, options: dict[str, 
         ("O'Dell Parish Council", ["O'Dell", "Dell", "odell"]),
     ],
 )
-def test_a_council_is_found_by_its_name(tmp_path: Path, council: str, asked: list[str]) -> None:
+def test_a_council_is_found_by_its_name(tmp_path: Path, council: str, queries: list[str]) -> None:
     pack = small.pack("a.pdf", small.CABINET, small.DAYS[0], council=council)
     small.add(open_store(tmp_path / "archive", create=True), "c1", [pack])
     with agendaparse.open_archive(tmp_path / "archive") as archive:
-        for name in asked:
+        for name in queries:
             assert archive.search("item", council=name), name
             assert archive.meeting(name) is not None, name
         for name in ("arsh", "ynys fir", "ferr y x"):
@@ -90,7 +90,7 @@ def test_nothing_to_search_for(archive: Archive, words: str) -> None:
 
 
 @given(st.text(alphabet="ab \"'*-+:^(){}NEAROT\u00e9ŵ,", max_size=25))
-def test_whatever_is_typed_is_a_query(words: str) -> None:
+def test_any_text_is_a_valid_query(words: str) -> None:
     try:
         query, terms = to_query(words)
     except UsageError:
@@ -102,7 +102,7 @@ def test_whatever_is_typed_is_a_query(words: str) -> None:
     db.close()
 
 
-def test_the_index_takes_in_new_chunks_and_forgets_replaced_ones(tmp_path: Path) -> None:
+def test_the_index_adds_new_chunks_and_drops_replaced_ones(tmp_path: Path) -> None:
     store = small.write(tmp_path / "archive")
     with agendaparse.open_archive(store.url) as opened:
         assert len(opened.search("september")) == 1
@@ -118,7 +118,7 @@ def test_the_index_takes_in_new_chunks_and_forgets_replaced_ones(tmp_path: Path)
         assert all(hit.citation.pack for hit in opened.search("september"))
 
 
-def test_a_damaged_index_is_made_again(tmp_path: Path) -> None:
+def test_a_damaged_index_is_rebuilt(tmp_path: Path) -> None:
     store = small.write(tmp_path / "archive")
     with agendaparse.open_archive(store.url) as opened:
         before = opened.search("oak")
@@ -128,13 +128,13 @@ def test_a_damaged_index_is_made_again(tmp_path: Path) -> None:
         assert opened.search("oak") == before
 
 
-def test_the_command_search(folder: str) -> None:
+def test_search_command(folder: str) -> None:
     found = CliRunner().invoke(app, ["search", folder, "white", "oak", "decision", "--council", "elmbury"])
     assert found.exit_code == 0
     assert "Elmbury District Council · Cabinet" not in found.stdout
-    assert "  elmbury-06.pdf, page 2 (sheet 4 of the PDF)\n" in found.stdout
+    assert "  elmbury-06.pdf, printed page 2 (PDF page 4)\n" in found.stdout
     data = json.loads(CliRunner().invoke(app, ["search", folder, "lamps", "-n", "3", "--format", "json"]).stdout)
     assert len(data) == 3
-    assert data[0]["citation"]["text"].endswith("page 9 (sheet 11 of the PDF)")
+    assert data[0]["citation"]["text"].endswith("printed page 9 (PDF page 11)")
     nothing = CliRunner().invoke(app, ["search", folder, "zebra"])
     assert (nothing.exit_code, nothing.stdout) == (0, "")

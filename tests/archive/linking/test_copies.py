@@ -1,4 +1,4 @@
-"""One meeting is one meeting, however often its papers are published."""
+"""Records that are published several times are included once."""
 
 from __future__ import annotations
 
@@ -12,22 +12,22 @@ from agendaparse import models as m
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.reader import Archive
 from agendaparse.archive.storage.folder import open_store
-from agendaparse.archive.storage.manifest import load
+from agendaparse.archive.storage.manifest import load_catalogue
 from tests.archive import small
 
 SPRING, SUMMER = small.DAYS[:2]
 HEARD = "The tender was heard."
 
 
-def alone(name: str, told: m.Minutes) -> m.AgendaPack:
+def alone(name: str, earlier_minutes: m.Minutes) -> m.AgendaPack:
     """A set of minutes published without an agenda."""
-    whole = small.pack(name, small.CABINET, SPRING, told=(told,))
+    whole = small.pack(name, small.CABINET, SPRING, earlier_minutes=(earlier_minutes,))
     return whole.model_copy(update={"meeting": None, "agenda": (), "sections": ()})
 
 
 def minutes(text: str = HEARD, *, draft: bool = False, present: tuple[str, ...] = ("Pett", "Hill")) -> m.Minutes:
-    told = small.minutes(small.CABINET, SPRING, list(present), text, mover="Pett")
-    return told.model_copy(update={"draft": draft})
+    earlier_minutes = small.minutes(small.CABINET, SPRING, list(present), text, mover="Pett")
+    return earlier_minutes.model_copy(update={"draft": draft})
 
 
 @pytest.fixture(scope="module")
@@ -37,7 +37,7 @@ def archive(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Archive]:
     later = small.minutes(small.CABINET, SUMMER, ["Pett"], HEARD, mover="Pett")
     small.add(store, "c1", [alone("draft.pdf", minutes("The tender was not heard.", draft=True, present=("Pett",)))])
     small.add(store, "c2", [alone("approved.pdf", minutes()), alone("summer.pdf", later)])
-    small.add(store, "c3", [small.pack("pack.pdf", small.CABINET, SUMMER, told=(minutes(),))])
+    small.add(store, "c3", [small.pack("pack.pdf", small.CABINET, SUMMER, earlier_minutes=(minutes(),))])
     update_links(store)
     with agendaparse.open_archive(store.url) as opened:
         yield opened
@@ -57,10 +57,10 @@ def test_each_fact_counts_once(archive: Archive, table: str, once: int, printed:
     assert len(meeting.tellings) == 3
 
 
-def test_a_draft_says_where_it_differs(archive: Archive) -> None:
+def test_a_draft_lists_its_differences(archive: Archive) -> None:
     rows = archive.sql("select files.name, differs from copies join files using (pack) order by files.name").fetchall()
     assert {name: differs for name, differs in rows if name == "draft.pdf"} == {
-        "draft.pdf": ["12 White Oak Leisure Centre (sheet 4): other words", "Attendance: other words"]
+        "draft.pdf": ["12 White Oak Leisure Centre (PDF page 4): different wording", "Attendance: other words"]
     }
     assert [differs for name, differs in rows if name != "draft.pdf"] == [[]]
 
@@ -87,7 +87,7 @@ def test_minutes_in_two_languages_count_once_and_are_found_in_both(tmp_path: Pat
         assert [len(opened.search(word, kind="minute")) for word in ("drafod", "heard")] == [1, 1]
 
 
-def test_minutes_of_another_part_of_the_meeting_are_no_copy(tmp_path: Path) -> None:
+def test_minutes_of_another_part_of_the_meeting_are_not_a_copy(tmp_path: Path) -> None:
     store = open_store(tmp_path / "archive", create=True)
     private = minutes()
     items = tuple(item.model_copy(update={"title": "Sale of Land"}) for item in private.items)
@@ -98,7 +98,7 @@ def test_minutes_of_another_part_of_the_meeting_are_no_copy(tmp_path: Path) -> N
         assert opened.sql("select count(*) from resolutions").fetchall() == [(2,)]
 
 
-def test_an_approved_extract_does_not_stand_for_the_whole_draft(tmp_path: Path) -> None:
+def test_an_approved_extract_does_not_replace_the_full_draft(tmp_path: Path) -> None:
     store = open_store(tmp_path / "archive", create=True)
     whole = minutes(draft=True)
     more = tuple(whole.items[0].model_copy(update={"title": f"Matter {n}", "number": str(n)}) for n in range(5))
@@ -109,22 +109,22 @@ def test_an_approved_extract_does_not_stand_for_the_whole_draft(tmp_path: Path) 
         assert opened.sql("select count(distinct title) from minutes").fetchall() == [(6,)]
 
 
-def test_minutes_without_a_day_are_copies_where_their_words_are_the_same(tmp_path: Path) -> None:
+def test_undated_minutes_are_copies_only_if_their_text_is_the_same(tmp_path: Path) -> None:
     store = open_store(tmp_path / "archive", create=True)
     papers = {"a.pdf": HEARD, "a.docx": HEARD, "b.pdf": "Another evening."}
     undated = {name: minutes(text).model_copy(update={"date": None}) for name, text in papers.items()}
-    small.add(store, "c1", [alone(name, told) for name, told in undated.items()])
+    small.add(store, "c1", [alone(name, earlier_minutes) for name, earlier_minutes in undated.items()])
     update_links(store)
     with agendaparse.open_archive(store.url) as opened:
         assert opened.sql("select count(*) from minutes").fetchall() == [(2,)]
         assert opened.sql("select count(*) from meetings").fetchall() == [(2,)]
 
 
-def test_copies_are_found_anew_only_when_something_changed(tmp_path: Path) -> None:
+def test_copies_are_rewritten_only_when_something_changed(tmp_path: Path) -> None:
     store = small.write(tmp_path / "archive")
-    before = load(store).chunks
+    before = load_catalogue(store).chunks
     update_links(store)
-    assert load(store).chunks == before
+    assert load_catalogue(store).chunks == before
     small.add(store, "c9", [alone("again.pdf", minutes())])
     update_links(store)
-    assert len(load(store).chunks) > len(before) + 1
+    assert len(load_catalogue(store).chunks) > len(before) + 1

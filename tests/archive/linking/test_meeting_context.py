@@ -1,4 +1,4 @@
-"""Papers published alone know their meeting; each body has one name."""
+"""Separately published papers get their meeting, and each council and committee has one name."""
 
 from __future__ import annotations
 
@@ -10,12 +10,12 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
-from agendaparse.archive.build.meeting_context import setting_of
+from agendaparse.archive.build.meeting_context import context_of
 from agendaparse.archive.build.writer import write_chunk
 from agendaparse.archive.linking.links import update_links
-from agendaparse.archive.names import committee_name, one_name
+from agendaparse.archive.names import canonical_name, committee_name
 from agendaparse.archive.storage.folder import Store, compress, json_name, open_store
-from agendaparse.archive.storage.manifest import load
+from agendaparse.archive.storage.manifest import load_catalogue
 from tests.archive import small
 
 DAY = dt.date(2030, 6, 4)
@@ -42,15 +42,15 @@ def report(text: str = "", *, committee: str = "Cabinet", email: str | None = No
         ("", None, None, "/srv/council/packs/a.pdf", (None, None)),
     ],
 )
-def test_whose_a_paper_is(
+def test_the_council_of_a_paper(
     text: str, email: str | None, said: str | None, source: str, known: tuple[str | None, str | None]
 ) -> None:
-    setting = setting_of(report(text, email=email), said, source)
+    setting = context_of(report(text, email=email), said, source)
     assert (setting.council, setting.council_from) == known
 
 
 def test_a_body_has_one_name() -> None:
-    assert one_name("The Parks & Places  Committee") == one_name("Parks and Places Committee")
+    assert canonical_name("The Parks & Places  Committee") == canonical_name("Parks and Places Committee")
     assert {
         committee_name(name, small.ELMBURY)
         for name in ("Full Council", "District Council", "The Council", "Cyngor Llawn")
@@ -70,12 +70,12 @@ def test_a_body_has_one_name() -> None:
         ("Elm Valley Mayoral Combined Authority", "Elm Valley Combined Authority"),
     ],
 )
-def test_a_name_is_one_however_it_is_printed(printed: str, name: str) -> None:
-    assert one_name(printed) == one_name(name) == name
+def test_canonical_name_ignores_printed_variants(printed: str, name: str) -> None:
+    assert canonical_name(printed) == canonical_name(name) == name
 
 
 def written(store: Store, chunk: str, papers: dict[str, m.AgendaPack]) -> None:
-    """Write papers that lie where their names say, as `batch --council` would."""
+    """Write papers at the given paths, as `batch --council` would."""
     rows = []
     for source, one in papers.items():
         sha = hashlib.sha256(source.encode()).hexdigest()
@@ -114,9 +114,9 @@ def test_a_paper_published_alone_takes_the_meeting_that_lists_it(tmp_path: Path)
         meeting = opened.meeting("Elmbury", "Roads", DAY)
         assert meeting is not None
         assert [telling.kind for telling in meeting.tellings] == ["agenda", "report", "report"]
-    before = load(store).chunks
+    before = load_catalogue(store).chunks
     update_links(store)
-    assert load(store).chunks == before
+    assert load_catalogue(store).chunks == before
 
 
 def test_a_report_published_alone_is_found_by_its_meeting(tmp_path: Path) -> None:

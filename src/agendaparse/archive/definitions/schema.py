@@ -1,0 +1,29 @@
+"""All tables of the archive. The Arrow schemas, the reference page and the exporters are generated from them.
+
+The key of each table is `id`. A record's id is the prefix of the pack's hash and the record's path in the pack's JSON
+("3f2a…/minutes/0/items/4"), so it is stable as long as the pack is parsed to the same records.
+"""
+
+from collections.abc import Mapping
+from types import MappingProxyType
+from typing import Final
+
+from agendaparse.archive.definitions.columns import ArchiveTable
+from agendaparse.archive.definitions.file_tables import COPIES, FILES, LINKS
+from agendaparse.archive.definitions.meeting_tables import MEETING_TABLES
+from agendaparse.archive.definitions.minutes_tables import MINUTES_TABLES
+from agendaparse.archive.definitions.report_tables import REPORT_TABLES
+from agendaparse.archive.definitions.text_tables import TEXT_TABLES
+
+_RECORDS = (*MEETING_TABLES, *MINUTES_TABLES, *REPORT_TABLES, *TEXT_TABLES)
+
+TABLES: Final[Mapping[str, ArchiveTable]] = MappingProxyType(
+    {table.name: table for table in (*_RECORDS, FILES, LINKS, COPIES)}
+)
+"""Every table of the archive by name."""
+
+RECORD_TABLES: Final = tuple(table.name for table in _RECORDS)
+"""The tables of what documents contain. NAME leaves out copies, and `all_NAME` includes them."""
+
+RECORD_ID: Final = r"^([^/]+/(?:meeting|[^/]+/[^/]+))(?:/.*)?$"
+"""Matches an `id`. Group 1 is the id of its top-level record ("3f2a…/minutes/0"), which is the unit of copies."""

@@ -1,0 +1,47 @@
+"""Functions for a supervised child to run. This module imports little, so that the child starts quickly."""
+
+import os
+import subprocess
+import sys
+import time
+
+
+def double(number):
+    return 2 * number
+
+
+def pid_of(_):
+    return os.getpid()
+
+
+def hang(_):
+    while True:
+        time.sleep(1)
+
+
+def hang_in_c(_):
+    sum(range(10**12))  # a single C call, which holds the GIL
+
+
+def eat(_):
+    held = []
+    while True:
+        held.append(os.urandom(1 << 20) * 16)
+
+
+def abort(_):
+    os.abort()
+
+
+def chatter(_):
+    print("not a message")
+    os.write(1, b"\0\0\0\0\0\0\0\1x")
+    return "fine"
+
+
+def fail(_):
+    raise KeyError("a reason")
+
+
+def family(_):
+    return subprocess.Popen([sys.executable, "-c", "import time; time.sleep(600)"]).pid
