@@ -169,11 +169,11 @@ class TestRefusals:
             m.Meeting(time=bad)  # type: ignore[arg-type]
 
     def test_page_range_backwards(self) -> None:
-        with pytest.raises(ValidationError, match="runs forwards, not from 6 to 5"):
+        with pytest.raises(ValidationError, match="is after its last page"):
             m.PageRange(first=6, last=5)
 
     def test_section_backwards(self) -> None:
-        with pytest.raises(ValidationError, match="runs forwards"):
+        with pytest.raises(ValidationError, match="is after its last page"):
             m.Section(kind="other", first_page=6, last_page=5)
 
     def test_section_with_half_a_range(self) -> None:

@@ -15,16 +15,9 @@ from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import Store, compress, json_name, staged_name
 from agendaparse.batch.jobs import Budget, Job, Outcome, Setup, file_id
 from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
-from agendaparse.errors import AgendaParseError, DamagedError, EncryptedError, NotAPdfError, SourceError
+from agendaparse.errors import AgendaParseError, NotAPdfError, SourceError, failure_reason
 from agendaparse.readers import FORMS
 
-_REASONS: tuple[tuple[type[BaseException], str], ...] = (
-    (EncryptedError, "encrypted"),
-    (DamagedError, "damaged"),
-    (NotAPdfError, "not-a-pdf"),
-    (SourceError, "unreadable"),
-    (MemoryError, "memory"),
-)
 _REMEDIES = {
     "timeout": "Run again with --retry-failed and a longer --timeout.",
     "memory": "Run again with --retry-failed and more --memory.",
@@ -164,7 +157,7 @@ def _supervisor(setup: Setup) -> Supervisor:
 
 
 def _failed(job: Job, setup: Setup, error: Exception) -> Outcome:
-    reason = next((reason for kind, reason in _REASONS if isinstance(error, kind)), "defect")
+    reason = failure_reason(error)
     if isinstance(error, NotAPdfError) and error.kind is not None:
         return Outcome(job, "failed", setup.version, reason, str(error), error.remedy, form=error.kind, left=True)
     if isinstance(error, AgendaParseError):

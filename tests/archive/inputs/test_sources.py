@@ -123,7 +123,7 @@ def test_a_nested_zip_file_is_not_opened(tmp_path):
 
 
 def test_a_zip_bomb_is_not_opened(tmp_path, monkeypatch):
-    monkeypatch.setattr(sources, "BOMB_FROM", 1 << 20)
+    monkeypatch.setattr(sources, "MIN_BOMB_BYTES", 1 << 20)
     zipped(tmp_path / "bomb.zip", {f"{n}.pdf": bytes(1 << 20) for n in range(4)})
     (found,) = find([str(tmp_path / "bomb.zip")])
     assert found.reason == "unsafe-archive"

@@ -60,7 +60,7 @@ def test_each_fact_counts_once(archive: Archive, table: str, once: int, printed:
 def test_a_draft_lists_its_differences(archive: Archive) -> None:
     rows = archive.sql("select files.name, differs from copies join files using (pack) order by files.name").fetchall()
     assert {name: differs for name, differs in rows if name == "draft.pdf"} == {
-        "draft.pdf": ["12 White Oak Leisure Centre (PDF page 4): different wording", "Attendance: other words"]
+        "draft.pdf": ["12 White Oak Leisure Centre (PDF page 4): different wording", "Attendance: different wording"]
     }
     assert [differs for name, differs in rows if name != "draft.pdf"] == [[]]
 

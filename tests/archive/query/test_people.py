@@ -35,7 +35,7 @@ def test_a_surname_and_a_whole_name_of_one_committee() -> None:
     assert person.name == "Robert Pett"
     (evidence,) = person.evidence
     assert (evidence.kind, evidence.committees) == ("surname", ("Cabinet",))
-    assert str(evidence) == "'Pett' is 'Robert Pett': the surname; both at Cabinet; nobody else of that name fits."
+    assert str(evidence) == "'Pett' is 'Robert Pett': the surname; both at Cabinet; nobody else of that name matches."
 
 
 @pytest.mark.parametrize(
@@ -62,10 +62,10 @@ def test_initials_that_match_one_person_or_two() -> None:
     people = resolve_people([mention("Ann Clark"), mention("Alan Clark"), mention("A. Clark", 2021)])
     assert [set(person.spellings) for person in people] == [{"Alan Clark"}, {"Ann Clark"}, {"A. Clark"}]
     assert people[2].doubts == (
-        "'A. Clark' may be 'Alan Clark': the names agree, but it fits several people.",
-        "'A. Clark' may be 'Ann Clark': the names agree, but it fits several people.",
+        "'A. Clark' may be 'Alan Clark': the names agree, but it matches several people.",
+        "'A. Clark' may be 'Ann Clark': the names agree, but it matches several people.",
     )
-    assert people[0].doubts == ("'A. Clark' may be this person: the names agree, but it fits several people.",)
+    assert people[0].doubts == ("'A. Clark' may be this person: the names agree, but it matches several people.",)
 
 
 def test_a_full_name_is_one_person_across_years_and_committees() -> None:

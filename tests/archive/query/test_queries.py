@@ -171,7 +171,7 @@ def test_a_meeting_lists_all_its_documents(
 def test_missing_and_ambiguous_meetings(archive: Archive) -> None:
     assert archive.meeting("Elmbury", "Planning", "2030-06-04") is None
     assert archive.meeting("Elm", "Cabinet", "1999-01-01") is None
-    with pytest.raises(UsageError, match="2 meetings fit: ashwick"):
+    with pytest.raises(UsageError, match="2 meetings match: ashwick"):
         archive.meeting(None, "Cabinet", "2030-12-03")
     with pytest.raises(UsageError, match="not a date"):
         archive.meeting("Elmbury", "Cabinet", "4 June")
@@ -194,7 +194,7 @@ def test_a_history_crosses_quarters_rewordings_and_editions(archive: Archive) ->
     assert ashwick.council == small.ASHWICK
     assert archive.rag_history(title="wardens", council="ashwick")[0].points[0].commentary == small.NASTY
     assert archive.rag_history("CSAP 31") == []
-    with pytest.raises(UsageError, match="nothing to follow"):
+    with pytest.raises(UsageError, match="reference or a title"):
         archive.rag_history()
 
 

@@ -104,9 +104,7 @@ def find_histories(
 ) -> list[RagHistory]:
     """Find the histories of the matching actions; see `Archive.rag_history`."""
     if not _normalise(ref) and not (title or "").strip():
-        raise UsageError(
-            "A reference or a title is needed.", remedy='For example: ref="CS 3.1" or title="street lamps".'
-        )
+        raise UsageError("A reference or a title is needed.", remedy='Pass ref="CS 3.1" or title="street lamps".')
     table = tables["rag_rows"].named("council", council).named("committee", committee).named("title", title)
     if ref is not None:
         printed = pc.unique(table.to_arrow("ref")["ref"].drop_null()).to_pylist()
