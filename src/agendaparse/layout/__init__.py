@@ -4,6 +4,6 @@ This package knows how documents are typeset, and nothing about meetings. Its to
 """
 
 from agendaparse.layout.stages import lay_out
-from agendaparse.layout.tables.second import TableReader, reread
+from agendaparse.layout.tables.second_reader import TableReader, reread
 
 __all__ = ["TableReader", "lay_out", "reread"]

@@ -19,7 +19,7 @@ from agendaparse.document import (
     Run,
 )
 from agendaparse.layout.aligned_tables.figures import find_figure_tables, prefer_whole
-from agendaparse.layout.aligned_tables.tables import find_headed_tables, find_word_tables
+from agendaparse.layout.aligned_tables.headed import find_headed_tables, find_word_tables
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.columns import blocks_in_columns, find_columns
 from agendaparse.layout.conversion.pages import lay_out_conversion

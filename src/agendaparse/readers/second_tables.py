@@ -1,4 +1,4 @@
-"""Tables as camelot reads them, for those who ask for it: the areas are ours, the cells are its."""
+"""Read the cells of tables with camelot, in the areas where layout found them."""
 
 from __future__ import annotations
 
@@ -10,17 +10,17 @@ from agendaparse.errors import UsageError
 from agendaparse.extras import install_command
 from agendaparse.readers.source import Source
 
-MARGIN = 2.0  # points around an area: camelot leaves out what lies on its edge
+MARGIN = 2.0  # points around an area: camelot omits text on its edge
 
 
 def camelot_reader(
     source: Source, password: str | None = None
 ) -> Callable[[Sequence[tuple[PageLayout, Table]]], Iterator[list[list[str]]]]:
-    """What gives the rows that camelot reads where tables stand; none where it finds no table or fails.
+    """A function that yields camelot's rows for each table; no rows if camelot finds none or fails.
 
     Args:
         source: The PDF.
-        password: What opens it.
+        password: Its password.
 
     Raises:
         UsageError: camelot is not installed.
@@ -46,7 +46,7 @@ def camelot_reader(
                     table_areas=[",".join(f"{edge:.1f}" for edge in corners)], suppress_stdout=True,
                 )  # fmt: skip
                 read = [[" ".join(text.split()) for text in row] for one in found for row in one.df.values.tolist()]
-            except Exception:  # it raises whatever its parsers raise; a table it cannot read stays ours
+            except Exception:  # camelot raises many types; a table that it cannot read is left as it was
                 return []
         return [row for row in read if any(row)]
 

@@ -37,7 +37,7 @@ def test_other_cells_are_taken_and_told():
     assert said(document.pages[0].items[0]) == theirs
     (note,) = document.notes
     assert (note.code, note.page) == ("table-uncertain", 1)
-    assert "2 rows and 2 columns for 3 and 3" in note.message
+    assert "2 rows and 2 columns where agendaparse has 3 and 3" in note.message
 
 
 def test_a_table_that_speaks_in_colours_stays_ours():
@@ -45,7 +45,7 @@ def test_a_table_that_speaks_in_colours_stays_ours():
     before = document.pages[0].items[0]
     reread(document, lambda tables: iter([[["Ref"]]]))
     assert document.pages[0].items[0] is before
-    assert "kept for its colours" in document.notes[0].message
+    assert "kept because it has colours" in document.notes[0].message
 
 
 def test_camelot_reads_the_tables_of_a_pack():

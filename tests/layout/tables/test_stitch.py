@@ -7,7 +7,7 @@ from dataclasses import replace
 from agendaparse.document import Block, Table
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.tables import find_ruled_tables, join_cut_rows, stitch
-from agendaparse.layout.tables.headings import heading_rows
+from agendaparse.layout.tables.header_rows import count_header_rows
 from agendaparse.layout.tables.stitch import continues_paragraph
 from tests.layout.tables.pages import BOLD, ROWS, XS, Paper, said
 
@@ -107,8 +107,8 @@ def test_a_repeated_heading_may_have_lost_its_first_line():
 
 
 def test_counts_heading_rows():
-    assert heading_rows(part(1, ROWS, shade=True)) == 1
-    assert heading_rows(part(1, ROWS)) == 0
+    assert count_header_rows(part(1, ROWS, shade=True)) == 1
+    assert count_header_rows(part(1, ROWS)) == 0
 
 
 def rag(rows) -> Table:

@@ -6,7 +6,7 @@ import pytest
 
 from agendaparse.document import Block, DocumentLayout, Style, Table
 from agendaparse.layout import lay_out
-from agendaparse.layout.aligned_tables.tables import find_headed_tables
+from agendaparse.layout.aligned_tables.headed import find_headed_tables
 from agendaparse.layout.lines import lines_of
 from agendaparse.readers.text.reader import read_text
 from tests.layout.tables.pages import BOLD, PLAIN, Paper

@@ -1,239 +1,235 @@
-"""Tables of figures with nothing drawn around them, or rules at their headings and totals only.
+"""Aligned tables of figures, such as accounts, budgets and lists of payments.
 
-Accounts, budgets and lists of payments are set so. A row is a line with figures, and rows are one table where their
-figures stand under each other, however much white or how many headings lie between them. Prose, lists, contact blocks,
-agendas and tables of contents have no such figures.
+They have no rules, or rules only at their headers and totals. A row is a line with figures, and rows are one table if
+their figures line up, whatever blank lines or headings come between. Prose, lists and agendas have no such figures.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import groupby, takewhile
+from itertools import groupby, pairwise, takewhile
 from statistics import median_low
 
 from agendaparse.document import Block, Item, Line
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
-from agendaparse.layout.aligned_tables.columns import Piece, Row, find_columns, rows_of
-from agendaparse.layout.aligned_tables.tables import make_table
+from agendaparse.layout.aligned_tables.build import build_table
+from agendaparse.layout.aligned_tables.chunks import Chunk, Row, chunk_lines
+from agendaparse.layout.aligned_tables.columns import find_columns
+from agendaparse.layout.aligned_tables.header_lines import MAX_HEADER_WORDS
+from agendaparse.layout.aligned_tables.rows import LineRange
+from agendaparse.layout.aligned_tables.tolerances import (
+    BLANK_LINE_LINES,
+    HEADER_ALIGNED_CHARS,
+    MAX_FIGURE_STEP_LINES,
+    MAX_HEADER_STEP_LINES,
+    MIN_OVERLAP_CHARS,
+    RAGGED_CHARS,
+    RUN_IN_CHARS,
+    WRAPPED_LINES,
+)
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.tables.cells import FoundTable
+from agendaparse.layout.tables.columns import Interval, merge_intervals
 
 MIN_ROWS = 3
-APART = 6.5  # lines from one row to the next, at most
-MAX_WORDS = 14  # words in a cell; prose has more
-HEADING_STEP = 4.0  # lines from one line of the column heads to the next
-HEADING_LINES = 12
-HEADING_WORDS = 6
-RAGGED = 2  # letters by which columns of words may run into each other
-WRAPPED = 1.25  # lines to the next line of the same cell
+MAX_CELL_WORDS = 14  # running text has more
+MAX_HEADER_LINES = 12
+PAGE_NUMBER_SHARE = 0.8  # of the figures are whole numbers, in a table of contents
 
-Interval = tuple[float, float]
-
-_LEADERS = regex.compile(r"\.{4,}|…{2,}|_{4,}")
-_SUM = regex.compile(r"\s(?:[£$€]\s?[\d,.]+|[\d,]+\.\d\d)$")
+_DIGIT = regex.compile(r"\d")
+_LEADER_DOTS = regex.compile(r"\.{4,}|…{2,}|_{4,}")
+_TRAILING_AMOUNT = regex.compile(r"\s(?:[£$€]\s?[\d,.]+|[\d,]+\.\d\d)$")
 
 
 def find_figure_tables(lines: Sequence[Line]) -> list[FoundTable]:
-    """Tables of figures among the lines of a page that no grid holds, from the top down."""
-    if sum(any(map(str.isdecimal, line.text)) for line in lines) < MIN_ROWS:
+    """The tables of figures among the lines of a page that are in no grid, from top to bottom."""
+    if sum(_DIGIT.search(line.text) is not None for line in lines) < MIN_ROWS:
         return []
-    rows = rows_of(lines)
+    rows = chunk_lines(lines)
     found: list[FoundTable] = []
-    free = 0
-    for first, last in _stretches(rows):
-        body = rows[first : last + 1]
-        figures = _figure_columns(body)
-        if figures:
-            above = rows[first - _heading(rows[free:first], _with_sums(body[0], figures), figures) : first]
-            heads = max((i for i, row in enumerate(above, 1) if any(under(p, figures) for p in row.pieces)), default=0)
-            heading, body = above[:heads], [_with_sums(row, figures) for row in (*above[heads:], *body)]
-            columns = find_columns(_telling(body, figures), known=figures)
-            table = make_table(heading, body, columns, _rows(body))
-            table.table.method, table.table.ruled = "aligned", False
-            found.append(table)
-            free = last + 1
+    previous_end = 0
+    for start, end in _aligned_ranges(rows):
+        if figures := _figure_columns(rows[start:end]):
+            found.append(_table(rows[previous_end:start], rows[start:end], figures))
+            previous_end = end
+    return found
+
+
+def _table(before: Sequence[Row], body: Sequence[Row], figures: Sequence[Interval]) -> FoundTable:
+    """The table of some rows of figures, with its header taken from the lines before them."""
+    above = before[len(before) - _count_lines_above(before, _split_amounts(body[0], figures), figures) :]
+    over_figures = (n for n, row in enumerate(above, 1) if any(_overlapped(chunk, figures) for chunk in row.chunks))
+    header_lines = max(over_figures, default=0)
+    body = [_split_amounts(row, figures) for row in (*above[header_lines:], *body)]
+    columns = find_columns(_typical_rows(body, figures), known=figures)
+    found = build_table(above[:header_lines], body, columns, _line_ranges(body))
+    found.table.method, found.table.ruled = "aligned", False
     return found
 
 
 def join_typed(items: Sequence[Item]) -> list[Item]:
-    """The items of a page, with paragraphs of a line each that are the rows of one table put together to it."""
+    """The items of a page, with one-line paragraphs that were typed as the rows of a table replaced by that table."""
     joined: list[Item] = []
-    for single, group in groupby(items, lambda item: isinstance(item, Block) and len(item.lines) == 1):
-        stretch = list(group)
-        lines = [item.lines[0] for item in stretch if isinstance(item, Block)] if single else []
+    for one_line, group in groupby(items, lambda item: isinstance(item, Block) and len(item.lines) == 1):
+        consecutive = list(group)
+        lines = [item.lines[0] for item in consecutive if isinstance(item, Block)] if one_line else []
         for found in reversed(find_figure_tables(lines)):
-            held = set(map(id, found.runs))
-            rows = [i for i, line in enumerate(lines) if any(id(run) in held for run in line.runs)]
-            stretch[rows[0] : rows[-1] + 1] = [found.table]
-        joined += stretch
+            in_table = set(map(id, found.runs))
+            rows = [n for n, line in enumerate(lines) if any(id(run) in in_table for run in line.runs)]
+            consecutive[rows[0] : rows[-1] + 1] = [found.table]
+        joined += consecutive
     return joined
 
 
 def prefer_whole(
     ruled: Sequence[FoundTable], figures: Sequence[FoundTable]
 ) -> tuple[list[FoundTable], list[FoundTable]]:
-    """The ruled tables and the tables of figures that are kept where both read the same words: those that see more."""
-    kept = list(figures)
-    lost: set[int] = set()
-    for rival in ruled:
-        theirs = set(map(id, rival.runs)) if rival.open else set()
-        ours = [table for table in kept if not theirs.isdisjoint(map(id, table.runs))]
-        if sum(len(table.runs) for table in ours) >= len(theirs) and not _is_coloured(rival):
-            lost.update(map(id, [rival] if ours else []))
-        else:
-            kept = [table for table in kept if table not in ours]
-    return [table for table in ruled if id(table) not in lost], kept
+    """Where a partly ruled table and tables of figures share text, keep whichever covers more of it."""
+    kept_ruled, kept_figures = [], list(figures)
+    for table in ruled:
+        runs = set(map(id, table.runs)) if table.open else set()
+        rivals = [other for other in kept_figures if not runs.isdisjoint(map(id, other.runs))]
+        if not rivals or sum(len(other.runs) for other in rivals) < len(runs) or _has_meaningful_colours(table):
+            kept_ruled.append(table)
+            kept_figures = [other for other in kept_figures if other not in rivals]
+    return kept_ruled, kept_figures
 
 
-def _is_coloured(found: FoundTable) -> bool:
-    """Whether cells say something by their fill or a drawing, which lines of words alone would lose."""
-    return not found.crowded and any(c.drawings or (c.fill is not None and not c.header) for c in found.table.cells)
+def _has_meaningful_colours(found: FoundTable) -> bool:
+    """Whether body cells have fills or icons, which an aligned table would lose."""
+    cells = found.table.cells
+    return not found.has_undrawn_columns and any(c.drawings or (c.fill is not None and not c.header) for c in cells)
 
 
-def _stretches(rows: list[Row]) -> list[tuple[int, int]]:
-    """From each first row of figures to the last whose figures stand under each other."""
-    found: list[tuple[int, int]] = []
-    first = last = -1
+def _aligned_ranges(rows: list[Row]) -> list[LineRange]:
+    """The ranges of lines whose figures line up. Amounts found at the end of a text are split off in `rows`."""
+    ranges: list[LineRange] = []
+    with_figures: list[int] = []
     columns: list[Interval] = []
-    for i, row in enumerate(rows):
+    for index, row in enumerate(rows):
         if columns and not row.figures:
-            row = rows[i] = _with_sums(row, columns)
-        if first >= 0 and (row.y - rows[i - 1].y > APART or not _fits(row, columns)):
-            found.append((first, last))
-            first, columns = -1, []
-        if row.figures and len(row.pieces) > 1 and not any(map(_is_prose, row.pieces)):
-            first, last = (i if first < 0 else first), i
-            columns = widened([*columns, *map(_extent, row.figures)])
-    if first >= 0:
-        found.append((first, last))
-    return found
+            row = rows[index] = _split_amounts(row, columns)
+        if with_figures and (row.y - rows[index - 1].y > MAX_FIGURE_STEP_LINES or not _fits(row, columns)):
+            ranges.append((with_figures[0], with_figures[-1] + 1))
+            with_figures, columns = [], []
+        if len(row.chunks) > 1 and row.figures and not any(map(_is_prose, row.chunks)):
+            with_figures.append(index)
+            columns = merge_intervals([*columns, *(chunk.extent for chunk in row.figures)])
+    return [*ranges, (with_figures[0], with_figures[-1] + 1)] if with_figures else ranges
 
 
-def _with_sums(row: Row, columns: Sequence[Interval]) -> Row:
-    """The row with sums of money that stand in these columns apart from words written in one go with them."""
-    pieces: list[Piece] = []
-    for piece in row.pieces:
-        match = _SUM.search(piece.text) if not piece.figure and under(piece, columns) else None
-        pieces += piece.parted(match.start() + 1) if match else (piece,)
-    return Row(row.y, pieces, row.line)
+def _split_amounts(row: Row, columns: Sequence[Interval]) -> Row:
+    """Split an amount from the end of any text that reaches a column of figures."""
+    chunks: list[Chunk] = []
+    for chunk in row.chunks:
+        match = _TRAILING_AMOUNT.search(chunk.text) if not chunk.is_figure and _overlapped(chunk, columns) else None
+        chunks += chunk.split_at_index(match.start() + 1) if match else (chunk,)
+    return Row(row.y, chunks, row.line)
 
 
 def _fits(row: Row, columns: Sequence[Interval]) -> bool:
-    """Whether a line can stand in a table with these columns of figures."""
-    over = [piece for piece in row.pieces if not piece.figure and under(piece, columns)]
-    if any(map(_is_prose, row.pieces)) or any(len(under(piece, columns)) > 1 for piece in row.pieces):
+    """Whether a line can be part of a table with these columns of figures."""
+    if any(_is_prose(chunk) or len(_overlapped(chunk, columns)) > 1 for chunk in row.chunks):
         return False
-    if row.figures or _in_brackets(row):
+    if row.figures or _is_note(row):
         return True
-    # Words over several columns, or a line that begins left of the figures and runs into them, open something new.
-    return len(over) < 2 and not any(piece.start < under(piece, columns)[0][0] - 4 for piece in over)
+    # Words above several columns are a new header, and text that runs into a column from the left is a new title.
+    over = [(chunk, below[0]) for chunk in row.chunks if not chunk.is_figure and (below := _overlapped(chunk, columns))]
+    return len(over) < 2 and not any(chunk.start < start - RUN_IN_CHARS for chunk, (start, _) in over)
 
 
-def _in_brackets(row: Row) -> bool:
+def _is_note(row: Row) -> bool:
     """Whether a line only adds to the row above it: "(cheque payable to the hall)"."""
-    return len(row.pieces) == 1 and row.pieces[0].text[:1] == "(" and row.pieces[0].text[-1:] == ")"
+    text = row.chunks[0].text
+    return len(row.chunks) == 1 and text.startswith("(") and text.endswith(")")
 
 
-def _is_prose(piece: Piece) -> bool:
-    most = HEADING_WORDS if piece.text.endswith(":") else MAX_WORDS  # "The charges for the year are shown below:"
-    return piece.text.count(" ") >= most or _LEADERS.search(piece.text) is not None
+def _is_prose(chunk: Chunk) -> bool:
+    max_words = MAX_HEADER_WORDS if chunk.text.endswith(":") else MAX_CELL_WORDS  # "The charges are shown below:"
+    return chunk.text.count(" ") >= max_words or _LEADER_DOTS.search(chunk.text) is not None
 
 
 def _figure_columns(body: Sequence[Row]) -> list[Interval]:
-    """The columns of figures; none where it is no table but a list with its numbers, or a table of contents."""
-    figures = [piece for row in body for piece in row.figures if any(map(str.isdecimal, piece.text))]
-    words = [piece for row in body for piece in row.pieces if not piece.figure]
-    held = {column: [piece for piece in figures if under(piece, [column])] for column in widened(map(_extent, figures))}
-    columns = [c for c, pieces in held.items() if len(pieces) > 1 or not any(under(word, [c]) for word in words)]
-    full = [held[column] for column in columns if len(held[column]) >= MIN_ROWS]
-    if len(full) == 1:
-        # One column of rising whole numbers beside words is a table of contents.
-        numbers = [value for piece in full[0] if (value := parse_int(piece.text)) is not None]
-        if len(numbers) >= 0.8 * len(full[0]) and numbers == sorted(numbers):
-            return []
-    return columns if full else []
+    """The columns of figures; empty if the lines are only a list with some numbers, or a table of contents."""
+    figures = [chunk for row in body for chunk in row.figures if _DIGIT.search(chunk.text)]
+    words = [chunk for row in body for chunk in row.chunks if not chunk.is_figure]
+    extents = merge_intervals(chunk.extent for chunk in figures)
+    members = {column: [chunk for chunk in figures if _overlapped(chunk, [column])] for column in extents}
+    full = [chunks for chunks in members.values() if len(chunks) >= MIN_ROWS]
+    if not full or (len(full) == 1 and _are_page_numbers(full[0])):
+        return []
+    return [one for one in extents if len(members[one]) > 1 or not any(_overlapped(word, [one]) for word in words)]
 
 
-def _heading(above: Sequence[Row], first: Row, figures: Sequence[Interval]) -> int:
-    """How many lines above the first row belong to the table: from the first that heads a column of figures."""
-    taken = 0
-    below = first
-    for count, row in enumerate(reversed(above[-HEADING_LINES:]), 1):
-        over = [piece for piece in row.pieces if under(piece, figures)]
-        step = HEADING_STEP if len(over) > 1 or not taken else WRAPPED * 1.5
-        if (not over and split_label(row.line.text)[0]) or below.y - row.y > step:
+def _are_page_numbers(chunks: Sequence[Chunk]) -> bool:
+    numbers = [number for chunk in chunks if (number := parse_int(chunk.text)) is not None]
+    return len(numbers) >= PAGE_NUMBER_SHARE * len(chunks) and numbers == sorted(numbers)
+
+
+def _count_lines_above(before: Sequence[Row], first: Row, figures: Sequence[Interval]) -> int:
+    """How many lines above the first row belong to the table: up to the highest header of a column of figures."""
+    count = 0
+    upwards = [first, *reversed(before[-MAX_HEADER_LINES:])]
+    for distance, (below, row) in enumerate(pairwise(upwards), 1):
+        over = [chunk for chunk in row.chunks if _overlapped(chunk, figures)]
+        max_step = MAX_HEADER_STEP_LINES if len(over) > 1 or not count else WRAPPED_LINES * BLANK_LINE_LINES
+        if below.y - row.y > max_step or (not over and split_label(row.line.text)[0]):
             break
-        if not all(_heads(piece, first, figures) for piece in row.pieces) or (
-            len(row.pieces) == 1 and over and not _is_level(over[0], [figures, list(map(_extent, below.pieces))])
-        ):
+        if not all(_could_be_header(chunk, first, figures) for chunk in row.chunks):
             break
-        if over:
-            taken = count
-        below = row
-    return taken
+        if over and len(row.chunks) == 1 and not _lines_up(over[0], figures, [one.extent for one in below.chunks]):
+            break
+        count = distance if over else count
+    return count
 
 
-def _heads(piece: Piece, first: Row, figures: Sequence[Interval]) -> bool:
-    """Whether words can head columns: they are few, or stand over columns of figures alone; else they are a title."""
-    over = under(piece, figures)
-    # The head of one column may reach over words behind its figures; what lies over several and words is a title.
-    row = first.pieces if len(over) > 1 else takewhile(lambda one: not one.figure, first.pieces)
-    if over and any(under(piece, [_extent(below)]) for below in row if not below.figure):
+def _could_be_header(chunk: Chunk, first: Row, figures: Sequence[Interval]) -> bool:
+    """Whether a chunk is short or spans only columns of figures. One that is also above words is a title."""
+    columns = _overlapped(chunk, figures)
+    # The header of a single column may extend over the words to the right of its figures.
+    below = first.chunks if len(columns) > 1 else takewhile(lambda one: not one.is_figure, first.chunks)
+    if columns and any(_overlapped(chunk, [one.extent]) for one in below if not one.is_figure):
         return False
-    return len(over) > 1 or piece.text.count(" ") < HEADING_WORDS
+    return len(columns) > 1 or chunk.text.count(" ") < MAX_HEADER_WORDS
 
 
-def _is_level(piece: Piece, columns: Iterable[Sequence[Interval]]) -> bool:
-    """Whether a lone piece stands as its column does or the head below it, at one of its edges or in its middle."""
-    for across in filter(None, (under(piece, each) for each in columns)):
-        start, end = piece.start - across[0][0], piece.end - across[-1][1]
-        if min(abs(start), abs(end), abs(start + end) / 2) < 1.5:
+def _lines_up(chunk: Chunk, *column_sets: Sequence[Interval]) -> bool:
+    """Whether a chunk shares its left edge, right edge or centre with the columns below it, in any of the sets."""
+    for columns in filter(None, (_overlapped(chunk, one) for one in column_sets)):
+        left, right = chunk.start - columns[0][0], chunk.end - columns[-1][1]
+        if min(abs(left), abs(right), abs(left + right) / 2) < HEADER_ALIGNED_CHARS:
             return True
     return False
 
 
-def _telling(body: Sequence[Row], figures: Sequence[Interval]) -> list[Row]:
-    """The rows that fill their columns, these as far apart as they are meant: typed with spaces they run together."""
-    usual = median_low(len(row.pieces) for row in body if len(row.pieces) > 1)
-
-    def trimmed(piece: Piece) -> Piece:
-        ends = [piece.end - RAGGED, *(start - 1 for start, _ in figures if start > piece.start)]
-        return piece if piece.figure else replace(piece, end=max(piece.start + 1, min(ends)))
-
-    return [Row(row.y, list(map(trimmed, row.pieces)), row.line) for row in body if len(row.pieces) >= usual]
+def _typical_rows(body: Sequence[Row], figures: Sequence[Interval]) -> list[Row]:
+    """The rows with the usual number of chunks, their words shortened so that ragged columns do not touch."""
+    usual = median_low(len(row.chunks) for row in body if len(row.chunks) > 1)
+    return [Row(row.y, list(_shortened(row, figures)), row.line) for row in body if len(row.chunks) >= usual]
 
 
-def _rows(body: Sequence[Row]) -> list[tuple[int, int]]:
-    """Which lines are one row: most are one each; words of a row may begin on the line above, or be added below."""
-    starts = [at for at, row in enumerate(body) if at == 0 or not (_in_brackets(row) or _goes_on(body[at - 1], row))]
-    return list(zip(starts, [*starts[1:], len(body)], strict=True))
+def _shortened(row: Row, figures: Sequence[Interval]) -> Iterator[Chunk]:
+    for chunk in row.chunks:
+        end = min([chunk.end - RAGGED_CHARS, *(start - 1 for start, _ in figures if start > chunk.start)])
+        yield chunk if chunk.is_figure else replace(chunk, end=max(chunk.start + 1, end))
 
 
-def _goes_on(last: Row, row: Row) -> bool:
-    """Whether the words of a row began on the line above it, which has no figures."""
-    if last.figures or len(last.pieces) > 1 or row.y - last.y > WRAPPED:
+def _line_ranges(body: Sequence[Row]) -> list[LineRange]:
+    """The lines of each row. Most rows are one line, but a label may wrap and a note may follow."""
+    starts = [n for n, (above, row) in enumerate(pairwise(body), 1) if not (_is_note(row) or _continues(above, row))]
+    return list(pairwise([0, *starts, len(body)]))
+
+
+def _continues(above: Row, row: Row) -> bool:
+    """Whether a row's label started on the line above, which has no figures."""
+    if above.figures or len(above.chunks) > 1 or row.y - above.y > WRAPPED_LINES:
         return False
-    label = row.pieces[0]
-    return not label.figure and label.text[:1].islower() and bool(under(label, [_extent(last.pieces[0])]))
+    label = row.chunks[0]
+    return not label.is_figure and label.text[:1].islower() and bool(_overlapped(label, [above.chunks[0].extent]))
 
 
-def _extent(piece: Piece) -> Interval:
-    return piece.start, piece.end
-
-
-def widened(pieces: Iterable[Interval]) -> list[Interval]:
-    """The columns that pieces under each other make, left to right."""
-    merged: list[Interval] = []
-    for start, end in sorted(pieces):
-        if merged and start < merged[-1][1]:
-            merged[-1] = (merged[-1][0], max(merged[-1][1], end))
-        else:
-            merged.append((start, end))
-    return merged
-
-
-def under(piece: Piece, columns: Sequence[Interval]) -> list[Interval]:
-    """The columns that a piece stands over or under."""
-    return [(start, end) for start, end in columns if min(piece.end, end) - max(piece.start, start) > 0.1]
+def _overlapped(chunk: Chunk, columns: Sequence[Interval]) -> list[Interval]:
+    """The columns that a chunk is in, above or below."""
+    return [(start, end) for start, end in columns if min(chunk.end, end) - max(chunk.start, start) > MIN_OVERLAP_CHARS]

@@ -1,144 +1,196 @@
-"""Which lines of a table are one row, where nothing is drawn between rows.
+"""Group the lines of an aligned table into rows, by dynamic programming.
 
-Cells stand at the top of their row or in the middle of its height. So the ways to part the lines are weighed: rows
-should fill their columns, have their cells at one height, say once what a row says once, and not begin within a
-sentence.
+A good row fills its columns, has its cells all at its top or all centred, has one status, figure or reference, and does
+not start or end in the middle of a sentence.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
 from itertools import product
+from math import inf
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.grammar.text import JOINING_WORDS
+from agendaparse.layout.aligned_tables.tolerances import BLANK_LINE_LINES
 from agendaparse.layout.tables.columns import is_figure
 
-MAX_LINES = 70  # of one row
-ROW = 1.3  # cost of a row; one that fills all its columns gains 2
-OFF, MOST_OFF = 0.35, 1.2  # cost of a line that a cell stands off the height of its row, and of one cell at most
-CUT = 1.4  # cost of a row that begins or ends within a sentence
-AGAIN = 2.0  # cost of a second status, figure or reference in a row
-WHITE = 0.35  # gain of white before a row
-LACK = 0.5  # cost of a row without its date or its status, where rows have one
-NUMBERED = 4  # references in the first column from which on each row has one
-LINED = 0.6  # gain of a row that begins with a line, where nearly every line is a row
-WHOLE = 0.8  # share of the lines that begin with their key and have more beside it, where lines are rows
-MOSTLY = 0.6  # share of the lines of a column that are statuses or figures
+MAX_ROW_LINES = 70
+MIN_REFERENCES = 4  # in the first column of a table in which every row should have one
+ONE_LINE_SHARE = 0.8  # of the lines fill the first column and another, in a table with a row for each line
+COLUMN_SHARE = 0.6  # of the lines in a column of statuses, dates or figures
+LOOK_BACK = 3  # lines searched for the text that a cell may continue
 
-_GOES_ON = regex.compile(r"[\p{Ll}&(),;]")
-OPEN = regex.compile(rf"(?:[,\-–—/&]|\b(?:{JOINING_WORDS}|is|be|which))$")
-_STOPPED = regex.compile(r"[.!?:;]$")
-_REF = regex.compile(r"(?=.*\d)[\p{Lu}\d][\p{L}\d./ -]{0,11}|\(?[a-z]\)\s.*|[a-z]\.\s.*|\d{1,2}[.)]\s.*")
+# The score of a row
+FULL_ROW_GAIN = 2.0  # if it fills every column
+BLANK_LINE_GAIN = 0.35  # if a blank line is above it
+ONE_LINE_GAIN = 0.6  # if it starts with a full line, in a table with a row for each line
+ROW_COST = 1.3
+MISALIGNED_COST, MAX_MISALIGNED_COST = 0.35, 1.2  # for each line by which a cell is out of place, and for one cell
+CUT_COST = 1.4  # if it starts or ends within a sentence, or lacks its reference
+REPEAT_COST = 2.0  # for each further status, figure or reference
+MISSING_COST = 0.5  # for each missing status or date
+MIN_COLUMN_WEIGHT = 0.15  # of a column that is nearly always empty
+MIN_IMPROVEMENT = 0.01  # by which centred cells must score better than cells at the top
+
+UNFINISHED = regex.compile(rf"(?:[,\-–—/&]|\b(?:{JOINING_WORDS}|is|be|which))$")
+"""The end of a line whose sentence must continue."""
+_CONTINUATION = regex.compile(r"[\p{Ll}&(),;]")
+_SENTENCE_END = regex.compile(r"[.!?:;]$")
+_REFERENCE = regex.compile(
+    r"""  (?=.*\d)[\p{Lu}\d][\p{L}\d./ -]{0,11}     # KPI 4a
+        | (?:\(?[a-z]\)|[a-z]\.)\s.*                # (b) Roads
+        | \d{1,2}[.)]\s.*                           # 2. Roads""",
+    regex.VERBOSE,
+)
+
+LineRange = tuple[int, int]
+"""The index of a row's first line, and of the line after its last."""
 
 
 @dataclass(frozen=True, slots=True)
 class TextLine:
-    """A line of a table: how far down it stands, in lines, and its words by column."""
+    """A line of a table: its distance from the top in lines, and its text in each column."""
 
     y: float
     cells: tuple[str, ...]
 
 
 @dataclass(slots=True)
-class _Draft:
-    """A row in the making: the first and last line of each cell, and how often it says what a row says once."""
+class _Candidate:
+    """A possible row, built up line by line.
+
+    Attributes:
+        spans: The first and last `y` of each filled column.
+        repeats: How many further values there are in columns that should have one.
+        references: How many lines start with a reference.
+        unfinished: The columns whose last line ends within a sentence.
+    """
 
     spans: dict[int, tuple[float, float]] = field(default_factory=dict)
-    again: int = 0
-    refs: int = 0
-    open: set[int] = field(default_factory=set)
+    repeats: int = 0
+    references: int = 0
+    unfinished: set[int] = field(default_factory=set)
 
-    def add(self, line: TextLine, once: frozenset[int]) -> None:
-        for column, cell in enumerate(line.cells):
-            if cell:
-                self.again += column in once and column in self.spans
-                self.refs += column == 0 and _REF.fullmatch(cell) is not None
+    def add(self, line: TextLine, single_valued: frozenset[int]) -> None:
+        for column, text in enumerate(line.cells):
+            if text:
+                self.repeats += column in single_valued and column in self.spans
+                self.references += column == 0 and _is_reference(text)
                 self.spans[column] = self.spans.get(column, (line.y, 0))[0], line.y
-                (self.open.add if OPEN.search(cell) else self.open.discard)(column)
-
-    def gain(self, top: float, bottom: float, weights: Sequence[float], centred: tuple[bool, bool]) -> float:
-        share = off = 0.0
-        for column, (first, last) in self.spans.items():
-            share += weights[column]
-            away = abs(first + last - top - bottom) / 2 if centred[column > 0] else first - top
-            off += min(OFF * away, MOST_OFF) * weights[column]
-        again = self.again + max(self.refs - 1, 0)
-        return 2 * share / sum(weights) - ROW - off - AGAIN * again
+                (self.unfinished.add if _is_unfinished(text) else self.unfinished.discard)(column)
 
 
-def part_rows(lines: Sequence[TextLine]) -> list[tuple[int, int]]:
-    """The rows that the lines of a table make up, each from a line to the one before the next row."""
+class _RowScorer:
+    """Scores possible rows against what is usual in the whole table."""
+
+    def __init__(self, lines: Sequence[TextLine]) -> None:
+        self._lines = lines
+        self._single_valued = _columns_of(lines, _is_single_value)
+        self._required = _columns_of(lines, _is_status_or_date)
+        self._weights = _column_weights(lines)
+        self._numbered = sum(_is_reference(line.cells[0]) for line in lines) >= MIN_REFERENCES
+        self._full = [bool(line.cells[0]) and any(line.cells[1:]) for line in lines]
+        self._one_line_gain = ONE_LINE_GAIN if sum(self._full) >= ONE_LINE_SHARE * len(lines) else 0.0
+
+    def best_rows(self, centred: tuple[bool, bool]) -> tuple[float, list[LineRange]]:
+        """The best score and its rows, given whether the first column and the others are centred vertically."""
+        lines, count = self._lines, len(self._lines)
+        best = [0.0] + [-inf] * count  # the score of the lines before each index
+        row_start = [0] * (count + 1)
+        for start in range(count):
+            before = best[start] + _boundary_score(lines, start) + self._one_line_gain * self._full[start]
+            row = _Candidate()
+            for end in range(start + 1, min(start + MAX_ROW_LINES, count) + 1):
+                row.add(lines[end - 1], self._single_valued)
+                score = before + self._shape_score(row, lines[start].y, lines[end - 1].y, centred)
+                score -= CUT_COST * (self._numbered and not row.references)
+                missing = len(self._required - row.spans.keys())
+                score -= MISSING_COST * missing + CUT_COST * (bool(row.unfinished) and end < count)
+                if score > best[end]:
+                    best[end], row_start[end] = score, start
+        return best[count], _trace_back(row_start)
+
+    def _shape_score(self, row: _Candidate, top: float, bottom: float, centred: tuple[bool, bool]) -> float:
+        filled = misaligned = 0.0
+        for column, (first, last) in row.spans.items():
+            filled += self._weights[column]
+            offset = abs(first + last - top - bottom) / 2 if centred[column > 0] else first - top
+            misaligned += min(MISALIGNED_COST * offset, MAX_MISALIGNED_COST) * self._weights[column]
+        repeats = row.repeats + max(row.references - 1, 0)
+        return FULL_ROW_GAIN * filled / sum(self._weights) - ROW_COST - misaligned - REPEAT_COST * repeats
+
+
+def group_into_rows(lines: Sequence[TextLine]) -> list[LineRange]:
+    """The lines of each row of a table."""
     if not lines:
         return []
-    count, width = len(lines), len(lines[0].cells)
-    texts = [[line.cells[column] for line in lines if line.cells[column]] for column in range(width)]
-    once, needed = (
-        frozenset(i for i, held in enumerate(texts) if i and held and sum(map(test, held)) >= MOSTLY * len(held))
-        for test in (_says_once, _is_needed)
-    )
-    most = max(sum(map(bool, line.cells)) for line in lines)
-    full = [line for line in lines if 2 * sum(map(bool, line.cells)) >= max(most, 2)]
-    weights = [0.15 + sum(bool(line.cells[i]) for line in full) / len(full) for i in range(width)]
-    whole = [bool(line.cells[0]) and sum(map(bool, line.cells)) > 1 for line in lines]
-    numbered = sum(_REF.fullmatch(line.cells[0]) is not None for line in lines) >= NUMBERED
-    lined = LINED if sum(whole) >= WHOLE * count else 0.0
-    best: tuple[float, list[tuple[int, int]]] = -1e9, []
-    for centred in product((False, True), (False, True)):  # the first column, and the others
-        reach = [0.0] + [-1e9] * count
-        came = [0] * (count + 1)
-        for start in range(count):
-            base = reach[start] + _edge(lines, start) + lined * whole[start]
-            draft = _Draft()
-            for end in range(start + 1, min(start + MAX_LINES, count) + 1):
-                draft.add(lines[end - 1], once)
-                gain = base + draft.gain(lines[start].y, lines[end - 1].y, weights, centred)
-                gain -= CUT * (numbered and not draft.refs)
-                gain -= LACK * len(needed - draft.spans.keys()) + CUT * (bool(draft.open) and end < count)
-                if gain > reach[end]:
-                    reach[end], came[end] = gain, start
-        if reach[count] > best[0] + 0.01:
-            best = reach[count], _rows(came)
-    return best[1]
+    scorer = _RowScorer(lines)
+    best_score, best = -inf, list[LineRange]()
+    for centred in product((False, True), (False, True)):
+        score, rows = scorer.best_rows(centred)
+        if score > best_score + MIN_IMPROVEMENT:
+            best_score, best = score, rows
+    return best
 
 
-def _rows(came: Sequence[int]) -> list[tuple[int, int]]:
-    """The rows, each from where it came."""
-    rows: list[tuple[int, int]] = []
-    end = len(came) - 1
+def _trace_back(row_start: Sequence[int]) -> list[LineRange]:
+    rows: list[LineRange] = []
+    end = len(row_start) - 1
     while end > 0:
-        rows.append((came[end], end))
-        end = came[end]
+        rows.append((row_start[end], end))
+        end = row_start[end]
     return rows[::-1]
 
 
+def _boundary_score(lines: Sequence[TextLine], index: int) -> float:
+    """The evidence for (positive) or against a row starting at a line."""
+    if index == 0:
+        return 0.0
+    before = lines[max(index - LOOK_BACK, 0) : index][::-1]
+    for column, text in enumerate(lines[index].cells):
+        above = next((line.cells[column] for line in before if line.cells[column]), "")
+        if text and above and _CONTINUATION.match(text) and not _SENTENCE_END.search(above):
+            return -CUT_COST
+    return BLANK_LINE_GAIN * (lines[index].y - lines[index - 1].y > BLANK_LINE_LINES)
+
+
+def _columns_of(lines: Sequence[TextLine], test: Callable[[str], bool]) -> frozenset[int]:
+    """The columns after the first in which most texts pass a test."""
+    columns = ((n, [line.cells[n] for line in lines if line.cells[n]]) for n in range(1, len(lines[0].cells)))
+    return frozenset(n for n, texts in columns if texts and sum(map(test, texts)) >= COLUMN_SHARE * len(texts))
+
+
+def _column_weights(lines: Sequence[TextLine]) -> list[float]:
+    """How often each column is filled in the lines that are at least half full."""
+    most = max(sum(map(bool, line.cells)) for line in lines)
+    full = [line.cells for line in lines if 2 * sum(map(bool, line.cells)) >= max(most, 2)]
+    return [MIN_COLUMN_WEIGHT + sum(map(bool, column)) / len(full) for column in zip(*full, strict=True)]
+
+
 @lru_cache(maxsize=2048)
-def _says_once(text: str) -> bool:
-    """Whether words are a status, a figure or a mark."""
+def _is_reference(text: str) -> bool:
+    return _REFERENCE.fullmatch(text) is not None
+
+
+@lru_cache(maxsize=2048)
+def _is_unfinished(text: str) -> bool:
+    return UNFINISHED.search(text) is not None
+
+
+def _is_single_value(text: str) -> bool:
+    """Whether a text is a symbol, a figure or a status, of which a cell has only one."""
     return len(text) == 1 or is_figure(text) or is_status(text)
 
 
-def _is_needed(text: str) -> bool:
-    """Whether words are what each row has: a status or a date."""
+def _is_status_or_date(text: str) -> bool:
     return is_status(text) or starts_with_date(text)
 
 
-@lru_cache(maxsize=2048)
 def is_status(text: str) -> bool:
-    """Whether words are a word of status and nothing else."""
+    """Whether a text is a status and nothing else."""
     return text in ("Yes", "No") or read_status(text, leading=False) is not None
-
-
-def _edge(lines: Sequence[TextLine], at: int) -> float:
-    """What speaks for (above 0) and against a row that begins with this line."""
-    if at == 0:
-        return 0.0
-    for column, cell in enumerate(lines[at].cells):
-        above = next((line.cells[column] for line in lines[at - 1 :: -1][:3] if line.cells[column]), "")
-        if cell and above and _GOES_ON.match(cell) and not _STOPPED.search(above):
-            return -CUT
-    return WHITE * (lines[at].y - lines[at - 1].y > 1.5)

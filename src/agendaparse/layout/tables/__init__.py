@@ -1,4 +1,4 @@
-"""Tables: from the runs and shapes of a page, and the structure tree, to cells; and over page ends to whole tables."""
+"""Tables that are tagged or drawn: their cells on each page, and their parts joined across pages."""
 
 from agendaparse.layout.tables.cells import FoundTable, without
 from agendaparse.layout.tables.columns import is_figure

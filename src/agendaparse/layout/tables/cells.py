@@ -1,9 +1,10 @@
-"""Runs and icons into the cells of a grid."""
+"""Fill the cells of a grid with text, fills and icons."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from itertools import pairwise
 
 from agendaparse.document import Block, Box, Cell, Line, Run, Segment, Table
 from agendaparse.layout.block_builder import make_block
@@ -11,15 +12,21 @@ from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.lines import text_of
 from agendaparse.layout.tables.columns import is_figure
 from agendaparse.layout.tables.grid import Grid
+from agendaparse.layout.tables.tolerances import CELL_OVERHANG, ROTATED_LINE_EMS
 
-ENDS = frozenset("0123456789)%")  # of a figure
+SIDEWAYS = (90, 270)  # rotations in degrees
+MIN_BROKEN_WORD = 4  # characters before the break, in a word that is wider than its cell
+_FIGURE_ENDINGS = frozenset("0123456789)%")
 
 
 @dataclass(slots=True)
 class FoundTable:
-    """A table and the runs whose words it holds (the caller takes them out of the text, by identity).
+    """A table found on a page.
 
-    `open` is a table whose columns are not, or not all, parted by lines.
+    Attributes:
+        table: The table.
+        runs: The runs in its cells, which the caller removes from the page's text.
+        open: Whether some of its columns are not separated by rules, so that another finder may read it better.
     """
 
     table: Table
@@ -27,94 +34,82 @@ class FoundTable:
     open: bool = False
 
     @property
-    def crowded(self) -> bool:
-        """Whether several figures stand side by side in its cells: more columns than are drawn."""
+    def has_undrawn_columns(self) -> bool:
+        """Whether its cells hold several figures side by side."""
         texts = [cell.text for cell in self.table.cells if cell.blocks]
-        shared = sum(all(map(is_figure, text.split()[-2:])) for text in texts if " " in text and text[-1] in ENDS)
-        return shared > 2 and shared > 0.5 * len(self.table.rows)
+        endings = (text.split()[-2:] for text in texts if " " in text and text[-1] in _FIGURE_ENDINGS)
+        crowded = sum(all(map(is_figure, words)) for words in endings)
+        return crowded > 2 and 2 * crowded > len(self.table.rows)
 
 
 def without(runs: list[Run], tables: Sequence[FoundTable]) -> list[Run]:
-    """The runs that stand in none of the tables."""
+    """The runs that are in none of the tables."""
     inside = {id(run) for table in tables for run in table.runs}
     return [run for run in runs if id(run) not in inside] if inside else runs
 
 
-def table_of(grid: Grid, runs: Iterable[Run], page: int) -> FoundTable:
-    """The grid with text, fills and icons in its cells."""
-    texts: list[list[Run]] = [[] for _ in grid.regions]
-    taken: list[Run] = []
-    for run, index in placed(grid, runs):
-        texts[index].append(run)
-        taken.append(run)
+def fill_grid(grid: Grid, runs: Iterable[Run], page: int) -> FoundTable:
+    """Make a table of a grid and the runs that lie in it."""
+    by_cell: list[list[Run]] = [[] for _ in grid.regions]
+    used: list[Run] = []
+    for run, index in runs_in_cells(grid, runs):
+        by_cell[index].append(run)
+        used.append(run)
+    fills, icons = grid.fills, grid.icons
     cells = [
         Cell(
             region.row,
             region.column,
-            cell_blocks(texts[i], page),
+            cell_blocks(by_cell[index], page),
             region.rowspan,
             region.colspan,
-            grid.fills[i],
+            fills[index],
             page=page,
             box=grid.box_of(region),
-            drawings=grid.icons.get(i, ()),
+            drawings=icons.get(index, ()),
         )
-        for i, region in enumerate(grid.regions)
+        for index, region in enumerate(grid.regions)
     ]
-    return FoundTable(Table(cells, "ruled", True, (page,), grid.box), taken)
+    return FoundTable(Table(cells, "ruled", True, (page,), grid.box), used)
 
 
-def placed(grid: Grid, runs: Iterable[Run]) -> Iterable[tuple[Run, int]]:
-    """Runs whose centre lies in a cell of the grid, with that cell's index."""
-    x0, top, x1, bottom = grid.box
+def runs_in_cells(grid: Grid, runs: Iterable[Run]) -> Iterator[tuple[Run, int]]:
+    """Each run whose centre is in a cell of the grid, with the index of that cell."""
+    left, top, right, bottom = grid.box
     for run in runs:
         box = run.box
-        y = (box.top + box.bottom) / 2
-        if not top <= y <= bottom or box.x0 > x1 or box.x1 < x0:
+        x, y = (box.x0 + box.x1) / 2, (box.top + box.bottom) / 2
+        if not (top <= y <= bottom and left <= x <= right) or (index := grid.region_at(x, y)) is None:
             continue
-        # A run too long for its cell belongs where it begins: spreadsheets let text flow over empty neighbours.
-        x = (box.x0 + box.x1) / 2
-        if not x0 <= x <= x1:
-            continue
-        index = grid.region_at(x, y)
-        if index is None:
-            continue
-        if run.rotation in (90, 270) and not _turned_inside(run, grid.box_of(grid.regions[index])):
-            continue
-        yield run, index
+        if run.rotation not in SIDEWAYS or _is_rotated_cell_text(run, grid.box_of(grid.regions[index])):
+            yield run, index
 
 
-def _turned_inside(run: Run, cell: Box) -> bool:
-    """Whether turned text belongs to a cell: stamps are drawn by forms and pay no heed to the lines."""
+def _is_rotated_cell_text(run: Run, cell: Box) -> bool:
+    """Whether rotated text belongs to a cell. A page stamp is drawn by a form XObject and ignores the rules."""
     box = run.box
-    return (
-        not run.in_xobject
-        and cell.x0 - 2 <= box.x0
-        and box.x1 <= cell.x1 + 2
-        and cell.top - 2 <= box.top
-        and box.bottom <= cell.bottom + 2
-    )
+    fits_width = cell.x0 - CELL_OVERHANG <= box.x0 and box.x1 <= cell.x1 + CELL_OVERHANG
+    fits_height = cell.top - CELL_OVERHANG <= box.top and box.bottom <= cell.bottom + CELL_OVERHANG
+    return fits_width and fits_height and not run.in_xobject
 
 
 def cell_blocks(runs: list[Run], page: int, tag: str | None = None) -> list[Block]:
-    """The text of one cell as paragraphs, list items and the like; `tag` is for a single run only."""
+    """The text of one cell as blocks. `tag` is used only for a cell with a single run."""
     if not runs:
         return []
-    turned = [run for run in runs if run.rotation in (90, 270)]
-    if turned:
-        upright = [run for run in runs if run.rotation not in (90, 270)]
-        return [_turned_block(turned, page), *(blocks_of(upright, page) if upright else [])]
-    if len(runs) == 1:
-        line = Line(page, [Segment(text_of(runs), runs[0].box, runs)])
-        if line.text:
-            return [figure_block(line, tag) if is_figure(line.text) else make_block([line], tag=tag)]
+    if rotated := [run for run in runs if run.rotation in SIDEWAYS]:
+        upright = [run for run in runs if run.rotation not in SIDEWAYS]
+        return [_rotated_block(rotated, page), *(blocks_of(upright, page) if upright else [])]
+    if len(runs) == 1 and (text := text_of(runs)):
+        line = Line(page, [Segment(text, runs[0].box, runs)])
+        return [figure_block(line, tag) if is_figure(text) else make_block([line], tag=tag)]
     blocks = blocks_of(runs, page)
-    mend_broken_words(blocks)
+    join_broken_words(blocks)
     return blocks
 
 
 def figure_block(line: Line, tag: str | None = None) -> Block:
-    """A cell with one number in it, made without looking for labels: budgets hold thousands of these."""
+    """The block of a cell that holds one number. It skips the search for a list label, as budgets have thousands."""
     run = line.segments[0].runs[0]
     style = run.style
     return Block(
@@ -131,49 +126,47 @@ def figure_block(line: Line, tag: str | None = None) -> Block:
     )
 
 
-def _turned_block(runs: list[Run], page: int) -> Block:
-    """Text of a cell turned by 90 or 270 degrees: one paragraph, its lines side by side on the page."""
-    forward = runs[0].rotation == 270  # reads upwards: lines follow each other from left to right
-    rows: dict[int, list[Run]] = {}
-    for run in sorted(runs, key=lambda r: r.baseline if forward else -r.baseline):
-        key = next((k for k in rows if abs(k - run.baseline) <= 0.3 * run.style.size), round(run.baseline))
-        rows.setdefault(key, []).append(run)
+def _rotated_block(runs: list[Run], page: int) -> Block:
+    """One paragraph of text rotated by 90 or 270 degrees, whose lines are side by side on the page."""
+    upwards = runs[0].rotation == 270  # its lines then follow each other from left to right
+    by_baseline: dict[int, list[Run]] = {}
+    for run in sorted(runs, key=lambda run: run.baseline if upwards else -run.baseline):
+        near = (
+            baseline for baseline in by_baseline if abs(baseline - run.baseline) <= ROTATED_LINE_EMS * run.style.size
+        )
+        by_baseline.setdefault(next(near, round(run.baseline)), []).append(run)
     lines: list[Line] = []
-    for row in rows.values():
-        row.sort(key=lambda r: -r.box.bottom if forward else r.box.top)
-        text = " ".join(r.text.strip() for r in row if not r.struck)
-        lines.append(Line(page, [Segment(text, Box.around(r.box for r in row), row)]))
+    for row in by_baseline.values():
+        row.sort(key=lambda run: -run.box.bottom if upwards else run.box.top)
+        text = " ".join(run.text.strip() for run in row if not run.struck)
+        lines.append(Line(page, [Segment(text, Box.around(run.box for run in row), row)]))
     return make_block(lines)
 
 
-def mend_broken_words(blocks: Sequence[Block]) -> None:
-    """Join "Revenu" and "e" where a cell's width, not its author, parted them.
+def join_broken_words(blocks: Sequence[Block]) -> None:
+    """Join "Revenu" and "e" where a word was wider than its cell.
 
-    A word is broken only when it does not fit a line of its own: so the line holds nothing else, nothing of it could
-    have gone on, and the next line begins in lower case. Producers end a line that was wrapped at a space with that
-    space; where one is seen in the cell, its absence tells the rest. An e-mail address needs no such witness.
+    Such a word fills a line on its own, and the next line starts in lower case. Many producers keep the space at the
+    end of a wrapped line, so a missing space is evidence of a broken word only if other lines of the cell have one. An
+    email address needs no such evidence.
     """
     lines = [line for block in blocks for line in block.lines]
-    if len(lines) < 2:
+    if len(lines) < 2 or all(" " in line.segments[0].text for line in lines[:-1]):
         return
-    reach = max(line.segments[-1].box.x1 for line in lines)
-    spaced = any(line.segments[-1].runs[-1].text.endswith(" ") for line in lines)
+    right_margin = max(line.segments[-1].box.x1 for line in lines)
+    keeps_spaces = any(line.segments[-1].runs[-1].text.endswith(" ") for line in lines)
     for block in blocks:
-        text = block.text
-        for line, after in zip(block.lines, block.lines[1:], strict=False):
-            if _broken(line, after, reach, spaced):
-                head, tail = line.text, after.text.split(" ", 1)[0]
-                text = text.replace(f"{head} {tail}", head + tail, 1)
-        block.text = text
+        for line, below in pairwise(block.lines):
+            if below.text[:1].islower() and _ends_mid_word(line, right_margin, keeps_spaces=keeps_spaces):
+                ending = below.text.split(" ", 1)[0]
+                block.text = block.text.replace(f"{line.text} {ending}", line.text + ending, 1)
 
 
-def _broken(line: Line, after: Line, reach: float, spaced: bool) -> bool:
-    if len(line.segments) != 1:
-        return False
+def _ends_mid_word(line: Line, right_margin: float, *, keeps_spaces: bool) -> bool:
     segment = line.segments[0]
-    text, rest = segment.text, after.text
-    if not rest[:1].islower() or " " in text or len(text) < 4 or segment.runs[-1].text.endswith(" "):
+    text = segment.text
+    if len(line.segments) > 1 or " " in text or len(text) < MIN_BROKEN_WORD or segment.runs[-1].text.endswith(" "):
         return False
-    if "@" not in text and not (spaced and text.isalpha()):
+    if "@" not in text and not (keeps_spaces and text.isalpha()):
         return False
-    return segment.box.x1 + segment.box.width / len(text) > reach
+    return segment.box.x1 + segment.box.width / len(text) > right_margin  # no space for one more character

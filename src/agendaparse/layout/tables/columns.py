@@ -1,4 +1,4 @@
-"""Columns seen in the text alone: stretches of white that run down through all the lines of a table."""
+"""Columns found from text alone: vertical gaps that run through every line of a table."""
 
 from __future__ import annotations
 
@@ -11,60 +11,73 @@ from agendaparse.document import Box, Run, Shape
 from agendaparse.layout.lines import rows_of
 from agendaparse.layout.tables.edges import Edge
 from agendaparse.layout.tables.grid import Grid
+from agendaparse.layout.tables.tolerances import MIN_CROSSING, MIN_GAP, MIN_GAP_BY_LINES
 
 Interval = tuple[float, float]
+"""A horizontal extent, from left to right."""
 
-# Least width of the white between two columns, by the number of lines it runs through: the more lines, the less
-# likely it is chance.
-MIN_GAP = {1: 8.0, 2: 6.0}
-MIN_GAP_MANY = 3.5
-CROSSING = 4.0  # points text must reach over a column edge on both sides to lie across it
+_FIGURE = re.compile(
+    r"""  [-+–−(]? \s* [£$€]? \s* \d[\d,.]* \s* [%mk)]*     # (£1,200)  4.5%  12m
+        | [-–—] | n/?a | nil                                # in place of a number""",
+    re.IGNORECASE | re.VERBOSE,
+)
 
-FIGURE = re.compile(r"[-+–−(]?\s*[£$€]?\s*\d[\d,.]*\s*[%mk)]*|[-–—]|n/?a|nil", re.IGNORECASE)
+
+def is_figure(text: str) -> bool:
+    """Whether a text is a number, an amount of money, a percentage, or a placeholder for one."""
+    return _FIGURE.fullmatch(text.strip()) is not None
 
 
 def runs_by_line(runs: Iterable[Run]) -> list[list[Run]]:
-    """The words of each line, top to bottom."""
+    """The runs of each line from left to right, and the lines from top to bottom."""
     rows = rows_of(run for run in runs if run.text.strip())
     return [sorted(row, key=lambda run: run.box.x0) for row in rows]
 
 
-def gaps_in(pieces: Iterable[Interval], low: float, high: float, lines: int) -> list[Interval]:
-    """White corridors between `low` and `high` that none of the pieces enters, left to right."""
-    least = MIN_GAP.get(lines, MIN_GAP_MANY)
-    found: list[Interval] = []
-    reach: float | None = None
-    for x0, x1 in sorted(pieces):
-        if x1 <= low or x0 >= high:
-            continue
-        if reach is not None and x0 - reach >= least:
-            found.append((reach, x0))
-        reach = x1 if reach is None else max(reach, x1)
-    return found
+def extent(run: Run) -> Interval:
+    """The left and right edges of a run."""
+    return run.box.x0, run.box.x1
 
 
-def grid_of_bands(shapes: Sequence[Shape], xs: list[float], ys: list[float], runs: Sequence[Run]) -> Grid:
-    """A grid of rows and columns that nothing draws; text across a column edge merges the cells it lies in."""
-    across = [Edge(y, xs[0], xs[-1], True) for y in ys]
-    return Grid(shapes, xs, ys, across, edges_between(runs, xs, ys), True, True, False)
+def merge_intervals(intervals: Iterable[Interval], min_gap: float = 0.0) -> list[Interval]:
+    """The columns that text occupies: its extents, joined wherever they are less than `min_gap` apart."""
+    merged: list[Interval] = []
+    for start, end in sorted(intervals):
+        if merged and start - merged[-1][1] < min_gap:
+            merged[-1] = merged[-1][0], max(merged[-1][1], end)
+        else:
+            merged.append((start, end))
+    return merged
 
 
-def edges_between(runs: Sequence[Run], xs: Iterable[float], ys: Sequence[float]) -> list[Edge]:
-    """Upright edges at these places, in each row as far as no text lies across."""
-    found: list[Edge] = []
-    boxes = sorted((run.box for run in runs), key=_middle)
-    for low, high in pairwise(ys):
-        inside = boxes[bisect_left(boxes, low, key=_middle) : bisect_left(boxes, high, key=_middle)]
+def find_gaps(intervals: Iterable[Interval], lines: int) -> list[Interval]:
+    """The gaps between columns, from left to right, given the extents of the text in a number of lines."""
+    columns = merge_intervals(intervals, MIN_GAP_BY_LINES.get(lines, MIN_GAP))
+    return [(left[1], right[0]) for left, right in pairwise(columns)]
+
+
+def overlapping(intervals: Iterable[Interval], low: float, high: float) -> Iterable[Interval]:
+    """The intervals that lie at least partly between two positions."""
+    return ((start, end) for start, end in intervals if end > low and start < high)
+
+
+def undrawn_grid(shapes: Sequence[Shape], xs: list[float], ys: list[float], runs: Sequence[Run]) -> Grid:
+    """A grid at the given positions. Text that crosses a column edge merges the cells on both sides."""
+    horizontal = [Edge(y, xs[0], xs[-1], True) for y in ys]
+    return Grid(shapes, xs, ys, horizontal, vertical_edges(runs, xs, ys), True, True, False)
+
+
+def vertical_edges(runs: Sequence[Run], xs: Sequence[float], ys: Sequence[float]) -> list[Edge]:
+    """An edge at each of `xs` in each row between `ys`, except where text crosses it."""
+    edges: list[Edge] = []
+    boxes = sorted((run.box for run in runs), key=_mid_y)
+    for top, bottom in pairwise(ys):
+        in_row = boxes[bisect_left(boxes, top, key=_mid_y) : bisect_left(boxes, bottom, key=_mid_y)]
         for x in xs:
-            if not any(box.x0 + CROSSING < x < box.x1 - CROSSING for box in inside):
-                found.append(Edge(x, low, high, False))
-    return found
+            if not any(box.x0 + MIN_CROSSING < x < box.x1 - MIN_CROSSING for box in in_row):
+                edges.append(Edge(x, top, bottom, False))
+    return edges
 
 
-def _middle(box: Box) -> float:
+def _mid_y(box: Box) -> float:
     return (box.top + box.bottom) / 2
-
-
-def is_figure(text: str) -> bool:
-    """Whether a text is a number, a sum, a percentage, or what stands for none of these."""
-    return FIGURE.fullmatch(text.strip()) is not None

@@ -1,4 +1,4 @@
-"""Tables drawn with lines or fills: read from the geometry of the page alone."""
+"""Tables drawn with rules or fills, found from the geometry of the page alone."""
 
 from __future__ import annotations
 
@@ -6,79 +6,76 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Box, Page, Run
-from agendaparse.layout.tables.cells import FoundTable, table_of
+from agendaparse.layout.tables.cells import SIDEWAYS, FoundTable, fill_grid, without
 from agendaparse.layout.tables.grid import DrawnPages, Grid, could_be_table
-from agendaparse.layout.tables.open import find_open_tables
-from agendaparse.layout.tables.refine import refined
+from agendaparse.layout.tables.horizontal_rules import find_horizontally_ruled_tables
+from agendaparse.layout.tables.subdivide import subdivided
+from agendaparse.layout.tables.tolerances import CELL_OVERHANG, MIN_SINGLE_CELL_EMS
 
-TURNED = 0.9  # share of the words of a table drawn sideways that are turned
+ROTATED_SHARE = 0.9  # of the runs in a table that is printed sideways
 
 
 def find_ruled_tables(
     page: Page, runs: Sequence[Run], taken: Sequence[Box] = (), drawn: DrawnPages | None = None
 ) -> list[FoundTable]:
-    """Tables whose cells are bounded by rules, frames or the edges of fills, top to bottom.
+    """The tables whose cells are bounded by rules, frames or the edges of fills, from top to bottom.
 
     Args:
-        page: For its shapes and size.
-        runs: The page's text, furniture already taken out.
-        taken: Boxes of tables already read from the structure tree; lines drawn there are not read again.
-        drawn: The grids known so far, to save finding them twice.
+        page: The page, for its shapes and size.
+        runs: Its text, without furniture.
+        taken: The boxes of tables already read from the structure tree; rules inside them are ignored.
+        drawn: A cache of the grids on each page.
     """
     if not page.shapes or not runs:
         return []
-    grids, loose = (drawn or DrawnPages()).on(page)
+    grids, rules = (drawn or DrawnPages()).on(page)
     if taken:
-        grids = [grid for grid in grids if not _inside(grid.box, taken)]
-        loose = [edge for edge in loose if not _inside(Box(edge.start, edge.at - 1, edge.end, edge.at + 1), taken)]
-    found: list[FoundTable] = []
-    strips: list[Grid] = []
-    for grid in grids:
-        if grid.open_left and grid.open_right and not grid.hard:
-            strips.append(grid)
-        elif could_be_table(grid):
-            table = table_of(refined(grid, runs), runs, page.number)
-            if is_table(table):
-                table.open = table.crowded
-                found.append(turned(table))
-    if len(loose) + len(strips) > 0:
-        held = {id(run) for table in found for run in table.runs}
-        found.extend(find_open_tables(page, [run for run in runs if id(run) not in held], loose, strips))
-        found.sort(key=lambda table: (table.table.box.top, table.table.box.x0) if table.table.box else (0.0, 0.0))
+        grids = [grid for grid in grids if not _is_inside(grid.box.mid_x, grid.box.mid_y, taken)]
+        rules = [rule for rule in rules if not _is_inside((rule.start + rule.end) / 2, rule.at, taken)]
+    strips = [grid for grid in grids if _is_strip(grid)]
+    closed = (grid for grid in grids if not _is_strip(grid) and could_be_table(grid))
+    tables = (fill_grid(subdivided(grid, runs), runs, page.number) for grid in closed)
+    found = [_upright(replace(table, open=table.has_undrawn_columns)) for table in tables if _is_table(table)]
+    if rules or strips:
+        found += find_horizontally_ruled_tables(page, without(list(runs), found), rules, strips)
+        found.sort(key=lambda one: (one.table.box.top, one.table.box.x0) if one.table.box else (0.0, 0.0))
     return found
 
 
-def _inside(box: Box, taken: Sequence[Box]) -> bool:
-    return any(other.contains(box.mid_x, box.mid_y, 2.0) for other in taken)
+def _is_inside(x: float, y: float, boxes: Sequence[Box]) -> bool:
+    return any(box.contains(x, y, CELL_OVERHANG) for box in boxes)
 
 
-def is_table(found: FoundTable) -> bool:
-    """Whether a filled grid holds what a table holds; a line of words marked in colour piece by piece does not."""
+def _is_strip(grid: Grid) -> bool:
+    """Whether a grid is only fills between horizontal rules, with no vertical rule."""
+    return grid.open_left and grid.open_right and not grid.hard
+
+
+def _is_table(found: FoundTable) -> bool:
+    """Whether a filled grid is a table, as opposed to an empty frame or highlighted words in a line of text."""
     table = found.table
-    full = [cell for cell in table.cells if cell.blocks]
-    if not full:
+    filled = sum(bool(cell.blocks) for cell in table.cells)
+    if not filled:
         return False
-    if len(table.rows) > 1 or len(full) > 1 or table.box is None:
+    if len(table.rows) > 1 or filled > 1 or table.box is None:
         return True
-    return table.box.height > 1.7 * max(run.style.size for run in found.runs)
+    return table.box.height > MIN_SINGLE_CELL_EMS * max(run.style.size for run in found.runs)
 
 
-def turned(found: FoundTable) -> FoundTable:
-    """The table with its rows and columns in the order of its words; places stay those on the page."""
-    for rotation in (90, 270):
-        if sum(run.rotation == rotation for run in found.runs) >= TURNED * len(found.runs):
-            break
-    else:
+def _upright(found: FoundTable) -> FoundTable:
+    """Put the rows and columns of a table that is printed sideways in reading order. Its boxes are unchanged."""
+    rotations = [run.rotation for run in found.runs]
+    rotation = next((one for one in SIDEWAYS if rotations.count(one) >= ROTATED_SHARE * len(rotations)), None)
+    if rotation is None:
         return found
     table = found.table
-    last_row = max(cell.row + cell.rowspan for cell in table.cells)
-    last_column = max(cell.column + cell.colspan for cell in table.cells)
+    height = max(cell.row + cell.rowspan for cell in table.cells)
     cells = [
         replace(
             cell,
-            # Where words read upwards (270) the first column is at the foot, downwards the first row is at the right.
-            row=cell.column if rotation == 270 else last_column - cell.column - cell.colspan,
-            column=last_row - cell.row - cell.rowspan if rotation == 270 else cell.row,
+            # Text that reads upwards (270) has its first column at the bottom; downwards, its first row at the right.
+            row=cell.column if rotation == 270 else table.width - cell.column - cell.colspan,
+            column=height - cell.row - cell.rowspan if rotation == 270 else cell.row,
             rowspan=cell.colspan,
             colspan=cell.rowspan,
         )

@@ -1,4 +1,4 @@
-"""What a page end cut in two, put together again: tables and paragraphs of one section."""
+"""Join the tables and paragraphs of one paper that continue across a page break."""
 
 from __future__ import annotations
 
@@ -8,188 +8,194 @@ from dataclasses import replace
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.layout.block_builder import make_block
-from agendaparse.layout.tables.headings import heading_rows, repeated_heading
+from agendaparse.layout.tables.header_rows import count_header_rows, count_repeated_rows
+from agendaparse.layout.tables.tolerances import EDGE_TOLERANCE, MAX_GUTTER, MAX_PADDING, SIZE_TOLERANCE
 
-ALIGNED = 4.0  # points two column edges may differ
-PADDING = 8.0  # points by which a fill behind the text may be inset from the border of its cell
-BINDING = 45.0  # points that text stands further in on every other page, for pages bound like a book
-MAX_CAPTION = 3  # lines of a caption that may be repeated above each part of a table
-FULL_LINE = 0.92  # share of the paragraph's width that a line must have to be called full
-STOPPED = re.compile(r"[.!?:;][\"'”’)\]]*$")
-OPEN_END = re.compile(r"(?:,|\b(?:and|or|of|the|to|a|an|in|for|with|by|that|which|from|on|at|as))$", re.IGNORECASE)
+MAX_CAPTION_BLOCKS = 3  # repeated above each part of a table
+MAX_HIDDEN_COLUMNS = 2  # that a header alone at the foot of a page does not show
+MIN_SHARED_LABELS = 3  # in two copies of one form
+FULL_LINE = 0.92  # share of its paragraph's width
+_SENTENCE_END = re.compile(r"[.!?:;][\"'”’)\]]*$")
+_UNFINISHED = re.compile(r"(?:,|\b(?:and|or|of|the|to|a|an|in|for|with|by|that|which|from|on|at|as))$", re.IGNORECASE)
+_LONGEST_ENDING = 16  # characters that the two patterns above need to see
 
 
 def stitch(items: Sequence[Item]) -> list[Item]:
-    """The items of one section with tables and paragraphs that run over a page end made one.
+    """The items of one paper, with tables and paragraphs joined across page breaks.
 
-    Rows that a page end cut stay two: `join_cut_rows` joins them where the caller wants that.
+    A table row that was cut stays two rows; `join_cut_rows` joins those.
     """
     joined: list[Item] = []
     for item in items:
         if isinstance(item, Table):
-            _drop_repeated_caption(joined, item)
-        last = joined[-1] if joined else None
-        if isinstance(item, Table) and isinstance(last, Table) and continues_table(last, item):
-            joined[-1] = join_tables(last, item)
-        elif isinstance(item, Block) and isinstance(last, Block) and continues_paragraph(last, item):
-            joined[-1] = join_blocks(last, item)
+            _add_table(joined, item)
+        elif joined and isinstance(joined[-1], Block) and continues_paragraph(joined[-1], item):
+            joined[-1] = join_blocks(joined[-1], item)
         else:
             joined.append(item)
     return joined
 
 
-def _drop_repeated_caption(items: list[Item], table: Table) -> None:
-    """Take away lines between two parts of a table that also stand above its first part, such as the unit."""
-    parts = [i for i in range(max(0, len(items) - 1 - MAX_CAPTION), len(items)) if isinstance(items[i], Table)]
-    if not parts:
-        return
-    at = parts[-1]
-    above, between = items[at], items[at + 1 :]
-    before = items[max(0, at - len(between)) : at]
-    if not between or len(before) < len(between) or not isinstance(above, Table):
-        return
-    for first, again in zip(before, between, strict=True):
-        if not isinstance(first, Block) or not isinstance(again, Block) or first.text != again.text:
+def _add_table(items: list[Item], table: Table) -> None:
+    """Join a table to the one that it continues, dropping a repeated caption between them, or else append it."""
+    recent = range(len(items) - 1, max(len(items) - 2 - MAX_CAPTION_BLOCKS, -1), -1)
+    index, above = next(((n, item) for n in recent if isinstance(item := items[n], Table)), (0, None))
+    if above is not None and _repeats_caption(items, index, table.pages[0]):
+        columns = _continued_columns(above, table)
+        if columns is not None:
+            items[index:] = [_join_tables(above, table, columns)]
             return
-        if again.pages != (table.pages[0],):
-            return
-    if continues_table(above, table):
-        del items[at + 1 :]
+    items.append(table)
 
 
-def continues_table(above: Table, below: Table) -> bool:
-    """Whether `below`, with nothing but furniture between the two, goes on with `above` on a later page."""
+def _repeats_caption(items: Sequence[Item], index: int, page: int | None) -> bool:
+    """Whether all blocks after the table at `index`, if any, are on `page` and repeat those before that table."""
+    after = items[index + 1 :]
+    return len(after) <= index and all(
+        isinstance(first, Block) and first.text == again.text and again.pages == (page,)
+        for first, again in zip(items[index - len(after) : index], after, strict=True)
+    )
+
+
+def _continued_columns(above: Table, below: Table) -> Sequence[int] | None:
+    """The column of `below` that continues each column of `above`; None if they are different tables."""
     if not _on_later_page(above.pages, below.pages):
-        return False
-    if not above.ruled and not below.ruled and above.method == "tagged":
-        return False  # made for layout; each says what it says alone
-    columns = column_map(above, below)
-    return columns is not None and not _same_form(above, below)
+        return None
+    if above.method == "tagged" and not above.ruled and not below.ruled:
+        return None  # tables used for page layout
+    columns = _match_columns(above, below)
+    return None if columns is None or _are_copies_of_a_form(above, below) else columns
 
 
-def column_map(above: Table, below: Table) -> tuple[list[int], list[int]] | None:
-    """Columns of the joined table for the columns of each part; None where they do not stand under each other.
-
-    Columns stand under each other where their left edges do, or where both parts fill the same width under the same
-    heading. A heading row alone at the foot of a page may show fewer columns than the table overleaf.
-    """
+def _match_columns(above: Table, below: Table) -> Sequence[int] | None:
+    """Match columns by their left edges, or else by the header if both parts have the same left and right edges."""
     shift = below.box.x0 - above.box.x0 if above.box is not None and below.box is not None else 0.0
-    shift = shift if abs(shift) <= BINDING else 0.0
-    ours, theirs = column_edges(above), [edge - shift for edge in column_edges(below)]
-    same = list(range(above.width))
-    if len(ours) == len(theirs) and ours and all(abs(a - b) <= ALIGNED for a, b in zip(ours, theirs, strict=True)):
-        return same, same
+    shift = shift if abs(shift) <= MAX_GUTTER else 0.0
+    upper, lower = column_edges(above), [edge - shift for edge in column_edges(below)]
+    if _edges_agree(upper, lower, EDGE_TOLERANCE):
+        return range(above.width)
     if above.method == below.method == "source":
-        return (same, same) if _goes_on(above, below) else None
+        return range(above.width) if _continues_without_geometry(above, below) else None
     if above.box is None or below.box is None:
         return None
-    if abs(above.box.x0 + shift - below.box.x0) > ALIGNED or abs(above.box.x1 + shift - below.box.x1) > ALIGNED:
+    if not _edges_agree((above.box.x0 + shift, above.box.x1 + shift), (below.box.x0, below.box.x1), EDGE_TOLERANCE):
         return None
-    if len(ours) == len(theirs) > 2 and all(abs(a - b) <= PADDING for a, b in zip(ours, theirs, strict=True)):
-        return same, same
-    if above.width == below.width and repeated_heading(above, below):
-        return same, list(range(below.width))  # edges found in the white between figures move with the figures
-    if len(above.rows) > 2 or (len(above.rows) == 2 and above.width == 2):  # the latter is two labels with values
+    if len(upper) > 2 and _edges_agree(upper, lower, MAX_PADDING):
+        return range(above.width)
+    if above.width == below.width and count_repeated_rows(above, below):
+        return range(above.width)  # edges found in the gaps between figures vary with the figures
+    return _match_lone_header(above, lower, below.width)
+
+
+def _edges_agree(one: Sequence[float], other: Sequence[float], tolerance: float) -> bool:
+    return 0 < len(one) == len(other) and all(abs(a - b) <= tolerance for a, b in zip(one, other, strict=True))
+
+
+def _match_lone_header(header: Table, edges: Sequence[float], width: int) -> list[int] | None:
+    """Match a header alone at the foot of a page, which may show fewer columns than the table overleaf."""
+    if len(header.rows) > 2 or len(header.rows) == header.width == 2:  # the latter is two labels with their values
         return None
-    found: list[int] = []
-    for cell in above.rows[-1]:
-        lines = [line.box for block in cell.blocks for line in block.lines]
-        if not lines or cell.colspan > 1:
+    columns: list[int] = []
+    for cell in header.rows[-1]:
+        line = next((line for block in cell.blocks for line in block.lines), None)
+        if line is None or cell.colspan > 1:
             return None
-        middle = lines[0].mid_x
-        found.append(sum(1 for edge in theirs if edge <= middle) - 1)
-    if len(found) != above.width or sorted(set(found)) != found or below.width - len(found) > 2:
-        return None
-    return found, list(range(below.width))
+        columns.append(sum(edge <= line.box.mid_x for edge in edges) - 1)
+    in_order = len(columns) == header.width and sorted({*columns}) == columns
+    return columns if in_order and width - len(columns) <= MAX_HIDDEN_COLUMNS else None
 
 
-def _goes_on(above: Table, below: Table) -> bool:
-    """Whether a table of a conversion goes on with the one before: as wide, and under the same heading or none."""
+def _continues_without_geometry(above: Table, below: Table) -> bool:
+    """Whether a table in converted text continues the one before: it is as wide, with the same header or none."""
     if above.width != below.width:
         return False
-    if repeated_heading(above, below):
+    if count_repeated_rows(above, below):
         return True
-    if heading_rows(below) and not (below.rows[0] and len(below.rows[0]) == 1):
+    first_row = below.rows[0] if below.rows else []
+    if count_header_rows(below) and len(first_row) != 1:
         return False
-    first = below.rows[0][0] if below.rows and below.rows[0] else None
-    return above.width > 2 or (first is not None and not first.text)
+    return above.width > 2 or (bool(first_row) and not first_row[0].text)
+
+
+def _are_copies_of_a_form(above: Table, below: Table) -> bool:
+    """Whether two tables have the same labels down their first column."""
+    upper, lower = {*_first_column(above)[count_header_rows(above) :]} - {""}, {*_first_column(below)} - {""}
+    shared = len(upper & lower)
+    return shared >= MIN_SHARED_LABELS and 2 * shared >= len(lower)
+
+
+def _first_column(table: Table) -> list[str]:
+    return [row[0].text for row in table.rows if row and row[0].column == 0]
 
 
 def column_edges(table: Table) -> list[float]:
-    """The left edge of each column, as most of its cells have it; empty where a column has no cell of its own."""
+    """The median left edge of each column's cells; empty if some column has no cell with a box."""
     edges: list[list[float]] = [[] for _ in range(table.width)]
     for cell in table.cells:
         if cell.box is not None:
             edges[cell.column].append(cell.box.x0)
-    if not all(edges):
-        return []
-    return [sorted(found)[len(found) // 2] for found in edges]
+    return [sorted(column)[len(column) // 2] for column in edges] if all(edges) else []
 
 
-def join_tables(above: Table, below: Table) -> Table:
-    """One table of two; heading rows that `below` repeats are left out."""
-    columns = column_map(above, below)
-    ours, theirs = columns if columns else (list(range(above.width)), list(range(below.width)))
-    skip = repeated_heading(above, below)
-    height = len(above.rows)
-    cells = [_moved(cell, 0, ours[cell.column]) for cell in above.cells] if ours != theirs else list(above.cells)
-    cells.extend([_moved(cell, height - skip, theirs[cell.column]) for cell in below.cells if cell.row >= skip])
+def _join_tables(above: Table, below: Table, columns: Sequence[int]) -> Table:
+    """One table from two, without the header rows that `below` repeats."""
+    repeated = count_repeated_rows(above, below)
+    offset = len(above.rows) - repeated
+    cells = list(above.cells)
+    if list(columns) != list(range(above.width)):
+        cells = [moved(cell, cell.row, columns[cell.column]) for cell in cells]
+    cells += [moved(cell, cell.row + offset, cell.column) for cell in below.cells if cell.row >= repeated]
     pages = tuple(dict.fromkeys((*above.pages, *below.pages)))
     return replace(above, cells=cells, ruled=above.ruled or below.ruled, pages=pages)
 
 
-def _moved(cell: Cell, down: int, column: int) -> Cell:
-    """The cell at another place; as `replace` has it, which is slow for a whole table."""
+def moved(cell: Cell, row: int, column: int) -> Cell:
+    """A copy of a cell in another position. `dataclasses.replace` is too slow for a whole table."""
     return Cell(
-        cell.row + down, column, cell.blocks, cell.rowspan, cell.colspan, cell.fill, cell.header, cell.page, cell.box,
-        cell.drawings,
-    )  # fmt: skip
+        row, column, cell.blocks, cell.rowspan, cell.colspan, cell.fill, cell.header, cell.page, cell.box, cell.drawings
+    )
 
 
 def continues_paragraph(above: Block, below: Block) -> bool:
-    """Whether `below` on a later page carries on the sentence that `above` leaves open."""
-    if not above.text or not below.text or not _on_later_page(above.pages, below.pages):
+    """Whether `below` is on a later page and continues the sentence that `above` leaves unfinished."""
+    if not _on_later_page(above.pages, below.pages) or not _could_be_one_paragraph(above, below):
         return False
-    if below.label is not None:
+    ending = max(len(above.text) - _LONGEST_ENDING, 0)
+    if _SENTENCE_END.search(above.text, ending):
         return False
-    if "heading" in (above.kind, below.kind) and not (below.text[0].islower() and above.bold and below.bold):
-        return False  # bold paragraphs cut by the page end may look like headings
-    if above.style is None or below.style is None or abs(above.style.size - below.style.size) > 0.6:
-        return False
-    if STOPPED.search(above.text):
-        return False
-    if below.text[0].islower() or OPEN_END.search(above.text):
+    if below.text[0].islower() or _UNFINISHED.search(above.text, ending):
         return True
-    return above.bold == below.bold and abs(above.indent - below.indent) <= ALIGNED and _last_line_full(above)
+    return above.bold == below.bold and abs(above.indent - below.indent) <= EDGE_TOLERANCE and _last_line_is_full(above)
 
 
-def join_blocks(above: Block, below: Block) -> Block:
-    """One paragraph of two."""
-    if not above.lines or not below.lines:
-        return replace(above, text=f"{above.text} {below.text}".strip(), pages=(*above.pages, *below.pages))
-    kind, level = above.kind, above.level
-    if kind == "heading" != below.kind:
-        kind, level = "paragraph" if above.label is None else "list_item", 0
-    whole = make_block([*above.lines, *below.lines], label=above.label, kind=kind, level=level, tag=above.tag)
-    return replace(whole, links=tuple(dict.fromkeys((*above.links, *below.links))))
+def _could_be_one_paragraph(above: Block, below: Block) -> bool:
+    if not above.text or not below.text or below.label is not None or above.style is None or below.style is None:
+        return False
+    is_cut_bold_text = below.text[0].islower() and above.bold and below.bold  # its halves may look like headings
+    if "heading" in (above.kind, below.kind) and not is_cut_bold_text:
+        return False
+    return abs(above.style.size - below.style.size) <= SIZE_TOLERANCE
 
 
-def _on_later_page(above: Sequence[int | None], below: Sequence[int | None]) -> bool:
-    last, first = above[-1], below[0]
-    return last is not None and first is not None and first > last
-
-
-def _same_form(above: Table, below: Table) -> bool:
-    """Whether both are copies of one form: the same labels down the first column, other values beside them."""
-    ours = [row[0].text for row in above.rows if row and row[0].column == 0][heading_rows(above) :]
-    theirs = [row[0].text for row in below.rows if row and row[0].column == 0]
-    shared = {text for text in ours if text} & {text for text in theirs if text}
-    return len(shared) >= 3 and len(shared) >= 0.5 * len({text for text in theirs if text})
-
-
-def _last_line_full(block: Block) -> bool:
+def _last_line_is_full(block: Block) -> bool:
     if len(block.lines) < 2:
         return False
     boxes = [line.box for line in block.lines]
     left, right = min(box.x0 for box in boxes), max(box.x1 for box in boxes)
     return boxes[-1].x1 - left >= FULL_LINE * (right - left)
+
+
+def join_blocks(above: Block, below: Block) -> Block:
+    """One paragraph from two halves."""
+    if not above.lines or not below.lines:
+        return replace(above, text=f"{above.text} {below.text}".strip(), pages=(*above.pages, *below.pages))
+    kind, level = above.kind, above.level
+    if kind == "heading" != below.kind:
+        kind, level = "paragraph" if above.label is None else "list_item", 0
+    joined = make_block([*above.lines, *below.lines], label=above.label, kind=kind, level=level, tag=above.tag)
+    return replace(joined, links=tuple(dict.fromkeys((*above.links, *below.links))))
+
+
+def _on_later_page(above: Sequence[int | None], below: Sequence[int | None]) -> bool:
+    last, first = above[-1], below[0]
+    return last is not None and first is not None and first > last

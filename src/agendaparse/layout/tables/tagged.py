@@ -1,208 +1,172 @@
-"""Tables of the structure tree: rows and cells as their author meant them, boxes and fills from what is drawn."""
+"""Tables from the structure tree: rows and cells from the tags, boxes and fills from what is drawn."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 
-from agendaparse.document import Block, Box, Cell, Page, Run, Spans, Table, Tag
-from agendaparse.layout.tables.cells import cell_blocks, mend_broken_words, table_of
+from agendaparse.document import Block, Box, Cell, Page, Run, Table, Tag
+from agendaparse.layout.block_builder import make_block
+from agendaparse.layout.lines import lines_of
+from agendaparse.layout.tables.cells import cell_blocks, fill_grid, join_broken_words
 from agendaparse.layout.tables.grid import DrawnPages, Grid, could_be_table
-from agendaparse.layout.tables.places import Draft, Places, clear_end_of_row_marks, put_under_columns
+from agendaparse.layout.tables.grid_match import GridMatch
+from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS
+from agendaparse.layout.tables.tagged_cells import (
+    CELL_ROLES,
+    ROW_GROUPS,
+    RunsAt,
+    TaggedCell,
+    by_row,
+    read_cells,
+    tagged_rows,
+)
 from agendaparse.layout.tagged import TagFlow, tables_in
 
-RunsAt = Callable[[int, int], Sequence[Run]]
-
-GROUPS = frozenset({"THead", "TBody", "TFoot"})
-CELLS = frozenset({"TD", "TH"})
-FRAGMENTS = 5  # Table elements on one page
-BESIDE = 3  # of them with another at their side
-MAX_COLUMNS = 200
+MIN_FRAGMENTS = 5  # Table elements on a page where one table was tagged as many
+MIN_SIDE_BY_SIDE = 3  # of them have another beside them
+_TABLE_ROLES = frozenset({"Table", "TR", *CELL_ROLES, *ROW_GROUPS})
 
 
 class TaggedTables:
-    """Makes tables of Table elements; keeps the grids drawn on each page between calls.
+    """Builds a table from each Table element of a document.
 
     Attributes:
-        claimed: Runs (by identity) of heading rows marked as artefacts, which no cell's tag leads to, and of heading
-            rows that only repeat on a later page; the latter are in no cell.
+        claimed: The `id` of each run in a header row that is marked as an artifact or is repeated on a later page. No
+            cell's tag leads to these runs, but they are not body text.
     """
 
     def __init__(
-        self,
-        runs_at: RunsAt,
-        pages: Mapping[int, Page],
-        roots: Sequence[Tag] = (),
-        drawn: DrawnPages | None = None,
+        self, runs_at: RunsAt, pages: Mapping[int, Page], roots: Sequence[Tag] = (), drawn: DrawnPages | None = None
     ) -> None:
-        """Keep the witnesses.
+        """Prepare to read the tables of one document.
 
         Args:
-            runs_at: Runs by (page, mark).
-            pages: For what is drawn on them.
-            roots: The whole structure tree, to see which pages it cuts into too many tables.
-            drawn: The grids known so far, to save finding them twice.
+            runs_at: Looks up runs by PDF page and marked-content id.
+            pages: The pages, for what is drawn on them.
+            roots: The whole structure tree, to detect pages where one table is tagged as many.
+            drawn: A cache of the grids on each page.
         """
-        self._fragmented = fragmented_pages(roots, runs_at)
+        self._fragmented = _fragmented_pages(roots, runs_at)
         self._runs_at = runs_at
         self._pages = pages
-        self._pages_drawn = drawn or DrawnPages()
+        self._drawn = drawn or DrawnPages()
         self.claimed: set[int] = set()
 
     def table(self, tag: Tag) -> Table | None:
-        """The table of one Table element over all its pages.
+        """The table of one Table element, over all its pages.
 
-        None where the element holds no words, is only a wrapper around other tables (its children speak for
-        themselves), or is a fragment of a table that is better read from what is drawn. `ruled` is False where
-        nothing drawn shows a grid, as in tables made for layout.
+        Returns:
+            The table, which is not `ruled` if no grid is drawn, as in a table used for page layout. None if the element
+            has no text, only wraps other tables, or is a fragment of a table that is better read from what is drawn.
         """
-        if _wraps_tables(tag):
-            return None
-        drafts = self._drafts(tag)
-        if not any(draft.runs for draft in drafts):
-            return None
-        clear_end_of_row_marks(drafts)
-        repeated = _without_repeats(drafts, self.claimed)
-        pages = sorted({page for draft in drafts for page in draft.runs})
+        tagged = [] if _wraps_tables(tag) else read_cells(tag, self._runs_at)
+        repeated = self._drop_repeated_headers(tagged)
+        pages = sorted({page for cell in tagged for page in cell.runs})
         if self._fragmented.issuperset(pages):
             return None
-        places = Places(drafts, {page: self._grids(page) for page in pages})
-        places.straighten(drafts)
-        cells = [self._cell(draft, places, draft.row in repeated) for draft in drafts]
-        if places.ruled:
-            cells = _without_undrawn_last_column(cells)
-        head = self._untagged_head(places, pages, _texts(cells, 0))
-        if head:
-            shift = max(cell.row + cell.rowspan for cell in head)
+        match = GridMatch(tagged, {page: self._grids(page) for page in pages})
+        match.correct_columns(tagged)
+        cells = [self._cell(cell, match, repeated=cell.row in repeated) for cell in tagged]
+        ruled = match.ruled
+        cells = _without_undrawn_last_column(cells) if ruled else cells
+        if header := self._untagged_header(match, pages[0], [cell.text for cell in cells if cell.row == 0]):
+            height = max(cell.row + cell.rowspan for cell in header)
             for cell in cells:
-                cell.row += shift
-            cells[:0] = head
+                cell.row += height
+            cells = header + cells
         cells.sort(key=lambda cell: (cell.row, cell.column))
         boxes = [cell.box for cell in cells if cell.box is not None and cell.page == pages[0]]
-        return Table(cells, "tagged", places.ruled, tuple(pages), Box.around(boxes) if boxes else None)
+        return Table(cells, "tagged", ruled, tuple(pages), Box.around(boxes) if boxes else None)
 
     def _grids(self, number: int) -> list[Grid]:
         page = self._pages.get(number)
-        return list(filter(could_be_table, self._pages_drawn.on(page)[0])) if page else []
+        return list(filter(could_be_table, self._drawn.on(page)[0])) if page else []
 
-    def _drafts(self, tag: Tag) -> list[Draft]:
-        """Cells at the row and column their spans give them."""
-        drafts: list[Draft] = []
-        spans = Spans()
-        for number, (row, header) in enumerate(_rows(tag)):
-            spans.begin_row()
+    def _drop_repeated_headers(self, cells: Sequence[TaggedCell]) -> set[int]:
+        """Keep only the first page's text of header rows that repeat it on every page, and return those rows."""
+        repeated: set[int] = set()
+        rows = by_row(cell for cell in cells if cell.row < MAX_HEADER_ROWS)
+        for number, row in rows.items():
+            pages = sorted({page for cell in row for page in cell.runs})
+            if len(pages) < 2 or any(_words(row, page) != _words(row, pages[0]) for page in pages[1:]):
+                break
+            repeated.add(number)
             for cell in row:
-                colspan = min(cell.colspan, MAX_COLUMNS)
-                column = spans.place(cell.rowspan, colspan)
-                draft = Draft(cell, number, column, cell.rowspan, colspan, header or cell.role == "TH")
-                for page, mark in cell.leaves():
-                    runs = self._runs_at(page, mark)
-                    if runs:
-                        draft.runs.setdefault(page, []).extend(runs)
-                drafts.append(draft)
-        put_under_columns(drafts)
-        return drafts
+                self.claimed.update(id(run) for page in pages[1:] for run in cell.runs.pop(page, ()))
+        return repeated
 
-    def _cell(self, draft: Draft, places: Places, repeated: bool) -> Cell:
-        page, drawn, index = places.of(draft)
-        box = None
-        if drawn is not None:
-            box = drawn.box_of(drawn.regions[index])
-        elif page in draft.runs:
-            box = Box.around(run.box for run in draft.runs[page])
-        return Cell(
-            draft.row,
-            draft.column,
-            self._blocks(draft, page if repeated else None),
-            draft.rowspan,
-            draft.colspan,
-            drawn.fills[index] if drawn and draft.tag.fill is None else draft.tag.fill,
-            draft.header,
-            page,
-            box,
-            drawn.icons.get(index, ()) if drawn else (),
+    def _cell(self, tagged: TaggedCell, match: GridMatch, *, repeated: bool) -> Cell:
+        page = match.page_of(tagged)
+        blocks = self._blocks(tagged, page if repeated else None) if tagged.runs else []
+        cell = Cell(
+            tagged.row, tagged.column, blocks, tagged.rowspan, tagged.colspan, tagged.tag.fill, tagged.header, page
         )
+        on_page = match.pages.get(page)
+        if on_page is not None and (index := on_page.region_of(tagged)) is not None:
+            grid = on_page.grid
+            cell.box, cell.drawings = grid.box_of(grid.regions[index]), grid.icons.get(index, ())
+            cell.fill = grid.fills[index] if cell.fill is None else cell.fill
+        elif page in tagged.runs:
+            cell.box = Box.around([run.box for run in tagged.runs[page]])
+        return cell
 
-    def _blocks(self, draft: Draft, only: int | None) -> list[Block]:
-        if not draft.runs:
-            return []
-        if len(draft.runs) == 1:
-            ((page, runs),) = draft.runs.items()
-            if len(runs) == 1 and runs[0].rotation == 0:  # most cells of wide tables: not worth a walk
+    def _blocks(self, cell: TaggedCell, only_page: int | None) -> list[Block]:
+        """The text of a cell. Most cells are one line, which needs no walk of their tags."""
+        if len(cell.runs) == 1:
+            ((page, runs),) = cell.runs.items()
+            if len(runs) == 1 and runs[0].rotation == 0:
                 return cell_blocks(runs, page, "P")
-        flow = TagFlow(self._runs_at, lambda _: None)
-        whole = draft.tag if only is None and not any(tables_in(draft.tag)) else _plain(draft.tag, only)
-        blocks = [item for item in flow.items([whole]) if isinstance(item, Block)]
-        mend_broken_words(blocks)
+            if _is_one_line(runs) and _is_one_paragraph(cell.tag) and len(lines := lines_of(runs, page)) == 1:
+                return [make_block(lines, tag="P")]
+        tag = cell.tag if only_page is None and not any(tables_in(cell.tag)) else _as_text(cell.tag, only_page)
+        blocks = [item for item in TagFlow(self._runs_at, lambda _: None).items([tag]) if isinstance(item, Block)]
+        join_broken_words(blocks)
         return blocks
 
-    def _untagged_head(self, places: Places, pages: Sequence[int], tagged: list[str]) -> list[Cell]:
-        """Heading rows drawn above the first tagged row: Word marks rows it repeats as artefacts, even the first.
+    def _untagged_header(self, match: GridMatch, first_page: int, first_row: Sequence[str]) -> list[Cell]:
+        """The header rows drawn above the first tagged row. Word marks repeated rows as artifacts, even the first.
 
-        Returns:
-            Cells of those on the first page; the ones on later pages that say the same are only claimed.
+        The same rows on later pages are claimed, so that they are not read as text.
         """
-        head: list[Cell] = []
-        known = tagged
-        for page in pages:
-            drawn, first = places.drawn.get(page), places.first_row(page)
-            if drawn is None or not first or page not in self._pages:
-                continue
-            unmarked = [run for run in self._pages[page].runs if run.mcid is None]
-            over = table_of(drawn, unmarked, page).table.cells
-            cells = [replace(cell, header=True) for cell in over if cell.row + cell.rowspan <= first]
-            said = [cell.text for cell in cells if cell.text]
-            if page == pages[0] and said and said != known:
-                head, known = cells, said
-            elif said != known:
-                continue
-            lines = (line for cell in cells for block in cell.blocks for line in block.lines)
-            self.claimed.update(id(run) for line in lines for run in line.runs)
-        return head
+        header: list[Cell] = []
+        expected = [text for text in first_row if text]
+        for page in match.pages:
+            cells = self._cells_above(match, page)
+            texts = [cell.text for cell in cells if cell.text]
+            if page == first_page and texts and texts != expected:
+                header, expected = cells, texts
+            if texts == expected:
+                lines = (line for cell in cells for block in cell.blocks for line in block.lines)
+                self.claimed.update(id(run) for line in lines for run in line.runs)
+        return header
+
+    def _cells_above(self, match: GridMatch, page: int) -> list[Cell]:
+        """The drawn cells above the first tagged row on a page, filled with the untagged text."""
+        top = min(match.pages[page].rows.values(), default=0)
+        if not top or page not in self._pages:
+            return []
+        untagged = [run for run in self._pages[page].runs if run.mcid is None]
+        cells = fill_grid(match.pages[page].grid, untagged, page).table.cells
+        return [replace(cell, header=True) for cell in cells if cell.row + cell.rowspan <= top]
 
 
-def _rows(tag: Tag, header: bool = False) -> list[tuple[list[Tag], bool]]:
-    """The cells of each row, and whether the row stands in the table's head; rows without cells are left out."""
-    rows: list[tuple[list[Tag], bool]] = []
-    for child in tag.children:
-        if not isinstance(child, Tag):
-            continue
-        if child.role == "TR":
-            cells = [c for c in child.children if isinstance(c, Tag) and c.role in CELLS]
-            if cells:
-                rows.append((cells, header))
-        elif child.role in GROUPS:
-            rows.extend(_rows(child, header or child.role == "THead"))
-    return rows
+def _is_one_line(runs: Sequence[Run]) -> bool:
+    """Whether runs are upright, share a baseline, and are each named once by the tags."""
+    baseline = runs[0].baseline
+    return all(run.baseline == baseline and not run.rotation for run in runs) and len({*map(id, runs)}) == len(runs)
 
 
-def _without_repeats(drafts: list[Draft], claimed: set[int]) -> set[int]:
-    """Take out of head rows what only says them again on later pages (the print titles of a spreadsheet).
+def _is_one_paragraph(cell: Tag) -> bool:
+    """Whether a cell's only child is a P element that has no child elements."""
+    child = cell.children[0]
+    if len(cell.children) > 1 or not isinstance(child, Tag):
+        return False
+    return child.role == "P" and not any(isinstance(one, Tag) for one in child.children)
 
-    Args:
-        drafts: Cells of the table.
-        claimed: Gains the runs (by identity) taken out.
 
-    Returns:
-        The rows that were so repeated.
-    """
-    repeated: set[int] = set()
-    by_row: dict[int, list[Draft]] = {}
-    for draft in drafts:
-        by_row.setdefault(draft.row, []).append(draft)
-    for row in range(4):
-        cells = by_row.get(row, [])
-        pages = sorted({page for draft in cells for page in draft.runs})
-        if len(pages) < 2:
-            break
-        said = [[_words(draft.runs.get(page, [])) for draft in cells] for page in pages]
-        if any(words != said[0] for words in said[1:]):
-            break
-        repeated.add(row)
-        for draft in cells:
-            claimed.update(id(run) for page in pages[1:] for run in draft.runs.get(page, ()))
-            draft.runs = {page: runs for page, runs in draft.runs.items() if page == pages[0]}
-    return repeated
+def _words(cells: Iterable[TaggedCell], page: int) -> list[list[str]]:
+    return [[word for run in cell.runs.get(page, ()) for word in run.text.split()] for cell in cells]
 
 
 def _without_undrawn_last_column(cells: list[Cell]) -> list[Cell]:
@@ -216,53 +180,47 @@ def _without_undrawn_last_column(cells: list[Cell]) -> list[Cell]:
     return kept
 
 
-def _words(runs: Sequence[Run]) -> list[str]:
-    return [word for run in runs for word in run.text.split()]
-
-
-def _texts(cells: Sequence[Cell], row: int) -> list[str]:
-    return [cell.text for cell in cells if cell.row == row and cell.text]
-
-
-def _wraps_tables(tag: Tag) -> bool:
-    """Whether a table is only a frame for others: never two cells side by side, and a real table in one of them."""
-    rows = _rows(tag)
-    if any(len(cells) > 1 for cells, _ in rows):
+def _wraps_tables(table: Tag) -> bool:
+    """Whether a table is only a frame: it has one column, with a table of several columns inside."""
+    if _has_columns(table):
         return False
-    inner = [table for cells, _ in rows for cell in cells for table in tables_in(cell)]
-    return any(len(cells) > 1 for table in inner for cells, _ in _rows(table))
+    return any(_has_columns(inner) for cells, _ in tagged_rows(table) for inner in tables_in(cells[0]))
 
 
-def _plain(tag: Tag, only: int | None) -> Tag:
-    """A cell to be read as text: tables in it become groups, and leaves on other pages than `only` are left out."""
-    role = "Div" if tag.role in ("Table", "TR", *CELLS, *GROUPS) else tag.role
+def _has_columns(table: Tag) -> bool:
+    return any(len(cells) > 1 for cells, _ in tagged_rows(table))
+
+
+def _as_text(tag: Tag, only_page: int | None) -> Tag:
+    """A copy of a cell in which nested tables are plain groups, and text on pages other than `only_page` is dropped."""
     children = [
-        _plain(child, only) if isinstance(child, Tag) else child
+        _as_text(child, only_page) if isinstance(child, Tag) else child
         for child in tag.children
-        if isinstance(child, Tag) or only is None or child[0] == only
+        if isinstance(child, Tag) or only_page is None or child[0] == only_page
     ]
-    return Tag(role, children, alt=tag.alt)
+    return Tag("Div" if tag.role in _TABLE_ROLES else tag.role, children, alt=tag.alt)
 
 
-def fragmented_pages(roots: Sequence[Tag], runs_at: Callable[[int, int], Sequence[Run]]) -> set[int]:
-    """Pages on which several tagged tables stand side by side: pieces of one table, better read from what is drawn."""
-    tables: dict[int, list[Tag]] = {}
-    for table in tables_in(Tag("", list(roots))):
+def _fragmented_pages(roots: Sequence[Tag], runs_at: RunsAt) -> set[int]:
+    """The pages with several tagged tables side by side, which are fragments of one printed table."""
+    tables = list(tables_in(Tag("", list(roots))))
+    by_page: dict[int, list[Tag]] = {}
+    for table in tables if len(tables) >= MIN_FRAGMENTS else ():
         for page in {page for page, _ in table.leaves()}:
-            tables.setdefault(page, []).append(table)
-    found: set[int] = set()
-    for page, tags in tables.items():
-        if len(tags) >= FRAGMENTS:
-            boxes = [box for tag in tags if (box := _box(tag, page, runs_at)) is not None]
-            if sum(any(_beside(box, other) for other in boxes) for box in boxes) >= BESIDE:
-                found.add(page)
-    return found
+            by_page.setdefault(page, []).append(table)
+    fragmented: set[int] = set()
+    for page, tags in by_page.items():
+        if len(tags) >= MIN_FRAGMENTS:
+            boxes = [box for tag in tags if (box := _text_box(tag, page, runs_at)) is not None]
+            if sum(any(_are_side_by_side(box, other) for other in boxes) for box in boxes) >= MIN_SIDE_BY_SIDE:
+                fragmented.add(page)
+    return fragmented
 
 
-def _box(tag: Tag, page: int, runs_at: Callable[[int, int], Sequence[Run]]) -> Box | None:
-    boxes = [run.box for number, mark in tag.leaves() if number == page for run in runs_at(page, mark)]
+def _text_box(tag: Tag, page: int, runs_at: RunsAt) -> Box | None:
+    boxes = [run.box for number, mcid in tag.leaves() if number == page for run in runs_at(page, mcid)]
     return Box.around(boxes) if boxes else None
 
 
-def _beside(box: Box, other: Box) -> bool:
-    return box.overlap_x(other) < 0 and box.overlap_y(other) > 0.5 * min(box.height, other.height)
+def _are_side_by_side(box: Box, other: Box) -> bool:
+    return box.overlap_x(other) < 0 and 2 * box.overlap_y(other) > min(box.height, other.height)

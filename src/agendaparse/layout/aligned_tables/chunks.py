@@ -1,0 +1,204 @@
+"""The lines of a page as rows of chunks: text without a wide gap, positioned in characters and lines."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from itertools import pairwise
+from statistics import fmean
+
+from agendaparse.document import Box, Line, Run, Segment
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.text_widths import printed_length
+from agendaparse.layout.aligned_tables.tolerances import (
+    CHAR_WIDTH_EMS,
+    CHAR_WIDTH_POINTS,
+    LINE_HEIGHT_EMS,
+    LINE_HEIGHT_POINTS,
+    SAME_ROW_LINES,
+    WORD_SPACE_EMS,
+)
+from agendaparse.layout.lines import text_of
+from agendaparse.layout.plain_text import is_on_grid
+from agendaparse.layout.tables.columns import Interval, is_figure
+
+_CURRENCY = frozenset("£$€")
+_SINGLE_SPACED = regex.compile(r"\S+(?: \S+)*")
+_WORD_START = regex.compile(r"(?<= )\S")
+_ITEM_NUMBER = regex.compile(r"\(?(?:\d{1,4}|[a-zA-Z]{1,3})(?:\.\d+)*[.)]?|[•●▪–-]")
+_YEAR_OR_UNIT = regex.compile(r"(?:19|20)\d\d(?:\s*[-/–]\s*(?:20)?\d\d)?|[£$€]\s*[’']?000s?")
+_SPACE_IN_NUMBER = regex.compile(r"(?<=\d) (?=[.,]\d)")  # wide kerning, read as a space
+_INDIVISIBLE = regex.compile(
+    r"""  \d{1,2}(?:st|nd|rd|th)?\s\p{L}{3,9},?\s(?:19|20)\d\d      # 3 May 2031
+        | \p{L}{3,9}\s(?:19|20)\d\d                                 # May 2031
+        | (?<![\w.+-])[\w.+-]++@[\w.-]+                             # an email address""",
+    regex.VERBOSE,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Chunk:
+    """Text on one line with no wide gap in it. `start` and `end` count characters from the left edge of the page."""
+
+    start: float
+    end: float
+    segment: Segment
+
+    @property
+    def text(self) -> str:
+        """Its text."""
+        return self.segment.text
+
+    @property
+    def extent(self) -> Interval:
+        """Its start and end."""
+        return self.start, self.end
+
+    @property
+    def middle(self) -> float:
+        """The position of its centre."""
+        return (self.start + self.end) / 2
+
+    @property
+    def is_figure(self) -> bool:
+        """Whether it is a number or an amount."""
+        return is_figure(self.text)
+
+    @property
+    def is_plain_text(self) -> bool:
+        """Whether it comes from plain text, where a single space may separate two columns."""
+        return is_on_grid(self.segment)
+
+    @property
+    def word_starts(self) -> list[float]:
+        """Where it could be split: the start of each later word, except within a date or an email address."""
+        step = (self.end - self.start) / len(self.text)
+        spans = [match.span() for match in _INDIVISIBLE.finditer(self.text)]
+        indexes = (match.start() for match in _WORD_START.finditer(self.text))
+        return [self.start + n * step for n in indexes if not any(low < n < high for low, high in spans)]
+
+    def overlaps(self, other: Chunk) -> bool:
+        """Whether one is partly above the other."""
+        return self.start < other.end and other.start < self.end
+
+    def segment_at(self, top: float) -> Segment:
+        """A copy of its segment at another height."""
+        box = self.segment.box._replace(top=top, bottom=top + self.segment.box.height)
+        return Segment(self.text, box, [replace(self.segment.runs[0], box=box, baseline=box.bottom)])
+
+    def split_at_position(self, position: float) -> tuple[Chunk, Chunk]:
+        """Split it before the word that starts at a position on the line."""
+        return self.split_at_index(round((position - self.start) * len(self.text) / (self.end - self.start)))
+
+    def split_at_index(self, index: int) -> tuple[Chunk, Chunk]:
+        """Split it before the word that starts at an index of its text."""
+        position = self.start + index * (self.end - self.start) / len(self.text)
+        box, run = self.segment.box, self.segment.runs[0]
+        x = box.x0 + box.width * index / len(self.text)
+        return (
+            Chunk(self.start, position - 1, _segment(run, self.text[:index].rstrip(), box._replace(x1=x))),
+            Chunk(position, self.end, _segment(run, self.text[index:], box._replace(x0=x))),
+        )
+
+
+def _segment(run: Run, text: str, box: Box) -> Segment:
+    return Segment(text, box, [replace(run, text=text, box=box)])
+
+
+@dataclass(frozen=True)
+class Row:
+    """One printed line as chunks. `y` counts lines from the top of the page."""
+
+    y: float
+    chunks: list[Chunk]
+    line: Line
+
+    @property
+    def start(self) -> float:
+        """Where the first chunk starts."""
+        return self.chunks[0].start
+
+    @property
+    def end(self) -> float:
+        """Where the last chunk ends."""
+        return self.chunks[-1].end
+
+    @property
+    def is_plain_text(self) -> bool:
+        """Whether it comes from plain text."""
+        return self.chunks[0].is_plain_text
+
+    @cached_property
+    def figures(self) -> list[Chunk]:
+        """The chunks that may be a table's figures: not an item's number, nor a header of years and units."""
+        chunks = self.chunks[1:] if _ITEM_NUMBER.fullmatch(self.chunks[0].text) else self.chunks
+        figures = [chunk for chunk in chunks if chunk.is_figure]
+        return [] if all(_YEAR_OR_UNIT.fullmatch(chunk.text) for chunk in figures) else figures
+
+    def is_level_with(self, below: Row) -> bool:
+        """Whether a slightly lower line is beside this one."""
+        if below.y - self.y >= SAME_ROW_LINES:
+            return False
+        return all(one.end < other.start or other.end < one.start for one in self.chunks for other in below.chunks)
+
+    def merged(self, other: Row) -> Row:
+        """Both lines as one row."""
+        chunks = sorted((*self.chunks, *other.chunks), key=lambda chunk: chunk.start)
+        return Row(self.y, chunks, Line(self.line.page, [chunk.segment for chunk in chunks]))
+
+
+def chunk_lines(lines: Sequence[Line]) -> list[Row]:
+    """The lines of a page as rows of chunks, from top to bottom."""
+    if not lines:
+        return []
+    if is_on_grid(lines[0].segments[0]):
+        chunked = ((line, list(_plain_text_chunks(line))) for line in lines)
+        return [Row(round(line.box.top / LINE_HEIGHT_POINTS), chunks, line) for line, chunks in chunked if chunks]
+    size = fmean([run.style.size for line in lines for segment in line.segments for run in segment.runs])
+    rows: list[Row] = []
+    for line in lines:
+        if chunks := _attach_currency_signs(_pdf_chunks(line, CHAR_WIDTH_EMS * size)):
+            row = Row(line.segments[0].runs[0].baseline / (LINE_HEIGHT_EMS * size), chunks, line)
+            rows.append(rows.pop().merged(row) if rows and rows[-1].is_level_with(row) else row)
+    return rows
+
+
+def _pdf_chunks(line: Line, char_width: float) -> Iterator[Chunk]:
+    """The segments of a line, split further beside figures, whose columns can be very close together."""
+    for segment in line.segments:
+        runs = segment.runs
+        cuts = [n for n, (left, right) in enumerate(pairwise(runs), 1) if _are_two_cells(left, right)]
+        for low, high in pairwise([0, *cuts, len(runs)]):
+            if text := _SPACE_IN_NUMBER.sub("", text_of(runs[low:high]) if cuts else segment.text):
+                box = Box.around(run.box for run in runs[low:high]) if cuts else segment.box
+                yield Chunk(box.x0 / char_width, box.x1 / char_width, Segment(text, box, runs[low:high]))
+
+
+def _are_two_cells(left: Run, right: Run) -> bool:
+    apart = right.box.x0 - left.box.x1 > WORD_SPACE_EMS * right.style.size or right.text.strip() in _CURRENCY
+    return apart and (is_figure(left.text) or is_figure(right.text))
+
+
+def _attach_currency_signs(chunks: Iterable[Chunk]) -> list[Chunk]:
+    """Join each amount with its sign, which accounting formats print at the left edge of the column."""
+    joined: list[Chunk] = []
+    for chunk in chunks:
+        if joined and joined[-1].text[-1] in _CURRENCY and chunk.is_figure:
+            sign = joined.pop()
+            if len(sign.text) > 1:
+                words, sign = sign.split_at_index(len(sign.text) - 1)
+                joined.append(words)
+            runs, box = [*sign.segment.runs, *chunk.segment.runs], Box.around((sign.segment.box, chunk.segment.box))
+            chunk = Chunk(sign.start, chunk.end, Segment(f"{sign.text} {chunk.text}", box, runs))
+        joined.append(chunk)
+    return joined
+
+
+def _plain_text_chunks(line: Line) -> Iterator[Chunk]:
+    """The parts of a line between double spaces. Each box is as wide as its text would be in a proportional font."""
+    for run in line.runs:
+        for match in _SINGLE_SPACED.finditer(run.text):
+            text, x0 = match.group(), run.box.x0 + match.start() * CHAR_WIDTH_POINTS
+            box = Box(x0, run.box.top, x0 + printed_length(text) * CHAR_WIDTH_POINTS, run.box.bottom)
+            yield Chunk(x0 / CHAR_WIDTH_POINTS, x0 / CHAR_WIDTH_POINTS + len(text), _segment(run, text, box))

@@ -1,0 +1,141 @@
+"""Aligned tables that start with a header: the lines below it belong to the table while they keep its columns."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from itertools import pairwise
+
+from agendaparse.document import Line
+from agendaparse.layout.aligned_tables.build import build_table, could_head_group, is_group_heading
+from agendaparse.layout.aligned_tables.chunks import Row, chunk_lines
+from agendaparse.layout.aligned_tables.columns import Columns, find_columns
+from agendaparse.layout.aligned_tables.header_lines import (
+    MIN_COLUMNS,
+    count_pdf_header_lines,
+    count_text_header_lines,
+    is_bold,
+    is_date_or_label,
+    is_field_label,
+)
+from agendaparse.layout.aligned_tables.tolerances import (
+    ALIGNED_CHARS,
+    BLANK_LINE_LINES,
+    MAX_HOLE_LINES,
+    NARROW_COLUMN_CHARS,
+)
+from agendaparse.layout.labels import split_label
+from agendaparse.layout.tables.cells import FoundTable
+
+MIN_BODY_LINES = 2  # with more than one chunk
+TOP_LINES = 3  # of a page, among which a continued table starts
+LOOK_AHEAD = 6  # lines below a line that show how wide the table is
+PROSE_WIDTH = 0.6  # share of the table's width; a longer single chunk is running text or a group heading
+
+HeaderCounter = Callable[[Sequence[Row], int], int]
+"""Counts the header lines that start at an index."""
+
+
+def find_headed_tables(lines: Sequence[Line]) -> list[FoundTable]:
+    """The aligned tables on a PDF page. They need a bold or known header, because lists are aligned too."""
+    has_columns = any(len(line.segments) >= MIN_COLUMNS for line in lines)
+    return _find_tables(chunk_lines(lines), 0, count_pdf_header_lines)[0] if has_columns else []
+
+
+def find_word_tables(lines: Sequence[Line], continued_width: int = 0) -> tuple[list[FoundTable], int]:
+    """The aligned tables on a page that has no styles or rules, such as plain text or OCR output.
+
+    Args:
+        lines: The lines of the page, from top to bottom.
+        continued_width: The number of columns of a table that reached the foot of the previous page, and so may
+            continue without a header.
+
+    Returns:
+        The tables, and the number of columns of one that reaches the foot of this page, or 0.
+    """
+    return _find_tables(chunk_lines(lines), continued_width, count_text_header_lines)
+
+
+def _find_tables(
+    rows: Sequence[Row], continued_width: int, count_header: HeaderCounter
+) -> tuple[list[FoundTable], int]:
+    found: list[FoundTable] = []
+    width_at_foot = index = 0
+    while index < len(rows):
+        header = rows[index : index + count_header(rows, index)]
+        may_continue = continued_width and not found and index < TOP_LINES
+        table = _body_and_columns(rows[index + len(header) :], header, count_header) if header or may_continue else None
+        if table is None or (not header and table[1].count != continued_width):
+            index += 1
+            continue
+        body, columns = table
+        found.append(build_table(header, body, columns))
+        index += len(header) + len(body)
+        width_at_foot = columns.count if index >= len(rows) - 1 else 0
+    return found, width_at_foot
+
+
+def _body_and_columns(
+    below: Sequence[Row], header: Sequence[Row], count_header: HeaderCounter
+) -> tuple[list[Row], Columns] | None:
+    """The body and columns of a table, given all lines below its header; None if they make no table."""
+    body = _candidate_body(below, header, count_header)
+    full = [row for row in body if len(row.chunks) > 1]
+    if len(full) < (1 if header and is_date_or_label(header[0].chunks[-1].text) else MIN_BODY_LINES):
+        return None
+    columns = find_columns(full, header)
+    body = _trimmed_body(body, columns)
+    return (body, columns) if body and columns.count >= MIN_COLUMNS else None
+
+
+def _candidate_body(rows: Sequence[Row], header: Sequence[Row], count_header: HeaderCounter) -> list[Row]:
+    """The lines up to a large gap, another header, a label with its value, a new section or running text."""
+    table = list(header)
+    for index, row in enumerate(rows):
+        if table and row.y - table[-1].y > MAX_HOLE_LINES:
+            break
+        if len(row.chunks) >= MIN_COLUMNS and count_header(rows, index):
+            break
+        if (len(row.chunks) == 2 and is_field_label(row.chunks[0].text)) or (index and _starts_section(row, rows[0])):
+            break
+        if len(row.chunks) == 1 and table and _is_prose(row, table, rows[index + 1 :], header):
+            break
+        table.append(row)
+    return table[len(header) :]
+
+
+def _starts_section(row: Row, first: Row) -> bool:
+    """Whether a PDF line follows a table: a numbered item, a centred heading, or a label with its value."""
+    if row.is_plain_text or len(row.chunks) >= MIN_COLUMNS:
+        return False
+    if split_label(row.line.text)[0] is not None:
+        return split_label(first.line.text)[0] is None
+    is_indented_heading = is_bold(row) and row.start > first.start + NARROW_COLUMN_CHARS
+    return is_indented_heading or (len(row.chunks) == 1 and ": " in row.line.text)
+
+
+def _is_prose(row: Row, table: Sequence[Row], below: Sequence[Row], header: Sequence[Row]) -> bool:
+    """Whether a single chunk extends beyond the table, or runs across it without heading a group of rows."""
+    if header and _fits_an_inner_column(row, header[-1]):
+        return False
+    full = [other for other in (*table, *below[:LOOK_AHEAD]) if len(other.chunks) > 1] or table
+    left, right = min(other.start for other in full), max(other.end for other in full)
+    if (header and row.start < left - ALIGNED_CHARS) or row.end > right + ALIGNED_CHARS:
+        return True
+    return row.end - row.start > PROSE_WIDTH * (right - left) and not could_head_group(row, below)
+
+
+def _fits_an_inner_column(row: Row, header: Row) -> bool:
+    return any(abs(row.start - one.start) <= 1 and row.end < after.start for one, after in pairwise(header.chunks[1:]))
+
+
+def _trimmed_body(body: list[Row], columns: Columns) -> list[Row]:
+    """The lines before the first that crosses the columns, without the heading of whatever follows the table."""
+    end = next((n for n, row in enumerate(body) if _interrupts(row, columns, body[n + 1 :])), len(body))
+    last_full = max((n for n, row in enumerate(body[:end]) if columns.at(row.chunks[-1].start + 1) > 0), default=0)
+    after_blank = (n for n in range(last_full + 1, end) if body[n].y - body[n - 1].y > BLANK_LINE_LINES)
+    return body[: next(after_blank, end)]
+
+
+def _interrupts(row: Row, columns: Columns, below: Sequence[Row]) -> bool:
+    crosses = len(row.chunks) == 1 and columns.are_crossed_by(row.chunks[0]) and len(columns.assign(row)) == 1
+    return crosses and not is_group_heading(row, columns, below)

@@ -1,0 +1,142 @@
+"""Recognise the header of an aligned table by its words and their style."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import starts_with_date
+from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.tables.columns import column_role
+from agendaparse.grammar.tables.periods import is_period, year_of
+from agendaparse.grammar.tables.plan_columns import plan_role
+from agendaparse.layout.aligned_tables.chunks import Chunk, Row
+from agendaparse.layout.aligned_tables.columns import spanned_headers
+from agendaparse.layout.aligned_tables.rows import is_status
+from agendaparse.layout.aligned_tables.tolerances import BLANK_LINE_LINES
+from agendaparse.layout.labels import is_label
+
+MIN_COLUMNS = 3
+MAX_HEADER_LINES = 4
+MAX_HEADER_WORDS = 6  # above one column
+MAX_DATE_WORDS = 4
+KNOWN_SHARE = 0.7  # of the chunks are known headers, in a PDF header line that is not bold
+BODY_SHARE = 0.6  # a line that fills more of the columns than this is in the body
+
+_COMMON_HEADER = regex.compile(
+    r"""  question | answer | explanation(?:\s*/\s*evidence)? | evidence | response | options? | criteri(?:on|a)
+        # money
+        | cost | amount.* | sum | fee | year | total | budget | forecast | outturn | variance | actual | payee | net
+        | vat | gross | band | (?:current\s+|proposed\s+)?charges? | increase | grant(?:\s+\w+)?
+        # business
+        | project(?:\s+summary)? | recommendation | item(?:\s+no\.?)? | pages? | report | subject | minute | date | time
+        | venue | action | discussion | decision | type | no\.? | works | impact | likelihood
+        # people and votes
+        | name | councillor | member | party | ward | telephone | tel | e-?mail | contact.* | position | organisation
+        | present | apolog(?:y|ies) | representative | substitute | attendance | (?:nature\s+of\s+)?interests?
+        | for | against | abstain(?:ed)?
+        # applications and places
+        | applicant | application | proposal | premises | licence | conditions? | objections?
+        | location | site(?:\s+address)? | address | school | road | street""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+"""Headers of tables that are neither RAG tables nor work plans."""
+_NOT_A_HEADER = regex.compile(
+    r"""  ^[\d£(•]              # a figure, a note or a list item
+        | (?<!\bNo)[.;:]$       # the end of a sentence
+        | @ | \d{4}$            # an email address or a date
+        | :\s                   # a label with its value""",
+    regex.VERBOSE,
+)
+_AGENDA_HEADER = regex.compile(r"pages?(?:\s+no\.?)?|contacts?(?:\s+officers?)?", regex.IGNORECASE)
+
+
+def count_pdf_header_lines(rows: Sequence[Row], index: int) -> int:
+    """1 if a line of a PDF is a table's header: bold chunks above plain ones, or known headers. Otherwise 0."""
+    row = rows[index]
+    if len(row.chunks) < MIN_COLUMNS or is_label(row.chunks[0].text):  # an agenda item with its title and pages
+        return 0
+    known = sum(_is_known_header(chunk.text) for chunk in row.chunks)
+    if is_bold(row):  # parties above lists of their members are bold too, so one header must be known
+        return known > 0 and not any(map(is_bold, rows[index + 1 : index + 2]))
+    return known >= max(MIN_COLUMNS, KNOWN_SHARE * len(row.chunks)) and all(map(_could_be_header, row.chunks))
+
+
+def count_text_header_lines(rows: Sequence[Row], index: int) -> int:
+    """How many lines of unstyled text, from this one on, are a table's header; 0 if none is."""
+    texts = [chunk.text for chunk in rows[index].chunks]
+    if any(map(is_date_or_label, texts)):
+        return len(texts) >= MIN_COLUMNS and (all(map(is_date, texts)) or None not in map(label_field, texts))
+    header: list[Row] = []
+    for row in rows[index : index + MAX_HEADER_LINES]:
+        if not _extends_header(row, header):
+            break
+        header.append(row)
+    if not any(sum(_is_known_header(chunk.text) for chunk in row.chunks) > 1 for row in header):
+        return 0
+    widest = _widest(header)
+    if all(_AGENDA_HEADER.fullmatch(chunk.text) for chunk in widest.chunks):
+        return 0
+    starts_with_title = header[0] is not widest and header[0].start <= widest.chunks[0].end
+    return 0 if starts_with_title else len(header)
+
+
+def _widest(header: Sequence[Row]) -> Row:
+    return max(header, key=lambda row: len(row.chunks))
+
+
+def _extends_header(row: Row, header: Sequence[Row]) -> bool:
+    """Whether a line starts or continues a header: most of it is known headers, or a header above spans all of it."""
+    if not all(map(_could_be_header, row.chunks)):
+        return False
+    known = sum(_is_known_header(chunk.text) + is_period(chunk.text) for chunk in row.chunks)
+    mostly_known = 5 * known >= 3 * len(row.chunks)
+    if not header:
+        return mostly_known
+    above = header[-1]
+    if not mostly_known and not any(len(spanned_headers(one, [row])) == len(row.chunks) for one in above.chunks):
+        return False
+    return row.y - above.y <= BLANK_LINE_LINES and not _is_body_line(row, _widest(header))
+
+
+def _is_body_line(row: Row, header: Row) -> bool:
+    """Whether a line below a complete header line is in the body, as opposed to wrapped headers."""
+    if len(header.chunks) < MIN_COLUMNS or not any(one.overlaps(top) for one in row.chunks for top in header.chunks):
+        return False
+    return len(row.chunks) > BODY_SHARE * len(header.chunks) or row.start <= header.chunks[0].end
+
+
+def _could_be_header(chunk: Chunk) -> bool:
+    """Whether a chunk is a period or a few words, and not a value."""
+    text = chunk.text
+    if is_period(text) and (year_of(text) is not None or any(map(str.isalpha, text))):
+        return True
+    if len(text.split()) > MAX_HEADER_WORDS or _NOT_A_HEADER.search(text):
+        return False
+    return not is_status(text) or column_role(text) is not None
+
+
+def _is_known_header(text: str) -> bool:
+    if column_role(text) not in (None, "period") or plan_role(text) is not None:
+        return True
+    return _COMMON_HEADER.fullmatch(text) is not None or label_field(text) not in (None, "other")
+
+
+def is_bold(row: Row) -> bool:
+    """Whether a whole line is bold."""
+    return all(run.style.bold for run in row.line.runs)
+
+
+def is_date(text: str) -> bool:
+    """Whether a text is little more than a date."""
+    return text.count(" ") < MAX_DATE_WORDS and starts_with_date(text)
+
+
+def is_field_label(text: str) -> bool:
+    """Whether a text is a label such as "Date:"."""
+    return text.endswith(":") and label_field(text) is not None
+
+
+def is_date_or_label(text: str) -> bool:
+    """Whether a text can be above a single value: a meeting's date in a work programme, or a label."""
+    return is_date(text) or is_field_label(text)

@@ -1,0 +1,156 @@
+"""Match the cells of a tagged table with the grid drawn on each page, which has their boxes, fills and icons."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from itertools import pairwise
+
+from agendaparse.layout.tables.grid import Grid
+from agendaparse.layout.tables.tagged_cells import TaggedCell, by_row, empty_cells
+from agendaparse.layout.tables.tolerances import MAX_PADDING
+
+MATCHED_SHARE = 0.5  # of the cells with text on a page must lie in the grid
+SEPARATE_SHARE = 0.6  # of the matched cells have a drawn cell to themselves, in a ruled table
+PADDED_SPAN = 3  # drawn columns in a cell that has padding on both sides
+
+
+@dataclass
+class PageMatch:
+    """The part of a tagged table that is on one page.
+
+    Attributes:
+        grid: The grid that holds most of its text.
+        regions: The index of the drawn cell of each tagged cell with text, by row and column.
+        rows: The drawn row of each tagged row.
+        columns: The drawn column of each tagged column.
+    """
+
+    grid: Grid
+    regions: dict[tuple[int, int], int] = field(default_factory=dict)
+    rows: dict[int, int] = field(default_factory=dict)
+    columns: dict[int, int] = field(default_factory=dict)
+
+    def region_of(self, cell: TaggedCell) -> int | None:
+        """The index of a cell's drawn cell, from its text or else from its row and column."""
+        index = self.regions.get((cell.row, cell.column))
+        if index is None and cell.row in self.rows and cell.column in self.columns:
+            return self.grid.owner[self.rows[cell.row] * self.grid.columns + self.columns[cell.column]]
+        return index
+
+    def printed_column(self, cell: TaggedCell) -> int | None:
+        """The tagged column where a cell's text is printed, if that is certainly not its own."""
+        index = self.regions.get((cell.row, cell.column))
+        if index is None or cell.column not in self.columns:
+            return None
+        region = self.grid.regions[index]
+        if region.colspan != 1 or region.column == self.columns[cell.column]:
+            return None
+        columns = [column for column, drawn in self.columns.items() if drawn == region.column]
+        return columns[0] if len(columns) == 1 else None
+
+    def infer_columns(self, width: int) -> None:
+        """Match the columns without text to the unused drawn columns between their neighbours."""
+        grid = self.grid
+        if grid.columns == width or len(self.columns) == width:
+            self.columns = {column: column for column in range(width)} | self.columns
+            return
+        used = (region for index in self.regions.values() if (region := grid.regions[index]).colspan <= PADDED_SPAN)
+        covered = {n for region in used for n in range(region.column, region.column + region.colspan)}
+        unused = [n for n in range(grid.columns) if n not in covered and grid.xs[n + 1] - grid.xs[n] > MAX_PADDING]
+        for (left, low), (right, high) in pairwise([(-1, -1), *sorted(self.columns.items()), (width, grid.columns)]):
+            between = [n for n in unused if low < n < high]
+            if len(between) == right - left - 1:
+                self.columns.update(enumerate(between, left + 1))
+
+    def infer_row(self, row: int) -> None:
+        """Match a row without text to the drawn row next to its neighbour's."""
+        above, below = self.rows.get(row - 1), self.rows.get(row + 1)
+        drawn = above + 1 if above is not None else below - 1 if below is not None else -1
+        if 0 <= drawn < self.grid.rows and drawn != below:
+            self.rows[row] = drawn
+
+
+class GridMatch:
+    """A tagged table matched with a drawn grid on each of its pages.
+
+    Attributes:
+        pages: The match on each PDF page that has one.
+    """
+
+    def __init__(self, cells: Sequence[TaggedCell], grids: Mapping[int, Sequence[Grid]]) -> None:
+        """Match the cells of one table, given the grids on each page where it has text."""
+        self._page_of_row = _pages_of_rows(cells)
+        self.pages: dict[int, PageMatch] = {}
+        width = max(cell.column + cell.colspan for cell in cells)
+        for page, candidates in grids.items():
+            if candidates and (match := _match_page([cell for cell in cells if page in cell.runs], page, candidates)):
+                match.infer_columns(width)
+                self.pages[page] = match
+        for row, page in self._page_of_row.items():
+            if page in self.pages and row not in self.pages[page].rows:
+                self.pages[page].infer_row(row)
+
+    @property
+    def ruled(self) -> bool:
+        """Whether rules or fills separate the cells: several are in drawn cells, most of them in one of their own."""
+        separate = sum(len({*match.regions.values()}) for match in self.pages.values())
+        return separate >= 2 and separate > SEPARATE_SHARE * sum(len(match.regions) for match in self.pages.values())
+
+    def page_of(self, cell: TaggedCell) -> int:
+        """The PDF page on which a cell starts."""
+        return min(cell.runs) if cell.runs else self._page_of_row[cell.row]
+
+    def correct_columns(self, cells: Sequence[TaggedCell]) -> None:
+        """Swap a cell with an empty one in its row if its text is printed there.
+
+        Word tags the cells of a row that a page break cut in the wrong order.
+        """
+        empty = empty_cells(cells)
+        for cell in cells if empty else ():
+            match = self.pages.get(min(cell.runs)) if cell.colspan == 1 and len(cell.runs) == 1 else None
+            if match is None or (column := match.printed_column(cell)) is None:
+                continue
+            if (other := empty.pop((cell.row, column), None)) is not None:
+                match.regions[cell.row, column] = match.regions.pop((cell.row, cell.column))
+                other.column, cell.column = cell.column, column
+                empty[cell.row, other.column] = other
+
+
+def _match_page(cells: Sequence[TaggedCell], page: int, grids: Sequence[Grid]) -> PageMatch | None:
+    """Choose the grid that holds most of the cells' text. Each row and column goes where most of its cells are."""
+    boxes = [cell.runs[page][0].box for cell in cells]
+    centres = [((x0 + x1) / 2, (top + bottom) / 2) for x0, top, x1, bottom in boxes]
+    located = ((grid, [grid.region_at(x, y) for x, y in centres]) for grid in grids)
+    grid, indexes = min(located, key=lambda pair: pair[1].count(None))
+    inside = len(cells) - indexes.count(None)
+    if not inside or inside < MATCHED_SHARE * len(cells):
+        return None
+    match = PageMatch(grid)
+    rows: dict[int, list[int]] = defaultdict(list)
+    columns: dict[int, list[int]] = defaultdict(list)
+    for cell, index in zip(cells, indexes, strict=True):
+        if index is None:
+            continue
+        match.regions[cell.row, cell.column] = index
+        if cell.rowspan == 1:
+            rows[cell.row].append(grid.regions[index].row)
+        if cell.colspan == 1:
+            columns[cell.column].append(grid.regions[index].column)
+    match.rows = {row: _commonest(drawn) for row, drawn in rows.items()}
+    match.columns = {column: _commonest(drawn) for column, drawn in columns.items()}
+    return match
+
+
+def _commonest(values: list[int]) -> int:
+    return values[0] if 2 * values.count(values[0]) >= len(values) else max(dict.fromkeys(values), key=values.count)
+
+
+def _pages_of_rows(cells: Sequence[TaggedCell]) -> dict[int, int]:
+    """The page on which each row starts. A row without text is on the page of the row before it."""
+    page = min(page for cell in cells for page in cell.runs)
+    pages: dict[int, int] = {}
+    for number, row in sorted(by_row(cells).items()):
+        pages[number] = page = min([one for cell in row for one in cell.runs], default=page)
+    return pages

@@ -1,0 +1,68 @@
+"""How many header rows a table has, and whether its continuation repeats them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import takewhile
+
+from agendaparse.document import Cell, Table
+
+MAX_HEADER_ROWS = 4
+IDENTICAL_SHARE = 0.4  # of the columns of a repeated header; the others may have lost their first lines
+
+
+def count_header_rows(table: Table) -> int:
+    """How many rows at the top are headers, by their tags, or else by their fill or bold text; 0 if none is."""
+    top = table.rows[:MAX_HEADER_ROWS]
+    if tagged := list(takewhile(lambda row: row and all(cell.header for cell in row), top)):
+        return len(tagged)
+    count = _count_emphasised(top, table.width) if top else 0
+    spanned = max((cell.row + cell.rowspan for row in top[:count] for cell in row), default=0)
+    return min(max(count, spanned), MAX_HEADER_ROWS, len(table.rows) - 1) if count else 0
+
+
+def _count_emphasised(rows: Sequence[Sequence[Cell]], width: int) -> int:
+    """How many rows have the first row's fill or, if it has none, are bold."""
+    fills = {cell.fill for cell in rows[0]}
+    fill = fills.pop() if len(fills) == 1 else None
+    for count, row in enumerate(rows):
+        if not row or (count and len(row) == 1 < width):  # one cell across the table is the heading of a group
+            return count
+        filled = [cell for cell in row if cell.text]
+        bold = bool(filled) and all(cell.bold for cell in filled)
+        if not (bold if fill is None else all(cell.fill == fill for cell in row)):
+            return count
+    return len(rows)
+
+
+def count_repeated_rows(above: Table, below: Table) -> int:
+    """How many rows at the top of `below` repeat the top of `above`, column by column.
+
+    The text may be divided differently (two rows in one part, a merged cell in the other), and the first lines of the
+    repeat may have been removed as a running head.
+    """
+    counts = range(MAX_HEADER_ROWS, 0, -1)
+    headers = [texts for count in counts if (texts := _column_texts(above, count)) is not None]
+    for count in counts:
+        repeat = _column_texts(below, count)
+        if repeat is not None and any(_repeats(repeat, header) for header in headers):
+            return count
+    return 0
+
+
+def _repeats(repeat: Sequence[str], header: Sequence[str]) -> bool:
+    if len(header) != len(repeat) or not all(map(str.endswith, header, repeat)):
+        return False
+    identical = sum(bool(one) and one == other for one, other in zip(header, repeat, strict=True))
+    return identical > 0 and identical >= IDENTICAL_SHARE * sum(map(bool, header))
+
+
+def _column_texts(table: Table, count: int) -> list[str] | None:
+    """The text of the first rows in each column, without spaces or case; None if a cell extends below them."""
+    cells = [cell for row in table.rows[:count] for cell in row]
+    if count > len(table.rows) or any(cell.row + cell.rowspan > count for cell in cells):
+        return None
+    texts = [""] * table.width
+    for cell in cells:
+        texts[cell.column] += cell.text
+    return ["".join(text.split()).casefold() for text in texts]

@@ -1,0 +1,72 @@
+"""Add rows and columns to a grid that is drawn only around groups of rows, as spreadsheets often are."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
+
+from agendaparse.document import Run
+from agendaparse.layout.tables.cells import runs_in_cells
+from agendaparse.layout.tables.columns import extent, find_gaps, is_figure, overlapping, runs_by_line, vertical_edges
+from agendaparse.layout.tables.edges import Edge
+from agendaparse.layout.tables.grid import Grid
+from agendaparse.layout.tables.tolerances import BASELINE_STEP, GAP_OVERLAP
+
+MIN_STACKED_LINES = 3  # in a cell whose lines may be rows
+SHARED_BASELINES = 0.6  # share of a cell's figures that are level with those of the fullest cell
+FIGURE_SHARE = 0.5  # of the runs in a drawn column that may hide several columns of figures
+
+
+def subdivided(grid: Grid, runs: Sequence[Run]) -> Grid:
+    """The grid with a row for each line of text, from the first drawn row that holds several rows."""
+    rows: dict[int, dict[int, list[Run]]] = {}
+    for run, index in runs_in_cells(grid, runs):
+        rows.setdefault(grid.regions[index].row, {}).setdefault(index, []).append(run)
+    stacked = [row for row, cells in rows.items() if len(cells) > 1 and _holds_several_rows(list(cells.values()))]
+    if not stacked:
+        return grid
+    top = grid.ys[min(stacked)]
+    inside = [run for cells in rows.values() for cell in cells.values() for run in cell]
+    lines = runs_by_line(run for run in inside if run.box.mid_y > top)
+    middles = [(min(run.box.top for run in line) + max(run.box.bottom for run in line)) / 2 for line in lines]
+    new_ys = [(above + below) / 2 for above, below in pairwise(middles)]
+    new_xs = list(_undrawn_columns(grid, [run for line in lines for run in line]))
+    xs = sorted([*grid.xs, *new_xs])
+    ys = [*(y for y in grid.ys if y <= top), *new_ys, grid.ys[-1]]
+    horizontal = [edge for edge in grid.across if edge.at <= top + GAP_OVERLAP]
+    horizontal += [Edge(y, grid.xs[0], grid.xs[-1], False) for y in new_ys]
+    vertical = sorted([*grid.down, *vertical_edges(inside, new_xs, ys)])
+    return Grid(grid.shapes, xs, ys, horizontal, vertical, grid.open_left, grid.open_right, grid.hard)
+
+
+def _holds_several_rows(cells: Sequence[Sequence[Run]]) -> bool:
+    """Whether the cells of a drawn row have lines at the same heights.
+
+    One cell with a stack of figures may be a list, so two are needed. Words must be on exactly the same baselines in
+    at least three cells, because wrapped texts would differ in their number of lines.
+    """
+    tall = [cell for cell in cells if len(cell) >= MIN_STACKED_LINES]
+    if len(tall) < 2:
+        return False
+    first = _baselines(cells[0])
+    if len(cells) > 2 and len(first) >= MIN_STACKED_LINES and all(_baselines(cell) == first for cell in cells[1:]):
+        return True
+    figures = (_baselines(run for run in cell if is_figure(run.text)) for cell in tall)
+    stacks = [baselines for baselines in figures if len(baselines) >= MIN_STACKED_LINES]
+    fullest = max(stacks, key=len, default=set())
+    return len(stacks) > 1 and all(len(stack & fullest) >= SHARED_BASELINES * len(stack) for stack in stacks)
+
+
+def _baselines(runs: Iterable[Run]) -> set[int]:
+    return {round(run.baseline / BASELINE_STEP) for run in runs}
+
+
+def _undrawn_columns(grid: Grid, runs: Sequence[Run]) -> Iterator[float]:
+    """The edges between columns of figures that share one drawn column."""
+    for left, right in pairwise(grid.xs):
+        inside = [run for run in runs if left <= run.box.mid_x < right]
+        if sum(is_figure(run.text) for run in inside) < max(FIGURE_SHARE * len(inside), 1):
+            continue
+        # A header alone on its line may span several columns; several on a line name one each.
+        extents = [extent(run) for line in runs_by_line(inside) for run in line if len(line) > 1 or is_figure(run.text)]
+        yield from ((start + end) / 2 for start, end in find_gaps(overlapping(extents, left, right), len(inside)))

@@ -1,0 +1,136 @@
+"""The cells of a table in the structure tree, corrected where the tags contradict the position of the text."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from itertools import pairwise
+
+from agendaparse.document import Run, Spans, Tag
+from agendaparse.layout.tables.columns import Interval
+
+RunsAt = Callable[[int, int], Sequence[Run]]
+"""Looks up the runs with a PDF page and a marked-content id."""
+
+ROW_GROUPS = frozenset({"THead", "TBody", "TFoot"})
+CELL_ROLES = frozenset({"TD", "TH"})
+MAX_COLSPAN = 200
+
+
+@dataclass(slots=True)
+class TaggedCell:
+    """A TD or TH element with its position in the table and its runs on each page."""
+
+    tag: Tag
+    row: int
+    column: int
+    rowspan: int
+    colspan: int
+    header: bool
+    runs: dict[int, list[Run]]
+
+    @property
+    def extent(self) -> Interval:
+        """The left and right edges of its text."""
+        boxes = [run.box for runs in self.runs.values() for run in runs]
+        return min([box.x0 for box in boxes]), max([box.x1 for box in boxes])
+
+
+def tagged_rows(table: Tag, *, header: bool = False) -> Iterator[tuple[list[Tag], bool]]:
+    """The cells of each row that has any, and whether the row is in the table's THead."""
+    for child in table.children:
+        if not isinstance(child, Tag):
+            continue
+        if child.role == "TR":
+            if cells := [one for one in child.children if isinstance(one, Tag) and one.role in CELL_ROLES]:
+                yield cells, header
+        elif child.role in ROW_GROUPS:
+            yield from tagged_rows(child, header=header or child.role == "THead")
+
+
+def read_cells(table: Tag, runs_at: RunsAt) -> list[TaggedCell]:
+    """The cells of a Table element, each in the column where it is printed; empty if none has text."""
+    cells: list[TaggedCell] = []
+    spans = Spans()
+    for number, (row, header) in enumerate(tagged_rows(table)):
+        spans.begin_row()
+        for tag in row:
+            runs: dict[int, list[Run]] = {}
+            for page, mcid in tag.leaves():
+                if found := runs_at(page, mcid):
+                    runs.setdefault(page, []).extend(found)
+            colspan = min(tag.colspan, MAX_COLSPAN)
+            column = spans.place(tag.rowspan, colspan)
+            cells.append(TaggedCell(tag, number, column, tag.rowspan, colspan, header or tag.role == "TH", runs))
+    if not any(cell.runs for cell in cells):
+        return []
+    _align_short_rows(cells)
+    _clear_end_of_row_marks(cells)
+    return cells
+
+
+def by_row(cells: Iterable[TaggedCell]) -> dict[int, list[TaggedCell]]:
+    """The cells of each row."""
+    rows: dict[int, list[TaggedCell]] = defaultdict(list)
+    for cell in cells:
+        rows[cell.row].append(cell)
+    return rows
+
+
+def empty_cells(cells: Iterable[TaggedCell]) -> dict[tuple[int, int], TaggedCell]:
+    """The cells without text that take one column, by row and column."""
+    return {(cell.row, cell.column): cell for cell in cells if not cell.runs and cell.colspan == 1}
+
+
+def _align_short_rows(cells: Sequence[TaggedCell]) -> None:
+    """Move the cells of rows that lack some to the columns where they are printed. A lone one may span the table."""
+    rows = by_row(cells).values()
+    width = max(cell.column + cell.colspan for cell in cells)
+    short = [row for row in rows if row[-1].column + row[-1].colspan < width]
+    if not short or any(cell.rowspan > 1 for cell in cells):
+        return
+    extents = _column_extents(cell for row in rows if len(row) == width for cell in row)
+    for row in short:
+        columns = [_overlapped_columns(cell, extents) for cell in row]
+        if len(row) == 1 and len(columns[0]) > 1:
+            row[0].column, row[0].colspan = 0, width
+        elif all(len(one) == 1 for one in columns) and all(left < right for left, right in pairwise(columns)):
+            for cell, (column,) in zip(row, columns, strict=True):
+                cell.column = column
+
+
+def _clear_end_of_row_marks(cells: Sequence[TaggedCell]) -> None:
+    """Move text out of the extra last cell with which Word tags the end of each row.
+
+    Word puts the second half of a cell that a page break cut there. It goes to the empty cell where it is printed.
+    """
+    last = max(cell.column for cell in cells)
+    filled = [cell for cell in cells if cell.runs and cell.colspan == 1]
+    misplaced = [cell for cell in filled if cell.column == last]
+    if not misplaced or len({page for cell in misplaced for page in cell.runs}) < len(misplaced):
+        return  # more than one on a page make a real column
+    extents = _column_extents(cell for cell in filled if cell.column < last)
+    empty = empty_cells(cells)
+    for cell in misplaced:
+        columns = _overlapped_columns(cell, extents)
+        if len(columns) == 1 and (other := empty.get((cell.row, columns[0]))) is not None:
+            other.column, cell.column = cell.column, other.column
+
+
+def _column_extents(cells: Iterable[TaggedCell]) -> dict[int, Interval]:
+    """The left and right edges of the text in each column."""
+    extents: dict[int, Interval] = {}
+    for cell in cells:
+        if cell.runs:
+            x0, x1 = cell.extent
+            left, right = extents.get(cell.column, (x0, x1))
+            extents[cell.column] = min(x0, left), max(x1, right)
+    return extents
+
+
+def _overlapped_columns(cell: TaggedCell, extents: dict[int, Interval]) -> list[int]:
+    if not cell.runs:
+        return []
+    x0, x1 = cell.extent
+    return [column for column, (left, right) in sorted(extents.items()) if min(x1, right) > max(x0, left)]
