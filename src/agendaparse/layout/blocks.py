@@ -15,6 +15,7 @@ from agendaparse.layout.labels import is_label
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.margins import Margins, baseline_of, size_of
 from agendaparse.layout.paragraphs import Candidate, Paragraph
+from agendaparse.layout.tabbed_prose import join_tabbed_prose
 from agendaparse.layout.tolerances import ALIGNED_PT, MAX_LABEL_GAP_PT, SAME_ROW_EM
 
 
@@ -36,7 +37,7 @@ def blocks_from_lines(lines: Sequence[Line], page: int, column: Sequence[Line] =
     paragraphs: list[Paragraph] = []
     still_open: list[Paragraph] = []
     margins = Margins([*lines, *column] if column else lines)
-    for line in lines:
+    for line in join_tabbed_prose(lines, margins):
         started: list[Paragraph] = []  # on this line
         for candidate in _candidates(line, still_open, margins):
             paragraph = None if candidate.label else continued_paragraph(candidate, still_open, started, margins)

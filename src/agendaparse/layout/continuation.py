@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from agendaparse.document import Segment
+from agendaparse.document import Run, Segment
 from agendaparse.grammar.names.parse import opens_with_person
 from agendaparse.grammar.numbers.labels import DASH_BULLETS
 from agendaparse.grammar.text import join_lines
@@ -21,6 +21,7 @@ from agendaparse.layout.paragraphs import Candidate, Paragraph
 from agendaparse.layout.plain_text import grid_had_room, is_on_grid
 
 MAX_ROW_LABEL_WORDS = 4
+MIN_PROSE_WORDS = 8  # on a line
 
 _FIELD_LABEL = re.compile(r"[A-Z][\w'’/]*(?: [\w'’/()&]+){0,3}:(?: |$)")  # "Wards affected: "
 _ENDS_IN_DASH = re.compile(
@@ -104,14 +105,26 @@ def _has_same_style(line: Candidate, paragraph: Paragraph) -> bool:
 def _emphasis_changes(last: Segment, segment: Segment) -> bool:
     """Whether weight or underlining changes exactly at the line break, which is how headings end."""
     before, after = last.runs[-1], segment.runs[0]
+    if before.style.bold and after.style.bold and _has_one_weight(last) and _has_bold_label(segment):
+        return True  # a title, then "**RESOLVED**: that ..."
     if before.style.bold == after.style.bold:
         changes = before.underlined != after.underlined and not (before.link or after.link)
-        return changes and all(run.underlined == before.underlined for run in last.runs)
+        return changes and all(run.underlined == before.underlined for run in _without_number(last))
     if segment.text[:1].islower() and last.runs[0].style.bold == after.style.bold:
         return False  # a bold word ends a line of the sentence: "... and the **amendment** / received"
     if after.style.bold and last.text.endswith(","):
         return False  # the sentence continues with a name in bold
     return _has_one_weight(last) or _has_one_weight(segment)
+
+
+def _has_bold_label(segment: Segment) -> bool:
+    return not _has_one_weight(segment) and _FIELD_LABEL.match(segment.text) is not None
+
+
+def _without_number(segment: Segment) -> Sequence[Run]:
+    """The runs of a segment after any leading number, which often lacks the underline of its title."""
+    runs = segment.runs
+    return runs[1:] if len(runs) > 1 and is_reference_number(runs[0].text.strip()) else runs
 
 
 def _has_one_weight(segment: Segment) -> bool:
@@ -131,6 +144,8 @@ def _is_aligned(segment: Segment, paragraph: Paragraph, margins: Margins) -> boo
             return _wraps_under_label(segment, paragraph, paragraph.label, margins)
         if _is_indent(shift, segment, paragraph, margins):
             return True
+    elif _same_edge(box.x0, last.x0):  # the third line of a hanging indent
+        return True
     if abs(box.mid_x - last.mid_x) <= limit.CENTRED_PT:
         return True
     right_aligned = abs(box.x1 - last.x1) <= limit.RIGHT_ALIGNED_PT
@@ -240,8 +255,11 @@ def _was_wrapped(line: Candidate, paragraph: Paragraph, margins: Margins) -> boo
     segment, last = line.segment, paragraph.segments[-1]
     if paragraph.next_left is not None and _is_side_heading(segment, paragraph, paragraph.next_left):
         return not _next_word_fits(last, segment, paragraph.next_left - limit.LABEL_COLUMN_GAP_PT)
-    if _is_next_label(line, paragraph) and line.baseline - paragraph.baseline > margins.usual_leading * line.size:
-        return False  # rows are further apart than lines
+    if _is_next_label(line, paragraph):
+        further_apart = line.baseline - paragraph.baseline > margins.usual_leading * line.size  # than lines are
+        changes_case = last.text.isupper() and " " in last.text and not segment.text.isupper()  # "CASE FILE / Held at"
+        if further_apart or changes_case:
+            return False
     if not is_on_grid(segment):
         return _was_wrapped_in_print(line, paragraph, margins)
     if segment.runs[0].style.bold:  # a title was printed in larger type, across the whole page
@@ -315,7 +333,16 @@ def _continues_sentence(last: Segment, segment: Segment, margins: Margins) -> bo
     text = segment.text
     if text[:1].islower() and last.text[-1:] not in ".:;?!" and "@" not in text.split(" ", 1)[0]:
         return True
+    if (last.text.endswith(",") or text[:1] in "‘“") and _is_unfinished_prose(last, margins):
+        return True
     return needs_next_word(last.text)
+
+
+def _is_unfinished_prose(last: Segment, margins: Margins) -> bool:
+    """Whether a line is long, nearly reaches the margin, and ends in a comma or a word in lower case."""
+    *words, final = last.text.split(" ")
+    is_open = final.endswith(",") or (final.isalpha() and final.islower())
+    return is_open and len(words) >= MIN_PROSE_WORDS and last.box.x1 > limit.FULL_LINE_SHARE * margins.right
 
 
 def _next_word_fits(last: Segment, segment: Segment, right: float) -> bool:

@@ -14,7 +14,7 @@ SAME_ROW_EM = 0.4  # blocks whose first baselines are this close start in one ro
 
 # Indents
 MAX_FIRST_LINE_INDENT_PT = 45.0
-MAX_HANGING_INDENT_PT = 24.0
+MAX_HANGING_INDENT_PT = 38.0  # one default tab stop
 MAX_LABEL_INDENT_PT = 60.0  # a hanging indent after a number or bullet
 MAX_RAGGED_LEFT_PT = 60.0  # between the left edges of right-aligned lines
 MAX_LABEL_GAP_PT = 130.0  # from a number or bullet to its text

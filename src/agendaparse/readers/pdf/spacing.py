@@ -21,6 +21,7 @@ from agendaparse.readers.pdf.matrix import Matrix, apply, box_of
 from agendaparse.readers.pdf.textpage import BLANK, REMOVED, TextPage
 
 MIN_SPACE = 0.15  # the narrowest word space; those of common fonts are 0.22 to 0.33
+MIN_DRAWN_SPACE = 0.05  # where the producer is known to have drawn a space
 # After a capital of a substituted font that is narrower than the one it replaces: at the start of a word, and inside.
 MAX_CAPITAL_GAP, MAX_INNER_CAPITAL_GAP = 0.3, 0.2
 OVERHANG = 0.11  # how far the ink of "f" or of an italic letter may reach past its advance
@@ -86,22 +87,7 @@ def resolve_gaps(parts: Sequence[Part], characters: TextPage, upright: Matrix) -
     Runs that continue a word lose the generated space between them and their boxes are made to touch. A run that the
     producer moved to a column, however little the gap before it, gets `starts_column`.
     """
-    joints: list[_Joint] = []
-    columns: list[Part] = []
-    for position, ((last, last_raw, last_start), part) in enumerate(pairwise(parts), 1):
-        run, raw, start = part
-        size, ink_gap = run.style.size, run.box.x0 - last.box.x1
-        if abs(last.baseline - run.baseline) > SAME_BASELINE_PT or run.rotation or last.rotation or size <= 0:
-            continue
-        if ink_gap > COLUMN_GAP * size:
-            columns.append(part)
-        elif -MIN_SPACE * size < ink_gap < MAX_BEARINGS * size and (
-            ink_gap > MIN_SPACE * size or last_raw[-1] in BLANK
-        ):
-            left, right = last_start + len(last_raw.rstrip(BLANK)) - 1, start + len(raw) - len(raw.lstrip(BLANK))
-            if not characters.has_written_space(left + 1, right):
-                width = _advance_gap(last, left, right, characters, upright)
-                joints.append(_Joint(position, width, left == last_start and len(raw.strip(BLANK)) == 1))
+    joints, columns = _find_gaps(parts, characters, upright)
     tracked = set(_letter_spaced(joints, parts))
     for joint in joints:
         before, after = parts[joint.position - 1], parts[joint.position]
@@ -110,6 +96,39 @@ def resolve_gaps(parts: Sequence[Part], characters: TextPage, upright: Matrix) -
             _close_gap(before[0], after[0])
         elif columns and _writes_spaces(before, characters):
             after[0].starts_column = _is_aligned(after, columns, characters, upright)
+
+
+def _find_gaps(parts: Sequence[Part], characters: TextPage, upright: Matrix) -> tuple[list[_Joint], list[Part]]:
+    """The gaps without a written space that may be inside a word, and the parts that start a column."""
+    joints: list[_Joint] = []
+    columns: list[Part] = []
+    after_space = characters.after_space
+    for position, ((last, last_raw, last_start), part) in enumerate(pairwise(parts), 1):
+        run, raw, start = part
+        size = run.style.size
+        if abs(last.baseline - run.baseline) > SAME_BASELINE_PT or run.rotation or last.rotation or size <= 0:
+            continue
+        ink_gap = (run.box.x0 - last.box.x1) / size
+        spaced = last_raw[-1] in BLANK
+        if ink_gap > COLUMN_GAP:
+            columns.append(part)
+        elif start in after_space:
+            if not spaced and ink_gap > -OVERHANG:
+                _restore_space(parts[position - 1], part, characters, upright)
+        elif -MIN_SPACE < ink_gap < MAX_BEARINGS and (spaced or ink_gap > MIN_SPACE):
+            left, right = last_start + len(last_raw.rstrip(BLANK)) - 1, start + len(raw) - len(raw.lstrip(BLANK))
+            if not characters.has_written_space(left + 1, right):
+                width = _advance_gap(last, left, right, characters, upright)
+                joints.append(_Joint(position, width, left == last_start and len(raw.strip(BLANK)) == 1))
+    return joints, columns
+
+
+def _restore_space(before: Part, after: Part, characters: TextPage, upright: Matrix) -> None:
+    """Put back a narrow space that was a text object of its own: PDFium drops it, and sees no gap to replace it."""
+    (last, last_raw, last_start), (_, raw, start) = before, after
+    gap = _advance_gap(last, last_start + len(last_raw) - 1, start, characters, upright)
+    if raw[0] not in BLANK and gap > MIN_DRAWN_SPACE:
+        last.text += " "
 
 
 def _advance_gap(run: Run, left: int, right: int, characters: TextPage, upright: Matrix) -> float:

@@ -1,0 +1,50 @@
+"""Recognise a tab inside a paragraph, which would otherwise be taken for the gap between two columns.
+
+    RESOLVED:      to write to the county council about the state of
+    the footpath beside the school.
+
+The text after the tab runs to the margin and wraps to the left edge. The text of a column would wrap under itself.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.document import Line, Segment
+from agendaparse.layout.breaks import had_room
+from agendaparse.layout.labels import is_label, is_reference_number
+from agendaparse.layout.margins import Margins, baseline_of, size_of
+from agendaparse.layout.plain_text import is_on_grid
+from agendaparse.layout.tolerances import ALIGNED_PT
+
+MIN_WORDS = 5  # after the tab
+
+
+def join_tabbed_prose(lines: Sequence[Line], margins: Margins) -> list[Line]:
+    """The lines, with the two segments of each tabbed line of prose made one."""
+    joined = list(lines)
+    for index, line in enumerate(lines[:-1]):
+        if len(line.segments) != 2:
+            continue
+        if _is_justified_list(line, margins) or _wraps_to_left_edge(line, lines[index + 1], margins):
+            joined[index] = Line(line.page, [Segment(line.text, line.box, list(line.runs))])
+    return joined
+
+
+def _is_justified_list(line: Line, margins: Margins) -> bool:
+    """Whether the gap in a full line is a space between names that justification widened."""
+    return all(segment.text.endswith(",") for segment in line.segments) and line.box.x1 > margins.right - ALIGNED_PT
+
+
+def _wraps_to_left_edge(line: Line, next_line: Line, margins: Margins) -> bool:
+    before, after = line.segments
+    below = next_line.segments[0]
+    if len(next_line.segments) > 1 or not below.text[:1].islower() or abs(below.box.x0 - before.box.x0) > ALIGNED_PT:
+        return False
+    if is_on_grid(before) or is_label(before.text) or is_reference_number(before.text):
+        return False
+    is_next_line = baseline_of(below) - baseline_of(after) <= margins.max_leading * size_of(below)
+    is_unfinished = after.text.count(" ") + 1 >= MIN_WORDS and after.text[-1] not in ".:;?!"
+    # A short line in lower case may be the rest of a label ("Portfolio / holder"), unless the label is mid-sentence.
+    is_prose = below.box.x1 > after.box.x0 or before.text[:1].islower()
+    return is_next_line and is_unfinished and is_prose and not had_room(after, below, margins.right)
