@@ -51,7 +51,7 @@ def test_version() -> None:
 
 
 @pytest.mark.parametrize("command", ["parse", "sections", "inspect", "review", "score", "schema", "explain"])
-def test_help_teaches(command: str) -> None:
+def test_help_has_examples(command: str) -> None:
     result = run(command, "--help")
     assert result.exit_code == 0
     assert f"  agendaparse {command}" in result.stdout  # an example to copy
@@ -70,7 +70,7 @@ def test_parse_from_standard_input() -> None:
     assert json.loads(result.stdout)["source"]["page_count"] == 16
 
 
-def test_several_files_are_lines(tmp_path: Path) -> None:
+def test_several_files_give_json_lines(tmp_path: Path) -> None:
     result = run("parse", PACK, PACK, "--pages", "1-2")
     assert [json.loads(line)["source"]["page_count"] for line in result.stdout.splitlines()] == [16, 16]
     assert run("parse", PACK, PACK, "--format", "json").exit_code == 2
@@ -85,7 +85,7 @@ def test_a_failing_file_does_not_stop_the_others(bad: Path, locked: Path) -> Non
         assert part in result.stderr
 
 
-def test_a_defect_in_one_file_does_not_stop_the_others(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_bug_in_one_file_does_not_stop_the_others(monkeypatch: pytest.MonkeyPatch) -> None:
     calls = []
 
     def broken(source: object, **options: object) -> object:
@@ -177,7 +177,7 @@ def test_inspect_draws_a_page(tmp_path: Path) -> None:
     assert (0xC0, 0x26, 0xD3) in {colour for _, colour in colours}  # the stamp's box
 
 
-def test_inspect_says_what_it_read() -> None:
+def test_inspect_prints_the_blocks() -> None:
     result = run("inspect", PACK, "--page", 3, "--text")
     assert result.exit_code == 0
     assert "Page 1" in result.stdout
@@ -208,7 +208,7 @@ RESOLVED: That the clock be repaired.
     ("command", "options"),
     [("parse", ()), ("sections", ("--json",)), ("inspect", ("--text",)), ("export", ("--to", "sqlite"))],
 )
-def test_every_command_that_reads_a_file_takes_its_form(
+def test_every_command_that_parses_takes_an_input_format(
     command: str, options: tuple[str, ...], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
@@ -220,7 +220,7 @@ def test_every_command_that_reads_a_file_takes_its_form(
     assert run(command, note, *options, "--as", "parchment").exit_code == 2
 
 
-def test_inspect_shows_all_of_a_form_without_pages(tmp_path: Path) -> None:
+def test_inspect_prints_a_whole_document_without_pages(tmp_path: Path) -> None:
     note = tmp_path / "note.md"
     note.write_text(TEXT)
     shown = run("inspect", note, "--text").stdout

@@ -19,7 +19,7 @@ from typer.testing import CliRunner, Result
 
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.cli import app
-from agendaparse.display.console import harmless, render_text
+from agendaparse.display.console import escape_controls, render_text
 from tests.archive import small
 
 NOTE = """# {name} Parish Council
@@ -183,8 +183,8 @@ def test_nothing_steers_a_terminal(tmp_path: Path, monkeypatch: pytest.MonkeyPat
 
 def test_what_is_escaped_is_the_same_json() -> None:
     text = json.dumps({"a": f"ö\n{STEERING}"}, ensure_ascii=False)
-    assert json.loads(harmless(text)) == json.loads(text)
-    assert harmless("a\tb\nc – 😀") == "a\tb\nc – 😀"
+    assert json.loads(escape_controls(text)) == json.loads(text)
+    assert escape_controls("a\tb\nc – 😀") == "a\tb\nc – 😀"
     assert render_text(lambda console: console.print("a\x1b[2Jb", markup=False), terminal=False) == "a\\u001b[2Jb\n"
 
 

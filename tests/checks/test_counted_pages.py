@@ -1,4 +1,4 @@
-"""Pages that count themselves tell when one of them is missing, bound twice or out of its place."""
+"""Page numbers such as "2 of 3" show when a page is missing, repeated or out of order."""
 
 from __future__ import annotations
 
@@ -13,42 +13,42 @@ from agendaparse.split import Paper
 BOX = Box(0, 0, 10, 10)
 
 
-def said(*feet: str) -> list[str]:
-    """What is told of pages with these feet; a foot behind a stroke belongs to another text."""
+def faults(*footers: str) -> list[str]:
+    """The faults reported for pages with these footers. Text after a slash makes the page differ."""
     pages = []
-    for number, foot in enumerate(feet, 1):
-        foot, _, other = foot.partition("/")
-        furniture = [Furniture("page_number", foot, number, BOX, 0)] if foot else []
-        text = f"Text of {foot}{other}"
+    for number, footer in enumerate(footers, 1):
+        footer, _, other = footer.partition("/")
+        furniture = [Furniture("page_number", footer, number, BOX, 0)] if footer else []
+        text = f"Text of {footer}{other}"
         pages.append(PageLayout(number, 595, 842, items=[Block("paragraph", text)], furniture=furniture))
     ctx = Context()
     check_counted_pages([Paper("report", None, None, pages)], ctx)
     assert all(d.code == "pages-out-of-count" for d in ctx.diagnostics)
-    return [d.message.partition(", but ")[2] for d in ctx.diagnostics]
+    return [d.message.partition(", but ")[2].removesuffix(".") for d in ctx.diagnostics]
 
 
 @pytest.mark.parametrize(
-    ("feet", "told"),
+    ("footers", "expected"),
     [
         (["1 of 3", "2 of 3", "3 of 3"], []),
         (["1 of 3", "3 of 3"], ["page 2 is missing"]),
         (["Page 1 of 4", "Page 4 of 4", "Page 3 of 4"], ["page 2 is missing and some are out of order"]),
-        (["1 of 3", "2 of 3", "2 of 3", "3 of 3"], ["page 2 is bound twice"]),
+        (["1 of 3", "2 of 3", "2 of 3", "3 of 3"], ["page 2 is repeated"]),
         (["1 of 3", "2 of 3"], ["page 3 is missing"]),
         (["1 of 5", "4 of 5", "5 of 5"], ["pages 2, 3 are missing"]),
         (["1 of 2", "2 of 2", "1 of 2/b", "2 of 2/b"], []),  # two documents as long as each other
-        (["1 of 3", "", "3 of 3"], []),  # a page without a foot
+        (["1 of 3", "", "3 of 3"], []),  # a page without a footer
         (["1 of 3", "2 of 3", ""], []),
         (["", "2 of 3", "3 of 3"], []),  # an unnumbered first page
         (["2 of 3", "3 of 3"], ["page 1 is missing"]),
         (["5 of 60", "6 of 60"], []),  # an extract
-        (["1 of 3/a", "1 of 3/b", "1 of 3/c"], []),  # a foot that does not count
+        (["1 of 3/a", "1 of 3/b", "1 of 3/c"], []),  # a footer that does not count
         (["1 of 1/a", "1 of 1/b"], []),
         (["", "3", "4"], []),
     ],
 )
-def test_what_the_feet_show(feet: list[str], told: list[str]) -> None:
-    assert said(*feet) == told
+def test_page_number_faults(footers: list[str], expected: list[str]) -> None:
+    assert faults(*footers) == expected
 
 
 @pytest.mark.parametrize(
@@ -56,5 +56,5 @@ def test_what_the_feet_show(feet: list[str], told: list[str]) -> None:
     [("Planning Committee, Page 2 of 14", (2, 14)), ("3 of 3", (3, 3)), ("Tudalen 2 o 5", (2, 5)), ("4 of 3", None),
      ("0 of 3", None), ("Page 3", None), ("A1 of A3", None), ("² of 3", None)],
 )  # fmt: skip
-def test_feet(text: str, pages: tuple[int, int] | None) -> None:
+def test_counted_page(text: str, pages: tuple[int, int] | None) -> None:
     assert counted_page(text) == pages

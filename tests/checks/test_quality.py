@@ -1,9 +1,14 @@
 """The review flag: quiet on a paper that is parsed well, raised with a reason on one that is not."""
 
+from functools import partial
+
 import pytest
 
 import agendaparse
 from agendaparse.checks.quality import with_quality
+from agendaparse.corrections import Change, correct
+from agendaparse.display.console import render_text
+from agendaparse.display.summary import print_summary
 from agendaparse.models import AgendaPack, Diagnostic, Section, Source, Where
 from tests.conftest import FIXTURES, ROOT
 from tests.corpus import parsed
@@ -22,6 +27,7 @@ It was proposed by Councillor Cole and seconded by Councillor Dunn.
 
 RESOLVED that a lime be planted.
 """
+UNDATED = MINUTES.replace(" held on 4 June 2031", "")
 
 
 def reasons(text):
@@ -76,3 +82,24 @@ def test_every_section_of_a_pack_is_assessed():
     pack = parsed(FIXTURES / "packs" / "brackenshire-scrutiny" / "pack.pdf")
     assert all(section.quality is not None for section in pack.sections)
     assert {section.quality.coverage for section in pack.sections if section.kind in ("blank", "appendix")} == {None}
+
+
+def test_the_summary_and_the_notebook_view_show_the_flag():
+    for text, line in ((MINUTES, "No review needed"), (UNDATED, "Needs review: field-missing")):
+        pack = agendaparse.parse(text.encode(), form="markdown")
+        assert f"{line} · coverage " in pack._repr_html_()
+        assert f"{line} · coverage " in render_text(partial(print_summary, pack), terminal=False)
+
+
+def test_a_correction_clears_the_warning_that_it_resolves():
+    pack = agendaparse.parse(UNDATED.encode(), form="markdown")
+    record = {"committee": pack.minutes[0].committee}
+    corrected = correct(pack, [Change(action="correct", path="minutes[0].date", value="2031-06-04", record=record)])
+    assert (pack.quality.needs_review, corrected.quality.needs_review) == (True, False)
+    assert not corrected.sections[0].quality.needs_review
+
+
+def test_a_correction_that_cannot_be_applied_needs_review():
+    pack = agendaparse.parse(MINUTES.encode(), form="markdown")
+    corrected = correct(pack, [Change(action="correct", path="reports[0].title", value="Trees")])
+    assert corrected.quality.reasons == ("correction-unplaced",)

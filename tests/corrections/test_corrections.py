@@ -53,7 +53,7 @@ def codes(found: AgendaPack) -> list[str]:
     return [diagnostic.code for diagnostic in found.diagnostics]
 
 
-def test_a_field_is_corrected_and_what_was_read_is_kept() -> None:
+def test_a_correction_keeps_the_parsed_value() -> None:
     found = correct(pack("Ann Hale"), [JUNE])
     assert found.minutes[0].decisions()[0].text == JUNE.value
     (mark,) = found.corrections
@@ -68,13 +68,13 @@ def test_a_field_is_corrected_and_what_was_read_is_kept() -> None:
         ("That the pond be cleaned in Ma", "correction-outdated", JUNE.value),
     ],
 )
-def test_a_newer_reading_is_told(decided: str, code: str, text: str) -> None:
+def test_a_changed_parse_is_reported(decided: str, code: str, text: str) -> None:
     found = correct(pack("Ann Hale", decided=decided), [JUNE])
     assert codes(found) == [code]
     assert found.minutes[0].decisions()[0].text == text
 
 
-def test_a_record_is_found_where_it_stands_now() -> None:
+def test_a_moved_record_is_found() -> None:
     tom = {"person": {"name": "Tom Reed"}, "status": "present"}
     changes = [
         change(
@@ -90,7 +90,7 @@ def test_a_record_is_found_where_it_stands_now() -> None:
     assert "Ann Hale" in str(found.corrections[1].read)
 
 
-def test_one_that_is_no_longer_read_strikes_nobody_else() -> None:
+def test_deleting_a_record_that_is_gone_deletes_no_other() -> None:
     gone = change("strike", "minutes[0].attendance[0]", record={"person": {"name": "A Hale"}, "status": "present"})
     found = correct(pack("T Hale"), [gone])
     assert len(found.minutes[0].attendance) == 1
@@ -119,7 +119,7 @@ def test_a_record_is_added_once_and_in_printed_order() -> None:
     assert codes(correct(found, [added])) == ["correction-agreed"]
 
 
-def test_what_does_not_fit_is_said() -> None:
+def test_an_invalid_value_is_an_error() -> None:
     lost = change("correct", "minutes[0].items[0].colour", value="red", record={"number": "1", "title": "The pond"})
     assert codes(correct(pack("Ann Hale"), [lost])) == ["correction-unplaced"]
     wrong = change("correct", "minutes[0].date", value="soon", record={"committee": "Pond Committee"})
@@ -127,7 +127,7 @@ def test_what_does_not_fit_is_said() -> None:
         correct(pack("Ann Hale"), [wrong])
 
 
-def test_the_paper_is_known_by_its_content(tmp_path: Path) -> None:
+def test_the_paper_is_identified_by_its_hash(tmp_path: Path) -> None:
     read = agendaparse.parse(PAPER)
     title = read.agenda[1].title
     saved = {
@@ -146,7 +146,7 @@ def test_the_paper_is_known_by_its_content(tmp_path: Path) -> None:
         agendaparse.parse(PAPER, corrections=tmp_path)
 
 
-def test_a_person_is_known_by_what_the_correction_tells_of_them() -> None:
+def test_a_person_is_matched_by_the_saved_fields() -> None:
     seen = {
         "read": {"name": "Ann Hall"},
         "value": {"name": "Ann Hale", "office": None, "post_nominals": [], "where": []},
@@ -179,7 +179,7 @@ def test_a_count_of_votes_and_a_whole_vote_are_corrected() -> None:
     assert codes(correct(found, changes)) == ["correction-agreed"] * 2
 
 
-def test_files_of_one_paper_are_taken_together(tmp_path: Path) -> None:
+def test_files_for_one_paper_are_merged(tmp_path: Path) -> None:
     bench = {"text": "That a bench be bought.", "kind": "resolved"}
     known = {"number": "1", "title": "The pond"}
     added = change("add", "minutes[0].items[0].resolutions", value=bench, record=known)
@@ -217,6 +217,6 @@ def test_the_commands_apply_and_score(tmp_path: Path) -> None:
     parsed = CliRunner().invoke(app, ["parse", str(paper), "--corrections", str(saved)])
     assert json.loads(parsed.stdout)["agenda"][1]["title"] == "The duck pond"
     scored = CliRunner().invoke(app, ["score", str(paper), str(saved)]).stdout.splitlines()
-    assert [line.split()[0] for line in scored] == ["wrong", "read", "right", "1"]
+    assert [line.split()[0] for line in scored] == ["wrong", "parsed", "right", "1"]
     (tmp_path / "other.txt").write_bytes(PAPER + b"3. Close\n")
     assert CliRunner().invoke(app, ["score", str(tmp_path / "other.txt"), str(saved)]).exit_code == 2

@@ -1,4 +1,4 @@
-"""Rated tables to show and to draw."""
+"""RAG tables for the display and plot tests."""
 
 from __future__ import annotations
 

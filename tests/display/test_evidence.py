@@ -8,7 +8,7 @@ import numpy as np
 import pytest
 
 import agendaparse
-from agendaparse.display.evidence import MARGIN, MARKER
+from agendaparse.display.evidence import HIGHLIGHT, MARGIN
 from agendaparse.display.picture import SCALE
 from agendaparse.errors import UsageError
 from agendaparse.models import Person
@@ -24,14 +24,14 @@ PACK = FIXTURES / "packs/brackenshire-scrutiny/pack.pdf"
 pytest.importorskip("PIL")
 
 
-def test_the_place_is_marked_and_nothing_else() -> None:
+def test_only_the_cited_box_is_highlighted() -> None:
     row = parsed(PACK).rag_tables[0].rows[0]
     (place,) = row.where
     assert place.bbox is not None
     x0, top, x1, bottom = (edge * SCALE for edge in place.bbox)
     picture = agendaparse.show_evidence(PACK, row)
     assert picture.height == pytest.approx(bottom - top + 2 * MARGIN * SCALE, abs=2)
-    places = np.argwhere((np.asarray(picture) == MARKER).all(axis=2))
+    places = np.argwhere((np.asarray(picture) == HIGHLIGHT).all(axis=2))
     (high, left), (_, right) = places.min(axis=0), places.max(axis=0)
     assert (left, high, right) == pytest.approx((x0, MARGIN * SCALE, x1), abs=5)
 
@@ -43,13 +43,13 @@ def test_a_record_over_two_pages_gives_two_strips() -> None:
     assert whole.height == sum(part.height for part in parts)
 
 
-def test_what_has_no_place_says_so(tmp_path: Path) -> None:
+def test_a_record_without_a_position_is_an_error(tmp_path: Path) -> None:
     with pytest.raises(UsageError, match="no place") as caught:
         agendaparse.show_evidence(PACK, Person(name="Nobody"))
     assert "parsed from" in caught.value.remedy
 
 
-def test_what_an_archive_gives_is_proved_from_its_own_files(tmp_path: Path) -> None:
+def test_archive_results_are_shown_from_their_own_files(tmp_path: Path) -> None:
     pytest.importorskip("pyarrow")
     from agendaparse.batch import run_batch
     from agendaparse.batch.progress import Progress
@@ -70,7 +70,7 @@ def test_what_an_archive_gives_is_proved_from_its_own_files(tmp_path: Path) -> N
 
 
 @pytest.mark.skipif(availability.ocr_missing() is not None, reason="there is no OCR")
-def test_a_scan_that_was_turned_is_marked_where_it_was_read() -> None:
+def test_a_rotated_scan_is_highlighted_in_the_right_position() -> None:
     data = scanned(stored(load("westmere-forward-plan"), "forward-plan-untagged.pdf").read_bytes(), stamp=False)
     entry = agendaparse.parse(data, pages=range(1, 2)).work_plans[0].entries[0]
     picture = np.asarray(agendaparse.show_evidence(data, entry)).astype(int)

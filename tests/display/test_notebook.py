@@ -42,7 +42,7 @@ def test_each_part_shows_itself_unfolded(pack: AgendaPack) -> None:
         assert '<details open="open">' in (shown(part) or "")
 
 
-def test_what_is_small_keeps_its_repr(pack: AgendaPack) -> None:
+def test_small_records_keep_their_repr(pack: AgendaPack) -> None:
     assert shown(pack.agenda[0]) is None
 
 

@@ -7,7 +7,7 @@ import io
 
 from rich.console import Console
 
-from agendaparse.display.parts import Mark, Part, part_of
+from agendaparse.display.parts import Part, StatusCell, part_of
 from agendaparse.display.summary import print_part
 from agendaparse.models import WorkPlan, WorkPlanEntry
 from agendaparse.models.common import Model
@@ -45,7 +45,7 @@ def printed(record: Model, *, colour: bool = False) -> str:
     return out.getvalue()
 
 
-def test_minutes_tell_who_came_and_what_was_done() -> None:
+def test_minutes_show_attendance_and_decisions() -> None:
     about, items = part(minutes_of(MINUTES)).grids
     assert dict(about.rows) == {
         "When": "Monday 3 March 2031, 19:00 to 21:14",
@@ -64,9 +64,9 @@ def test_minutes_tell_who_came_and_what_was_done() -> None:
     ]
 
 
-def test_a_rated_table_is_summed_up_in_words_and_colours() -> None:
+def test_a_rag_table_is_summarised_in_words_and_colours() -> None:
     counts, rows = part(TABLES[1]).grids
-    said = [mark.text for mark in counts.rows[0] if isinstance(mark, Mark)]
+    said = [mark.text for mark in counts.rows[0] if isinstance(mark, StatusCell)]
     assert said == ["1 red", "4 amber", "12 green", "2 complete", "1 not started", "1 missing", "1 not found"]
     assert len(rows.rows) == 22
     assert "2 amber" in printed(TABLES[0])

@@ -1,4 +1,4 @@
-"""The review in a real browser: facts show their places, places show their facts, and markup stays text."""
+"""The review page in a real browser: linking facts and sources, corrections, and escaping of markup."""
 
 from __future__ import annotations
 
@@ -19,10 +19,11 @@ from typer.testing import CliRunner
 import agendaparse
 from agendaparse.api import gather
 from agendaparse.cli import app
-from agendaparse.display.review.pages import pictures, read_pages
+from agendaparse.display.review.pages import page_blocks, page_images
 from agendaparse.document import Page
 from agendaparse.layout import lay_out
 from agendaparse.readers import open_source, read
+from tests.checks.test_quality import UNDATED
 from tests.conftest import FIXTURES
 from tests.display.browser import chromium
 
@@ -63,11 +64,11 @@ def test_nothing_is_loaded_from_elsewhere(page: Path) -> None:
     assert not re.search(r"<(?:link|iframe|script[^>]* src)", text)
 
 
-def test_a_fact_marks_its_place_and_a_place_shows_its_facts(browser: Any, page: Path) -> None:
+def test_a_fact_highlights_its_source_and_a_click_shows_its_facts(browser: Any, page: Path) -> None:
     browser.get(page.as_uri())
     fact(browser, "meeting.venue").click()
     (mark,) = marks(browser)
-    sheet = browser.find_element("css selector", '.sheet[data-page="1"]')
+    sheet = browser.find_element("css selector", '.page[data-page="1"]')
     assert sheet.size["height"] > 5 * mark.size["height"] > 0
     place = mark.rect
     browser.find_element("css selector", "#groups [data-path='agenda'] > summary").click()  # folds it
@@ -77,12 +78,22 @@ def test_a_fact_marks_its_place_and_a_place_shows_its_facts(browser: Any, page: 
     assert [entry for entry in browser.get_log("browser") if entry["level"] == "SEVERE"] == []
 
 
-def test_the_one_record_of_a_paper_is_unfolded(browser: Any, tmp_path: Path) -> None:
+def test_a_single_record_is_expanded(browser: Any, tmp_path: Path) -> None:
     lone = tmp_path / "lone.html"
     text = b"# Wickmere Parish Council\n\nMinutes, 9 March 2032\n\nPresent: Cllrs Orla Brack, Ida Hale\n\n1. Apologies"
     lone.write_text(agendaparse.review(text, form="markdown"), "utf-8")
     browser.get(lone.as_uri())
     assert fact(browser, "minutes[0].date").is_displayed()
+
+
+def test_the_reason_for_review_leads_to_its_diagnostic(browser: Any, tmp_path: Path) -> None:
+    path = tmp_path / "review.html"
+    path.write_text(agendaparse.review(UNDATED.encode(), form="markdown"), "utf-8")
+    browser.get(path.as_uri())
+    banner = browser.find_element("id", "quality")
+    assert banner.text.startswith("Needs review: field-missing · coverage ")
+    banner.click()
+    assert "Not found in the minutes: date." in browser.find_element("css selector", ".selected").text
 
 
 def test_a_column_label_is_not_broken_inside_a_word(browser: Any, page: Path) -> None:
@@ -130,7 +141,7 @@ def test_what_is_corrected_in_the_page_is_saved_and_applied(browser: Any, page: 
     later.write_text(agendaparse.review(PACK, corrections=saved), "utf-8")
     browser.get(later.as_uri())
     assert browser.find_element("id", "save").text == "Save 3 corrections"
-    again = browser.execute_script("return saved()")["changes"]
+    again = browser.execute_script("return correctionsFile()")["changes"]
     assert again == json.loads(saved.read_text("utf-8"))["changes"]
 
 
@@ -153,7 +164,7 @@ def test_markup_in_a_document_stays_text(browser: Any, tmp_path: Path) -> None:
     assert browser.title == "Fernleigh Parish Council · 3 March 2031 · <i>paper.txt · review"
     assert "<b>Bins & Roads</b>" in browser.find_element("id", "pages").text
     assert "<b>Bins & Roads</b>" in fact(browser, "agenda[1]").text
-    assert browser.find_elements("css selector", "img, b, header i:not(.lost)") == []
+    assert browser.find_elements("css selector", "img, b, header i:not(.unclaimed)") == []
 
 
 def test_a_fact_is_quoted_with_its_source(browser: Any, page: Path) -> None:
@@ -168,10 +179,10 @@ def test_a_fact_is_quoted_with_its_source(browser: Any, page: Path) -> None:
     pack = agendaparse.parse(PACK)
     quoted = find.get_attribute("value")
     assert quoted.startswith(f"“{pack.agenda[1].title}” ({pack.meeting.committee}, ")
-    assert quoted.endswith("pack.pdf, sheet 1)")
+    assert quoted.endswith("pack.pdf, PDF page 1)")
 
 
-def test_an_address_leads_to_a_fact(browser: Any, page: Path) -> None:
+def test_a_url_fragment_selects_a_fact(browser: Any, page: Path) -> None:
     browser.get("about:blank")
     browser.get(f"{page.as_uri()}#minutes[0].items[3].resolutions[0]")
     assert "selected" in fact(browser, "minutes[0].items[3].resolutions[0]").get_attribute("class")
@@ -181,7 +192,7 @@ def test_an_address_leads_to_a_fact(browser: Any, page: Path) -> None:
     assert marks(browser) == []
 
 
-def test_keys_lead_from_fact_to_fact(browser: Any, page: Path) -> None:
+def test_arrow_keys_move_between_facts(browser: Any, page: Path) -> None:
     from selenium.webdriver import Keys
 
     browser.get(page.as_uri())
@@ -196,7 +207,7 @@ def test_keys_lead_from_fact_to_fact(browser: Any, page: Path) -> None:
     assert len(marks(browser)) == 1
 
 
-def test_both_halves_are_seen_on_a_phone(browser: Any, page: Path) -> None:
+def test_both_panes_are_visible_on_a_phone(browser: Any, page: Path) -> None:
     wide = browser.get_window_size()
     browser.set_window_size(500, 900)
     try:
@@ -210,11 +221,11 @@ def test_both_halves_are_seen_on_a_phone(browser: Any, page: Path) -> None:
         browser.set_window_size(wide["width"], wide["height"])
 
 
-def test_a_form_without_pages_shows_its_text(browser: Any, tmp_path: Path) -> None:
+def test_a_format_without_pages_shows_its_text(browser: Any, tmp_path: Path) -> None:
     path = tmp_path / "review.html"
     path.write_text(agendaparse.review(FIXTURES / "forms/pages/attendance.html"), "utf-8")
     browser.get(path.as_uri())
-    browser.find_element("css selector", "p.held:nth-of-type(8)").click()
+    browser.find_element("css selector", "p.claimed:nth-of-type(8)").click()
     person = browser.find_element("css selector", ".selected .first").text
     assert person in browser.find_element("css selector", "p.mark").text
 
@@ -225,7 +236,7 @@ def test_a_pack_in_parts_is_one_page(browser: Any, tmp_path: Path) -> None:
     arguments = ["review", *(str(FIXTURES / "packs" / part) for part in parts), "-o", str(path)]
     assert CliRunner().invoke(app, arguments).exit_code == 0
     browser.get(f"{path.as_uri()}#reports[0].title")
-    sheets = browser.find_elements("css selector", ".sheet")
+    sheets = browser.find_elements("css selector", ".page")
     mark = marks(browser)[0]
     assert mark.find_element("xpath", "..") == next(
         sheet for sheet in sheets if sheet.get_dom_attribute("data-page") == "2"
@@ -241,11 +252,11 @@ def test_three_hundred_pages_are_drawn_as_they_come_into_view(browser: Any, tmp_
     path = tmp_path / "review.html"
     path.write_text(agendaparse.review(tmp_path / "long.pdf", pack=agendaparse.parse(PACK)), "utf-8")
     browser.get(path.as_uri())
-    drawn = "return document.querySelectorAll('.sheet img').length"
-    assert len(browser.find_elements("css selector", ".sheet")) == 300
+    drawn = "return document.querySelectorAll('.page img').length"
+    assert len(browser.find_elements("css selector", ".page")) == 300
     assert 0 < browser.execute_script(drawn) < 10
-    browser.execute_script("SHEETS.get(290).scrollIntoView()")
-    wait_for(lambda: browser.execute_script("return SHEETS.get(290).querySelector('img') !== null"))
+    browser.execute_script("PAGE_VIEWS.get(290).scrollIntoView()")
+    wait_for(lambda: browser.execute_script("return PAGE_VIEWS.get(290).querySelector('img') !== null"))
     assert browser.execute_script(drawn) < 10
 
 
@@ -255,15 +266,15 @@ def test_a_page_is_drawn_the_way_it_was_read() -> None:
         pdf.add_blank_page(page_size=(14400, 7200))
         pdf.save(file := io.BytesIO())
     pages = [Page(1, 595, 842, ocr_rotation=90), Page(2, 14400, 7200)]
-    drawn = dict(pictures(open_source(file.getvalue()), None, pages))
+    drawn = dict(page_images(open_source(file.getvalue()), None, pages))
     sizes = [Image.open(io.BytesIO(b64decode(drawn[number].partition(",")[2]))).size for number in (1, 2)]
     assert sizes == [(893, 1263), (2000, 1000)]
 
 
 def test_only_what_no_field_holds_is_shaded() -> None:
     laid = lay_out(read(PACK))
-    passages = [passage for page in read_pages(laid, gather(laid)) for passage in page["passages"]]
-    lost = {text for _, text, state in passages if state == "lost"}
+    passages = [passage for page in page_blocks(laid, gather(laid)) for passage in page["blocks"]]
+    lost = {text for _, text, state in passages if state == "unclaimed"}
     assert "(The public may attend while these items are considered)" in lost
     assert not lost & {"Membership:", "Pages", "(Pages 1 - 2)", "Answer", "THE MEETING WAS CONCLUDED AT 8.47 PM"}
     assert not any("ready for floods" in text for text in lost)

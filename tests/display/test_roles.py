@@ -1,4 +1,4 @@
-"""What `inspect --roles` tells of the blocks of a page."""
+"""The output of `inspect --roles` and `inspect --block`."""
 
 from __future__ import annotations
 
@@ -35,18 +35,18 @@ def test_each_block_has_the_fields_that_hold_it(roles: Roles) -> None:
     assert found["Agenda"].fields == []
 
 
-def test_headings_of_minutes_say_what_made_them_one(roles: Roles) -> None:
+def test_item_headings_give_their_reason(roles: Roles) -> None:
     text = roles.text(3)
-    assert text.startswith("sheet 3 to 4: minutes; its words say so to ")
+    assert text.startswith("PDF pages 3 to 4: minutes, probability ")
     assert (
         "item heading     6. Declarations of Interest\n      why   set apart (underlined); numbered 6 after 5" in text
     )
 
 
-def test_one_block_tells_all_by_its_words_or_number(roles: Roles) -> None:
+def test_a_block_is_explained_by_its_words_or_number(roles: Roles) -> None:
     told = roles.explain(None, "declarations of interest")
     assert "agenda[2].title" in told
-    assert "also      11 of page 3" in told
+    assert "also in   11 on PDF page 3" in told
     assert "minutes[0].items[1].title" in roles.explain(3, "11")
     assert "THE MEETING WAS CONCLUDED AT 8.47 PM" in roles.explain(None, "minutes[0].concluded")
     for page, wanted in ((3, "99"), (None, "no such words"), (3, "0")):
@@ -55,7 +55,7 @@ def test_one_block_tells_all_by_its_words_or_number(roles: Roles) -> None:
 
 
 def test_the_command_prints_and_draws(tmp_path: Path) -> None:
-    assert "label of attendance (apologies)" in inspect(PACK, "--block", "apologies for absence", "-p", 1).stdout
+    assert "attendance label (apologies)" in inspect(PACK, "--block", "apologies for absence", "-p", 1).stdout
     pytest.importorskip("PIL")
     assert inspect(PACK, "--roles", "-p", 3, "-o", tmp_path / "page.png").exit_code == 0
     assert (tmp_path / "page.png").stat().st_size > 10_000

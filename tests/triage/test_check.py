@@ -9,10 +9,8 @@ from typer.testing import CliRunner
 
 import agendaparse
 from agendaparse.cli import app
-from tests.checks.test_quality import MINUTES
+from tests.checks.test_quality import MINUTES, UNDATED
 from tests.conftest import ROOT
-
-UNDATED = MINUTES.replace(" held on 4 June 2031", "")
 
 
 def run(*arguments):

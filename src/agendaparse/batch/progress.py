@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Self, TextIO
 
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.batch.jobs import Outcome
-from agendaparse.display.console import harmless
+from agendaparse.display.console import escape_controls
 
 if TYPE_CHECKING:
     from rich.progress import Progress as Bar
@@ -101,7 +101,7 @@ class Lines(Progress):
 
     def note(self, text: str) -> None:
         """Write a line."""
-        print(f"{time.strftime('%H:%M:%S')} {harmless(text)}", file=self._stream, flush=True)
+        print(f"{time.strftime('%H:%M:%S')} {escape_controls(text)}", file=self._stream, flush=True)
 
     def show(self) -> None:
         """Write a progress line if one is due."""
@@ -143,7 +143,7 @@ class Terminal(Progress):
 
     def note(self, text: str) -> None:
         """Print a line above the bar."""
-        self._console.print(harmless(text), markup=False, soft_wrap=True)
+        self._console.print(escape_controls(text), markup=False, soft_wrap=True)
 
     def show(self) -> None:
         """Move the bar."""

@@ -33,6 +33,20 @@ def with_quality(pack: AgendaPack, coverages: Sequence[Coverage] = ()) -> Agenda
     return pack.model_copy(update={"sections": sections, "quality": assess(serious, total.share)})
 
 
+def reassessed(pack: AgendaPack) -> AgendaPack:
+    """Return the pack with its flags and reasons updated for changed diagnostics. Coverage stays the same."""
+    if pack.quality is None:
+        return pack
+    serious = warnings_in(pack.diagnostics)
+    sections = tuple(
+        section.model_copy(update={"quality": assess(_concerning(section, serious), section.quality.coverage)})
+        if section.quality
+        else section
+        for section in pack.sections
+    )
+    return pack.model_copy(update={"sections": sections, "quality": assess(serious, pack.quality.coverage)})
+
+
 def merged_quality(pack: AgendaPack) -> Quality:
     """Assess a pack merged from several files. Its coverage is that of its sections, weighted by their length."""
     shares = ((section.quality.coverage, section) for section in pack.sections if section.quality)

@@ -24,7 +24,7 @@ def check_outline(choice: Choice | None, paper: Paper, ctx: Context) -> list[Dia
     return [
         Diagnostic(
             code="outline-uncertain",
-            message=f"{used} items were found in the {kind}, but another reading with {other} is about as likely.",
+            message=f"{used} items were found in the {kind}, but an outline with {other} is about as likely.",
             where=(ctx.cite_box(paper.first_page),),
             counts={"items": used, "alternative": other},
         )

@@ -23,7 +23,7 @@ from agendaparse.cli.options import (
 )
 from agendaparse.cli.output import Output, OutputOption, TableFormat, choose_format, exit_codes, write_rows
 from agendaparse.cli.reading import ParseOptions
-from agendaparse.display.console import harmless, print_message
+from agendaparse.display.console import escape_controls, print_message
 from agendaparse.errors import UsageError
 
 if TYPE_CHECKING:
@@ -112,7 +112,7 @@ def search(
         typer.Option("--review", metavar="PATH", help="Write a review page that opens at the first hit."),
     ] = None,
 ) -> None:
-    """Search an archive for words; each hit gives its agenda item and page.
+    """Search an archive's text. Each hit gives its agenda item and page.
 
     \b
     Examples:
@@ -171,7 +171,7 @@ def export(
     input_format: FormatOption = None,
     profile: ProfileOption = None,
 ) -> None:
-    """Export an archive or packs as SQLite, CSV, Excel, JSON Lines or text chunks.
+    """Export to SQLite, CSV, Excel, JSON Lines or text chunks.
 
     \b
     Examples:
@@ -207,7 +207,7 @@ def export(
         target = Output(output or file_name, source)
         place = target.folder / file_name if target.folder and to != "csv" else Path(output or file_name)
         for path in write_chunks(rows, place, max_chars) if max_chars else write(rows, to, place):
-            typer.echo(harmless(str(path)))
+            typer.echo(escape_controls(str(path)))
 
 
 def _warn_of_missing_text(rowset: Rowset) -> None:
@@ -263,8 +263,10 @@ def _hit_text(hit: Hit, *, bold: bool) -> str:
     heading = " ".join(part for part in (hit.number, hit.title if hit.title != hit.text else None) if part)
     item = f"item {hit.agenda_item}" if hit.agenda_item else None
     heading = "" if item and heading == hit.agenda_item else heading
-    about = harmless(" · ".join(part for part in (meeting or "No meeting named", item, hit.kind, heading) if part))
-    rest = harmless(f"  {hit.snippet}\n  {hit.citation}")
+    about = escape_controls(
+        " · ".join(part for part in (meeting or "No meeting named", item, hit.kind, heading) if part)
+    )
+    rest = escape_controls(f"  {hit.snippet}\n  {hit.citation}")
     return f"{typer.style(about, bold=True) if bold else about}\n{rest}\n\n"
 
 

@@ -12,7 +12,7 @@ import typer
 
 from agendaparse.cli.options import CorrectionsOption, OcrOption, ProfileOption
 from agendaparse.cli.output import exit_codes
-from agendaparse.display.console import harmless
+from agendaparse.display.console import escape_controls
 from agendaparse.errors import NOTHING_READ
 from agendaparse.readers.scan.availability import INSTALL, ocr_missing
 
@@ -75,7 +75,7 @@ def batch(
             engine=engine, cluster=cluster, corrections=corrections, council=council, profile=profile,
         )  # fmt: skip
         for line in _closing_lines(summary, out, council):
-            typer.echo(harmless(line))
+            typer.echo(escape_controls(line))
     if summary.interrupted:
         raise typer.Exit(130)
     if summary.empty:

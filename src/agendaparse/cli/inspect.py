@@ -17,7 +17,7 @@ from agendaparse.cli.options import (
     ProfileOption,
 )
 from agendaparse.cli.output import exit_codes, stem
-from agendaparse.display.console import harmless
+from agendaparse.display.console import escape_controls
 from agendaparse.errors import UsageError
 
 
@@ -43,10 +43,10 @@ def inspect(
     input_format: FormatOption = None,
     profile: ProfileOption = None,
 ) -> None:
-    """Show how a page was parsed: its lines, blocks, table cells, headers and footers.
+    """Show how a page was laid out and parsed.
 
-    By default, draws their boxes on an image of the page, which needs a PDF. --text works for every format, and prints
-    the whole document if the format has no pages, such as Markdown or HTML.
+    By default, draws the lines, blocks, table cells, headers and footers on an image of the page, which needs a PDF.
+    --text works for every format, and prints the whole document if the format has no pages, such as Markdown or HTML.
 
     \b
     Examples:
@@ -85,18 +85,18 @@ def inspect(
 
             explainer = Roles(layout)
             if block is not None:
-                typer.echo(harmless(explainer.explain(page if paged else None, block)))
+                typer.echo(escape_controls(explainer.explain(page if paged else None, block)))
                 return
             if text:
-                typer.echo(harmless(explainer.text(number if paged else None)))
+                typer.echo(escape_controls(explainer.text(number if paged else None)))
                 return
             marks, colours = role_marks(explainer.on(number))
         elif text:
             pages = [number] if paged else [part.number for part in layout.pages]
-            typer.echo(harmless("\n".join(page_text(layout, one) for one in pages)))
+            typer.echo(escape_controls("\n".join(page_text(layout, one) for one in pages)))
             return
         else:
             marks, colours = page_marks(layout, number), COLOURS
         target = output or Path(f"{stem(file)}-page-{number}.png")
         draw_page(source, number, marks, target, colours=colours, password=password)
-        typer.echo(harmless(str(target)))
+        typer.echo(escape_controls(str(target)))

@@ -13,7 +13,7 @@ from typing import IO, Annotated, Any, Literal, TypeVar, cast
 
 import typer
 
-from agendaparse.display.console import harmless, print_error, print_message
+from agendaparse.display.console import escape_controls, print_error, print_message
 from agendaparse.errors import AgendaParseError, SourceError, UsageError
 
 F = TypeVar("F", bound=str)
@@ -161,7 +161,7 @@ class _EscapingStream(TextIOBase, IO[str]):
         self._stream = stream
 
     def write(self, text: str) -> int:
-        return self._stream.write(harmless(text))
+        return self._stream.write(escape_controls(text))
 
 
 def write_rows(stream: IO[str], columns: Sequence[str], rows: Iterable[Iterable[Any]], output_format: str) -> None:

@@ -22,7 +22,7 @@ from agendaparse.cli.options import (
 )
 from agendaparse.cli.output import Output, OutputOption, TableFormat, choose_format, exit_codes
 from agendaparse.cli.reading import ParseOptions, write_each
-from agendaparse.display.console import harmless
+from agendaparse.display.console import escape_controls
 from agendaparse.errors import UsageError
 
 if TYPE_CHECKING:
@@ -131,7 +131,7 @@ def sections(
     input_format: FormatOption = None,
     profile: ProfileOption = None,
 ) -> None:
-    """Show how a pack is split: which pages are the agenda, minutes, reports, appendices.
+    """Show which pages are the agenda, minutes, reports and appendices.
 
     \b
     Examples:
@@ -187,4 +187,4 @@ def _render(pack: AgendaPack, output_format: str, max_chars: int | None, *, term
         text = "".join(f"{chunk.to_json()}\n" for chunk in chunks)
     else:
         text = pack.to_json(indent=2 if output_format == "json" else None) + "\n"
-    return harmless(text) if terminal else text
+    return escape_controls(text) if terminal else text

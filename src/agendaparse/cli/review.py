@@ -19,7 +19,7 @@ from agendaparse.cli.options import (
 )
 from agendaparse.cli.output import Output, OutputOption, exit_codes, stem
 from agendaparse.cli.reading import ParseOptions
-from agendaparse.display.console import PageBar, harmless
+from agendaparse.display.console import PageBar, escape_controls
 from agendaparse.errors import UsageError
 
 
@@ -37,7 +37,7 @@ def review(
         int | None, typer.Option("--page", "-p", metavar="N", help="The PDF page to show first, from 1.")
     ] = None,
 ) -> None:
-    """Write an HTML page that shows a paper next to its parsed data, for checking and correcting.
+    """Write an HTML page for checking and correcting a paper's data.
 
     The page is one file and works offline. Click a fact to highlight its source, or click the paper to see what was
     extracted there. Several files are treated as the parts of one pack. The default output is FILE-review.html.
@@ -69,7 +69,7 @@ def review(
         with target.stream(path if target.folder else None) as stream:
             stream.write(text)
         if output != "-":
-            typer.echo(harmless(str(path)))
+            typer.echo(escape_controls(str(path)))
 
 
 def score(
@@ -106,9 +106,9 @@ def score(
         result = pack.model_dump(mode="json")
         verdicts = [judge(result, change) for change in saved.changes]
         for verdict in verdicts:
-            typer.echo(harmless(f"{verdict.state:<10} {verdict.change.action:<8} {verdict.change.path}"))
+            typer.echo(escape_controls(f"{verdict.state:<10} {verdict.change.action:<8} {verdict.change.path}"))
             if verdict.change.action == "correct" and verdict.state in ("wrong", "otherwise"):
                 now, right = as_text(verdict.now), as_text(verdict.change.value)
-                typer.echo(harmless(f"{'':<19} parsed {now!r}, expected {right!r}"))
+                typer.echo(escape_controls(f"{'':<19} parsed {now!r}, expected {right!r}"))
         count = sum(verdict.state == "right" for verdict in verdicts)
         typer.echo(f"{count} of {len(verdicts)} parsed correctly")

@@ -1,4 +1,4 @@
-"""What people corrected in a review: read from files, found again in a result, applied, and used to score one."""
+"""Corrections saved from a review page: load them, apply them to a result, or score a result against them."""
 
 from __future__ import annotations
 

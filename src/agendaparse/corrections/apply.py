@@ -1,4 +1,4 @@
-"""Applies saved corrections to a result, which keeps what had been read."""
+"""Apply saved corrections to a result, keeping a record of the parsed values."""
 
 from __future__ import annotations
 
@@ -9,6 +9,9 @@ from typing import Any
 
 from pydantic import ValidationError
 
+from agendaparse.checks.completeness import check_completeness
+from agendaparse.checks.minutes import check_minutes
+from agendaparse.checks.quality import reassessed
 from agendaparse.corrections.find import Json, path_of, records_like, split_path, steps_of, value_at
 from agendaparse.corrections.saved import Change, Corrections, load_corrections
 from agendaparse.corrections.score import Verdict, as_text, judge
@@ -17,72 +20,75 @@ from agendaparse.models import AgendaPack, Correction, Diagnostic
 
 
 def with_corrections(pack: AgendaPack, given: str | os.PathLike[str] | Mapping[str, Corrections]) -> AgendaPack:
-    """Apply to a pack those corrections that were saved for its paper.
+    """Apply the corrections that were saved for a pack's paper.
 
     Args:
-        pack: The pack as it was read.
-        given: A file of corrections, a folder of them, or what `load_corrections` gave.
+        pack: The pack as parsed.
+        given: A corrections file, a folder of them, or the result of `load_corrections`.
 
     Returns:
-        The pack, corrected; where a single file is of another paper, a diagnostic says so.
+        The corrected pack. If a single file was given and is for another paper, a diagnostic says so.
     """
-    known = given if isinstance(given, Mapping) else load_corrections(given)
-    mine = known.get(pack.source.sha256)
-    if mine is not None:
-        return correct(pack, mine.changes)
+    by_hash = given if isinstance(given, Mapping) else load_corrections(given)
+    saved = by_hash.get(pack.source.sha256)
+    if saved is not None:
+        return correct(pack, saved.changes)
     if isinstance(given, Mapping) or Path(given).is_dir():
         return pack
-    names = ", ".join(repr(one.name or one.sha256[:12]) for one in known.values())
-    said = f"The corrections given are of another paper: {names}"
-    return pack.model_copy(
-        update={"diagnostics": (*pack.diagnostics, Diagnostic(code="correction-unplaced", message=said))}
-    )
+    names = ", ".join(repr(one.name or one.sha256[:12]) for one in by_hash.values())
+    unplaced = Diagnostic(code="correction-unplaced", message=f"The corrections are for another paper: {names}.")
+    return reassessed(pack.model_copy(update={"diagnostics": (*pack.diagnostics, unplaced)}))
 
 
 def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
-    """Apply corrections to the pack of the paper that they were made for.
+    """Apply corrections to the pack they were made for.
 
     Args:
-        pack: The pack as it was read.
-        changes: What was corrected.
+        pack: The pack as parsed.
+        changes: The corrections.
 
     Returns:
-        The pack with what is right. `corrections` names each thing changed and what had been read; `diagnostics` says
-        which corrections are no longer needed, are outdated, or found no place.
+        The corrected pack. Its `corrections` lists each change with the parsed value. Its `diagnostics` reports
+            corrections that are no longer needed, outdated or unplaced, and drops the warnings that they resolve.
 
     Raises:
-        UsageError: A value does not fit its field.
+        UsageError: A value is not valid for its field.
     """
     result = pack.model_dump(mode="json")
-    verdicts = [judge(result, change) for change in changes]  # all before the first is applied
+    verdicts = [judge(result, change) for change in changes]  # before any of them is applied
     applied = []
     for verdict in verdicts:
         if verdict.state in ("wrong", "otherwise") and not _is_added(result, verdict.change):
-            _change(result, verdict)
+            _apply_change(result, verdict)
             applied.append(verdict)
-    said = (_doubt(verdict) for verdict in verdicts if verdict.state != "wrong")
+    notes = (_diagnostic(verdict) for verdict in verdicts if verdict.state != "wrong")
     try:
         corrected = AgendaPack.model_validate(result)
     except ValidationError as error:
         first = error.errors()[0]
         raise UsageError(
-            f"A correction does not fit: {path_of(first['loc'])}: {first['msg']}.",
-            remedy="Mend the value in the file of corrections; `agendaparse schema` tells what each field takes.",
+            f"A correction has an invalid value: {path_of(first['loc'])}: {first['msg']}.",
+            remedy="Fix the value in the corrections file. `agendaparse schema` gives the type of each field.",
         ) from error
-    return corrected.model_copy(
-        update={
-            "diagnostics": (*pack.diagnostics, *said),
-            "corrections": (*pack.corrections, *(_mark(result, verdict) for verdict in applied)),
-        }
-    )
+    fixed = _record_diagnostics(pack) - _record_diagnostics(corrected) if applied else set()
+    update = {
+        "diagnostics": (*(one for one in pack.diagnostics if (one.code, one.message) not in fixed), *notes),
+        "corrections": (*pack.corrections, *(_correction_record(result, verdict) for verdict in applied)),
+    }
+    return reassessed(corrected.model_copy(update=update))
+
+
+def _record_diagnostics(pack: AgendaPack) -> set[tuple[str, str]]:
+    """The code and message of each diagnostic that follows from the records alone, which a correction can resolve."""
+    return {(one.code, one.message) for one in (*check_completeness(pack), *check_minutes(pack.minutes))}
 
 
 def _is_added(result: Json, change: Change) -> bool:
-    """Whether two people added the same."""
+    """Whether an earlier correction has already added the same record."""
     return change.action == "add" and judge(result, change).state == "right"
 
 
-def _change(result: Json, verdict: Verdict) -> None:
+def _apply_change(result: Json, verdict: Verdict) -> None:
     assert verdict.found is not None
     record, change = verdict.found.record, verdict.change
     if change.action == "correct":
@@ -90,14 +96,14 @@ def _change(result: Json, verdict: Verdict) -> None:
         value_at(record, field[:-1])[field[-1]] = change.value
     elif change.action == "add":
         rows = value_at(record, steps_of(change.path)[-1:])
-        rows.insert(_place_in(rows, change.value), change.value)
+        rows.insert(_insertion_index(rows, change.value), change.value)
     else:
         rows = value_at(result, verdict.found.steps[:-1])
         rows[:] = [row for row in rows if row is not record]
 
 
-def _place_in(rows: list[Json], added: Any) -> int:
-    """Where a record belongs in a list in printed order; its end where places are not known."""
+def _insertion_index(rows: list[Json], added: Any) -> int:
+    """The index at which a record belongs in printed order, or the end if positions are unknown."""
     place = _start(added)
     later = (at for at, row in enumerate(rows) if place and (start := _start(row)) and start > place)
     return next(later, len(rows))
@@ -109,8 +115,8 @@ def _start(record: Json) -> tuple[int, float] | None:
     return (page, box[1]) if page and box else None
 
 
-def _mark(result: Json, verdict: Verdict) -> Correction:
-    """What a result keeps of a correction; its path is that of the fact after all were applied."""
+def _correction_record(result: Json, verdict: Verdict) -> Correction:
+    """The `Correction` that records an applied change, with its path after all changes."""
     assert verdict.found is not None
     change, found = verdict.change, verdict.found
     path, read = path_of(found.steps), verdict.now
@@ -124,14 +130,14 @@ def _mark(result: Json, verdict: Verdict) -> Correction:
     return Correction(action=change.action, path=path, read=None if read is None else as_text(read), where=change.where)
 
 
-def _doubt(verdict: Verdict) -> Diagnostic:
+def _diagnostic(verdict: Verdict) -> Diagnostic:
     change = verdict.change
     if verdict.state == "right":
-        code, said = "correction-agreed", "is now read as it was corrected"
+        code, finding = "correction-agreed", "is now parsed as it was corrected"
     elif verdict.state == "lost":
-        code, said = "correction-unplaced", "was corrected, and its record is not found"
+        code, finding = "correction-unplaced", "was corrected, but its record was not found"
     else:
         code = "correction-outdated"
         read, right = as_text(change.read), as_text(change.value)
-        said = f"is now read as {as_text(verdict.now)!r}; {read!r} was corrected to {right!r}"
-    return Diagnostic(code=code, message=f"{change.path} {said}", where=change.where)
+        finding = f"is now parsed as {as_text(verdict.now)!r}; {read!r} was corrected to {right!r}"
+    return Diagnostic(code=code, message=f"{change.path} {finding}.", where=change.where)

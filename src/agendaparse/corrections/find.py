@@ -1,4 +1,4 @@
-"""Finds a record again in a result that another version may have read, in another place of its list."""
+"""Find a corrected record again in a result, where another version of the parser may have changed or moved it."""
 
 from __future__ import annotations
 
@@ -11,39 +11,39 @@ from typing import Any
 Json = dict[str, Any]
 Steps = tuple[str | int, ...]
 
-ALIKE = 0.8  # share of words that two readings of one record have in common
-SAME_PLACE = 0.8  # share of the place they cover together that both of them cover
+MIN_SIMILARITY = 0.8  # the share of words that two versions of one record have in common
+MIN_OVERLAP = 0.8  # intersection over union of two boxes
 
 _STEP = re.compile(r"([a-z_]\w*)|\[(\d+)\]")
-_AROUND = re.compile(r"^where$|raw$")  # fields that say where and how something is printed, not what it is
+_PROVENANCE_FIELD = re.compile(r"^where$|raw$")  # where and how a value is printed, not the value
 _WORD = re.compile(r"[^\W_]+")
 
 
 @dataclass(frozen=True, slots=True)
 class Found:
-    """A record of the result: where it stands in it, and the record itself."""
+    """A record of a result, with its path as steps."""
 
     steps: Steps
     record: Json
 
     @property
     def where(self) -> list[Json]:
-        """Its places."""
+        """Its `where`."""
         return self.record.get("where") or []
 
 
 def steps_of(path: str) -> Steps:
-    """Take a path apart: "minutes[0].date" → ("minutes", 0, "date")."""
+    """Split a path into steps: "minutes[0].date" → ("minutes", 0, "date")."""
     return tuple(int(index) if index else name for name, index in _STEP.findall(path))
 
 
 def path_of(steps: Steps) -> str:
-    """Write a path as in Python."""
+    """Join steps into a path in Python syntax."""
     return "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in steps).removeprefix(".")
 
 
 def records_like(result: Json, steps: Steps) -> list[Found]:
-    """Every record that a path leads to when its numbers are left out."""
+    """Every record that a path leads to if its indices are ignored."""
     return [Found(found, value) for found, value in _walk(result, steps, ()) if isinstance(value, dict)]
 
 
@@ -58,79 +58,84 @@ def _walk(value: Any, steps: Steps, done: Steps) -> Iterator[tuple[Steps, Any]]:
 
 
 def split_path(path: str) -> tuple[Steps, Steps]:
-    """Part a path into that of a record in a list (or of the meeting) and that of a field within it."""
+    """Split a path into that of a list element (or the meeting) and that of a field inside it."""
     steps = steps_of(path)
     last = max((at for at, step in enumerate(steps) if isinstance(step, int)), default=min(len(steps) - 2, 0))
     return steps[: last + 1], steps[last + 1 :]
 
 
 def value_at(value: Any, steps: Steps) -> Any:
-    """What a path leads to; None where there is nothing."""
+    """The value at a path, or None if there is none."""
     for step in steps:
         inside = isinstance(value, dict) or (isinstance(value, list) and isinstance(step, int) and step < len(value))
         value = (value.get(step) if isinstance(value, dict) else value[step]) if inside else None
     return value
 
 
-def changed(record: Json, field: Steps, value: Any) -> Json:
-    """A copy of a record with another value in a field."""
-    inner = value if len(field) == 1 else changed(record.get(str(field[0])) or {}, field[1:], value)
+def with_field(record: Json, field: Steps, value: Any) -> Json:
+    """A copy of a record with one field replaced."""
+    inner = value if len(field) == 1 else with_field(record.get(str(field[0])) or {}, field[1:], value)
     return {**record, str(field[0]): inner}
 
 
 def find_same(known: list[Found], sought: Found) -> Found | None:
-    """The record that says what another said, in the same place if both tell theirs; of several that at its path.
+    """The record with the same content as another and, if both have a position, an overlapping one.
+
+    A tie goes to the record at the same path.
 
     Args:
-        known: Where to look.
-        sought: The plain fields of the other, its places and its path.
+        known: The candidates.
+        sought: The other record's scalar fields, `where` and path.
     """
-    alike = [(likeness(sought.record, one.record), one) for one in known if _may_be_one(one, sought)]
-    best = max((share for share, _ in alike), default=0.0)
-    if best < ALIKE:
+    similar = [(similarity(sought.record, one.record), one) for one in known if _may_overlap(one, sought)]
+    best = max((share for share, _ in similar), default=0.0)
+    if best < MIN_SIMILARITY:
         return None
-    return min((one for share, one in alike if share == best), key=lambda one: (one.steps != sought.steps, one.steps))
+    return min((one for share, one in similar if share == best), key=lambda one: (one.steps != sought.steps, one.steps))
 
 
 def find_record(known: list[Found], sought: Found, field: Steps, value: Any) -> Found | None:
-    """The record whose field was corrected, whether it is read as before, as corrected, or otherwise.
+    """The record whose field was corrected, whatever value the field has now.
 
-    What tells it is all it says, else all but the field, else its place, where no other record shares these.
+    It is identified by all its fields, else by its other fields, else by its position. The last two must match exactly
+    one record.
     """
     if len(known) == 1 and not any(isinstance(step, int) for step in sought.steps):
-        return known[0]  # there is but one meeting
-    same = find_same(known, sought) or find_same(known, Found(sought.steps, changed(sought.record, field, value)))
+        return known[0]  # there is only one meeting
+    same = find_same(known, sought) or find_same(known, Found(sought.steps, with_field(sought.record, field, value)))
     if same is not None:
         return same
-    rest = {name: said for name, said in sought.record.items() if name != field[0]}
-    alike = [one for one in known if likeness(rest, one.record) == 1.0 and _may_be_one(one, sought)]
-    there = [one for one in known if overlap(one.where, sought.where) >= SAME_PLACE]
-    there = [one for one in there if not any(_words(rest)) or likeness(rest, one.record) >= ALIKE]
-    return next((found[0] for found in (alike, there) if len(found) == 1), None)
+    rest = {name: content for name, content in sought.record.items() if name != field[0]}
+    similar = [one for one in known if similarity(rest, one.record) == 1.0 and _may_overlap(one, sought)]
+    overlapping = [one for one in known if overlap(one.where, sought.where) >= MIN_OVERLAP]
+    overlapping = [
+        one for one in overlapping if not any(_words(rest)) or similarity(rest, one.record) >= MIN_SIMILARITY
+    ]
+    return next((found[0] for found in (similar, overlapping) if len(found) == 1), None)
 
 
-def likeness(record: Json, other: Mapping[str, Any]) -> float:
-    """Share of words that two records have in common, in the fields that the first one fills."""
-    mine: Counter[str] = Counter()
-    yours: Counter[str] = Counter()
+def similarity(record: Json, other: Mapping[str, Any]) -> float:
+    """The share of words that two records have in common, in the fields that the first one fills."""
+    ours: Counter[str] = Counter()
+    theirs: Counter[str] = Counter()
     for name, value in record.items():
-        if not is_open(value) and not _AROUND.search(name):
-            mine.update(_words(value))
-            yours.update(_words(other.get(name), value))
-    both = (mine | yours).total()
-    return (mine & yours).total() / both if both else 0.0
+        if not is_empty(value) and not _PROVENANCE_FIELD.search(name):
+            ours.update(_words(value))
+            theirs.update(_words(other.get(name), value))
+    both = (ours | theirs).total()
+    return (ours & theirs).total() / both if both else 0.0
 
 
-def is_open(value: Any) -> bool:
-    """Whether a field says nothing; a nought says something."""
+def is_empty(value: Any) -> bool:
+    """Whether a field is empty. Zero is a value."""
     return value is None or value is False or value in ("", [], {})
 
 
 def _words(value: Any, like: Any = None) -> Iterator[str]:
-    """The words of a value; of a record within it, those of the fields that the other one fills."""
+    """The words of a value. For a nested record, only those of the fields that `like` fills."""
     if isinstance(value, dict):
         for name, child in value.items():
-            if not _AROUND.search(name) and (not isinstance(like, dict) or like.get(name)):
+            if not _PROVENANCE_FIELD.search(name) and (not isinstance(like, dict) or like.get(name)):
                 yield from _words(child, like.get(name) if isinstance(like, dict) else None)
     elif isinstance(value, list):
         for child in value:
@@ -139,23 +144,23 @@ def _words(value: Any, like: Any = None) -> Iterator[str]:
         yield from _WORD.findall(str(value).casefold())
 
 
-def _may_be_one(one: Found, other: Found) -> bool:
-    """Whether two records can stand in one place: they do, or one of them does not tell its own."""
-    told = all(any(place["bbox"] for place in found.where) for found in (one, other))
-    return not told or overlap(one.where, other.where) > 0
+def _may_overlap(one: Found, other: Found) -> bool:
+    """Whether two records overlap, or one of them has no position."""
+    positioned = all(any(place["bbox"] for place in found.where) for found in (one, other))
+    return not positioned or overlap(one.where, other.where) > 0
 
 
 def overlap(where: list[Json], other: list[Json]) -> float:
-    """Share of the place that two records cover together which both cover, on the page where it is largest."""
+    """The intersection over union of two records' boxes, on the page where it is largest."""
     boxes = {place["page"]: place["bbox"] for place in where if place["bbox"]}
     both = [(boxes[place["page"]], place["bbox"]) for place in other if place["bbox"] and place["page"] in boxes]
-    return max((_share(*pair) for pair in both), default=0.0)
+    return max((_intersection_over_union(*pair) for pair in both), default=0.0)
 
 
-def _share(one: list[float], other: list[float]) -> float:
+def _intersection_over_union(one: list[float], other: list[float]) -> float:
     both = _area([max(one[0], other[0]), max(one[1], other[1]), min(one[2], other[2]), min(one[3], other[3])])
-    whole = _area(one) + _area(other) - both
-    return both / whole if whole else 0.0
+    union = _area(one) + _area(other) - both
+    return both / union if union else 0.0
 
 
 def _area(box: list[float]) -> float:

@@ -1,4 +1,4 @@
-"""The file that a review saves: a paper's hash, and each thing that somebody changed with what had been read."""
+"""The corrections file: a paper's hash, and each change with the value it replaces."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ from agendaparse.models import CorrectionAction, Where
 
 
 class Change(BaseModel):
-    """One thing corrected.
+    """One correction.
 
     Attributes:
-        action: "correct" a field, "add" a record to a list, or "strike" a record out.
-        path: The field, list or record in the result that was reviewed ("minutes[0].items[3].title").
-        read: What was read there.
-        value: What is right.
-        record: The plain fields of the record that it belongs to, by which it is found in another result.
-        where: The places of that record, or of what is added.
+        action: "correct" a field, "add" a record to a list, or "strike" (delete) a record.
+        path: The field, list or record in the reviewed result, such as "minutes[0].items[3].title".
+        read: The parsed value.
+        value: The correct value.
+        record: The scalar fields of the enclosing record, used to find it in another result.
+        where: The position of that record, or of the added one.
     """
 
     model_config = ConfigDict(frozen=True, extra="ignore")
@@ -36,14 +36,14 @@ class Change(BaseModel):
 
 
 class Corrections(BaseModel):
-    """What was corrected in one paper.
+    """The corrections for one paper.
 
     Attributes:
-        sha256: Hash of its content.
-        name: Its name when it was reviewed.
-        changes: Each thing corrected.
-        saved: When, by which the files of one paper are told apart.
-        follows: Those that this one went on from, and holds.
+        sha256: The hash of its content.
+        name: Its file name when it was reviewed.
+        changes: The corrections.
+        saved: The time of saving, which distinguishes several files for one paper.
+        follows: The `saved` times of earlier files that this one includes.
     """
 
     model_config = ConfigDict(frozen=True, extra="ignore")
@@ -56,32 +56,32 @@ class Corrections(BaseModel):
 
     @property
     def mark(self) -> str:
-        """A few letters that change when a correction does."""
+        """A short hash of the changes."""
         return hashlib.sha256(self.model_dump_json(include={"changes"}).encode()).hexdigest()[:8]
 
 
 def load_corrections(place: str | os.PathLike[str]) -> dict[str, Corrections]:
-    """Read saved corrections.
+    """Load saved corrections.
 
     Args:
-        place: A file, or a folder of them, whatever their names.
+        place: A file, or a folder of `.json` files.
 
     Returns:
-        The corrections of each paper by its hash, those of several files together.
+        The corrections by the hash of their paper. Several files for one paper are merged.
 
     Raises:
-        SourceError: The file cannot be read.
-        UsageError: It holds no corrections.
+        SourceError: A file cannot be read.
+        UsageError: A file is not a corrections file.
     """
     found: dict[str, list[Corrections]] = {}
     for path in _files(Path(place)):
         one = _read(path)
         found.setdefault(one.sha256, []).append(one)
-    return {paper: _together(sorted(several, key=lambda one: one.saved)) for paper, several in found.items()}
+    return {paper: _merged(sorted(several, key=lambda one: one.saved)) for paper, several in found.items()}
 
 
-def _together(several: list[Corrections]) -> Corrections:
-    """Corrections of one paper from several files: each change once, without files that a later one went on from."""
+def _merged(several: list[Corrections]) -> Corrections:
+    """Merge the files for one paper, dropping repeated changes and files that a later one includes."""
     if len(several) == 1:
         return several[0]
     followed = {earlier for one in several for earlier in one.follows if earlier}
@@ -107,6 +107,6 @@ def _read(path: Path) -> Corrections:
         first = error.errors()[0]
         place = ".".join(map(str, first["loc"]))
         raise UsageError(
-            f"{str(path)!r} holds no corrections: {place + ': ' if place else ''}{first['msg']}.",
-            remedy="Give the file that the page of `agendaparse review` saved, or a folder of such files.",
+            f"{str(path)!r} is not a corrections file: {place + ': ' if place else ''}{first['msg']}.",
+            remedy="Give a file saved from a review page, or a folder of such files.",
         ) from error

@@ -1,4 +1,4 @@
-"""Holds a result against saved corrections: what is read right now, and what is not."""
+"""Compare a result with saved corrections."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from agendaparse.corrections.find import (
     Json,
     find_record,
     find_same,
-    is_open,
+    is_empty,
     records_like,
     split_path,
     steps_of,
@@ -20,18 +20,18 @@ from agendaparse.corrections.find import (
 from agendaparse.corrections.saved import Change
 
 State = Literal["right", "wrong", "otherwise", "lost"]
-"""Read as corrected; read as before; neither; or its record is not in the result."""
+"""The value is the corrected one, the one from before, a third one, or its record is not in the result."""
 
 
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """How a result reads a fact that somebody corrected.
+    """How a result compares with one correction.
 
     Attributes:
         change: The correction.
-        state: How the fact is read.
-        found: The record that is to be changed, or that the fact was found in.
-        now: What is read there.
+        state: Whether the result has the corrected value.
+        found: The record to change, or the one that already has the value.
+        now: The value in the result.
     """
 
     change: Change
@@ -41,7 +41,7 @@ class Verdict:
 
 
 def judge(result: Json, change: Change) -> Verdict:
-    """Tell how a result reads a fact that somebody corrected.
+    """Compare a result with one correction.
 
     Args:
         result: A pack as plain JSON data.
@@ -77,17 +77,17 @@ def _state(now: Any, change: Change) -> State:
 
 
 def same_value(now: Any, other: Any) -> bool:
-    """Whether a value says what another says: spaces, places and what the other leaves open do not matter."""
+    """Whether two values are equal, ignoring spacing, `where`, and fields that are empty in `other`."""
     if isinstance(other, dict) and isinstance(now, dict):
-        said = {name: value for name, value in other.items() if name != "where" and not is_open(value)}
-        return all(same_value(now.get(name), value) for name, value in said.items())
+        filled = {name: value for name, value in other.items() if name != "where" and not is_empty(value)}
+        return all(same_value(now.get(name), value) for name, value in filled.items())
     if isinstance(other, list) and isinstance(now, list):
         return len(now) == len(other) and all(map(same_value, now, other))
     return as_text(now).split() == as_text(other).split()
 
 
 def as_text(value: Any) -> str:
-    """A value in words: a text as it is, anything else as JSON without places and what is not filled."""
+    """A string as it is, or any other value as JSON without `where` and empty fields."""
     return value if isinstance(value, str) else json.dumps(_filled(value), ensure_ascii=False)
 
 
@@ -96,4 +96,4 @@ def _filled(value: Any) -> Any:
         return [_filled(one) for one in value]
     if not isinstance(value, dict):
         return value
-    return {name: _filled(one) for name, one in value.items() if name != "where" and not is_open(one)}
+    return {name: _filled(one) for name, one in value.items() if name != "where" and not is_empty(one)}

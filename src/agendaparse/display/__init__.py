@@ -1,1 +1,1 @@
-"""What people look at: summaries and section lists in the terminal, and pages drawn as layout saw them."""
+"""Output for people: terminal summaries, notebook views, plots, page images and the review page."""

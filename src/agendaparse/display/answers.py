@@ -1,4 +1,4 @@
-"""Rows of an archive on a screen: a table where it can be read, else one record below the other."""
+"""Print query results: as a table if it fits the terminal, else one record after another."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from rich.rule import Rule
 from rich.table import Table
 from rich.text import Text
 
-from agendaparse.display.console import harmless
+from agendaparse.display.console import escape_controls
 from agendaparse.exporters.cells import flat
 
-READABLE = 16  # characters a column needs before its words fall apart
+MIN_COLUMN_CHARS = 16  # narrower columns break too many words
 
 
 def print_rows(columns: Sequence[str], rows: Iterable[Sequence[object]], console: Console) -> None:
@@ -24,9 +24,9 @@ def print_rows(columns: Sequence[str], rows: Iterable[Sequence[object]], console
         rows: The rows.
         console: Where to print.
     """
-    cells = [["" if value is None else harmless(str(flat(value))) for value in row] for row in rows]
+    cells = [["" if value is None else escape_controls(str(flat(value))) for value in row] for row in rows]
     widths = [max(map(len, column)) for column in zip(columns, *cells, strict=True)]
-    if sum(min(width, READABLE) + 3 for width in widths) + 1 <= console.width:
+    if sum(min(width, MIN_COLUMN_CHARS) + 3 for width in widths) + 1 <= console.width:
         console.print(_table(columns, cells))
         return
     for number, row in enumerate(cells, 1):
@@ -44,7 +44,7 @@ def _table(columns: Sequence[str], cells: Iterable[Sequence[str]]) -> Table:
 
 
 def _record(columns: Sequence[str], row: Sequence[str]) -> Table:
-    """What a row holds, a column a line; empty ones are left out."""
+    """One row with a line for each column that is not empty."""
     table = Table.grid(padding=(0, 2, 0, 0))
     table.add_column(style="bold", max_width=28, overflow="fold")
     table.add_column(overflow="fold")

@@ -1,4 +1,4 @@
-"""What a notebook shows of an archive: hits, people, meetings and histories as tables, each row with its page."""
+"""Notebook views of an archive and its hits, people, meetings and RAG histories."""
 
 from __future__ import annotations
 
@@ -16,22 +16,22 @@ from agendaparse.archive.query.people import ArchivedPerson
 from agendaparse.archive.query.results import NotebookDisplay, ResultList
 from agendaparse.archive.query.search import Hit
 from agendaparse.archive.reader import Archive
-from agendaparse.display.parts import ATTENDED, DECISIONS, Mark, joined, page_name
+from agendaparse.display.parts import ATTENDED, DECISIONS, StatusCell, joined, page_name
 from agendaparse.display.status import status_word
-from agendaparse.display.tables import folded, markup, table
+from agendaparse.display.tables import collapsible, markup, table
 from agendaparse.models.rag import RagStatus
 
-TEXT = 400  # letters of a text that a table shows
+MAX_TEXT_CHARS = 400  # shown in a table cell
 
 
-def to_html(shown: NotebookDisplay) -> str:
-    """Show something of an archive as HTML."""
-    return markup(_view(shown))
+def to_html(value: NotebookDisplay) -> str:
+    """Render an archive, or a result from one, as HTML."""
+    return markup(_view(value))
 
 
 @singledispatch
-def _view(shown: NotebookDisplay) -> HtmlElement:
-    raise TypeError(f"{type(shown).__name__} has no table")
+def _view(value: NotebookDisplay) -> HtmlElement:
+    raise TypeError(f"{type(value).__name__} has no table")
 
 
 @_view.register
@@ -39,9 +39,10 @@ def _archive(archive: Archive) -> HtmlElement:
     meetings: dict[tuple[str | None, str | None], list[str]] = {}
     for row in archive.tables["meetings"].rows("council", "committee", "meeting_date"):
         meetings.setdefault((row["council"], row["committee"]), []).append(str(row["meeting_date"] or ""))
-    rows = [(*name, str(len(set(days))), min(days), max(days)) for name, days in sorted(meetings.items(), key=str)]
+    rows = [(*name, str(len(set(dates))), min(dates), max(dates)) for name, dates in sorted(meetings.items(), key=str)]
+    files = archive.tables["files"]
     return E.div(
-        E.p(f"{len(archive.tables['files']):,} files"),
+        E.p(f"{len(files):,} files; {len(files.where(needs_review=True)):,} need review"),
         table(("council", "committee", "meetings", "first", "last"), rows),
     )
 
@@ -74,8 +75,8 @@ def _hit(hit: Hit) -> Sequence[HtmlElement | str | None]:
 
 
 def _person_row(person: ArchivedPerson) -> Sequence[str | None]:
-    days = (str(person.first or ""), str(person.last or ""))
-    return person.name, person.council, ", ".join(person.committees), str(len(person.meetings)), *days
+    dates = (str(person.first or ""), str(person.last or ""))
+    return person.name, person.council, ", ".join(person.committees), str(len(person.meetings)), *dates
 
 
 @_view.register
@@ -84,35 +85,37 @@ def _person(person: ArchivedPerson) -> HtmlElement:
     for date, committee, parts in person.meetings:
         place = next(one.citation for one in person.mentions if (one.date, one.committee) == (date, committee))
         rows.append((str(date), committee, ", ".join(part.replace("_", " ") for part in parts), str(place)))
-    told = [E.p(text) for text in (*map(str, person.evidence), *person.doubts)]
-    spelt = [folded(f"Spellings ({len(person.spellings)})", E.p("; ".join(person.spellings)), *told)] if told else []
-    return E.div(E.h4(joined((person.name, person.council))), table(("date", "body", "part", "page"), rows), *spelt)
+    notes = [E.p(text) for text in (*map(str, person.evidence), *person.doubts)]
+    spellings = (
+        [collapsible(f"Spellings ({len(person.spellings)})", E.p("; ".join(person.spellings)), *notes)] if notes else []
+    )
+    return E.div(E.h4(joined((person.name, person.council))), table(("date", "body", "part", "page"), rows), *spellings)
 
 
 @_view.register
 def _meeting(meeting: ArchivedMeeting) -> HtmlElement:
-    told = [(telling.kind, str(telling.published or ""), str(telling.citation)) for telling in meeting.tellings]
+    papers = [(telling.kind, str(telling.published or ""), str(telling.citation)) for telling in meeting.tellings]
     minutes = {row["id"]: (row["number"], row["title"]) for row in meeting.tables["minutes"].rows()}
     decided = [
-        (*minutes.get(row["minute"], ("", "")), f"{DECISIONS[row['kind']]} {_cut(row['text'])}",
+        (*minutes.get(row["minute"], ("", "")), f"{DECISIONS[row['kind']]} {_shortened(row['text'])}",
          page_name(row["page"], row["label"]))
         for row in meeting.tables["resolutions"].rows()
     ]  # fmt: skip
-    came = Counter(row["status"] for row in meeting.tables["attendance"].rows("status"))
-    attended = [(name, str(came[status])) for status, name in ATTENDED.items() if status in came]
+    counts = Counter(row["status"] for row in meeting.tables["attendance"].rows("status"))
+    attended = [(name, str(counts[status])) for status, name in ATTENDED.items() if status in counts]
     return E.div(
         E.h4(joined(dict.fromkeys((meeting.committee, meeting.council, meeting.date)))),
-        table(("paper", "published", "page"), told),
+        table(("paper", "published", "page"), papers),
         table((), attended),
-        folded(f"Decisions ({len(decided)})", table(("", "minute", "decision", ""), decided), opened=True),
+        collapsible(f"Decisions ({len(decided)})", table(("", "minute", "decision", ""), decided), opened=True),
     )
 
 
 @_view.register
 def _history(history: RagHistory) -> HtmlElement:
     rows = [
-        (str(point.date or ""), point.period, _mark(point.status), point.actual,
-         point.target, _cut(point.commentary or ""), str(point.citation))
+        (str(point.date or ""), point.period, _status_cell(point.status), point.actual,
+         point.target, _shortened(point.commentary or ""), str(point.citation))
         for point in history.points
     ]  # fmt: skip
     heading = ("date", "period", "status", "actual", "target", "commentary", "page")
@@ -120,10 +123,10 @@ def _history(history: RagHistory) -> HtmlElement:
     return E.div(E.h4(joined((history.ref, history.title))), E.p({"class": "faint"}, about), table(heading, rows))
 
 
-def _mark(status: str | None) -> Mark:
+def _status_cell(status: str | None) -> StatusCell:
     known = cast("RagStatus | None", status)
-    return Mark(known, status_word(known))
+    return StatusCell(known, status_word(known))
 
 
-def _cut(text: str) -> str:
-    return text if len(text) <= TEXT else f"{text[:TEXT].rsplit(' ', 1)[0]} …"
+def _shortened(text: str) -> str:
+    return text if len(text) <= MAX_TEXT_CHARS else f"{text[:MAX_TEXT_CHARS].rsplit(' ', 1)[0]} …"

@@ -1,4 +1,4 @@
-"""Axes that a notebook shows as the picture drawn on them, without any setting of matplotlib's."""
+"""Matplotlib axes that display in a notebook without any configuration."""
 
 from __future__ import annotations
 
@@ -8,30 +8,30 @@ from typing import Any
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-SHARP = 2  # pixels drawn for each that is shown
+PIXEL_RATIO = 2  # for sharp output on high-density screens
 
 
 class Drawing(Axes):
-    """Axes on a figure of their own, which can be saved and shown like one."""
+    """Axes with a figure of their own, which can be saved and displayed like a figure."""
 
     def savefig(self, *args: Any, **kwargs: Any) -> None:
         """Save the whole figure; see `matplotlib.figure.Figure.savefig`."""
-        self._whole.savefig(*args, **kwargs)
+        self._own_figure.savefig(*args, **kwargs)
 
     def _repr_png_(self) -> tuple[bytes, dict[str, int]]:
-        file, figure = BytesIO(), self._whole
-        figure.savefig(file, format="png", dpi=SHARP * figure.dpi)
+        file, figure = BytesIO(), self._own_figure
+        figure.savefig(file, format="png", dpi=PIXEL_RATIO * figure.dpi)
         return file.getvalue(), {"width": round(figure.get_figwidth() * figure.dpi)}
 
     @property
-    def _whole(self) -> Figure:
+    def _own_figure(self) -> Figure:
         figure = self.figure
         assert isinstance(figure, Figure)
         return figure
 
 
 def new_drawing(width: float, height: float) -> Drawing:
-    """An empty figure, given as its axes; in inches."""
+    """Create a figure of a size in inches, and return its axes."""
     axes = Figure(figsize=(width, height), layout="constrained").add_subplot(axes_class=Drawing)
     assert isinstance(axes, Drawing)
     return axes

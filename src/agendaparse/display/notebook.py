@@ -1,32 +1,30 @@
-"""What a notebook shows of a pack: its parts as tables that fold, each row with the page it was read from."""
+"""The notebook view of a pack: collapsible tables, each row with its page."""
 
 from __future__ import annotations
 
 from lxml.html import HtmlElement
 from lxml.html.builder import E
 
-from agendaparse.display.parts import Part, about, part_of, parts_of
-from agendaparse.display.tables import folded, markup, table
+from agendaparse.display.parts import Part, describe_quality, meeting_lines, part_of, parts_of
+from agendaparse.display.tables import collapsible, markup, table
 from agendaparse.models import AgendaPack
 from agendaparse.models.common import Model
 
 
 def to_html(record: Model) -> str | None:
-    """Show a pack or a part of one as HTML.
+    """Render a pack, minutes, a report, a RAG table or a work plan as HTML.
 
-    Args:
-        record: A pack, minutes, a report, a rated table or a work plan.
-
-    Returns:
-        The markup, or None for anything smaller, whose `repr` says enough.
+    Returns None for smaller records, for which `repr` is enough.
     """
     if isinstance(record, AgendaPack):
-        body, place = about(record)
+        body, place = meeting_lines(record)
         parts = [_part(part, opened=part.title == "Agenda") for part in parts_of(record)]
-        return markup(E.div(E.h4(body), E.p({"class": "faint"}, place), *parts))
+        flagged = record.quality is not None and record.quality.needs_review
+        quality = E.p({"class": "flagged" if flagged else "faint"}, describe_quality(record.quality))
+        return markup(E.div(E.h4(body), E.p({"class": "faint"}, place), quality, *parts))
     found = part_of(record)
     return None if found is None else markup(_part(found, opened=True))
 
 
 def _part(part: Part, *, opened: bool) -> HtmlElement:
-    return folded(part.title, *(table(grid.heading, grid.rows) for grid in part.grids if grid.rows), opened=opened)
+    return collapsible(part.title, *(table(grid.heading, grid.rows) for grid in part.grids if grid.rows), opened=opened)

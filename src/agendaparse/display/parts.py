@@ -1,4 +1,4 @@
-"""A pack for people: its parts as tables, which a terminal prints and a notebook folds."""
+"""A pack as titled tables, shared by the terminal summary and the notebook view."""
 
 from __future__ import annotations
 
@@ -8,15 +8,19 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import singledispatch
 from typing import NamedTuple
 
+from agendaparse.checks.quality import warnings_in
 from agendaparse.display.status import ARROWS, ordered_counts, status_word
 from agendaparse.models import (
+    AgendaItem,
     AgendaPack,
     Attendance,
     AttendanceStatus,
+    Diagnostic,
     MinuteItem,
     Minutes,
     Motion,
     Person,
+    Quality,
     RagTable,
     Report,
     Section,
@@ -26,7 +30,7 @@ from agendaparse.models import (
 from agendaparse.models.common import Model
 from agendaparse.models.rag import RagStatus
 
-MOTION = 240  # letters of a motion: they say which it was
+MAX_MOTION_CHARS = 240  # enough to identify a motion
 ATTENDED: dict[AttendanceStatus, str] = {
     "present": "Present", "virtual": "Attending remotely", "also_present": "Also present", "officer": "Officers",
     "apologies": "Apologies", "absent": "Absent",
@@ -35,19 +39,19 @@ DECISIONS = {"resolved": "RESOLVED", "recommended": "RECOMMENDED", "noted": "NOT
 _MOTIONS = {"original": "Motion", "amendment": "Amendment", "substantive": "Substantive motion"}
 
 
-class Mark(NamedTuple):
-    """A status, shown in its colour."""
+class StatusCell(NamedTuple):
+    """A RAG status, shown in its colour."""
 
     status: RagStatus | None
     text: str
 
 
-Cell = str | Mark | list[str] | None
-"""What a cell shows; several texts stand below each other."""
+Cell = str | StatusCell | list[str] | None
+"""The content of a cell. A list is shown one text per line."""
 
 
 class Grid(NamedTuple):
-    """A table; one of `details` is left out of a summary."""
+    """A table. The terminal summary leaves out those with `details` set."""
 
     heading: tuple[str, ...]
     rows: Sequence[Sequence[Cell]]
@@ -55,17 +59,17 @@ class Grid(NamedTuple):
 
 
 class Part(NamedTuple):
-    """A part of a pack under its title."""
+    """One part of a pack: a title and its tables."""
 
     title: str
     grids: tuple[Grid, ...]
 
 
-def about(pack: AgendaPack) -> tuple[str, str]:
-    """Whose meeting a pack is of; when and where it is."""
+def meeting_lines(pack: AgendaPack) -> tuple[str, str]:
+    """Two lines about a pack's meeting: the committee and council, and the date, time and venue."""
     meeting = pack.meeting or next(iter(pack.minutes), None)
     if meeting is None:
-        return pack.source.name or "A document", "No meeting is announced."
+        return pack.source.name or "A document", "No meeting was found."
     time = meeting.commenced if isinstance(meeting, Minutes) else meeting.time
     clock = f"{time:%H:%M}" if time else None
     extra = "supplement" if getattr(meeting, "supplement", False) else None
@@ -74,18 +78,10 @@ def about(pack: AgendaPack) -> tuple[str, str]:
 
 
 def parts_of(pack: AgendaPack) -> Iterator[Part]:
-    """The parts that a pack has, in the order in which people ask for them."""
+    """The parts of a pack, in display order."""
     if pack.agenda:
-        notes = {"exempt": "(exempt)", "withdrawn": "(withdrawn)"}
-        rows = [
-            (
-                item.number,
-                " ".join((item.title, *(notes[one] for one in notes if getattr(item, one)))),
-                str(item.pages or ""),
-            )
-            for item in pack.agenda
-        ]
-        yield Part("Agenda", (Grid(("", "item", "pages"), rows),))
+        rows = [(item.number, _agenda_title(item), str(item.pages or "")) for item in pack.agenda]
+        yield Part("Agenda", (Grid(("", "item", "printed pages"), rows),))
     for record in (*pack.minutes, *pack.reports, *pack.rag_tables, *pack.work_plans):
         part = part_of(record)
         assert part is not None
@@ -93,56 +89,90 @@ def parts_of(pack: AgendaPack) -> Iterator[Part]:
     if pack.sections:
         yield sections_part(pack.sections)
     if pack.diagnostics:
-        times = Counter(diagnostic.code for diagnostic in pack.diagnostics)
-        first = {diagnostic.code: diagnostic for diagnostic in reversed(pack.diagnostics)}
-        doubts = [(str(times[code]), code, first[code].message, cited(first[code].where)) for code in times]
-        yield Part("Doubts (agendaparse explain CODE)", (Grid(("times", "code", "first", ""), doubts),))
+        yield _diagnostics_part(pack.diagnostics)
+
+
+def describe_quality(quality: Quality | None) -> str:
+    """Whether a result needs review and why, and its coverage, in one line."""
+    if quality is None:
+        return "Quality not assessed"
+    verdict = f"Needs review: {', '.join(quality.reasons)}" if quality.needs_review else "No review needed"
+    return joined((verdict, quality.coverage is not None and f"coverage {quality.coverage:.0%}"))
+
+
+def _agenda_title(item: AgendaItem) -> str:
+    return item.title + " (exempt)" * item.exempt + " (withdrawn)" * item.withdrawn
+
+
+def _diagnostics_part(diagnostics: Sequence[Diagnostic]) -> Part:
+    """One row for each code, most serious first, with its first message."""
+    counts = Counter(one.code for one in diagnostics)
+    first: dict[str, Diagnostic] = {}
+    for one in (*warnings_in(diagnostics), *diagnostics):
+        first.setdefault(one.code, one)
+    rows = [(str(counts[code]), one.severity, code, one.message, cited(one.where)) for code, one in first.items()]
+    heading = ("count", "severity", "code", "first message", "")
+    return Part("Diagnostics (agendaparse explain CODE)", (Grid(heading, rows),))
 
 
 def sections_part(sections: Iterable[Section]) -> Part:
-    """How a pack is split."""
+    """The sections of a pack, each with its main reason for review if it has one."""
     rows = [
-        ("-".join(dict.fromkeys(str(page) for page in (one.first_page, one.last_page) if page)),
-         one.kind.replace("_", " "), one.agenda_item, one.title)
+        (
+            "-".join(dict.fromkeys(str(page) for page in (one.first_page, one.last_page) if page)),
+            one.kind.replace("_", " "),
+            one.agenda_item,
+            one.title,
+            next(iter(one.quality.reasons), None) if one.quality else None,
+        )
         for one in sections
-    ]  # fmt: skip
-    return Part("Sections", (Grid(("pages", "kind", "item", "title"), rows),))
+    ]
+    return Part("Sections", (Grid(("PDF pages", "kind", "item", "title", "needs review"), rows),))
 
 
 @singledispatch
 def part_of(record: Model) -> Part | None:
-    """A record as a part of a pack; None for one that is too small."""
+    """The tables for a record, or None if it is too small to need any."""
     return None
 
 
 @part_of.register
 def _minutes(minutes: Minutes) -> Part:
-    hours = " to ".join(f"{hour:%H:%M}" for hour in (minutes.commenced, minutes.concluded) if hour)
-    came = minutes.attendance_by_status()
-    told = [("When", ", ".join(part for part in (_day(minutes.date), hours) if part)), ("Where", minutes.venue)]
-    told += [(f"{name} ({len(came[key])})", attendees(came[key])) for key, name in ATTENDED.items() if key in came]
-    told += [("Next meeting", _day(minutes.next_meeting))]
-    items = [(item.number, item.title, list(happened(item)), cited(item.where)) for item in minutes.items]
+    times = " to ".join(f"{time:%H:%M}" for time in (minutes.commenced, minutes.concluded) if time)
+    by_status = minutes.attendance_by_status()
+    details = [
+        ("When", ", ".join(part for part in (_long_date(minutes.date), times) if part)),
+        ("Where", minutes.venue),
+    ]
+    details += [
+        (f"{name} ({len(by_status[key])})", attendees(by_status[key]))
+        for key, name in ATTENDED.items()
+        if key in by_status
+    ]
+    details += [("Next meeting", _long_date(minutes.next_meeting))]
+    items = [(item.number, item.title, list(_outcome_lines(item)), cited(item.where)) for item in minutes.items]
     draft = "draft, not yet confirmed" if minutes.draft else None
     title = joined((f"Minutes of {minutes.date or 'an undated meeting'}", minutes.committee or minutes.council, draft))
-    return Part(title, (Grid((), [row for row in told if row[1]]), Grid(("", "minute", "what was decided", ""), items)))
+    return Part(title, (Grid((), [row for row in details if row[1]]), Grid(("", "minute", "decisions", ""), items)))
 
 
 @part_of.register
 def _report(report: Report) -> Part:
-    asked = [(f"To {one.to}" if one.to else "Recommended", one.text) for one in report.recommendations]
-    named = [("Item", report.agenda_item), ("By", report.author), ("For", report.committee)]
-    implied = [(one.kind, one.text) for one in report.implications]
+    recommendations = [(f"To {one.to}" if one.to else "Recommended", one.text) for one in report.recommendations]
+    header = [("Item", report.agenda_item), ("By", report.author), ("For", report.committee)]
+    implications = [(one.kind, one.text) for one in report.implications]
     title = joined((report.title or "Untitled report", cited(report.where)))
-    return Part(title, (Grid((), [row for row in [*named, *asked] if row[1]]), Grid((), implied, details=True)))
+    return Part(
+        title, (Grid((), [row for row in [*header, *recommendations] if row[1]]), Grid((), implications, details=True))
+    )
 
 
 @part_of.register
 def _rag_table(table: RagTable) -> Part:
-    counts = [Mark(status, f"{count} {status_word(status)}") for status, count in ordered_counts(table)]
+    counts = [StatusCell(status, f"{count} {status_word(status)}") for status, count in ordered_counts(table)]
     rows = [
-        (row.ref, row.title, Mark(row.status, status_word(row.status)), ARROWS[row.direction], row.due, row.commentary,
-         cited(row.where))
+        (row.ref, row.title, StatusCell(row.status, status_word(row.status)), ARROWS[row.direction], row.due,
+         row.commentary, cited(row.where))
         for row in table.rows
     ]  # fmt: skip
     heading = ("ref", "action or measure", "status", "", "due", "commentary", "")
@@ -157,12 +187,12 @@ def _work_plan(plan: WorkPlan) -> Part:
     return Part(joined((plan.title or "Work plan", as_at)), (Grid(("meeting", "items"), rows),))
 
 
-def happened(item: MinuteItem) -> Iterator[str]:
-    """What was declared, moved, decided and given out under a minute."""
+def _outcome_lines(item: MinuteItem) -> Iterator[str]:
+    """One line for each declaration, motion, resolution and action of a minute."""
     for declared in item.declarations:
         who = _person(declared.person) if declared.person else declared.who or "Members"
         yield f"Declared by {who}: {declared.interest or 'an interest'}"
-    yield from map(_moved, item.motions)
+    yield from map(_motion_line, item.motions)
     for decision in item.resolutions:
         yield f"{DECISIONS[decision.kind]}{f' to {decision.to}' if decision.to else ''}: {decision.text}"
     for action in item.actions:
@@ -170,7 +200,7 @@ def happened(item: MinuteItem) -> Iterator[str]:
         yield f"Action: {action.text}{f' ({owner})' if owner else ''}"
 
 
-def _moved(motion: Motion) -> str:
+def _motion_line(motion: Motion) -> str:
     movers = " / ".join(_person(one) for one in (motion.proposer, motion.seconder) if one is not None)
     result: list[str] = [motion.outcome] if motion.outcome else []
     if motion.vote is not None:
@@ -178,42 +208,42 @@ def _moved(motion: Motion) -> str:
         counted = [f"{side.count} {name}" for name, side in sides if side.count is not None]
         result += counted or ["unanimously"] * motion.vote.unanimous
     text = motion.text or ""
-    text = text if len(text) <= MOTION else f"{text[:MOTION].rsplit(' ', 1)[0]} …"
+    text = text if len(text) <= MAX_MOTION_CHARS else f"{text[:MAX_MOTION_CHARS].rsplit(' ', 1)[0]} …"
     head = f"{_MOTIONS.get(motion.kind, 'Procedural motion')}{f' ({movers})' if movers else ''}"
-    return f"{head}: {', '.join(result) or 'not put'}{f': {text}' if text else ''}"
+    return f"{head}: {', '.join(result) or 'no outcome recorded'}{f': {text}' if text else ''}"
 
 
 def attendees(entries: Iterable[Attendance]) -> str:
-    """Name people in one line, each with the part they played."""
+    """List people in one line, each with their role."""
     return ", ".join(map(_attendee, entries))
 
 
 def _attendee(entry: Attendance) -> str:
-    marks = [{"chair": "Chair", "vice_chair": "Vice-Chair"}[entry.role]] if entry.role else []
-    marks += [entry.position] if entry.position else []
-    marks += [f"for {_person(entry.substituting_for)}"] if entry.substituting_for else []
-    return _person(entry.person) + (f" ({', '.join(marks)})" if marks else "")
+    notes = [{"chair": "Chair", "vice_chair": "Vice-Chair"}[entry.role]] if entry.role else []
+    notes += [entry.position] if entry.position else []
+    notes += [f"for {_person(entry.substituting_for)}"] if entry.substituting_for else []
+    return _person(entry.person) + (f" ({', '.join(notes)})" if notes else "")
 
 
 def _person(person: Person) -> str:
     return " ".join((*filter(None, (person.office, person.name)), *person.post_nominals))
 
 
-def _day(date: dt.date | None) -> str:
+def _long_date(date: dt.date | None) -> str:
     return f"{date:%A} {date.day} {date:%B %Y}" if date else ""
 
 
 def joined(parts: Iterable[object]) -> str:
-    """What is known of several things, in one line."""
+    """Join the values that are not empty into one line."""
     return " · ".join(str(part) for part in parts if part)
 
 
 def cited(where: Iterable[Where]) -> str:
-    """The page to look at, by the number printed on it, else by its place in the file."""
+    """The first cited page, as `page_name` gives it."""
     place = next((place for place in where if place.page is not None), None)
     return "" if place is None else page_name(place.page, place.label)
 
 
 def page_name(page: int | None, label: str | None) -> str:
-    """A page as it is cited."""
-    return f"p.\u00a0{label}" if label else f"sheet\u00a0{page}" if page else ""
+    """Cite a page: "p. 12" by its printed number, or "PDF p. 14" if it has none."""
+    return f"p.\u00a0{label}" if label else f"PDF\u00a0p.\u00a0{page}" if page else ""

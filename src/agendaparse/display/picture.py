@@ -1,4 +1,4 @@
-"""A page drawn as layout saw it: every line, block, table cell and stamp in its box."""
+"""Draw the result of layout on a page: a box for every line, block, table cell, header and footer."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from agendaparse.readers.pdf.rendering import render_page
 if TYPE_CHECKING:
     from PIL.ImageDraw import ImageDraw
 
-# What is drawn, in the order of the key; later ones lie on top.
+# The kinds of box, in the order of the legend. Later ones are drawn on top.
 COLOURS = {
     "image": "#9aa0a6",
     "line": "#a8c7fa",
@@ -25,19 +25,19 @@ COLOURS = {
     "heading": "#d93025",
     "furniture": "#c026d3",
 }
-SCALE = 2.0  # pixels a point
-LETTER = 7  # pixels of a letter in the key, which stands beside the page and hides nothing
+SCALE = 2.0  # pixels per point
+LEGEND_CHAR_WIDTH = 7  # pixels; the legend is drawn beside the page
 
 Mark = tuple[str, Box, str]
-"""A kind of `COLOURS`, its box in points, and a word or two to write beside it."""
+"""A key of `COLOURS`, a box in points, and a short caption."""
 
 
 def page_marks(laid: DocumentLayout, number: int) -> list[Mark]:
-    """Everything layout found on a page, in the order it is drawn.
+    """The boxes of everything that layout found on a page, in drawing order.
 
     Args:
         laid: The document after layout.
-        number: The physical page, from 1.
+        number: The PDF page, from 1.
     """
     marks: list[Mark] = []
     for page in laid.pages:
@@ -46,14 +46,14 @@ def page_marks(laid: DocumentLayout, number: int) -> list[Mark]:
         if page.number == number:
             marks += [("image", image.box, image.alt or "") for image in page.images]
             marks += [("furniture", f.box, f"{f.kind} {f.value or ''}".strip()) for f in page.furniture]
-        for item in page.items:  # one that runs over pages stands on its first
+        for item in page.items:  # an item that spans pages is listed on its first
             marks += _item_marks(item, number)
     order = list(COLOURS)
     return sorted(marks, key=lambda mark: order.index(mark[0]))
 
 
 def page_text(laid: DocumentLayout, number: int) -> str:
-    """What layout read on a page, one block or table row a line, in reading order."""
+    """The text of a page in reading order, with one line for each block or table row."""
     found = [f"{f.kind:<12} {f.text}" for page in laid.pages if page.number == number for f in page.furniture]
     for page in laid.pages:
         for item in page.items:
@@ -77,25 +77,25 @@ def draw_page(
     colours: Mapping[str, str] = COLOURS,
     password: str | None = None,
 ) -> None:
-    """Render a page and draw on it what was seen.
+    """Render a page and draw boxes on it.
 
     Args:
         source: The PDF.
-        number: The physical page, from 1.
-        marks: What to draw.
-        target: The picture to write; its ending says the format.
-        colours: Colour of each kind of mark, in the order of the key.
-        password: What opens an encrypted document.
+        number: The PDF page, from 1.
+        marks: The boxes to draw.
+        target: The image file to write. Its extension sets the format.
+        colours: The colour of each kind of box, in the order of the legend.
+        password: The password of an encrypted document.
 
     Raises:
-        UsageError: Such a file cannot be written.
+        UsageError: The image cannot be written.
     """
     from PIL import Image, ImageDraw
 
     with opened(source, password, None, []) as document:
         page = render_page(document, number, SCALE)
-    key = 40 + LETTER * max(map(len, colours), default=0)
-    picture = Image.new("RGB", (page.width + key, page.height), "white")
+    legend_width = 40 + LEGEND_CHAR_WIDTH * max(map(len, colours), default=0)
+    picture = Image.new("RGB", (page.width + legend_width, page.height), "white")
     picture.paste(page)
     draw = ImageDraw.Draw(picture, "RGBA")
     for kind, box, _ in marks:
@@ -103,14 +103,14 @@ def draw_page(
         width = 1 if kind == "line" else 2
         draw.rectangle(corners, outline=colours[kind], width=width, fill=colours[kind] + "18")
     for kind, box, note in marks:  # on top of all boxes
-        write(draw, box.x0 * SCALE + 2, box.top * SCALE - 13, note[:40], colours[kind])
-    _key(draw, page.width, key, colours)
+        draw_text(draw, box.x0 * SCALE + 2, box.top * SCALE - 13, note[:40], colours[kind])
+    _draw_legend(draw, page.width, legend_width, colours)
     try:
         picture.save(target)
     except (OSError, ValueError) as error:
         raise UsageError(
-            f"The picture could not be written to {str(target)!r}: {error}.",
-            remedy="Name a file that ends in .png, in a folder you may write to.",
+            f"The image could not be written to {str(target)!r}: {error}.",
+            remedy="Give a .png file in a writable folder.",
         ) from error
 
 
@@ -140,19 +140,19 @@ def _lines(lines: list[Line], number: int) -> Iterator[Mark]:
                 yield "line", segment.box, ""
 
 
-def write(draw: ImageDraw, x: float, y: float, text: str, colour: str, ground: str = "white") -> None:
-    """Write a few words on a picture."""
+def draw_text(draw: ImageDraw, x: float, y: float, text: str, colour: str, background: str = "white") -> None:
+    """Write a short text on an image."""
     try:
-        draw.text((x, y), text, fill=colour, font_size=13, stroke_width=2, stroke_fill=ground)
-    except UnicodeEncodeError:  # Pillow's built-in font knows few letters
+        draw.text((x, y), text, fill=colour, font_size=13, stroke_width=2, stroke_fill=background)
+    except UnicodeEncodeError:  # Pillow's built-in font has few characters
         draw.text((x, y), text.encode("ascii", "replace").decode(), fill=colour)
 
 
-def _key(draw: ImageDraw, left: int, width: int, colours: Mapping[str, str]) -> None:
-    """The key to the colours, in the top right corner."""
+def _draw_legend(draw: ImageDraw, left: int, width: int, colours: Mapping[str, str]) -> None:
+    """Draw the legend in the top right corner."""
     row = 20
     draw.rectangle([left, 4, left + width - 5, 12 + row * len(colours)], fill="#ffffff", outline="#5f6368")
     for index, (kind, colour) in enumerate(colours.items()):
         top = 10 + row * index
         draw.rectangle([left + 8, top, left + 20, top + 12], fill=colour)
-        write(draw, left + 28, top - 1, kind, "#202124")
+        draw_text(draw, left + 28, top - 1, kind, "#202124")

@@ -19,9 +19,10 @@ if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 HATCHES: dict[RagStatus | None, str] = {"missing": "///", None: "...", "not_started": "", "amber": "", "red": ""}
-LEGEND = 5  # statuses in a line of the legend
-WIDEST = 12.0  # inches of a history
-LABEL = 38  # characters of a table's or row's name
+MAX_LEGEND_COLUMNS = 5  # statuses
+MAX_WIDTH_INCHES = 12.0  # of a timeline
+MAX_LABEL_CHARS = 38  # of a table's or row's name
+MIN_LABELLED_SHARE = 0.035  # of the longest bar; a shorter segment has no space for its number
 
 
 def plot_rag_bars(
@@ -31,11 +32,11 @@ def plot_rag_bars(
 
     Args:
         tables: A pack, one RAG table, or several, which are drawn from the top in this order.
-        ax: Where to draw; a new figure when None.
-        share: Whether all bars have the same length, and show shares.
+        ax: The axes to draw on; a new figure if None.
+        share: Give all bars the same length, so that they show proportions.
 
     Returns:
-        The axes drawn on. New ones show their figure in a notebook, and save it with `savefig`.
+        The axes. New axes display their figure in a notebook, and have a `savefig` method.
 
     Raises:
         ImportError: matplotlib is not installed.
@@ -43,28 +44,37 @@ def plot_rag_bars(
     """
     tables = _rag_tables(tables)
     axes = ax if ax is not None else _new_axes(1.1 + 0.45 * max(len(tables), 1))
-    places = range(len(tables))
+    positions = range(len(tables))
     left = [0.0] * len(tables)
     for status in COLOURS:
         widths = [_width(table, status, share) for table in tables]
         if not any(widths):
             continue
-        axes.barh(places, widths, left=left, label=status_word(status), **_paint(status))
-        for place, width in enumerate(widths):
-            number = tables[place].counts().get(status, 0)
-            if number and width >= 0.035 * _longest(tables, share):
-                ink = "white" if status in DARK else "black"
-                ground = {"facecolor": "white", "edgecolor": "none", "pad": 0.8} if HATCHES.get(status) else None
-                middle = left[place] + width / 2
-                axes.text(middle, place, str(number), ha="center", va="center", color=ink, fontsize=9, bbox=ground)
-            left[place] += width
-    axes.set_yticks(list(places), [_cut(table.title or "untitled") for table in tables])
+        axes.barh(positions, widths, left=left, label=status_word(status), **_bar_style(status))
+        for position, width in enumerate(widths):
+            number = tables[position].counts().get(status, 0)
+            if number and width >= MIN_LABELLED_SHARE * _longest(tables, share):
+                text_colour = "white" if status in DARK else "black"
+                background = {"facecolor": "white", "edgecolor": "none", "pad": 0.8} if HATCHES.get(status) else None
+                middle = left[position] + width / 2
+                axes.text(
+                    middle,
+                    position,
+                    str(number),
+                    ha="center",
+                    va="center",
+                    color=text_colour,
+                    fontsize=9,
+                    bbox=background,
+                )
+            left[position] += width
+    axes.set_yticks(list(positions), [_shortened(table.title or "untitled") for table in tables])
     axes.invert_yaxis()
     axes.set_xlabel("share of rows" if share else "rows")
     axes.set_xlim(0, _longest(tables, share))
     if not share:
         axes.locator_params(axis="x", integer=True)
-    _tidy(axes)
+    _hide_frame(axes)
     _legend(axes)
     return axes
 
@@ -78,13 +88,12 @@ def plot_status_timeline(
     Rows are matched by their reference or, without one, by their title.
 
     Args:
-        history: Packs, or the table of each meeting by the meeting's date, in any order. Of a pack, the rows of all
+        history: Packs, or the table of each meeting by the meeting's date, in any order. For a pack, the rows of all
             its RAG tables are drawn.
-        ax: Where to draw; a new figure when None.
+        ax: The axes to draw on; a new figure if None.
 
     Returns:
-        The axes drawn on, as of `plot_rag_bars`: a line for each row in order of first appearance, a square for each
-        meeting.
+        The axes, as for `plot_rag_bars`. Rows are in order of first appearance, with one square for each meeting.
 
     Raises:
         ImportError: matplotlib is not installed.
@@ -95,20 +104,24 @@ def plot_status_timeline(
     for _, table in pairs:
         for row in table.rows:
             names.setdefault(_identity(row.ref, row.title), " ".join(filter(None, (row.ref, row.title))))
-    axes = ax if ax is not None else _new_axes(1.4 + 0.3 * max(len(names), 1), min(4.5 + 0.7 * len(pairs), WIDEST))
-    places = {identity: place for place, identity in enumerate(names)}
+    axes = (
+        ax
+        if ax is not None
+        else _new_axes(1.4 + 0.3 * max(len(names), 1), min(4.5 + 0.7 * len(pairs), MAX_WIDTH_INCHES))
+    )
+    positions = {identity: position for position, identity in enumerate(names)}
     seen: set[RagStatus | None] = set()
     for column, (_, table) in enumerate(pairs):
         for row in table.rows:
             label = None if row.status in seen else status_word(row.status)
             seen.add(row.status)
-            place = places[_identity(row.ref, row.title)]
-            axes.barh([place], [0.9], left=[column - 0.45], height=0.8, label=label, **_paint(row.status))
-    axes.set_yticks(list(places.values()), [_cut(name) for name in names.values()])
+            position = positions[_identity(row.ref, row.title)]
+            axes.barh([position], [0.9], left=[column - 0.45], height=0.8, label=label, **_bar_style(row.status))
+    axes.set_yticks(list(positions.values()), [_shortened(name) for name in names.values()])
     axes.set_xticks(range(len(pairs)), [f"{day.day} {day:%b %Y}" for day, _ in pairs], rotation=35, ha="right")
     axes.set_xlim(-0.5, max(len(pairs), 1) - 0.5)
     axes.invert_yaxis()
-    _tidy(axes)
+    _hide_frame(axes)
     _legend(axes)
     return axes
 
@@ -170,7 +183,7 @@ def _longest(tables: Sequence[RagTable], share: bool) -> float:
     return 1.0 if share else float(max((len(table.rows) for table in tables), default=1) or 1)
 
 
-def _paint(status: RagStatus | None) -> dict[str, Any]:
+def _bar_style(status: RagStatus | None) -> dict[str, Any]:
     return {"color": COLOURS[status], "edgecolor": "#555555", "linewidth": 0.5, "hatch": HATCHES.get(status, "")}
 
 
@@ -180,10 +193,10 @@ def _legend(axes: Axes) -> None:
     order = [status_word(status) for status in COLOURS]
     pairs = sorted(zip(labels, handles, strict=True), key=lambda pair: order.index(pair[0]))
     if pairs:
-        names, marks = zip(*pairs, strict=True)
-        lines = -(-len(pairs) // LEGEND)
+        names, patches = zip(*pairs, strict=True)
+        lines = -(-len(pairs) // MAX_LEGEND_COLUMNS)
         axes.legend(
-            marks,
+            patches,
             names,
             ncols=-(-len(pairs) // lines),
             loc="lower center",
@@ -193,7 +206,7 @@ def _legend(axes: Axes) -> None:
         )
 
 
-def _tidy(axes: Axes) -> None:
+def _hide_frame(axes: Axes) -> None:
     for side in ("top", "right", "left"):
         axes.spines[side].set_visible(False)
     axes.tick_params(axis="y", length=0)
@@ -203,5 +216,5 @@ def _identity(ref: str | None, title: str | None) -> str:
     return ref or " ".join((title or "").casefold().split())
 
 
-def _cut(text: str) -> str:
-    return text if len(text) <= LABEL else text[: LABEL - 1].rstrip() + "…"
+def _shortened(text: str) -> str:
+    return text if len(text) <= MAX_LABEL_CHARS else text[: MAX_LABEL_CHARS - 1].rstrip() + "…"

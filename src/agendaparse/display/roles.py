@@ -1,4 +1,4 @@
-"""What the blocks of a document were taken for, what decided it, and which fields of the result hold their words."""
+"""Explain each block of a document: its role, the reason for it, and the fields of the result that hold its text."""
 
 from __future__ import annotations
 
@@ -24,21 +24,21 @@ from agendaparse.layout.tables import stitch
 from agendaparse.models import Section
 from agendaparse.roles.papers.kinds import kinds_of, told_by
 
-WIDTH = 110  # letters of a line
-SIGNS = 5  # signs for a paper's kind that are told, and as many against it
-LEAST = 0.3  # weight of a sign that is told
-FIELDS = 2  # fields that are told of a block among others
+LINE_WIDTH = 110  # characters
+MAX_FEATURES = 5  # shown for a paper's kind, and as many against it
+MIN_WEIGHT = 0.3  # of a feature that is shown
+MAX_FIELDS = 2  # shown for each block in the listing of a page
 PALETTE = (
     "#1f6fb2", "#d95f02", "#1b9e77", "#7570b3", "#c71585", "#66a61e", "#8b5a2b", "#17a2b8", "#5f6368", "#b8860b",
 )  # fmt: skip
-NOWHERE = "in no field"
+UNCLAIMED = "in no field"
 
 _INDEX = regex.compile(r"\[[^\]]*\]")
 _WORD = regex.compile(r"[^\W_]+")
 
 
-class Taken(NamedTuple):
-    """A block, its number on its page from 1, and the fields that hold its words."""
+class ExplainedBlock(NamedTuple):
+    """A block with its number on its page, from 1, and the fields that hold its text."""
 
     number: int
     page: int | None
@@ -47,24 +47,24 @@ class Taken(NamedTuple):
 
     @property
     def name(self) -> str:
-        """What it was taken for: its role, else the field that tells most of it."""
+        """Its role, or else the field that matches it best."""
         role = self.block.role
-        return role.name if role is not None else _INDEX.sub("", self.fields[0]) if self.fields else NOWHERE
+        return role.name if role is not None else _INDEX.sub("", self.fields[0]) if self.fields else UNCLAIMED
 
 
 class Roles:
-    """What became of each block of a document."""
+    """The roles and fields of a document's blocks."""
 
     def __init__(self, laid: DocumentLayout) -> None:
-        """Read the document to the end, by which every block gets its role."""
-        self._laid = laid
+        """Parse the document, which gives every block its role."""
+        self._layout = laid
         self._pack = gather(laid)
         if self._pack.rag_tables:
             self._label_rag_cells()
 
     def _label_rag_cells(self) -> None:
         """Give the cells of RAG tables their roles, which extraction does not record."""
-        items = [item for page in self._laid.pages for item in page.items]
+        items = [item for page in self._layout.pages for item in page.items]
         roles = cell_roles(stitch(items))
         for block in blocks_in(items):
             block.role = block.role or roles.get(id(block))
@@ -73,76 +73,80 @@ class Roles:
     def _fields(self) -> Fields:
         return Fields(self._pack)
 
-    def on(self, page: int | None) -> list[Taken]:
-        """The blocks of a page in reading order; of a source without pages all of them."""
-        blocks = (block for one in self._laid.pages for block in blocks_in(one.items))
+    def on(self, page: int | None) -> list[ExplainedBlock]:
+        """The blocks of a PDF page in reading order, or all blocks if `page` is None."""
+        blocks = (block for one in self._layout.pages for block in blocks_in(one.items))
         found = (block for block in blocks if page is None or page in block.pages)
-        return [Taken(number, page, block, self._fields.of(block)) for number, block in enumerate(found, 1)]
+        return [ExplainedBlock(number, page, block, self._fields.of(block)) for number, block in enumerate(found, 1)]
 
     def text(self, page: int | None) -> str:
-        """Every block of a page with its role, what decided it, and where its words are now."""
+        """List the blocks of a page, each with its role, the reason for it and its fields."""
         lines = [self._paper(section) for section in self._sections(page)]
-        for taken in self.on(page):
-            role, block = taken.block.role, taken.block
-            lines.append(f"{taken.number:>4}  {role.name if role else _kind(block):<16} {_text(block, WIDTH - 24)}")
+        for explained in self.on(page):
+            role, block = explained.block.role, explained.block
+            lines.append(
+                f"{explained.number:>4}  {role.name if role else _kind(block):<16} {_text(block, LINE_WIDTH - 24)}"
+            )
             if role is not None:
-                lines.append(f"{'':6}why   {_reason(taken)}")
-            fields = _gathered(taken.fields)
-            more = f" and {len(fields) - FIELDS} more" if len(fields) > FIELDS else ""
-            lines.append(f"{'':6}read  {', '.join(fields[:FIELDS]) or NOWHERE}{more}")
+                lines.append(f"{'':6}why   {_reason(explained)}")
+            fields = _collapsed(explained.fields)
+            more = f" and {len(fields) - MAX_FIELDS} more" if len(fields) > MAX_FIELDS else ""
+            lines.append(f"{'':6}field {', '.join(fields[:MAX_FIELDS]) or UNCLAIMED}{more}")
         return "\n".join(lines)
 
     def explain(self, page: int | None, wanted: str) -> str:
-        """All that is known of one block.
+        """Describe one block in full.
 
         Args:
-            page: Its page; None to look in the whole document.
-            wanted: Its number on the page, words of it, or a field of the result that holds it.
+            page: Its PDF page, or None to search the whole document.
+            wanted: Its number on the page, some of its words, or the path of a field that holds it.
 
         Raises:
-            UsageError: There is no such block.
+            UsageError: No block matches.
         """
         found = self._find(page, wanted)
         if not found:
             raise UsageError(
-                f"No block {wanted!r} was read{f' on page {page}' if page else ''}.",
-                remedy="`--roles --text` lists the blocks of a page with their numbers; words must stand in one block.",
+                f"No block matches {wanted!r}{f' on PDF page {page}' if page else ''}.",
+                remedy="`--roles --text` lists the blocks of a page. The words must all be in one block.",
             )
-        taken = found[0]
-        text = "\n".join(_wrapped(name, said) for name, said in self._facts(taken))
-        others = ", ".join(f"{one.number} of page {one.page}" if one.page else str(one.number) for one in found[1:8])
-        return f"{text}\nalso      {others} hold these words" if others else text
+        explained = found[0]
+        text = "\n".join(_wrapped(name, value) for name, value in self._details(explained))
+        others = ", ".join(
+            f"{one.number} on PDF page {one.page}" if one.page else str(one.number) for one in found[1:8]
+        )
+        return f"{text}\nalso in   {others}" if others else text
 
-    def _find(self, page: int | None, wanted: str) -> list[Taken]:
+    def _find(self, page: int | None, wanted: str) -> list[ExplainedBlock]:
         if wanted.isdecimal():
             number = int(wanted)
-            return self.on(page or (1 if self._laid.paged else None))[max(number - 1, 0) : number]
+            return self.on(page or (1 if self._layout.paged else None))[max(number - 1, 0) : number]
         words = f" {' '.join(_WORD.findall(wanted.casefold()))} "
-        pages = [page] if page or not self._laid.paged else [one.number for one in self._laid.pages]
-        blocks = [taken for number in pages for taken in self.on(number)]
-        holding = [taken for taken in blocks if wanted in taken.fields]
+        pages = [page] if page or not self._layout.paged else [one.number for one in self._layout.pages]
+        blocks = [explained for number in pages for explained in self.on(number)]
+        holding = [explained for explained in blocks if wanted in explained.fields]
         if holding:
-            return sorted(holding, key=lambda taken: taken.fields.index(wanted))
+            return sorted(holding, key=lambda explained: explained.fields.index(wanted))
         return [one for one in blocks if words in f" {' '.join(_WORD.findall(_text(one.block).casefold()))} "]
 
-    def _facts(self, taken: Taken) -> Iterator[tuple[str, str]]:
-        block = taken.block
-        yield "block", f"{taken.number}{f' of page {taken.page}' if taken.page else ''}"
+    def _details(self, explained: ExplainedBlock) -> Iterator[tuple[str, str]]:
+        block = explained.block
+        yield "block", f"{explained.number}{f' on PDF page {explained.page}' if explained.page else ''}"
         yield "text", _text(block)
-        yield "role", f"{block.role.name}: {_reason(taken)}" if block.role else "none was given: read as running text"
-        yield from (("read as", field) for field in _gathered(taken.fields) or [NOWHERE])
-        yield "set as", _look(block)
-        yield "words", "; ".join(_words(block)) or "no vocabulary knows them"
-        around = self.on(taken.page)[max(taken.number - 2, 0) : taken.number + 1]
+        yield "role", f"{block.role.name}: {_reason(explained)}" if block.role else "none (running text)"
+        yield from (("field", field) for field in _collapsed(explained.fields) or [UNCLAIMED])
+        yield "style", _style(block)
+        yield "matches", "; ".join(_vocabulary_matches(block)) or "no vocabulary"
+        around = self.on(explained.page)[max(explained.number - 2, 0) : explained.number + 1]
         for other in around:
-            if other.number != taken.number:
-                yield "above" if other.number < taken.number else "below", f"{other.name}: {_text(other.block, 80)}"
-        for section in self._sections(taken.page):
+            if other.number != explained.number:
+                yield "above" if other.number < explained.number else "below", f"{other.name}: {_text(other.block, 80)}"
+        for section in self._sections(explained.page):
             yield "paper", self._paper(section)
         pages = {place for place, _ in block.where}
-        for doubt in self._pack.diagnostics:
-            if any(place.page in pages for place in doubt.where) and taken.page:
-                yield "doubt", f"{doubt.code}: {doubt.message}"
+        for diagnostic in self._pack.diagnostics:
+            if any(place.page in pages for place in diagnostic.where) and explained.page:
+                yield diagnostic.severity, f"{diagnostic.code}: {diagnostic.message}"
 
     def _sections(self, page: int | None) -> list[Section]:
         """The papers that a page belongs to."""
@@ -151,63 +155,66 @@ class Roles:
         return [one for one in self._pack.sections if (one.first_page or 0) <= page <= (one.last_page or 0)]
 
     def _paper(self, section: Section) -> str:
-        """What kind a paper was taken for, and what speaks for it."""
+        """Describe a paper's kind and the evidence for it."""
         name = section.kind.replace("_", " ")
         last = f" to {section.last_page}" if section.last_page != section.first_page else ""
-        where = f"sheet {section.first_page}{last}: " if section.first_page else ""
-        pages = [page for page in self._laid.pages if page.items and self._holds(section, page)]
+        where = f"PDF page{'s' * bool(last)} {section.first_page}{last}: " if section.first_page else ""
+        pages = [page for page in self._layout.pages if page.items and self._holds(section, page)]
         if not pages or (section.first_page is None and len(self._pack.sections) > 1):
             return f"{where}{name}"
-        outlined = section.title and any(section.title in entry.title for entry in self._laid.source.outline)
+        outlined = section.title and any(section.title in entry.title for entry in self._layout.source.outline)
         title = section.title if outlined else None
-        first = pages[0] is next(page for page in self._laid.pages if page.items)
+        first = pages[0] is next(page for page in self._layout.pages if page.items)
         ranked = kinds_of(pages, first=first, title=title)
         likeliest, share = ranked[0]
         if section.kind != likeliest:
-            said = f"its words alone say {likeliest.replace('_', ' ')} to {share:.0%}"
-            return f"{where}{name}, by its title or place; {said}"
+            alone = f"its text alone suggests {likeliest.replace('_', ' ')} ({share:.0%})"
+            return f"{where}{name}, from its title or position; {alone}"
         other = ranked[1][0] if len(ranked) > 1 else likeliest
-        told = told_by(section.kind, other, pages, first=first, title=title)
-        signs = [", ".join([sign for sign, weight in told if weight * side > LEAST][:SIGNS]) for side in (1, -1)]
+        weights = told_by(section.kind, other, pages, first=first, title=title)
+        features = [
+            ", ".join([feature for feature, weight in weights if weight * side > MIN_WEIGHT][:MAX_FEATURES])
+            for side in (1, -1)
+        ]
         return (
-            f"{where}{name}; its words say so to {share:.0%} (for it: {signs[0] or 'nothing'}; "
-            f"for {other.replace('_', ' ')}: {signs[1] or 'nothing'})"
+            f"{where}{name}, probability {share:.0%} (evidence for: {features[0] or 'nothing'}; "
+            f"for {other.replace('_', ' ')}: {features[1] or 'nothing'})"
         )
 
     def _holds(self, section: Section, page: PageLayout) -> bool:
         return section.first_page is None or section.first_page <= page.number <= (section.last_page or 0)
 
 
-def role_marks(blocks: Sequence[Taken]) -> tuple[list[Mark], dict[str, str]]:
-    """The numbered boxes of a page's blocks, and a colour for each thing that they were taken for."""
-    names = dict.fromkeys(taken.name for taken in blocks)
+def role_marks(blocks: Sequence[ExplainedBlock]) -> tuple[list[Mark], dict[str, str]]:
+    """The numbered boxes of a page's blocks, and a colour for each role."""
+    names = dict.fromkeys(explained.name for explained in blocks)
     colours = dict(zip(names, cycle(PALETTE), strict=False))
     marks = [
-        (taken.name, box, str(taken.number))
-        for taken in blocks
-        for page, box in taken.block.where
-        if page == taken.page and box is not None
+        (explained.name, box, str(explained.number))
+        for explained in blocks
+        for page, box in explained.block.where
+        if page == explained.page and box is not None
     ]
-    return marks, colours | ({NOWHERE: "#d93025"} if NOWHERE in names else {})
+    return marks, colours | ({UNCLAIMED: "#d93025"} if UNCLAIMED in names else {})
 
 
-def _wrapped(name: str, said: str) -> str:
-    return fill(said, WIDTH, initial_indent=f"{name:<9} ", subsequent_indent=" " * 10)
+def _wrapped(name: str, text: str) -> str:
+    return fill(text, LINE_WIDTH, initial_indent=f"{name:<9} ", subsequent_indent=" " * 10)
 
 
-def _gathered(fields: list[str]) -> list[str]:
-    """The same field of several records told once."""
+def _collapsed(fields: list[str]) -> list[str]:
+    """Collapse paths that differ only in their indices."""
     alike: dict[str, list[str]] = {}
     for field in fields:
         alike.setdefault(_INDEX.sub("", field), []).append(field)
-    return [f"{one[0]} (and of {len(one) - 1} more)" if len(one) > 1 else one[0] for one in alike.values()]
+    return [f"{one[0]} (and {len(one) - 1} more like it)" if len(one) > 1 else one[0] for one in alike.values()]
 
 
-def _reason(taken: Taken) -> str:
-    role = taken.block.role
+def _reason(explained: ExplainedBlock) -> str:
+    role = explained.block.role
     if role is None:
         return ""
-    return f"{role.reason or 'not said'}{f'; else {role.runner_up}' if role.runner_up else ''}"
+    return f"{role.reason or 'no reason recorded'}{f'; runner-up: {role.runner_up}' if role.runner_up else ''}"
 
 
 def _kind(block: Block) -> str:
@@ -218,24 +225,24 @@ def _text(block: Block, width: int | None = None) -> str:
     return shorten(block.full_text, width, placeholder=" …") if width else " ".join(block.full_text.split())
 
 
-def _look(block: Block) -> str:
-    """How a block is set, in words."""
+def _style(block: Block) -> str:
+    """Describe a block's kind and style."""
     names = ("bold", "italic", "underlined", "capitals", "centred")
-    set_so = [name for name in names if getattr(block, name)]
+    emphasis = [name for name in names if getattr(block, name)]
     style = [f"{block.style.font} {block.style.size:g}"] if block.style else []
-    witness = f"tag {block.tag}" if block.tag else "its look"
+    basis = f"tag {block.tag}" if block.tag else "its appearance"
     place = [f"{block.indent:.0f} points from the left"] if block.lines else []
-    return f"{_kind(block)} by {witness}: {', '.join([*style, *set_so, *place]) or 'nothing known'}"
+    return f"{_kind(block)} from {basis}: {', '.join([*style, *emphasis, *place]) or 'no style information'}"
 
 
-def _words(block: Block) -> Iterator[str]:
-    """What the vocabularies say of a text."""
-    apart = block.kind == "heading" or block.bold
+def _vocabulary_matches(block: Block) -> Iterator[str]:
+    """Describe what each vocabulary matches in a block."""
+    emphasised = block.kind == "heading" or block.bold
     if (label := attendance_label(block.text)) is not None:
-        yield f"label of attendance ({label[0]})"
-    if (formula := opening_cue(block.text, set_apart=apart)) is not None:
-        yield f"opens a decision ({block.text[: formula.end].strip()!r})"
+        yield f"attendance label ({label[0]})"
+    if (cue := opening_cue(block.text, set_apart=emphasised)) is not None:
+        yield f"decision cue ({block.text[: cue.end].strip()!r})"
     if (heading := read_heading(block.text.partition(":")[0])) is not None:
-        yield f"heads {heading.kind.replace('_', ' ')} of a report"
-    if signs := dict.fromkeys(signs_in(block.text)):
-        yield f"signs of a paper: {', '.join(signs)}"
+        yield f"report heading ({heading.kind.replace('_', ' ')})"
+    if features := dict.fromkeys(signs_in(block.text)):
+        yield f"features of a kind of paper: {', '.join(features)}"

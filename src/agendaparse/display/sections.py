@@ -1,4 +1,4 @@
-"""The sections of a pack in words, for people and for programs."""
+"""The output of `agendaparse sections`."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from typing import Final
 
 from pydantic_core import to_json
 
-from agendaparse.display.console import harmless, render_text
+from agendaparse.display.console import escape_controls, render_text
 from agendaparse.exporters.cells import write_rows
 from agendaparse.models import AgendaPack
 
@@ -16,15 +16,12 @@ _COLUMNS: Final = ("file", "first_page", "last_page", "kind", "agenda_item", "ti
 
 
 def sections_text(pack: AgendaPack, form: str, *, terminal: bool) -> str:
-    """Write the sections of a pack.
+    """Format the sections of a pack.
 
     Args:
         pack: The parsed pack.
-        form: "table", "json", "jsonl" (a section a line, with its file) or "csv" (without a line of names).
-        terminal: Whether it is for a terminal.
-
-    Returns:
-        The text.
+        form: "table", "json", "jsonl" (one section per line, with its file) or "csv" (without a header line).
+        terminal: Whether the text goes to a terminal.
     """
     if form == "table":
         from agendaparse.display.parts import sections_part
@@ -40,7 +37,7 @@ def sections_text(pack: AgendaPack, form: str, *, terminal: bool) -> str:
         text = "".join(to_json(line).decode() + "\n" for line in lines)
     else:
         text = _csv([pack.source.name, *(getattr(section, name) for name in _COLUMNS[1:])] for section in pack.sections)
-    return harmless(text) if terminal else text
+    return escape_controls(text) if terminal else text
 
 
 def _csv(rows: Iterable[Iterable[object]]) -> str:
@@ -50,4 +47,4 @@ def _csv(rows: Iterable[Iterable[object]]) -> str:
 
 
 HEADER: Final = _csv([_COLUMNS])
-"""The line of names that stands above the rows of "csv"."""
+"""The header line of the "csv" format."""

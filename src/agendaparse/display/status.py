@@ -1,4 +1,4 @@
-"""How each status is named, ordered and coloured wherever one is shown."""
+"""The name, order and colour of each RAG status, for all displays."""
 
 from __future__ import annotations
 
@@ -16,17 +16,17 @@ COLOURS: dict[RagStatus | None, str] = {
     "missing": "#ffffff",
     None: "#ffffff",
 }
-"""Fill of each status, in the order they are told in; None is a status that was not found."""
+"""The fill colour of each status, in display order. None is a status that was not found."""
 
 DARK = frozenset({"red", "green", "blue", "complete"})
-"""Statuses whose fill wants white letters."""
+"""Statuses whose fill needs white text."""
 
 ARROWS = {"improving": "▲", "stable": "►", "worsening": "▼", None: ""}
-"""Sign of each direction."""
+"""The symbol of each direction of travel."""
 
 
 def status_word(status: RagStatus | None) -> str:
-    """Name a status for people."""
+    """The display name of a status."""
     return "not found" if status is None else status.replace("_", " ")
 
 

@@ -1,4 +1,4 @@
-"""The parts of a pack in a terminal."""
+"""The terminal summary of a pack."""
 
 from __future__ import annotations
 
@@ -7,26 +7,22 @@ from rich.panel import Panel
 from rich.table import Table
 from rich.text import Text
 
-from agendaparse.display.parts import Cell, Grid, Mark, Part, about, parts_of
+from agendaparse.display.parts import Cell, Grid, Part, StatusCell, describe_quality, meeting_lines, parts_of
 from agendaparse.display.status import COLOURS, DARK
 from agendaparse.models import AgendaPack
 
-SHORT = 12  # letters of a column that is not broken: numbers, dates, pages
+MAX_UNWRAPPED_CHARS = 12  # narrower columns (numbers, dates, pages) are not wrapped
 
 
 def print_summary(pack: AgendaPack, console: Console) -> None:
-    """Print what a pack holds: the meeting, the agenda, each of its papers, and what was doubtful.
-
-    Args:
-        pack: The parsed pack.
-        console: Where to print.
-    """
+    """Print a pack's meeting, quality, agenda, papers and diagnostics."""
     source = pack.source
     count = source.page_count
     pages = "" if count is None else f"{count} page{'s' * (count != 1)}, "
-    read = f"{pages}text layer: {source.text_layer}, sha256 {source.sha256[:12]}…"
-    body, place = about(pack)
-    lines = Group(Text(body, style="bold"), Text(place), Text(read, style="dim"))
+    file_details = f"{pages}text layer: {source.text_layer}, sha256 {source.sha256[:12]}…"
+    body, place = meeting_lines(pack)
+    quality = Text(describe_quality(pack.quality), style="yellow" if pack.quality and pack.quality.needs_review else "")
+    lines = Group(Text(body, style="bold"), Text(place), Text(file_details, style="dim"), quality)
     console.print(Panel(lines, title=Text(source.name or "document"), title_align="left"))
     for part in parts_of(pack):
         print_part(part, console)
@@ -47,13 +43,13 @@ def _table(grid: Grid) -> Table:
     kept = [index for index, column in enumerate(columns) if any(column)]
     for index in kept:
         widest = max(len(line) for text in columns[index] for line in text.plain.split("\n"))
-        table.add_column(grid.heading[index] if grid.heading else "", no_wrap=widest <= SHORT)
+        table.add_column(grid.heading[index] if grid.heading else "", no_wrap=widest <= MAX_UNWRAPPED_CHARS)
     for row in zip(*(columns[index] for index in kept), strict=True):
         table.add_row(*row)
     return table
 
 
 def _text(cell: Cell) -> Text:
-    if isinstance(cell, Mark):
+    if isinstance(cell, StatusCell):
         return Text(cell.text, style=f"{'white' if cell.status in DARK else 'black'} on {COLOURS[cell.status]}")
     return Text("\n".join(cell) if isinstance(cell, list) else cell or "")

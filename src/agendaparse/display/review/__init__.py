@@ -1,6 +1,6 @@
-"""The review: one page that shows a document beside what was read from it, each fact with its place.
+"""The review page: one HTML file that shows a document next to its parsed data.
 
-`review.html`, `review.css` and the scripts are plain files of this folder; they are joined when a page is written.
+`review.html`, `review.css` and the scripts in this folder are inlined when a page is written.
 """
 
 from __future__ import annotations

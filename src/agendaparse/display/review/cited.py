@@ -1,4 +1,4 @@
-"""The document behind a row or a hit of an archive, or of a meeting, shown beside what was read from it."""
+"""Review pages for the documents of an archive."""
 
 from __future__ import annotations
 
@@ -9,10 +9,10 @@ from agendaparse.display.review.write import review
 
 
 def review_cited(archive: Archive, cited: Citation | ArchivedMeeting | str) -> str:
-    """Do what `Archive.review` promises."""
-    if isinstance(cited, ArchivedMeeting):  # minutes stand in the papers of a later one
-        papers = [told.citation.pack for told in cited.tellings if told.kind != "minutes"] or [
-            told.citation.pack for told in cited.tellings
+    """Implement `Archive.review`."""
+    if isinstance(cited, ArchivedMeeting):  # its minutes are usually in a later meeting's pack
+        papers = [paper.citation.pack for paper in cited.tellings if paper.kind != "minutes"] or [
+            paper.citation.pack for paper in cited.tellings
         ]
         return review([archive.source(pack) for pack in dict.fromkeys(papers)])
     sha256, page = (cited, None) if isinstance(cited, str) else (cited.pack, cited.page)

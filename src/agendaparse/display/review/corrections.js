@@ -1,18 +1,18 @@
-// Corrections: a fact is changed, added or struck out in the page, and what was changed is saved as a small file.
-// Nothing moves while the page is open: what is struck out stays in its list, what is added stands at its end.
+// Corrections: edit, add or delete facts in the page, and save the changes as a small file.
+// Indices stay stable while the page is open: a deleted record stays in its list, and an added one goes at the end.
 
-const CHANGES = new Map(); // written path → { action, path }
-const FIXED = new Set(["diagnostics", "sections", "corrections"]); // told of the reading, not of the paper
+const CHANGES = new Map(); // formatted path → { action, path }
+const READ_ONLY = new Set(["diagnostics", "sections", "corrections"]); // these describe the parse, not the paper
 let editing = false;
-let original = null; // the pack as it was read, from the first change on
+let original = null; // a copy of the pack as parsed, made at the first change
 let unsaved = false;
-let lastPlace = null; // where the page was clicked last: the place of what is added next
+let lastClick = null; // the location that the next added record gets
 
 function canEdit(path) {
-  return editing && !FIXED.has(path[0]);
+  return editing && !READ_ONLY.has(path[0]);
 }
 
-function asRead(path) {
+function originalValue(path) {
   return original ? valueAt(path, original) : valueAt(path);
 }
 
@@ -22,24 +22,24 @@ function setValue(path, value) {
   RECORDS.length = 0;
 }
 
-// Whether a field belongs to something that is new as a whole, and is saved with it.
-function isWithinNew(path) {
+// Whether a field is part of a new record, and so is saved with that record.
+function isInsideAddition(path) {
   return path.some((_, end) => {
-    const action = CHANGES.get(written(path.slice(0, end + 1)))?.action;
+    const action = CHANGES.get(formatPath(path.slice(0, end + 1)))?.action;
     return action === "add" || (action === "correct" && end + 1 < path.length);
   });
 }
 
 function correct(path, value) {
   setValue(path, value);
-  if (isWithinNew(path)) return;
-  if (JSON.stringify(value) === JSON.stringify(asRead(path))) CHANGES.delete(written(path));
-  else CHANGES.set(written(path), { action: "correct", path });
+  if (isInsideAddition(path)) return;
+  if (JSON.stringify(value) === JSON.stringify(originalValue(path))) CHANGES.delete(formatPath(path));
+  else CHANGES.set(formatPath(path), { action: "correct", path });
   showCount();
 }
 
 function strike(path) {
-  const key = written(path);
+  const key = formatPath(path);
   if (CHANGES.get(key)?.action === "strike") CHANGES.delete(key);
   else CHANGES.set(key, { action: "strike", path });
   showCount();
@@ -48,67 +48,77 @@ function strike(path) {
 function add(path) {
   const list = valueAt(path);
   const made = [...path, list.length];
-  const { passage, ...place } = lastPlace || {};
-  const record = blank(shape(shapeAt(path).of));
-  if (lastPlace) record.where = [place];
-  const telling = ["text", "title", "interest"].find((name) => record[name] === "" || record[name] === null);
-  if (passage && telling) record[telling] = passage;
-  else if (passage && record.person) record.person.name = passage;
-  put(made, record);
+  const { block, ...place } = lastClick || {};
+  const record = emptyRecord(shape(shapeAt(path).of));
+  if (lastClick) record.where = [place];
+  const textField = ["text", "title", "interest"].find((name) => record[name] === "" || record[name] === null);
+  if (block && textField) record[textField] = block;
+  else if (block && record.person) record.person.name = block;
+  addRecord(made, record);
   return made;
 }
 
-// A record with nothing in it, as the schema wants it.
-function blank({ fields }) {
+// An empty record that is valid under the schema.
+function emptyRecord({ fields }) {
   return Object.fromEntries(
     Object.entries(fields).map(([name, node]) => {
       if ("default" in node) return [name, structuredClone(node.default)];
       const kind = shape(node);
-      const empty = { record: () => blank(kind), list: () => [], map: () => ({}), value: () => kind.enum?.[0] ?? "" };
+      const empty = {
+        record: () => emptyRecord(kind),
+        list: () => [],
+        map: () => ({}),
+        value: () => kind.enum?.[0] ?? "",
+      };
       return [name, empty[kind.kind]()];
     }),
   );
 }
 
-// The file: enough of each record to find it again, however a later version reads the paper.
-function saved() {
+// The corrections file. It has enough of each record to find it again in a later version's result.
+function correctionsFile() {
   const changes = [...CHANGES.values()].map(({ action, path }) => {
     if (action === "add") {
       const parent = path.slice(0, -2);
       return {
         action,
-        path: written(path.slice(0, -1)),
+        path: formatPath(path.slice(0, -1)),
         value: valueAt(path),
-        record: plain(asRead(parent)),
-        where: placesOf(parent),
+        record: scalarFields(originalValue(parent)),
+        where: locationsOf(parent),
       };
     }
     const owner = path.slice(0, Math.max(1, path.findLastIndex((step) => typeof step === "number") + 1));
-    const known = { action, path: written(path), record: plain(asRead(owner)), where: placesOf(owner) };
-    return action === "strike" ? known : { ...known, read: asRead(path), value: valueAt(path) };
+    const known = {
+      action,
+      path: formatPath(path),
+      record: scalarFields(originalValue(owner)),
+      where: locationsOf(owner),
+    };
+    return action === "strike" ? known : { ...known, read: originalValue(path), value: valueAt(path) };
   });
   const { sha256, name } = DATA.pack.source;
   return { sha256, name, agendaparse: DATA.version, changes: [...DATA.settled, ...changes], follows: DATA.follows };
 }
 
-// Takes up what was saved before: the page shows it as if it had been changed just now.
-function goOn() {
+// Applies the changes that were saved earlier, as if they had just been made.
+function restoreChanges() {
   for (const { action, steps, value } of DATA.changes) {
     if (action === "correct") correct(steps, value);
     else if (action === "strike") strike(steps);
-    else put([...steps, valueAt(steps).length], value);
+    else addRecord([...steps, valueAt(steps).length], value);
   }
   unsaved = false;
 }
 
-function put(path, record) {
+function addRecord(path, record) {
   setValue(path, record);
-  CHANGES.set(written(path), { action: "add", path });
+  CHANGES.set(formatPath(path), { action: "add", path });
   showCount();
 }
 
-// The fields of a record that are no lists of records.
-function plain(record) {
+// The fields of a record, without lists of records.
+function scalarFields(record) {
   const kept = Object.entries(record).filter(
     ([name, value]) =>
       name !== "where" &&
@@ -117,14 +127,17 @@ function plain(record) {
       name !== "source",
   );
   return Object.fromEntries(
-    kept.map(([name, value]) => [name, typeof value === "object" && !Array.isArray(value) ? plain(value) : value]),
+    kept.map(([name, value]) => [
+      name,
+      typeof value === "object" && !Array.isArray(value) ? scalarFields(value) : value,
+    ]),
   );
 }
 
 function save() {
   const now = new Date().toISOString();
-  const file = new Blob([JSON.stringify({ saved: now, ...saved() }, null, 1)], { type: "application/json" });
-  DATA.follows = [...DATA.follows, now]; // the next file holds all of this one
+  const file = new Blob([JSON.stringify({ saved: now, ...correctionsFile() }, null, 1)], { type: "application/json" });
+  DATA.follows = [...DATA.follows, now]; // the next file supersedes this one
   const link = make("a", {
     href: URL.createObjectURL(file),
     download: `${(DATA.pack.source.name || "paper").replace(/\.\w+$/, "")}-corrections.json`,
@@ -141,30 +154,30 @@ function showCount() {
   button.textContent = CHANGES.size === 1 ? "Save 1 correction" : `Save ${CHANGES.size} corrections`;
 }
 
-// What a fact shows of its own change: how it was read, or that it is struck out or added.
+// Shows a fact's change: its original value, or that it is deleted or added.
 function showChange(element, path) {
-  const change = CHANGES.get(written(path));
+  const change = CHANGES.get(formatPath(path));
   for (const kind of ["correct", "strike", "add"]) element.classList.toggle(`change-${kind}`, change?.action === kind);
   element.querySelector(":scope > .was")?.remove();
   if (change?.action === "correct") {
-    const read = asRead(path);
-    const was = isEmpty(read) ? "not read" : typeof read === "object" ? read.name || "read otherwise" : `read: ${read}`;
+    const read = originalValue(path);
+    const was = isEmpty(read) ? "was empty" : typeof read === "object" ? read.name || "changed" : `was: ${read}`;
     element.append(make("span", { className: "was" }, was));
   }
 }
 
-// An input for each kind of value, with how its text becomes the value; tables and maps are changed in their rows.
+// Returns an input for a value and a function that converts its text. Tables and maps use `editedGrid`.
 function editorFor(path, kind) {
   const value = valueAt(path);
   const orNull = (text) => text.trim() || null;
   if (kind.name === "Person")
     return [
-      writing(value?.name),
-      (text) => (text.trim() ? { ...(value || blank(kind)), name: text.trim(), raw: null } : null),
+      textArea(value?.name),
+      (text) => (text.trim() ? { ...(value || emptyRecord(kind)), name: text.trim(), raw: null } : null),
     ];
   if (kind.name === "PageRange") {
     return [
-      writing(value ? `${value.first}-${value.last}` : ""),
+      textArea(value ? `${value.first}-${value.last}` : ""),
       (text) => {
         const [first, last] = text.match(/\d+/g) || [];
         return first ? { first: Number(first), last: Number(last || first) } : null;
@@ -173,7 +186,7 @@ function editorFor(path, kind) {
   }
   if (kind.kind === "list" && shape(kind.of).type === "string") {
     return [
-      writing(value.join("\n")),
+      textArea(value.join("\n")),
       (text) =>
         text
           .split("\n")
@@ -184,24 +197,24 @@ function editorFor(path, kind) {
   if (kind.kind !== "value") return null;
   if (kind.type === "boolean")
     return [
-      choice(["yes", "no"], value === null ? "" : value ? "yes" : "no"),
+      selectBox(["yes", "no"], value === null ? "" : value ? "yes" : "no"),
       (text) => (text ? text === "yes" : null),
     ];
-  if (kind.enum) return [choice(kind.enum, value), orNull];
+  if (kind.enum) return [selectBox(kind.enum, value), orNull];
   if (kind.type === "integer")
     return [make("input", { type: "number", value: value ?? "" }), (text) => (text === "" ? null : Number(text))];
   if (kind.format === "date") return [make("input", { type: "date", value: value || "" }), orNull];
   if (kind.pattern?.includes(":")) return [make("input", { type: "time", value: value || "" }), orNull];
-  return [writing(value), orNull];
+  return [textArea(value), orNull];
 }
 
-function writing(text) {
+function textArea(text) {
   return make("textarea", { value: text || "", rows: Math.min(12, Math.ceil((text || "").length / 45) || 1) });
 }
 
-function choice(names, chosen) {
+function selectBox(names, chosen) {
   const options = ["", ...names].map((name) =>
-    make("option", { value: name, selected: name === (chosen || "") }, words(name)),
+    make("option", { value: name, selected: name === (chosen || "") }, spaced(name)),
   );
   return make("select", {}, ...options);
 }
@@ -214,7 +227,7 @@ function editedField(path, node, kind) {
     make("span", { className: "label" }, label(path.at(-1))),
     input,
   );
-  field.dataset.path = written(path);
+  field.dataset.path = formatPath(path);
   input.addEventListener("focus", () => select(path));
   input.addEventListener("change", () => {
     correct(path, valueOf(input.value));
@@ -226,7 +239,7 @@ function editedField(path, node, kind) {
   return field;
 }
 
-// A table or a list of labels, each cell to be written in.
+// A table or map with editable cells.
 function editedGrid(path, node, kind) {
   const value = valueAt(path);
   const table = grid(kind.kind === "map" ? Object.entries(value) : value);
@@ -244,15 +257,15 @@ function editedGrid(path, node, kind) {
     correct(path, kind.kind === "map" ? Object.fromEntries(rows) : rows);
     showChange(field, path);
   });
-  field.dataset.path = written(path);
+  field.dataset.path = formatPath(path);
   return field;
 }
 
-// What was not read at all, such as a vote, is begun with its empty fields.
-function beginButton(path, kind) {
-  const button = make("button", { className: "act", type: "button" }, `Add ${words(path.at(-1))}`);
+// A button that creates a missing record, such as a vote, with empty fields.
+function createButton(path, kind) {
+  const button = make("button", { className: "act", type: "button" }, `Add ${spaced(path.at(-1))}`);
   button.addEventListener("click", () => {
-    correct(path, blank(kind));
+    correct(path, emptyRecord(kind));
     const made = path.length > 1 ? recordView(path) : groupView(path[0]);
     button.replaceWith(made);
     made.fill();
@@ -262,11 +275,11 @@ function beginButton(path, kind) {
 }
 
 function strikeButton(path) {
-  const key = written(path);
+  const key = formatPath(path);
   const struck = () => CHANGES.get(key)?.action === "strike";
-  const button = make("button", { className: "act", type: "button" }, struck() ? "Keep after all" : "Strike out");
+  const button = make("button", { className: "act", type: "button" }, struck() ? "Restore" : "Delete");
   if (CHANGES.get(key)?.action === "add") {
-    button.textContent = "Take back";
+    button.textContent = "Undo";
     button.addEventListener("click", () => {
       setValue(path, null);
       CHANGES.delete(key);
@@ -277,14 +290,14 @@ function strikeButton(path) {
   }
   button.addEventListener("click", () => {
     strike(path);
-    button.textContent = struck() ? "Keep after all" : "Strike out";
+    button.textContent = struck() ? "Restore" : "Delete";
     showChange(elementAt(path), path);
   });
   return button;
 }
 
 function addButton(path) {
-  const button = make("button", { className: "act", type: "button" }, "Add one");
+  const button = make("button", { className: "act", type: "button" }, "Add");
   button.addEventListener("click", () => {
     const made = add(path);
     button.before(recordView(made));
@@ -294,7 +307,7 @@ function addButton(path) {
   return button;
 }
 
-document.getElementById("edit").hidden = DATA.pack.source.files.length > 0; // each file is corrected by itself
+document.getElementById("edit").hidden = DATA.pack.source.files.length > 0; // the files of a merged pack are corrected separately
 document.getElementById("edit").addEventListener("click", (event) => {
   editing = !editing;
   event.target.setAttribute("aria-pressed", editing);

@@ -1,7 +1,7 @@
-// The right half: every record of the pack, grouped as a reader of it would. What is folded is made when it is opened.
+// The right pane: the records of the pack, in groups. Collapsed content is built when it is first opened.
 
 const DATA = JSON.parse(document.getElementById("data").textContent);
-const ORDER = [
+const GROUP_ORDER = [
   "meeting",
   "agenda",
   "minutes",
@@ -13,13 +13,11 @@ const ORDER = [
   "corrections",
   "sections",
 ];
-const NAMES = {
-  rag_tables: "Rated tables",
-  diagnostics: "Doubts",
-  sections: "How the document is split",
+const LABELS = {
+  rag_tables: "RAG tables",
   resolutions: "Decisions",
 };
-const LATER = new Set([
+const SECONDARY_FIELDS = new Set([
   "paragraphs",
   "content",
   "tables",
@@ -31,7 +29,7 @@ const LATER = new Set([
   "cells",
   "header",
 ]);
-const TELLING = [
+const HEADLINE_FIELDS = [
   "label",
   "number",
   "ref",
@@ -46,29 +44,30 @@ const TELLING = [
   "date",
 ];
 
-// What tells a record from its neighbours in a list; other records are told by the fields in TELLING.
+// The summary line of each type of record. Other types use HEADLINE_FIELDS.
 const HEADLINES = {
-  Attendance: (one) => [named(one.person), one.role && words(one.role), words(one.status), one.position],
-  Member: (one) => [named(one.person), words(one.role), one.party],
-  Declaration: (one) => [named(one.person) || one.who, one.interest],
-  Motion: (one) => [words(one.kind), one.outcome, one.text],
+  Attendance: (one) => [personName(one.person), one.role && spaced(one.role), spaced(one.status), one.position],
+  Member: (one) => [personName(one.person), spaced(one.role), one.party],
+  Declaration: (one) => [personName(one.person) || one.who, one.interest],
+  Motion: (one) => [spaced(one.kind), one.outcome, one.text],
   ResolutionClause: (one) => [one.label, one.text],
-  Resolution: (one) => [words(one.kind) + (one.to ? ` to ${one.to}` : ""), one.text],
+  Resolution: (one) => [spaced(one.kind) + (one.to ? ` to ${one.to}` : ""), one.text],
   Vote: (one) => [
     ["ayes", "noes", "abstentions"].map((side) => one[side]?.count ?? "?").join(" - "),
     one.unanimous && "unanimous",
   ],
-  VoteSide: (one) => [String(one.count ?? "not counted"), one.people.map(named).join(", ")],
+  VoteSide: (one) => [String(one.count ?? "not counted"), one.people.map(personName).join(", ")],
   Minutes: (one) => [one.committee || one.council, one.date],
   Meeting: (one) => [one.committee || one.council, one.date],
   MinuteItem: (one) => [one.number, one.title || "(no heading)"],
   Diagnostic: (one) => [one.code, one.message],
-  Section: (one) => [words(one.kind), one.title],
-  RagRow: (one) => [one.ref, one.title, one.status && words(one.status)],
-  RagPeriod: (one) => [one.period, one.actual, one.status && words(one.status)],
+  Section: (one) => [spaced(one.kind), one.title, one.quality?.needs_review && "needs review"],
+  Quality: (one) => [one.needs_review ? "needs review" : "no review needed", one.reasons.join(", ")],
+  RagRow: (one) => [one.ref, one.title, one.status && spaced(one.status)],
+  RagPeriod: (one) => [one.period, one.actual, one.status && spaced(one.status)],
   Application: (one) => [one.reference, one.site, one.outcome],
   WorkPlanEntry: (one) => [one.date || one.date_raw, one.items.join("; ")],
-  Person: (one) => [named(one)],
+  Person: (one) => [personName(one)],
 };
 
 function make(tag, properties, ...children) {
@@ -77,20 +76,20 @@ function make(tag, properties, ...children) {
   return element;
 }
 
-function words(name) {
+function spaced(name) {
   return name.replaceAll("_", " ");
 }
 
 function label(name) {
-  const plain = NAMES[name] || words(name);
-  return plain[0].toUpperCase() + plain.slice(1);
+  const text = LABELS[name] || spaced(name);
+  return text[0].toUpperCase() + text.slice(1);
 }
 
-function named(person) {
+function personName(person) {
   return person && [person.office, person.name, ...person.post_nominals].filter(Boolean).join(" ");
 }
 
-// What the schema says of a value, without "or null" and references: { name, kind, fields or of, … }
+// The schema of a value, with nulls and references resolved: { name, kind, fields or of, … }
 function shape(node) {
   const found = node.anyOf ? node.anyOf.find((one) => one.type !== "null") : node;
   if (found.$ref) {
@@ -113,14 +112,14 @@ function valueAt(path, pack = DATA.pack) {
 }
 
 // A path as in Python: ["minutes", 0, "date"] → "minutes[0].date"
-function written(path) {
+function formatPath(path) {
   return path
     .map((step) => (typeof step === "number" ? `[${step}]` : `.${step}`))
     .join("")
     .slice(1);
 }
 
-function stepsOf(text) {
+function parsePath(text) {
   return (text.match(/\w+/g) || []).map((step) => (/^\d+$/.test(step) ? Number(step) : step));
 }
 
@@ -130,15 +129,15 @@ function isEmpty(value) {
 
 function headline(record, type) {
   if (record === null || typeof record !== "object" || Array.isArray(record)) return [String(record)];
-  const parts = HEADLINES[type] ? HEADLINES[type](record) : TELLING.map((name) => record[name]);
+  const parts = HEADLINES[type] ? HEADLINES[type](record) : HEADLINE_FIELDS.map((name) => record[name]);
   return parts
     .filter((part) => typeof part === "string" && part)
     .slice(0, 3)
-    .map((part) => (isDate(part) ? spokenDate(part) : part));
+    .map((part) => (isDate(part) ? formatDate(part) : part));
 }
 
-// The places of a record, or of the nearest one around it that has any.
-function placesOf(path) {
+// The `where` of a record, or of the nearest enclosing record that has one.
+function locationsOf(path) {
   for (let end = path.length; end >= 0; end--) {
     const places = valueAt(path.slice(0, end))?.where;
     if (places?.length) return places;
@@ -146,15 +145,15 @@ function placesOf(path) {
   return [];
 }
 
-function cited(path) {
+function pageLabel(path) {
   const place = (valueAt(path)?.where || [])[0];
-  return place?.label ? `p. ${place.label}` : place?.page ? `sheet ${place.page}` : "";
+  return place?.label ? `p. ${place.label}` : place?.page ? `PDF p. ${place.page}` : "";
 }
 
-// A part that is filled when it is first opened.
-function folded(kind, summary, path, fill) {
+// A <details> element that is filled when it is first opened.
+function lazyDetails(kind, summary, path, fill) {
   const element = make("details", { className: kind }, make("summary", {}, ...summary));
-  element.dataset.path = written(path);
+  element.dataset.path = formatPath(path);
   element.fill = () => {
     element.append(make("div", { className: "body" }, ...fill()));
     element.fill = () => {};
@@ -165,17 +164,20 @@ function folded(kind, summary, path, fill) {
 
 function headlineView(path) {
   const name = typeof path.at(-1) === "string" ? [label(path.at(-1))] : [];
-  const told = [...name, ...headline(valueAt(path), shapeAt(path).name)].map((part, at) =>
+  const parts = [...name, ...headline(valueAt(path), shapeAt(path).name)].map((part, at) =>
     make("span", { className: at ? "more" : "first" }, part),
   );
-  return make("span", { className: "headline" }, ...told);
+  return make("span", { className: "headline" }, ...parts);
 }
 
 function recordView(path) {
   const type = shapeAt(path).name;
   const record = valueAt(path);
-  const element = folded("record", [headlineView(path), make("span", { className: "cited" }, cited(path))], path, () =>
-    fieldViews(path),
+  const element = lazyDetails(
+    "record",
+    [headlineView(path), make("span", { className: "cited" }, pageLabel(path))],
+    path,
+    () => fieldViews(path),
   );
   if (record.severity) element.classList.add(record.severity);
   if (type === "RagRow" && record.status) element.classList.add("rated", record.status);
@@ -188,22 +190,23 @@ function fieldViews(path) {
   const record = valueAt(path);
   const editing = canEdit(path);
   const fields = Object.entries(shapeAt(path).fields).filter(
-    ([name]) => name !== "where" && (editing || !(isEmpty(record[name]) || saysTwice(record, name))),
+    ([name]) => name !== "where" && (editing || !(isEmpty(record[name]) || isRedundantRaw(record, name))),
   );
   const views = fields.map(([name, node]) => [rank(name, record[name]), fieldView([...path, name], node)]);
   const shown = views.sort((one, other) => one[0] - other[0]).map(([, view]) => view);
-  if (record.code) shown.push(...(DATA.codes[record.code] || []).map((text) => make("p", { className: "told" }, text)));
+  if (record.code)
+    shown.push(...(DATA.codes[record.code] || []).map((text) => make("p", { className: "explanation" }, text)));
   return editing && typeof path.at(-1) === "number" ? [...shown, strikeButton(path)] : shown;
 }
 
-// Whether a field keeps what was printed, and that is what its normal form says.
-function saysTwice(record, name) {
+// Whether a `_raw` field only repeats its normalised value.
+function isRedundantRaw(record, name) {
   const usual = record[name.replace(/_raw$/, "")];
   return name.endsWith("_raw") && typeof usual === "string" && usual.toLowerCase() === record[name].toLowerCase();
 }
 
 function rank(name, value) {
-  return LATER.has(name) ? 2 : Array.isArray(value) ? 1 : 0;
+  return SECONDARY_FIELDS.has(name) ? 2 : Array.isArray(value) ? 1 : 0;
 }
 
 function fieldView(path, node) {
@@ -214,17 +217,17 @@ function fieldView(path, node) {
   if (kind.kind === "list" && shape(kind.of).kind === "record") return listView(path);
   if (canEdit(path)) {
     if (editorFor(path, kind)) return editedField(path, node, kind);
-    if (kind.kind === "record") return beginButton(path, kind);
+    if (kind.kind === "record") return createButton(path, kind);
     if (kind.type !== "integer" && !isEmpty(value)) return editedGrid(path, node, kind);
   }
   const button = make(
     "button",
     { className: "field", type: "button", title: node.description || "" },
     make("span", { className: "label" }, label(name)),
-    make("span", { className: "value" }, isEmpty(value) ? "" : shown(value, kind)),
+    make("span", { className: "value" }, isEmpty(value) ? "" : valueView(value, kind)),
   );
   showChange(button, path);
-  button.dataset.path = written(path);
+  button.dataset.path = formatPath(path);
   button.addEventListener("click", () => select(path));
   return button;
 }
@@ -232,28 +235,28 @@ function fieldView(path, node) {
 function listView(path) {
   const value = valueAt(path);
   const name = path.at(-1);
-  const element = folded(
+  const element = lazyDetails(
     "list",
     [label(name), make("span", { className: "count" }, String(value.length))],
     path,
-    () => [...inOrder(value).map((at) => recordView([...path, at])), ...(canEdit(path) ? [addButton(path)] : [])],
+    () => [...displayOrder(value).map((at) => recordView([...path, at])), ...(canEdit(path) ? [addButton(path)] : [])],
   );
-  if (!LATER.has(name) && path.length > 1 && value.length) {
+  if (!SECONDARY_FIELDS.has(name) && path.length > 1 && value.length) {
     element.fill();
     element.open = true;
   }
   return element;
 }
 
-// The places of a list's records, the gravest doubts first; what was taken back is gone.
-function inOrder(records) {
-  const grave = ["error", "warning", "info"];
-  const rank = (at) => grave.indexOf(records[at].severity);
+// The indices of a list's records, most severe diagnostics first, without additions that were undone.
+function displayOrder(records) {
+  const severities = ["error", "warning", "info"];
+  const rank = (at) => severities.indexOf(records[at].severity);
   return [...records.keys()].filter((at) => records[at]).sort((one, other) => rank(one) - rank(other));
 }
 
-function shown(value, kind) {
-  if (kind.name === "Person") return named(value);
+function valueView(value, kind) {
+  if (kind.name === "Person") return personName(value);
   if (kind.name === "PageRange")
     return value.first === value.last ? `${value.first}` : `${value.first} to ${value.last}`;
   if (value === true) return "yes";
@@ -262,16 +265,20 @@ function shown(value, kind) {
   }
   if (kind.kind === "list" && Array.isArray(value[0])) return grid(value);
   if (kind.kind === "list")
-    return make("span", {}, ...value.map((text) => make("span", { className: "line" }, shown(text, shape(kind.of)))));
-  if (kind.format === "date") return spokenDate(value);
-  return kind.enum ? words(value) : String(value);
+    return make(
+      "span",
+      {},
+      ...value.map((text) => make("span", { className: "line" }, valueView(text, shape(kind.of)))),
+    );
+  if (kind.format === "date") return formatDate(value);
+  return kind.enum ? spaced(value) : String(value);
 }
 
 function isDate(text) {
   return /^\d{4}-\d\d-\d\d$/.test(text);
 }
 
-function spokenDate(date) {
+function formatDate(date) {
   return new Date(`${date}T12:00`).toLocaleDateString("en-GB", { day: "numeric", month: "long", year: "numeric" });
 }
 
@@ -280,25 +287,25 @@ function grid(rows) {
 }
 
 function showGroups() {
-  const groups = ORDER.filter((name) => !isEmpty(DATA.pack[name]) || canEdit([name]));
+  const groups = GROUP_ORDER.filter((name) => !isEmpty(DATA.pack[name]) || canEdit([name]));
   document.getElementById("groups").replaceChildren(...groups.map(groupView));
 }
 
 function groupView(name) {
   const value = DATA.pack[name];
-  if (value === null) return beginButton([name], shapeAt([name]));
+  if (value === null) return createButton([name], shapeAt([name]));
   const element = Array.isArray(value)
     ? listView([name])
-    : folded("list", [label(name)], [name], () => fieldViews([name]));
+    : lazyDetails("list", [label(name)], [name], () => fieldViews([name]));
   element.classList.add("group");
   return element;
 }
 
 function elementAt(path) {
-  return document.querySelector(`#groups [data-path="${written(path)}"]`);
+  return document.querySelector(`#groups [data-path="${formatPath(path)}"]`);
 }
 
-// Opens everything around a fact, and the fact.
+// Opens a fact and everything that contains it.
 function reveal(path) {
   let found = null;
   for (let end = 1; end <= path.length; end++) {

@@ -1,74 +1,78 @@
-// Finds words in what was read, and pages by their number.
+// Finds words in the parsed data, and pages by their number.
 
-const SHOWN = 60; // finds shown of each kind
+const MAX_MATCHES = 60; // shown for facts, and as many for unclaimed text
 
-// Words are sought in the facts, and in what no field holds.
+// Searches the facts and the text that is in no field.
 function find(text) {
-  const sought = squeeze(text);
+  const query = comparable(text);
   const found = document.getElementById("found");
-  found.hidden = sought.length < (/^\d+$/.test(sought) ? 1 : 2);
+  found.hidden = query.length < (/^\d+$/.test(query) ? 1 : 2);
   document.getElementById("groups").hidden = !found.hidden;
   if (found.hidden) return;
   document.getElementById("facts").scrollTop = 0;
   const facts = records().flatMap(({ path, texts }) => {
-    const hit = texts.find(({ letters }) => letters.includes(sought));
-    return hit ? [{ path, said: hit.said }] : [];
+    const hit = texts.find(({ key }) => key.includes(query));
+    return hit ? [{ path, wording: hit.wording }] : [];
   });
-  const lost = DATA.pages.flatMap((page) =>
-    page.passages
-      .filter(([box, one, state]) => box && state === "lost" && squeeze(one).includes(sought))
-      .map((passage) => ({ page, passage })),
+  const unclaimed = DATA.pages.flatMap((page) =>
+    page.blocks
+      .filter(([box, one, state]) => box && state === "unclaimed" && comparable(one).includes(query))
+      .map((block) => ({ page, block })),
   );
   const shown = facts
-    .slice(0, SHOWN)
-    .map(({ path, said }) =>
-      linked(path, around(said, text), make("span", { className: "cited" }, `${crumbs(path)} ${cited(path)}`)),
+    .slice(0, MAX_MATCHES)
+    .map(({ path, wording }) =>
+      factLink(
+        path,
+        snippet(wording, text),
+        make("span", { className: "cited" }, `${breadcrumbs(path)} ${pageLabel(path)}`),
+      ),
     );
-  const rest = lost.slice(0, SHOWN).map(({ page, passage }) => {
+  const rest = unclaimed.slice(0, MAX_MATCHES).map(({ page, block }) => {
     const button = make(
       "button",
       { type: "button" },
-      around(passage[1], text),
-      make("span", { className: "cited" }, `In no field, sheet ${page.number}`),
+      snippet(block[1], text),
+      make("span", { className: "cited" }, `In no field, PDF page ${page.number}`),
     );
     button.addEventListener("click", () => {
       clearMarks();
-      const sheet = SHEETS.get(page.number);
-      bringIntoView(sheet.appendChild(framed(page, passage[0], "mark")));
+      const pageView = PAGE_VIEWS.get(page.number);
+      bringIntoView(pageView.appendChild(boxElement(page, block[0], "mark")));
     });
     return button;
   });
-  const count = facts.length + lost.length;
-  const asked = DATA.pages
+  const count = facts.length + unclaimed.length;
+  const pageButtons = DATA.pages
     .filter(({ number, label }) => number && [label, String(number)].includes(text.trim()))
     .map((page) => {
       const button = make(
         "button",
         { type: "button" },
-        page.label === text.trim() ? `Page ${page.label}` : `Sheet ${page.number}`,
+        page.label === text.trim() ? `Printed page ${page.label}` : `PDF page ${page.number}`,
       );
-      button.addEventListener("click", () => SHEETS.get(page.number).scrollIntoView());
+      button.addEventListener("click", () => PAGE_VIEWS.get(page.number).scrollIntoView());
       return button;
     });
   found.replaceChildren(
-    ...asked,
-    make("p", { className: "cited" }, count === 1 ? "1 find" : `${count} finds`),
+    ...pageButtons,
+    make("p", { className: "cited" }, count === 1 ? "1 match" : `${count} matches`),
     ...shown,
     ...rest,
   );
 }
 
-// The words around what was sought, which is marked.
-function around(said, text) {
-  const at = said.toLowerCase().indexOf(text.trim().toLowerCase());
-  if (at < 0) return make("span", { className: "headline" }, said);
-  const [from, end] = [Math.max(0, said.lastIndexOf(" ", at - 50)), at + text.trim().length];
+// The text around a match, with the match highlighted.
+function snippet(wording, text) {
+  const at = wording.toLowerCase().indexOf(text.trim().toLowerCase());
+  if (at < 0) return make("span", { className: "headline" }, wording);
+  const [from, end] = [Math.max(0, wording.lastIndexOf(" ", at - 50)), at + text.trim().length];
   return make(
     "span",
     { className: "headline" },
-    (from ? "…" : "") + said.slice(from, at),
-    make("mark", {}, said.slice(at, end)),
-    said.slice(end),
+    (from ? "…" : "") + wording.slice(from, at),
+    make("mark", {}, wording.slice(at, end)),
+    wording.slice(end),
   );
 }
 

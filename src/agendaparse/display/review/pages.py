@@ -1,4 +1,4 @@
-"""The left half of a review: each page as a small picture, and what was read on it."""
+"""The data for the left pane of the review page: an image of each page, and its blocks of text."""
 
 from __future__ import annotations
 
@@ -22,118 +22,122 @@ from agendaparse.readers.pdf.rendering import render_page
 if TYPE_CHECKING:
     from PIL.Image import Image
 
-SHARP = 1.5  # pixels a point: small print can be read, and a page takes some 50 kB
-LONGEST = 2000  # pixels of a poster's longer side
-COLOURS = 32  # enough for print, rules and ratings; photographs are kept as JPEG
-LABEL, LEAD_IN = 3, 10  # words of a line that may only name what follows, and of one that ends in a colon
-PHOTOGRAPH = 150_000  # bytes from which a page is taken for one
+PIXELS_PER_POINT = 1.5  # small print stays legible, at about 50 kB a page
+MAX_PIXELS = 2000  # of the longer side, for posters
+PALETTE_SIZE = 32  # enough for text, rules and RAG colours; photographs become JPEG
+MAX_LABEL_WORDS = 3
+MAX_LEAD_IN_WORDS = 10  # of a line that ends in a colon
+MAX_PNG_BYTES = 150_000  # a larger PNG is probably a photograph
 
-Passage = tuple[list[float] | None, str, str]
-"""Box in points or None, the text, and what became of it: "held", "lost" (no field holds it) or "furniture"."""
+BlockData = tuple[list[float] | None, str, str]
+"""A box in points or None, the text, and its state: "claimed" by a field, "unclaimed" or "furniture"."""
 
 
-def read_pages(laid: DocumentLayout, pack: AgendaPack) -> list[dict[str, Any]]:
-    """Tell what was read on each page.
+def page_blocks(laid: DocumentLayout, pack: AgendaPack) -> list[dict[str, Any]]:
+    """List the blocks of each page.
 
     Args:
         laid: The document after layout.
-        pack: What was made of it.
+        pack: Its result.
 
     Returns:
-        For each page its number, printed label, size in points and passages. A source without pages is one, without
-        number and size.
+        For each page, its PDF page number, printed number, size in points and blocks. A format without pages gives one
+            page without a number or size.
     """
-    lost = _lost(laid, pack)
+    unclaimed = _unclaimed_blocks(laid, pack)
     pages = {page.number: _page(page.number, page.printed_number, page.width, page.height) for page in laid.pages}
     for page in laid.pages:
         for furniture in page.furniture:
-            pages[page.number]["passages"].append((_edges(furniture.box), furniture.text, "furniture"))
+            pages[page.number]["blocks"].append((_edges(furniture.box), furniture.text, "furniture"))
         for block in blocks_in(page.items):
-            state = "lost" if id(block) in lost else "held"
+            state = "unclaimed" if id(block) in unclaimed else "claimed"
             text = f"{block.label} {block.text}" if block.label else block.text
-            pieces: list[tuple[int, Box | None, str]]
-            if laid.source.media_type != FORMS["pdf"] and laid.paged:  # no picture: the page is set from its lines
-                pieces = [(line.page, line.box, line.text) for line in block.lines]
+            spans: list[tuple[int, Box | None, str]]
+            if laid.source.media_type != FORMS["pdf"] and laid.paged:  # no image, so the page is drawn from its lines
+                spans = [(line.page, line.box, line.text) for line in block.lines]
             else:
-                pieces = [(number or page.number, box, text) for number, box in block.where]
-            for number, box, said in pieces:
-                home = pages.get(number)
-                if home is not None and said:
-                    home["passages"].append((_edges(box), said, state))
+                spans = [(number or page.number, box, text) for number, box in block.where]
+            for number, box, span_text in spans:
+                target = pages.get(number)
+                if target is not None and span_text:
+                    target["blocks"].append((_edges(box), span_text, state))
     if laid.paged:
         return list(pages.values())
-    passages = [(None, text, state) for page in pages.values() for _, text, state in page["passages"]]
-    return [{**_page(None, None, 0, 0), "passages": passages}]
+    texts = [(None, text, state) for page in pages.values() for _, text, state in page["blocks"]]
+    return [{**_page(None, None, 0, 0), "blocks": texts}]
 
 
-def _lost(laid: DocumentLayout, pack: AgendaPack) -> set[int]:
-    """The ids of blocks that no field holds. What only names the field of what follows ("Appendices") is held."""
+def _unclaimed_blocks(laid: DocumentLayout, pack: AgendaPack) -> set[int]:
+    """The ids of blocks that no field holds. A mere label for held text ("Appendices") counts as held."""
     blocks = [block for page in laid.pages for block in blocks_in(page.items) if block.text]
     lacking = Result(pack).lacks({block.text for block in blocks})
     fields = Fields(pack)
-    lost = {id(block) for block in blocks if block.text in lacking and not fields.hold(block)}
+    unclaimed = {id(block) for block in blocks if block.text in lacking and not fields.hold(block)}
     following = None
-    for block in reversed(blocks):  # heads of columns name one after the other
-        if id(block) in lost and id(following) not in lost and _names(block.text):
-            lost.remove(id(block))
+    for block in reversed(blocks):  # backwards, so that a run of column headings counts too
+        if id(block) in unclaimed and id(following) not in unclaimed and _is_label(block.text):
+            unclaimed.remove(id(block))
         following = block
-    return lost
+    return unclaimed
 
 
-def _names(text: str) -> bool:
-    """Whether a text may say no more than what follows: "Appendices", "A G E N D A", "Cabinet is asked to:"."""
+def _is_label(text: str) -> bool:
+    """Whether a text may be only a label for what follows: "Appendices", "A G E N D A", "Cabinet is asked to:"."""
     words = text.split()
-    return not has_digits(text) and (
-        len(words) <= LABEL or all(len(word) == 1 for word in words) or (text[-1] == ":" and len(words) <= LEAD_IN)
-    )
+    limit = MAX_LEAD_IN_WORDS if text.endswith(":") else MAX_LABEL_WORDS
+    return not has_digits(text) and (len(words) <= limit or all(len(word) == 1 for word in words))
 
 
 def _page(number: int | None, label: str | None, width: float, height: float) -> dict[str, Any]:
-    return {"number": number, "label": label, "width": round(width, 1), "height": round(height, 1), "passages": []}
+    return {"number": number, "label": label, "width": round(width, 1), "height": round(height, 1), "blocks": []}
 
 
 def _edges(box: Box | None) -> list[float] | None:
     return None if box is None else [round(edge, 1) for edge in box]
 
 
-def pictures(
+def page_images(
     source: Source, password: str | None, pages: list[Page], progress: Callable[[int, int], None] | None = None
 ) -> Iterator[tuple[int, str]]:
-    """Draw pages of a PDF as they were read.
+    """Render pages of a PDF in the orientation in which they were read.
 
     Args:
         source: The PDF.
-        password: What opens an encrypted document.
-        pages: The pages wanted.
-        progress: Called after each with the number done and the number of all.
+        password: The password of an encrypted document.
+        pages: The pages to render.
+        progress: Called after each page with the number done and the total.
 
     Yields:
-        The number of each page that can be drawn, and its picture as a data address.
+        The number of each page that can be rendered, and its image as a data URL.
     """
     with opened(source, password, None, []) as document:
         for done, page in enumerate(pages, 1):
-            scale = min(SHARP, LONGEST / max(page.width, page.height, 1.0))
+            scale = min(PIXELS_PER_POINT, MAX_PIXELS / max(page.width, page.height, 1.0))
             try:
                 picture = render_page(document, page.number, scale)
-            except pypdfium2.PdfiumError:  # said in `page-unreadable`
+            except pypdfium2.PdfiumError:  # already reported as `page-unreadable`
                 continue
             yield (
                 page.number,
-                _packed(picture.rotate(-page.ocr_rotation, expand=True) if page.ocr_rotation else picture),
+                _data_url(picture.rotate(-page.ocr_rotation, expand=True) if page.ocr_rotation else picture),
             )
             if progress is not None:
                 progress(done, len(pages))
 
 
-def _packed(page: Image) -> str:
+def _data_url(page: Image) -> str:
     from PIL import Image
 
     for kind, picture, options in (
-        ("png", page.quantize(COLOURS, Image.Quantize.FASTOCTREE, dither=Image.Dither.NONE), {"compress_level": 4}),
+        (
+            "png",
+            page.quantize(PALETTE_SIZE, Image.Quantize.FASTOCTREE, dither=Image.Dither.NONE),
+            {"compress_level": 4},
+        ),
         ("jpeg", page, {"quality": 55}),
     ):
         file = BytesIO()
         picture.save(file, kind, **options)
-        if file.tell() < PHOTOGRAPH:
+        if file.tell() < MAX_PNG_BYTES:
             break
     return f"data:image/{kind};base64,{b64encode(file.getvalue()).decode()}"

@@ -1,4 +1,4 @@
-"""A pack that was published in parts, reviewed on one page: the pages of its files are numbered through."""
+"""Combine the files of a pack that was published in parts, numbering their pages consecutively."""
 
 from __future__ import annotations
 
@@ -11,20 +11,20 @@ from agendaparse.merge.provenance import file_names, map_evidence
 from agendaparse.models import AgendaPack, Where
 
 
-class Part(NamedTuple):
-    """What was read from a file: the pack, its pages, and their pictures by number."""
+class ReviewData(NamedTuple):
+    """The review data of one file: its result, its pages, and their images by page number."""
 
     pack: AgendaPack
     pages: list[dict[str, Any]]
-    drawn: Iterator[tuple[int, str]]
+    images: Iterator[tuple[int, str]]
 
 
-def put_together(parts: Sequence[Part]) -> Part:
-    """One part of several; each page is called by its number in its own file."""
+def combine_files(parts: Sequence[ReviewData]) -> ReviewData:
+    """Combine several files. Each page is labelled with its number in its own file."""
     names = file_names([part.pack for part in parts])
     starts = dict(zip(names, accumulate((len(part.pages) for part in parts), initial=0), strict=False))
 
-    def moved(place: Where) -> Where:
+    def renumbered(place: Where) -> Where:
         if place.page is None or place.file is None:
             return place
         label = f"{place.label or place.page} of {place.file}"
@@ -37,11 +37,9 @@ def put_together(parts: Sequence[Part]) -> Part:
         if page["number"] is not None
     ]
     texts = [page for part in parts for page in part.pages if page["number"] is None]
-    if texts:  # of sources without pages
-        pages.append({**texts[0], "passages": [passage for page in texts for passage in page["passages"]]})
-    drawn = (
-        (number + starts[name], address)
-        for name, part in zip(names, parts, strict=True)
-        for number, address in part.drawn
+    if texts:  # from formats without pages
+        pages.append({**texts[0], "blocks": [block for page in texts for block in page["blocks"]]})
+    images = (
+        (number + starts[name], url) for name, part in zip(names, parts, strict=True) for number, url in part.images
     )
-    return Part(map_evidence(merge_packs([part.pack for part in parts]), moved), pages, drawn)
+    return ReviewData(map_evidence(merge_packs([part.pack for part in parts]), renumbered), pages, images)

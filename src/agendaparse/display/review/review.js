@@ -1,77 +1,86 @@
-// What happens between the halves: a fact shows its place, and a place shows its facts.
+// Links the two panes: selecting a fact highlights its source, and clicking a page shows the facts extracted there.
 
-const MOST = 8; // facts told of one place
-const WIDE = 0.3; // share of a page that a fact may take which is meant by a click beside all words
-const RECORDS = []; // { path, record, texts } of every record that tells of the paper; gathered when asked for
+const MAX_LINKED_FACTS = 8; // listed for one click
+const MAX_AREA_SHARE = 0.3; // of a page; a click outside all text ignores facts that cover more
+const RECORDS = []; // { path, record, texts } for every record; filled on first use
 
 function records() {
-  if (!RECORDS.length) gather(DATA.pack, []);
+  if (!RECORDS.length) collectRecords(DATA.pack, []);
   return RECORDS;
 }
 
-function gather(value, path) {
-  if (value === null || typeof value !== "object" || FIXED.has(path[0])) return;
-  if (value.post_nominals) return; // people are told by the record they stand in
+function collectRecords(value, path) {
+  if (value === null || typeof value !== "object" || READ_ONLY.has(path[0])) return;
+  if (value.post_nominals) return; // a person is listed under the record that contains it
   if (value.where && path.length) {
-    RECORDS.push({ path, record: value, texts: ownTexts(value).map((said) => ({ said, letters: squeeze(said) })) });
+    RECORDS.push({
+      path,
+      record: value,
+      texts: ownTexts(value).map((wording) => ({ wording, key: comparable(wording) })),
+    });
   }
   for (const [name, child] of Object.entries(value)) {
-    if (name !== "where" && name !== "source") gather(child, [...path, Array.isArray(value) ? Number(name) : name]);
+    if (name !== "where" && name !== "source")
+      collectRecords(child, [...path, Array.isArray(value) ? Number(name) : name]);
   }
 }
 
-// What a record itself says, without the records in it; people count as words.
+// The text values of a record, without nested records. A person counts as text.
 function ownTexts(record) {
   return Object.entries(record || {}).flatMap(([name, value]) =>
-    name === "where" ? [] : typeof value === "string" ? [value] : value?.name ? [named(value)] : [],
+    name === "where" ? [] : typeof value === "string" ? [value] : value?.name ? [personName(value)] : [],
   );
 }
 
-let selected = null; // the path of the fact shown
+let selected = null; // the path of the selected fact
 
-function select(path, still = false) {
+function select(path, keepScroll = false) {
   selected = path;
   document.getElementById("quote").hidden = false;
   for (const old of document.querySelectorAll(".selected")) old.classList.remove("selected");
   elementAt(path)?.classList.add("selected");
-  history.replaceState(null, "", `#${written(path)}`); // the address leads to the fact
-  mark(path, still);
+  history.replaceState(null, "", `#${formatPath(path)}`); // so that the URL can be bookmarked
+  mark(path, keepScroll);
 }
 
-// Shows a fact; the pages stay `still` where they were clicked.
-function goTo(path, still = false) {
+// Opens and selects a fact. With `keepScroll`, the pages do not move.
+function goTo(path, keepScroll = false) {
   document.getElementById("find").value = "";
   find("");
   const element = reveal(path);
-  select(path, still);
+  select(path, keepScroll);
   element?.scrollIntoView({ block: "center" });
 }
 
-function readHere(sheet, event) {
-  const { page } = sheet;
-  const frame = sheet.getBoundingClientRect();
+function onPageClick(pageView, event) {
+  const { page } = pageView;
+  const frame = pageView.getBoundingClientRect();
   const x = ((event.clientX - frame.left) / frame.width) * page.width;
   const y = ((event.clientY - frame.top) / frame.height) * page.height;
-  const passage =
+  const block =
     page.number === null
-      ? event.target.passage
-      : page.passages.filter(([box]) => box && holds(box, x, y)).sort((one, other) => area(one[0]) - area(other[0]))[0];
-  lastPlace = passage ? { page: page.number, label: page.label, bbox: passage[0], passage: passage[1] } : null;
-  const paths = page.number === null ? factsSaying(passage) : factsAt(page, x, y, passage ? 1 : WIDE);
-  tellHere(passage, paths);
-  if (paths.length) goTo(fieldSaying(paths[0], passage), true);
+      ? event.target.block
+      : page.blocks
+          .filter(([box]) => box && containsPoint(box, x, y))
+          .sort((one, other) => area(one[0]) - area(other[0]))[0];
+  lastClick = block ? { page: page.number, label: page.label, bbox: block[0], block: block[1] } : null;
+  const paths = page.number === null ? factsMatching(block) : factsAt(page, x, y, block ? 1 : MAX_AREA_SHARE);
+  showClickedBlock(block, paths);
+  if (paths.length) goTo(fieldMatching(paths[0], block), true);
   else clearMarks();
-  if (passage && !paths.length && passage[0]) sheet.append(framed(page, passage[0], "mark"));
+  if (block && !paths.length && block[0]) pageView.append(boxElement(page, block[0], "mark"));
 }
 
-// The field of a record that says what a passage says, else the record.
-function fieldSaying(path, passage) {
-  const sought = squeeze(passage?.[1] || "");
+// The path of the record's field that matches a block, or else of the record.
+function fieldMatching(path, block) {
+  const query = comparable(block?.[1] || "");
   const fields = Object.entries(valueAt(path)).filter(
-    ([, value]) => typeof value === "string" && value.length >= LEAST,
+    ([, value]) => typeof value === "string" && value.length >= MIN_MATCH_CHARS,
   );
-  const said = fields.filter(([, value]) => tells(sought, squeeze(isDate(value) ? spokenDate(value) : value)));
-  const most = said.sort(([, one], [, other]) => other.length - one.length)[0];
+  const wording = fields.filter(([, value]) =>
+    textsOverlap(query, comparable(isDate(value) ? formatDate(value) : value)),
+  );
+  const most = wording.sort(([, one], [, other]) => other.length - one.length)[0];
   return most && typeof path.at(-1) !== "number" ? [...path, most[0]] : path;
 }
 
@@ -80,7 +89,8 @@ function factsAt(page, x, y, widest) {
   const found = records().flatMap(({ path, record }) =>
     record.where
       .filter(
-        (place) => place.page === page.number && place.bbox && holds(place.bbox, x, y) && area(place.bbox) <= most,
+        (place) =>
+          place.page === page.number && place.bbox && containsPoint(place.bbox, x, y) && area(place.bbox) <= most,
       )
       .map((place) => ({ path, size: area(place.bbox) })),
   );
@@ -89,48 +99,48 @@ function factsAt(page, x, y, widest) {
     .map(({ path }) => path);
 }
 
-function factsSaying(passage) {
-  const sought = squeeze(passage?.[1] || "");
-  if (sought.length < LEAST) return [];
+function factsMatching(block) {
+  const query = comparable(block?.[1] || "");
+  if (query.length < MIN_MATCH_CHARS) return [];
   const found = records().filter(({ texts }) =>
-    texts.some(({ letters }) => letters.length >= LEAST && tells(sought, letters)),
+    texts.some(({ key }) => key.length >= MIN_MATCH_CHARS && textsOverlap(query, key)),
   );
   return found.map(({ path }) => path).sort((one, other) => other.length - one.length);
 }
 
-function tellHere(passage, paths) {
+function showClickedBlock(block, paths) {
   const here = document.getElementById("here");
-  here.hidden = !passage && !paths.length;
-  const state = !passage
+  here.hidden = !block && !paths.length;
+  const state = !block
     ? ""
-    : { lost: "In no field", furniture: "Kept out of the text", held: "Read here" }[passage[2]];
+    : { unclaimed: "Text in no field", furniture: "Header or footer", claimed: "Extracted from here" }[block[2]];
   const facts = paths
-    .slice(0, MOST)
+    .slice(0, MAX_LINKED_FACTS)
     .map((path) =>
-      linked(
+      factLink(
         path,
-        crumbs(path),
+        breadcrumbs(path),
         make("span", { className: "more" }, headline(valueAt(path), shapeAt(path).name).join(" · ")),
       ),
     );
-  here.replaceChildren(...(passage ? [make("strong", {}, state), make("p", {}, passage[1])] : []), ...facts);
-  document.getElementById("facts").style.scrollPaddingTop = `${here.offsetHeight}px`; // facts are shown below it
+  here.replaceChildren(...(block ? [make("strong", {}, state), make("p", {}, block[1])] : []), ...facts);
+  document.getElementById("facts").style.scrollPaddingTop = `${here.offsetHeight}px`; // so that facts scroll to below it
 }
 
-function crumbs(path) {
+function breadcrumbs(path) {
   return path
     .filter((step) => typeof step === "string")
     .map(label)
     .join(" › ");
 }
 
-function linked(path, ...told) {
-  const button = make("button", { type: "button" }, ...told);
+function factLink(path, ...parts) {
+  const button = make("button", { type: "button" }, ...parts);
   button.addEventListener("click", () => goTo(path));
   return button;
 }
 
-// Shows the facts anew, with what was open still open.
+// Redraws the facts, keeping open what was open.
 function redraw() {
   const open = [...document.querySelectorAll("#groups details[open]")].map((element) => element.dataset.path);
   showGroups();
@@ -143,30 +153,30 @@ function redraw() {
 }
 
 document.addEventListener("keydown", (event) => {
-  const writing = event.target.isContentEditable || event.target.matches("input, textarea, select");
-  if (event.key === "/" && !writing) {
+  const isTyping = event.target.isContentEditable || event.target.matches("input, textarea, select");
+  if (event.key === "/" && !isTyping) {
     event.preventDefault();
     document.getElementById("find").focus();
   }
-  if (event.key === "Escape") goBack(event);
+  if (event.key === "Escape") onEscape(event);
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (step && event.target.matches("#facts summary, #facts button")) {
     event.preventDefault();
-    goAlong(event.target, step);
+    moveFocus(event.target, step);
   }
 });
 
-// The arrows lead from fact to fact, and show each in its place.
-function goAlong(from, step) {
+// Moves to the next or previous fact and highlights its source.
+function moveFocus(from, step) {
   const facts = [...document.querySelectorAll("#groups summary, #groups .field")].filter((fact) => fact.offsetParent);
   const next = facts[facts.indexOf(from) + step];
   if (!next) return;
   next.focus();
   const path = next.dataset.path || next.parentElement.dataset.path;
-  if (next.matches(".field, .record > summary")) select(stepsOf(path));
+  if (next.matches(".field, .record > summary")) select(parsePath(path));
 }
 
-function goBack(event) {
+function onEscape(event) {
   if (event.target.id === "find") {
     event.target.value = "";
     find("");
@@ -174,13 +184,25 @@ function goBack(event) {
   document.getElementById("here").hidden = true;
 }
 
+// Shows whether the result needs review. A click opens the diagnostic behind the main reason.
+function showQuality() {
+  const button = document.getElementById("quality");
+  const reason = DATA.pack.quality?.reasons[0];
+  const index = DATA.pack.diagnostics.findIndex(({ code, severity }) => code === reason && severity !== "info");
+  button.textContent = DATA.quality;
+  button.disabled = index < 0;
+  button.classList.toggle("flagged", Boolean(reason));
+  button.addEventListener("click", () => goTo(["diagnostics", index]));
+}
+
+showQuality();
 showPages();
-goOn();
+restoreChanges();
 showGroups();
 for (const group of [...document.querySelectorAll(".group")].slice(0, 2)) {
   group.open = true;
   if (DATA.pack[group.dataset.path]?.length === 1) reveal([group.dataset.path, 0]);
 }
-SHEETS.get(DATA.first)?.scrollIntoView();
-const asked = stepsOf(decodeURIComponent(location.hash));
-if (asked.length && valueAt(asked) !== undefined) goTo(asked);
+PAGE_VIEWS.get(DATA.first)?.scrollIntoView();
+const linkedPath = parsePath(decodeURIComponent(location.hash));
+if (linkedPath.length && valueAt(linkedPath) !== undefined) goTo(linkedPath);

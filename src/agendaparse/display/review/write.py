@@ -1,4 +1,4 @@
-"""Joins a review: the pages, the facts and the scripts in one file that needs nothing else."""
+"""Assemble the review page from the page images, the result and the scripts."""
 
 from __future__ import annotations
 
@@ -17,8 +17,9 @@ from agendaparse.api import gather
 from agendaparse.corrections import judge, load_corrections
 from agendaparse.corrections.find import split_path, steps_of
 from agendaparse.diagnostics import CATALOGUE
-from agendaparse.display.review.pages import pictures, read_pages
-from agendaparse.display.review.parts import Part, put_together
+from agendaparse.display.parts import describe_quality
+from agendaparse.display.review.pages import page_blocks, page_images
+from agendaparse.display.review.parts import ReviewData, combine_files
 from agendaparse.layout import lay_out
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.profile import using_profile
@@ -41,57 +42,57 @@ def review(
     progress: Callable[[int, int], None] | None = None,
     profile: ProfileLike | None = None,
 ) -> str:
-    """Show a document beside what was read from it.
+    """Make a page that shows a document next to its parsed data, for checking and correcting.
 
     Args:
-        source: What `parse` takes: a path, bytes, or a file open in binary mode; a list of them for a pack that was
-            published in parts. A pack alone is shown without pages.
-        pack: What was read from it before, such as a pack of an archive; it is parsed when None.
-        page: The physical page to show first, from 1.
-        password: What opens an encrypted document.
-        ocr: Whether pages that are pictures are read by OCR, as in `parse`.
-        form: What to read the content as, where it would be taken for another form.
-        corrections: What was saved in an earlier review of the paper, to go on from: a file, or a folder of them.
-        progress: Called after each page drawn with the number of pages done and the number of all.
+        source: A path, bytes or a binary file, as for `parse`; or a list of them for a pack that was published in
+            parts. An `AgendaPack` on its own is shown without the document.
+        pack: An earlier result for the document, such as one from an archive. If None, the document is parsed.
+        page: The PDF page to show first, from 1.
+        password: The password of an encrypted document.
+        ocr: Whether to use OCR on scanned pages, as in `parse`.
+        form: The input format, if it should not be detected from the content.
+        corrections: Corrections saved from an earlier review, to continue from: a file, or a folder of them.
         profile: The council's own names and wording, as in `parse`.
+        progress: Called after each page is rendered, with the number of pages done and the total.
 
     Returns:
-        An HTML page that works from a file, without a network: write it to one and open it in a browser.
+        A self-contained HTML page. Write it to a file and open it in a browser; it needs no network.
 
     Raises:
-        AgendaParseError: What `parse` raises.
+        AgendaParseError: The same errors as `parse`.
     """
     if isinstance(source, AgendaPack):
-        return _joined(source, [], iter(()), corrections, page)
-    parts: list[Part] = []
+        return _render_html(source, [], iter(()), corrections, page)
+    parts: list[ReviewData] = []
     with using_profile(profile):
         for one in source if isinstance(source, list | tuple) else [cast("SourceLike | Source", source)]:
             file = one if isinstance(one, Source) else open_source(one)
             document = read(file, password=password, ocr=ocr, form=form)
-            drawn: Iterator[tuple[int, str]] = iter(())
+            images: Iterator[tuple[int, str]] = iter(())
             if document.media_type == FORMS["pdf"]:
-                drawn = pictures(file, password, document.pages, progress)
+                images = page_images(file, password, document.pages, progress)
             laid = lay_out(document)
             read_pack = pack or gather(laid)
-            parts.append(Part(read_pack, read_pages(laid, read_pack), drawn))
-    whole = parts[0] if len(parts) == 1 else put_together(parts)
-    return _joined(*whole, corrections, page)
+            parts.append(ReviewData(read_pack, page_blocks(laid, read_pack), images))
+    combined = parts[0] if len(parts) == 1 else combine_files(parts)
+    return _render_html(*combined, corrections, page)
 
 
 def _title(pack: AgendaPack) -> str:
-    """The meeting that a pack is of, and its file."""
-    told = pack.meeting or next(iter(pack.minutes), None)
-    day = f"{told.date.day} {told.date:%B %Y}" if told and told.date else None
-    named = (told and (told.committee or told.council), day, pack.source.name)
+    """The committee, date and file name of a pack."""
+    meeting = pack.meeting or next(iter(pack.minutes), None)
+    day = f"{meeting.date.day} {meeting.date:%B %Y}" if meeting and meeting.date else None
+    named = (meeting and (meeting.committee or meeting.council), day, pack.source.name)
     return " · ".join(part for part in named if part) or "A document"
 
 
-def _resumed(pack: AgendaPack, corrections: str | os.PathLike[str] | None) -> dict[str, object]:
-    """Saved corrections: those that still change something, where they belong now, and the others as they are."""
-    known = {} if corrections is None else load_corrections(corrections)
-    mine = known.get(pack.source.sha256)
-    result = pack.model_dump(mode="json") if mine else {}
-    verdicts = [judge(result, change) for change in mine.changes] if mine else []
+def _saved_changes(pack: AgendaPack, corrections: str | os.PathLike[str] | None) -> dict[str, object]:
+    """Sort saved corrections into those that still change something, at their current paths, and the rest."""
+    by_hash = {} if corrections is None else load_corrections(corrections)
+    saved = by_hash.get(pack.source.sha256)
+    result = pack.model_dump(mode="json") if saved else {}
+    verdicts = [judge(result, change) for change in saved.changes] if saved else []
     settled = [verdict.change.model_dump(mode="json") for verdict in verdicts if verdict.state in ("right", "lost")]
     changes = []
     for verdict in verdicts:
@@ -100,14 +101,14 @@ def _resumed(pack: AgendaPack, corrections: str | os.PathLike[str] | None) -> di
             if change.action != "strike":
                 steps += split_path(change.path)[1] if change.action == "correct" else steps_of(change.path)[-1:]
             changes.append({"action": change.action, "steps": steps, "value": change.value})
-    follows = (*mine.follows, mine.saved) if mine else ()
+    follows = (*saved.follows, saved.saved) if saved else ()
     return {"changes": changes, "settled": settled, "follows": follows}
 
 
-def _joined(
+def _render_html(
     pack: AgendaPack,
     pages: list[dict[str, Any]],
-    drawn: Iterator[tuple[int, str]],
+    images: Iterator[tuple[int, str]],
     corrections: str | os.PathLike[str] | None,
     first: int | None,
 ) -> str:
@@ -118,15 +119,16 @@ def _joined(
         "pack": pack.model_dump(mode="json", exclude={"sections": {"__all__": {"blocks"}}}),  # the pages show the text
         "pages": pages,
         "first": first,
+        "quality": describe_quality(pack.quality),
         "schema": json_schema(),
         "codes": {code: (entry.meaning, f"What to do: {entry.remedy}") for code, entry in CATALOGUE.items()},
-        **_resumed(pack, corrections),
+        **_saved_changes(pack, corrections),
     }
     return Template(here.joinpath("review.html").read_text("utf-8")).substitute(
         title=escape(_title(pack)),
         style=here.joinpath("review.css").read_text("utf-8"),
         script=script,
-        hash=b64encode(sha256(script.encode()).digest()).decode(),  # no other script may run, nothing may be loaded
+        hash=b64encode(sha256(script.encode()).digest()).decode(),  # for the content security policy
         data=json.dumps(data, ensure_ascii=False, separators=(",", ":")).replace("<", "\\u003c"),
-        pictures="\n".join(f'<script type="text/plain" id="picture-{n}">{address}</script>' for n, address in drawn),
+        pictures="\n".join(f'<script type="text/plain" id="picture-{n}">{url}</script>' for n, url in images),
     )
