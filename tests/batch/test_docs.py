@@ -31,28 +31,25 @@ def split_command(example):
     return "".join(lines[:end]), "".join(lines[end:])
 
 
-def run_console(code):
+def run_console(code, failures):
     for example in filter(str.strip, re.split(r"^\$ ", code, flags=re.MULTILINE)):
         command, shown = split_command(example)
         program, *arguments = shlex.split(command)
         assert program == "agendaparse"
         result = CliRunner().invoke(app, arguments)
         assert result.exit_code == 0, (command, result.output)
-        if shown.strip():
-            matches = doctest.OutputChecker().check_output(shown.strip(), result.stdout.strip(), FLAGS)
-            assert matches, f"{command}printed:\n{result.stdout}"
+        if shown.strip() and not doctest.OutputChecker().check_output(shown.strip(), result.stdout.strip(), FLAGS):
+            failures.append(f"{command}printed:\n{result.stdout}")
 
 
-def run_page(name):
+def run_page(name, failures):
     names = {}
     for language, code in re.findall(r"^```(\w+)\n(.*?)^```$", read_page(name), re.MULTILINE | re.DOTALL):
         if language == "console":
-            run_console(code)
+            run_console(code, failures)
         elif language == "pycon":
             test = doctest.DocTestParser().get_doctest(code, names, name, name, 0)
-            failures = []
             doctest.DocTestRunner(verbose=False, optionflags=FLAGS).run(test, out=failures.append, clear_globs=False)
-            assert not failures, "".join(failures)
             names = test.globs
         else:
             assert language == "sh", f"{name} has a {language} example that is not run"
@@ -68,8 +65,10 @@ def test_examples_run_in_page_order(heap, tmp_path, monkeypatch):
     ashcombe.make(tmp_path / "ashcombe")
     shutil.copy(FIXTURES / "packs/wickmere-parish/agenda.pdf", tmp_path / "pack.pdf")
     (tmp_path / "payments.md").write_text(MINUTES, encoding="utf-8")
+    failures = []
     for name in NEED_AN_ARCHIVE:
-        run_page(name)
+        run_page(name, failures)
+    assert not failures, "\n".join(failures)
     exported = {"packs.sqlite", "packs.metadata.json", "tables", "packs.jsonl", "packs.xlsx", "pack.xlsx"}
     assert exported <= {path.name for path in tmp_path.iterdir()}
 

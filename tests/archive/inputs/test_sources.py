@@ -127,7 +127,7 @@ def test_a_zip_bomb_is_not_opened(tmp_path, monkeypatch):
     zipped(tmp_path / "bomb.zip", {f"{n}.pdf": bytes(1 << 20) for n in range(4)})
     (found,) = find([str(tmp_path / "bomb.zip")])
     assert found.reason == "unsafe-archive"
-    assert "promises 4 MB" in found.message
+    assert "to 4 MB" in found.message
 
 
 def test_an_oversized_member_is_refused(tmp_path, monkeypatch):
