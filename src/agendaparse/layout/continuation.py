@@ -260,6 +260,8 @@ def _was_wrapped(line: Candidate, paragraph: Paragraph, margins: Margins) -> boo
         changes_case = last.text.isupper() and " " in last.text and not segment.text.isupper()  # "CASE FILE / Held at"
         if further_apart or changes_case:
             return False
+        if _is_wrapped_label(last, segment):
+            return True
     if not is_on_grid(segment):
         return _was_wrapped_in_print(line, paragraph, margins)
     if segment.runs[0].style.bold:  # a title was printed in larger type, across the whole page
@@ -307,6 +309,12 @@ def _is_row_label(paragraph: Paragraph) -> bool:
 def _is_next_label(line: Candidate, paragraph: Paragraph) -> bool:
     """Whether the paragraph is the label of a row, and the segment has a value beside it in the same column."""
     return line.next_left is not None and _same_edge(line.next_left, paragraph.next_left) and _is_row_label(paragraph)
+
+
+def _is_wrapped_label(last: Segment, segment: Segment) -> bool:
+    """Whether two words in capitals are one label, because only the second has a colon: "OFFICER / SUPPORT:"."""
+    words = f"{last.text} {segment.text}"
+    return words.isupper() and words.endswith(":") and words.count(" ") < MAX_ROW_LABEL_WORDS
 
 
 def _is_standalone(line: Candidate, paragraph: Paragraph) -> bool:

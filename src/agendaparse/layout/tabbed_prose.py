@@ -15,9 +15,9 @@ from agendaparse.layout.breaks import had_room
 from agendaparse.layout.labels import is_label, is_reference_number
 from agendaparse.layout.margins import Margins, baseline_of, size_of
 from agendaparse.layout.plain_text import is_on_grid
-from agendaparse.layout.tolerances import ALIGNED_PT
+from agendaparse.layout.tolerances import ALIGNED_PT, MAX_JUSTIFIED_SPACE_EM
 
-MIN_WORDS = 5  # after the tab
+MIN_WORDS = 5  # in a segment of prose
 
 
 def join_tabbed_prose(lines: Sequence[Line], margins: Margins) -> list[Line]:
@@ -26,14 +26,23 @@ def join_tabbed_prose(lines: Sequence[Line], margins: Margins) -> list[Line]:
     for index, line in enumerate(lines[:-1]):
         if len(line.segments) != 2:
             continue
-        if _is_justified_list(line, margins) or _wraps_to_left_edge(line, lines[index + 1], margins):
+        below = lines[index + 1]
+        if _is_justified(line, below, margins) or _wraps_to_left_edge(line, below, margins):
             joined[index] = Line(line.page, [Segment(line.text, line.box, list(line.runs))])
     return joined
 
 
-def _is_justified_list(line: Line, margins: Margins) -> bool:
-    """Whether the gap in a full line is a space between names that justification widened."""
-    return all(segment.text.endswith(",") for segment in line.segments) and line.box.x1 > margins.right - ALIGNED_PT
+def _is_justified(line: Line, next_line: Line, margins: Margins) -> bool:
+    """Whether the gap in a full line is a space that justification widened: in a list of names, or in prose."""
+    before, after = line.segments
+    if after.box.x1 <= margins.right - ALIGNED_PT or is_on_grid(before):
+        return False
+    if before.text.endswith(",") and after.text.endswith(","):
+        return True
+    below = next_line.segments[0].box
+    is_crossed = below.x0 < before.box.mid_x and below.x1 > after.box.x0
+    is_narrow = after.box.x0 - before.box.x1 <= MAX_JUSTIFIED_SPACE_EM * size_of(before)
+    return is_crossed and is_narrow and before.text.count(" ") >= MIN_WORDS
 
 
 def _wraps_to_left_edge(line: Line, next_line: Line, margins: Margins) -> bool:
