@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from tests.extractors.minutes.build import minutes_of, table
+from agendaparse.extractors.context import Context
+from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table
 
 
 def test_a_form_for_each_item() -> None:
@@ -110,3 +111,23 @@ def test_one_item_set_as_a_form_does_not_hide_the_others(form, bold):
 )
 def test_an_earlier_decision_is_narrative(sentence, count):
     assert len(minutes_of("**1. Weir**", sentence).items[0].resolutions) == count
+
+
+def test_a_decision_label_in_the_same_markdown_cell_as_its_text():
+    form = table(["Subject", "Mill"], ["Decision taken That the mill be let.", ""])
+    form.rows[1][0].blocks[0].lead = "Decision taken"
+    (item,) = minutes_of("**Present**\nCllr Ash", form).items
+    assert [one.text for one in item.resolutions] == ["That the mill be let."]
+
+
+def test_the_rows_of_a_meeting_page_are_the_items_whatever_their_numbers():
+    rows = ["Apologies", "Part A", "7. Weir", "2. Mill"]
+    paper = paper_of("**Apologies**\nThere were none.\n**Part A**\n**7. Weir**\n**8. Cost**\nHigh.\n**2. Mill**\nLet.")
+    for block in paper.items:
+        block.tag = "Item" if block.full_text in rows else None
+    items = read_minutes(paper, Context()).items
+    assert [(item.number, item.title, item.group) for item in items] == [
+        (None, "Apologies", None),
+        ("7", "Weir", "Part A"),
+        ("2", "Mill", "Part A"),
+    ]

@@ -70,6 +70,8 @@ def summary(motion):
         ),
         (f"{MOVED} | FOR: 4 | AGAINST: 2 | ABSTENTIONS: 1 | CARRIED", "original Ash/Elm carried 4-2-1"),
         (f"{MOVED} | Number of votes for: 4 | Number of votes against: 2", "original Ash/Elm carried 4-2"),
+        ("A motion to waive the fee was moved, seconded, put to the vote and declared carried.", "original carried"),
+        ("It was moved and seconded that the fee be waived. | RESOLVED: That it be waived.", ""),
         (f"{MOVED} Voting: 4-2-1.", "original Ash/Elm carried 4-2-1"),
         (
             f"{MOVED} | The votes for were 4, the votes against were 2 and there was 1 abstention.",

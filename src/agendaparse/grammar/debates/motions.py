@@ -62,6 +62,12 @@ _SECONDING = regex.compile(
     r"|(?:motion|proposition|proposal)\s+(?:of|by|from))\b"
 )
 _CAPTION_WITH_MOVERS = regex.compile(r"(?:motion|(?:\w+ )?amendment)(?: \w)? ?\(")
+_UNNAMED_MOVE = regex.compile(  # "A motion to grant it was moved, seconded and ...", "It was moved and seconded that"
+    r"""
+    (?:\b(?:an?|the)\s+(?P<question>motion|amendment|proposal)\s+(?P<wording>(?:to|that)\s.{3,400}?)?,?\s*|\bit\s+)
+    was\s+(?:duly\s+|then\s+)?(?:moved|proposed)(?:,|\s+and)\s+(?:duly\s+)?seconded\b(?!\s+by)""",
+    _FLAGS,
+)
 _NOTICE = regex.compile(r"to\s+be\s+(?:moved|proposed|seconded)\b", regex.IGNORECASE)
 _MOVED = regex.compile(r"\b(?:proposed|moved)\b")
 _SUBJECT_BEFORE = regex.compile(  # tells the verb from the adjective in "the proposed decision"
@@ -172,6 +178,16 @@ def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
             if not any(match.start() < other.end() and other.start() < match.end() for _, other in found):
                 found.append((form, match))
     return sorted((_move(text, form, match, masked) for form, match in found), key=lambda move: move.start)
+
+
+def find_unnamed_move(text: str) -> Move | None:
+    """Find a statement that something was moved and seconded which names nobody. Only a vote makes it a motion."""
+    match = _UNNAMED_MOVE.search(text) if "seconded" in text else None
+    if match is None:
+        return None
+    wording = match["wording"] or _wording_after_movers("by", text[match.end() : sentence_end(text, match.end())])
+    kind = _kind(question_named(match["question"] or ""), "", wording or "")
+    return Move(match.start(), match.end(), None, None, kind, wording)
 
 
 @lru_cache(maxsize=2048)

@@ -17,6 +17,7 @@ from agendaparse.roles.minutes.passages import LABEL, only_decides
 from agendaparse.roles.minutes.subheadings import blocks_within_items, labels_decision, states_decision
 from agendaparse.roles.minutes.titles import SENTENCE_WORD, look_of
 from agendaparse.roles.minutes.unnumbered import find_unnumbered_items
+from agendaparse.roles.minutes.web_items import LISTED_ITEM
 from agendaparse.roles.outlines import (
     Candidate,
     Choice,
@@ -43,6 +44,8 @@ def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[
         The labelled blocks of the winning reading, and how it compares with the others.
     """
     by_rules = _labelled(blocks, (), assign_roles)
+    if any(block.role is LISTED_ITEM for block in blocks):
+        return by_rules, choose_outline(blocks, _proposal_of(by_rules), [], is_usual_title=STANDING_ITEMS.search)
     challengers = _challengers(blocks, by_rules)
     if subjects := _proposal_of(blocks).headings:
         challengers = _around_forms(blocks, subjects, challengers, assign_roles)

@@ -105,7 +105,16 @@ def _blocks_of(row: Sequence[Cell]) -> _Row:
         if blocks[0].full_text[0].isdecimal() and len(blocks) == 2:  # the number of an item, beside its title
             break
         blocks = blocks[1:]
-    return blocks
+    return [*_split_decision_label(blocks[0]), *blocks[1:]] if blocks else []
+
+
+def _split_decision_label(block: Block) -> list[Block]:
+    """Split a bold "Decision taken" from the text after it. A Markdown cell cannot hold two paragraphs."""
+    label = _DECISION.match(block.lead)
+    rest = block.lead[label.end() :].strip() if label else ""
+    if label is None or rest[:1].islower() or label.group().lower().startswith("resolved"):
+        return [block]
+    return [block.excerpt(label.group().strip()), block.excerpt(block.text[label.end() :].strip())]
 
 
 def _has_label(row: _Row, label: regex.Pattern[str]) -> bool:

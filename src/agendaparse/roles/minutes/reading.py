@@ -32,6 +32,7 @@ from agendaparse.roles.minutes.numbers import number_by_series, number_titles
 from agendaparse.roles.minutes.passages import ACTION, pair, passage_of, table_passage, unlabel_title
 from agendaparse.roles.minutes.subheadings import is_label_within_item
 from agendaparse.roles.minutes.titles import ignore_reference_style
+from agendaparse.roles.minutes.web_items import mark_listed_items
 from agendaparse.roles.outlines import TextStyle, attach_numbers, body_style, join_wrapped_numbers, join_wrapped_titles
 
 NOTICE_SHARE = 0.6  # of a paper's characters that the table of a decision notice holds, at least
@@ -51,6 +52,7 @@ def read_passages(items: Sequence[Item]) -> list[Block]:
     _mark_titles(blocks, body.size)
     blocks = join_wrapped_titles(blocks, lambda block: block.role is not None or is_label_within_item(block.text))
     number_titles(blocks)
+    mark_listed_items(blocks)
     return blocks
 
 

@@ -8,7 +8,7 @@ from itertools import zip_longest
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.motions import Move, find_moves, is_procedural, strip_quotes
+from agendaparse.grammar.debates.motions import Move, find_moves, find_unnamed_move, is_procedural, strip_quotes
 from agendaparse.grammar.debates.movers import movers_alone
 from agendaparse.grammar.debates.narrative import is_operative
 from agendaparse.grammar.debates.questions import Reference
@@ -151,6 +151,8 @@ class EventReader:
         results = (
             [] if is_clause and not moves else [one for one in find_results(text) if not _is_wording(one, moves, text)]
         )
+        if not moves and (unnamed := find_unnamed_move(text)) is not None:
+            return self._add_unnamed_move(unnamed, results, text, index)
         before_moves = text[: moves[0].start] if moves else text
         self._add_results([one for one in results if one.end <= len(before_moves)], before_moves, block)
         for move, following in zip_longest(moves, moves[1:]):
@@ -160,6 +162,14 @@ class EventReader:
             if not any(one.outcome for one in own) and (outcome := self._implied_outcome(move, text, index)):
                 self._events.append(Ballot(outcome=outcome, with_movers=True))
         return end
+
+    def _add_unnamed_move(self, move: Move, results: Sequence[Result], text: str, index: int) -> int:
+        """Add a motion whose movers are not named, between the results before and after it."""
+        block = self._body[index]
+        self._add_results([one for one in results if one.end <= move.start], text[: move.start], block)
+        self._events.append(Moved(self._question(move, block)))
+        self._add_results([one for one in results if one.end > move.start], text, block, move)
+        return index + 1
 
     def _add_move(self, move: Move, index: int, *, is_last: bool, voted: bool) -> int:
         """Add the event for a move, and return the index after its wording."""
