@@ -80,7 +80,7 @@ class CustomBuildHook(BuildHookInterface):
 
     def _add_library(self, build_data: dict[str, Any]) -> None:
         folder = Path(self.root) / C_SOURCES
-        library = C_SOURCES / runpy.run_path(str(folder / "library.py"))["built"](folder).name
+        library = C_SOURCES / runpy.run_path(str(folder / "library.py"))["library_path"](folder).name
         if self._editable:
             for older in folder.glob("compiled-*.so"):
                 older.unlink()

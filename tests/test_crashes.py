@@ -20,7 +20,7 @@ import pytest
 import agendaparse
 from agendaparse.readers import read
 from tests.conftest import ROOT
-from tests.readers.pdf_pages import pdf_of, text
+from tests.readers.pdf.build import pdf_of, text
 
 ROWS = [("Ref", "Action", "RAG"), *((f"C{n}", f"Repair groyne {n}", "Green") for n in range(1, 9))]
 

@@ -13,7 +13,7 @@ import agendaparse
 from agendaparse import limits
 from agendaparse.errors import AgendaParseError
 from tests.conftest import ROOT
-from tests.readers.pdf_pages import pdf_of, text
+from tests.readers.pdf.build import pdf_of, text
 from tests.readers.word.build import docx, p
 
 # Several times what the cases need, and far less than they need without the limits.

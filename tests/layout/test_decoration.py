@@ -59,7 +59,7 @@ def test_part_of_a_run() -> None:
 
 
 @pytest.mark.parametrize("at", [(72, 96), (150, 204)])
-def test_head_and_tail_of_a_run(at: tuple[float, float]) -> None:
+def test_start_and_end_of_a_run(at: tuple[float, float]) -> None:
     drawn = decorated([run("That the £840 be spent")], rule(*at, THROUGH))
     assert struck(drawn) == ["That" if at[0] == 72 else "be spent"]
 
@@ -86,7 +86,7 @@ def test_words_struck_apart_from_each_other() -> None:
     assert struck(drawn) == ["one", "three"]
 
 
-def test_no_letter_is_lost_when_a_run_is_cut() -> None:
+def test_no_letter_is_lost_when_a_run_is_split() -> None:
     drawn = decorated([run("That the £840 be spent ")], rule(126, 150, THROUGH))
     assert "".join(r.text for r in drawn.runs) == "That the £840 be spent "
 
@@ -96,7 +96,7 @@ def test_the_next_line_is_left_alone() -> None:
     assert struck(drawn) == ["ten letter"]
 
 
-def test_turned_text_is_left_alone() -> None:
+def test_rotated_text_is_left_alone() -> None:
     drawn = decorated([run("Page 19", rotation=90, y=100, x=80)], rule(72, 132, THROUGH))
     assert not struck(drawn)
 

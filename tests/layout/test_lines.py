@@ -1,4 +1,4 @@
-"""Runs to lines."""
+"""Grouping runs into lines and segments."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def texts(*runs: Run) -> list[list[str]]:
 
 
 def after(text: str, x: float = 72.0, gap: float = 0.0, size: float = 12.0) -> float:
-    """Where the next run begins that stands `gap` points behind `text`."""
+    """Where the next run starts if it is `gap` points after `text`."""
     return x + width_of(text, size) + gap
 
 
@@ -57,15 +57,15 @@ def test_an_ordinal_between_words_of_several_sizes() -> None:
     assert texts(title, date, raised, run("October", x=raised.box.x1 + 4, size=10)) == [["3 Minutes – 31st October"]]
 
 
-def test_a_footnote_figure_is_kept_apart() -> None:
+def test_a_footnote_number_is_a_superscript() -> None:
     assert texts(run("17 of 38"), run("1", x=after("17 of 38"), y=95, size=7)) == [["17 of 38¹"]]
 
 
-def test_a_power_is_kept_apart() -> None:
+def test_a_power_is_a_superscript() -> None:
     assert texts(run("40 m"), run("2", x=after("40 m"), y=95, size=7)) == [["40 m²"]]
 
 
-def test_the_figure_that_opens_a_footnote_is_no_line() -> None:
+def test_the_number_of_a_footnote_is_not_a_line() -> None:
     note = run("1", y=696, size=6)
     assert texts(note, run("Comparison with the quarter before.", x=77, y=700, size=9)) == [
         ["¹ Comparison with the quarter before."]
@@ -79,8 +79,8 @@ def test_small_print_above_a_line_stays_a_line() -> None:
     ]
 
 
-def test_a_column_that_is_full_ends_at_the_stop_of_its_neighbours() -> None:
-    """The gap behind "(Pages 37 - 38)" is narrow, but the next run begins where other lines have their column."""
+def test_a_full_column_ends_at_the_tab_stop_of_other_lines() -> None:
+    """The gap after "(Pages 37 - 38)" is narrow, but the next run begins where other lines have their column."""
     full = "(Pages 3700 - 3899)"
     x = after(full, gap=14)
     runs = [run(full), run("Lesley Bowles", x=x), run("(Pages 1 - 4)", y=130), run("Kelly Webb", x=x, y=130)]
@@ -105,13 +105,13 @@ def test_every_line_knows_its_page_and_box() -> None:
 
 
 @pytest.mark.parametrize(("words", "joined"), [("st", True), ("TH", True), ("cf", False)])
-def test_an_ordinal_that_a_browser_set_little_smaller(words: str, joined: bool) -> None:
+def test_an_ordinal_that_is_only_slightly_smaller(words: str, joined: bool) -> None:
     lines = texts(run("1"), run(words, x=after("1"), y=95, size=11.2), run("October", x=after("1", gap=14)))
     assert lines == ([[f"1{words} October"]] if joined else [[words], ["1 October"]])
 
 
 def stretched(*texts: str) -> list[Run]:
-    """The words of lines, each drawn apart by even white to the same right margin."""
+    """The words of each line, evenly spaced up to the same right margin."""
     runs: list[Run] = []
     for row, text in enumerate(texts):
         words = text.split(" ")
@@ -123,14 +123,14 @@ def stretched(*texts: str) -> list[Run]:
     return runs
 
 
-def test_words_that_justification_drew_apart_are_one_piece() -> None:
+def test_justified_words_are_one_segment() -> None:
     lines = lines_of(stretched("12: Election of Chairman:", "In attendance:"), 1)
     assert [line.text for line in lines] == ["12: Election of Chairman:", "In attendance:"]
     assert [len(line.segments) for line in lines] == [1, 1]
     assert lines[0].box.x1 < 300  # where its words would have ended
 
 
-def test_a_justified_line_is_not_cut_at_a_stop_where_one_of_its_words_begins() -> None:
+def test_a_justified_line_is_not_split_at_a_tab_stop() -> None:
     words, x, line = "the clerk wrote to all members".split(), 72.0, []
     for word in words:
         line.append(run(word, x=x, y=114))
@@ -138,19 +138,19 @@ def test_a_justified_line_is_not_cut_at_a_stop_where_one_of_its_words_begins() -
     assert texts(run("1."), run("Bridge", x=line[2].box.x0), *line) == [["1.", "Bridge"], [" ".join(words)]]
 
 
-def test_the_number_of_a_stretched_heading_stands_further_off() -> None:
+def test_the_number_of_a_justified_heading_stays_separate() -> None:
     label, *words = stretched("62. DECLARATIONS OF ALL INTERESTS")
     label.box = label.box._replace(x0=label.box.x0 - 40, x1=label.box.x1 - 40)
     assert texts(label, *words) == [["62.", "DECLARATIONS OF ALL INTERESTS"]]
 
 
-def test_words_and_figures_in_columns_stay_apart() -> None:
+def test_words_and_numbers_in_columns_stay_separate() -> None:
     heads = [run(text, x=72 + 100 * i) for i, text in enumerate(("Ref", "Action", "By", "Status"))]
     assert texts(*heads) == [["Ref", "Action", "By", "Status"]]
     assert texts(*stretched("2030 31 2032-33 4")) == [["2030", "31", "2032-33", "4"]]
     assert texts(*stretched("Chairman Smith")) == [["Chairman", "Smith"]]
 
 
-def test_names_of_a_justified_list_are_no_columns() -> None:
+def test_names_in_a_justified_list_are_not_columns() -> None:
     names = [run("Mr A Brack,", x=72), run("Ms J Wick,", x=200), run("Mr T Orme", x=330)]
     assert texts(*names, run("and others.", y=114)) == [["Mr A Brack, Ms J Wick, Mr T Orme"], ["and others."]]

@@ -24,7 +24,7 @@ NEARBY = 4  # characters on either side of an accent among which its letter usua
 MAX_PAGE_SEARCHES = 20  # accents on a page whose letter is looked for among all characters
 
 
-def join_accents(characters: TextPage, upright: Matrix) -> None:
+def join_accents(characters: TextPage, to_page: Matrix) -> None:
     """Replace each letter under a separate accent by the accented letter, in `characters.letters`."""
     text = characters.letters
     accents = [match.start() for match in _ACCENT.finditer(text)]
@@ -34,9 +34,9 @@ def join_accents(characters: TextPage, upright: Matrix) -> None:
     searches = 0  # PDFium may list an accent far from its letter; "^" and "~" far from one are symbols
     for accent in accents:
         nearby = range(max(accent - NEARBY, 0), min(accent + NEARBY + 1, len(text)))
-        base = _letter_under(accent, nearby, characters, upright)
+        base = _letter_under(accent, nearby, characters, to_page)
         if base is None and not text[accent].isascii() and (searches := searches + 1) <= MAX_PAGE_SEARCHES:
-            base = _letter_under(accent, range(len(text)), characters, upright)
+            base = _letter_under(accent, range(len(text)), characters, to_page)
         if base is None:
             continue
         mark = _COMBINING.get(text[accent], text[accent])
@@ -46,16 +46,16 @@ def join_accents(characters: TextPage, upright: Matrix) -> None:
     characters.letters = "".join(letters)
 
 
-def _letter_under(accent: int, candidates: Iterable[int], characters: TextPage, upright: Matrix) -> int | None:
+def _letter_under(accent: int, candidates: Iterable[int], characters: TextPage, to_page: Matrix) -> int | None:
     """The index of the letter that an accent is centred on."""
     ink = characters.box(accent)
     if ink is None:
         return None
-    mark = box_of(upright, *ink)
+    mark = box_of(to_page, *ink)
     for index in candidates:
         letter = characters.letters[index]
         if letter.isalpha() and letter not in _COMBINING and (found := characters.box(index)):
-            box = box_of(upright, *found)
+            box = box_of(to_page, *found)
             centred = abs(box.mid_x - mark.mid_x) < max(box.width, mark.width) / 2
             if centred and box.overlap_y(mark) > -box.height / 2:
                 return index

@@ -1,6 +1,6 @@
-"""What a PostScript font name says of weight and slope; PDFium's own weight is 400 for many bold fonts.
+"""The weight, slope and widths of fonts.
 
-Some programs call all fonts "CIDFont+F1", "CIDFont+F2" …; then the font itself is asked.
+Weight and slope come from the PostScript name, because PDFium reports a weight of 400 for many bold fonts.
 """
 
 from __future__ import annotations
@@ -11,23 +11,31 @@ import struct
 import pypdfium2.raw as c
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.readers.pdf import native
+from agendaparse.readers.pdf import bindings
 
 _SUBSET = regex.compile(r"^[A-Z]{6}\+")
-_TEX = r"^(?:cm|ec|sf)(?:ss|cs)?"  # faces of TeX have short names: "CMBX12", "SFTI1000"
+_TEX = r"^(?:cm|ec|sf)(?:ss|cs)?"  # TeX's fonts have short names: "CMBX12", "SFTI1000"
 _BOLD = regex.compile(
-    rf"bold|black|heavy|demi|(?<![a-z])(?:bd|blk)(?![a-z])|(?:-|,)b(?:i|d)?$|{_TEX}bx?(?:ti|sl)?\d", regex.IGNORECASE
+    rf"""bold|black|heavy|demi          # Arial-BoldMT, FranklinGothic-Demi
+    |(?<![a-z])(?:bd|blk)(?![a-z])      # Frutiger-Bd
+    |[-,]b[id]?$                        # Verdana,B
+    |{_TEX}bx?(?:ti|sl)?\d             # CMBX12""",
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _ITALIC = regex.compile(
-    rf"ital|obli|slanted|(?<![a-z])it(?![a-z])|(?:-|,)b?i$|{_TEX}(?:bx)?(?:ti|sl|i)\d", regex.IGNORECASE
+    rf"""ital|obli|slanted              # Arial-ItalicMT, Helvetica-Oblique
+    |(?<![a-z])it(?![a-z])              # MinionPro-It
+    |[-,]b?i$                           # Verdana,BI
+    |{_TEX}(?:bx)?(?:ti|sl|i)\d        # SFTI1000""",
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _NUMBERED = regex.compile(r"(?:CIDFont\+)?\p{Lu}{0,3}\d{0,3}")
-_LONGEST_NAME = 200
-_LOOK = 44  # where a font's table "head" says whether it is bold and italic
+_MAX_NAME_BYTES = 200
+_MAC_STYLE_OFFSET = 44  # in a TrueType "head" table; its lowest bits mean bold and italic
 
 
 class Widths(dict[str, float]):
-    """Advance widths of a font's characters at size 1, asked for once each."""
+    """The advance widths of a font's characters in ems, fetched from PDFium on first use."""
 
     _width = ctypes.c_float()
     _width_at = ctypes.addressof(_width)
@@ -39,7 +47,7 @@ class Widths(dict[str, float]):
     def __missing__(self, character: str) -> float:
         """Fetch a width."""
         self._width.value = 0.0
-        native.get_glyph_width(self.font, ord(character), 1.0, self._width_at)
+        bindings.get_glyph_width(self.font, ord(character), 1.0, self._width_at)
         self[character] = self._width.value
         return self._width.value
 
@@ -59,35 +67,33 @@ def is_italic(name: str) -> bool:
     return bool(_ITALIC.search(name))
 
 
-def own_name(name: str, address: int) -> str:
-    """The name of a font; where it is a number, what the embedded font says of itself: "Arial-Bold".
+def descriptive_name(name: str, address: int) -> str:
+    """Replace a name that is only a number ("CIDFont+F1") by the family and style in the font program ("Arial-Bold").
 
-    Args:
-        name: Its plain name.
-        address: Where PDFium keeps it.
+    `address` is that of the font in PDFium.
     """
     if not _NUMBERED.fullmatch(name):
         return name
     font = ctypes.cast(address, c.FPDF_FONT)
-    family = ctypes.create_string_buffer(_LONGEST_NAME)
-    c.FPDFFont_GetFamilyName(font, family, _LONGEST_NAME)
+    family = ctypes.create_string_buffer(_MAX_NAME_BYTES)
+    c.FPDFFont_GetFamilyName(font, family, _MAX_NAME_BYTES)
     size = ctypes.c_size_t()
     c.FPDFFont_GetFontData(font, None, 0, size)
     program = (ctypes.c_uint8 * size.value)()
     c.FPDFFont_GetFontData(font, program, size.value, size)
-    look = _look_in(bytes(program))
-    return f"{family.value.decode('utf-8', 'replace') or name}{'-Bold' * (look & 1)}{'-Italic' * (look >> 1 & 1)}"
+    style = _mac_style(bytes(program))
+    return f"{family.value.decode('utf-8', 'replace') or name}{'-Bold' * (style & 1)}{'-Italic' * (style >> 1 & 1)}"
 
 
-def _look_in(program: bytes) -> int:
-    """The bits for bold and italic that a TrueType font holds; 0 where it is none."""
+def _mac_style(program: bytes) -> int:
+    """The bold and italic bits of a TrueType font program; 0 for any other kind."""
     try:
         (count,) = struct.unpack_from(">H", program, 4)
-        for place in range(12, 12 + 16 * min(count, 64), 16):
-            if program[place : place + 4] == b"head":
-                (start,) = struct.unpack_from(">I", program, place + 8)
-                (look,) = struct.unpack_from(">H", program, start + _LOOK)
-                return int(look)
+        for entry in range(12, 12 + 16 * min(count, 64), 16):
+            if program[entry : entry + 4] == b"head":
+                (start,) = struct.unpack_from(">I", program, entry + 8)
+                (style,) = struct.unpack_from(">H", program, start + _MAC_STYLE_OFFSET)
+                return int(style)
     except struct.error:
         pass
     return 0

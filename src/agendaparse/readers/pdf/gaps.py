@@ -1,69 +1,71 @@
-"""Where the letters of a run really stand: spaces at its ends, and gaps inside it that part columns."""
+"""Measure where the characters of a run are: trim the spaces at its ends, and split it at the gaps between columns.
+
+Tolerances are in ems (multiples of the font size). `characters` are those of the page, and `to_page` transforms user
+space to the page as displayed.
+"""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
+from typing import NamedTuple
 
 from agendaparse.document import Box, Run
+from agendaparse.readers.pdf.geometry import VerticalEdge, has_edge_between, text_middle
 from agendaparse.readers.pdf.matrix import Matrix, box_of
-from agendaparse.readers.pdf.pieces import Edge, stands_between
 from agendaparse.readers.pdf.textpage import REMOVED, TextPage, clean
 
-# In type sizes. Where the producer wrote no space, a gap so wide is a column's; so is one this much wider than others.
-COLUMN_GAP, MOVED = 1.5, 0.5
-# Where it wrote one, the gap may be a justified line's: only a much wider one parts, but for labels and figures.
-WORD_GAP, LABEL_GAP = 3.5, 0.8
-LABEL_LENGTH = 5
-TYPED = 3  # times the white between two words: several spaces, typed to reach a column
-LOOSE = 0.3  # how much wider than its letters a run is that has such a gap, at least
+# Without a written space, a gap is between columns if it is this wide, or this much wider than the other gaps.
+COLUMN_GAP, MIN_EXTRA_GAP = 1.5, 0.5
+# A written space may be stretched by justification, so it must be much wider, except after a label or between numbers.
+MAX_WORD_GAP, LABEL_GAP = 3.5, 0.8
+MAX_LABEL_CHARS = 5
+TYPED_SPACES = 3  # a gap of this many word spaces was typed to reach a column
+MIN_EXCESS_WIDTH = 0.3  # a run with such a gap is at least this much wider than its characters
+
 Part = tuple[Run, str, int]
-"""A run, its characters as PDFium lists them, and the index of the first of them."""
+"""All or part of a text object: its run, its characters as PDFium lists them, and the index of the first."""
 
-_FIGURE = re.compile(r"[-+£(]*\s?\d[\d,.]*[%)]?(?!\S)")
-_WHITE = re.compile(r"(?<=\S)\s+(?=\S)")
+_NUMBER = re.compile(r"[-+£(]*\s?\d[\d,.]*[%)]?(?!\S)")
+_INNER_SPACE = re.compile(r"(?<=\S)\s+(?=\S)")
 
 
-def trimmed(run: Run, raw: str, start: int, characters: TextPage, upright: Matrix) -> Box:
-    """The box of a run without the spaces at either end, which PDFium counts in; a single letter gets its whole room.
+class _Gap(NamedTuple):
+    """White space in a part. `offset` is that of the next character, and `written` is false if PDFium generated it."""
 
-    Some programs draw letter by letter, and only their rooms touch.
+    offset: int
+    x0: float
+    x1: float
+    written: bool
 
-    Args:
-        run: The run.
-        raw: Its characters as PDFium lists them.
-        start: Index of the first of them.
-        characters: All characters of the page.
-        upright: From the coordinates of the file to the page as it is read.
+
+def trimmed_box(part: Part, characters: TextPage, to_page: Matrix) -> Box:
+    """The box of a run without the spaces at its ends, which PDFium includes even if it does not list them.
+
+    A single character gets its advance box, because only those touch in text that is drawn letter by letter.
     """
-    # Both ends always: PDFium lists no space at the start of a line, yet counts it in.
+    run, raw, start = part
     inked = raw.replace(REMOVED, " ")
     first, last = start + len(raw) - len(inked.lstrip()), start + len(inked.rstrip()) - 1
     box = run.box
-    if first == last and run.rotation == 0 and (room := characters.advance_box(first)):
-        around = box_of(upright, *room)
+    if first == last and run.rotation == 0 and (advance := characters.advance_box(first)):
+        around = box_of(to_page, *advance)
         return Box(around.x0, box.top, around.x1, box.bottom)
-    opening, closing = characters.box(first), characters.box(last)
-    if opening is None or closing is None:
+    first_ink, last_ink = characters.box(first), characters.box(last)
+    if first_ink is None or last_ink is None:
         return box
-    if run.rotation == 0 and upright[0] > 0:  # as almost all runs on almost all pages
-        x0, top, x1, bottom = box
-        left, right = round(upright[0] * opening[0] + upright[4], 2), round(upright[0] * closing[2] + upright[4], 2)
-        return Box(left if left > x0 else x0, top, right if right < x1 else x1, bottom)
-    head, tail = box_of(upright, *opening), box_of(upright, *closing)
-    if run.rotation == 0:
-        return Box(max(box.x0, head.x0), box.top, min(box.x1, tail.x1), box.bottom)
-    if run.rotation == 90:
-        return Box(box.x0, max(box.top, head.top), box.x1, min(box.bottom, tail.bottom))
-    if run.rotation == 180:
-        return Box(max(box.x0, tail.x0), box.top, min(box.x1, head.x1), box.bottom)
-    return Box(box.x0, max(box.top, tail.top), box.x1, min(box.bottom, head.bottom))
+    low, high = box_of(to_page, *first_ink), box_of(to_page, *last_ink)
+    if run.rotation in (180, 270):
+        low, high = high, low
+    if run.rotation in (0, 180):
+        return Box(max(box.x0, low.x0), box.top, min(box.x1, high.x1), box.bottom)
+    return Box(box.x0, max(box.top, low.top), box.x1, min(box.bottom, high.bottom))
 
 
 def is_loose(run: Run, widths: dict[str, float], stretch: float) -> bool:
-    """Whether a run is so much wider than its letters that there may be more than a word space inside it.
+    """Whether a run is so much wider than its characters that it may hold more than word spaces.
 
     `stretch` is its horizontal scale divided by its vertical scale, less than 1 for condensed text.
     """
@@ -71,78 +73,83 @@ def is_loose(run: Run, widths: dict[str, float], stretch: float) -> bool:
     if run.rotation or len(text) < 2:
         return False
     size = run.style.size
-    return run.box.x1 - run.box.x0 - sum(map(widths.__getitem__, text)) * size * stretch > LOOSE * size
+    return run.box.x1 - run.box.x0 - sum(map(widths.__getitem__, text)) * size * stretch > MIN_EXCESS_WIDTH * size
 
 
-def forward(part: Part, characters: TextPage, upright: Matrix) -> list[Part]:
-    """A run parted where its producer went back on its line to what stands further left; arguments as for `cut`."""
+def split_at_reversals(part: Part, characters: TextPage, to_page: Matrix) -> list[Part]:
+    """Split a run where its producer moved back to the left on the same line."""
     run, raw, start = part
     size = run.style.size
-    shown = [offset for offset, letter in enumerate(raw) if not letter.isspace() and letter != REMOVED]
-    place = characters.box(start + shown[0])
-    if place is None or box_of(upright, *place).x0 <= run.box.x0 + size:  # nearly always
+    printed = (offset for offset, letter in enumerate(raw) if not letter.isspace() and letter != REMOVED)
+    glyphs = ((offset, box_of(to_page, *ink)) for offset in printed if (ink := characters.box(start + offset)))
+    first = next(glyphs, None)
+    if first is None or first[1].x0 <= run.box.x0 + size:  # nearly always
         return [part]
-    places = [(offset, box_of(upright, *box)) for offset in shown if (box := characters.box(start + offset))]
-    heads = [i for i, ((_, last), (_, box)) in enumerate(pairwise(places), 1) if box.x0 < last.x0 - size]
+    boxes = [first, *glyphs]
+    reversals = [i for i, ((_, last), (_, box)) in enumerate(pairwise(boxes), 1) if box.x0 < last.x0 - size]
     parts: list[Part] = []
-    for low, high in pairwise([0, *heads, len(places)]):
-        (first, left), (last, right) = places[low], places[high - 1]
+    for low, high in pairwise([0, *reversals, len(boxes)]):
+        (begin, left), (end, right) = boxes[low], boxes[high - 1]
+        text = raw[begin : end + 1]
         box = Box(left.x0, run.box.top, right.x1, run.box.bottom)
-        text = raw[first : last + 1]
-        parts.append((replace(run, text=clean(text), box=box), text, start + first))
+        parts.append((replace(run, text=clean(text), box=box), text, start + begin))
     return parts
 
 
-def cut(
-    run: Run, raw: str, start: int, characters: TextPage, upright: Matrix, edges: Sequence[Edge] = ()
-) -> list[Part]:
-    """Part a run where its producer went on in another column, at a tab, or behind a label.
+def split_at_gaps(part: Part, characters: TextPage, to_page: Matrix, edges: Sequence[VerticalEdge] = ()) -> list[Part]:
+    """Split a run at a column, a tab, the gap after a label, or one of the page's vertical `edges`."""
+    run, raw, start = part
+    cuts = _column_gaps(run, raw, list(_gaps_in(part, characters, to_page)), edges)
+    parts: list[Part] = []
+    x0, begin = run.box.x0, 0
+    for gap in [*cuts, _Gap(len(raw), run.box.x1, run.box.x1, False)]:
+        text = clean(raw[begin : gap.offset])
+        if text.strip():
+            box = Box(x0, run.box.top, gap.x0, run.box.bottom)
+            split = replace(run, text=text if gap.offset == len(raw) else text.rstrip(), box=box)
+            parts.append((split, raw[begin : gap.offset], start + begin))
+        x0, begin = gap.x1, gap.offset
+    return parts
 
-    Args:
-        run: The run.
-        raw: Its characters as PDFium lists them.
-        start: Index of the first of them.
-        characters: All characters of the page.
-        upright: From the coordinates of the file to the page as it is read.
-        edges: Upright edges on the page: what stands on either side of one are two cells.
-    """
-    size = run.style.size
-    gaps: list[tuple[int, float, float, bool]] = []  # offset of the first character after it; its edges; if written
-    for match in _WHITE.finditer(raw):
+
+def _gaps_in(part: Part, characters: TextPage, to_page: Matrix) -> Iterator[_Gap]:
+    _, raw, start = part
+    for match in _INNER_SPACE.finditer(raw):
         low, high = match.span()
         before, after = characters.box(start + low - 1), characters.box(start + high)
         if before is not None and after is not None:
             written = not all(map(characters.is_generated, range(start + low, start + high)))
-            gaps.append((high, box_of(upright, *before).x1, box_of(upright, *after).x0, written))
-    # A producer that writes spaces writes none only where it moves on; others place each word.
-    usual = 0.0 if len(gaps) < 2 or any(gap[3] for gap in gaps) else min(left - right for _, right, left, _ in gaps)
-    # The spaces of a justified line are all as wide; a lone one tells nothing.
-    narrowest = min((left - right for _, right, left, _ in gaps), default=0.0) if len(gaps) > 1 else WORD_GAP * size
-    middle = run.baseline - 0.3 * size
-    cuts: list[tuple[int, float, float]] = []
-    for offset, right, left, written in gaps:
-        if written:
-            apart = _is_apart(raw[cuts[-1][0] if cuts else 0 : offset], raw[offset:])
-            limit = LABEL_GAP * size if apart else min(WORD_GAP * size, max(TYPED * narrowest, LABEL_GAP * size))
+            yield _Gap(high, box_of(to_page, *before).x1, box_of(to_page, *after).x0, written)
+
+
+def _column_gaps(run: Run, raw: str, gaps: Sequence[_Gap], edges: Sequence[VerticalEdge]) -> list[_Gap]:
+    """Select the gaps that are more than a word space."""
+    size = run.style.size
+    narrowest = (
+        min(gap.x1 - gap.x0 for gap in gaps) if len(gaps) > 1 else None
+    )  # a single gap has nothing to compare to
+    # A producer that writes spaces omits them only at a tab. One that writes none positions every word.
+    word_space = 0.0 if narrowest is None or any(gap.written for gap in gaps) else narrowest
+    widest_unwritten = min(word_space + MIN_EXTRA_GAP * size, COLUMN_GAP * size)
+    widest_written = MAX_WORD_GAP * size
+    if narrowest is not None:  # the spaces of a justified line are all equally wide
+        widest_written = min(widest_written, max(TYPED_SPACES * narrowest, LABEL_GAP * size))
+    cuts: list[_Gap] = []
+    for gap in gaps:
+        if not gap.written:
+            widest = widest_unwritten
+        elif _are_separate(raw[cuts[-1].offset if cuts else 0 : gap.offset], raw[gap.offset :]):
+            widest = LABEL_GAP * size
         else:
-            limit = min(usual + MOVED * size, COLUMN_GAP * size)
-        if left - right > limit or stands_between(edges, right, left, middle):
-            cuts.append((offset, right, left))
-    pieces: list[Part] = []
-    x0, at = run.box.x0, 0
-    for offset, end, begin in [*cuts, (len(raw), run.box.x1, 0.0)]:
-        text = clean(raw[at:offset])
-        if text.strip():
-            box = Box(x0, run.box.top, end, run.box.bottom)
-            piece = replace(run, text=text if offset == len(raw) else text.rstrip(), box=box)
-            pieces.append((piece, raw[at:offset], start + at))
-        x0, at = begin, offset
-    return pieces
+            widest = widest_written
+        if gap.x1 - gap.x0 > widest or has_edge_between(edges, gap.x0, gap.x1, text_middle(run)):
+            cuts.append(gap)
+    return cuts
 
 
-def _is_apart(before: str, after: str) -> bool:
-    """Whether texts beside each other are hardly one: a label stands before the other, or both are figures."""
+def _are_separate(before: str, after: str) -> bool:
+    """Whether neighbouring texts are unlikely to be one: the first is a label, or both are numbers."""
     before = before.strip()
-    if before.endswith(":") or (len(before) <= LABEL_LENGTH and not before[-1:].isalpha()):
+    if before.endswith(":") or (len(before) <= MAX_LABEL_CHARS and not before[-1:].isalpha()):
         return True
-    return _FIGURE.match(after) is not None and _FIGURE.match(before.rpartition(" ")[2]) is not None
+    return _NUMBER.match(after) is not None and _NUMBER.match(before.rpartition(" ")[2]) is not None

@@ -1,8 +1,8 @@
-"""What a page would cost to read, looked at before PDFium reads it.
+"""Check the streams of a page for decompression bombs and damage before PDFium opens it.
 
-PDFium inflates streams of up to a gigabyte into memory without asking, and reads damaged ones as far as they
-go without a word. So content is inflated here first, piece by piece, counted and thrown away; all else that
-PDFium inflates with a page (form XObjects, fonts) only where it is long enough to be a bomb at all.
+PDFium inflates streams of up to a gigabyte into memory, and silently stops at the point where a stream is damaged.
+Content streams are therefore inflated here first, in chunks that are counted and discarded. Form XObjects and fonts are
+only inflated if they are long enough to be a bomb.
 """
 
 from __future__ import annotations
@@ -16,9 +16,9 @@ import pikepdf
 
 from agendaparse.limits import MAX_STREAM_BYTES
 
-_MAX_RATIO = 1032  # deflate cannot do better, so a shorter stream needs no look
-_SUSPECT = MAX_STREAM_BYTES // _MAX_RATIO
-_CHUNK = 1 << 20
+_MAX_RATIO = 1032  # the best that deflate can do, so shorter streams need no check
+_MIN_SUSPECT_BYTES = MAX_STREAM_BYTES // _MAX_RATIO
+_CHUNK_BYTES = 1 << 20
 _MAX_STREAMS = 5_000  # of one page's resources
 _MAX_DEPTH = 12
 
@@ -35,82 +35,81 @@ STRUCTURE_ERRORS = (
     TypeError,
     ValueError,
 )
-"""What pikepdf raises on files that are not as the standard wants them."""
+"""What pikepdf raises for malformed files."""
 
 
-Name = tuple[int, int]
-"""Number and generation of an object, (0, 0) for one that stands in another."""
+ObjectId = tuple[int, int]
+"""The number and generation of an object; (0, 0) for a direct object."""
 
 
 class Guard:
-    """Checks the pages of one file; remembers streams that pages share."""
+    """Checks the pages of one file. Streams that pages share are checked once."""
 
     def __init__(self, pdf: pikepdf.Pdf) -> None:
-        """Keep the open file; the caller closes it."""
+        """The caller closes the file."""
         self._pages = pdf.pages
-        self._known: dict[tuple[int, int], str | None] = {}
-        self._harmless: set[Name] = set()  # fonts and forms that pages share
+        self._problems: dict[tuple[int, int], str | None] = {}
+        self._harmless: set[ObjectId] = set()  # fonts and forms that pages share
 
-    def __call__(self, index: int) -> tuple[str | None, bool]:
-        """Look at the page at `index` (from 0).
-
-        Returns:
-            What is wrong with it in a sentence, or None; and whether it must not be opened for that.
-        """
+    def check(self, index: int) -> tuple[str | None, bool]:
+        """Return a sentence on what is wrong with the page at `index` (from 0), and whether it must not be opened."""
         try:
             page = self._pages[index].obj
             damage: str | None = None
             for stream in _contents(page):
                 problem = self._inflate(stream)
-                if problem is BOMB:
-                    return BOMB, True
+                if problem is TOO_LARGE:
+                    return TOO_LARGE, True
                 damage = damage or problem
-            fresh: set[Name] = set()
-            for forms, fonts in _resources(page, self._harmless, fresh):
-                for held in (*forms, *chain.from_iterable(map(_parts, fonts))):
-                    if self._length(held) >= _SUSPECT and self._inflate(held) is BOMB:
-                        return BOMB, True
-            self._harmless |= fresh - {(0, 0)}  # what all objects without a number have
-            return damage, False
+            return (TOO_LARGE, True) if self._has_oversized_resource(page) else (damage, False)
         except STRUCTURE_ERRORS:
             return None, False  # qpdf does not understand the page; PDFium may
+
+    def _has_oversized_resource(self, page: pikepdf.Object) -> bool:
+        checked: set[ObjectId] = set()
+        for forms, fonts in _resources(page, self._harmless, checked):
+            for stream in (*forms, *chain.from_iterable(map(_font_streams, fonts))):
+                if self._length(stream) >= _MIN_SUSPECT_BYTES and self._inflate(stream) is TOO_LARGE:
+                    return True
+        self._harmless |= checked - {(0, 0)}  # all direct objects have this id
+        return False
 
     @staticmethod
     def _length(stream: pikepdf.Object) -> int:
         length = stream.get("/Length")
-        return length if isinstance(length, int) else _SUSPECT
+        return length if isinstance(length, int) else _MIN_SUSPECT_BYTES
 
     def _inflate(self, stream: pikepdf.Object) -> str | None:
-        """Inflate a stream and say what is wrong with it."""
+        """Inflate a stream, and return what is wrong with it."""
         key = stream.objgen
-        if key not in self._known:
+        if key not in self._problems:
             filters = stream.get("/Filter")
             names = [str(name) for name in filters] if isinstance(filters, pikepdf.Array) else [str(filters)]
-            flat = names[0] in ("/FlateDecode", "/Fl")
-            self._known[key] = _trouble(stream.get_raw_stream_buffer(), len(names)) if flat else None
-        return self._known[key]
+            deflated = names[0] in ("/FlateDecode", "/Fl")
+            self._problems[key] = _inflation_problem(stream.get_raw_stream_buffer(), len(names)) if deflated else None
+        return self._problems[key]
 
 
-BOMB = f"A stream of the page holds more than {MAX_STREAM_BYTES >> 20} MB; the page was not opened."
+TOO_LARGE = f"A stream of the page holds more than {MAX_STREAM_BYTES >> 20} MB; the page was not opened."
 _DAMAGED = "The content of the page is damaged; part of it is missing."
 
 
-def _trouble(raw: pikepdf.Buffer, layers: int) -> str | None:
-    """What is wrong with deflated bytes; `layers` is the number of filters, deflate the first of them."""
+def _inflation_problem(raw: pikepdf.Buffer, filter_count: int) -> str | None:
+    """What is wrong with a stream whose first filter is deflate, or None."""
     inflater = zlib.decompressobj()
-    data: bytes = memoryview(raw).tobytes()
+    data: bytes | memoryview = memoryview(raw)
     size = 0
-    # Filters may be chained: what comes out of the first may be blown up again.
-    limit = MAX_STREAM_BYTES if layers == 1 else MAX_STREAM_BYTES // 16
+    # With chained filters, the output of the first may be expanded again.
+    limit = MAX_STREAM_BYTES if filter_count == 1 else MAX_STREAM_BYTES // 16
     try:
         while data and not inflater.eof:
-            size += len(inflater.decompress(data, _CHUNK))
+            size += len(inflater.decompress(data, _CHUNK_BYTES))
             if size > limit:
-                return BOMB
+                return TOO_LARGE
             data = inflater.unconsumed_tail
     except zlib.error:
         return _DAMAGED
-    # A missing checksum alone is common and harmless: only a stream that breaks off early has lost something.
+    # A missing checksum is common and harmless. Only a stream that ends early has lost content.
     return None if inflater.eof or inflater.flush() == b"" else _DAMAGED
 
 
@@ -122,35 +121,32 @@ def _contents(page: pikepdf.Object) -> Iterator[pikepdf.Stream]:
 
 
 def _resources(
-    page: pikepdf.Object, known: AbstractSet[Name], seen: set[Name]
+    page: pikepdf.Object, known: AbstractSet[ObjectId], seen: set[ObjectId]
 ) -> Iterator[tuple[list[pikepdf.Object], list[pikepdf.Object]]]:
-    """The forms and the fonts that a page refers to, then those that each form does.
+    """Yield the form XObjects and the fonts of a page, and then those of each form.
 
-    Args:
-        page: The page.
-        known: Fonts and forms that need no look.
-        seen: Those that were looked at; added to.
+    Those in `known` are skipped, and the others are added to `seen`.
     """
 
-    def fresh(things: Iterable[pikepdf.Object]) -> Iterator[pikepdf.Object]:
-        for thing in things:
-            if thing.objgen not in known and (thing.objgen not in seen or not thing.is_indirect):
-                seen.add(thing.objgen)
-                yield thing
+    def unseen(objects: Iterable[pikepdf.Object]) -> Iterator[pikepdf.Object]:
+        for item in objects:
+            if item.objgen not in known and (item.objgen not in seen or not item.is_indirect):
+                seen.add(item.objgen)
+                yield item
 
     stack: list[tuple[pikepdf.Object | None, int]] = [(_inherited(page, "/Resources"), 0)]
     while stack and len(seen) < _MAX_STREAMS:
         resources, depth = stack.pop()
         if isinstance(resources, pikepdf.Dictionary) and depth <= _MAX_DEPTH:
-            drawn = (thing for thing in _values(resources.get("/XObject")) if isinstance(thing, pikepdf.Stream))
-            forms = list(fresh(thing for thing in drawn if thing.get("/Subtype") == "/Form"))
+            drawn = (item for item in _values(resources.get("/XObject")) if isinstance(item, pikepdf.Stream))
+            forms = list(unseen(item for item in drawn if item.get("/Subtype") == "/Form"))
             fonts = _values(resources.get("/Font"))
-            yield forms, list(fresh(font for font in fonts if isinstance(font, pikepdf.Dictionary)))
+            yield forms, list(unseen(font for font in fonts if isinstance(font, pikepdf.Dictionary)))
             stack += ((form.get("/Resources"), depth + 1) for form in forms)
 
 
-def _parts(font: pikepdf.Object) -> Iterator[pikepdf.Stream]:
-    """The character map and the letters of a font."""
+def _font_streams(font: pikepdf.Object) -> Iterator[pikepdf.Stream]:
+    """The Unicode map and the program of a font."""
     descendants = font.get("/DescendantFonts")
     inner = descendants[0] if isinstance(descendants, pikepdf.Array) and len(descendants) else font
     descriptor = inner.get("/FontDescriptor", pikepdf.Dictionary())
@@ -160,7 +156,7 @@ def _parts(font: pikepdf.Object) -> Iterator[pikepdf.Stream]:
 
 
 def fonts_of(page: pikepdf.Object) -> Iterator[pikepdf.Object]:
-    """The fonts a page and its forms refer to."""
+    """The fonts of a page and of its form XObjects."""
     return chain.from_iterable(fonts for _, fonts in _resources(page, frozenset(), set()))
 
 

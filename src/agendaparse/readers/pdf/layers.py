@@ -1,4 +1,4 @@
-"""Layers that are switched off: no reader sees or prints what is drawn on them."""
+"""Layers (optional content groups) that are switched off, so that their content is neither shown nor printed."""
 
 from __future__ import annotations
 
@@ -10,48 +10,48 @@ import pypdfium2.raw as c
 
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 
-_ROOM = 512  # bytes of a name
-_MOST = 8  # marks around an object
+_MAX_NAME_BYTES = 512
+_MAX_MARKS = 8  # marked-content sequences around one object
 
 
-def layers_off(structure: pikepdf.Pdf | None) -> frozenset[str]:
-    """Names of the layers that are off when the file is opened."""
+def hidden_layers(structure: pikepdf.Pdf | None) -> frozenset[str]:
+    """The names of the layers that are off when the file is opened."""
     try:
         if structure is None or "/OCProperties" not in structure.Root:
             return frozenset()
-        told = structure.Root.OCProperties
-        shown = told.get("/D", pikepdf.Dictionary())
-        off = list(shown.get("/OFF", []))
-        if shown.get("/BaseState") == "/OFF":
-            on = {layer.objgen for layer in shown.get("/ON", [])}
-            off += [layer for layer in told.get("/OCGs", []) if layer.objgen not in on]
+        properties = structure.Root.OCProperties
+        defaults = properties.get("/D", pikepdf.Dictionary())
+        off = list(defaults.get("/OFF", []))
+        if defaults.get("/BaseState") == "/OFF":
+            on = {layer.objgen for layer in defaults.get("/ON", [])}
+            off += [layer for layer in properties.get("/OCGs", []) if layer.objgen not in on]
         return frozenset(str(layer.get("/Name", "")) for layer in off) - {""}
     except STRUCTURE_ERRORS:
         return frozenset()
 
 
 class Layers:
-    """Tells which objects of a page stand on a layer that is off."""
+    """Identifies the page objects that are on hidden layers."""
 
-    def __init__(self, off: frozenset[str]) -> None:
-        """Keep the names of these layers."""
-        self._off = off
-        self._text = (ctypes.c_ushort * (_ROOM // 2))()
+    def __init__(self, hidden: frozenset[str]) -> None:
+        """Take the names of the hidden layers."""
+        self._hidden = hidden
+        self._text = (ctypes.c_ushort * (_MAX_NAME_BYTES // 2))()
         self._size = ctypes.c_ulong()
 
-    def hide(self, handle: int) -> bool:
-        """Whether an object is not to be seen."""
-        thing = ctypes.cast(handle, c.FPDF_PAGEOBJECT)
-        for i in range(min(c.FPDFPageObj_CountMarks(thing), _MOST)):
-            mark = c.FPDFPageObj_GetMark(thing, i)
-            if self._said(c.FPDFPageObjMark_GetName, mark) != "OC":
+    def hides(self, handle: int) -> bool:
+        """Whether an object is on a hidden layer."""
+        page_object = ctypes.cast(handle, c.FPDF_PAGEOBJECT)
+        for i in range(min(c.FPDFPageObj_CountMarks(page_object), _MAX_MARKS)):
+            mark = c.FPDFPageObj_GetMark(page_object, i)
+            if self._string(c.FPDFPageObjMark_GetName, mark) != "OC":
                 continue
-            if self._said(c.FPDFPageObjMark_GetParamStringValue, mark, b"Name") in self._off:
+            if self._string(c.FPDFPageObjMark_GetParamStringValue, mark, b"Name") in self._hidden:
                 return True
         return False
 
-    def _said(self, question: Any, *arguments: Any) -> str:
+    def _string(self, getter: Any, *arguments: Any) -> str:
         self._size.value = 0
-        if not question(*arguments, self._text, _ROOM, self._size) or self._size.value < 2:
+        if not getter(*arguments, self._text, _MAX_NAME_BYTES, self._size) or self._size.value < 2:
             return ""
         return bytes(self._text)[: self._size.value - 2].decode("utf-16-le", "replace")

@@ -1,7 +1,6 @@
-"""What is written in C, for speed alone: compiled when the package is installed, where there is a compiler.
+"""Load the optional C library, which is compiled at installation if there is a compiler.
 
-It is loaded without Python's own interface, so that one build serves every Python. Without it all reads the same, more
-slowly.
+It only makes reading faster: every function in it has a Python version that gives the same result.
 """
 
 from __future__ import annotations
@@ -14,16 +13,16 @@ from pathlib import Path
 HERE = Path(__file__).parent
 
 
-def built(folder: Path) -> Path:
-    """Where the library lies that was made of the sources in a folder: one of older sources is never taken for it."""
-    text = b"".join(source.read_bytes() for source in sorted(folder.glob("*.[ch]")))
-    return folder / f"compiled-{zlib.crc32(text):08x}.so"
+def library_path(folder: Path) -> Path:
+    """The library for the C sources in a folder. Its name has their checksum, so a stale build is never loaded."""
+    sources = b"".join(source.read_bytes() for source in sorted(folder.glob("*.[ch]")))
+    return folder / f"compiled-{zlib.crc32(sources):08x}.so"
 
 
 @cache
 def library() -> ctypes.CDLL | None:
-    """The library, or None where the package was installed without a compiler."""
+    """The library, or None if it was not built from the present sources."""
     try:
-        return ctypes.CDLL(str(built(HERE)))
+        return ctypes.CDLL(str(library_path(HERE)))
     except OSError:
         return None

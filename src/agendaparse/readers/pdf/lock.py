@@ -15,7 +15,7 @@ def using_pdfium() -> Iterator[None]:
     """Hold the lock. Every call into PDFium, directly or through pypdfium2 or camelot, belongs in such a block.
 
     Close pages, text pages and bitmaps inside the block: otherwise the garbage collector closes them later, in any
-    thread. The lock also guards the static buffers of `page.c` and `elements.c`.
+    thread. The lock also guards the static buffers of `page.c`.
 
     Yields:
         Nothing.

@@ -12,12 +12,12 @@ Matrix = tuple[float, float, float, float, float, float]
 
 
 def apply(m: Matrix, x: float, y: float) -> tuple[float, float]:
-    """The point that (x, y) becomes."""
+    """Transform a point."""
     return m[0] * x + m[2] * y + m[4], m[1] * x + m[3] * y + m[5]
 
 
 def box_of(m: Matrix, left: float, bottom: float, right: float, top: float) -> Box:
-    """The box that a rectangle becomes under a matrix of quarter turns, to a hundredth of a point."""
+    """Transform a rectangle by a matrix that rotates by a multiple of 90 degrees, and round it to 0.01 points."""
     a, b, c, d, e, f = m
     x0, y0 = a * left + c * bottom + e, b * left + d * bottom + f
     x1, y1 = a * right + c * top + e, b * right + d * top + f
@@ -36,7 +36,7 @@ def compose(inner: Sequence[float], outer: Matrix) -> Matrix:
 
 
 def page_matrix(page: c.FPDF_PAGE) -> Matrix:
-    """From user space to points from the top-left corner of the page as it is read."""
+    """The transformation from user space to points from the top left of the page as displayed."""
     rect = c.FS_RECTF()
     c.FPDF_GetPageBoundingBox(page, rect)
     x0, y0, x1, y1 = rect.left, rect.bottom, rect.right, rect.top

@@ -1,22 +1,13 @@
-/* PDFium's functions, and arithmetic on what they tell as Python does it.
+/* The functions of PDFium that the library calls, and geometry that matches `matrix.py` bit for bit.
 
-The library knows neither Python's interface nor PDFium's headers: `page.py` hands over the addresses of the functions.
-So one build serves every Python, and goes on serving with the next PDFium. */
+`compiled_scanner.py` passes in the addresses of the functions, so the build needs no PDFium headers and keeps working
+after PDFium is upgraded. */
 
-#include <math.h>
-#include <stdint.h>
-#include <stdlib.h>
-#include <string.h>
-
-#ifdef _WIN32
-#define SHARED __declspec(dllexport)
-#else
-#define SHARED __attribute__((visibility("default")))
-#endif
+#include "common.h"
 
 typedef void *Handle;
 
-/* In the order of `page.FUNCTIONS`. */
+/* In the order of `FUNCTIONS` in `compiled_scanner.py`. */
 static struct {
     int (*count_objects)(Handle page);
     Handle (*page_object)(Handle page, int index);
@@ -27,7 +18,7 @@ static struct {
     int (*get_bounds)(Handle object, float *left, float *bottom, float *right, float *top);
     int (*get_fill)(Handle object, unsigned *red, unsigned *green, unsigned *blue, unsigned *alpha);
     int (*get_stroke)(Handle object, unsigned *red, unsigned *green, unsigned *blue, unsigned *alpha);
-    int (*mark_of)(Handle object);
+    int (*mcid_of)(Handle object);
     Handle (*font_of)(Handle text);
     int (*get_font_size)(Handle text, float *size);
     int (*render_mode)(Handle text);
@@ -42,25 +33,25 @@ static struct {
     int (*segment_kind)(Handle segment);
     int (*get_point)(Handle segment, float *x, float *y);
     Handle (*character_owner)(Handle characters, int index);
-    int (*get_char_room)(Handle characters, int index, float *left_top_right_bottom);
+    int (*get_advance_box)(Handle characters, int index, float *left_top_right_bottom);
     int (*get_char_box)(Handle characters, int index, double *left, double *right, double *bottom, double *top);
     int (*get_char_origin)(Handle characters, int index, double *x, double *y);
     int (*is_generated)(Handle characters, int index);
 } pdfium;
 
-enum { TEXT = 1, PATH = 2, FORM = 5 };           /* kinds of object */
-enum { FILL_STROKE = 2, INVISIBLE = 3 };         /* ways to draw a text */
-enum { MOVE_TO = 2, BEZIER_TO = 1 };             /* segments of a path */
+enum { TEXT = 1, PATH = 2, FORM = 5 };           /* types of page object */
+enum { FILL_STROKE = 2, INVISIBLE = 3 };         /* text rendering modes */
+enum { MOVE_TO = 2, BEZIER_TO = 1 };             /* types of path segment */
 
 typedef struct { double a, b, c, d, e, f; } Matrix;
 typedef struct { double x0, top, x1, bottom; } Box;
 
-/* Python's round(value, 2), to the last bit: `value * 100` may lie on the wrong side of a half by its own rounding. */
+/* Python's round(value, 2), to the last bit: the rounding of `value * 100` may put it on the wrong side of a half. */
 static double rounded(double value) {
-    double scaled = value * 100, whole = floor(scaled), over = scaled - whole - 0.5;
+    double scaled = value * 100, units = floor(scaled), over = scaled - units - 0.5;
     if (over == 0) over = fma(value, 100, -scaled);
-    if (over > 0 || (over == 0 && fmod(whole, 2) != 0)) whole += 1;
-    return copysign(whole / 100, value);
+    if (over > 0 || (over == 0 && fmod(units, 2) != 0)) units += 1;
+    return copysign(units / 100, value);
 }
 
 static double lesser(double a, double b) { return b < a ? b : a; }
@@ -86,9 +77,9 @@ static Box bounds_of(Handle object, const Matrix *container) {
     return box_of(container, left, bottom, right, top);
 }
 
-/* 0xRRGGBB, or -1 for what is wholly transparent. */
-static int tone(int (*ask)(Handle, unsigned *, unsigned *, unsigned *, unsigned *), Handle object) {
+/* The fill or stroke colour as 0xRRGGBB, or -1 if it is fully transparent. */
+static int colour_of(int (*get)(Handle, unsigned *, unsigned *, unsigned *, unsigned *), Handle object) {
     unsigned red, green, blue, alpha;
-    if (!ask(object, &red, &green, &blue, &alpha) || !alpha) return -1;
+    if (!get(object, &red, &green, &blue, &alpha) || !alpha) return -1;
     return (int)(red << 16 | green << 8 | blue);
 }

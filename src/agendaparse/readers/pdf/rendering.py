@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 def render_page(document: pypdfium2.PdfDocument, number: int, scale: float, region: Box | None = None) -> Image:
-    """Render a physical page (from 1), or a region of it, in RGB at `scale` pixels a point.
+    """Render a PDF page (from 1), or a region of it, in RGB at `scale` pixels a point.
 
     Raises:
         PdfiumError: PDFium cannot load the page.
@@ -41,6 +41,6 @@ def count_pages(document: pypdfium2.PdfDocument) -> int:
 
 
 def has_text(document: pypdfium2.PdfDocument, number: int) -> bool:
-    """Whether a physical page (from 1) has any characters."""
+    """Whether a PDF page (from 1) has any characters."""
     with using_pdfium(), closing(document[number - 1]) as page, closing(page.get_textpage()) as characters:
         return bool(characters.count_chars())

@@ -1,145 +1,169 @@
-"""The structure tree, through pikepdf: PDFium's own drops empty cells, which shifts the columns of a table."""
+"""Read the structure tree. PDFium's own interface to it drops empty cells, which shifts the columns of a table.
+
+The C library walks the tree if it can. `_TreeReader` is the reference and the fallback.
+"""
 
 from __future__ import annotations
 
 from typing import Any
 
 import pikepdf
-from pydantic_core import from_json  # takes a third of the time of `json`
+from pydantic_core import from_json  # three times as fast as `json`
 
 from agendaparse.document import Tag
-from agendaparse.readers.pdf.elements import Node, elements_of
+from agendaparse.readers.pdf.compiled_tagtree import LEAF, FlatTree, read_flat_tree
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.library import library
 from agendaparse.readers.source import Source
 
 MAX_DEPTH = 200
 MAX_ELEMENTS = 400_000
+MAX_ROWSPAN, MAX_COLSPAN = 1000, 200
+MAX_ROLE_MAPPINGS = 8  # a role map may be circular
 
-# Roles that group without meaning anything to a reader; their children take their place.
-_TRANSPARENT = frozenset({"NonStruct", "Span", "Private"})
+_TRANSPARENT = frozenset({"NonStruct", "Span", "Private"})  # they mean nothing, so their children replace them
+_CELLS = ("TD", "TH")
+
+Children = list[Tag | tuple[int, int]]
+Dictionary = dict[str, Any]
+"""A PDF dictionary in qpdf's JSON: "/P" is a name, "12 0 R" a reference and "u:text" a string."""
 
 
 def read_tags(pdf: pikepdf.Pdf, source: Source, pages: range | None = None) -> list[Tag]:
-    """The roots of the structure tree; empty where the file is not tagged.
+    """Return the roots of the structure tree, which are none if the file is not tagged.
 
     Args:
         pdf: The open file.
         source: The same file.
-        pages: Physical pages wanted; leaves on others are left out.
+        pages: If given, only content on these PDF pages is kept.
     """
-    tree = pdf.Root.get("/StructTreeRoot")
-    if not isinstance(tree, pikepdf.Dictionary) or "/K" not in tree:
+    root = pdf.Root.get("/StructTreeRoot")
+    if not isinstance(root, pikepdf.Dictionary) or "/K" not in root:
         return []
-    return _TreeReader(pdf, _known(pdf, source), pages).read(tree)
+    reader = _TreeReader(pdf, _to_json(root))
+    flat = _read_in_c(pdf, source)
+    children = reader.read() if flat is None else reader.build(flat)
+    return [child for child in (children if pages is None else _on_pages(children, pages)) if isinstance(child, Tag)]
 
 
-def _known(pdf: pikepdf.Pdf, source: Source) -> dict[str, Node]:
-    """The elements that can be had at once; qpdf is asked for the others."""
+def _read_in_c(pdf: pikepdf.Pdf, source: Source) -> FlatTree | None:
     compiled = library()
-    if compiled is None or not hasattr(pdf, "get_xref_table"):  # older pikepdf do not tell where objects stand
-        return {}
+    if compiled is None or not hasattr(pdf, "get_xref_table"):  # older versions of pikepdf lack it
+        return None
     try:
-        return elements_of(pdf, source, compiled)
-    except STRUCTURE_ERRORS:  # qpdf may mend what is damaged
-        return {}
+        return read_flat_tree(pdf, source, compiled, MAX_ELEMENTS)
+    except STRUCTURE_ERRORS:  # qpdf may be able to repair the damage
+        return None
+
+
+def _on_pages(children: Children, pages: range) -> Children:
+    """Remove the leaves on other pages, and the elements that this leaves empty. Rows and cells keep their places."""
+    kept: Children = []
+    for child in children:
+        if isinstance(child, Tag):
+            child.children = child.children and _on_pages(child.children, pages)
+            if child.children or child.role in ("TR", *_CELLS):
+                kept.append(child)
+        elif child[0] in pages:
+            kept.append(child)
+    return kept
 
 
 class _TreeReader:
-    """Takes each object over whole, as JSON: asking pikepdf for one entry after the other takes three times as long."""
+    """Makes `Tag` objects. Each PDF object is fetched whole as JSON, which is much faster than entry by entry."""
 
-    def __init__(self, pdf: pikepdf.Pdf, known: dict[str, Node], pages: range | None) -> None:
-        self._object = pdf.get_object
-        self._known = known
-        self._numbers = {"{} {} R".format(*page.objgen): number for number, page in enumerate(pdf.pages, 1)}
-        self._pages = pages
-        self._mapped: dict[str, str] = {}  # the file's role map
-        self._roles: dict[str, str] = {}
-        self._left = MAX_ELEMENTS
+    def __init__(self, pdf: pikepdf.Pdf, root: Dictionary) -> None:
+        self._pdf = pdf
+        self._kids = root.get("/K")
+        role_map = self._resolve(root.get("/RoleMap"))
+        entries = role_map.items() if isinstance(role_map, dict) else ()
+        self._role_map = {name: role for name, role in entries if isinstance(role, str)}
+        self._page_numbers: dict[str, int] = {}
+        self._elements_left = MAX_ELEMENTS
 
-    def read(self, tree: pikepdf.Object) -> list[Tag]:
-        entries = from_json(tree.to_json(dereference=True))
-        roles = self._resolved(entries.get("/RoleMap"))
-        if isinstance(roles, dict):
-            self._mapped = {name: role for name, role in roles.items() if isinstance(role, str)}
-        root = Tag("Root")
-        self._add(root, entries.get("/K"), None, 0)
-        return [child for child in root.children if isinstance(child, Tag)]
+    def build(self, flat: FlatTree) -> Children:
+        """Build the tree from the nodes that the C library found."""
+        roles = [self._standard_role(_to_json(pikepdf.Object.parse(name))) for name in flat.names]
+        children_of: list[Children] = [[]]  # of the root, and then of each element
+        for parent, name, first, second, with_alt in flat.nodes:
+            if name == LEAF:
+                children_of[parent].append((first, second))
+            elif (role := roles[name]) in _TRANSPARENT:
+                children_of.append(children_of[parent])
+            else:
+                tag = Tag(role, [], first, second) if role in _CELLS else Tag(role, [])
+                if with_alt >= 0:
+                    tag.alt = self._alt(_to_json(self._pdf.get_object(flat.objects[with_alt])))
+                children_of[parent].append(tag)
+                children_of.append(tag.children)
+        return children_of[0]
 
-    def _resolved(self, value: Any) -> Any:
-        """The value, or what it refers to."""
+    def read(self) -> Children:
+        """Walk the tree through qpdf."""
+        self._page_numbers = {"{} {} R".format(*page.objgen): number for number, page in enumerate(self._pdf.pages, 1)}
+        children: Children = []
+        self._add_kids(children, self._kids, None, 0)
+        return children
+
+    def _add_kids(self, children: Children, kids: Any, page: int | None, depth: int) -> None:
+        """Add what a /K entry holds: a marked-content id, a dictionary, or an array of these."""
+        kids = self._resolve(kids)
+        if isinstance(kids, list):
+            for kid in kids:
+                self._add_kids(children, kid, page, depth)
+        elif isinstance(kids, int) and page is not None:
+            children.append((page, kids))
+        elif isinstance(kids, dict) and depth <= MAX_DEPTH and self._elements_left > 0:
+            self._elements_left -= 1
+            self._add_dictionary(children, kids, self._page_numbers.get(str(kids.get("/Pg")), page), depth)
+
+    def _add_dictionary(self, children: Children, entries: Dictionary, page: int | None, depth: int) -> None:
+        """Add a structure element or a marked-content reference."""
+        if "/S" in entries:
+            role = self._standard_role(entries["/S"])
+            if role not in _TRANSPARENT:
+                spans = self._spans(entries.get("/A")) if role in _CELLS else (1, 1)
+                tag = Tag(role, [], *spans, self._alt(entries))
+                children.append(tag)
+                children = tag.children
+            self._add_kids(children, entries.get("/K"), page, depth + 1)
+        elif "/MCID" in entries and "/Stm" not in entries and page is not None:
+            children.append((page, int(self._resolve(entries["/MCID"]))))
+
+    def _resolve(self, value: Any) -> Any:
+        """The object that a reference points to; any other value unchanged."""
         if isinstance(value, str) and value.endswith(" R") and value[0] in "123456789":
-            if (known := self._known.get(value)) is not None:
-                return known
             number, generation, _ = value.split(" ")
-            return from_json(self._object(int(number), int(generation)).to_json(dereference=True))
+            return _to_json(self._pdf.get_object(int(number), int(generation)))
         return value
 
-    def _add(self, parent: Tag, kids: Any, page: int | None, depth: int) -> None:
-        """Append elements and leaves found in a /K entry to `parent`."""
-        for kid in kids if isinstance(kids, list) else (kids,):
-            node = (self._known.get(kid) or self._resolved(kid)) if isinstance(kid, str) else kid
-            if isinstance(node, int):
-                self._leaf(parent, page, node)
-            elif isinstance(node, list):
-                self._add(parent, node, page, depth)
-            elif isinstance(node, dict) and depth <= MAX_DEPTH and self._left > 0:
-                self._left -= 1
-                own = node.get("/Pg")
-                where = self._numbers.get(own, page) if isinstance(own, str) else page
-                if "/S" in node:
-                    self._element(parent, node, where, depth)
-                elif "/MCID" in node and "/Stm" not in node:
-                    self._leaf(parent, where, int(self._resolved(node["/MCID"])))
-
-    def _element(self, parent: Tag, element: Node, page: int | None, depth: int) -> None:
-        name = element["/S"]
-        role = self._roles.get(name) or self._role(name)
-        kids = element.get("/K", ())
-        if role in _TRANSPARENT:
-            self._add(parent, kids, page, depth + 1)
-            return
-        tag = Tag(role)
-        if "/Alt" in element:
-            tag.alt = _text(self._resolved(element["/Alt"]))
-        if "/A" in element and role in ("TD", "TH"):
-            tag.rowspan, tag.colspan = self._spans(element["/A"])
-        if type(kids) is list and len(kids) == 1 and type(kids[0]) is int:  # as half of them are
-            self._leaf(tag, page, kids[0])
-        else:
-            self._add(tag, kids, page, depth + 1)
-        # An element whose every leaf is on an unwanted page says nothing here; empty cells must stay.
-        if tag.children or self._pages is None or role in ("TD", "TH", "TR"):
-            parent.children.append(tag)
-
-    def _role(self, name: str) -> str:
-        """The standard role a name is mapped to, remembered for the next time."""
-        role: str = self._resolved(name)
-        for _ in range(8):
-            if self._mapped.get(role, role) == role:
+    def _standard_role(self, name: str) -> str:
+        role: str = self._resolve(name)
+        for _ in range(MAX_ROLE_MAPPINGS):
+            if role not in self._role_map:
                 break
-            role = self._mapped[role]
-        self._roles[name] = role[1:]
+            role = self._role_map[role]
         return role[1:]
 
-    def _leaf(self, parent: Tag, page: int | None, mark: int) -> None:
-        if page is not None and (self._pages is None or page in self._pages):
-            parent.children.append((page, mark))
-
     def _spans(self, attributes: Any) -> tuple[int, int]:
-        """Row span and column span of a cell, from its attribute objects."""
+        """The row span and column span in a cell's /A entry."""
         rowspan = colspan = 1
-        attributes = self._resolved(attributes)
-        for entry in attributes if isinstance(attributes, list) else [attributes]:
-            owner = self._resolved(entry)
-            if isinstance(owner, dict):
-                rowspan = max(rowspan, int(self._resolved(owner.get("/RowSpan", 1))))
-                colspan = max(colspan, int(self._resolved(owner.get("/ColSpan", 1))))
-        return min(rowspan, 1000), min(colspan, 200)
+        attributes = self._resolve(attributes)
+        for entry in map(self._resolve, attributes if isinstance(attributes, list) else [attributes]):
+            if isinstance(entry, dict):
+                rowspan = max(rowspan, int(self._resolve(entry.get("/RowSpan", 1))))
+                colspan = max(colspan, int(self._resolve(entry.get("/ColSpan", 1))))
+        return min(rowspan, MAX_ROWSPAN), min(colspan, MAX_COLSPAN)
+
+    def _alt(self, element: Dictionary) -> str | None:
+        """The alternative text of an element. qpdf writes "b:" and hexadecimal for a string that is not text."""
+        if "/Alt" not in element:
+            return None
+        value = self._resolve(element["/Alt"])
+        if not isinstance(value, str):
+            return ""
+        return bytes.fromhex(value[2:]).decode("latin-1") if value.startswith("b:") else value.removeprefix("u:")
 
 
-def _text(value: Any) -> str:
-    """A string of the file: "u:" and its text, or "b:" and the bytes of one that is no text."""
-    if not isinstance(value, str):
-        return ""
-    return bytes.fromhex(value[2:]).decode("latin-1") if value.startswith("b:") else value.removeprefix("u:")
+def _to_json(value: pikepdf.Object) -> Any:
+    return from_json(value.to_json(dereference=True))

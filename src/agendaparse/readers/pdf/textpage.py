@@ -14,7 +14,7 @@ from typing import Self
 import pypdfium2.raw as c
 
 from agendaparse.grammar.text import join_surrogates
-from agendaparse.readers.pdf import native
+from agendaparse.readers.pdf import bindings
 
 REMOVED = "\0"
 """Takes the place of a character that is not part of the text, so that the others keep their indices."""
@@ -41,11 +41,11 @@ class TextPage:
     def __init__(self, page: c.FPDF_PAGE) -> None:
         """Load the characters of `page`."""
         self._handle = c.FPDFText_LoadPage(page)
-        self.address = native.address_of(self._handle)
+        self.address = bindings.address_of(self._handle)
         # The order of the function's arguments is left, right, bottom, top.
-        self._doubles, (left, bottom, right, top) = native.room("d", 4)
+        self._doubles, (left, bottom, right, top) = bindings.out_buffer("d", 4)
         self._doubles_at = left, right, bottom, top
-        self._floats, (self._floats_at, *_) = native.room("f", 4)
+        self._floats, (self._floats_at, *_) = bindings.out_buffer("f", 4)
         self._texts: dict[int, tuple[str, int]] | None = None
         self.after_space: set[int] = set()
         count = c.FPDFText_CountChars(self._handle) if self.address else 0
@@ -67,27 +67,27 @@ class TextPage:
 
     def box(self, index: int) -> Rect | None:
         """The box around the ink of a character."""
-        if not native.get_char_box(self.address, index, *self._doubles_at):
+        if not bindings.get_char_box(self.address, index, *self._doubles_at):
             return None
         left, bottom, right, top = self._doubles
         return left, bottom, right, top
 
     def advance_box(self, index: int) -> Rect | None:
         """The box that its font gives a character: that of "1" is far wider than its ink."""
-        if not native.get_char_room(self.address, index, self._floats_at):
+        if not bindings.get_advance_box(self.address, index, self._floats_at):
             return None
         left, top, right, bottom = self._floats
         return left, bottom, right, top
 
     def origin(self, index: int) -> tuple[float, float] | None:
         """The point on the baseline at which a character starts."""
-        if not native.get_char_origin(self.address, index, self._doubles_at[0], self._doubles_at[2]):
+        if not bindings.get_char_origin(self.address, index, self._doubles_at[0], self._doubles_at[2]):
             return None
         return self._doubles[0], self._doubles[1]
 
     def is_generated(self, index: int) -> bool:
         """Whether PDFium inserted the character for a gap."""
-        return bool(native.is_generated(self.address, index))
+        return bool(bindings.is_generated(self.address, index))
 
     @cached_property
     def spaces_are_written(self) -> bool:
@@ -104,7 +104,7 @@ class TextPage:
     def _collect(self) -> dict[int, tuple[str, int]]:
         texts: dict[int, tuple[str, int]] = {}
         last = 0
-        owners = map(partial(native.character_owner, self.address), range(len(self.letters)))
+        owners = map(partial(bindings.character_owner, self.address), range(len(self.letters)))
         for owner, places in groupby(enumerate(owners), key=itemgetter(1)):
             start, *rest = (place for place, _ in places)
             piece = self.letters[start : start + 1 + len(rest)]
@@ -126,7 +126,7 @@ class TextPage:
             if len(text) == count:
                 return text
         # Some characters are missing from PDFium's text, or take two code units: fetch them one by one.
-        return "".join(chr(min(native.character(self.address, i), 0x10FFFF)) for i in range(count))
+        return "".join(chr(min(bindings.character(self.address, i), 0x10FFFF)) for i in range(count))
 
 
 _CONTROLS = {0x02: "-", 0xFFFE: "-", 0x0D: None, 0x0A: " ", ord(REMOVED): None}

@@ -19,7 +19,7 @@ from math import ceil, floor
 import pypdfium2.raw as c
 
 from agendaparse.document import Box, Page, Run
-from agendaparse.readers.pdf import native
+from agendaparse.readers.pdf import bindings
 from agendaparse.readers.pdf.gaps import Part
 from agendaparse.readers.pdf.matrix import Matrix, box_of
 from agendaparse.readers.pdf.textpage import TextPage, clean
@@ -106,7 +106,7 @@ def _is_plain(run: Run, background: int, page: Page) -> bool:
 
 
 def split_by_visibility(
-    suspects: Sequence[Part], handle: c.FPDF_PAGE, page: Page, characters: TextPage, upright: Matrix
+    suspects: Sequence[Part], handle: c.FPDF_PAGE, page: Page, characters: TextPage, to_page: Matrix
 ) -> Iterator[tuple[list[Part], list[Part]]]:
     """Yield the visible and the invisible stretches of each suspect.
 
@@ -115,12 +115,12 @@ def split_by_visibility(
         handle: The open page.
         page: The page as read so far.
         characters: All its characters.
-        upright: Transformation from user space to the page as it is read.
+        to_page: Transformation from user space to the page as it is read.
     """
-    objects = {native.character_owner(characters.address, start) for _, _, start in suspects}
+    objects = {bindings.character_owner(characters.address, start) for _, _, start in suspects}
     rendering = _Rendering(handle, page, Box.around(run.box for run, _, _ in suspects), objects - {None})
     for part in suspects:
-        words = _words(part, characters, upright)
+        words = _words(part, characters, to_page)
         seen = [rendering.differs(box) for _, _, box in words]
         if all(seen) or not any(seen):
             yield ([part], []) if all(seen) else ([], [part])
@@ -134,7 +134,7 @@ def split_by_visibility(
         yield stretches[True], stretches[False]
 
 
-def _words(part: Part, characters: TextPage, upright: Matrix) -> list[tuple[int, int, Box]]:
+def _words(part: Part, characters: TextPage, to_page: Matrix) -> list[tuple[int, int, Box]]:
     """The start, end and box of each word of a part; text that is not level counts as one word."""
     run, raw, start = part
     words = []
@@ -143,7 +143,7 @@ def _words(part: Part, characters: TextPage, upright: Matrix) -> list[tuple[int,
         last = characters.box(start + match.start() + len(match.group().rstrip()) - 1)
         if first is None or last is None or run.rotation or run.askew:
             return [(0, len(raw), run.box)]
-        left, right = box_of(upright, *first).x0, box_of(upright, *last).x1
+        left, right = box_of(to_page, *first).x0, box_of(to_page, *last).x1
         words.append((*match.span(), Box(min(left, right), run.box.top, max(left, right), run.box.bottom)))
     return words
 
@@ -157,14 +157,14 @@ class _Rendering:
         self._left, self._top, right, bottom = self._pixels(region)
         self._width, self._height = right - self._left, bottom - self._top
         self._with = self._render(handle)
-        modes = {address: native.render_mode(address) for address in objects}
+        modes = {address: bindings.render_mode(address) for address in objects}
         try:
             for address in modes:
-                native.set_render_mode(address, c.FPDF_TEXTRENDERMODE_INVISIBLE)
+                bindings.set_render_mode(address, c.FPDF_TEXTRENDERMODE_INVISIBLE)
             self._without = self._render(handle)
         finally:
             for address, mode in modes.items():
-                native.set_render_mode(address, mode)
+                bindings.set_render_mode(address, mode)
 
     def differs(self, box: Box) -> bool:
         """Whether the text objects change any pixel in a box. If the page could not be rendered they are taken to."""

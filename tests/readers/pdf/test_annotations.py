@@ -1,4 +1,4 @@
-"""What a PDF carries beside the content of its pages: fields, typed notes, struck words, layers, enclosed files."""
+"""What a PDF has besides page content: form fields, typed notes, strike-outs, layers and attachments."""
 
 from __future__ import annotations
 
@@ -40,19 +40,19 @@ def texts(data: bytes) -> list[str]:
     return [item.text for page in lay_out(read(data)).pages for item in page.items]
 
 
-def test_the_value_of_a_field_stands_where_it_is_seen() -> None:
+def test_the_value_of_a_field_is_placed_in_its_box() -> None:
     field = annotation("Widget", (150, 696, 400, 712), FT=Name.Tx, V=String("Leisure"), DA=String("/Helv 12 Tf 0 g"))
     assert " ".join(texts(pdf_with(field))).startswith("Committee: Leisure")
 
 
-@pytest.mark.parametrize(("state", "said"), [("Yes", "Committee: ☒"), ("Off", "Committee: ☐"), ("", "Committee:")])
-def test_a_box_is_ticked_or_not(state: str, said: str) -> None:
-    more = {"AS": Name(f"/{state}")} if state else {"V": Name.Yes}  # a button that is pressed
+@pytest.mark.parametrize(("state", "expected"), [("Yes", "Committee: ☒"), ("Off", "Committee: ☐"), ("", "Committee:")])
+def test_a_box_is_ticked_or_not(state: str, expected: str) -> None:
+    more = {"AS": Name(f"/{state}")} if state else {"V": Name.Yes}  # a push button
     box = annotation("Widget", (150, 698, 162, 710), FT=Name.Btn, **more)
-    assert " ".join(texts(pdf_with(box))) == f"{said} Item withdrawn"
+    assert " ".join(texts(pdf_with(box))) == f"{expected} Item withdrawn"
 
 
-def test_a_field_that_stands_on_two_pages_has_one_value() -> None:
+def test_a_field_shown_on_two_pages_has_one_value() -> None:
     with pikepdf.new() as pdf:
         field = pdf.make_indirect(Dictionary(FT=Name.Tx, T=String("venue"), V=String("Corn Hall")))
         for _ in range(2):
@@ -88,6 +88,6 @@ def test_a_layer_that_is_off_is_not_read(off: bool) -> None:
     assert ("A draft decision" in texts(pdf_with(content=WORDS + layer, off=off))) == (not off)
 
 
-def test_enclosed_files_are_named() -> None:
+def test_attachments_are_named() -> None:
     (note,) = read(pdf_with(files=True)).notes
     assert (note.code, "minutes.pdf" in note.message) == ("files-enclosed", True)

@@ -1,4 +1,4 @@
-"""What the fast engine makes of the objects of a page."""
+"""The runs and shapes that the PDFium engine reads from the objects of a page."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from pikepdf import Dictionary, Name, Pdf
 
 from agendaparse.readers import read
 from tests.conftest import FIXTURES
-from tests.readers.pdf_pages import page_of, text
+from tests.readers.pdf.build import page_of, text
 
 pytestmark = pytest.mark.usefixtures("both_scanners")
 
@@ -35,7 +35,7 @@ def test_rotation_is_that_of_the_text_matrix(matrix: str, rotation: int) -> None
     assert (run.box.width > run.box.height) == (rotation in (0, 180))
 
 
-def test_a_turned_page_is_read_as_it_is_seen() -> None:
+def test_a_rotated_page_is_read_as_displayed() -> None:
     page = page_of("BT /F1 12 Tf 0 1 -1 0 50 100 Tm (Landscape) Tj ET", rotate=90)
     assert (page.width, page.height) == (800, 600)
     (run,) = page.runs
@@ -80,7 +80,7 @@ def test_clip_inside_a_form_moves_with_it() -> None:
     assert page.runs[0].box.x0 == pytest.approx(405, abs=1)
 
 
-def test_marks_inside_a_form_are_not_those_of_the_page() -> None:
+def test_marked_content_ids_in_a_form_are_not_those_of_the_page() -> None:
     form = "/P <</MCID 3>> BDC " + text("inner") + " EMC"
     assert page_of("/X Do", form=form).runs[0].mcid is None
     assert page_of("/P <</MCID 8>> BDC /X Do EMC", form=form).runs[0].mcid == 8
@@ -89,30 +89,30 @@ def test_marks_inside_a_form_are_not_those_of_the_page() -> None:
 @pytest.mark.parametrize(
     ("drawn", "texts"),
     [
-        # Columns, tabs and labels: some producers go on without writing a space.
+        # Columns, tabs and labels: some producers move on without writing a space.
         ("[(Budget) -6000 (Actual) -9000 (Variance 2024)] TJ", ["Budget", "Actual", "Variance 2024"]),
         ("[(\\(Pages 7 - 36\\)) -900 (Sam Tilley)] TJ", ["(Pages 7 - 36)", "Sam Tilley"]),
         ("[(1. ) -2000 (Apologies)] TJ", ["1.", "Apologies"]),
         ("[(13.) -1100 (Minutes)] TJ", ["13.", "Minutes"]),
         ("[(Whole position 432.3 ) -2100 (455.6 ) -2100 (+23.3)] TJ", ["Whole position 432.3", "455.6", "+23.3"]),
         ("[(Reason: ) -1000 (Affects all wards)] TJ", ["Reason:", "Affects all wards"]),
-        ("[(Status) 12000 (Indicator)] TJ", ["Status", "Indicator"]),  # back to what stands further left
-        ("(Ann Ash        Larch for the seat) Tj", ["Ann Ash", "Larch for the seat"]),  # typed to stand in a column
+        ("[(Status) 12000 (Indicator)] TJ", ["Status", "Indicator"]),  # moves back to the left
+        ("(Ann Ash        Larch for the seat) Tj", ["Ann Ash", "Larch for the seat"]),  # spaces typed to reach a column
         # Justified lines, with spaces and without.
         ("20 Tw (Mr Smith, Mrs Jones, Mr Green) Tj", ["Mr Smith, Mrs Jones, Mr Green"]),
         ("[(The) -900 (report) -900 (was) -900 (noted)] TJ", ["The report was noted"]),
     ],
 )
-def test_a_run_is_parted_where_its_producer_went_on_elsewhere(drawn: str, texts: list[str]) -> None:
+def test_a_run_is_split_at_columns_and_tabs(drawn: str, texts: list[str]) -> None:
     assert [run.text for run in page_of(f"BT /F1 10 Tf 100 700 Td {drawn} ET").runs] == texts
 
 
-def test_a_run_is_parted_at_the_rule_between_two_cells() -> None:
+def test_a_run_is_split_at_the_rule_between_two_cells() -> None:
     page = page_of("0 G 143.5 690 m 143.5 720 l S BT /F1 10 Tf 100 700 Td [(Kent Pol ) -200 (Green ) -200 (Met)] TJ ET")
     assert [run.text for run in page.runs] == ["Kent Pol", "Green Met"]
 
 
-def test_parted_runs_stand_where_their_letters_are() -> None:
+def test_split_runs_have_the_boxes_of_their_characters() -> None:
     page = page_of("BT /F1 10 Tf 100 700 Td [(Budget) -6000 (Actual)] TJ ET")
     assert page.runs[0].box.x1 < 135
     assert page.runs[1].box.x0 == pytest.approx(100 + 31.7 + 60, abs=2)
@@ -122,7 +122,7 @@ def test_parted_runs_stand_where_their_letters_are() -> None:
     ("letters", "joined"),
     [
         (["W", "o", "r", "d", " s", "et"], "Word set"),
-        (list("11.1 of 1,111"), "11.1 of 1,111"),  # narrow ink, wide rooms
+        (list("11.1 of 1,111"), "11.1 of 1,111"),  # narrow ink, wide advances
     ],
 )
 def test_letters_drawn_one_by_one_are_joined(letters: list[str], joined: str) -> None:
@@ -151,19 +151,19 @@ def test_a_page_of_thirty_thousand_objects_is_quick(words: bool) -> None:
         page_of("".join(objects[first : first + 1_000]))
     apart = time.process_time() - start
     page = page_of("".join(objects))
-    # Held against the same objects on thirty pages, on this machine; PDFium's own way takes ten times as long on one.
+    # Compared with the same objects on thirty pages. PDFium's own function takes ten times as long on one page.
     assert time.process_time() - start - apart < 4 * apart
     assert sum(len(run.text.split()) for run in page.runs) >= 300 if words else len(page.shapes) == 30_000
 
 
-def test_objects_beyond_the_limit_are_left_unread_and_said_so(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_objects_beyond_the_limit_are_skipped_and_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("agendaparse.limits.MAX_PAGE_OBJECTS", 10)
     page = page_of("".join(text(f"word {i}", y=700 - 20 * i) for i in range(20)))
     assert len(page.runs) == 10
     assert "more than 10 objects" in (page.problem or "")
 
 
-def test_words_drawn_again_a_hair_apart_are_bold() -> None:
+def test_words_drawn_twice_with_a_small_offset_are_bold() -> None:
     content = text("Budget") + text("Budget", 100.3) + text("Hall", y=600) + text("Hall", y=600) + text("Roof", y=500)
     assert [(run.text, run.style.bold) for run in page_of(content).runs] == [
         ("Budget", True), ("Hall", False), ("Roof", False),
@@ -178,7 +178,7 @@ def test_text_at_an_angle_is_askew(matrix: str, askew: bool) -> None:
     assert run.askew == askew
 
 
-def test_fonts_that_are_only_numbered_are_asked_themselves() -> None:
+def test_numbered_fonts_are_named_from_their_program() -> None:
     path = FIXTURES / "packs/wickmere-parish/agenda.pdf"
     with Pdf.open(path) as pdf:
         fonts = [held for held in pdf.objects if isinstance(held, Dictionary) and "/BaseFont" in held]

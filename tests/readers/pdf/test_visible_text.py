@@ -9,7 +9,7 @@ from pikepdf import Dictionary, Name, Pdf
 
 import agendaparse
 from agendaparse.readers import read
-from tests.readers.pdf_pages import page_of, pdf_of, segments_of, text
+from tests.readers.pdf.build import page_of, pdf_of, segments_of, text
 
 pytestmark = pytest.mark.usefixtures("both_scanners")
 

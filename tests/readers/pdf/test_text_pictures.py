@@ -8,7 +8,7 @@ import pytest
 import agendaparse
 from agendaparse.readers import read
 from agendaparse.readers.scan import availability
-from tests.readers.pdf_pages import pdf_of, text
+from tests.readers.pdf.build import pdf_of, text
 
 needs_engine = pytest.mark.skipif(availability.ocr_missing() is not None, reason="OCR is not installed")
 

@@ -1,8 +1,8 @@
-"""Fixtures for the tests of readers."""
+"""Fixtures for the tests of the PDF reader."""
 
 import pytest
 
-from agendaparse.readers.pdf import page as compiled
+from agendaparse.readers.pdf import compiled_scanner as compiled
 
 
 @pytest.fixture(params=["compiled", "python"])

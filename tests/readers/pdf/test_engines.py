@@ -1,4 +1,4 @@
-"""The two engines held against each other, page by page, on every fixture and shared pack."""
+"""PDFium and pdfplumber find the same words on every page of every fixture and shared pack."""
 
 from __future__ import annotations
 
@@ -15,13 +15,12 @@ from agendaparse.document import Page, Run
 from agendaparse.errors import AgendaParseError
 from agendaparse.readers import read
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 FILES = sorted(ROOT.glob("fixtures/packs/*/*.pdf")) + sorted(ROOT.parent.glob("shared/packs/*/*.pdf"))
 
-# Pages where the engines may differ, and why. Empty: leaders of dots are folded below, since PDFium does not part them
-# from the word before.
+# Pages on which the engines may differ, and why.
 EXCEPTIONS: dict[tuple[str, int], str] = {
-    ("sutton-coldfield-minutes-2018-03-13/minutes", 1): "what is typed on the page is not in what pdfplumber reads",
+    ("sutton-coldfield-minutes-2018-03-13/minutes", 1): "pdfplumber does not read annotations",
 }
 
 SAME_WORDS = 0.99
@@ -30,7 +29,7 @@ SAME_WORDS = 0.99
 def fold(text: str) -> list[str]:
     """Words as compared: compatibility forms, no soft hyphens, no leaders.
 
-    Figures are parted from letters: pdfplumber does not see that the ink of a footnote's mark stands high.
+    Digits are split from letters, because pdfplumber does not detect footnote marks whose ink alone is raised.
     """
     plain = re.sub(r"\.{3,}|\xad", " ", unicodedata.normalize("NFKC", text)).lower()
     return re.sub(r"(?<=[^\W\d_])([.,;:]?)(?=\d)|(?<=\d)(?=[^\W\d_])", r"\1 ", plain).split()
@@ -41,10 +40,9 @@ def words(page: Page) -> Counter[str]:
 
 
 def near(run: Run, others: list[Run]) -> bool:
-    """Whether runs of the other engine begin and end where this one lies between, on the same baseline.
+    """Whether the other engine's runs on the same baseline cover this run, within two points.
 
-    "Where" is within two points. PDFium gives the ink and pdfplumber the advance widths: in large type the white beside
-    a letter alone is more than that (a fifth of the type size beside a "1").
+    PDFium measures ink and pdfplumber advance widths, so large type needs more slack: a fifth of an em beside a "1".
     """
     slack = max(2.0, 0.22 * run.style.size)
     line = [o for o in others if o.rotation == run.rotation and abs(o.baseline - run.baseline) <= 1]
@@ -81,7 +79,7 @@ def test_engines_agree(path: Path) -> None:
         assert len(one.links) == len(two.links)
 
 
-def test_marks_and_styles_agree() -> None:
+def test_marked_content_ids_and_styles_agree() -> None:
     path = next(path for path in FILES if read(path, pages=range(1, 2)).tags)
     one, two = (read(path, engine=engine, pages=range(1, 2)).pages[0] for engine in ("pdfium", "pdfplumber"))
 
@@ -97,7 +95,7 @@ def test_marks_and_styles_agree() -> None:
 
 
 @pytest.mark.parametrize("rotate", [0, 90, 180, 270])
-def test_engines_agree_on_turned_and_cropped_pages(rotate: int) -> None:
+def test_engines_agree_on_rotated_and_cropped_pages(rotate: int) -> None:
     path = next(path for path in FILES if path.stem == "pack")
     out = io.BytesIO()
     with Pdf.open(path) as pdf:

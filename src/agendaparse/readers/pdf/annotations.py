@@ -1,0 +1,130 @@
+"""Read the annotations that a viewer prints with a page: form values, typed notes and strike-outs.
+
+They are not in the page's content. They are added as runs and rules, so that layout treats them as printed.
+"""
+
+from __future__ import annotations
+
+import ctypes
+import re
+from collections.abc import Callable, Iterator
+
+import pypdfium2.raw as c
+
+from agendaparse.document import Box, Page, Run, Shape, Style
+from agendaparse.grammar.text_widths import length_of
+from agendaparse.readers.pdf.geometry import ASCENT, DESCENT
+from agendaparse.readers.pdf.matrix import Matrix, box_of
+
+FONT = "Helvetica"
+DEFAULT_SIZE_PT = 11.0  # if the viewer is left to choose
+MAX_SIZE_PT, MAX_SIZE_SHARE = 200.0, 0.75  # of a declared size; of a chosen size, relative to the height of the field
+LEADING, FIRST_BASELINE = 1.15, 0.85  # ems
+MARGIN_PT = 2.0  # between the edge of a field and its text
+MAX_ANNOTATIONS = 5_000  # on one page
+MAX_TEXT_BYTES = 40_000  # of one text
+
+_HIDDEN = 2 | 32  # the annotation flags Hidden and NoView
+_FONT_SIZE = re.compile(r"(?<![\d.])(\d+\.?\d*|\.\d+)\s+Tf")
+
+
+def add_annotations(page: c.FPDF_PAGE, to_page: Matrix, result: Page, forms: c.FPDF_FORMHANDLE | None) -> None:
+    """Add the visible annotations of an open page to `result`. `forms` is the document's form environment, if any."""
+    for i in range(min(c.FPDFPage_GetAnnotCount(page), MAX_ANNOTATIONS)):
+        annotation = c.FPDFPage_GetAnnot(page, i)
+        if not annotation:
+            continue
+        kind = c.FPDFAnnot_GetSubtype(annotation)
+        if kind != c.FPDF_ANNOT_LINK and not c.FPDFAnnot_GetFlags(annotation) & _HIDDEN:
+            if kind in (c.FPDF_ANNOT_WIDGET, c.FPDF_ANNOT_FREETEXT):
+                result.runs.extend(_text_runs(annotation, kind, to_page, forms))
+            elif kind == c.FPDF_ANNOT_STRIKEOUT:
+                result.shapes.extend(_strike_rules(annotation, to_page))
+        c.FPDFPage_CloseAnnot(annotation)
+
+
+def _text_runs(
+    annotation: c.FPDF_ANNOTATION, kind: int, to_page: Matrix, forms: c.FPDF_FORMHANDLE | None
+) -> Iterator[Run]:
+    """The text of a field or note, as one run for each line."""
+    rect = c.FS_RECTF()
+    text = (
+        _field_value(annotation, forms)
+        if kind == c.FPDF_ANNOT_WIDGET
+        else _string_value(annotation, b"Contents").strip()
+    )
+    if not text or not c.FPDFAnnot_GetRect(annotation, rect):
+        return
+    box = box_of(to_page, rect.left, rect.bottom, rect.right, rect.top)
+    size = _font_size(annotation, box)
+    style = Style(FONT, round(max(size, 1.0), 2), False, False, 0)
+    lines = list(_wrapped(text, 1.02 * box.width, style.size))  # viewers leave hardly any margin
+    height = LEADING * style.size
+    top = box.top + MARGIN_PT if box.height > 2 * height else box.mid_y - 0.5 * height * len(lines)
+    for number, line in enumerate(lines):
+        baseline = top + height * number + FIRST_BASELINE * style.size
+        x0 = box.x0 + MARGIN_PT
+        x1 = x0 + length_of(line, FONT, False) * style.size
+        yield Run(line, Box(x0, baseline - ASCENT * style.size, x1, baseline + DESCENT * style.size), baseline, style)
+
+
+def _font_size(annotation: c.FPDF_ANNOTATION, box: Box) -> float:
+    declared = _FONT_SIZE.search(_string_value(annotation, b"DA"))
+    if declared and 0 < float(declared[1]) < MAX_SIZE_PT:
+        return float(declared[1])
+    return min(DEFAULT_SIZE_PT, MAX_SIZE_SHARE * box.height)
+
+
+def _field_value(field: c.FPDF_ANNOTATION, forms: c.FPDF_FORMHANDLE | None) -> str:
+    """The text of a form field, or a symbol for a check box."""
+    state = _string_value(field, b"AS")  # check boxes have a state, push buttons do not
+    if state:
+        return "☐" if state == "Off" else "☒"
+    if _string_value(field, b"FT") in ("Btn", "Sig"):
+        return ""
+    return (_string_value(field, b"V") or (_shared_field_value(field, forms) if forms else "")).strip()
+
+
+def _shared_field_value(field: c.FPDF_ANNOTATION, forms: c.FPDF_FORMHANDLE) -> str:
+    """The text of a field that is shown by several widgets, and is stored in their parent."""
+    return _utf16(lambda buffer, size: c.FPDFAnnot_GetFormFieldValue(forms, field, buffer, size))
+
+
+def _wrapped(text: str, width: float, size: float) -> Iterator[str]:
+    """Wrap text into lines as a viewer would."""
+    for paragraph in re.split(r"\r\n?|\n", text):
+        line = ""
+        for word in paragraph.split():
+            longer = f"{line} {word}" if line else word
+            if line and length_of(longer, FONT, False) * size > width:
+                yield line
+                longer = word
+            line = longer
+        if line:
+            yield line
+
+
+def _strike_rules(annotation: c.FPDF_ANNOTATION, to_page: Matrix) -> Iterator[Shape]:
+    """A rule through each stretch of text that is struck out."""
+    corners = c.FS_QUADPOINTSF()
+    for i in range(min(c.FPDFAnnot_CountAttachmentPoints(annotation), MAX_ANNOTATIONS)):
+        if c.FPDFAnnot_GetAttachmentPoints(annotation, i, corners):
+            xs = corners.x1, corners.x2, corners.x3, corners.x4
+            ys = corners.y1, corners.y2, corners.y3, corners.y4
+            middle = (min(ys) + max(ys)) / 2
+            yield Shape("rule", box_of(to_page, min(xs), middle - 0.25, max(xs), middle + 0.25), 0)
+
+
+def _string_value(annotation: c.FPDF_ANNOTATION, key: bytes) -> str:
+    """The string or name that an annotation has for a key."""
+    return _utf16(lambda buffer, size: c.FPDFAnnot_GetStringValue(annotation, key, buffer, size))
+
+
+def _utf16(call: Callable[[ctypes.Array[ctypes.c_ushort] | None, int], int]) -> str:
+    """Call a PDFium function that fills a UTF-16 buffer, and return at most `MAX_TEXT_BYTES` of the text."""
+    size = min(call(None, 0), MAX_TEXT_BYTES)
+    if size <= 2:
+        return ""
+    buffer = (ctypes.c_ushort * (size // 2))()
+    call(buffer, size)
+    return bytes(buffer)[:-2].decode("utf-16-le", "replace").partition("\0")[0]

@@ -1,0 +1,74 @@
+"""PDFium's functions, declared with integer addresses in place of handles.
+
+pypdfium2 declares handles as typed pointers, which costs an object for each of the thousands of calls on a page. Here
+handles and output parameters are integers, and a null handle is None.
+"""
+
+from __future__ import annotations
+
+import ctypes
+from collections.abc import Callable
+from ctypes import c_float, c_int, c_uint
+from typing import Any
+
+import pypdfium2.raw as c
+
+_PTR = ctypes.c_void_p
+_TYPES: dict[str, Any] = {"f": c_float, "d": ctypes.c_double, "i": c_int, "I": c_uint}
+
+
+def address_of(handle: Any) -> int:
+    """The address of a typed handle or function."""
+    return ctypes.cast(handle, _PTR).value or 0
+
+
+def _bind(function: Any, result: Any, *arguments: Any) -> Callable[..., Any]:
+    bound: Callable[..., Any] = ctypes.CFUNCTYPE(result, *arguments)(address_of(function))
+    return bound
+
+
+def out_buffer(kind: str, size: int) -> tuple[Any, tuple[int, ...]]:
+    """Allocate `size` numbers for output parameters, and return a view of them and the address of each.
+
+    `kind` is a `struct` code: "f", "d", "i" or "I". A view unpacks several times as fast as a ctypes array.
+    """
+    array = (_TYPES[kind] * size)()
+    start, step = ctypes.addressof(array), ctypes.sizeof(array) // size
+    view: Any = memoryview(array).cast("B")
+    return view.cast(kind), tuple(start + i * step for i in range(size))
+
+
+page_object = _bind(c.FPDFPage_GetObject, _PTR, _PTR, c_int)
+form_object = _bind(c.FPDFFormObj_GetObject, _PTR, _PTR, c_int)
+count_form_objects = _bind(c.FPDFFormObj_CountObjects, c_int, _PTR)
+kind_of = _bind(c.FPDFPageObj_GetType, c_int, _PTR)
+get_matrix = _bind(c.FPDFPageObj_GetMatrix, c_int, _PTR, _PTR)
+get_bounds = _bind(c.FPDFPageObj_GetBounds, c_int, _PTR, _PTR, _PTR, _PTR, _PTR)
+get_fill = _bind(c.FPDFPageObj_GetFillColor, c_int, _PTR, _PTR, _PTR, _PTR, _PTR)
+get_stroke = _bind(c.FPDFPageObj_GetStrokeColor, c_int, _PTR, _PTR, _PTR, _PTR, _PTR)
+mcid_of = _bind(c.FPDFPageObj_GetMarkedContentID, c_int, _PTR)
+
+font_of = _bind(c.FPDFTextObj_GetFont, _PTR, _PTR)
+get_font_size = _bind(c.FPDFTextObj_GetFontSize, c_int, _PTR, _PTR)
+render_mode = _bind(c.FPDFTextObj_GetTextRenderMode, c_int, _PTR)
+set_render_mode = _bind(c.FPDFTextObj_SetTextRenderMode, c_int, _PTR, c_int)
+get_font_name = _bind(c.FPDFFont_GetBaseFontName, ctypes.c_size_t, _PTR, _PTR, ctypes.c_size_t)
+get_glyph_width = _bind(c.FPDFFont_GetGlyphWidth, c_int, _PTR, ctypes.c_uint32, c_float, _PTR)
+
+clip_of = _bind(c.FPDFPageObj_GetClipPath, _PTR, _PTR)
+count_clip_paths = _bind(c.FPDFClipPath_CountPaths, c_int, _PTR)
+count_clip_segments = _bind(c.FPDFClipPath_CountPathSegments, c_int, _PTR, c_int)
+clip_segment = _bind(c.FPDFClipPath_GetPathSegment, _PTR, _PTR, c_int, c_int)
+
+get_draw_mode = _bind(c.FPDFPath_GetDrawMode, c_int, _PTR, _PTR, _PTR)
+count_segments = _bind(c.FPDFPath_CountSegments, c_int, _PTR)
+path_segment = _bind(c.FPDFPath_GetPathSegment, _PTR, _PTR, c_int)
+segment_kind = _bind(c.FPDFPathSegment_GetType, c_int, _PTR)
+get_point = _bind(c.FPDFPathSegment_GetPoint, c_int, _PTR, _PTR, _PTR)
+
+character_owner = _bind(c.FPDFText_GetTextObject, _PTR, _PTR, c_int)
+character = _bind(c.FPDFText_GetUnicode, c_uint, _PTR, c_int)
+is_generated = _bind(c.FPDFText_IsGenerated, c_int, _PTR, c_int)
+get_char_origin = _bind(c.FPDFText_GetCharOrigin, c_int, _PTR, c_int, _PTR, _PTR)
+get_advance_box = _bind(c.FPDFText_GetLooseCharBox, c_int, _PTR, c_int, _PTR)
+get_char_box = _bind(c.FPDFText_GetCharBox, c_int, _PTR, c_int, _PTR, _PTR, _PTR, _PTR)

@@ -1,0 +1,59 @@
+"""Use pdfplumber for the text of pages that PDFium cannot load or whose characters it cannot decode."""
+
+from __future__ import annotations
+
+from collections.abc import Container, Iterator
+from contextlib import suppress
+from dataclasses import replace
+
+from agendaparse.document import Notice, Page, Run
+from agendaparse.errors import DamagedError
+from agendaparse.readers.pdf.guard import TOO_LARGE
+from agendaparse.readers.scan.selection import is_garbled
+from agendaparse.readers.source import Source
+
+
+def reread_with_pdfplumber(
+    source: Source, password: str | None, pages: list[Page], garbled: Container[int], *, all_pages: bool
+) -> Iterator[Notice]:
+    """Replace the pages for which pdfplumber finds better text, and yield a note for each.
+
+    Args:
+        source: The file.
+        password: Its password.
+        pages: The pages as PDFium read them. The list is changed.
+        garbled: The numbers of those with undecodable characters.
+        all_pages: Whether the caller chose pdfplumber. Every page is then replaced, without notes.
+
+    Raises:
+        DamagedError: The caller chose pdfplumber, and it cannot open the file.
+    """
+    indices = [
+        index
+        for index, page in enumerate(pages)
+        if page.problem != TOO_LARGE and (all_pages or page.number in garbled or (page.problem and not page.runs))
+    ]
+    if not indices:
+        return
+    from agendaparse.readers.pdf.plumber import PlumberReader  # slow to import and rarely needed
+
+    with suppress(*() if all_pages else (DamagedError,)), PlumberReader(source, password) as reader:
+        for index in indices:
+            page = replace(pages[index], runs=[])
+            try:
+                reader.read(page)
+            except ValueError as error:
+                page.problem = str(error)
+            page.runs = [run for run in page.runs if not _is_invisible(run, page)]
+            if all_pages:
+                pages[index] = page
+            elif page.runs and not is_garbled(page):
+                pages[index] = page
+                yield Notice("second-engine-used", "PDFium could not read this page; pdfplumber did.", page.number)
+
+
+def _is_invisible(run: Run, page: Page) -> bool:
+    """Whether pdfplumber's run is text that PDFium found to be invisible."""
+    return any(
+        other.box.contains(run.box.mid_x, run.box.mid_y) and run.text.strip() in other.text for other in page.invisible
+    )

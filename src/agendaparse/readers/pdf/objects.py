@@ -1,0 +1,137 @@
+"""The geometry and colour of one page object, through buffers that are allocated once for a document."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from itertools import pairwise
+
+import pypdfium2.raw as c
+
+from agendaparse.document import Box, Page, Shape
+from agendaparse.readers.pdf import bindings
+from agendaparse.readers.pdf.matrix import Matrix, apply, box_of, compose
+
+MAX_SEGMENTS = 4_000  # of one path
+MIN_CORNERS, MAX_CORNERS = 4, 6  # of a rectangle, which may repeat its first point
+MAX_RULE_THICKNESS_PT = 2.6  # a thicker bar is an area
+MAX_SLANT_PT = 0.6  # between the ends of a horizontal or vertical line
+MAX_ICON_SIZE_PT = 60.0  # larger drawings keep no corner points
+
+Point = tuple[float, float]
+
+
+@dataclass(slots=True)
+class _Subpath:
+    points: list[Point]
+    curved: bool = False
+
+    @property
+    def is_rectilinear(self) -> bool:
+        """Whether it is a horizontal or vertical line, or a rectangle."""
+        if self.curved or len(self.points) > MAX_CORNERS:
+            return False
+        sides = pairwise(self.points)
+        return all(abs(x0 - x1) < MAX_SLANT_PT or abs(y0 - y1) < MAX_SLANT_PT for (x0, y0), (x1, y1) in sides)
+
+    def shape(self, fill: int | None, stroke: int | None, mcid: int | None) -> Shape:
+        """The rule, filled area or frame that a rectilinear subpath draws."""
+        xs, ys = zip(*self.points, strict=True)
+        box = Box(min(xs), min(ys), max(xs), max(ys))
+        if min(box.width, box.height) <= MAX_RULE_THICKNESS_PT:
+            return Shape("rule", box, fill, stroke, mcid=mcid)
+        return Shape("area" if fill is not None else "frame", box, fill, stroke, mcid=mcid)
+
+
+class ObjectReader:
+    """Queries page objects by address. `container` is always the matrix of the page or form that holds the object."""
+
+    def __init__(self) -> None:
+        """Allocate the buffers that PDFium writes its results to."""
+        self._floats, self._float_addresses = bindings.out_buffer("f", 6)
+        self._colour, self._colour_addresses = bindings.out_buffer("I", 4)
+        self._modes, self._mode_addresses = bindings.out_buffer("i", 2)
+
+    def matrix(self, handle: int, container: Matrix) -> Matrix:
+        """The transformation from the object's own space to the page."""
+        bindings.get_matrix(handle, self._float_addresses[0])
+        return compose(self._floats, container)
+
+    def bounds(self, handle: int, container: Matrix) -> Box:
+        """The bounding box on the page."""
+        bindings.get_bounds(handle, *self._float_addresses[:4])
+        return box_of(container, *self._floats[:4])
+
+    def font_size(self, handle: int) -> float:
+        """The font size of a text object, before its matrix is applied."""
+        bindings.get_font_size(handle, self._float_addresses[0])
+        return float(self._floats[0])
+
+    def colour(self, getter: Callable[..., int], handle: int) -> int | None:
+        """The fill or stroke colour as 0xRRGGBB; None if it is fully transparent."""
+        if not getter(handle, *self._colour_addresses):
+            return None
+        red, green, blue, alpha = self._colour
+        return red << 16 | green << 8 | blue if alpha else None
+
+    def is_clipped_away(self, handle: int, box: Box, container: Matrix, page: Page) -> bool:
+        """Whether text is off the page or entirely outside its clipping path."""
+        inner = Box(box.x0 + 1, box.top + 1, box.x1 - 1, box.bottom - 1)  # the box of a run is larger than its ink
+        if _is_outside(inner, Box(0, 0, page.width, page.height)):
+            return True
+        clip = bindings.clip_of(handle)
+        for path in range(bindings.count_clip_paths(clip) if clip else 0):
+            count = bindings.count_clip_segments(clip, path)
+            if count == 0:  # an empty path clips everything away
+                return True
+            if MIN_CORNERS <= count <= MAX_CORNERS:  # only rectangles are used to hide text
+                corner, opposite = (self._point(bindings.clip_segment(clip, path, index)) for index in (0, 2))
+                if _is_outside(inner, box_of(container, *corner, *opposite)):
+                    return True
+        return False
+
+    def shapes(self, handle: int, container: Matrix, mcid: int | None) -> list[Shape]:
+        """Read a path as rules, areas and frames, or else as one drawing."""
+        bindings.get_draw_mode(handle, *self._mode_addresses)
+        filled, stroked = self._modes
+        fill = self.colour(bindings.get_fill, handle) if filled else None
+        stroke = self.colour(bindings.get_stroke, handle) if stroked else None
+        if fill is None and stroke is None:
+            return []
+        count = bindings.count_segments(handle)
+        bounds = self.bounds(handle, container)
+        if count <= MAX_CORNERS and min(bounds.width, bounds.height) <= MAX_RULE_THICKNESS_PT:
+            return [Shape("rule", bounds, fill, stroke, mcid=mcid)]
+        subpaths = self._subpaths(handle, min(count, MAX_SEGMENTS), self.matrix(handle, container))
+        if all(subpath.is_rectilinear for subpath in subpaths):
+            return [subpath.shape(fill, stroke, mcid) for subpath in subpaths]
+        is_icon = max(bounds.width, bounds.height) <= MAX_ICON_SIZE_PT
+        points = tuple(point for subpath in subpaths for point in subpath.points) if is_icon else ()
+        return [Shape("drawing", bounds, fill, stroke, points, mcid)]
+
+    def _subpaths(self, handle: int, count: int, matrix: Matrix) -> list[_Subpath]:
+        subpaths: list[_Subpath] = []
+        for index in range(count):
+            segment = bindings.path_segment(handle, index)
+            x, y = apply(matrix, *self._point(segment))
+            point, kind = (round(x, 2), round(y, 2)), bindings.segment_kind(segment)
+            if kind == c.FPDF_SEGMENT_MOVETO or not subpaths:
+                subpaths.append(_Subpath([point]))
+            else:
+                subpaths[-1].points.append(point)
+                subpaths[-1].curved |= kind == c.FPDF_SEGMENT_BEZIERTO
+        return [subpath for subpath in subpaths if len(subpath.points) > 1]
+
+    def _point(self, segment: int) -> Point:
+        bindings.get_point(segment, *self._float_addresses[:2])
+        return self._floats[0], self._floats[1]
+
+
+def _is_outside(box: Box, area: Box) -> bool:
+    return box.x1 <= area.x0 or box.x0 >= area.x1 or box.bottom <= area.top or box.top >= area.bottom
+
+
+def marked_content_id(handle: int, form: int | None) -> int | None:
+    """The id on the page. An object in a form XObject gets the id of the form, because its own ids are separate."""
+    mcid: int = bindings.mcid_of(form or handle)
+    return mcid if mcid >= 0 else None

@@ -1,0 +1,96 @@
+"""Open a PDF in both libraries: PDFium reads what is drawn, and pikepdf (qpdf) the structure and repairs damage."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from io import BytesIO
+
+import pikepdf
+import pypdfium2
+import pypdfium2.raw as c
+
+from agendaparse.document import Notice
+from agendaparse.errors import DamagedError, EncryptedError
+from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
+from agendaparse.readers.pdf.lock import using_pdfium
+from agendaparse.readers.source import Source
+
+
+def open_structure(source: Source, password: str | None, notes: list[Notice]) -> pikepdf.Pdf | None:
+    """Open the file in pikepdf, and add a note if it is damaged. Return None if pikepdf cannot open it."""
+
+    def open_with(password: str) -> pikepdf.Pdf:
+        return pikepdf.open(source.path if source.path is not None else BytesIO(source.data or b""), password=password)
+
+    try:
+        try:
+            structure = open_with("")  # pikepdf warns about a password that was not needed
+        except pikepdf.PasswordError:
+            structure = open_with(password or "")
+    except pikepdf.PasswordError:
+        return None  # `opened` raises the error
+    except STRUCTURE_ERRORS as error:
+        notes.append(Notice("document-repaired", f"The structure of the file could not be read: {reason_of(error)}"))
+        return None
+    warnings = [warning for warning in structure.get_warnings() if "a common error handled correctly" not in warning]
+    if warnings:
+        notes.append(Notice("document-repaired", f"The file is damaged and was repaired: {reason_of(warnings[0])}"))
+    return structure
+
+
+@contextmanager
+def opened(
+    source: Source, password: str | None, structure: pikepdf.Pdf | None, notes: list[Notice]
+) -> Iterator[pypdfium2.PdfDocument]:
+    """Open the file in PDFium. If that fails, open a copy that pikepdf has rebuilt.
+
+    Args:
+        source: The PDF.
+        password: The password, if it is encrypted.
+        structure: The same file in pikepdf, or None.
+        notes: Receives a note if the file was rebuilt.
+
+    Yields:
+        The document. Use it inside `using_pdfium`, or through `rendering`.
+
+    Raises:
+        EncryptedError: The password is missing or wrong.
+        DamagedError: The file cannot be opened.
+    """
+    with using_pdfium():
+        try:
+            document = _open_in_pdfium(source.path if source.data is None else source.data, password)
+        except pypdfium2.PdfiumError as error:
+            if error.err_code in (c.FPDF_ERR_PASSWORD, c.FPDF_ERR_SECURITY):
+                raise EncryptedError(source.name or None, password_given=password is not None) from error
+            document = _open_rebuilt(source, structure, error)
+            notes.append(Notice("document-repaired", "The file is damaged and was rebuilt before it could be read."))
+    try:
+        yield document
+    finally:
+        with using_pdfium():
+            document.close()
+
+
+def _open_in_pdfium(data: object, password: str | None) -> pypdfium2.PdfDocument:
+    try:
+        return pypdfium2.PdfDocument(data, password=password)
+    except pypdfium2.PdfiumError as error:
+        if error.err_code != c.FPDF_ERR_PASSWORD or password is None:
+            raise
+    return pypdfium2.PdfDocument(data)  # the file may need no password
+
+
+def _open_rebuilt(source: Source, structure: pikepdf.Pdf | None, reason: Exception) -> pypdfium2.PdfDocument:
+    with suppress(pypdfium2.PdfiumError, *STRUCTURE_ERRORS):
+        if structure is not None and len(structure.pages):
+            buffer = BytesIO()
+            structure.save(buffer, encryption=False)
+            return pypdfium2.PdfDocument(buffer.getvalue())
+    raise DamagedError(f"{source.called} is a damaged PDF and cannot be opened: {reason}") from reason
+
+
+def reason_of(warning: object) -> str:
+    """A message of pikepdf without the file or stream name that it starts with."""
+    return str(warning).rpartition(": ")[2]

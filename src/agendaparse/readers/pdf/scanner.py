@@ -1,0 +1,291 @@
+"""Read the text, shapes, images and links of a page in one pass of PDFium.
+
+PDFium keeps text objects as the producer wrote them, usually a whole phrase each, so walking objects costs a tenth of
+walking characters. This is the reference for `page.c`, and the fallback if that was not compiled.
+"""
+
+from __future__ import annotations
+
+import ctypes
+from collections import deque
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass, field
+from functools import cached_property
+from math import hypot
+from typing import NamedTuple
+
+import pypdfium2.raw as c
+from pypdfium2 import PdfDocument
+
+from agendaparse import limits
+from agendaparse.document import Image, Page, Run, Style
+from agendaparse.readers.pdf import bindings
+from agendaparse.readers.pdf.accents import join_accents
+from agendaparse.readers.pdf.annotations import add_annotations
+from agendaparse.readers.pdf.fonts import Widths, descriptive_name, is_bold, is_italic, plain_name
+from agendaparse.readers.pdf.gaps import Part, is_loose, split_at_gaps, split_at_reversals, trimmed_box
+from agendaparse.readers.pdf.geometry import (
+    VerticalEdge,
+    is_askew,
+    is_slanted,
+    merge,
+    rotation_of,
+    text_box,
+    vertical_edges,
+)
+from agendaparse.readers.pdf.icons import colour_and_outline, is_icon_sized
+from agendaparse.readers.pdf.layers import Layers
+from agendaparse.readers.pdf.ligatures import mark_unknown_glyphs
+from agendaparse.readers.pdf.links import read_links
+from agendaparse.readers.pdf.matrix import Matrix, page_matrix
+from agendaparse.readers.pdf.objects import ObjectReader, marked_content_id
+from agendaparse.readers.pdf.spacing import resolve_gaps, without_false_spaces
+from agendaparse.readers.pdf.superscripts import split_superscripts
+from agendaparse.readers.pdf.textpage import BLANK, TextPage, clean
+from agendaparse.readers.pdf.visibility import WHITE, find_suspects, split_by_visibility
+
+MAX_FORM_DEPTH = 8
+MAX_FONT_NAME_BYTES = 256
+# Some producers make text bold by drawing it again: more than SAME_PT and less than MAX_COPY_OFFSET ems away.
+SAME_PT, MAX_COPY_OFFSET = 0.01, 0.15
+COPIES = 4  # text objects that may be drawn before their copies
+
+DrawnText = tuple[Part, bool]
+"""Text as it is drawn, and whether it may have gaps to split at."""
+
+
+class _PageObject(NamedTuple):
+    """An object, its type, the matrix of its container, and the outermost form XObject that contains it."""
+
+    handle: int
+    kind: int
+    container: Matrix
+    form: int | None
+
+
+@dataclass(eq=False, slots=True)
+class Font:
+    """The name, weight and slope of a font."""
+
+    name: str
+    bold: bool
+    italic: bool
+
+
+@dataclass
+class OpenPage:
+    """A page while it is being read.
+
+    Attributes:
+        handle: The page in PDFium.
+        characters: Its characters.
+        to_page: The transformation from user space to points from the top left of the page as displayed.
+        result: What has been read so far.
+        fonts, widths: By the address of the font, which may belong to another font on the next page.
+        shapes_before: For each `DrawnText`, the number of shapes that were drawn before it.
+    """
+
+    handle: c.FPDF_PAGE
+    characters: TextPage
+    to_page: Matrix
+    result: Page
+    fonts: dict[int, Font] = field(default_factory=dict)
+    widths: dict[int, Widths] = field(default_factory=dict)
+    shapes_before: list[int] = field(default_factory=list)
+
+    @cached_property
+    def vertical_edges(self) -> list[VerticalEdge]:
+        """The edges that may separate cells. Only valid once all objects are read: borders may follow the text."""
+        return vertical_edges(self.result.shapes)
+
+    def report_too_many_objects(self) -> None:
+        """Record that the page was read only in part."""
+        self.result.problem = f"The page has more than {limits.MAX_PAGE_OBJECTS:,} objects; the rest was not read."
+
+
+class PageScanner:
+    """Reads the pages of an open PDFium document."""
+
+    def __init__(self, document: PdfDocument, hidden_layers: frozenset[str] = frozenset()) -> None:
+        """Objects on `hidden_layers` are skipped. The caller closes the document."""
+        self._document = document.raw
+        self._forms = document.formenv and document.formenv.raw
+        self._layers = Layers(hidden_layers) if hidden_layers else None
+        self._objects = ObjectReader()
+        self._font_name = ctypes.create_string_buffer(MAX_FONT_NAME_BYTES)
+        self._fonts: dict[str, Font] = {}
+        self._styles: dict[Style, Style] = {}
+
+    def read(self, index: int) -> Page:
+        """Read the page at `index` (from 0).
+
+        Raises:
+            ValueError: PDFium cannot load the page.
+        """
+        handle = c.FPDF_LoadPage(self._document, index)
+        if not handle:
+            raise ValueError(f"page {index + 1} cannot be loaded")
+        try:
+            page = Page(index + 1, c.FPDF_GetPageWidthF(handle), c.FPDF_GetPageHeightF(handle))
+            to_page = page_matrix(handle)
+            with TextPage(handle) as characters:
+                self._read_content(OpenPage(handle, characters, to_page, page))
+            add_annotations(handle, to_page, page, self._forms)
+            page.links = list(read_links(self._document, handle, to_page))
+            return page
+        finally:
+            c.FPDF_ClosePage(handle)
+
+    def _read_content(self, page: OpenPage) -> None:
+        runs, characters, to_page = page.result.runs, page.characters, page.to_page
+        join_accents(characters, to_page)
+        mark_unknown_glyphs(characters)
+        texts = _without_invisible(self._read_objects(page), page)
+        edges = page.vertical_edges
+        parts: list[Part] = []
+        for part, loose in texts:
+            if loose:
+                for forwards in split_at_reversals(part, characters, to_page):
+                    parts += split_at_gaps(forwards, characters, to_page, edges)
+            else:
+                parts.append(part)
+        resolve_gaps(parts, characters, to_page)
+        for run, _, _ in parts:
+            if not (runs and merge(runs[-1], run, edges)):
+                runs.append(run)
+
+    def _read_objects(self, page: OpenPage) -> list[DrawnText]:
+        """Add the shapes and images to the page, and return its text."""
+        texts: list[DrawnText] = []
+        recent: deque[tuple[Matrix, list[DrawnText]]] = deque(maxlen=COPIES)
+        after_space = False
+        for count, (handle, kind, container, form) in enumerate(self._page_objects(page)):
+            if count >= limits.MAX_PAGE_OBJECTS:
+                page.report_too_many_objects()
+                break
+            if kind != c.FPDF_PAGEOBJ_TEXT:
+                self._read_graphic(page, handle, kind, container, form)
+                continue
+            raw, start = page.characters.text_of(handle)
+            if not raw:  # PDFium lists no characters for a copy of a word, or for a space on its own
+                self._embolden_originals(self._objects.matrix(handle, container), recent)
+                after_space = True
+            elif not raw.isspace():
+                if after_space:
+                    page.characters.after_space.add(start)
+                after_space = False
+                parts = self._read_text(page, handle, raw, start, container, form)
+                recent.append((self._objects.matrix(handle, container), parts))
+                texts += parts
+        return texts
+
+    def _page_objects(self, page: OpenPage) -> Iterator[_PageObject]:
+        """Yield every object of a page, including those in form XObjects."""
+        address = bindings.address_of(page.handle)
+        handles = (bindings.page_object(address, i) for i in range(c.FPDFPage_CountObjects(page.handle)))
+        return self._flatten(handles, page.to_page, None, 0)
+
+    def _flatten(self, handles: Iterable[int], matrix: Matrix, form: int | None, depth: int) -> Iterator[_PageObject]:
+        for handle in handles:
+            if self._layers and self._layers.hides(handle):
+                continue
+            kind = bindings.kind_of(handle)
+            if kind != c.FPDF_PAGEOBJ_FORM:
+                yield _PageObject(handle, kind, matrix, form)
+            elif depth < MAX_FORM_DEPTH:
+                inner = (bindings.form_object(handle, i) for i in range(bindings.count_form_objects(handle)))
+                yield from self._flatten(inner, self._objects.matrix(handle, matrix), form or handle, depth + 1)
+
+    def _read_graphic(self, page: OpenPage, handle: int, kind: int, container: Matrix, form: int | None) -> None:
+        mcid = marked_content_id(handle, form)
+        if kind == c.FPDF_PAGEOBJ_PATH:
+            page.result.shapes += self._objects.shapes(handle, container, mcid)
+        elif kind == c.FPDF_PAGEOBJ_IMAGE:
+            image = Image(self._objects.bounds(handle, container), mcid=mcid)
+            if is_icon_sized(image.box):
+                image.colour, image.outline = colour_and_outline(self._document, page.handle, handle, image.box)
+            page.result.images.append(image)
+
+    def _read_text(
+        self, page: OpenPage, handle: int, raw: str, start: int, container: Matrix, form: int | None
+    ) -> list[DrawnText]:
+        """Read a text object as one run, or as several if it has superscripts."""
+        font = bindings.font_of(handle)
+        matrix = self._objects.matrix(handle, container)
+        run = self._run(handle, clean(raw), matrix, container, form, self._font(font, page.fonts))
+        if not run.text.strip():  # an accent that was joined to its letter
+            return []
+        raw = without_false_spaces(run, raw, start, page.characters, page.to_page)
+        run.text = clean(raw)
+        if raw[0] in BLANK or raw[-1] in BLANK or len(raw) == 1:
+            run.box = trimmed_box((run, raw, start), page.characters, page.to_page)
+        run.hidden = run.hidden or self._objects.is_clipped_away(handle, run.box, container, page.result)
+        parts = split_superscripts((run, raw, start), page.characters, page.to_page)
+        page.shapes_before += [len(page.result.shapes)] * len(parts)
+        widths = page.widths.setdefault(font, Widths(font))
+        stretch = abs(matrix[0] / matrix[3]) if matrix[3] else 1.0
+        return [(part, is_loose(part[0], widths, stretch)) for part in parts]
+
+    def _run(self, handle: int, text: str, matrix: Matrix, container: Matrix, form: int | None, font: Font) -> Run:
+        along_x, along_y, up_x, up_y, x, y = matrix
+        rotation, askew = rotation_of(along_x, along_y), is_askew(along_x, along_y)
+        mode = bindings.render_mode(handle)
+        colour = self._objects.colour(bindings.get_fill, handle)
+        style = Style(
+            font.name,
+            round(self._objects.font_size(handle) * hypot(up_x, up_y), 2),
+            font.bold or mode == c.FPDF_TEXTRENDERMODE_FILL_STROKE,
+            font.italic or (rotation == 0 and is_slanted(up_x, up_y)),
+            WHITE if colour is None else colour,  # transparent text counts as white
+        )
+        bounds = self._objects.bounds(handle, container)
+        return Run(
+            text,
+            bounds if askew else text_box(bounds, x, y, style.size, rotation),
+            round(y if rotation in (0, 180) else x, 2),
+            self._intern(style),
+            rotation,
+            marked_content_id(handle, form),
+            form is not None,
+            askew=askew,
+            hidden=mode == c.FPDF_TEXTRENDERMODE_INVISIBLE,
+        )
+
+    def _embolden_originals(self, copy: Matrix, recent: Iterable[tuple[Matrix, list[DrawnText]]]) -> None:
+        """Make the recent text bold over which a copy is drawn."""
+        for original, texts in recent:
+            offset = abs(copy[4] - original[4]) + abs(copy[5] - original[5])
+            if texts and SAME_PT < offset < MAX_COPY_OFFSET * texts[0][0][0].style.size:
+                self._make_bold(texts)
+
+    def _make_bold(self, texts: Iterable[DrawnText]) -> None:
+        for (run, _, _), _ in texts:
+            run.style = self._intern(run.style._replace(bold=True))
+
+    def _intern(self, style: Style) -> Style:
+        """Return the one object for equal styles, so that they can be compared with `is`."""
+        return self._styles.setdefault(style, style)
+
+    def _font(self, address: int, page_fonts: dict[int, Font]) -> Font:
+        font = page_fonts.get(address)
+        if font is None:
+            size = bindings.get_font_name(address, ctypes.addressof(self._font_name), MAX_FONT_NAME_BYTES)
+            raw = self._font_name.raw[: max(0, min(size, MAX_FONT_NAME_BYTES) - 1)]
+            name = descriptive_name(plain_name(raw.decode("utf-8", "replace")), address)
+            font = page_fonts[address] = self._fonts.get(name) or Font(name, is_bold(name), is_italic(name))
+            self._fonts[name] = font
+        return font
+
+
+def _without_invisible(texts: list[DrawnText], page: OpenPage) -> list[DrawnText]:
+    """Move the text that nobody can see to the page's `invisible`."""
+    suspects = find_suspects([part[0] for part, _ in texts], page.shapes_before, page.result)
+    if not suspects:
+        return texts
+    parts = [texts[index][0] for index in suspects]
+    split = split_by_visibility(parts, page.handle, page.result, page.characters, page.to_page)
+    kept = [[text] for text in texts]
+    for index, (visible, invisible) in zip(suspects, split, strict=True):
+        kept[index] = [(part, texts[index][1]) for part in visible]
+        page.result.invisible += [run for run, _, _ in invisible]
+    return [text for group in kept for text in group]

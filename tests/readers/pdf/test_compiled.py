@@ -1,0 +1,151 @@
+"""The C library gives the same results as Python on every paper at hand, and is memory-safe on random input."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pikepdf
+import pypdfium2
+import pytest
+
+from agendaparse.document import Page, Tag
+from agendaparse.errors import SourceError
+from agendaparse.readers.pdf import compiled_tagtree, tagtree
+from agendaparse.readers.pdf.compiled_scanner import CompiledScanner
+from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
+from agendaparse.readers.pdf.library import HERE, library, library_path
+from agendaparse.readers.pdf.scanner import PageScanner
+from agendaparse.readers.source import open_source
+from tests.conftest import ROOT
+from tests.corpus import fixture_pdfs
+from tests.gate.papers import papers
+from tests.readers.pdf.fuzz import tagged_pdf
+
+pytestmark = pytest.mark.skipif(library() is None, reason="installed without a compiler")
+
+SANITIZERS = ("-fsanitize=address,undefined,float-cast-overflow", "-fno-sanitize-recover=all")
+
+
+def suites() -> dict[str, list[Path]]:
+    found = {"fixtures": fixture_pdfs()}
+    for paper in papers():
+        found.setdefault(paper.suite, []).append(paper.path)
+    return found
+
+
+SUITES = suites()
+
+
+def pages(scanner: PageScanner, count: int) -> list[Page | str]:
+    found: list[Page | str] = []
+    for index in range(count):
+        try:
+            found.append(scanner.read(index))
+        except ValueError as error:
+            found.append(str(error))
+    return found
+
+
+@pytest.mark.parametrize("suite", SUITES)
+def test_pages_are_the_same(suite: str) -> None:
+    for path in SUITES[suite]:
+        try:
+            document = pypdfium2.PdfDocument(path)
+        except pypdfium2.PdfiumError:  # another format, or damaged
+            continue
+        try:
+            by_python = pages(PageScanner(document), len(document))
+            assert pages(CompiledScanner(document, library()), len(document)) == by_python, path
+        finally:
+            document.close()
+
+
+def tags_of(file: Path | bytes, *, compiled: bool = True) -> list[Tag]:
+    source = open_source(file)
+    with pytest.MonkeyPatch.context() as patch, source.stream() as stream, pikepdf.open(stream) as pdf:
+        if not compiled:
+            patch.setattr(tagtree, "library", lambda: None)
+        return tagtree.read_tags(pdf, source)
+
+
+@pytest.fixture
+def python_walks(monkeypatch: pytest.MonkeyPatch) -> list[object]:
+    """Gains an entry whenever a tree is read by Python."""
+    walks: list[object] = []
+    read = tagtree._TreeReader.read
+    monkeypatch.setattr(tagtree._TreeReader, "read", lambda self: walks.append(self) or read(self))
+    return walks
+
+
+@pytest.mark.parametrize("suite", SUITES)
+def test_structure_trees_are_the_same(suite: str, python_walks: list[object]) -> None:
+    left_to_python = 0
+    for path in SUITES[suite]:
+        python_walks.clear()
+        try:
+            found = tags_of(path)
+        except (*STRUCTURE_ERRORS, pikepdf.PasswordError, SourceError):
+            continue
+        left_to_python += len(python_walks)
+        assert found == tags_of(path, compiled=False), path
+    assert left_to_python <= 1 + len(SUITES[suite]) // 20
+
+
+@pytest.mark.parametrize("object_streams", [False, True])
+def test_c_reads_role_maps_spans_and_alternative_text(object_streams: bool, python_walks: list[object]) -> None:
+    cells = [Tag("TH", [(1, 1), (1, 2)], rowspan=2, colspan=3), Tag("TD")]
+    figure = Tag("Figure", [(1, 3)], alt="A (green) tick")
+    expected = [Tag("H1", [(1, 0)]), Tag("Table", [Tag("TR", cells)]), figure]
+    assert tags_of(tagged_pdf(object_streams=object_streams)) == expected
+    assert not python_walks
+
+
+def test_an_unusual_tree_is_left_to_python(python_walks: list[object]) -> None:
+    with_comment = tagged_pdf().replace(b"/Note (unused)", b"%a comment   \n")
+    assert tags_of(with_comment) == tags_of(tagged_pdf())
+    assert len(python_walks) == 1
+
+
+def test_an_interrupt_while_the_file_is_mapped_stays_an_interrupt(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def interrupted(*_: object) -> None:
+        raise KeyboardInterrupt
+
+    path = tmp_path / "tagged.pdf"
+    path.write_bytes(tagged_pdf())
+    monkeypatch.setattr(compiled_tagtree, "walk_tree", interrupted)
+    with pytest.raises(KeyboardInterrupt):
+        tags_of(path)
+
+
+def test_a_library_built_from_other_sources_is_not_loaded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    for file in (*HERE.glob("*.[ch]"), library_path(HERE)):
+        shutil.copy(file, tmp_path)
+    monkeypatch.setattr("agendaparse.readers.pdf.library.HERE", tmp_path)
+    assert library.__wrapped__() is not None
+    (tmp_path / "page.c").write_text("/* changed */")
+    assert library.__wrapped__() is None
+
+
+@pytest.mark.skipif(sys.platform != "linux" or not shutil.which("gcc"), reason="needs GCC on Linux")
+def test_random_input_under_address_and_undefined_behaviour_sanitizers(tmp_path: Path) -> None:
+    runtimes = [  # pikepdf throws C++ exceptions, which AddressSanitizer must be able to intercept
+        subprocess.check_output(["gcc", f"-print-file-name={name}"], text=True).strip()
+        for name in ("libasan.so", "libstdc++.so.6")
+    ]
+    if not all(map(os.path.isabs, runtimes)):
+        pytest.skip("AddressSanitizer is not installed")
+    built = tmp_path / "sanitized.so"
+    flags = ("-g", "-shared", "-fPIC", "-ffp-contract=off", "-Wall", "-Wextra", "-Werror", *SANITIZERS)
+    subprocess.run(["gcc", *flags, "-o", built, *HERE.glob("*.c"), "-lm"], check=True)
+    environment = os.environ | {"LD_PRELOAD": " ".join(runtimes), "ASAN_OPTIONS": "detect_leaks=0"}
+    command = [sys.executable, "-m", "tests.readers.pdf.fuzz", "--library", built]
+    done = subprocess.run(
+        command, cwd=ROOT, env=environment | {"PYTHONMALLOC": "malloc"}, capture_output=True, text=True
+    )
+    assert done.returncode == 0, done.stderr
