@@ -1,0 +1,1 @@
+"""Turn parsed packs into rows and write them."""
