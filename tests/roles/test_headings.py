@@ -6,7 +6,7 @@ import pytest
 
 from agendaparse.document import Block
 from agendaparse.extractors.context import Context
-from agendaparse.roles.minutes.titles import look_of
+from agendaparse.roles.minutes.titles import title_end
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table
 
 HEAD = "Minutes of the meeting of Alder Parish Council held on 5 March 2018\nPRESENT: Councillors Ash, Beech and Elm\n"
@@ -173,7 +173,7 @@ def test_headings_that_are_not_set_apart_where_the_others_are() -> None:
 
 def test_a_decision_that_is_bold_with_the_title_before_it():
     looks = [
-        look_of(Block(text="Finance: RESOLVED that the bill be paid.", lead=lead))
+        title_end(Block(text="Finance: RESOLVED that the bill be paid.", lead=lead))
         for lead in ("Finance: RESOLVED", "Finance:", "Finance: RESOLVED that")
     ]
     assert [look.end for look in looks] == [7, 8, 7]

@@ -9,7 +9,7 @@ from agendaparse.document import Block, Box, Line, Segment
 from agendaparse.extractors.context import Context
 from agendaparse.layout.block_builder import make_block
 from agendaparse.roles.minutes.passages import passage_of
-from agendaparse.roles.minutes.titles import look_of
+from agendaparse.roles.minutes.titles import title_end
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table
 from tests.layout.build import run
 
@@ -412,4 +412,4 @@ def test_a_plain_title_ends_where_its_author_broke_the_line() -> None:
     passage = passage_of(
         replace(make_block(lines), label="11.", text="Remembrance " + " ".join(t for t, _ in said[1:]))
     )
-    assert passage.text[: look_of(passage).end] == "Remembrance"
+    assert passage.text[: title_end(passage)] == "Remembrance"

@@ -28,6 +28,8 @@ _TYPED = regex.compile(
                       | FLL|LDC|CLE|CLP|NMA|DISC|PIP|REG3|S73|MAJ|DC|DM|LL )(?:$|[/\d-])""",
     regex.VERBOSE,
 )
+_DIGITS = regex.compile(r"\d+")
+_WORD_WITH_DIGIT = regex.compile(r"(?<![A-Z/])[A-Z/]*+\d(?:[A-Z\d/_-]|\.(?=\d)|(?<=/) | (?=/))*+")
 _OTHER_CASE = regex.compile(r"APP/[A-Z]\d{4}/|(?:^|/)ENF\w?(?:$|/)")
 _LISTED_BUILDING = regex.compile(r"(?:^|/)(?:LBC?|LBA|LIS|L)(?:$|/)")
 LEAD_IN = r"""(?:
@@ -80,9 +82,9 @@ class Reference(NamedTuple):
 def find_references(text: str) -> list[Reference]:
     """Every possible application number in a text; dates, financial years, report and minute numbers are left out."""
     found: list[Reference] = []
-    for match in _TOKEN.finditer(text) if any(map(str.isdecimal, text)) else ():
+    for match in _TOKEN.finditer(text) if _DIGITS.search(text) else ():
         token = match.group()
-        numbers = regex.findall(r"\d+", token)
+        numbers = _DIGITS.findall(token)
         if (digits := sum(map(len, numbers))) < 3 or _NOT_A_REFERENCE.fullmatch(token):
             continue
         start = max(match.start() - CONTEXT, 0)
@@ -95,6 +97,11 @@ def find_references(text: str) -> list[Reference]:
         certain = label is not None or (serial and ("/" in token or _TYPED.search(token) is not None))
         found.append(Reference(token, label.start() if label else match.start(), match.end(), certain))
     return found
+
+
+def has_type_code(text: str) -> bool:
+    """Whether a text may hold the number of a planning application: a cheap test before `find_references`."""
+    return any(_TYPED.search(word) for word in _WORD_WITH_DIGIT.findall(text))
 
 
 def linked_references(text: str, references: list[Reference]) -> list[Reference]:

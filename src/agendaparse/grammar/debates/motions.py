@@ -12,7 +12,7 @@ from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.move_patterns import MOVES, Form, placeholder
+from agendaparse.grammar.debates.move_patterns import MOVES, UNSECONDED_FORMS, Form, placeholder
 from agendaparse.grammar.debates.movers import people_in
 from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, question_named
 from agendaparse.grammar.names.parse import PersonText
@@ -57,6 +57,7 @@ _REJECTS_MOTION = regex.compile(
     regex.IGNORECASE,
 )
 _MOVE_STEMS = ("second", "moved", "propos", "mover", "prop:", "prop ", "prop. ", "motion of", "eiliwyd", "cynigiwyd")
+_SECONDER_STEMS = ("sec", "2nd", "supported", "eil")
 _SECONDING = regex.compile(
     r"\b(?:second(?:ed|er|s|ing|\s+by)|proposer|mover|prop|sec|eiliwyd|cynigiwyd"
     r"|(?:motion|proposition|proposal)\s+(?:of|by|from))\b"
@@ -173,7 +174,10 @@ def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
         return []
     masked = _MaskedText(text, people)
     found: list[tuple[Form, regex.Match[str]]] = []
+    is_seconded = contains_any(masked.text.lower(), _SECONDER_STEMS)
     for form, pattern in MOVES.items():
+        if not is_seconded and form not in UNSECONDED_FORMS:
+            continue
         for match in pattern.finditer(masked.text):
             if not any(match.start() < other.end() and other.start() < match.end() for _, other in found):
                 found.append((form, match))

@@ -101,6 +101,9 @@ MOVES: dict[Form, regex.Pattern[str]] = {
 }
 """The pattern of each form, in order of precedence. Groups `mover` and `seconder` hold the index of a person."""
 
+UNSECONDED_FORMS: tuple[Form, ...] = ("caption", "mover", "informal", "by")
+"""The forms that need no word for seconding."""
+
 
 def placeholder(index: int) -> str:
     """Return what the patterns expect in place of the name of the person with this index."""

@@ -214,8 +214,9 @@ def _result(clause: str, start: int) -> Result | None:
             return Result(start, end, Reference("amendment"), accepted=True)
         if _DECLINED.search(clause):
             return None
-    vote, put = _vote_in(clause), _PUT.search(clause) is not None
-    voted = put or _VOTE_TAKEN.search(clause) is not None
+    lower = clause.lower()
+    vote, put = _vote_in(clause), contains_any(lower, ("put", "vot")) and _PUT.search(clause) is not None
+    voted = put or (contains_any(lower, ("vot", "division", "hands")) and _VOTE_TAKEN.search(clause) is not None)
     counted = vote is not None and (vote.unanimous or len(vote.counts) > 1)
     if not (voted or vote or _DECLARED.search(clause) or _AFTER_SECONDER.search(clause) or "ubstantive" in clause):
         return None

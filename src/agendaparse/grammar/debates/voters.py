@@ -48,14 +48,15 @@ def find_voters(text: str, count: int | None, attending: Sequence[PersonText]) -
     officers = [holder_of(match, attending) for match in _OFFICE_IN_LIST.finditer(text.rstrip(" ."))]
     if officers:
         text = _OFFICE_IN_LIST.sub("", text.rstrip(" .")).removeprefix("and ")
-    readings = [
-        [*officers, *reading]
-        for read in (_surnames_first, _run_together, _listed, _bare_names)
-        if (reading := read(text, attending))
-    ]
     expected = trailing if count is None else count
-    exact = [*readings, [*officers, *_short_parts(text)]] if expected else []
-    return next((reading for reading in exact if len(reading) == expected), readings[0] if readings else officers)
+    first: list[PersonText] = []
+    for read in (_surnames_first, _run_together, _listed, _bare_names):
+        reading = read(text, attending)
+        if reading and (not expected or len(officers) + len(reading) == expected):
+            return [*officers, *reading]
+        first = first or reading
+    parts = _short_parts(text)
+    return [*officers, *(parts if expected and len(officers) + len(parts) == expected else first)]
 
 
 def is_name_list(text: str) -> bool:

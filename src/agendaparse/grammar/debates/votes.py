@@ -86,9 +86,14 @@ _SCORE = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_DIGIT, _WORD = regex.compile(r"\d"), regex.compile(r"[a-z]+")
+_MAY_BE_SCORE = regex.compile(  # a cheap test before the patterns for scores
+    rf"\d\s*(?:[-–:]|to)\s*\d|to\s+{NUMBER}|votes\s+(?:each|all|apiece)", regex.IGNORECASE
+)
 _THREE_COUNTS = regex.compile(  # "Voting: 5-1-1" is for, against and abstaining; a date has a longer last part
     r"\bvot(?:e|es|ed|ing)\s*[:–-]?\s*\(?(\d{1,2})\s?[-–:]\s?(\d{1,2})\s?[-–:]\s?(\d)\b", regex.IGNORECASE
 )
+_UNANIMOUS_STEMS = ("unanim", "nem", "without", "all", "unfrydol", "awb")
 _UNANIMOUS = regex.compile(
     r"""
     \b(?: unanimous(?:ly)? | nem\.?\s*(?:con|diss) | without\s+(?:dissent|division)
@@ -150,7 +155,7 @@ def parse_vote(text: str) -> VoteText | None:
     counts = _counts_by_side(text)
     if ("ayes" not in counts or "noes" not in counts) and (score := _score(text)) is not None:
         counts |= score
-    unanimous = _UNANIMOUS.search(text) is not None
+    unanimous = contains_any(text.lower(), _UNANIMOUS_STEMS) and _UNANIMOUS.search(text) is not None
     if not counts and not unanimous:
         return None
     return VoteText({side: counts[side] for side in SIDES if side in counts}, unanimous)
@@ -173,6 +178,8 @@ def outcome_by_majority(counts: Mapping[Side, int]) -> Outcome | None:
 
 def _score(text: str) -> dict[Side, int] | None:
     """Read "by 10 votes to 3". The score does not say which side is which, so the outcome decides."""
+    if _MAY_BE_SCORE.search(text) is None:
+        return None
     if (three := _THREE_COUNTS.search(text)) is not None:
         return {side: parse_int(count) or 0 for side, count in zip(SIDES, three.groups(), strict=True)}
     match = _SCORE.search(text)
@@ -190,6 +197,8 @@ def _counts_by_side(text: str) -> dict[Side, int]:
     """Read a text both as "7 for, 2 against" and as "For 7, against 2", and keep the reading that explains more."""
     lower = text.lower()
     sides = [side for side, stems in _SIDE_STEMS.items() if contains_any(lower, stems)]
+    if not sides or (_DIGIT.search(lower) is None and NUMBER_WORDS.keys().isdisjoint(_WORD.findall(lower))):
+        return {}
     readings = [
         {side: match for side in sides if (match := patterns[side].search(text))}
         for patterns in (_COUNT_FIRST, _SIDE_FIRST)

@@ -80,6 +80,11 @@ CONCLUDED: regex.Pattern[str] = regex.compile(
 )
 """Words with the time at which a meeting ended."""
 
+CONCLUDED_STEMS: tuple[str, ...] = (
+    "clos", "conclu", "end", "finish", "terminat", "rose", "adjourn", "cyfarfod", "meeting",
+)  # fmt: skip
+"""One of these is in every text that `CONCLUDED` matches: a cheap test before the pattern."""
+
 
 NEXT_MEETING: regex.Pattern[str] = regex.compile(
     r"\bnext\b.{0,90}?\bmeeting\b|\bdate\s+of\s+(?:the\s+)?next\b|cyfarfod\s+nesaf|next\s+meeting|"

@@ -20,7 +20,7 @@ from agendaparse.grammar.applications.outcomes import (
     recommended_outcome,
     sentences,
 )
-from agendaparse.grammar.applications.references import Reference, find_references
+from agendaparse.grammar.applications.references import Reference, find_references, has_type_code
 from agendaparse.grammar.applications.subjects import address_score
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.text import contains_any
@@ -76,9 +76,11 @@ def label_applications(
     text = " ".join([title, *(block.table.text if block.table else block.text for block in blocks)])
     if not (body.regulatory or "/" in title or contains_any(text.lower(), _KEYWORDS)) or OTHER_BUSINESS.match(title):
         return []
+    on_topic = body.regulatory or bool(REGULATORY_BODY.search(title) or SUBJECT_MATTER.search(text))
+    if not (on_topic or has_type_code(text)):
+        return []
     lines = with_values(_lines(blocks, resolutions))
     drafts = _split(with_values(block_lines(heading, title)) if heading and title else [], lines)
-    on_topic = body.regulatory or bool(REGULATORY_BODY.search(title) or SUBJECT_MATTER.search(text))
     found: list[ApplicationText] = []
     for draft in drafts:
         decisions = _decisions(draft, resolutions, whole=len(drafts) == 1)

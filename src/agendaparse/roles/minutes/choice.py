@@ -15,7 +15,7 @@ from agendaparse.grammar.numbers.labels import Label
 from agendaparse.roles.minutes.lines import ACTION_LINE, ITEM_HEADING, is_closing
 from agendaparse.roles.minutes.passages import LABEL, only_decides
 from agendaparse.roles.minutes.subheadings import blocks_within_items, labels_decision, states_decision
-from agendaparse.roles.minutes.titles import SENTENCE_WORD, look_of
+from agendaparse.roles.minutes.titles import SENTENCE_WORD, title_end
 from agendaparse.roles.minutes.unnumbered import find_unnumbered_items
 from agendaparse.roles.minutes.web_items import LISTED_ITEM
 from agendaparse.roles.outlines import (
@@ -95,7 +95,7 @@ def _proposal_of(labelled: Sequence[Block]) -> Proposal:
         replace(
             describe_heading(labelled, index, numbered=False),
             number=parse_heading_number(f"{block.number.value}.") if block.number else None,
-            title=block.text[: look_of(block).end] or block.text,
+            title=block.text[: title_end(block)] or block.text,
         )
         for index, block in enumerate(labelled)
         if block.has_role(ITEM_HEADING)

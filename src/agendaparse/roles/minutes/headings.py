@@ -7,7 +7,7 @@ the outlines proposed from styles (`choice`).
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence, Set
+from collections.abc import Sequence, Set
 from dataclasses import replace
 from itertools import pairwise
 from operator import itemgetter
@@ -17,10 +17,11 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import CONSULTEE, REGULATORY_BODY
 from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.meetings.minutes_words import NEXT_MEETING, STANDING_ITEMS
+from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.roles.minutes.passages import LABEL
 from agendaparse.roles.minutes.subheadings import blocks_within_items, labels_decision, states_decision
-from agendaparse.roles.minutes.titles import SENTENCE_WORD, SHORT, Look, look_of
+from agendaparse.roles.minutes.titles import SENTENCE_WORD, SHORT, emphasis_of, title_end
 from agendaparse.roles.series import (
     INDENTED,
     SURE,
@@ -35,6 +36,7 @@ from agendaparse.roles.series import (
 
 MAX_TITLE_CHARS = 200
 MAX_STANDALONE_CHARS = 160  # characters of a title that is a paragraph of its own
+USUAL_TITLE_CHARS = 80  # at the start of a title, in which the words of a usual title count
 TITLE_BLOCKS = 4  # at the start of minutes, which name the council and the committee
 COUNTING = ("number", "decimal", "reference")
 LETTERS = ("letter", "roman")
@@ -57,7 +59,7 @@ _CLAUSE = regex.compile(r"\p{Ll}{2}")  # "1) the report be noted", but not "2. a
 _CLOSING_BUSINESS = regex.compile(
     r"other\s+business|urgent|exclusion|correspondence|\bA\.?O\.?C?\.?B\b", regex.IGNORECASE
 )
-_SUM_LAST = regex.compile(r"£\s?\d[\d,.]*\s*$")
+_ENDS_IN_AMOUNT = regex.compile(r"£\s?\d[\d,.]*\s*$")
 
 
 def mark_headings(lines: Sequence[Block], first: int, known: Set[int]) -> None:
@@ -70,11 +72,11 @@ def mark_headings(lines: Sequence[Block], first: int, known: Set[int]) -> None:
         first: The first position at which an unnumbered heading may be, after the title and the attendance label.
         known: The positions of blocks that an agenda reference shows to be headings.
     """
-    looks = {i: look_of(line) for i, line in enumerate(lines) if line.role is None and line.text}
+    free = [i for i, line in enumerate(lines) if line.role is None and line.text]
     within_items = blocks_within_items(lines)
-    printed = [t for i in looks if i not in within_items and (t := _numbered(lines, i, looks[i], known)) is not None]
+    printed = [t for i in free if i not in within_items and (t := _numbered(lines, i, known)) is not None]
     numbered = without_parts(printed)
-    unnumbered = [t for i in looks if i >= first and (t := _unnumbered(lines, i, looks, known)) is not None]
+    unnumbered = [t for i in free if i >= first and (t := _unnumbered(lines, i, known)) is not None]
     lettered = [title for title in numbered if title.form in LETTERS]
     numbered = [title for title in numbered if title.form not in LETTERS]
     ways = [
@@ -121,70 +123,92 @@ def _why(title: Numbered, before: Numbered | None) -> str:
     return "; ".join(reasons) or "a short line over running text"
 
 
-def _numbered(lines: Sequence[Block], at: int, look: Look, known: Set[int]) -> Numbered | None:
+def _numbered(lines: Sequence[Block], at: int, known: Set[int]) -> Numbered | None:
     """Weigh a numbered block as a heading; None if it cannot be one."""
-    line, marks = lines[at], look.marks
-    title = line.text[: look.end].strip() or line.text
-    label = line.number
-    if label is None or not (label.kind in COUNTING or (marks and label.kind in LETTERS)):
+    line, label = lines[at], lines[at].number
+    if label is None:
+        return None
+    marks = emphasis_of(line)
+    if not (label.kind in COUNTING or (marks and label.kind in LETTERS)):
         return None
     if label.style == "(" and not (marks and line.text[:1].isupper()):
-        return None  # "(49) APOLOGIES" may head an item, "(1) to pay the bill" not
-    decided = opening_cue(title) is not None
-    if (marks and states_decision(title)) or (decided and label.style == "("):
+        return None  # "(49) APOLOGIES" may head an item, but not "(1) to pay the bill"
+    title = line.text[: title_end(line)].strip() or line.text
+    if (marks and states_decision(title)) or (label.style == "(" and opening_cue(title)):
         return None
-    run_in = len(title) < len(line.text) - 1
-    stopped = line.text[-1] == ";" or (line.text[-1] == "." and (len(title) > SHORT or SENTENCE_WORD.search(title)))
-    sentence = len(title) > MAX_STANDALONE_CHARS or (not run_in and stopped)
-    below = lines[at + 1] if at + 1 < len(lines) else None
-    weight = EMPHASISED if marks and not sentence else NOT_EMPHASISED
-    weight += USUAL_TITLE if STANDING_ITEMS.search(title[:80]) and not _CLAUSE.match(title) else 0.0
-    weight += NUMBER_IN_MARGIN if line.position.hanging else 0.0
-    weight += BRACKETED if label.style == "(" else 0.0
-    if not (run_in or sentence or line.position.hanging) and below is not None:
-        if below.number is None:
-            weight += DECISION_UNDER if opening_cue(below.text) else 0.0
-        elif not below.number.value.startswith(f"{label.value}.") and (marks or below.number.kind == label.kind):
-            weight += NOTHING_UNDER  # "2.1" under "2" is something, and so is "a)", but under a clause in bold
-    weight += DECIDED if decided or labels_decision(title) else 0.0
+    weight = _numbered_weight(line, label, title, lines[at + 1 : at + 2], is_emphasised=bool(marks))
     weight += KNOWN if at in known else 0.0
     form, count = counted(label)
     beside = line.position.hanging or len(line.lead) > 2
     return Numbered(at, label.value, form, count, marks, line.indent, line.size, weight, beside)
 
 
-def _unnumbered(lines: Sequence[Block], at: int, looks: Mapping[int, Look], known: Set[int]) -> Numbered | None:
+def _numbered_weight(line: Block, label: Label, title: str, below: Sequence[Block], *, is_emphasised: bool) -> float:
+    """Sum the evidence that a numbered block is a heading; `below` holds the next block, if there is one."""
+    runs_in = len(title) < len(line.text) - 1
+    is_sentence = len(title) > MAX_STANDALONE_CHARS or (not runs_in and _ends_as_sentence(line.text, title))
+    weight = EMPHASISED if is_emphasised and not is_sentence else NOT_EMPHASISED
+    weight += USUAL_TITLE if not _CLAUSE.match(title) and STANDING_ITEMS.search(title[:USUAL_TITLE_CHARS]) else 0.0
+    weight += NUMBER_IN_MARGIN if line.position.hanging else 0.0
+    weight += BRACKETED if label.style == "(" else 0.0
+    if below and not (runs_in or is_sentence or line.position.hanging):
+        weight += _weight_from_below(label, below[0], is_emphasised=is_emphasised)
+    return weight + (DECIDED if opening_cue(title) or labels_decision(title) else 0.0)
+
+
+def _ends_as_sentence(text: str, title: str) -> bool:
+    return text[-1] == ";" or (text[-1] == "." and (len(title) > SHORT or SENTENCE_WORD.search(title) is not None))
+
+
+def _weight_from_below(label: Label, below: Block, *, is_emphasised: bool) -> float:
+    """A decision under a line suggests a heading. Another number suggests a list, unless it is "2.1" under "2"."""
+    if below.number is None:
+        return DECISION_UNDER if opening_cue(below.text) else 0.0
+    is_subdivision = below.number.value.startswith(f"{label.value}.")
+    return NOTHING_UNDER if not is_subdivision and (is_emphasised or below.number.kind == label.kind) else 0.0
+
+
+def _unnumbered(lines: Sequence[Block], at: int, known: Set[int]) -> Numbered | None:
     """Weigh a block as an unnumbered heading; None if it cannot be one."""
-    line, marks = lines[at], looks[at].marks
-    title = line.text[: looks[at].end].strip()
+    line = lines[at]
     if line.number is not None and at not in known:
         return None
-    whole = len(title) >= len(line.text.rstrip(" :"))
-    short = whole and len(title) <= SHORT and not SENTENCE_WORD.search(title)
-    if bool(marks) + short + (not line.bullet) < 2:  # a heading may have a bullet for its number
+    marks, length = emphasis_of(line), len(line.text.rstrip(" :"))
+    if not marks and (length > SHORT or line.bullet):
         return None
-    if not 3 <= len(title) <= MAX_TITLE_CHARS or title[-1] in ".;" or not (title[0].isupper() or title[0].isdecimal()):
+    title = line.text[: title_end(line)].strip()
+    is_whole_block = len(title) >= length
+    is_short = is_whole_block and len(title) <= SHORT and not SENTENCE_WORD.search(title)
+    if not (is_short or (marks and not line.bullet)) or not _can_be_unnumbered_title(title, line.text):
         return None
-    if (_SUM_LAST.search(line.text) and not SENTENCE_WORD.search(line.text)) or opening_cue(
-        title, set_apart=True
-    ) is not None:
+    if at not in known and _heads_something_else(title, lines):
         return None
-    is_listed_case = find_reference(title) is not None and not _decides_applications(lines)
-    if at not in known and (is_listed_case or _PART.match(title) or labels_decision(title)):
-        return None
-    below = lines[at + 1] if at + 1 < len(lines) else None
-    if marks:
-        weight = EMPHASISED_UNNUMBERED
-        if whole and below is not None and marks == (looks[at + 1] if at + 1 in looks else look_of(below)).marks:
-            weight += LISTED  # one of several lines set alike, such as letters received
-    else:  # a short line of its own over running text
-        weight = (
-            SHORT_UNNUMBERED
-            if below is not None and (len(below.text) > SHORT or below.text.endswith("."))
-            else -SHORT_UNNUMBERED
-        )
+    weight = _unnumbered_weight(marks, lines[at + 1 : at + 2], is_whole_block=is_whole_block)
     weight += (USUAL_TITLE if STANDING_ITEMS.search(title) else 0.0) + (KNOWN if at in known else 0.0)
     return Numbered(at, line.number.value if line.number else "", "", 0.0, marks, line.indent, line.size, weight)
+
+
+def _can_be_unnumbered_title(title: str, text: str) -> bool:
+    """Whether the title at the start of a text is neither a sentence, nor a line of accounts, nor a decision."""
+    if not 3 <= len(title) <= MAX_TITLE_CHARS or title[-1] in ".;" or not (title[0].isupper() or title[0].isdecimal()):
+        return False
+    is_payment = _ENDS_IN_AMOUNT.search(text) is not None and not SENTENCE_WORD.search(text)
+    return not is_payment and opening_cue(title, set_apart=True) is None
+
+
+def _heads_something_else(title: str, lines: Sequence[Block]) -> bool:
+    """Whether a title heads a part of the meeting, a field of a decision, or an application that a parish lists."""
+    is_listed_case = find_reference(title) is not None and not _decides_applications(lines)
+    return is_listed_case or _PART.match(title) is not None or labels_decision(title)
+
+
+def _unnumbered_weight(marks: frozenset[str], below: Sequence[Block], *, is_whole_block: bool) -> float:
+    """Weigh the style of an unnumbered title against that of the next block, if there is one."""
+    if not marks:
+        is_over_text = any(len(block.text) > SHORT or block.text.endswith(".") for block in below)
+        return SHORT_UNNUMBERED if is_over_text else -SHORT_UNNUMBERED
+    is_listed = is_whole_block and any(marks == emphasis_of(block) for block in below)  # such as letters received
+    return EMPHASISED_UNNUMBERED + (LISTED if is_listed else 0.0)
 
 
 def _decides_applications(lines: Sequence[Block]) -> bool:
@@ -229,7 +253,7 @@ def _first_subheading_like(item: Numbered, start: int, lines: Sequence[Block]) -
     alike = (
         at
         for at, line in enumerate(lines[start:], start)
-        if line.emphasised and line.label is None and line.role is None and look_of(line).marks == item.marks
+        if line.emphasised and line.label is None and line.role is None and emphasis_of(line) == item.marks
         if at < item.at or not STANDING_ITEMS.search(line.text)
     )
     return next(alike, len(lines))

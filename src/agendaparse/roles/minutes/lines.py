@@ -18,6 +18,7 @@ from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.meetings.minutes_words import (
     CONCLUDED,
+    CONCLUDED_STEMS,
     GROUP_HEADING,
     ITEM_REFERENCE,
     SIGNATURE,
@@ -25,7 +26,9 @@ from agendaparse.grammar.meetings.minutes_words import (
     item_reference,
 )
 from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.reports.nil_values import says_nobody
+from agendaparse.grammar.text import contains_any
 from agendaparse.roles.minutes.headings import mark_headings
 from agendaparse.roles.minutes.passages import ACTION, LABEL, NAMES, VALUE, cues_in, only_decides
 from agendaparse.roles.minutes.titles import SENTENCE_WORD
@@ -128,46 +131,60 @@ def _own_role(lines: Sequence[Block], at: int, *, labelled: bool) -> Role | None
     line = lines[at]
     if line.table is not None:
         return Role("table")
-    if line.number is not None:  # after a bare cue ("It was APPROVED:") it is a clause
-        above = lines[at - 1] if at and lines[at - 1].table is None else None
-        if above is not None and only_decides(above):
-            return Role("clause", "a number under a decision")
-        declares = line.number.raw[:1].isalpha() and opens_with_person(line.text)  # "Item 6 - Councillor Ash"
-        return Role("paragraph", "names an item and a person") if declares else None
-    if item_reference(line.text) is not None and not ITEM_REFERENCE.sub("", line.text).strip(" ."):
-        return Role("item reference")
-    at_margin = line.label is None and not line.centred and line.indent > MARGIN and len(line.text) <= MAX_OWNER_CHARS
-    if at_margin and OWNER.fullmatch(line.text):
-        return Role(ACTION, "a name at the right margin")
-    if line.position.follows_in_row:
-        return Role(VALUE, "stands beside its label")
+    if line.number is not None:
+        return _numbered_role(line, line.number, lines[at - 1] if at else None)
+    if (role := _role_from_position(line)) is not None:
+        return role
     if is_closing(line.text):
         return Role("closing")
-    label = attendance_label(line.text)
-    if label is not None and not (
-        labelled and label[0] in ("apologies", "substitutes") and _introduces_sentence(lines, at, label[1])
-    ):
-        return Role(LABEL, "tells who attended")
+    if _is_attendance_label(lines, at, labelled=labelled):
+        return Role(LABEL, "introduces a list of attendees")
     if ACTION_LINE.match(line.text):
         return Role(ACTION)
     if not labelled and _TITLE.match(line.text):
         return Role("title")
     title = line.text if line.emphasised else line.lead  # "COUNCILLORS' REPORTS: none"
     if len(line.text) <= MAX_HEADING_CHARS and opens_with_person(line.text) and not STANDING_ITEMS.search(title):
-        return Role("paragraph", "opens with a person")
+        return Role("paragraph", "starts with a person's name")
     return None
+
+
+def _numbered_role(line: Block, number: Label, above: Block | None) -> Role | None:
+    """The role of a numbered block that cannot be a heading; None if it can."""
+    if above is not None and above.table is None and only_decides(above):
+        return Role("clause", "a numbered block under a decision cue")
+    declares = number.raw[:1].isalpha() and opens_with_person(line.text)  # "Item 6 - Councillor Ash"
+    return Role("paragraph", "names an item and a person") if declares else None
+
+
+def _role_from_position(line: Block) -> Role | None:
+    """The role of a block that only refers to an agenda item, is at the right margin or is beside a label."""
+    if item_reference(line.text) is not None and not ITEM_REFERENCE.sub("", line.text).strip(" ."):
+        return Role("item reference")
+    at_margin = line.label is None and not line.centred and line.indent > MARGIN and len(line.text) <= MAX_OWNER_CHARS
+    if at_margin and OWNER.fullmatch(line.text):
+        return Role(ACTION, "a name at the right margin")
+    return Role(VALUE, "beside its label") if line.position.follows_in_row else None
+
+
+def _is_attendance_label(lines: Sequence[Block], at: int, *, labelled: bool) -> bool:
+    """Whether a block starts a list of attendees. After the first list, "Apologies" may head an item instead."""
+    label = attendance_label(lines[at].text)
+    if label is None:
+        return False
+    return not (labelled and label[0] in ("apologies", "substitutes") and _introduces_sentence(lines, at, label[1]))
 
 
 def business_role(line: Block) -> Role:
     """Classify body text as a decision, a motion, a vote, a declaration of interest or a plain paragraph."""
     moves = tells_move(line.text)
-    votes = "vote" in line.text.lower() or bool(find_results(line.text)) or parse_side(line.text) is not None
     if cues_in(line):
-        return Role("decision", "has words that open a decision", "motion" if moves else None)
+        return Role("decision", "has a decision cue", "motion" if moves else None)
+    votes = "vote" in line.text.lower() or bool(find_results(line.text)) or parse_side(line.text) is not None
     if moves:
-        return Role("motion", "tells who moved or seconded", "vote" if votes else None)
+        return Role("motion", "says who moved or seconded", "vote" if votes else None)
     if votes:
-        return Role("vote", "tells votes, or what came of them")
+        return Role("vote", "reports a vote or its outcome")
     if tells_interest(line.text):
         return Role("declaration", "somebody declares an interest")
     return Role("paragraph", "running text")
@@ -175,10 +192,10 @@ def business_role(line: Block) -> Role:
 
 def is_closing(text: str) -> bool:
     """Whether a text reports the end of the meeting, or is a line to sign on."""
-    return len(text) < MAX_HEADING_CHARS and (
-        (_DIGITS.search(text) is not None and CONCLUDED.search(text) is not None)  # the cheap test first
-        or SIGNATURE.fullmatch(text.strip()) is not None
-    )
+    if len(text) >= MAX_HEADING_CHARS:
+        return False
+    may_give_time = contains_any(text.lower(), CONCLUDED_STEMS) and _DIGITS.search(text) is not None
+    return (may_give_time and CONCLUDED.search(text) is not None) or SIGNATURE.fullmatch(text.strip()) is not None
 
 
 def _introduces_sentence(lines: Sequence[Block], at: int, end: int) -> bool:

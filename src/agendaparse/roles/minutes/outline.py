@@ -24,7 +24,7 @@ from agendaparse.roles.minutes.owners import take_owners
 from agendaparse.roles.minutes.paragraphs import Paragraph
 from agendaparse.roles.minutes.passages import ACTION, CAPTION
 from agendaparse.roles.minutes.reading import read_passages
-from agendaparse.roles.minutes.titles import look_of
+from agendaparse.roles.minutes.titles import title_end
 from agendaparse.roles.outlines import Choice
 
 MAX_PREAMBLE_BLOCKS = 100  # the attendance lists are among this many blocks at the start
@@ -140,7 +140,7 @@ def _grouped(blocks: Sequence[Block]) -> Outline:
 
 def _headed(block: Block, group: str | None) -> Heading:
     """The item that a heading starts; text that runs on after the title becomes the first block of its body."""
-    end = look_of(block).end
+    end = title_end(block)
     title = PAGE_REFERENCE.sub("", ITEM_REFERENCE.sub("", block.text[:end]).rstrip())
     title = title.strip(" :–—-" if block.emphasised else " :.…–—-")
     rest = PAGE_REFERENCE.sub("", block.text[end:]).lstrip(" :.…–—-" if end else " ").rstrip(" :–—-")

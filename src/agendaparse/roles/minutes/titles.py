@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import NamedTuple
-
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import find_cues
@@ -30,38 +28,38 @@ _UPPER_CASE_TITLE = regex.compile(  # "APOLOGIES. There were none.", "CHAIR’S 
     r"|(?P<title>\p{Lu}[\p{Lu}’'&\-]+(?:\s[\p{Lu}’'&(),\-]+){1,7})\s(?=(?:was|were|is|are|has|have|had|will|of|from|for)\s\p{Ll})"
 )
 _NEW_SENTENCE = regex.compile(  # "Recruitment The council thanked ...", "AOCB No other business was raised."
-    r"(?<!\b(?:of|for|to|from|and|by|at|in|on|the|with|&)|[:;(–—-])\s(?=(?:The|There|This|These|It|An?|No|None|Nothing|"
+    r"(?=\s\p{Lu})(?<!\b(?:of|for|to|from|and|by|at|in|on|the|with|&)|[:;(–—-])"
+    r"\s(?=(?:The|There|This|These|It|An?|No|None|Nothing|"
     r"(?P<member>Cllrs?|Councillors?|Mrs?|Ms))\b)"
 )
 
 
-class Look(NamedTuple):
-    """The kinds of emphasis of a block, and the length of its title in characters; 0 if it has no title."""
+def emphasis_of(block: Block) -> frozenset[str]:
+    """The kinds of emphasis of a block or of the title that it starts with: "bold", "underlined", "capitals"."""
+    is_bold = block.bold or _lead_end(block) > 0
+    in_upper_case = (block.capitals and len(block.text) > 3) or (not is_bold and _upper_case_end(block.text) > 0)
+    kinds = {"bold": is_bold, "underlined": block.underlined, "capitals": in_upper_case}
+    found = frozenset(kind for kind, present in kinds.items() if present)
+    return found or frozenset(("heading",) if block.kind == "heading" else ())
 
-    marks: frozenset[str]
-    end: int
 
-
-def look_of(line: Block) -> Look:
-    """Find a block's emphasis and the end of its title."""
-    text = line.text
-    lead = _lead_end(line)
-    upper_case = None if line.bold or lead else _UPPER_CASE_TITLE.match(text)
-    marks = {"bold"} if line.bold or lead else {"capitals"} if upper_case else set()
-    marks |= {"underlined"} if line.underlined else set()
-    marks |= {"capitals"} if line.capitals and len(text) > 3 else set()
-    marks = marks or ({"heading"} if line.kind == "heading" else set())
-    if item_reference(line.text) is not None or (marks and PAGE_REFERENCE.search(text)):  # "Apologies (Item 1)"
+def title_end(block: Block) -> int:
+    """The length in characters of the title that a block starts with; 0 if it has no title."""
+    text, is_emphasised = block.text, bool(emphasis_of(block))
+    if item_reference(text) is not None or (is_emphasised and PAGE_REFERENCE.search(text)):  # "Apologies (Item 1)"
         end = len(text)
-    elif lead:
-        end = lead
-    elif upper_case:
-        end = upper_case.end("title")
+    elif is_emphasised:
+        end = _lead_end(block) or (0 if block.bold else _upper_case_end(text)) or len(text)
     else:
-        end = len(text) if marks else _broken_end(line) or _plain_end(text)
-    if (colon_dash := _COLON_DASH.search(text, 0, end)) is not None:
-        end = colon_dash.start()
-    return Look(frozenset(marks), end)
+        end = _broken_end(block) or _plain_end(text)
+    colon_dash = _COLON_DASH.search(text, 0, end)
+    return end if colon_dash is None else colon_dash.start()
+
+
+def _upper_case_end(text: str) -> int:
+    """Where a title in upper case ends that runs on into a sentence; 0 if there is none."""
+    match = None if text[1:2].islower() else _UPPER_CASE_TITLE.match(text)
+    return match.end("title") if match else 0
 
 
 def ignore_reference_style(block: Block) -> None:
