@@ -56,7 +56,7 @@ def _describe_tables(requested: bool) -> None:
 
 def query(
     archive: ArchiveArgument,
-    sql: Annotated[str, typer.Argument(metavar="SQL", help="A read-only statement, or - for standard input.")],
+    question: Annotated[str, typer.Argument(metavar="SQL", help="A read-only statement, or - for standard input.")],
     format: Annotated[
         TableFormat | None,
         typer.Option("--format", "-f", help="Output format. [default: from the extension of -o, else table]"),
@@ -79,7 +79,7 @@ def query(
     with exit_codes():
         from agendaparse.archive.open import open_archive
 
-        text = sys.stdin.read() if sql == "-" else sql
+        text = sys.stdin.read() if question == "-" else question
         with open_archive(archive) as opened:
             _write_result(opened.sql(text, since_run=since_run), choose_format(format, output, "table"), Output(output))
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 from pathlib import Path
-from typing import Annotated
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
@@ -19,6 +19,10 @@ from agendaparse.cli.options import (
 from agendaparse.cli.output import exit_codes, stem
 from agendaparse.display.console import escape_controls
 from agendaparse.errors import UsageError
+
+if TYPE_CHECKING:
+    from agendaparse.display.picture import Mark
+    from agendaparse.document import Document, DocumentLayout
 
 
 def inspect(
@@ -60,43 +64,62 @@ def inspect(
     from agendaparse.pipeline.profile import using_profile
 
     with exit_codes(), using_profile(profile):
-        from agendaparse.display.picture import COLOURS, draw_page, page_marks, page_text
         from agendaparse.layout import lay_out
         from agendaparse.readers import FORMS, open_source, read
 
         source = open_source(sys.stdin.buffer if file == "-" else file)
         document = read(source, password=password, engine=engine, ocr="auto" if ocr is None else ocr, form=input_format)
-        text = text or block is not None
-        if not text and document.media_type != FORMS["pdf"]:
+        as_text = text or block is not None
+        if not as_text and document.media_type != FORMS["pdf"]:
             raise UsageError(
                 f"Only PDFs can be drawn, and this was read as {document.media_type}.",
                 remedy="Use --text to print the blocks.",
             )
-        paged = document.paged and document.cited
-        number = page or 1
-        if paged and not 1 <= number <= document.page_count:
-            raise UsageError(
-                f"There is no PDF page {number}: the document has {document.page_count}.",
-                remedy=f"Give a PDF page from 1 to {document.page_count}. Printed page numbers may differ.",
-            )
+        number = _page_number(document, page)
         layout = lay_out(document)
-        if roles or block is not None:
-            from agendaparse.display.roles import Roles, role_marks
+        if block is not None:
+            from agendaparse.display.roles import Roles
 
-            explainer = Roles(layout)
-            if block is not None:
-                typer.echo(escape_controls(explainer.explain(page if paged else None, block)))
-                return
-            if text:
-                typer.echo(escape_controls(explainer.text(number if paged else None)))
-                return
-            marks, colours = role_marks(explainer.on(number))
-        elif text:
-            pages = [number] if paged else [part.number for part in layout.pages]
-            typer.echo(escape_controls("\n".join(page_text(layout, one) for one in pages)))
-            return
+            typer.echo(escape_controls(Roles(layout).explain(page if number else None, block)))
+        elif as_text:
+            typer.echo(escape_controls(_listing(layout, number, roles=roles)))
         else:
-            marks, colours = page_marks(layout, number), COLOURS
-        target = output or Path(f"{stem(file)}-page-{number}.png")
-        draw_page(source, number, marks, target, colours=colours, password=password)
-        typer.echo(escape_controls(str(target)))
+            from agendaparse.display.picture import draw_page
+
+            number = number or 1
+            marks, colours = _boxes(layout, number, roles=roles)
+            target = output or Path(f"{stem(file)}-page-{number}.png")
+            draw_page(source, number, marks, target, colours=colours, password=password)
+            typer.echo(escape_controls(str(target)))
+
+
+def _page_number(document: Document, requested: int | None) -> int | None:
+    """The PDF page to show, or None for a format without pages."""
+    if not (document.paged and document.cited):
+        return None
+    number = requested or 1
+    if not 1 <= number <= document.page_count:
+        raise UsageError(
+            f"There is no PDF page {number}: the document has {document.page_count}.",
+            remedy=f"Give a PDF page from 1 to {document.page_count}. Printed page numbers may differ.",
+        )
+    return number
+
+
+def _listing(layout: DocumentLayout, number: int | None, *, roles: bool) -> str:
+    """The blocks of a page as text, or of the whole document if `number` is None."""
+    from agendaparse.display.picture import page_text
+    from agendaparse.display.roles import Roles
+
+    if roles:
+        return Roles(layout).text(number)
+    numbers = [number] if number else [page.number for page in layout.pages]
+    return "\n".join(page_text(layout, one) for one in numbers)
+
+
+def _boxes(layout: DocumentLayout, number: int, *, roles: bool) -> tuple[list[Mark], dict[str, str]]:
+    """The boxes to draw on a page, and their colours."""
+    from agendaparse.display.picture import COLOURS, page_marks
+    from agendaparse.display.roles import Roles, role_marks
+
+    return role_marks(Roles(layout).on(number)) if roles else (page_marks(layout, number), COLOURS)

@@ -85,7 +85,7 @@ def _person(person: ArchivedPerson) -> HtmlElement:
     for date, committee, parts in person.meetings:
         place = next(one.citation for one in person.mentions if (one.date, one.committee) == (date, committee))
         rows.append((str(date), committee, ", ".join(part.replace("_", " ") for part in parts), str(place)))
-    notes = [E.p(text) for text in (*map(str, person.evidence), *person.doubts)]
+    notes = [E.p(text) for text in (*map(str, person.evidence), *person.warnings)]
     spellings = (
         [collapsible(f"Spellings ({len(person.spellings)})", E.p("; ".join(person.spellings)), *notes)] if notes else []
     )
@@ -94,7 +94,7 @@ def _person(person: ArchivedPerson) -> HtmlElement:
 
 @_view.register
 def _meeting(meeting: ArchivedMeeting) -> HtmlElement:
-    papers = [(telling.kind, str(telling.published or ""), str(telling.citation)) for telling in meeting.tellings]
+    papers = [(paper.kind, str(paper.published or ""), str(paper.citation)) for paper in meeting.documents]
     minutes = {row["id"]: (row["number"], row["title"]) for row in meeting.tables["minutes"].rows()}
     decided = [
         (*minutes.get(row["minute"], ("", "")), f"{DECISIONS[row['kind']]} {_shortened(row['text'])}",

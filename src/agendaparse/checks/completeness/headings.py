@@ -19,18 +19,21 @@ MIN_UNNUMBERED = 2  # a single unnumbered heading is usually a group heading or 
 
 _DIGITS = regex.compile(r"\d+")
 _NOT_AN_ITEM = regex.compile(
-    r"""
-      \W*(?:it\ was\ )?(?:resolved|recommend|agreed|noted|decision|carried|action|reasons?\b|motion\b|amendment)
-    | \W*(?:chair|convener|mayor|signed|dated?\b|present|in\ attendance|part\ \w{1,3}\b|appendix|annex|notes?\b)
-    | \W*(?:for|against|abstain|abstentions?)\b
-    """,
+    r"""\W*(?:
+      (?:it\ was\ )?(?:resolved|recommend|agreed|noted|decision|carried|action)   # RESOLVED
+    | reasons?\b|motion\b|amendment                                              # REASONS FOR THE DECISION
+    | (?:for|against|abstain|abstentions?)\b                                     # AGAINST (4)
+    | present|in\ attendance                                                     # PRESENT
+    | chair|convener|mayor|signed|dated?\b                                       # CHAIRMAN
+    | part\ \w{1,3}\b|appendix|annex|notes?\b                                    # PART B
+    )""",
     regex.IGNORECASE | regex.VERBOSE,
 )
 _STANDING_TITLE = regex.compile(
     r"""
-      (?:declarations?|disclosures?)\ of\ [\w ’']{0,30}interests?[\w ]{0,25}
-    | minutes(?:\ of\ (?:the\ )?(?:previous|last)\ meeting)?
-    | (?:any\ other|urgent)\ (?:urgent\ )?(?:business|items)
+      (?:declarations?|disclosures?)\ of\ [\w ’']{0,30}interests?[\w ]{0,25}     # Declarations of Interest
+    | minutes\ of\ (?:the\ )?(?:previous|last)\ meeting                          # Minutes of the last meeting
+    | (?:any\ other|urgent)\ (?:urgent\ )?(?:business|items)                     # Any other urgent business
     | matters\ arising
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -70,7 +73,7 @@ def check_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks, pap
 
 def _missed_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks) -> Blocks:
     short = [block for block in blocks if block.text and len(block.text) <= MAX_HEADING_CHARS]
-    keys = [key_of(block.text)[:COMPARED_CHARS] for block in short]
+    keys = [key_of(block.text[: 2 * COMPARED_CHARS])[:COMPARED_CHARS] for block in short]
     titles = {key_of(item.title)[:COMPARED_CHARS] for item in items} - {""}
     by_number = {key_of(item.number): key_of(item.title)[:COMPARED_CHARS] for item in items if item.number}
     positions = [  # a numbered heading may continue after its title, with a page range for example
@@ -124,7 +127,7 @@ def _is_numbered_heading(block: SectionBlock, usual: _Style | None) -> bool:
 
 def _is_standing_title(block: SectionBlock) -> bool:
     is_heading = block.kind == "heading" or block.text.isupper()
-    return is_heading and " " in block.text and _STANDING_TITLE.fullmatch(block.text.strip(" .:")) is not None
+    return is_heading and _STANDING_TITLE.fullmatch(block.text.strip(" .:")) is not None
 
 
 def _is_unnumbered_heading(block: SectionBlock, usual: _Style | None) -> bool:

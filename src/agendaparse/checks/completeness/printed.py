@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import TypeVar
 
-from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import Minutes, Report, Section, SectionBlock
 
 Record = TypeVar("Record", Minutes, Report)
 Blocks = Sequence[SectionBlock]
 
-_WORD = regex.compile(r"[^\W_]+")
+_WORD = re.compile(r"[^\W_]+")
 
 
 def with_blocks(records: Sequence[Record], sections: Iterable[Section], kind: str) -> Iterator[tuple[Record, Blocks]]:
@@ -39,10 +39,9 @@ def lines_of(blocks: Blocks) -> Iterator[str]:
 
 def words_in(text: str) -> list[str]:
     """The words and numbers of a text as printed, without punctuation."""
-    words: list[str] = _WORD.findall(text)
-    return words
+    return _WORD.findall(text)
 
 
 def key_of(text: str | None) -> str:
     """A text without case, spaces and punctuation, for comparing a value with what is printed."""
-    return "".join(words_in((text or "").casefold()))
+    return "".join(_WORD.findall(text.casefold())) if text else ""

@@ -16,9 +16,10 @@ MAX_LABEL_CHARS = 80  # at the start of a line
 
 _RECOMMENDATIONS = regex.compile(
     r"""
-      (?:\w+\ ){0,2}recommend(?:ation|ed)(?:s|\(s\))?(?:\ (?:to|for)\ .{0,50}|\W*$|\ ?[:\t])  # Officer recommendation:
-    | (?:proposed\ decision|decisions?\ (?:required|sought|requested)|action\ required)s?\b
-    | (?:it|(?:the\ )?[\w -]{3,40})\ (?:is|are)\ (?:recommended|asked|requested|invited)\ (?:to|that)\b
+      (?:\w+\ ){0,2}recommend(?:ation|ed)(?:s|\(s\))?                           # Officer recommendation:
+        (?:\ (?:to|for)\ |\W*$|\ ?[:\t])
+    | (?:proposed\ decision|decisions?\ (?:required|sought|requested)|action\ required)s?\b   # Decision required
+    | [\w -]{2,44}\ (?:is|are)\ (?:recommended|asked|requested|invited)\ (?:to|that)\b        # Cabinet is asked to
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -43,13 +44,14 @@ _DATE = regex.compile(r"\b\d{1,2}(?:st|nd|rd|th)?\ \p{Lu}\p{L}{2,8},?\ (?:19|20)
 _COMMITTEE = regex.compile(r"\b(?:committee|cabinet|panel|board|executive|report\ to)\b", regex.IGNORECASE)
 _NOT_A_TITLE = regex.compile(
     r"""
-      (?:report\ (?:of|by|from|to)|agenda\ item|item\ no|date|wards?|author|contact|to|from|subject|title)\ ?(?::|$)
-    | report\ (?:of|by|from|to)\b
-    | (?:\w+\ ){0,3}(?:committee|cabinet|executive|council|panel|board|directorate|department)$
-    | (?:\w+\ ){1,2}(?:and|&)\ (?:\w+\ ){1,2}services$                   # Roads and Amenity Services
-    | (?:(?:public|open|committee|cabinet|decision|executive)\ )*(?:report|decision|details)$
-    | (?:purpose|summary|introduction|background|recommendations?|audit\ trail)(?:\ of\ (?:the\ )?report)?$
-    | (?:(?:corporate|executive|strategic|assistant)\ )?(?:director|head)\ (?:of|for)\ [\w ,&]+$
+      (?:agenda\ item|item\ no|date|wards?|author|contact|to|from|subject|title)\ ?(?::|$)      # Subject:
+    | report\ (?:of|by|from|to)\b                                                              # Report of the Leader
+    | (?:\w+\ ){0,3}(?:committee|cabinet|executive|council|panel|board|directorate|department)$  # Audit Committee
+    | (?:\w+\ ){1,2}(?:and|&)\ (?:\w+\ ){1,2}services$                                # Roads and Amenity Services
+    | (?:(?:public|open|committee|cabinet|decision|executive)\ )*(?:report|decision|details)$  # Cabinet Report
+    | (?:purpose|summary|introduction|background|recommendations?|audit\ trail)                # Purpose of Report
+        (?:\ of\ (?:the\ )?report)?$
+    | (?:(?:corporate|executive|strategic|assistant)\ )?(?:director|head)\ (?:of|for)\ [\w ,&]+$  # Head of Finance
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )

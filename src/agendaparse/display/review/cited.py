@@ -11,8 +11,8 @@ from agendaparse.display.review.write import review
 def review_cited(archive: Archive, cited: Citation | ArchivedMeeting | str) -> str:
     """Implement `Archive.review`."""
     if isinstance(cited, ArchivedMeeting):  # its minutes are usually in a later meeting's pack
-        papers = [paper.citation.pack for paper in cited.tellings if paper.kind != "minutes"] or [
-            paper.citation.pack for paper in cited.tellings
+        papers = [paper.citation.pack for paper in cited.documents if paper.kind != "minutes"] or [
+            paper.citation.pack for paper in cited.documents
         ]
         return review([archive.source(pack) for pack in dict.fromkeys(papers)])
     sha256, page = (cited, None) if isinstance(cited, str) else (cited.pack, cited.page)
