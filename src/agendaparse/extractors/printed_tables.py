@@ -1,9 +1,11 @@
-"""A table as it stands on the page: the title across its top, what heads its columns, and its rows."""
+"""The parts of any table: its captions, its column headers and its rows."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from itertools import islice
+from math import ceil
 from typing import NamedTuple
 
 from agendaparse.document import Cell, Table
@@ -15,14 +17,21 @@ _YEAR = regex.compile(
     r"(?:(?:19|20)\d\d)(?:\s*[-/–]\s*(?:(?:19|20)?\d\d))?|q[1-4].*|\d{1,2}/\d{1,2}/\d{2,4}", regex.IGNORECASE
 )
 _DATE = regex.compile(r"\d{1,2}/\d{1,2}/\d{2,4}")
-_BROKEN = regex.compile(r"(?<=\p{L}{4}) (?=(?:[b-hj-z]|[bcdfghjklmnpqrstvwxz]{2})(?:\s|$))")
-_MOST_HEADER_ROWS = 3
-_LONGEST_GROUP = 25  # words
-_LONGEST_NAME = 5  # words of a column's name that is no usual one
+_BREAK_IN_WORD = regex.compile(r"(?<=\p{L}{4}) (?=(?:[b-hj-z]|[bcdfghjklmnpqrstvwxz]{2})(?:\s|$))")
+MAX_HEADER_ROWS = 3
+MAX_GROUP_WORDS = 25  # of the heading of a group of rows
+MAX_HEADER_WORDS = 5  # of a header that is not one of the usual ones
+FIGURE_SHARE = 0.4  # of the cells in a table of figures
 
 
 class Heading(NamedTuple):
-    """The head of a table: what is printed across it, what stands over each column, and how many rows that takes."""
+    """The top of a table.
+
+    Attributes:
+        across: The captions, which span the whole table.
+        columns: The header of each column, with its levels joined.
+        rows: The number of rows that they take.
+    """
 
     across: tuple[str, ...]
     columns: tuple[str, ...]
@@ -30,10 +39,7 @@ class Heading(NamedTuple):
 
 
 class Printed(NamedTuple):
-    """What a table says; columns and rows without the columns that have no text at all.
-
-    `notes` are what is printed across the table between its title and the heads of its columns.
-    """
+    """The text of a table, without empty columns. `notes` are the captions between the title and the headers."""
 
     title: str | None
     notes: tuple[str, ...]
@@ -43,37 +49,43 @@ class Printed(NamedTuple):
 
 @dataclass
 class Row:
-    """A row: the cell over each column, those that begin in it, and the heading it stands under."""
+    """A row of a table's body.
+
+    Attributes:
+        cells: The cell in each column, including those that span down from above.
+        own: The cells that start in it.
+        group: The heading of its group, or None.
+    """
 
     cells: dict[int, Cell]
     own: list[Cell]
     group: str | None
 
     def text(self, column: int | None) -> str:
-        """The words in a column."""
+        """The text in a column."""
         cell = self.cells.get(column) if column is not None else None
         return cell.text if cell is not None else ""
 
 
 def read_heading(table: Table) -> Heading:
-    """The head of a table; a column without any words over it has an empty text there."""
+    """The captions and column headers of a table. A column without a header has an empty string."""
     rows, width = table.rows, table.width
-    count = _header_rows(rows)
+    count = _count_header_rows(rows)
     across: list[str] = []
     for row in rows[:count]:
-        full = [cell for cell in row if cell.text]
-        if len(full) != 1 or not full[0].colspan >= width > 1:
+        filled = [cell for cell in row if cell.text]
+        if len(filled) != 1 or not filled[0].colspan >= width > 1:
             break
-        across.append(full[0].text)
-    over: list[list[str]] = [[] for _ in range(width)]
+        across.append(filled[0].text)
+    levels: list[list[str]] = [[] for _ in range(width)]
     for cell in (cell for row in rows[len(across) : count] for cell in row):
-        for texts in over[cell.column : cell.column + cell.colspan]:
+        for texts in levels[cell.column : cell.column + cell.colspan]:
             texts.append(cell.text)
-    return Heading(tuple(across), tuple(map(_column_name, over)), count)
+    return Heading(tuple(across), tuple(map(_column_name, levels)), count)
 
 
 def standing(table: Table) -> list[dict[int, Cell]]:
-    """The cells of each row by column; one that spans rows stands in each."""
+    """The cells of each row by column. A cell that spans several rows is in each."""
     found: list[dict[int, Cell]] = [{} for _ in table.rows]
     for cell in table.cells:
         for cells in found[cell.row : cell.row + cell.rowspan]:
@@ -81,30 +93,18 @@ def standing(table: Table) -> list[dict[int, Cell]]:
     return found
 
 
-def read_rows(table: Table, start: int) -> list[Row]:
-    """The rows from `start` that hold anything; a text laid across, or set apart and alone, heads a group."""
-    found: list[Row] = []
-    group: str | None = None
-    for own, cells in zip(table.rows[start:], standing(table)[start:], strict=True):
-        if heads_group(own):
-            group = next(cell.text for cell in own if cell.text)
-        elif any(map(holds, own)):
-            found.append(Row(cells, own, group))
-    return found
-
-
 def holds(cell: Cell) -> bool:
-    """Whether a cell has words, signs or a colour."""
+    """Whether a cell has text, an icon or a fill."""
     return bool(cell.blocks or cell.drawings) or cell.fill is not None
 
 
 def written(cell: Cell) -> str:
-    """The words of a cell, else the signs that stand alone in it and look like bullets ("●", "►")."""
+    """The text of a cell, or else a lone symbol that layout took for a bullet ("●", "►")."""
     return cell.text or "".join(block.label for block in cell.blocks if block.label)
 
 
 def read_printed(table: Table) -> Printed | None:
-    """The table's title, columns and rows; None where there is nothing in it."""
+    """The title, headers and rows of a table as text; None if it is empty."""
     across, columns, count = read_heading(table)
     below = [{i: written(c) for i, c in cells.items() if c.row >= count} for cells in standing(table)[count:]]
     body = [[texts.get(i, "") for i in range(table.width)] for texts in below]
@@ -120,51 +120,59 @@ def read_printed(table: Table) -> Printed | None:
     )
 
 
-def _header_rows(rows: Sequence[Sequence[Cell]]) -> int:
-    """How many rows at the top name the columns."""
-    count = 0
-    for row in rows[:_MOST_HEADER_ROWS]:
-        full = [cell for cell in row if cell.text]
-        if not full or count >= len(rows) - 1:
-            break
-        tagged = all(cell.header for cell in full)
-        figures = any(map(_is_figure, full))
-        if not tagged and (figures or not _set_apart(full, rows)):
-            break
-        count += 1
-    first = next((i for i, row in enumerate(rows[:_MOST_HEADER_ROWS]) if sum(bool(cell.text) for cell in row) > 1), 0)
+def _count_header_rows(rows: Sequence[Sequence[Cell]]) -> int:
+    """How many rows at the top are captions or name the columns."""
+    count = _count_marked_rows(rows)
+    first = next((n for n, row in enumerate(rows[:MAX_HEADER_ROWS]) if sum(bool(cell.text) for cell in row) > 1), 0)
     if count <= first < len(rows) - 1 and _names_columns(rows[first]):
         count = first + 1
-    count = max(count, _above_figures(rows))
-    while count and heads_group(rows[count - 1]) and not (_lies_across(rows[count - 1]) and first >= count):
-        count -= 1
+    count = max(count, _count_rows_above_figures(rows))
+    while count and heads_group(rows[count - 1]) and not (_spans_table(rows[count - 1]) and first >= count):
+        count -= 1  # the heading of the first group, unless it is a caption above the column headers
     return count
 
 
+def _count_marked_rows(rows: Sequence[Sequence[Cell]]) -> int:
+    """How many rows at the top are tagged as headers, or are emphasised and have no figures."""
+    top = rows[: min(MAX_HEADER_ROWS, len(rows) - 1)]
+    for count, row in enumerate(top):
+        filled = [cell for cell in row if cell.text]
+        if not filled:
+            return count
+        if not all(cell.header for cell in filled) and (any(map(_is_figure, filled)) or not _stands_out(filled, rows)):
+            return count
+    return len(top)
+
+
 def heads_group(row: Sequence[Cell]) -> bool:
-    """Whether a row is one text, laid across the table or bold: below the heading of the table it heads other rows."""
-    full = [cell for cell in row if cell.text]
-    if len(full) != 1 or len(full[0].text.split()) > _LONGEST_GROUP or names_unit(full[0].text):
+    """Whether a row is the heading of the rows below it: a single text that is bold or spans the table."""
+    filled = [cell for cell in row if cell.text]
+    if len(filled) != 1 or len(filled[0].text.split()) > MAX_GROUP_WORDS or names_unit(filled[0].text):
         return False
-    return _lies_across(row) or (full[0].bold and not is_period(full[0].text))
+    return _spans_table(row) or (filled[0].bold and not is_period(filled[0].text))
 
 
-def _lies_across(row: Sequence[Cell]) -> bool:
-    """Whether a text takes most of the width of its row."""
+def _spans_table(row: Sequence[Cell]) -> bool:
+    """Whether one text takes most of the row's columns."""
     return 2 * max(cell.colspan for cell in row if cell.text) > max(2, sum(cell.colspan for cell in row))
 
 
-def _above_figures(rows: Sequence[Sequence[Cell]]) -> int:
-    """How many rows of words stand above the first row of figures, in a table that is mostly figures."""
-    for count, row in enumerate(rows[: _MOST_HEADER_ROWS + 2]):
-        full = [cell for cell in row if cell.text]
+def _count_rows_above_figures(rows: Sequence[Sequence[Cell]]) -> int:
+    """How many rows of words are above the first row of figures, in a table that has many figures; else 0."""
+    for count, row in enumerate(rows[: MAX_HEADER_ROWS + 2]):
+        filled = [cell for cell in row if cell.text]
         dated = count > 0 and bool(row) and _DATE.fullmatch(row[0].text) is not None  # a payment without its amount
-        if dated or any(_is_figure(cell) and any(map(str.isdecimal, cell.text)) for cell in full):
-            rest = [cell for row in rows[count:] for cell in row if cell.text]
-            return count if sum(map(_is_figure, rest)) >= 0.4 * len(rest) else 0
-        if not full or (len(full) == 1 and full[0].colspan == 1):
+        if dated or any(_is_figure(cell) and any(map(str.isdecimal, cell.text)) for cell in filled):
+            return count if count and _has_many_figures(rows[count:]) else 0
+        if not filled or (len(filled) == 1 and filled[0].colspan == 1):
             return 0
     return 0
+
+
+def _has_many_figures(rows: Sequence[Sequence[Cell]]) -> bool:
+    cells = [cell for row in rows for cell in row if cell.text]
+    needed = ceil(FIGURE_SHARE * len(cells))
+    return len(list(islice(filter(_is_figure, cells), needed))) == needed
 
 
 def _is_figure(cell: Cell) -> bool:
@@ -172,31 +180,30 @@ def _is_figure(cell: Cell) -> bool:
     return not (FIGURE.fullmatch(text) is None or _YEAR.fullmatch(text) or names_unit(text))
 
 
-def _set_apart(full: Sequence[Cell], rows: Sequence[Sequence[Cell]]) -> bool:
-    """Whether a row is set bold or shaded while most of the rows below are not."""
-    bold, filled = all(cell.bold for cell in full), all(cell.fill is not None for cell in full)
-    if not (bold or filled):
+def _stands_out(row: Sequence[Cell], rows: Sequence[Sequence[Cell]]) -> bool:
+    """Whether a row's texts are bold or shaded while most rows further down are not."""
+    bold = all(cell.bold for cell in row)
+    if not bold and any(cell.fill is None for cell in row):
         return False
-    others = [[cell for cell in row if cell.text] for row in rows[_MOST_HEADER_ROWS:] or rows[-1:]]
-    same = sum(
-        bool(row) and ((bold and all(c.bold for c in row)) or (not bold and all(c.fill == full[0].fill for c in row)))
-        for row in others
-    )
-    return same <= 0.5 * max(len(others), 1)
+    others = [[cell for cell in other if cell.text] for other in rows[MAX_HEADER_ROWS:] or rows[-1:]]
+    alike = sum(all(cell.bold if bold else cell.fill == row[0].fill for cell in other) for other in others if other)
+    return 2 * alike <= max(len(others), 1)
 
 
 def _names_columns(row: Sequence[Cell]) -> bool:
-    """Whether councils print most texts of a row over columns, or some, and all tell what a column holds."""
-    full = [cell.text for cell in row if cell.text]
-    known = sum(map(is_known_header, full))
-    told = known > 0 and all(len(text.split()) <= _LONGEST_NAME and column_role(text) is not None for text in full)
-    return len(full) > 2 and (2 * known > len(full) or told)
+    """Whether most texts of a row are usual headers, or some are and all have a role."""
+    filled = [cell.text for cell in row if cell.text]
+    known = sum(map(is_known_header, filled))
+    all_recognised = known > 0 and all(
+        len(text.split()) <= MAX_HEADER_WORDS and column_role(text) is not None for text in filled
+    )
+    return len(filled) > 2 and (2 * known > len(filled) or all_recognised)
 
 
 def _column_name(texts: Sequence[str]) -> str:
-    """The words of a column's header, those of its upper level first, none of them twice."""
+    """Join the levels of a column's header, without repeats, and rejoin words that the column's width broke."""
     words: list[str] = []
     for text in texts:
         if text and (not words or words[-1] != text):
             words.append(text)
-    return _BROKEN.sub("", " ".join(words))
+    return _BREAK_IN_WORD.sub("", " ".join(words))

@@ -12,7 +12,7 @@ from agendaparse.document import Cell
 from agendaparse.extractors.printed_tables import Row
 from agendaparse.extractors.rag.cells import fill_status
 from agendaparse.extractors.rag.columns import Column
-from agendaparse.extractors.rag.status import Reading
+from agendaparse.extractors.rag.status import read_cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import is_pale
 from agendaparse.grammar.tables.status import read_status
@@ -133,9 +133,7 @@ def _is_timetable(columns: Sequence[Column], filled: Sequence[Column]) -> bool:
 def _unheaded_ratings(columns: Sequence[Column], rows: Sequence[Row]) -> list[Column]:
     """The one column whose values are ratings although its header does not say so; several compare options."""
     scorecard = {"target"} < {c.role for c in columns} & {"target", "actual", "period"}
-    candidates = [
-        c for c in columns if _may_rate(c, scorecard=scorecard) and len(_evident_statuses(c)) >= UNHEADED * len(rows)
-    ]
+    candidates = [c for c in columns if _shows_statuses(c, UNHEADED * len(rows)) and _may_rate(c, scorecard=scorecard)]
     if len(candidates) != 1 or not candidates[0].grades:
         return []
     (column,) = candidates
@@ -162,13 +160,19 @@ def _may_rate(column: Column, *, scorecard: bool) -> bool:
     return column.role in (None, "commentary") or (column.role == "ref" and scorecard and column.variety > 1)
 
 
-def _evident_statuses(column: Column) -> list[Reading]:
-    """The statuses shown by a fill, an icon, words or a keyed symbol; a bare letter or red ink is too weak."""
-    if not any(cell.fill is not None or cell.drawings or not cell.text[:1].isdecimal() for cell in column.cells):
-        return []
-    filled = sum(fill_status(cell) is not None for cell in column.cells)
-    mostly_filled = 2 * filled > len(column.cells)
-    return [one for one in column.readings if one.named or (one.status and (one.source == "icon" or mostly_filled))]
+def _shows_statuses(column: Column, count: float) -> bool:
+    """Whether so many cells show a status by a fill, an icon or words. A bare letter or red ink is too weak."""
+    cells = column.cells
+    if len(cells) < count or not any(c.fill is not None or c.drawings or not c.text[:1].isdecimal() for c in cells):
+        return False
+    mostly_filled = 2 * sum(fill_status(cell) is not None for cell in cells) > len(cells)
+    possible = len(cells)
+    for cell in cells:  # most columns fail within a few cells
+        one = read_cell(cell, column.key, header=column.header)
+        possible -= not (one and (one.named or (one.status and (one.source == "icon" or mostly_filled))))
+        if possible < count:
+            return False
+    return True
 
 
 def _names_colour(text: str | None) -> bool:

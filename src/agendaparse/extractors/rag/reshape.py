@@ -11,7 +11,7 @@ from agendaparse.extractors.rag.cells import GRADES, fill_status
 from agendaparse.extractors.rag.status import read_cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import column_role, is_known_header, is_tick
-from agendaparse.grammar.tables.status import read_status
+from agendaparse.grammar.tables.status import could_start_with_status, read_status
 
 STATUS = "RAG"
 """The header given to a status column that is not printed as one."""
@@ -99,17 +99,20 @@ def _marked_column(row: Row, columns: Sequence[int], *, money: bool) -> int | No
 
 
 def _status_from_groups(heading: Heading, rows: list[Row]) -> Body | None:
-    """Read the status from heading rows such as "Red indicators" and "On track"."""
-    statuses: dict[str | None, str] = {}
-    for group in {row.group for row in rows}:
-        match = _STATUS_GROUP.fullmatch(group or "")
-        word = read_status(match["status"] if match else group or "")
-        if word is None or word.strength == "letter":
-            return None
-        statuses[group] = word.raw
-    if sum(map(_graded, {*statuses.values()})) < 2:
+    """Read the status from the heading row above each group."""
+    statuses = {group: group_status(group or "") for group in {row.group for row in rows}}
+    if not all(statuses.values()) or sum(map(_graded, {*statuses.values()})) < 2:
         return None
     return _with_status(heading, rows, [statuses[row.group] for row in rows])
+
+
+def group_status(text: str) -> str:
+    """The status words in the heading of a group, such as "Red indicators" or "On track"; empty if it has none."""
+    if not could_start_with_status(text):
+        return ""
+    match = _STATUS_GROUP.fullmatch(text)
+    word = read_status(match["status"] if match else text)
+    return word.raw if word is not None and word.strength != "letter" else ""
 
 
 def _split_figure_column(heading: Heading, rows: list[Row]) -> Body | None:

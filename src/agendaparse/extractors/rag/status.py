@@ -28,6 +28,7 @@ from agendaparse.grammar.tables.status import (
     Status,
     StatusText,
     arrow_described,
+    could_start_with_status,
     has_words,
     read_answer,
     read_direction,
@@ -83,17 +84,22 @@ def read_cell(cell: Cell | None, key: Key = NO_KEY, *, alone: bool = False, head
     if cell is None:
         return None
     word = _keyed_words(cell, key, header) or _status_words(cell, alone=alone)
-    colour = key.colours.get(fill_name(cell) or "") or fill_status(cell) or ink_status(cell)
+    colour = (key.colours.get(fill_name(cell) or "") if key.colours else None) or fill_status(cell) or ink_status(cell)
     icon = _icon_status(cell, key, colour)
+    if word or icon or colour:
+        return _combine(word, icon, colour)
+    answer = read_answer(cell.text, header)
+    return Reading(answer.status, answer.raw, "text", named=True) if answer is not None else None
+
+
+def _combine(word: StatusText | None, icon: Status | None, colour: Status | None) -> Reading:
+    """Choose among what a cell's words, icon and colour show, and list those that disagree."""
     stated = word.status if word else None
     if word and word.strength == "word" and {stated, icon, colour} - {None} in ADJACENT_GRADES:
         stated = None
     sources: dict[StatusSource, Status | None] = {"text": stated, "icon": icon, "colour": colour}
     source: StatusSource = next((name for name, status in sources.items() if status), "text")
     status = sources[source]
-    if status is None and word is None:
-        answer = read_answer(cell.text, header)
-        return Reading(answer.status, answer.raw, "text", named=True) if answer is not None else None
     conflicts = tuple(
         f"the {name} {other}"
         for name, other in sources.items()
@@ -121,9 +127,11 @@ def _keyed_words(cell: Cell, key: Key, header: str) -> StatusText | None:
 
 
 def _status_words(cell: Cell, *, alone: bool) -> StatusText | None:
-    if symbol_in(cell):
+    text = cell.text
+    if not text or (len(text) <= 2 and symbol_in(cell)):
         return None
-    return read_status(cell.text, leading=not alone) or split_status(cell.text)[1] or _on_first_line(cell)
+    word = read_status(text, leading=not alone) or split_status(text)[1]
+    return word or (_on_first_line(cell) if could_start_with_status(text) else None)
 
 
 def _on_first_line(cell: Cell) -> StatusText | None:
@@ -141,6 +149,8 @@ def _on_first_line(cell: Cell) -> StatusText | None:
 
 def _icon_status(cell: Cell, key: Key, colour: Status | None) -> Status | None:
     """The status of a cell's symbol or icon: from the key, its usual meaning, its colour or its alternative text."""
+    if not cell.drawings and len(cell.text) > 1 and (cell.text.isascii() or len(cell.text) > MAX_SYMBOL_TEXT):
+        return None
     symbol = symbol_in(cell)
     if symbol is not None and symbol in key.symbols:
         return colour if colour in GRADES else key.symbols[symbol]

@@ -14,11 +14,13 @@ from agendaparse.extractors.rag.fields import Fields, PeriodColumns, assign_fiel
 from agendaparse.extractors.rag.grid import find_heading, merge_spanned_rows, read_body
 from agendaparse.extractors.rag.legend import NO_KEY, Key
 from agendaparse.extractors.rag.ratings import status_columns
-from agendaparse.extractors.rag.reshape import reshaped, transposed
+from agendaparse.extractors.rag.reshape import group_status, reshaped, transposed
+from agendaparse.extractors.rag.status import read_cell
 from agendaparse.grammar.tables.columns import Role, column_role
 from agendaparse.grammar.tables.periods import Period, find_period
 from agendaparse.layout.tables import join_cut_rows
 
+_ANY_STATUS_HEADER = "On target?"  # under this header, "Yes" and "No" are statuses too
 _PER_PERIOD: tuple[Role | None, ...] = ("status", "target", "actual", "direction", None)
 """Roles of the columns that are repeated for each period."""
 
@@ -50,13 +52,26 @@ class RagStructure:
 
 def read_structure(table: Table, key: Key = NO_KEY) -> RagStructure | None:
     """The structure of a table that rates its rows; None for any other table, such as a key or a table of totals."""
-    if table.width < 2 or len(table.rows) < 2:
+    if table.width < 2 or len(table.rows) < 2 or not _could_have_statuses(table, key):
         return None
     if (boxes := unfold(table)) is not None:
         return box_structure(*boxes, key)
     table = transposed(table) or join_cut_rows(table)
     heading, rows = reshaped(*read_body(table, find_heading(table)))
     return _structure(heading, rows, [column_role(header) for header in heading.columns], key)
+
+
+def _could_have_statuses(table: Table, key: Key) -> bool:
+    """Whether any cell shows a status, which spares most tables the search for headers and columns."""
+    for cell in table.cells:
+        if not holds(cell):
+            continue
+        reading = read_cell(cell, key, header=_ANY_STATUS_HEADER)
+        if reading and reading.status not in (None, "grey") and (cell.row or reading.source != "colour"):
+            return True
+        if cell.column == 0 and group_status(cell.text):
+            return True
+    return False
 
 
 def box_structure(heading: Heading, rows: list[Row], key: Key) -> RagStructure | None:

@@ -19,9 +19,8 @@ from agendaparse.grammar.tables.columns import column_role, names_set
 from agendaparse.split.paper import Paper
 
 _CAPTION = regex.compile(r"(?:table|tabl)\s+\d", regex.IGNORECASE)
-_STRAY = regex.compile(
-    r"(?:agenda item|page|tudalen|eitem)\s*\d*\w?|\d{1,3}|.*\(?(?:continued|cont'?d|parhad)\)?|", regex.IGNORECASE
-)
+_STAMP = regex.compile(r"(?:agenda item|page|tudalen|eitem)\s*\d*\w?|\d{1,3}|", regex.IGNORECASE)
+_CONTINUED_ENDINGS = ("continued", "contd", "cont'd", "parhad")
 _FOOTNOTE = regex.compile(r"[⁰¹²³⁴-⁹*†]")
 _AS_AT = regex.compile(r"(?:position |status )?(?:as )?(?:at|of|on)\b", regex.IGNORECASE)
 _KEY_HEADING = regex.compile(r"(?:rag )?(?:key|legend)(?::| to\b|$)", regex.IGNORECASE)
@@ -68,7 +67,7 @@ class _Candidate:
     table: Table
     structure: RagStructure | None
     headings: list[Block]
-    parts: TableParts | None = None
+    parts: TableParts | None = None  # made when another table follows directly
     boxes: list[tuple[Table, RagStructure]] = field(default_factory=list)
 
 
@@ -109,8 +108,8 @@ def _candidates(items: Sequence[Item], key: Key) -> list[_Candidate]:
             if last_boxes is None or last_boxes.headings is not headings:
                 candidates.append(last_boxes := _Candidate(item, structure, headings))
             last_boxes.boxes.append((item, structure))
-        elif not (candidates and _continue(candidates[-1], item, between)):
-            candidates.append(_Candidate(item, structure, headings, _start_parts(item, structure, key)))
+        elif not (candidates and _continue(candidates[-1], item, between, key)):
+            candidates.append(_Candidate(item, structure, headings))
         between = []
     return candidates
 
@@ -119,23 +118,30 @@ def _start_parts(table: Table, structure: RagStructure | None, key: Key) -> Tabl
     """Collect later parts for a RAG table, and for a header with a status column whose rated rows may all follow."""
     if structure is not None:
         return TableParts(table, find_heading(table), structure.fields["status"], key)
-    headers = (cell for row in table.rows[:3] if names_columns(row) for cell in row)
+    headers = (cell for row in table.rows[:3] if len(row) > 1 and names_columns(row) for cell in row)
     status = next((cell.column for cell in headers if column_role(cell.text) == "status"), None)
     return TableParts(table, find_heading(table), status, key) if status is not None else None
 
 
-def _continue(candidate: _Candidate, table: Table, between: Sequence[Block]) -> bool:
+def _continue(candidate: _Candidate, table: Table, between: Sequence[Block], key: Key) -> bool:
     """Append a table to the one before it if at most a group heading separates them and their columns agree."""
-    if candidate.parts is None or len(between) > 1 or not all(map(_is_heading, between)) or read_totals(table):
+    if candidate.boxes or len(between) > 1 or not all(map(_is_group_heading, between)):
         return False
-    if between and (_KEY_HEADING.match(between[0].text) or _CAPTION.match(between[0].text)):
+    candidate.parts = candidate.parts or _start_parts(candidate.table, candidate.structure, key)
+    if candidate.parts is None or read_totals(table):
         return False
     return candidate.parts.add(table, between[0] if between else None)
 
 
+def _is_group_heading(block: Block) -> bool:
+    return _is_heading(block) and not _KEY_HEADING.match(block.text) and not _CAPTION.match(block.text)
+
+
 def _is_stray(block: Block, headings: Sequence[Block]) -> bool:
     """Whether a block may interrupt a table: a page stamp, a footnote, or a heading repeated on a later page."""
-    if _STRAY.fullmatch(block.text) or _FOOTNOTE.match(block.label or block.text):
+    if block.text[-16:].removesuffix(")").lower().endswith(_CONTINUED_ENDINGS):
+        return True
+    if (block.word_count <= 3 and _STAMP.fullmatch(block.text)) or _FOOTNOTE.match(block.label or block.text):
         return True
     return bool(headings) and block.text == headings[0].text and block.first_page != headings[0].first_page
 

@@ -34,6 +34,8 @@ def read_totals(table: Table) -> list[Totals]:
     """The totals in a table whose first column, or whose header, lists the statuses."""
     if not 2 <= table.width <= MAX_COLUMNS or not 2 <= len(table.rows) <= MAX_ROWS:
         return []
+    if not any(_COUNT.fullmatch(cell.text) for cell in table.cells):
+        return []
     across: list[list[Cell | None]] = [[None] * table.width for _ in table.rows]
     for cell in table.cells:
         across[cell.row][cell.column] = cell
@@ -44,6 +46,8 @@ def read_totals(table: Table) -> list[Totals]:
 def _counted(lines: Sequence[Sequence[Cell | None]]) -> list[Totals]:
     """The counts in the lines below one that names statuses."""
     for top, labels in enumerate(lines[:2]):
+        if not any(_count(cell) is not None for line in lines[top + 1 : top + 2] for cell in line):
+            continue
         names = {place: name for place, cell in enumerate(labels) if (name := _status_name(cell)) is not None}
         if len(names) < 2 or len({*names.values()}) < len(names):
             continue
@@ -61,7 +65,7 @@ def _counted(lines: Sequence[Sequence[Cell | None]]) -> list[Totals]:
 
 def _status_name(cell: Cell | None) -> str | None:
     """The status or direction that a label of totals names."""
-    if cell is None or len(cell.text) > MAX_LABEL:
+    if cell is None or len(cell.text) > MAX_LABEL or (cell.text[:1].isdecimal() and not cell.drawings):
         return None
     reading = read_cell(cell)
     if reading is not None and (reading.source == "text" or (not cell.text and reading.status != "grey")):

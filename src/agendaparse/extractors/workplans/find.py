@@ -12,7 +12,7 @@ from itertools import islice
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.extractors.workplans.header import Header, find_header
+from agendaparse.extractors.workplans.header import Header, find_header, names_decision_taker
 from agendaparse.extractors.workplans.layouts import (
     dated_lines,
     form_rows,
@@ -143,7 +143,7 @@ class _Finder:
 
     def _is_decision_register(self, table: Table, heading: str) -> bool:
         """Whether the columns are those of a register of forthcoming decisions, whatever heading is above them."""
-        header = find_header(table) if table.width > 3 else None
+        header = find_header(table) if table.width > 3 and names_decision_taker(table) else None
         roles = set(header.roles.values()) if header else set()
         if not ({"title", "date", "decision_taker"} <= roles and roles & {"key", "exempt", "lead_officer", "kind"}):
             return False

@@ -9,7 +9,7 @@ from agendaparse.document import Cell, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.parse import is_person_name
-from agendaparse.grammar.tables.plan_columns import PlanRole, plan_role
+from agendaparse.grammar.tables.plan_columns import PlanRole, is_decision_taker_header, plan_role
 from agendaparse.grammar.tables.plan_dates import is_planned_date, is_planned_time, is_unscheduled
 from agendaparse.grammar.tables.status import has_words
 
@@ -78,6 +78,12 @@ def find_header(table: Table) -> Header | None:
             return None
         return _with_extra_columns(Header(number, table.width, roles, {cell.column: cell.text for cell in cells}))
     return None
+
+
+def names_decision_taker(table: Table) -> bool:
+    """Whether the first row with several texts has a header for who takes each decision."""
+    rows = ([cell.text for cell in row if cell.text] for row in table.rows[:HEADER_ROWS])
+    return any(map(is_decision_taker_header, next((texts for texts in rows if len(texts) > 1), ())))
 
 
 def is_dated_header(cells: Sequence[Cell]) -> bool:

@@ -195,7 +195,7 @@ def column_role(header: str) -> Role | None:
         return _SYNONYMS[bare]
     if is_only_period(bare or words):
         return "period"
-    for role, pattern in _KEYWORDS:
+    for role, pattern in _KEYWORDS if any(map(str.isalpha, words)) else ():
         if pattern.search(bare or words):
             return role
     if is_period(words) and len(words.split()) <= 12:

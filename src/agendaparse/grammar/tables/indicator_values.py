@@ -34,6 +34,8 @@ def split_status(text: str) -> tuple[str, StatusText | None]:
     if len(text) > MAX_LENGTH or not any(map(str.isdecimal, text)):
         return text, None
     text = text.strip(f" {_SYMBOLS}")
+    if not any(map(str.isalpha, text)):
+        return text, None
     match = _FIGURE_THEN_STATUS.fullmatch(text) or _STATUS_THEN_FIGURE.fullmatch(text)
     status = read_status(match["status"], leading=False) if match else None
     if match is None or status is None or status.status is None:

@@ -11,7 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.periods import quarter_of
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import contains_any, fold
 
 PlanRole = Literal["title", "date", "decision_taker", "lead_officer", "kind", "key", "exempt", "summary", "other"]
 """The role of a column of a register; "other" is a usual one that the model has no field for."""
@@ -70,6 +70,7 @@ _PATTERNS: tuple[tuple[PlanRole, str], ...] = (
 """Patterns of headers and labels by role; the first that matches decides."""
 
 _KEYWORDS = tuple((role, regex.compile(pattern)) for role, pattern in _PATTERNS)
+_DECISION_TAKER_WORDS = ("decision", "by", "who", "gwneuthurwr", "body", "committee", "cabinet", "meeting")
 _SPACES = regex.compile(r"[\s.:*?]+")
 _BRACKETS = regex.compile(r"\([^()]*\)")
 
@@ -139,6 +140,11 @@ def plan_role(header: str) -> PlanRole | None:
     bare = _SPACES.sub(" ", _BRACKETS.sub(" ", words)).strip(" -–/|") or words
     found = next((role for role, form in _KEYWORDS if form.search(bare)), None) if len(bare.split()) <= 12 else None
     return found or ("other" if column_role(bare) in ("ref", "group", "status") else None)
+
+
+def is_decision_taker_header(header: str) -> bool:
+    """Whether a header's role is "decision_taker". Most headers are ruled out without a pattern."""
+    return contains_any(header.lower(), _DECISION_TAKER_WORDS) and plan_role(header) == "decision_taker"
 
 
 def is_administrative(labels: Iterable[str]) -> bool:

@@ -25,7 +25,7 @@ COLOUR_WORDS: dict[str, Status] = {
 """Names of the colours, English and Welsh."""
 
 STATUSES: WordList[Status] = WordList("statuses", COLOUR_WORDS)
-"""Words that state a status beyond doubt: the colours, and those that a profile adds."""
+"""Words that state a status unambiguously: the colours, and those that a profile adds."""
 
 LETTERS: dict[str, Status] = {"r": "red", "a": "amber", "g": "green", "b": "blue"}
 """Their initials, which count only if the header or a fill agrees."""
@@ -124,7 +124,8 @@ _RISK_CHANGE = regex.compile(
     r"(?:risk )?(?:(?P<more>increas(?:e|ed|ing)|up(?:wards?)?|rising|higher)"
     r"|(?:decreas|reduc)(?:e|ed|ing)|down(?:wards?)?|falling|lower)(?: risk)?"
 )
-_MAX_LENGTH = 60
+_MAX_LENGTH = 60  # characters of a status or direction
+_FIRST_WORD = regex.compile(r"\p{L}+|\p{N}")
 _COLOUR = regex.compile(rf"(?<![\p{{L}}\p{{N}}])(?:{'|'.join(COLOUR_WORDS)})(?![\p{{L}}\p{{N}}])")
 _GRADE = "red|amber|green"
 _CHANGE = regex.compile(
@@ -137,23 +138,23 @@ _STATUS_LABEL = regex.compile(r"\b(?:B?RAG(?: [Ss]tatus| [Rr]ating)?|Status|Rati
 _ARROW_CHARACTERS = "".join(ARROWS)
 _TRIM = " .:;,-–—()[]*\"'“”"
 _RATED = "b?rag|status|rating|rated"
-_ASIDE = regex.compile(
+_LABEL_WORDS = regex.compile(
     rf"^(?:(?:current|overall|light|dark|action|project|progress|performance|statws|{_RATED})\b[ :-]*)+"
     rf"|\b(?:light|{_RATED})$"
 )
 _PARTS = regex.compile(r"[-/,;:()]|\band\b")
 _BREAK = regex.compile(r"\s*(?:[:;,.(/\[]|\s[-–—]|[-–—]\s|\bbut\b)\s*")
-_MAX_ALT_TEXT = 90  # most characters of an alternative text that describes a sign
-_SIGN = regex.compile(r"\b(?:(?P<good>tick|check ?mark|thumbs up|smiley?)|(?P<bad>cross|thumbs down|frown))\b")
-_WAYS: dict[str, Arrow] = {
+_MAX_ALT_TEXT = 90  # characters of an alternative text that describes an icon
+_ICON = regex.compile(r"\b(?:(?P<good>tick|check ?mark|thumbs up|smiley?)|(?P<bad>cross|thumbs down|frown))\b")
+_ARROW_WORDS: dict[str, Arrow] = {
     **dict.fromkeys(("up", "upward", "upwards", "rising"), "up"),
     **dict.fromkeys(("down", "downward", "downwards", "falling"), "down"),
     **dict.fromkeys(("right", "left", "sideways", "horizontal", "level"), "level"),
 }
-_POINTS = regex.compile(rf"\b(?:{'|'.join(_WAYS)})\b")
+_ARROW_WORD = regex.compile(rf"\b(?:{'|'.join(_ARROW_WORDS)})\b")
 _ANSWER = regex.compile(r"\s*(?:(?P<yes>yes|y|ydy)|no|n|nac ydy)\s*\.?", regex.IGNORECASE)
 _BRACKETS = regex.compile(r"\([^()]*\)|\?")
-_WORDY = regex.compile(r"\p{L}{2}")
+_TWO_LETTERS = regex.compile(r"\p{L}{2}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -185,13 +186,27 @@ def read_status(text: str, *, leading: bool = True) -> StatusText | None:
     Returns:
         The status, or None where the text states none.
     """
-    if not text:
-        return None
+    if not could_start_with_status(text):
+        return _trailing(text) if leading and ":" in text else None
     if len(text) <= _MAX_LENGTH:
         found = _with_previous(text) or _full_match(text)
         if found is not None:
             return found
     return (_leading(text) or _trailing(text)) if leading else None
+
+
+def could_start_with_status(text: str) -> bool:
+    """Whether a text's first word is the start of some status. This cheap test rules out nearly every other cell."""
+    word = _FIRST_WORD.search(text)
+    return word is not None and _could_start_status(word.group())
+
+
+@cached(maxsize=4096)
+def _could_start_status(word: str) -> bool:
+    word = fold(word)
+    if word in LETTERS or not _without_labels(word) or any(name.startswith(word) for name in STATUSES.meanings()):
+        return True
+    return _STATUS.fullmatch(word, partial=True) is not None
 
 
 def _with_previous(text: str) -> StatusText | None:
@@ -220,21 +235,28 @@ def _full_match(text: str) -> StatusText | None:
     words = fold(printed).strip(_TRIM)
     if len(words) == 1 and not (printed.isupper() or len(text.strip()) == 1):
         return None
-    found = _meaning(words)
-    said = [found] if found else [_meaning(part.strip(_TRIM)) for part in _PARTS.split(words) if _bare(part)]
-    meant = {one for one in said if one is not None and one[0] is not None} or {*said} - {None}
-    colours = {status for status, strength in meant if strength == "colour"}
-    if not meant or None in said or (len(meant) > 1 and not colours):
+    meaning = _meaning(words) or _combined_meaning(words)
+    return StatusText(meaning[0], printed, meaning[1]) if meaning else None
+
+
+def _combined_meaning(words: str) -> tuple[Status | None, Strength] | None:
+    """The meaning of several statuses in one cell. A colour outranks other words, and "Amber/Green" is amber."""
+    parts = [_meaning(part.strip(_TRIM)) for part in _PARTS.split(words) if _without_labels(part)]
+    meanings = {part for part in parts if part is not None}
+    if None in parts:
         return None
-    if len(colours) > 1:  # between two colours
-        return StatusText("amber", printed, "colour") if len(colours) == 2 and "amber" in colours else None
-    status, strength = next(one for one in meant if not colours or one[1] == "colour")
-    return StatusText(status, printed, strength)
+    colours = {status for status, strength in meanings if strength == "colour"}
+    if len(colours) > 1:
+        return ("amber", "colour") if len(colours) == 2 and "amber" in colours else None
+    if colours:
+        return colours.pop(), "colour"
+    graded = {meaning for meaning in meanings if meaning[0] is not None} or meanings
+    return graded.pop() if len(graded) == 1 else None
 
 
 def _meaning(words: str) -> tuple[Status | None, Strength] | None:
     """The status that some words name, and the kind of wording."""
-    for said in dict.fromkeys((words, _bare(words), words.replace("-", " "))):  # "on-track"
+    for said in dict.fromkeys((words, _without_labels(words), words.replace("-", " "))):  # "on-track"
         if (status := STATUSES.meanings().get(said)) is not None:
             return status, "colour" if said in COLOUR_WORDS else "word"
         if said in LETTERS:
@@ -244,9 +266,9 @@ def _meaning(words: str) -> tuple[Status | None, Strength] | None:
     return None
 
 
-def _bare(words: str) -> str:
+def _without_labels(words: str) -> str:
     """Remove words such as "status" and "rating"."""
-    return _ASIDE.sub("", words.strip(_TRIM)).strip(_TRIM)
+    return _LABEL_WORDS.sub("", words.strip(_TRIM)).strip(_TRIM)
 
 
 def _leading(text: str) -> StatusText | None:
@@ -284,6 +306,8 @@ def read_direction(text: str, *, of_risk: bool = False) -> Direction | None:
         text: The cell's text.
         of_risk: Whether it describes a risk, which gets worse by increasing.
     """
+    if not has_words(text):
+        return None
     if of_risk and (change := _RISK_CHANGE.fullmatch(fold(text.strip(_TRIM + _ARROW_CHARACTERS)))) is not None:
         return "worsening" if change["more"] else "improving"
     found = _DIRECTION.fullmatch(fold(text.strip(_TRIM + _ARROW_CHARACTERS))) if 0 < len(text) <= _MAX_LENGTH else None
@@ -299,7 +323,7 @@ def read_arrow(text: str, font: str = "") -> Arrow | None:
     """
     signs: set[Arrow] = set() if text.isascii() else {ARROWS[c] for c in text if c in ARROWS and c != "="}
     if text.lower() in ("up", "down"):
-        return _WAYS[text.lower()]
+        return _ARROW_WORDS[text.lower()]
     if not signs and text.strip() in ("=", "==", "<>", "<->"):
         return "level"
     if {"up", "down"} <= signs:
@@ -323,7 +347,7 @@ def status_described(text: str) -> Status | None:
     found = read_status(text, leading=False)
     if found is not None and found.strength == "word":
         return found.status
-    match = _SIGN.search(words)
+    match = _ICON.search(words)
     return None if match is None else "green" if match["good"] else "red"
 
 
@@ -332,10 +356,10 @@ def arrow_described(text: str) -> Arrow | None:
     words = fold(text)
     if len(text) > _MAX_ALT_TEXT or "arrow" not in words:
         return None
-    said = {_WAYS[word] for word in _POINTS.findall(words)}
+    said = {_ARROW_WORDS[word] for word in _ARROW_WORD.findall(words)}
     return said.pop() if len(said) == 1 else None
 
 
 def has_words(text: str) -> bool:
     """Whether a text holds a word of more than one letter."""
-    return _WORDY.search(text) is not None
+    return _TWO_LETTERS.search(text) is not None

@@ -21,6 +21,8 @@ _SYMBOL = rf"{regex.escape(_SYMBOL_CHARACTERS)}\uf021-\uf0ff"
 _HAS_SYMBOL = regex.compile(rf"[{_SYMBOL}]")
 _SYMBOL_ENTRY = regex.compile(rf"([{_SYMBOL}])\ufe0f?\)?\s*[-–—=:]*\s*(\p{{L}}[^{_SYMBOL};|]*)")
 _COLOUR = rf"\b(?:{'|'.join(COLOUR_WORDS)}|purple)\b"
+_KEY_COLOURS = frozenset({*COLOUR_WORDS, "purple"})
+_PUNCTUATION = str.maketrans(dict.fromkeys("-–—=:;,.|/()[]'\"‘“", " "))
 _MEANS = r"(?: (?:circle|star|triangle|square|dot|tick))? ?(?:[-–—=:]|means|indicates|denotes|shows) ?"
 _COLOUR_ENTRY = regex.compile(rf"({_COLOUR}){_MEANS}(.+?)(?=[;|]|\.\s|{_COLOUR}{_MEANS}|$)", regex.IGNORECASE)
 _LETTER_ENTRY = regex.compile(r"(?<![\w/])([A-Z\d]) ?= ?(\p{L}[^=;|]*?)(?=[;|]|\.\s|\b[A-Z\d] ?=|$)")
@@ -67,8 +69,12 @@ def symbol_entries(text: str) -> list[tuple[str, str]]:
 
 def colour_entries(text: str) -> Iterator[tuple[str, str]]:
     """Each colour that a line defines, in lower case, with its definition: "Blue = complete; Amber = delayed"."""
-    for colour, words in _COLOUR_ENTRY.findall(text):
+    for colour, words in _COLOUR_ENTRY.findall(text) if _names_colour(text) else ():
         yield fold(colour), words.strip(" ,.")
+
+
+def _names_colour(text: str) -> bool:
+    return not _KEY_COLOURS.isdisjoint(text.lower().translate(_PUNCTUATION).split())
 
 
 def letter_entries(text: str) -> list[tuple[str, str]]:

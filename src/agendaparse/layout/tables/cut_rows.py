@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block, Cell, Table
+from agendaparse.grammar.sentences import is_finished
 from agendaparse.layout.tables.header_rows import count_header_rows
 from agendaparse.layout.tables.stitch import continues_paragraph, join_blocks, moved
 
@@ -16,7 +16,6 @@ MOSTLY_EMPTY = 0.6  # share of the usual columns that are empty in a row that is
 MIN_EMPTY = 3  # usual columns in such a row
 MANY_COLUMNS = 4  # usual columns; with this many, a row that lacks only one is complete
 SENTENCE_WORDS = 5  # a shorter cell, such as a name, needs no full stop
-_SENTENCE_END = re.compile(r"[.!?][\"'”’)\]]*$")
 
 
 def join_cut_rows(table: Table) -> Table:
@@ -107,4 +106,4 @@ class _RowContent:
 
 def _continues(above: str, below: str) -> bool:
     """Whether `below` starts in lower case, or `above` is a sentence without its full stop."""
-    return below[:1].islower() or (len(above.split()) >= SENTENCE_WORDS and not _SENTENCE_END.search(above))
+    return below[:1].islower() or (len(above.split()) >= SENTENCE_WORDS and not is_finished(above))
