@@ -112,13 +112,13 @@ def test_meeting_dates(text: str, is_date: bool) -> None:
 
 
 def test_marks() -> None:
-    assert read_key("Non Key", mark=True) is False
-    assert read_key("Key decision", mark=True) is True
-    assert read_key("Keyworker housing", mark=True) is None
+    assert read_key("Non Key", flag=True) is False
+    assert read_key("Key decision", flag=True) is True
+    assert read_key("Keyworker housing", flag=True) is None
     assert read_key("No") is False
     assert read_key("Yes - spend over £500k") is True
-    assert read_access("Open", mark=True) == (True, False)
-    assert read_access("Part exempt 3", mark=True) == (True, None)
-    assert read_access("Exempt Paragraph 3", mark=True) == (True, True)
-    assert read_access("Open spaces strategy", mark=True)[0] is False
+    assert read_access("Open", flag=True) == (True, False)
+    assert read_access("Part exempt 3", flag=True) == (True, None)
+    assert read_access("Exempt Paragraph 3", flag=True) == (True, True)
+    assert read_access("Open spaces strategy", flag=True)[0] is False
     assert read_access("Yes") == (True, True)

@@ -22,7 +22,7 @@ def check_rag_tables(pack: AgendaPack, ctx: Context) -> None:
         wrong = mismatches(table)
         if wrong:
             details = "; ".join(f"{name}: {printed} printed, {counted} counted" for name, printed, counted in wrong)
-            message = f"The printed totals of {table.title or 'a table'!r} differ from its rows: {details}"
+            message = f"The printed totals of {table.title or 'a table'!r} differ from its rows: {details}."
             ctx.diagnostics.append(Diagnostic(code="rag-summary-mismatch", message=message, where=table.where))
 
 

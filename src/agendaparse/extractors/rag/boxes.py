@@ -92,7 +92,7 @@ def _rating(row: Sequence[Cell]) -> Cell | None:
     """The only cell of a row that names a status, beside a title."""
     if not row or " " not in row[0].text:
         return None
-    rated = [cell for cell in row if read_named(cell, alone=True) is not None and not _LABELLED.match(cell.text)]
+    rated = [cell for cell in row if read_named(cell, standalone=True) is not None and not _LABELLED.match(cell.text)]
     return rated[0] if len(rated) == 1 and row[0] is not rated[0] else None
 
 

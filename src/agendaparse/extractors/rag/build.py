@@ -79,7 +79,7 @@ class _RowBuilder:
             return None  # a blank row that kept the fill of the one above
         printed_ref = values.get("ref")
         if ref != (printed_ref and printed_ref.rstrip(".")):
-            message = f"{printed_ref or 'a missing reference'!r} must be {ref!r} by the sequence"
+            message = f"The reference {printed_ref or ''!r} was changed to {ref!r} to fit the sequence."
             self._ctx.add_diagnostic("ref-repaired", message, row.cells.get(self._fields.get("ref", -1)) or row.own)
         target, tolerance = self._target(row, self._fields.get("target"))
         previous = self._past_status(row, self._fields.get("previous_status"), self._fields.get("previous"))
@@ -118,14 +118,14 @@ class _RowBuilder:
             column, reading = found
             message = f"{name}: the status {reading.raw!r} is printed in the column {self._names[column]!r}"
             self._ctx.add_diagnostic(
-                "status-from-wrong-column", f"{message}, and the status column is empty", row.cells[column]
+                "status-from-wrong-column", f"{message}, and the status column is empty.", row.cells[column]
             )
             if not split_status(row.text(column))[1]:
                 values |= {role: reading.rest or None for role, index in self._fields.items() if index == column}
         elif reading is not None and reading.status is None:
             reading = self._with_tint(reading, row)
         elif reading is not None and reading.conflicts:
-            message = f"{name}: the words say {reading.raw!r}, {', '.join(reading.conflicts)}"
+            message = f"{name}: the status is {reading.raw or reading.status!r}, but {' and '.join(reading.conflicts)}."
             self._ctx.add_diagnostic("status-conflict", message, row.cells[self._fields["status"]])
         return reading
 
@@ -149,7 +149,7 @@ class _RowBuilder:
             (column, reading)
             for column, cell in row.cells.items()
             if column not in skipped
-            and (reading := read_cell(cell, alone=True)) is not None
+            and (reading := read_cell(cell, standalone=True)) is not None
             and reading.named
             and reading.status in GRADES
         ]
@@ -187,8 +187,10 @@ class _RowBuilder:
         if self._coloured_arrows and "the words" not in found and (coloured := _direction_by_colour(cell)):
             return coloured
         if len({*found.values()}) > 1:
-            sources = ", ".join(f"{source} {direction!r}" for source, direction in found.items())
-            self._ctx.add_diagnostic("direction-conflict", f"{name}: the direction of travel is, by {sources}", cell)
+            sources = ", ".join(f"{direction} by {source}" for source, direction in found.items())
+            self._ctx.add_diagnostic(
+                "direction-conflict", f"{name}: the directions of travel conflict: {sources}.", cell
+            )
         return next(iter(found.values()), None)
 
     def _arrow_colours_show_direction(self) -> bool:

@@ -43,27 +43,28 @@ class TableParts:
             group: A heading printed between the two. Only a part without a header continues after one.
         """
         heading = find_heading(table)
-        repeated = bool(_names(heading)) and _names(heading) == _names(self._heading)
-        if repeated or any(map(names_columns, table.rows[: heading.rows])):
-            if group is not None or not repeated:
-                return False
-            columns = self._columns_by_header(heading)
-            titles = [text for text in heading.across if CONTINUED.sub("", text) not in self._heading.across[:1]]
-            skipped = heading.rows
-        else:
-            columns, titles, skipped = self._columns_by_position(table), [group.text] if group else [], 0
-            if columns and not self._has_our_rows(table, heading, columns):
-                return False
-        if not columns:
+        if _names(heading) and _names(heading) == _names(self._heading):
+            if group is None:
+                titles = [text for text in heading.across if CONTINUED.sub("", text) not in self._heading.across[:1]]
+                self._add_part(table, self._columns_by_header(heading), titles, skipped=heading.rows)
+            return group is None
+        if any(map(names_columns, table.rows[: heading.rows])):
             return False
-        for title in titles:
-            block = Block(text=title, bold=True)
+        columns = self._columns_by_position(table)
+        if not columns or not self._has_our_rows(table, heading, columns):
+            return False
+        self._add_part(table, columns, [group.text] if group else [], skipped=0)
+        return True
+
+    def _add_part(self, table: Table, columns: Sequence[int], groups: Sequence[str], *, skipped: int) -> None:
+        """Append a heading row for each of `groups`, then the table without its first `skipped` rows."""
+        for group in groups:
+            block = Block(text=group, bold=True)
             self._cells.append(Cell(self._height, 0, [block], colspan=self.parts[0].width, page=table.pages[0]))
             self._height += 1
         self._append([cell for cell in table.cells if cell.row >= skipped], self._height - skipped, columns)
         self._height += len(table.rows) - skipped
         self.parts.append(table)
-        return True
 
     def _has_our_rows(self, table: Table, heading: Heading, columns: Sequence[int]) -> bool:
         """Whether a part has statuses where ours are, from its first row, or is text that overflowed onto a page."""

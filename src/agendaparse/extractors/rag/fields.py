@@ -108,26 +108,31 @@ def _holds_references(column: Column) -> bool:
 
 def _figure_fields(columns: Sequence[Column], status: Column) -> Fields:
     """The actual, previous, target and tolerance columns, for the period of the status."""
-    fields: Fields = {}
+    actual, previous = _result_columns(columns, status)
+    chosen: dict[Role, Column | None] = {"actual": actual, "previous": previous}
+    period = (actual.period if actual else None) or status.period
+    for role in ("target", "tolerance"):
+        candidates = (c for c in columns if c.role == role and c.texts)
+        chosen[role] = min(candidates, key=lambda c: _target_rank(c, period and period.key), default=None)
+    return {role: column.index for role, column in chosen.items() if column is not None}
+
+
+def _result_columns(columns: Sequence[Column], status: Column) -> tuple[Column | None, Column | None]:
+    """The column with the result that the status rates, and that with the result before it."""
     results = [c for c in columns if c.role == "actual"]
     fullest = max((c.figures for c in results), default=0)
     results = [c for c in results if c.figures >= WITH_DATA * fullest or c is status]
-    earlier = [c for c in columns if c.role == "previous" and c.texts]
-    previous = min(earlier, key=lambda c: c.is_year_ago, default=None)
-    period = status.period
-    if current := [c for c in results if not c.is_earlier]:
-        actual, before = latest(results)
-        rated = [status] if status in current else [c for c in current if _same_period(c, status)]
-        if rated and actual not in rated:
-            actual, before = rated[0], latest([c for c in results if c.index <= rated[0].index])[1]
-        fields["actual"], period = actual.index, actual.period or period
-        previous = previous if previous and not (previous.period or previous.is_year_ago) else before or previous
-    if previous := previous or next((c for c in results if c.is_earlier), None):
-        fields["previous"] = previous.index
-    for role in ("target", "tolerance"):
-        if candidates := [c for c in columns if c.role == role and c.texts]:
-            fields[role] = min(candidates, key=lambda c: _target_rank(c, period and period.key)).index
-    return fields
+    headed = min((c for c in columns if c.role == "previous" and c.texts), key=lambda c: c.is_year_ago, default=None)
+    earlier = next((c for c in results if c.is_earlier), None)
+    current = [c for c in results if not c.is_earlier]
+    if not current:
+        return None, headed or earlier
+    actual, before = latest(results)
+    rated = [status] if status in current else [c for c in current if _same_period(c, status)]
+    if rated and actual not in rated:
+        actual, before = rated[0], latest([c for c in results if c.index <= rated[0].index])[1]
+    is_previous_period = headed is not None and not (headed.period or headed.is_year_ago)
+    return actual, headed if is_previous_period else before or headed or earlier
 
 
 def _same_period(one: Column, other: Column) -> bool:

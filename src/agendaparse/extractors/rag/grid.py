@@ -102,12 +102,17 @@ def read_body(table: Table, heading: Heading) -> tuple[Heading, list[Row]]:
             rows.append(Row(dict(cells), own, group))
     if any(table.width in row.cells for row in rows):
         heading = heading._replace(columns=(*heading.columns, COMMENTARY))
-    if heading.across and rows and rows[0].group is None and any(row.group for row in rows):
-        for row in takewhile(lambda row: row.group is None, rows):  # the first group heading is above the header
-            row.group = heading.across[-1]
-        heading = heading._replace(across=heading.across[:-1])
     _remove_banding(rows)
-    return heading, rows
+    return _take_first_group(heading, rows), rows
+
+
+def _take_first_group(heading: Heading, rows: Sequence[Row]) -> Heading:
+    """If only the first rows have no group, theirs is printed above the header. Return the header without it."""
+    if not heading.across or not any(row.group for row in rows) or rows[0].group is not None:
+        return heading
+    for row in takewhile(lambda row: row.group is None, rows):
+        row.group = heading.across[-1]
+    return heading._replace(across=heading.across[:-1])
 
 
 def _repeats_header(cells: dict[int, Cell], heading: Heading) -> bool:
@@ -119,25 +124,27 @@ def _repeats_header(cells: dict[int, Cell], heading: Heading) -> bool:
 
 def _comment(row: Sequence[Cell], width: int) -> Cell | None:
     """The cell of a row that is commentary on the row above: a wide cell with a label or with sentences."""
-    full = [cell for cell in row if cell.text]
-    if not full or len(full) > 2 or 2 * full[-1].colspan <= width or width < 3:
+    filled = [cell for cell in row if cell.text]
+    if not filled or len(filled) > 2 or 2 * filled[-1].colspan <= width or width < 3:
         return None
-    if _COMMENT_LABEL.match(full[0].text):
-        return full[-1]
-    text = full[0].text
-    is_prose = len(text.split()) >= MIN_COMMENT_WORDS and not full[0].bold and (text[-1] == "." or not heads_group(row))
-    return full[0] if len(full) == 1 and is_prose and (full[0].fill is None or not heads_group(row)) else None
+    if _COMMENT_LABEL.match(filled[0].text):
+        return filled[-1]
+    text = filled[0].text
+    is_prose = (
+        len(text.split()) >= MIN_COMMENT_WORDS and not filled[0].bold and (text[-1] == "." or not heads_group(row))
+    )
+    return filled[0] if len(filled) == 1 and is_prose and (filled[0].fill is None or not heads_group(row)) else None
 
 
 def _is_group_heading(row: Sequence[Cell]) -> bool:
     """Whether a row heads the rows below: one text that spans the table, is bold, or is in a shaded band."""
-    full = [cell for cell in row if cell.text]
-    if len(full) != 1:
+    filled = [cell for cell in row if cell.text]
+    if len(filled) != 1:
         return False
-    others = [cell for cell in row if cell is not full[0]]
-    if any(cell.drawings or (fill_status(cell) and cell.fill != full[0].fill) for cell in others):
+    others = [cell for cell in row if cell is not filled[0]]
+    if any(cell.drawings or (fill_status(cell) and cell.fill != filled[0].fill) for cell in others):
         return False  # a bold title beside a blank coloured cell is a rated row
-    banded = len(row) > 2 and full[0].fill is not None and all(cell.fill == full[0].fill for cell in row)
+    banded = len(row) > 2 and filled[0].fill is not None and all(cell.fill == filled[0].fill for cell in row)
     return heads_group(row) or banded
 
 

@@ -61,7 +61,7 @@ def status_columns(columns: Sequence[Column], rows: Sequence[Row]) -> list[Colum
 
 
 def _is_headed_rating(column: Column, rows: int) -> bool:
-    """Whether a column headed as a status grades its rows, or at least tells complete ones from others."""
+    """Whether a column headed as a status grades its rows, or at least distinguishes complete ones from others."""
     share = HEADED_RAG if _RAG.search(column.header) else HEADED
     if len(column.readings) < share * rows:
         return False

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
 
-_FORM = regex.compile(r"(?P<head>(?:\p{L}[\p{L} ./_-]*?)?[ .:/_-]*(?:\d+\.)*)(?P<last>\d+)\.?")
+_PREFIX_AND_NUMBER = regex.compile(r"(?P<prefix>(?:\p{L}[\p{L} ./_-]*?)?[ .:/_-]*(?:\d+\.)*)(?P<number>\d+)\.?")
 _NUMBERED = regex.compile(
     r"""(?:
           (?P<ref>\p{Lu}{1,6}(?:[ /-]\p{Lu}{1,4})?[ ._/-]?\d+(?:[._/-]\d+)*\p{L}?)[.:]?     # KPI 4, CS-01a
@@ -23,7 +24,12 @@ _NUMBERED = regex.compile(
 )
 NUMBERED_SHARE = 0.7  # of the titles must begin with a reference; one alone may be a name such as "A20 junction"
 _STAMP = regex.compile(r"\b(?:page|agenda item|tudalen)\s*\d+[a-z]?\b", regex.IGNORECASE)
-_FIGURES = regex.compile(r"\d+")
+_DIGITS = regex.compile(r"\d+")
+
+
+class _Ref(NamedTuple):
+    prefix: str
+    number: int
 
 
 def split_refs(rows: Sequence[tuple[str, str | None]]) -> list[tuple[str | None, str]]:
@@ -55,21 +61,31 @@ def repair_refs(rows: Sequence[tuple[str, str | None]]) -> list[str | None]:
         rows: The printed reference and the group of each row.
     """
     texts = [" ".join(_STAMP.sub(" ", text).split()) for text, _ in rows]
-    forms = [_FORM.fullmatch(text) for text in texts]
-    shapes = [_FIGURES.sub("#", form["head"]).casefold() if form else None for form in forms]
-    usual = max(filter(None, shapes), key=shapes.count, default=None)
-    numbers = [
-        (form["head"], last) if form and shape == usual and (last := parse_int(form["last"])) is not None else None
-        for form, shape in zip(forms, shapes, strict=True)
+    parsed = _in_usual_format(texts)
+    refs: list[str | None] = [text.rstrip(".") or None for text in texts]
+    for index, text in enumerate(texts):
+        neighbours = (n for n in (index - 1, index + 1) if 0 <= n < len(rows) and rows[n][1] == rows[index][1])
+        expected = [_Ref(ref.prefix, ref.number + index - n) for n in neighbours if (ref := parsed[n]) is not None]
+        if parsed[index] is None and (repaired := _only_possibility(text, expected)) is not None:
+            parsed[index], refs[index] = repaired, f"{repaired.prefix}{repaired.number}"
+    return refs
+
+
+def _in_usual_format(texts: Sequence[str]) -> list[_Ref | None]:
+    """Parse the references that have the commonest format, such as "KPI #.#"; None for the others."""
+    matches = [_PREFIX_AND_NUMBER.fullmatch(text) for text in texts]
+    formats = [_DIGITS.sub("#", match["prefix"]).casefold() if match else None for match in matches]
+    usual = max(filter(None, formats), key=formats.count, default=None)
+    return [
+        _Ref(match["prefix"], number)
+        if match and one == usual and (number := parse_int(match["number"])) is not None
+        else None
+        for match, one in zip(matches, formats, strict=True)
     ]
-    found: list[str | None] = [text.rstrip(".") or None for text in texts]
-    for i, text in enumerate(texts):
-        near = [(i - j, numbers[j]) for j in (i - 1, i + 1) if 0 <= j < len(rows) and rows[j][1] == rows[i][1]]
-        turns = [(number[0], number[1] + step) for step, number in near if number is not None]
-        said = _FIGURES.findall(text)[-1:]
-        fitting = {(head, turn) for head, turn in turns if turn > 0 and said in ([], [str(turn)])}
-        sure = len(fitting) == 1 and (text or len(turns) == 2)  # a missing one needs both neighbours
-        if numbers[i] is None and usual is not None and sure:
-            numbers[i] = (head, turn) = fitting.pop()
-            found[i] = f"{head}{turn}"
-    return found
+
+
+def _only_possibility(text: str, expected: Sequence[_Ref]) -> _Ref | None:
+    """The one reference expected by the neighbours that agrees with the text. A missing one needs both neighbours."""
+    last_number = _DIGITS.findall(text)[-1:]
+    fitting = {ref for ref in expected if ref.number > 0 and last_number in ([], [str(ref.number)])}
+    return fitting.pop() if len(fitting) == 1 and (text or len(expected) == 2) else None

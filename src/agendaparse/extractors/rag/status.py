@@ -69,7 +69,7 @@ class Reading:
     previous: Status | None = None
 
 
-def read_cell(cell: Cell | None, key: Key = NO_KEY, *, alone: bool = False, header: str = "") -> Reading | None:
+def read_cell(cell: Cell | None, key: Key = NO_KEY, *, standalone: bool = False, header: str = "") -> Reading | None:
     """Read the status of a cell; None if it shows none.
 
     Words take precedence over symbols, symbols over the fill, and the fill over the text colour. The exception is a
@@ -78,12 +78,12 @@ def read_cell(cell: Cell | None, key: Key = NO_KEY, *, alone: bool = False, head
     Args:
         cell: The cell.
         key: The report's key.
-        alone: Accept only a status with nothing after it on its line.
+        standalone: Accept only a status with nothing after it on its line.
         header: The column's header. "On target?" is answered with yes or no.
     """
     if cell is None:
         return None
-    word = _keyed_words(cell, key, header) or _status_words(cell, alone=alone)
+    word = _keyed_words(cell, key, header) or _status_words(cell, standalone=standalone)
     colour = (key.colours.get(fill_name(cell) or "") if key.colours else None) or fill_status(cell) or ink_status(cell)
     icon = _icon_status(cell, key, colour)
     if word or icon or colour:
@@ -101,7 +101,7 @@ def _combine(word: StatusText | None, icon: Status | None, colour: Status | None
     source: StatusSource = next((name for name, status in sources.items() if status), "text")
     status = sources[source]
     conflicts = tuple(
-        f"the {name} {other}"
+        f"the {name} is {other}"
         for name, other in sources.items()
         if {status, other} <= GRADES and status != other  # a completed action may be green
     )
@@ -109,10 +109,10 @@ def _combine(word: StatusText | None, icon: Status | None, colour: Status | None
     return Reading(status, raw, source, conflicts, rest, named, word.previous if word else None)
 
 
-def read_named(cell: Cell, *, alone: bool = False) -> Reading | None:
+def read_named(cell: Cell, *, standalone: bool = False) -> Reading | None:
     """Read a cell's status only if whole words state it."""
-    word = _status_words(cell, alone=alone)
-    return read_cell(cell, alone=alone) if word is not None and word.strength != "letter" else None
+    word = _status_words(cell, standalone=standalone)
+    return read_cell(cell, standalone=standalone) if word is not None and word.strength != "letter" else None
 
 
 def _keyed_words(cell: Cell, key: Key, header: str) -> StatusText | None:
@@ -126,11 +126,11 @@ def _keyed_words(cell: Cell, key: Key, header: str) -> StatusText | None:
     return StatusText(status, cell.text, "letter" if len(cell.text) == 1 else "word")
 
 
-def _status_words(cell: Cell, *, alone: bool) -> StatusText | None:
+def _status_words(cell: Cell, *, standalone: bool) -> StatusText | None:
     text = cell.text
     if not text or (len(text) <= 2 and symbol_in(cell)):
         return None
-    word = read_status(text, leading=not alone) or split_status(text)[1]
+    word = read_status(text, leading=not standalone) or split_status(text)[1]
     return word or (_on_first_line(cell) if could_start_with_status(text) else None)
 
 

@@ -48,15 +48,17 @@ def _counted(lines: Sequence[Sequence[Cell | None]]) -> list[Totals]:
     for top, labels in enumerate(lines[:2]):
         if not any(_count(cell) is not None for line in lines[top + 1 : top + 2] for cell in line):
             continue
-        names = {place: name for place, cell in enumerate(labels) if (name := _status_name(cell)) is not None}
+        names = {position: name for position, cell in enumerate(labels) if (name := _status_name(cell)) is not None}
         if len(names) < 2 or len({*names.values()}) < len(names):
             continue
         found: list[Totals] = []
         for line in lines[top + 1 :]:
-            counts = {name: number for place, name in names.items() if (number := _count(line[place])) is not None}
+            counts = {
+                name: number for position, name in names.items() if (number := _count(line[position])) is not None
+            }
             if len(counts) < len(names):
                 break
-            if any((cell := line[place]) is not None and cell.text for place in names):
+            if any((cell := line[position]) is not None and cell.text for position in names):
                 label = line[0].text if line[0] is not None and 0 not in names else ""
                 found.append(Totals(label or None, counts))
         return found

@@ -66,7 +66,7 @@ def _with_years(
     dates = infer_dates(list(dict.fromkeys(entry.date_raw for entry in register if entry.date_raw)), titles, written)
     if dates:
         raw, date = next(iter(dates.items()))
-        message = f"The work programme prints dates without a year; {raw!r} was read as {date.isoformat()}"
+        message = f"The work programme prints dates without a year; {raw!r} was read as {date.isoformat()}."
         ctx.add_diagnostic("plan-year-inferred", message, plan.heading or plan.sources[:1])
     return [entry.model_copy(update={"date": dates.get(entry.date_raw or "", entry.date)}) for entry in register]
 

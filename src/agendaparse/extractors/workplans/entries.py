@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 
-from agendaparse.document import Block, Cell
-from agendaparse.document.blocks import is_bullet
+from agendaparse.document import Cell
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.workplans.rows import PlanRow, cell_parts
 from agendaparse.grammar.dates import find_dates
@@ -27,9 +25,9 @@ def entries_by_date(rows: Sequence[PlanRow], register: Sequence[RegisterEntry], 
         register: The entry of each row.
         ctx: Cites evidence.
     """
-    days: dict[object, list[int]] = {}
+    by_date: dict[object, list[int]] = {}
     for number, entry in enumerate(register):
-        days.setdefault(entry.date or entry.date_raw, []).append(number)
+        by_date.setdefault(entry.date or entry.date_raw, []).append(number)
     return [
         WorkPlanEntry(
             date=register[numbers[0]].date,
@@ -37,39 +35,40 @@ def entries_by_date(rows: Sequence[PlanRow], register: Sequence[RegisterEntry], 
             items=tuple(register[number].title for number in numbers if register[number].title),
             where=ctx.where(cell for number in numbers for cell in rows[number].cells.values()),
         )
-        for numbers in days.values()
+        for numbers in by_date.values()
     ]
 
 
 def register_entry(row: PlanRow, ctx: Context) -> RegisterEntry:
     """The register entry of a row."""
-    title, summary, marks = split_title(row.cells.get("title"), row.header)
-    key = read_key(row.text("key")) if "key" in row.cells else None
-    exempt = read_access(row.text("exempt"))[1] if "exempt" in row.cells else None
-    for mark in marks:
-        key = read_key(mark, mark=True) if key is None else key
-        said, private = read_access(mark, mark=True)
-        exempt = private if said and exempt is None else exempt
-    date, taker = row.date, row.text("decision_taker")
-    both = date if "decision_taker" not in row.cells else taker if "date" not in row.cells else ""
-    if len(days := find_dates(both)) == 1:  # "Decision maker and date"
-        (day,) = days
-        rest = f"{both[: day.start]} {both[day.end :]}".strip(" ,;:/–-")
-        if both == taker or is_committee(rest):
-            date, taker = both[day.start : day.end], rest
+    title, summary, flags = split_title(row.cells.get("title"), row.header)
+    date, decision_taker = _date_and_decision_taker(row)
+    key = [read_key(row.text("key")), *(read_key(text, flag=True) for text in flags)]
+    exempt = [read_access(row.text("exempt"))[1], *(read_access(text, flag=True)[1] for text in flags)]
     return RegisterEntry(
         title=title,
         date=printed_date(date),
         date_raw=date or None,
-        decision_taker=taker or None,
+        decision_taker=decision_taker or None,
         lead_officer=row.text("lead_officer") or None,
         kind=row.text("kind") or None,
-        key_decision=key,
-        exempt=exempt,
+        key_decision=next((value for value in key if value is not None), None),
+        exempt=next((value for value in exempt if value is not None), None),
         summary=row.text("summary") or summary or None,
         cells=row.named,
         where=ctx.where(row.cells.values()),
     )
+
+
+def _date_and_decision_taker(row: PlanRow) -> tuple[str, str]:
+    """The texts of the two, which one column may hold together: "Cabinet, 3 May 2031"."""
+    date, taker = row.date, row.text("decision_taker")
+    both = date if "decision_taker" not in row.cells else taker if "date" not in row.cells else ""
+    if len(found := find_dates(both)) != 1:
+        return date, taker
+    start, end = found[0].start, found[0].end
+    rest = f"{both[:start]} {both[end:]}".strip(" ,;:/–-")
+    return (both[start:end], rest) if both == taker or is_committee(rest) else (date, taker)
 
 
 def split_title(cell: Cell | None, header: str = "") -> tuple[str, str, list[str]]:
@@ -78,24 +77,24 @@ def split_title(cell: Cell | None, header: str = "") -> tuple[str, str, list[str
     The title is the bold text at the start. Without bold text it is the first paragraph if the header also names a
     summary, and otherwise the whole cell.
     """
-    promised = any(word in fold(header) for word in SUMMARY_WORDS)
-    if cell is not None and len(cell.blocks) == 1 and promised:
-        cell = replace(cell, blocks=[block for part in cell_parts(cell) for block in part.blocks])
-    blocks = [block for block in cell.blocks if block.text or block.label] if cell is not None else []
-    texts = list(map(_whole, blocks))
-    marks: list[str] = []
-    while len(texts) > 1:
-        lines = 2 if len(texts) > 2 and len(texts[-1]) < 3 else 1  # "3", the ground of "Part exempt"
-        mark = " ".join(texts[-lines:])
-        if read_key(mark, mark=True) is None and not read_access(mark, mark=True)[0]:
-            break
-        marks.insert(0, mark)
-        del texts[-lines:]
+    has_summary = any(word in fold(header) for word in SUMMARY_WORDS)
+    blocks = cell.blocks if cell is not None else []
+    if cell is not None and len(blocks) == 1 and has_summary:
+        blocks = [block for part in cell_parts(cell) for block in part.blocks]
+    blocks = [block for block in blocks if block.text or block.label]
+    texts, flags = _split_flags([block.full_text for block in blocks])
     bold = next((number for number, block in enumerate(blocks[: len(texts)]) if not block.bold), 0)
-    if not bold:
-        bold = 1 if promised else len(texts)
-    return " ".join(texts[:bold]), " ".join(texts[bold:]), marks
+    end = bold or (1 if has_summary else len(texts))
+    return " ".join(texts[:end]), " ".join(texts[end:]), flags
 
 
-def _whole(block: Block) -> str:
-    return f"{block.label} {block.text}".strip() if block.label and not is_bullet(block.label) else block.text
+def _split_flags(texts: list[str]) -> tuple[list[str], list[str]]:
+    """Separate the paragraphs at the end of a cell that only say whether a decision is key or exempt."""
+    flags: list[str] = []
+    while len(texts) > 1:
+        count = 2 if len(texts) > 2 and len(texts[-1]) < 3 else 1  # "3", the ground of "Part exempt"
+        text = " ".join(texts[-count:])
+        if read_key(text, flag=True) is None and not read_access(text, flag=True)[0]:
+            break
+        texts, flags = texts[:-count], [text, *flags]
+    return texts, flags

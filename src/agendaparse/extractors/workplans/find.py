@@ -17,9 +17,9 @@ from agendaparse.extractors.workplans.layouts import (
     dated_lines,
     form_rows,
     labelled_rows,
-    marked_rows,
     rows_under_columns,
     rows_under_headings,
+    ticked_rows,
 )
 from agendaparse.extractors.workplans.rows import PlanRow, register_rows
 from agendaparse.grammar import lazy_regex as regex
@@ -96,29 +96,32 @@ class _Finder:
         """Add the rows of a table to the current plan, or start a new plan with them."""
         if not table.ruled and (inside := next(filter(_is_title_text, blocks_in([table])), None)) is not None:
             self._title = self._heading = inside
-        heading = self._heading.text if self._heading is not None and self._heading is not self._title else ""
-        dated = is_planned_time(heading)
-        under_title = self._title is not None and (not heading or dated or is_unscheduled(heading))
-        expected = self._is_plan or under_title
-        if not (expected or self._about_plan or self._year_heading or self._is_decision_register(table, heading)):
-            return
-        if is_administrative([heading, *(cell.text for cell in _labels(table))]):
-            return
-        rows = self._rows(table, forms=expected, heading=self._heading if heading else None)
-        for row in rows if dated else ():
-            row.group = row.group or heading
-        expected = expected or self._is_decision_register(table, heading)
-        if not self._are_planned_items(rows, expected=expected, is_form=len(table.rows) > 2):
-            return
-        if not (expected or self._about_plan or _lists_business(rows)):
+        rows = self._planned_rows(table)
+        if not rows:
             return
         if not self.plans or (self._title is not None and self.plans[-1].heading is not self._title):
             self.plans.append(Plan(self._title or self._year_heading))
         self.plans[-1].rows.extend(rows)
         self.plans[-1].sources.append(table)
 
+    def _planned_rows(self, table: Table) -> list[PlanRow]:
+        """The planned items in a table. The less its surroundings say that it is a plan, the more its rows must."""
+        heading = self._heading.text if self._heading is not None and self._heading is not self._title else ""
+        dated = is_planned_time(heading)
+        in_plan = self._is_plan or (self._title is not None and (not heading or dated or is_unscheduled(heading)))
+        expected = in_plan or self._is_decision_register(table, heading)
+        if not (expected or self._about_plan or self._year_heading):
+            return []
+        if is_administrative([heading, *(cell.text for cell in _labels(table))]):
+            return []
+        rows = self._rows(table, forms=in_plan, heading=self._heading if heading else None)
+        for row in rows if dated else ():
+            row.group = row.group or heading
+        is_business = expected or self._about_plan or _lists_business(rows)
+        return rows if is_business and _are_planned_items(rows, expected=expected, is_form=len(table.rows) > 2) else []
+
     def _rows(self, table: Table, *, forms: bool, heading: Block | None) -> list[PlanRow]:
-        if rows := marked_rows(table):
+        if rows := ticked_rows(table):
             return rows
         header = find_header(table)
         if header is None and self._header is not None and self._header.is_continued_by(table):
@@ -128,18 +131,6 @@ class _Finder:
             self._header = header
             return rows
         return rows_under_columns(table) or (form_rows(table, heading) if forms else [])
-
-    def _are_planned_items(self, rows: Sequence[PlanRow], *, expected: bool, is_form: bool) -> bool:
-        """Whether rows are planned business, as opposed to people, a list of papers or a report's title block."""
-        titles = [title for row in rows if (title := row.text("title"))]
-        if not rows or 2 * sum(map(_is_councillor, titles)) > len(titles):
-            return False
-        if len(rows) == 1 and is_form and any(map(_is_plan_name, (*titles, *rows[0].named.values()))):
-            return False  # the title block of the report that presents the plan
-        dates = {row.date for row in rows if is_planned_time(row.date)}
-        if not expected:
-            return len(dates) > 1
-        return bool(dates) or any(row.date or len(row.cells) > 1 for row in rows)
 
     def _is_decision_register(self, table: Table, heading: str) -> bool:
         """Whether the columns are those of a register of forthcoming decisions, whatever heading is above them."""
@@ -160,6 +151,19 @@ class _Finder:
             return []
         blocks: list[Item] = [block for row in rows for cell in row.cells.values() for block in cell.blocks]
         return [Plan(self._title, rows, blocks)] if rows else []
+
+
+def _are_planned_items(rows: Sequence[PlanRow], *, expected: bool, is_form: bool) -> bool:
+    """Whether rows are planned business, as opposed to people, a list of papers or a report's title block."""
+    titles = [title for row in rows if (title := row.text("title"))]
+    if not rows or 2 * sum(map(_is_councillor, titles)) > len(titles):
+        return False
+    if len(rows) == 1 and is_form and any(map(_is_plan_name, (*titles, *rows[0].named.values()))):
+        return False  # the title block of the report that presents the plan
+    dates = {row.date for row in rows if is_planned_time(row.date)}
+    if not expected:
+        return len(dates) > 1
+    return bool(dates) or any(row.date or len(row.cells) > 1 for row in rows)
 
 
 def _labels(table: Table) -> list[Cell]:

@@ -21,6 +21,9 @@ _DATED_LINES = (
     regex.compile(r"(?P<title>.+?) (?:\((?P<date>[^()]{5,40})\)|[-–—] (?P<date>[^–—]{5,40}))"),  # Damp (15 July)
 )
 MIN_DATED_LINES = 2
+FORM_WIDTHS = (2, 3, 4)  # columns
+MIN_FORM_FIELDS = 3
+KNOWN_LABELS = 0.6  # share of the labels of a form that must have a role
 MIN_SHADED = 3  # cells of one colour that make a shaded column, such as that of a past meeting
 MAX_NOTE_WORDS = 2  # of a note in place of a tick: "Update", "Final report"
 MAX_ITEM_WORDS = 30  # of an item listed in a report; a longer paragraph ends the list
@@ -31,11 +34,11 @@ def rows_under_columns(table: Table) -> list[PlanRow]:
     rows: list[PlanRow] = []
     dates: dict[int, Cell] = {}
     for own in table.rows:
-        full = [cell for cell in own if cell.text]
+        filled = [cell for cell in own if cell.text]
         dated = [
-            cell for cell in full if is_planned_time(cell.text) or (cell.column and _heads_unscheduled(cell, full))
+            cell for cell in filled if is_planned_time(cell.text) or (cell.column and _heads_unscheduled(cell, filled))
         ]
-        if len(dated) >= max(1, len(full) - 1) and (len(dated) > 1 or table.width == 1):
+        if len(dated) >= max(1, len(filled) - 1) and (len(dated) > 1 or table.width == 1):
             dates = {cell.column: cell for cell in dated}
             rows.extend(PlanRow({"date": cell}) for cell in dated)
         elif len(own) > 1 or table.width == 1:  # a row across the table is a heading
@@ -49,39 +52,48 @@ def _heads_unscheduled(cell: Cell, row: Sequence[Cell]) -> bool:
     return cell is row[-1] and len(row) > 2 and is_unscheduled(cell.text)
 
 
-def marked_rows(table: Table) -> list[PlanRow]:
+def ticked_rows(table: Table) -> list[PlanRow]:
     """The items of a grid with a row for each item, a column for each meeting and a tick or fill where they meet."""
     for top, header in enumerate(table.rows[:3] if table.width > 2 else ()):
         dates = {cell.column: cell for cell in header if is_planned_time(cell.text)}
         if len(dates) > 1 and all(cell.colspan == 1 for cell in dates.values()):
-            return _marked_items(header, dates, standing(table)[top + 1 :])
+            return _ticked_items(header, dates, standing(table)[top + 1 :])
     return []
 
 
-def _marked_items(header: Sequence[Cell], dates: dict[int, Cell], body: Sequence[dict[int, Cell]]) -> list[PlanRow]:
+def _ticked_items(header: Sequence[Cell], dates: dict[int, Cell], body: Sequence[dict[int, Cell]]) -> list[PlanRow]:
     named = [cell.column for cell in header if cell.column < min(dates) and plan_role(cell.text) == "title"]
     wordy = [n for n in range(min(dates)) if sum(has_words(row[n].text) for row in body if n in row) > 1]
     title = next((n for n in (*named, *wordy) if n in wordy), next(iter(named), None))
-    body = [row for row in body if title in row and row[title].text and row[title].colspan == 1]
-    notes = [text for row in body for n in dates if n in row and (text := written(row[n])) and not is_tick(text)]
-    marks = [row[n] for row in body for n in dates if n in row and (written(row[n]) or row[n].fill is not None)]
-    if title is None or (notes and not _are_notes(notes, len(marks), titled=title in named)):
+    if title is None:
         return []
-    rows = [PlanRow({"date": cell}) for cell in dates.values()]
-    for column, date in dates.items():
-        fills = [row[column].fill for row in body if column in row]
-        shaded = len(fills) >= MIN_SHADED and len({*fills}) == 1
-        for mark, item in ((row[column], row[title]) for row in body if column in row):
-            if written(mark) or mark.drawings or (mark.fill not in (None, item.fill) and not shaded):
-                rows.append(PlanRow({"title": item}, group=date.text))
-    return rows if len(rows) > len(dates) + 1 else []
+    body = [row for row in body if title in row and row[title].text and row[title].colspan == 1]
+    if not _is_grid_of_ticks([row[n] for row in body for n in dates if n in row], titled=title in named):
+        return []
+    items = [
+        PlanRow({"title": item}, group=date.text)
+        for column, date in dates.items()
+        for item in _ticked_titles([(row[title], row[column]) for row in body if column in row])
+    ]
+    return [*(PlanRow({"date": cell}) for cell in dates.values()), *items] if len(items) > 1 else []
 
 
-def _are_notes(texts: Sequence[str], marks: int, *, titled: bool) -> bool:
-    """Whether the words in a grid stand in for a few ticks, as opposed to being the items themselves."""
-    return (
-        titled and 2 * len(texts) <= marks > MIN_SHADED and all(len(text.split()) <= MAX_NOTE_WORDS for text in texts)
-    )
+def _ticked_titles(pairs: Sequence[tuple[Cell, Cell]]) -> list[Cell]:
+    """Of each title with its cell in one meeting's column, the titles whose cell has a tick, an icon or a fill."""
+    shaded = len(pairs) >= MIN_SHADED and len({cell.fill for _, cell in pairs}) == 1
+    return [
+        title
+        for title, cell in pairs
+        if written(cell) or cell.drawings or (cell.fill not in (None, title.fill) and not shaded)
+    ]
+
+
+def _is_grid_of_ticks(cells: Sequence[Cell], *, titled: bool) -> bool:
+    """Whether any words in a grid are a few notes in place of ticks, as opposed to the items themselves."""
+    notes = [text for cell in cells if (text := written(cell)) and not is_tick(text)]
+    used = sum(bool(written(cell)) or cell.fill is not None for cell in cells)
+    are_short = all(len(text.split()) <= MAX_NOTE_WORDS for text in notes)
+    return not notes or (titled and are_short and 2 * len(notes) <= used and used > MIN_SHADED)
 
 
 def rows_under_headings(items: Sequence[Item], *, in_report: bool = False) -> list[PlanRow]:
@@ -196,25 +208,28 @@ def form_rows(table: Table, above: Block | None = None) -> list[PlanRow]:
     """
     rows: list[PlanRow] = []
     known: list[bool] = []
-    for own in table.rows if table.width in (2, 3, 4) else ():
-        full = [cell for cell in own if cell.text]
-        if len(full) == 1 and full[0].colspan >= table.width:  # a title across the form
-            rows.append(PlanRow({"title": full[0]}))
-            continue
-        for label, value in zip(full[::2], full[1::2], strict=False):
-            role = plan_role(label.text)
-            known.append(role is not None)
-            if role is None:
-                continue
-            if role == "title" and rows and rows[-1].cells.keys() == {"title"}:
-                role = "summary"  # what is to be decided, below its title
-            if not rows or (role == "title" and "title" in rows[-1].cells):
-                rows.append(PlanRow(header=label.text))
-            if role != "other":
-                rows[-1].cells.setdefault(role, value)
-            rows[-1].named[label.text.rstrip(": ")] = value.text
+    for own in table.rows if table.width in FORM_WIDTHS else ():
+        filled = [cell for cell in own if cell.text]
+        if len(filled) == 1 and filled[0].colspan >= table.width:  # a title across the form
+            rows.append(PlanRow({"title": filled[0]}))
+        known += [_add_field(rows, label, value) for label, value in zip(filled[::2], filled[1::2], strict=False)]
     if above is not None and len(rows) == 1:
         rows[0].cells.setdefault("title", Cell(0, 0, [above]))
-    complete = [row for row in rows if row.text("title") and len(row.cells) >= 3]
+    complete = [row for row in rows if row.text("title") and len(row.cells) >= MIN_FORM_FIELDS]
     dated = any({"date", "decision_taker"} & row.cells.keys() for row in complete)
-    return complete if dated and sum(known) >= 0.6 * len(known) else []
+    return complete if dated and sum(known) >= KNOWN_LABELS * len(known) else []
+
+
+def _add_field(rows: list[PlanRow], label: Cell, value: Cell) -> bool:
+    """Add a field to the last form, or start a new form at a second title. Return whether the label is known."""
+    role = plan_role(label.text)
+    if role is None:
+        return False
+    if role == "title" and rows and rows[-1].cells.keys() == {"title"}:
+        role = "summary"  # what is to be decided, below its title
+    if not rows or (role == "title" and "title" in rows[-1].cells):
+        rows.append(PlanRow(header=label.text))
+    if role != "other":
+        rows[-1].cells.setdefault(role, value)
+    rows[-1].named[label.text.rstrip(": ")] = value.text
+    return True

@@ -85,12 +85,12 @@ class _RegisterReader:
 
     def read(self, own: Sequence[Cell], cells: dict[int, Cell]) -> None:
         """Read one row, given the cells that start in it and the cell in each column."""
-        full = [cell for cell in own if cell.text]
-        if len(full) == 1 and len(own) == len(cells) and self._read_heading(full[0], own):
+        filled = [cell for cell in own if cell.text]
+        if len(filled) == 1 and len(own) == len(cells) and self._read_heading(filled[0], own):
             return
-        if is_dated_header(full):
-            self.group = full[0].text
-        elif full and not _repeats_header(full, self.header):
+        if is_dated_header(filled):
+            self.group = filled[0].text
+        elif filled and not _repeats_header(filled, self.header):
             self._read_items(cells)
 
     def _read_heading(self, cell: Cell, row: Sequence[Cell]) -> bool:

@@ -92,69 +92,98 @@ HEADERS: dict[Role, tuple[str, ...]] = {
 }  # fmt: skip
 """Exact headers in lower case, by role; those that `_PATTERNS` match are left out."""
 
-# If no header matches exactly, the first of these patterns that matches decides.
-_PATTERNS: tuple[tuple[Role, str], ...] = (
-    (
-        "previous_status",
-        r"\b(?:previous|prior|last|past)\b.*\b(?:b?rag|status|rating)\b"
-        r"|\b(?:b?rag|status|rating)\b.*\b(?:previous|prior|last (?:quarter|period|month|year|report|q))\b",
-    ),
-    ("other", r"^(?:preferred|desired|good) direction|\b(?:bigger|higher|high|smaller|lower) is\b|\bpolarity\b"),
-    ("direction", r"\bdirection of|\btrend\b|\btrajectory\b|\bdot\b|^(?:change|movement) (?:since|from|on)\b"),
-    (
-        "due",
-        r"\b(?:due|target|completion|end|delivery|deadline|implementation|finish) date\b|\bby when\b"
-        r"|\btime ?scales?\b|\btime ?frame\b|\bdeadline\b",
-    ),
-    (
-        "commentary",
-        r"\bmitigat|\bcontrols?\b|\bcomment|\bnarrative\b|\bprogress\b.*\b(?:update|report|to|made|since)\b|\bupdate\b|\bnotes?\b",
-    ),
-    ("target", r"^target risk$|^target (?:risk )?(?:score|rating|level|rag)\b"),
-    (
-        "other",
-        r"""(?x)
-          ^(?:good\ (?:performance|is|to\ be)|what\ is\ good|aim\ to|(?:high|low)\w*\ ?(?:or|/)\ ?(?:high|low))
-        | \bbenchmark | \bcomparator | \bquartile | \bneighbours?\b          # London benchmark
-        | \b(?:london|national|england|regional|scottish|welsh)\ (?:av|mean|median|result|value|perf|rank)
-        | \b(?:frequency|units?(?:\ of\ measure\w*)?|source|appetite)$      # Unit of measure
-        | \b(?:measure|indicator|k?pi|risk|action|target)\ type$ | ^type\ of\b
-        | ^(?:%\ )?(?:variance|variation|difference|gap|distance)\ (?:from|to|against)\b(?!.*\brag)
-        | \b(?:causes?|consequences?|triggers?|effects?)$(?<!\b(?:risk|description)\b.*\band\b.*|,.*)""",
-    ),
-    ("tolerance", r"^(?!target ?[/&a])(?:[\w/]+ ){0,3}(?:floor|tolerance|threshold|intervention level)(?: \S+)?$"),
-    ("group", r"\b(?:risk|action|project|saving)s? (?:category|area|theme|group)$"),
-    (
-        "status",
-        r"\bb?ragb?\b|\br/a/g\b|\bstatus\b|\btraffic light|\brating\b|\bstatws\b"
-        r"|\bscore$|\brisk level\b|\b(?:residual|net|inherent|gross|current) (?:risk|level)$",
-    ),
-    ("ref", r"^(?:(?!target|actual|total|current)\w+ ){0,2}(?:ref|reference|code|id|no|number)(?: (?:no|number))?$"),
-    ("partners", r"\bpartners?\b|\bsupported by\b|\bstakeholders?\b"),
-    ("lead", r"\blead\b|^who will (?:do|lead)\b|\bowner\b|\bresponsib|\baccountable\b|\bby whom\b"),
-    ("previous", r"\b(?:previous|prior|last) (?:quarter|year|period|month|outturn|result|value|performance)\b"),
-    ("target", r"\btargets?\b"),
-    (
-        "actual",
-        r"\bactual\b|\boutturn\b|\bresults?\b|\blatest (?:result|value|performance|data|figure)\b"
-        r"|\byear to date\b|\bcurrent performance\b|\bperformance\b(?!.*\b(?:measure|indicator))|\bytd\b|\bvalue$",
-    ),
-    (
-        "title",
-        r"^(?:\w+ ){0,2}risks?$"
-        r"|\b(?:actions?|measures?|indicators?|kpis?|pis?|milestones?|deliverables?|tasks?|projects?)\b"
-        r"|\brecommendations?\b|\bmetrics?\b|\b(?:description|title|name|proposals?|commitments?)$|^description of\b"
-        r"|^what\b|\bwe (?:will|need|said|plan)\b",
-    ),
-    ("group", r"\b(?:priority|theme|objective|outcome|aim|goal)\b"),
-    ("commentary", r"\bprogress\b|\bposition\b|\bevidence\b"),
-)
-_KEYWORDS = tuple((role, regex.compile(pattern)) for role, pattern in _PATTERNS)
+# If no header matches exactly, the first role that has a matching pattern decides.
+_PATTERNS: tuple[tuple[Role, tuple[str, ...]], ...] = (
+    ("previous_status", (
+        r"\b(?:previous|prior|last|past)\b.*\b(?:b?rag|status|rating)\b",  # Last quarter RAG
+        r"\b(?:b?rag|status|rating)\b.*\b(?:previous|prior|last (?:quarter|period|month|year|report|q))\b",  # RAG prior
+    )),
+    ("other", (
+        r"^(?:preferred|desired|good) direction|\bpolarity\b",  # Preferred direction
+        r"\b(?:bigger|higher|high|smaller|lower) is\b",  # Bigger is better
+    )),
+    ("direction", (
+        r"\bdirection of|\btrend\b|\btrajectory\b|\bdot\b",  # Direction of travel
+        r"^(?:change|movement) (?:since|from|on)\b",  # Change since June
+    )),
+    ("due", (
+        r"\b(?:due|target|completion|end|delivery|deadline|implementation|finish) date\b",  # Target date
+        r"\bby when\b|\btime ?scales?\b|\btime ?frame\b|\bdeadline\b",  # Timescale
+    )),
+    ("commentary", (
+        r"\bmitigat|\bcontrols?\b",  # Existing controls
+        r"\bcomment|\bnarrative\b|\bupdate\b|\bnotes?\b",  # Latest note
+        r"\bprogress\b.*\b(?:update|report|to|made|since)\b",  # Progress to date
+    )),
+    ("target", (
+        r"^target risk$|^target (?:risk )?(?:score|rating|level|rag)\b",  # Target risk score
+    )),
+    ("other", (
+        r"^(?:good (?:performance|is|to be)|what is good|aim to)",  # Good is
+        r"^(?:high|low)\w* ?(?:or|/) ?(?:high|low)",  # High or low
+        r"\bbenchmark|\bcomparator|\bquartile|\bneighbours?\b",  # Nearest neighbours
+        r"\b(?:london|national|england|regional|scottish|welsh) (?:av|mean|median|result|value|perf|rank)",
+        r"\b(?:frequency|units?(?: of measure\w*)?|source|appetite)$",  # Unit of measure
+        r"\b(?:measure|indicator|k?pi|risk|action|target) type$|^type of\b",  # Risk type
+        r"^(?:% )?(?:variance|variation|difference|gap|distance) (?:from|to|against)\b(?!.*\brag)",  # Gap to target
+        # Consequences, but not "Risk and consequences"
+        r"\b(?:causes?|consequences?|triggers?|effects?)$(?<!\b(?:risk|description)\b.*\band\b.*|,.*)",
+    )),
+    ("tolerance", (
+        r"^(?!target ?[/&a])(?:[\w/]+ ){0,3}(?:floor|tolerance|threshold|intervention level)(?: \S+)?$",  # Q2 floor
+    )),
+    ("group", (
+        r"\b(?:risk|action|project|saving)s? (?:category|area|theme|group)$",  # Risk category
+    )),
+    ("status", (
+        r"\bb?ragb?\b|\br/a/g\b|\bstatus\b|\btraffic light|\brating\b|\bstatws\b",  # Q2 RAG
+        r"\bscore$|\brisk level\b|\b(?:residual|net|inherent|gross|current) (?:risk|level)$",  # Residual risk
+    )),
+    ("ref", (
+        # Action no, but not "Target number"
+        r"^(?:(?!target|actual|total|current)\w+ ){0,2}(?:ref|reference|code|id|no|number)(?: (?:no|number))?$",
+    )),
+    ("partners", (
+        r"\bpartners?\b|\bsupported by\b|\bstakeholders?\b",  # Key partners
+    )),
+    ("lead", (
+        r"\blead\b|^who will (?:do|lead)\b|\bowner\b|\bresponsib|\baccountable\b|\bby whom\b",  # Risk owner
+    )),
+    ("previous", (
+        r"\b(?:previous|prior|last) (?:quarter|year|period|month|outturn|result|value|performance)\b",  # Last year
+    )),
+    ("target", (
+        r"\btargets?\b",  # Annual target
+    )),
+    ("actual", (
+        r"\bactual\b|\boutturn\b|\bresults?\b|\bvalue$",  # Q2 actual
+        r"\blatest (?:result|value|performance|data|figure)\b|\byear to date\b|\bytd\b",  # Latest data
+        r"\bcurrent performance\b|\bperformance\b(?!.*\b(?:measure|indicator))",  # not "Performance measure"
+    )),
+    ("title", (
+        r"^(?:\w+ ){0,2}risks?$",  # Strategic risk
+        r"\b(?:actions?|measures?|indicators?|kpis?|pis?|metrics?)\b",  # Performance indicator
+        r"\b(?:milestones?|deliverables?|tasks?|projects?|recommendations?)\b",  # Key milestones
+        r"\b(?:description|title|name|proposals?|commitments?)$|^description of\b",  # Savings proposal
+        r"^what\b|\bwe (?:will|need|said|plan)\b",  # What we will do
+    )),
+    ("group", (
+        r"\b(?:priority|theme|objective|outcome|aim|goal)\b",  # Corporate priority
+    )),
+    ("commentary", (
+        r"\bprogress\b|\bposition\b|\bevidence\b",  # Position in June
+    )),
+)  # fmt: skip
+_KEYWORDS = tuple((role, regex.compile("|".join(patterns))) for role, patterns in _PATTERNS)
 
 _UNIT = regex.compile(
-    r"\(?\s*(?:(?:all\s+)?(?:figures|amounts|values|sums|numbers)\s+(?:are\s+)?(?:shown\s+)?in\s+.{1,30}|£\s*['’]?(?:000s?|m|k|million|thousand)s?"
-    r"|£['’]?000s?|in\s+£.{0,12}|\(?£m?\)?)\s*\)?",
-    regex.IGNORECASE,
+    r"""\(?\s*(?:
+          (?:all\s+)?(?:figures|amounts|values|sums|numbers)\s+(?:are\s+)?(?:shown\s+)?in\s+.{1,30}  # Figures in £m
+        | £\s*['’]?(?:000s?|m|k|million|thousand)s?                                                  # £000
+        | in\s+£.{0,12}                                                                              # in £ million
+        | \(?£m?\)?                                                                                  # (£)
+    )\s*\)?""",
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _TICK = regex.compile(r"[✓✔√☑✗✘☒●•⬤■◼▪◆★*]+|[xXyY]|yes|ü|\uf0fc|\uf0b7|\uf06c", regex.IGNORECASE)
 _BRACKETS = regex.compile(r"\([^()]*\)")

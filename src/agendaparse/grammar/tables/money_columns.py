@@ -134,7 +134,7 @@ def _is_total(labels: Sequence[str], pounds: float | None, above: Sequence[float
 
 
 def _lists_payments(texts: Sequence[str | None], *, unknown: bool) -> bool:
-    """Whether the first text that speaks of money going out or of other money speaks only of the former."""
+    """Whether the first text that mentions a kind of money mentions only payments, not receipts or balances."""
     for text in filter(None, texts):
         if directions := {found.lastgroup for found in _DIRECTION.finditer(text)}:
             return directions == {"out"}

@@ -16,78 +16,88 @@ from agendaparse.grammar.text import contains_any, fold
 PlanRole = Literal["title", "date", "decision_taker", "lead_officer", "kind", "key", "exempt", "summary", "other"]
 """The role of a column of a register; "other" is a usual one that the model has no field for."""
 
-_PATTERNS: tuple[tuple[PlanRole, str], ...] = (
-    (
-        "other",
-        r"\b(?:reasons?|grounds?|why)\b.*\b(?:key|urgen)|\bpubli(?:sh|cation)|\bdeadline\b|\breports? due\b"
-        r"|\bdate added\b|^lead (?:member|councillor)|\brequested by\b|\bother committees\b",
-    ),
-    ("title", r"^(?:agenda )?(?:item|report|topic|title|subject)s?(?: title)? ?(?:and|&|/) ?(?!decision\b|date\b)\w"),
-    ("key", r"\bkey\b.*\b(?:non|status|reason|y/n|yes)|\bkey decision$|^(?:is it )?key$|^kd$|^penderfyniad allweddol$"),
-    (
-        "exempt",
-        r"\bexempt|\bprivate\b|\bconfidential\b|\bclosed\b|\brestricted\b|\bpart (?:i|1) or\b|\baccess$|^publicity$",
-    ),
-    (
-        "decision_taker",
-        r"\bdecision[ -](?:makers?|takers?|making|body|by)\b|\b(?:tak|mak)(?:es?|ing) the decision\b"
-        r"|\b(?:taken|made) by\b|^who (?:will |is to )?(?:decide|take|make)|^gwneuthurwr"
-        r"|^(?:(?:deciding |meeting/)?body|committee|cabinet/officer|meeting type)$",
-    ),
-    ("kind", r"\btype(?: of\b|$)|^kind$|^category$|^(?:nature|status) of\b|\bfor decision/information\b"),
-    (
-        "date",
-        r"\b(?:date|month) (?:of|for|when|on which)\b|^date\b|\bdates?$|^dyddiad\b|\bwhen\b.*\bdecision\b"
-        r"|\bdecision (?:due|expected|period|to be taken on)\b|^(?:meeting|month|cycle|when|timescale)s?$"
-        r"|^(?:committee|scrutiny|panel|board|commission) meeting$",
-    ),
-    (
-        "lead_officer",
-        r"\b(?:lead|responsible|accountable|originating|report(?:ing)?) (?:officer|author|director)|\bcontact\b"
-        r"|^(?:(?:service )?director|author|lead|officer|owner|presenter|swyddog)\b(?! of\b)|^report (?:of|by|from)\b"
-        r"|^head of service$|^further information$",
-    ),
-    (
-        "title",
-        r"^(?:(?:agenda|work|report|review|planned|proposed|key|name of|what is the) )*"
-        r"(?:(?:title|subject|matter|decision|item|topic|description of|teitl|eitem|pwnc|penderfyniad|policy/issue)s?\b"
-        r"|(?:issue|report|business|description)s?(?:$|/| name| for\b))"
-        r"|^agenda$|^(?!(?:lead|standing|portfolio|job) )\w+ (?:items?|topics?|title)$"
-        r"|^area (?:of|for) (?:scrutiny|review)$",
-    ),
-    (
-        "summary",
-        r"\b(?:summary|synopsis|purpose|outcomes?|objectives?|scope|outline|crynodeb|pwrpas)\b|\bwhat (?:is|will|do)\b"
-        r"|\breasons? for\b|^(?:what|aims?|details?|focus|comments|notes|reason|rationale|explanation|narrative)$"
-        r"|^additional information$|^(?:brief|details|role) ",
-    ),
-    (
-        "other",
-        r"\b(?:wards?|divisions?|member|portfolio|consult\w*|documents?|background|implications|representations)\b|\bscrutiny$"
-        r"|^(?:venue|time|invitees|attendees|witnesses|action|progress|format|call[ -]in|standing item|link to .*)$",
-    ),
-)
-"""Patterns of headers and labels by role; the first that matches decides."""
+_TITLE_PREFIX = r"(?:(?:agenda|work|report|review|planned|proposed|key|name of|what is the) )*"
+_PATTERNS: tuple[tuple[PlanRole, tuple[str, ...]], ...] = (
+    ("other", (
+        r"\b(?:reasons?|grounds?|why)\b.*\b(?:key|urgen)",  # Reason for urgency
+        r"\bpubli(?:sh|cation)|\bdeadline\b|\breports? due\b|\bdate added\b",  # Report deadline
+        r"^lead (?:member|councillor)|\brequested by\b|\bother committees\b",  # Lead member
+    )),
+    ("title", (
+        # Title and summary
+        r"^(?:agenda )?(?:item|report|topic|title|subject)s?(?: title)? ?(?:and|&|/) ?(?!decision\b|date\b)\w",
+    )),
+    ("key", (
+        r"\bkey\b.*\b(?:non|status|reason|y/n|yes)",  # Key or non-key
+        r"\bkey decision$|^(?:is it )?key$|^kd$|^penderfyniad allweddol$",  # Key decision
+    )),
+    ("exempt", (
+        r"\bexempt|\bprivate\b|\bconfidential\b|\bclosed\b|\brestricted\b",  # Open or exempt
+        r"\bpart (?:i|1) or\b|\baccess$|^publicity$",  # Part 1 or 2
+    )),
+    ("decision_taker", (
+        r"\bdecision[ -](?:makers?|takers?|making|body|by)\b|^gwneuthurwr",  # Decision maker
+        r"\b(?:tak|mak)(?:es?|ing) the decision\b|\b(?:taken|made) by\b",  # To be taken by
+        r"^who (?:will |is to )?(?:decide|take|make)",  # Who will decide
+        r"^(?:(?:deciding |meeting/)?body|committee|cabinet/officer|meeting type)$",  # Committee
+    )),
+    ("kind", (
+        r"\btype(?: of\b|$)|^kind$|^category$|^(?:nature|status) of\b|\bfor decision/information\b",  # Type of item
+    )),
+    ("date", (
+        r"\b(?:date|month) (?:of|for|when|on which)\b|^date\b|\bdates?$|^dyddiad\b",  # Date of meeting
+        r"\bwhen\b.*\bdecision\b|\bdecision (?:due|expected|period|to be taken on)\b",  # Decision due
+        r"^(?:meeting|month|cycle|when|timescale)s?$",  # Month
+        r"^(?:committee|scrutiny|panel|board|commission) meeting$",  # Panel meeting
+    )),
+    ("lead_officer", (
+        r"\b(?:lead|responsible|accountable|originating|report(?:ing)?) (?:officer|author|director)",  # Lead officer
+        r"^(?:(?:service )?director|author|lead|officer|owner|presenter|swyddog)\b(?! of\b)",  # Author
+        r"\bcontact\b|^report (?:of|by|from)\b|^head of service$|^further information$",  # Report of
+    )),
+    ("title", (
+        rf"^{_TITLE_PREFIX}(?:title|subject|matter|decision|item|topic|description of|policy/issue)s?\b",  # Agenda item
+        rf"^{_TITLE_PREFIX}(?:teitl|eitem|pwnc|penderfyniad)s?\b",  # the same in Welsh
+        rf"^{_TITLE_PREFIX}(?:issue|report|business|description)s?(?:$|/| name| for\b)",  # Issue for decision
+        r"^agenda$|^(?!(?:lead|standing|portfolio|job) )\w+ (?:items?|topics?|title)$",  # Scrutiny topic
+        r"^area (?:of|for) (?:scrutiny|review)$",  # Area for review
+    )),
+    ("summary", (
+        r"\b(?:summary|synopsis|purpose|outcomes?|objectives?|scope|outline|crynodeb|pwrpas)\b",  # Purpose of report
+        r"\bwhat (?:is|will|do)\b|\breasons? for\b|^additional information$|^(?:brief|details|role) ",  # Brief details
+        r"^(?:what|aims?|details?|focus|comments|notes|reason|rationale|explanation|narrative)$",  # Notes
+    )),
+    ("other", (
+        r"\b(?:wards?|divisions?|member|portfolio)\b|\bscrutiny$",  # Wards affected
+        r"\b(?:consult\w*|documents?|background|implications|representations)\b",  # Consultees
+        r"^(?:venue|time|invitees|attendees|witnesses|action|progress|format|call[ -]in|standing item|link to .*)$",
+    )),
+)  # fmt: skip
+"""Patterns of headers and labels by role; the first role that has a match decides."""
 
-_KEYWORDS = tuple((role, regex.compile(pattern)) for role, pattern in _PATTERNS)
+_KEYWORDS = tuple((role, regex.compile("|".join(patterns))) for role, patterns in _PATTERNS)
 _DECISION_TAKER_WORDS = ("decision", "by", "who", "gwneuthurwr", "body", "committee", "cabinet", "meeting")
 _SPACES = regex.compile(r"[\s.:*?]+")
 _BRACKETS = regex.compile(r"\([^()]*\)")
 
-_PLAN = (
-    r"work(?:ing)?[ -]?(?:plan|programme|program)|forward (?:work )?(?:plan|programme)|(?:business|work) planner"
-    r"|plan of key decisions|^(?:forthcoming|schedule of|notice of) .{0,40}\bkey decisions|blaenraglen|rhaglen waith"
-)
-_PLAN_NAMED = regex.compile(rf"\b(?:{_PLAN})\b", regex.IGNORECASE)
-_PLAN_TITLE = regex.compile(  # these may head a minute or a part of a report as well
-    rf"\b(?:{_PLAN}|forward agenda|forward look|schedule of (?:key )?decisions"
-    r"|notice of (?:key|forthcoming|intended|intention|executive)\b.{0,30}decisions?"
-    r"|forthcoming (?:key |executive )?decisions|key decisions? (?:notice|plan|schedule|document)|agenda plan(?:ner)?"
-    r"|meeting planner"
-    r"|programme of (?:work|business|meetings and business)"
-    r"|future (?:agenda items|meetings and items|work programme|business|items)"
-    r"|executive decision notice|cynllun gwaith)\b",
-    regex.IGNORECASE,
+_FLAGS = regex.IGNORECASE | regex.VERBOSE
+_PLAN = r"""
+      work(?:ing)?[\ -]?(?:plan|programme|program) | blaenraglen | rhaglen\ waith       # Work Programme
+    | forward\ (?:work\ )?(?:plan|programme) | (?:business|work)\ planner               # Forward Plan
+    | plan\ of\ key\ decisions
+    | ^(?:forthcoming|schedule\ of|notice\ of)\ .{0,40}\bkey\ decisions                 # Notice of Key Decisions
+"""
+_PLAN_NAMED = regex.compile(rf"\b(?:{_PLAN})\b", _FLAGS)
+_PLAN_TITLE = regex.compile(  # these may also head a minute or a part of a report
+    rf"""\b(?: {_PLAN}
+        | forward\ (?:agenda|look) | agenda\ plan(?:ner)? | meeting\ planner | cynllun\ gwaith      # Forward Look
+        | schedule\ of\ (?:key\ )?decisions | forthcoming\ (?:key\ |executive\ )?decisions
+        | notice\ of\ (?:key|forthcoming|intended|intention|executive)\b.{{0,30}}decisions?
+        | key\ decisions?\ (?:notice|plan|schedule|document) | executive\ decision\ notice
+        | programme\ of\ (?:work|business|meetings\ and\ business)                                  # Programme of Work
+        | future\ (?:agenda\ items|meetings\ and\ items|work\ programme|business|items)             # Future Business
+    )\b""",
+    _FLAGS,
 )
 _ADMINISTRATIVE = regex.compile(
     r"""^(?: audit\ trail | (?:document|version)\ (?:control|history) | version(?:\ (?:no|number))?
@@ -100,15 +110,18 @@ _ADMINISTRATIVE = regex.compile(
     regex.VERBOSE,
 )
 _MONTH = r"(?:Jan|Feb|Mar|Apr|May|June?|July?|Aug|Sept?|Oct|Nov|Dec)[a-z]*\.?"
-_DAY = rf"(?:\d{{1,2}}(?:st|nd|rd|th)?\s+{_MONTH}\s+(?:20)?\d\d|\d{{1,2}}[./-]\d{{1,2}}[./-](?:20)?\d\d)"
+_DATE = rf"(?:\d{{1,2}}(?:st|nd|rd|th)?\s+{_MONTH}\s+(?:20)?\d\d|\d{{1,2}}[./-]\d{{1,2}}[./-](?:20)?\d\d)"
 _AS_AT = regex.compile(
-    r"\b(?:(?:draft )?as (?:at|of|on)|correct (?:at|as at|as of)|(?:last |this )?(?:updated?|revised|reviewed|amended"
-    r"|published|issued|version|produced|prepared|dated)(?: on| at| as at)?|(?:update published|published date"
-    r"|date published|publication date|date of publication)(?: on)?|cyhoeddwyd)"
-    rf"\s*:?\s*[-–]?\s*(?:\p{{L}}+day,?\s+)?(?P<date>{_DAY})(?P<end>\s*[\])]?\s*\.?$)?",
-    regex.IGNORECASE,
+    rf"""\b(?:
+          (?:draft\ )?as\ (?:at|of|on) | correct\ (?:at|as\ at|as\ of)                  # as at 3 May 2031
+        | (?:last\ |this\ )?(?:updated?|revised|reviewed|amended|published|issued|version|produced|prepared|dated)
+          (?:\ on|\ at|\ as\ at)?                                                       # last updated on 3 May 2031
+        | (?:update\ published|published\ date|date\ published|publication\ date|date\ of\ publication)(?:\ on)?
+        | cyhoeddwyd
+    )\s*:?\s*[-–]?\s*(?:\p{{L}}+day,?\s+)?(?P<date>{_DATE})(?P<end>\s*[\])]?\s*\.?$)?""",
+    _FLAGS,
 )
-_NOT_A_DAY = regex.compile(
+_UNCERTAIN = regex.compile(
     r"\b(?:not before|no earlier|between|from|week (?:commencing|beginning)|w/c|provisional|tb[cda]"
     r"|to be (?:fixed|confirmed)|before|by|after|on or after|or|onwards)\b",
     regex.IGNORECASE,
@@ -119,13 +132,14 @@ _SEASON = regex.compile(
     regex.IGNORECASE,
 )
 _MONTH_ALONE = regex.compile(rf"{_MONTH}(?:\s+'?(?:20)?\d\d)?", regex.IGNORECASE)
-_KEY_MARK = regex.compile(r"(?P<no>non[ -]?key|not (?:a )?key)(?: decision)?|key(?: decision)?", regex.IGNORECASE)
+_KEY_FLAG = regex.compile(r"(?P<no>non[ -]?key|not (?:a )?key)(?: decision)?|key(?: decision)?", regex.IGNORECASE)
 _ANSWER = regex.compile(r"(?P<yes>yes|y$|key|ydy|✓|✔|\d$|para)|non|not|no\b|n$|n/a", regex.IGNORECASE)
-_ACCESS_MARK = regex.compile(
-    r"(?:fully |wholly )?(?P<closed>exempt|private|closed|confidential|restricted|part (?:ii|2|b))\b.{0,30}"
-    r"|(?P<part>part(?:ly|ially)?[ -]exempt|open ?/ ?part exempt|exempt in part)\b.{0,30}"
-    r"|(?P<open>open|public|non[ -]?exempt|not exempt|unrestricted|part (?:i|1|a))\b.{0,12}",
-    regex.IGNORECASE,
+_ACCESS_FLAG = regex.compile(
+    r"""  (?:fully\ |wholly\ )?
+          (?P<closed>exempt|private|closed|confidential|restricted|part\ (?:ii|2|b))\b.{0,30}       # Fully exempt 3
+        | (?P<part>part(?:ly|ially)?[\ -]exempt|open\ ?/\ ?part\ exempt|exempt\ in\ part)\b.{0,30}  # Part exempt
+        | (?P<open>open|public|non[\ -]?exempt|not\ exempt|unrestricted|part\ (?:i|1|a))\b.{0,12}   # Open""",
+    _FLAGS,
 )
 
 
@@ -138,7 +152,7 @@ def plan_role(header: str) -> PlanRole | None:
     if words.count(" / ") == 1:  # "Eitem / Item"
         return next(filter(None, map(plan_role, words.split(" / "))), None)
     bare = _SPACES.sub(" ", _BRACKETS.sub(" ", words)).strip(" -–/|") or words
-    found = next((role for role, form in _KEYWORDS if form.search(bare)), None) if len(bare.split()) <= 12 else None
+    found = next((role for role, one in _KEYWORDS if one.search(bare)), None) if len(bare.split()) <= 12 else None
     return found or ("other" if column_role(bare) in ("ref", "group", "status") else None)
 
 
@@ -187,8 +201,8 @@ def read_day(text: str) -> datetime.date | None:
     if not text or len(text) > 120:
         return None
     dates = find_dates(text)
-    days = {found.date for found in dates}
-    if len(days) != 1 or _NOT_A_DAY.search(text[: dates[0].start] + text[dates[0].end :]):
+    distinct = {found.date for found in dates}
+    if len(distinct) != 1 or _UNCERTAIN.search(text[: dates[0].start] + text[dates[0].end :]):
         return None
     return dates[0].date
 
@@ -209,16 +223,16 @@ def is_month(text: str) -> bool:
     return _MONTH_ALONE.fullmatch(text.strip()) is not None or quarter_of(text) is not None
 
 
-def read_key(text: str, *, mark: bool = False) -> bool | None:
+def read_key(text: str, *, flag: bool = False) -> bool | None:
     """Whether a cell says key ("Yes", "Key") or not ("No", "Non-key").
 
     Args:
         text: The cell or line.
-        mark: Whether it is a line among others, which must then be nothing but the mark.
+        flag: Whether it is a line among others, which must then be only the flag.
     """
     words = text.strip(" .:-–()[]")
-    match = _KEY_MARK.fullmatch(words)
-    return match["no"] is None if match is not None else None if mark else _answer(words)
+    match = _KEY_FLAG.fullmatch(words)
+    return match["no"] is None if match is not None else None if flag else _answer(words)
 
 
 def _answer(words: str) -> bool | None:
@@ -227,19 +241,19 @@ def _answer(words: str) -> bool | None:
     return match["yes"] is not None if match is not None else None
 
 
-def read_access(text: str, *, mark: bool = False) -> tuple[bool, bool | None]:
+def read_access(text: str, *, flag: bool = False) -> tuple[bool, bool | None]:
     """Whether a text says who may read or hear an item, and whether it is taken in private.
 
     Args:
         text: The cell or line.
-        mark: Whether it is a line among others, which must then be nothing but the mark.
+        flag: Whether it is a line among others, which must then be only the flag.
 
     Returns:
         Whether it says so; True for exempt, False for open, None for exempt in part.
     """
     words = text.strip(" .:-–()[]")
-    match = _ACCESS_MARK.fullmatch(words)
+    match = _ACCESS_FLAG.fullmatch(words)
     if match is not None:
         return True, None if match["part"] else match["closed"] is not None
-    answer = None if mark else _answer(words)
+    answer = None if flag else _answer(words)
     return answer is not None, answer

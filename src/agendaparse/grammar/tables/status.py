@@ -12,7 +12,7 @@ from agendaparse.grammar.vocabulary import WordList, cached
 Status = Literal["red", "amber", "green", "blue", "grey", "complete", "not_started", "missing"]
 Direction = Literal["improving", "stable", "worsening"]
 Arrow = Literal["up", "down", "level"]
-"""Where an arrow points; sideways arrows, both-ways arrows and equals signs are level."""
+"""Where an arrow points; sideways arrows, both-ways arrows and equals arrows are level."""
 ARROW_MEANS: dict[Arrow | None, Direction] = {"up": "improving", "down": "worsening", "level": "stable"}
 Strength = Literal["colour", "letter", "word"]
 
@@ -115,7 +115,7 @@ DISCS: dict[str, Status] = {
 """Symbols that are a status by themselves: coloured discs and squares, ticks and crosses, faces."""
 
 _STATUSES, _DIRECTIONS = tuple(STATUS_WORDS), tuple(DIRECTION_WORDS)  # by the number of the matching group
-_STATUS = regex.compile("|".join(f"({'|'.join(forms)})" for forms in STATUS_WORDS.values()))
+_STATUS = regex.compile("|".join(f"({'|'.join(patterns)})" for patterns in STATUS_WORDS.values()))
 _DIRECTION = regex.compile(
     r"(?:(?:performance|is|has|the|getting|yn|remain(?:s|ed)|stay(?:ing|ed)) )*"
     rf"(?:{'|'.join(f'({words})' for words in DIRECTION_WORDS.values())})(?: performance| trend)?"
@@ -163,7 +163,7 @@ class StatusText:
 
     Attributes:
         status: What it means; None for one that gives no grade ("In progress").
-        raw: The words that say it, as printed.
+        raw: The words that state it, as printed.
         strength: "colour" for a colour's name, "letter" for one letter, "word" for anything else.
         rest: The text after it.
         previous: The earlier status printed with it, as in "Green (was Amber)".
@@ -256,12 +256,12 @@ def _combined_meaning(words: str) -> tuple[Status | None, Strength] | None:
 
 def _meaning(words: str) -> tuple[Status | None, Strength] | None:
     """The status that some words name, and the kind of wording."""
-    for said in dict.fromkeys((words, _without_labels(words), words.replace("-", " "))):  # "on-track"
-        if (status := STATUSES.meanings().get(said)) is not None:
-            return status, "colour" if said in COLOUR_WORDS else "word"
-        if said in LETTERS:
-            return LETTERS[said], "letter"
-        if (found := _STATUS.fullmatch(said)) is not None:
+    for text in dict.fromkeys((words, _without_labels(words), words.replace("-", " "))):  # "on-track"
+        if (status := STATUSES.meanings().get(text)) is not None:
+            return status, "colour" if text in COLOUR_WORDS else "word"
+        if text in LETTERS:
+            return LETTERS[text], "letter"
+        if (found := _STATUS.fullmatch(text)) is not None:
             return _STATUSES[(found.lastindex or 1) - 1], "word"
     return None
 
@@ -273,11 +273,11 @@ def _without_labels(words: str) -> str:
 
 def _leading(text: str) -> StatusText | None:
     """A status followed by punctuation and more text: "Green: on track to open in May"."""
-    head = text[: _MAX_LENGTH + 20]
-    for match in _BREAK.finditer(head):
+    start = text[: _MAX_LENGTH + 20]
+    for match in _BREAK.finditer(start):
         if match.start() == 0:
             continue
-        found = _full_match(head[: match.start()])
+        found = _full_match(start[: match.start()])
         if found is not None and found.strength != "letter" and found.status is not None:
             if found.strength == "word" and match.group().strip() in ("/", ","):
                 return None
@@ -321,19 +321,21 @@ def read_arrow(text: str, font: str = "") -> Arrow | None:
         text: The cell's text.
         font: PostScript name of its font; symbol fonts draw arrows for letters.
     """
-    signs: set[Arrow] = set() if text.isascii() else {ARROWS[c] for c in text if c in ARROWS and c != "="}
+    arrows: set[Arrow] = set() if text.isascii() else {ARROWS[c] for c in text if c in ARROWS and c != "="}
     if text.lower() in ("up", "down"):
         return _ARROW_WORDS[text.lower()]
-    if not signs and text.strip() in ("=", "==", "<>", "<->"):
+    if not arrows and text.strip() in ("=", "==", "<>", "<->"):
         return "level"
-    if {"up", "down"} <= signs:
+    if {"up", "down"} <= arrows:
         return None
-    if signs:
-        return next(iter(signs - {"level"}), "level") if len(text) < 30 else None
+    if arrows:
+        return next(iter(arrows - {"level"}), "level") if len(text) < 30 else None
     name = font.replace("-", "").replace(" ", "").casefold()
-    drawn = next((arrows for key, arrows in WINGDINGS.items() if name.startswith(key)), {})
-    sign = text.strip()
-    return next((arrow for arrow, letters in drawn.items() if sign and sign[0] in letters and len(sign) < 3), None)
+    drawn = next((glyphs for key, glyphs in WINGDINGS.items() if name.startswith(key)), {})
+    symbol = text.strip()
+    return next(
+        (arrow for arrow, letters in drawn.items() if symbol and symbol[0] in letters and len(symbol) < 3), None
+    )
 
 
 def status_described(text: str) -> Status | None:
@@ -356,8 +358,8 @@ def arrow_described(text: str) -> Arrow | None:
     words = fold(text)
     if len(text) > _MAX_ALT_TEXT or "arrow" not in words:
         return None
-    said = {_ARROW_WORDS[word] for word in _ARROW_WORD.findall(words)}
-    return said.pop() if len(said) == 1 else None
+    arrows = {_ARROW_WORDS[word] for word in _ARROW_WORD.findall(words)}
+    return arrows.pop() if len(arrows) == 1 else None
 
 
 def has_words(text: str) -> bool:
