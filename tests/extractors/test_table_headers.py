@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from agendaparse.extractors.printed_tables import read_heading
+from agendaparse.extractors.printed_tables import read_header
 from tests.extractors.rag.making import table
 
 
 def test_a_dated_row_without_an_amount_is_not_part_of_the_header():
     rows = [["30/04/2031", "Clerk", "", ""], ["30/04/2031", "Auditor", "100", "20"], ["1/05/2031", "Hall", "9", "0"]]
-    assert read_heading(table(["Date", "To", "Net", "VAT"], *rows)).columns == ("Date", "To", "Net", "VAT")
+    assert read_header(table(["Date", "To", "Net", "VAT"], *rows)).columns == ("Date", "To", "Net", "VAT")

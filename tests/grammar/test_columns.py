@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.tables.columns import HEADERS, column_role, names_set
+from agendaparse.grammar.tables.columns import HEADERS, column_role, names_subject
 from agendaparse.grammar.tables.periods import is_period, quarter_of
 from agendaparse.grammar.text import fold
 
@@ -82,7 +82,7 @@ def test_no_header_stands_for_two_things() -> None:
     ],
 )
 def test_header_names_the_set(header: str, names: bool) -> None:
-    assert names_set(header) is names
+    assert names_subject(header) is names
 
 
 def test_periods() -> None:

@@ -12,8 +12,8 @@ from agendaparse.grammar.tables.plan_columns import (
     is_plan_title,
     plan_role,
     read_access,
-    read_day,
-    read_key,
+    read_key_decision,
+    single_date,
     strip_as_at,
 )
 
@@ -92,7 +92,7 @@ def test_as_at_in_a_sentence() -> None:
     ],
 )
 def test_days(text: str, day: datetime.date | None) -> None:
-    assert read_day(text) == day
+    assert single_date(text) == day
 
 
 @pytest.mark.parametrize(
@@ -112,11 +112,11 @@ def test_meeting_dates(text: str, is_date: bool) -> None:
 
 
 def test_marks() -> None:
-    assert read_key("Non Key", flag=True) is False
-    assert read_key("Key decision", flag=True) is True
-    assert read_key("Keyworker housing", flag=True) is None
-    assert read_key("No") is False
-    assert read_key("Yes - spend over £500k") is True
+    assert read_key_decision("Non Key", flag=True) is False
+    assert read_key_decision("Key decision", flag=True) is True
+    assert read_key_decision("Keyworker housing", flag=True) is None
+    assert read_key_decision("No") is False
+    assert read_key_decision("Yes - spend over £500k") is True
     assert read_access("Open", flag=True) == (True, False)
     assert read_access("Part exempt 3", flag=True) == (True, None)
     assert read_access("Exempt Paragraph 3", flag=True) == (True, True)

@@ -33,12 +33,12 @@ class Heading(NamedTuple):
         rows: The number of rows that they take.
     """
 
-    across: tuple[str, ...]
+    captions: tuple[str, ...]
     columns: tuple[str, ...]
     rows: int
 
 
-class Printed(NamedTuple):
+class TableText(NamedTuple):
     """The text of a table, without empty columns. `notes` are the captions between the title and the headers."""
 
     title: str | None
@@ -67,24 +67,24 @@ class Row:
         return cell.text if cell is not None else ""
 
 
-def read_heading(table: Table) -> Heading:
+def read_header(table: Table) -> Heading:
     """The captions and column headers of a table. A column without a header has an empty string."""
     rows, width = table.rows, table.width
     count = _count_header_rows(rows)
-    across: list[str] = []
+    captions: list[str] = []
     for row in rows[:count]:
         filled = [cell for cell in row if cell.text]
         if len(filled) != 1 or not filled[0].colspan >= width > 1:
             break
-        across.append(filled[0].text)
+        captions.append(filled[0].text)
     levels: list[list[str]] = [[] for _ in range(width)]
-    for cell in (cell for row in rows[len(across) : count] for cell in row):
+    for cell in (cell for row in rows[len(captions) : count] for cell in row):
         for texts in levels[cell.column : cell.column + cell.colspan]:
             texts.append(cell.text)
-    return Heading(tuple(across), tuple(map(_column_name, levels)), count)
+    return Heading(tuple(captions), tuple(map(_column_name, levels)), count)
 
 
-def standing(table: Table) -> list[dict[int, Cell]]:
+def cells_by_column(table: Table) -> list[dict[int, Cell]]:
     """The cells of each row by column. A cell that spans several rows is in each."""
     found: list[dict[int, Cell]] = [{} for _ in table.rows]
     for cell in table.cells:
@@ -93,28 +93,30 @@ def standing(table: Table) -> list[dict[int, Cell]]:
     return found
 
 
-def holds(cell: Cell) -> bool:
+def has_content(cell: Cell) -> bool:
     """Whether a cell has text, an icon or a fill."""
     return bool(cell.blocks or cell.drawings) or cell.fill is not None
 
 
-def written(cell: Cell) -> str:
+def visible_text(cell: Cell) -> str:
     """The text of a cell, or else a lone symbol that layout took for a bullet ("●", "►")."""
     return cell.text or "".join(block.label for block in cell.blocks if block.label)
 
 
-def read_printed(table: Table) -> Printed | None:
+def read_printed(table: Table) -> TableText | None:
     """The title, headers and rows of a table as text; None if it is empty."""
-    across, columns, count = read_heading(table)
-    below = [{i: written(c) for i, c in cells.items() if c.row >= count} for cells in standing(table)[count:]]
+    captions, columns, count = read_header(table)
+    below = [
+        {i: visible_text(c) for i, c in cells.items() if c.row >= count} for cells in cells_by_column(table)[count:]
+    ]
     body = [[texts.get(i, "") for i in range(table.width)] for texts in below]
     rows = [row for row in body if any(row)]
     if not rows and not any(columns):
         return None
     kept = [i for i, column in enumerate(columns) if column or any(row[i] for row in rows)]
-    return Printed(
-        across[0] if across else None,
-        across[1:],
+    return TableText(
+        captions[0] if captions else None,
+        captions[1:],
         tuple(columns[i] for i in kept) if any(columns) else (),
         tuple(tuple(row[i] for i in kept) for row in rows),
     )
@@ -127,7 +129,7 @@ def _count_header_rows(rows: Sequence[Sequence[Cell]]) -> int:
     if count <= first < len(rows) - 1 and _names_columns(rows[first]):
         count = first + 1
     count = max(count, _count_rows_above_figures(rows))
-    while count and heads_group(rows[count - 1]) and not (_spans_table(rows[count - 1]) and first >= count):
+    while count and is_heading_row(rows[count - 1]) and not (_spans_table(rows[count - 1]) and first >= count):
         count -= 1  # the heading of the first group, unless it is a caption above the column headers
     return count
 
@@ -144,7 +146,7 @@ def _count_marked_rows(rows: Sequence[Sequence[Cell]]) -> int:
     return len(top)
 
 
-def heads_group(row: Sequence[Cell]) -> bool:
+def is_heading_row(row: Sequence[Cell]) -> bool:
     """Whether a row is the heading of the rows below it: a single text that is bold or spans the table."""
     filled = [cell for cell in row if cell.text]
     if len(filled) != 1 or len(filled[0].text.split()) > MAX_GROUP_WORDS or names_unit(filled[0].text):

@@ -12,7 +12,7 @@ from agendaparse import models
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.printed_tables import read_heading, written
+from agendaparse.extractors.printed_tables import read_header, visible_text
 from agendaparse.layout.labels import is_label
 from agendaparse.layout.tables import join_cut_rows
 from agendaparse.split import Paper
@@ -50,7 +50,7 @@ def _is_frame(table: Table, *, headed_frames: bool) -> bool:
         return True
     if widest > MAX_FRAME_COLUMNS:
         return False
-    if not headed_frames and len(rows[0]) > 1 and read_heading(table).rows:
+    if not headed_frames and len(rows[0]) > 1 and read_header(table).rows:
         return False
     return _has_numbered_paragraphs(rows) or _has_prose_column(table)
 
@@ -110,14 +110,14 @@ def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
     """Convert a table. Unlike in a report's tables, a cell that spans rows is kept once, in its first row."""
     if len(grid.pages) > 1:
         grid = join_cut_rows(grid)
-    captions, header, header_rows = read_heading(grid)
+    captions, header, header_rows = read_header(grid)
     header = _without_needless_repeats(header, grid.rows[len(captions) : header_rows])
     rows: list[list[str]] = []
     pages: list[int] = []
     for cells in grid.rows[header_rows:]:
         row = [""] * grid.width
         for cell in cells:
-            row[cell.column] = written(cell)
+            row[cell.column] = visible_text(cell)
         if any(row):
             rows.append(row)
             pages.extend(cell.page for cell in cells[:1] if cell.page is not None)

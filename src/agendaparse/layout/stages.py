@@ -18,8 +18,8 @@ from agendaparse.document import (
     PageLayout,
     Run,
 )
-from agendaparse.layout.aligned_tables.figures import find_figure_tables, prefer_whole
-from agendaparse.layout.aligned_tables.headed import find_headed_tables, find_word_tables
+from agendaparse.layout.aligned_tables.figures import choose_more_complete, find_figure_tables
+from agendaparse.layout.aligned_tables.headed import find_headed_tables, find_plain_text_tables
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.columns import blocks_in_columns, find_columns
 from agendaparse.layout.conversion.pages import lay_out_conversion
@@ -79,7 +79,7 @@ def _lay_out_pages(document: Document) -> list[PageLayout]:
         rest = [run for run in page.runs if id(run) not in tagged.runs]
         text_tables: list[FoundTable] = []
         if not document.drawn:
-            text_tables, open_columns = find_word_tables(lines_of(rest, page.number), open_columns)
+            text_tables, open_columns = find_plain_text_tables(lines_of(rest, page.number), open_columns)
             rest = without(rest, text_tables)
         items = _items_by_geometry(page, rest, tagged.table_boxes[page.number], grids)
         for found in text_tables:
@@ -139,7 +139,7 @@ def _items_by_geometry(page: Page, runs: list[Run], tagged_tables: Sequence[Box]
     figures = find_figure_tables(lines) if len(columns) == 1 and not columns[0].right else []
     if partly_ruled and figures:
         # Rules at the header and the totals show only part of a table that the aligned numbers show in full.
-        ruled, figures = prefer_whole(ruled, figures)
+        ruled, figures = choose_more_complete(ruled, figures)
     if partly_ruled or figures:
         rest = without(runs, [*ruled, *figures])
         lines = lines_of(rest, page.number)

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
 from agendaparse.document import Block, Box, Document, Furniture, Item, Page, Run, Table
-from agendaparse.layout.aligned_tables.figures import join_typed
+from agendaparse.layout.aligned_tables.figures import join_typed_rows
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.tables import DrawnPages, TaggedTables, is_figure
 from agendaparse.layout.tagged import TagFlow
@@ -72,7 +72,7 @@ def read_structure_tree(document: Document, grids: DrawnPages) -> TaggedContent:
     content.runs = flow.used - spreadsheets | tables.claimed
     _add_repeated_headers(content, document.pages, flow.in_tables | tables.claimed)
     for number, items in content.items.items():
-        content.items[number] = join_typed(items)
+        content.items[number] = join_typed_rows(items)
     for table in _tables(content):
         for page, box in table.where:
             if page is not None and box is not None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.layout.aligned_tables.figures import find_figure_tables, join_typed
+from agendaparse.layout.aligned_tables.figures import find_figure_tables, join_typed_rows
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
 from tests.layout.tables.pages import Paper, said
@@ -192,7 +192,7 @@ def test_paragraphs_that_are_rows_of_one_table_are_joined():
         for x, words in zip([60, 115, 200], row, strict=False):
             if words:
                 paper.write(x, 100 + 14 * y, words)
-    opening, table = join_typed([make_block([line]) for line in lines_of(paper.page.runs, 1)])
+    opening, table = join_typed_rows([make_block([line]) for line in lines_of(paper.page.runs, 1)])
     assert opening.text == "The council resolved to pay:"
     assert said(table) == [["Mill", "£ 5.88", "Sand"], ["Joe Elm", "£ 250.00", "Site"], ["Green", "£ 64.00", "Grass"]]
 

@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Cell, Table
-from agendaparse.extractors.printed_tables import Heading, Row, heads_group
+from agendaparse.extractors.printed_tables import Heading, Row, is_heading_row
 from agendaparse.extractors.rag.cells import GRADES, fill_status
 from agendaparse.extractors.rag.status import directions, read_cell, read_named
 from agendaparse.grammar import lazy_regex as regex
@@ -65,7 +65,7 @@ def _as_row(box: Box, unnamed: dict[Role, Cell], labelled: dict[str, Cell]) -> U
 
 def _unfold_scorecard(table: Table) -> Unfolded | None:
     starts = [number for number in range(2) if _starts_box(table, number)][:1]  # the first row may be a heading
-    if not starts or (starts[0] and not heads_group(table.rows[0])):
+    if not starts or (starts[0] and not is_heading_row(table.rows[0])):
         return None
     starts = [number for number in range(len(table.rows)) if _starts_box(table, number)]
     boxes = [table.rows[start:end] for start, end in pairwise([*starts, len(table.rows)])]
@@ -82,7 +82,7 @@ def _starts_box(table: Table, number: int) -> bool:
     row, below = table.rows[number], table.rows[number + 1 : number + 2]
     if _rating(row) is not None:
         return True
-    return heads_group(row) and any(
+    return is_heading_row(row) and any(
         sum(_names_figure(cell.text) for cell in names) > 1 and not any(column_role(c.text) == "title" for c in names)
         for names in below
     )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.document import Cell
-from agendaparse.extractors.printed_tables import written
+from agendaparse.extractors.printed_tables import visible_text
 from agendaparse.extractors.rag.arrows import arrow_of
 from agendaparse.grammar.tables.colours import Colour, hsv, is_pale, name_colour
 from agendaparse.grammar.tables.status import Arrow, Status, read_arrow
@@ -50,7 +50,7 @@ def font_of(cell: Cell) -> str:
 
 def symbol_in(cell: Cell) -> str | None:
     """The symbol that is a cell's only text; in a symbol font a letter is one."""
-    text = written(cell).strip("\ufe0f ")
+    text = visible_text(cell).strip("\ufe0f ")
     if len(text) != 1 or text in "-–—*":
         return None
     return text if not text.isalnum() or "dings" in font_of(cell).casefold() else None
@@ -58,4 +58,4 @@ def symbol_in(cell: Cell) -> str | None:
 
 def arrow_in(cell: Cell) -> Arrow | None:
     """Where the arrow in a cell points, whether drawn or typed."""
-    return arrow_of(cell.drawings) or read_arrow(written(cell), font_of(cell))
+    return arrow_of(cell.drawings) or read_arrow(visible_text(cell), font_of(cell))

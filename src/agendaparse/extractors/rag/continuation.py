@@ -8,8 +8,8 @@ from functools import cached_property
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.printed_tables import Heading
-from agendaparse.extractors.rag.grid import CONTINUED, find_heading, names_columns
 from agendaparse.extractors.rag.legend import Key
+from agendaparse.extractors.rag.rows import CONTINUED, find_header, names_columns
 from agendaparse.extractors.rag.status import read_cell
 from agendaparse.grammar.text import fold
 from agendaparse.layout.tables.stitch import column_edges
@@ -42,10 +42,12 @@ class TableParts:
             table: The next table.
             group: A heading printed between the two. Only a part without a header continues after one.
         """
-        heading = find_heading(table)
+        heading = find_header(table)
         if _names(heading) and _names(heading) == _names(self._heading):
             if group is None:
-                titles = [text for text in heading.across if CONTINUED.sub("", text) not in self._heading.across[:1]]
+                titles = [
+                    text for text in heading.captions if CONTINUED.sub("", text) not in self._heading.captions[:1]
+                ]
                 self._add_part(table, self._columns_by_header(heading), titles, skipped=heading.rows)
             return group is None
         if any(map(names_columns, table.rows[: heading.rows])):

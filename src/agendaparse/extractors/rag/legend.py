@@ -9,7 +9,7 @@ from itertools import pairwise
 from typing import NamedTuple, TypeVar
 
 from agendaparse.document import Block, Cell, Item, Table
-from agendaparse.extractors.printed_tables import written
+from agendaparse.extractors.printed_tables import visible_text
 from agendaparse.extractors.rag.cells import GRADES, arrow_in, fill_name, icon_colour, ink_status, symbol_in
 from agendaparse.grammar.tables.status import ARROWS, COLOUR_WORDS, Arrow, Direction, Status, has_words, read_status
 from agendaparse.grammar.tables.status_keys import (
@@ -157,5 +157,5 @@ def _is_key(table: Table, entries: Sequence[_Entry]) -> bool:
         bool((entry.label and entry.colour) or defined_status(entry.definition) or defined_direction(entry.definition))
         for entry in entries
     )
-    filled = sum(bool(written(cell)) for row in table.rows[1:] for cell in row)
+    filled = sum(bool(visible_text(cell)) for row in table.rows[1:] for cell in row)
     return defined >= 2 and 3 * len(entries) >= filled

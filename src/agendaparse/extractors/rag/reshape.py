@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block, Cell, Table
-from agendaparse.extractors.printed_tables import Heading, Row, written
+from agendaparse.extractors.printed_tables import Heading, Row, visible_text
 from agendaparse.extractors.rag.cells import GRADES, fill_status
 from agendaparse.extractors.rag.status import read_cell
 from agendaparse.grammar import lazy_regex as regex
@@ -89,11 +89,11 @@ def _status_from_marks(heading: Heading, rows: list[Row]) -> Body | None:
 
 def _marked_column(row: Row, columns: Sequence[int], *, money: bool) -> int | None:
     cells = [row.cells[column] for column in columns if column in row.cells]
-    used = [cell for cell in cells if not _NOTHING.fullmatch(written(cell))]
+    used = [cell for cell in cells if not _NOTHING.fullmatch(visible_text(cell))]
     used = used or [cell for cell in cells if not cell.text and (cell.drawings or fill_status(cell) in GRADES)]
     if len(used) != 1:
         return None
-    text = written(used[0])
+    text = visible_text(used[0])
     is_amount = money and sum(cell.text == text for cell in row.cells.values()) > 1
     return used[0].column if not text or is_tick(text) or is_amount else None
 

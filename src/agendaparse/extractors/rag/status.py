@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 
 from agendaparse.document import Cell
-from agendaparse.extractors.printed_tables import written
+from agendaparse.extractors.printed_tables import visible_text
 from agendaparse.extractors.rag.cells import (
     GRADES,
     arrow_in,
@@ -21,8 +21,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.indicator_values import split_status
 from agendaparse.grammar.tables.status import (
-    ARROW_MEANS,
-    DISCS,
+    ARROW_DIRECTIONS,
+    STATUS_SYMBOLS,
     Arrow,
     Direction,
     Status,
@@ -154,10 +154,12 @@ def _icon_status(cell: Cell, key: Key, colour: Status | None) -> Status | None:
     symbol = symbol_in(cell)
     if symbol is not None and symbol in key.symbols:
         return colour if colour in GRADES else key.symbols[symbol]
-    text = written(cell)
+    text = visible_text(cell)
     if symbol and symbol <= "ÿ" and font_of(cell).casefold() in ("wingdings", "wingdings-regular"):
         text = chr(WINGDINGS_OFFSET + ord(symbol))
-    typed = {DISCS.get(char) for char in text} if len(text) <= MAX_SYMBOL_TEXT and not has_words(text) else set()
+    typed = (
+        {STATUS_SYMBOLS.get(char) for char in text} if len(text) <= MAX_SYMBOL_TEXT and not has_words(text) else set()
+    )
     if ink_status(cell) and typed - {None}:
         typed = {ink_status(cell)}  # an amber tick is amber
     drawn = icon_colour(cell) if cell.drawings else None
@@ -169,7 +171,7 @@ def _icon_status(cell: Cell, key: Key, colour: Status | None) -> Status | None:
 
 def directions(cell: Cell, key: Key = NO_KEY, *, of_risk: bool = False) -> dict[str, Direction]:
     """The direction of travel in a cell according to each source, most reliable first."""
-    meanings = dict(RISK_ARROWS if of_risk else ARROW_MEANS)
+    meanings = dict(RISK_ARROWS if of_risk else ARROW_DIRECTIONS)
     meanings.update(key.arrows.items())
     arrow = None if symbol_in(cell) in key.symbols else arrow_in(cell)
     described = next((shape.alt for shape in cell.drawings if shape.alt), "")

@@ -7,14 +7,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from agendaparse.document import Cell, Table
-from agendaparse.extractors.printed_tables import Heading, Row, holds
+from agendaparse.extractors.printed_tables import Heading, Row, has_content
 from agendaparse.extractors.rag.boxes import UNNAMED, unfold
 from agendaparse.extractors.rag.columns import Column
 from agendaparse.extractors.rag.fields import Fields, PeriodColumns, assign_fields, period_columns
-from agendaparse.extractors.rag.grid import find_heading, merge_spanned_rows, read_body
 from agendaparse.extractors.rag.legend import NO_KEY, Key
 from agendaparse.extractors.rag.ratings import status_columns
 from agendaparse.extractors.rag.reshape import group_status, reshaped, transposed
+from agendaparse.extractors.rag.rows import find_header, merge_spanned_rows, read_body
 from agendaparse.extractors.rag.status import read_cell
 from agendaparse.grammar.tables.columns import Role, column_role
 from agendaparse.grammar.tables.periods import Period, find_period
@@ -57,14 +57,14 @@ def read_structure(table: Table, key: Key = NO_KEY) -> RagStructure | None:
     if (boxes := unfold(table)) is not None:
         return box_structure(*boxes, key)
     table = transposed(table) or join_cut_rows(table)
-    heading, rows = reshaped(*read_body(table, find_heading(table)))
+    heading, rows = reshaped(*read_body(table, find_header(table)))
     return _structure(heading, rows, [column_role(header) for header in heading.columns], key)
 
 
 def _could_have_statuses(table: Table, key: Key) -> bool:
     """Whether any cell shows a status, which spares most tables the search for headers and columns."""
     for cell in table.cells:
-        if not holds(cell):
+        if not has_content(cell):
             continue
         reading = read_cell(cell, key, header=_ANY_STATUS_HEADER)
         if reading and reading.status not in (None, "grey") and (cell.row or reading.source != "colour"):
@@ -98,7 +98,7 @@ def _structure(heading: Heading, rows: list[Row], roles: Sequence[Role | None], 
 
 
 def _cells(rows: Sequence[Row], column: int) -> list[Cell]:
-    return [row.cells[column] for row in rows if column in row.cells and holds(row.cells[column])]
+    return [row.cells[column] for row in rows if column in row.cells and has_content(row.cells[column])]
 
 
 def _column_periods(headers: Sequence[str], roles: Sequence[Role | None]) -> list[Period | None]:

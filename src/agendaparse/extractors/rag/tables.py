@@ -8,14 +8,14 @@ from dataclasses import dataclass, field
 from agendaparse.document import Block, Item, Table
 from agendaparse.extractors.rag.boxes import join_boxes
 from agendaparse.extractors.rag.continuation import TableParts
-from agendaparse.extractors.rag.grid import CONTINUED, find_heading, names_columns
 from agendaparse.extractors.rag.legend import Key
+from agendaparse.extractors.rag.rows import CONTINUED, find_header, names_columns
 from agendaparse.extractors.rag.structure import RagStructure, box_structure, read_structure
 from agendaparse.extractors.rag.totals import Totals, read_totals
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
-from agendaparse.grammar.tables.columns import column_role, names_set
+from agendaparse.grammar.tables.columns import column_role, names_subject
 from agendaparse.split.paper import Paper
 
 _CAPTION = regex.compile(r"(?:table|tabl)\s+\d", regex.IGNORECASE)
@@ -50,12 +50,12 @@ class FoundTable:
         A caption across the columns comes first, then a first header that names the set, then the nearest heading.
         """
         heading = self.structure.heading
-        if heading.across:
-            return CONTINUED.sub("", heading.across[-1]), None
+        if heading.captions:
+            return CONTINUED.sub("", heading.captions[-1]), None
         nearest = next((block for block in self.headings if block.label or not _is_front_matter(block.text)), None)
         first = next(filter(None, heading.columns), "")
         heads_titles = first == heading.columns[self.structure.fields["title"]]
-        if heads_titles and names_set(first) and (" " in first or nearest is None):
+        if heads_titles and names_subject(first) and (" " in first or nearest is None):
             return first, None
         return (CONTINUED.sub("", nearest.text), nearest) if nearest is not None else (paper.title, None)
 
@@ -117,10 +117,10 @@ def _candidates(items: Sequence[Item], key: Key) -> list[_Candidate]:
 def _start_parts(table: Table, structure: RagStructure | None, key: Key) -> TableParts | None:
     """Collect later parts for a RAG table, and for a header with a status column whose rated rows may all follow."""
     if structure is not None:
-        return TableParts(table, find_heading(table), structure.fields["status"], key)
+        return TableParts(table, find_header(table), structure.fields["status"], key)
     headers = (cell for row in table.rows[:3] if len(row) > 1 and names_columns(row) for cell in row)
     status = next((cell.column for cell in headers if column_role(cell.text) == "status"), None)
-    return TableParts(table, find_heading(table), status, key) if status is not None else None
+    return TableParts(table, find_header(table), status, key) if status is not None else None
 
 
 def _continue(candidate: _Candidate, table: Table, between: Sequence[Block], key: Key) -> bool:

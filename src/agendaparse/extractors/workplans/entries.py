@@ -9,7 +9,7 @@ from agendaparse.extractors.context import Context
 from agendaparse.extractors.workplans.rows import PlanRow, cell_parts
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
-from agendaparse.grammar.tables.plan_columns import read_access, read_key
+from agendaparse.grammar.tables.plan_columns import read_access, read_key_decision
 from agendaparse.grammar.tables.plan_dates import printed_date
 from agendaparse.grammar.text import fold
 from agendaparse.models.workplan import RegisterEntry, WorkPlanEntry
@@ -43,7 +43,7 @@ def register_entry(row: PlanRow, ctx: Context) -> RegisterEntry:
     """The register entry of a row."""
     title, summary, flags = split_title(row.cells.get("title"), row.header)
     date, decision_taker = _date_and_decision_taker(row)
-    key = [read_key(row.text("key")), *(read_key(text, flag=True) for text in flags)]
+    key = [read_key_decision(row.text("key")), *(read_key_decision(text, flag=True) for text in flags)]
     exempt = [read_access(row.text("exempt"))[1], *(read_access(text, flag=True)[1] for text in flags)]
     return RegisterEntry(
         title=title,
@@ -94,7 +94,7 @@ def _split_flags(texts: list[str]) -> tuple[list[str], list[str]]:
     while len(texts) > 1:
         count = 2 if len(texts) > 2 and len(texts[-1]) < 3 else 1  # "3", the ground of "Part exempt"
         text = " ".join(texts[-count:])
-        if read_key(text, flag=True) is None and not read_access(text, flag=True)[0]:
+        if read_key_decision(text, flag=True) is None and not read_access(text, flag=True)[0]:
             break
         texts, flags = texts[:-count], [text, *flags]
     return texts, flags

@@ -7,7 +7,7 @@ from dataclasses import replace
 from itertools import zip_longest
 
 from agendaparse.document import Block, Cell, Item, Table
-from agendaparse.extractors.printed_tables import standing, written
+from agendaparse.extractors.printed_tables import cells_by_column, visible_text
 from agendaparse.extractors.workplans.rows import PlanRow, cell_parts, item_titles, split_list
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates
@@ -57,7 +57,7 @@ def ticked_rows(table: Table) -> list[PlanRow]:
     for top, header in enumerate(table.rows[:3] if table.width > 2 else ()):
         dates = {cell.column: cell for cell in header if is_planned_time(cell.text)}
         if len(dates) > 1 and all(cell.colspan == 1 for cell in dates.values()):
-            return _ticked_items(header, dates, standing(table)[top + 1 :])
+            return _ticked_items(header, dates, cells_by_column(table)[top + 1 :])
     return []
 
 
@@ -84,14 +84,14 @@ def _ticked_titles(pairs: Sequence[tuple[Cell, Cell]]) -> list[Cell]:
     return [
         title
         for title, cell in pairs
-        if written(cell) or cell.drawings or (cell.fill not in (None, title.fill) and not shaded)
+        if visible_text(cell) or cell.drawings or (cell.fill not in (None, title.fill) and not shaded)
     ]
 
 
 def _is_grid_of_ticks(cells: Sequence[Cell], *, titled: bool) -> bool:
     """Whether any words in a grid are a few notes in place of ticks, as opposed to the items themselves."""
-    notes = [text for cell in cells if (text := written(cell)) and not is_tick(text)]
-    used = sum(bool(written(cell)) or cell.fill is not None for cell in cells)
+    notes = [text for cell in cells if (text := visible_text(cell)) and not is_tick(text)]
+    used = sum(bool(visible_text(cell)) or cell.fill is not None for cell in cells)
     are_short = all(len(text.split()) <= MAX_NOTE_WORDS for text in notes)
     return not notes or (titled and are_short and 2 * len(notes) <= used and used > MIN_SHADED)
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Table
-from agendaparse.extractors.printed_tables import heads_group, standing
+from agendaparse.extractors.printed_tables import cells_by_column, is_heading_row
 from agendaparse.extractors.workplans.header import MEETING_NUMBER, Header, header_by_content, is_dated_header
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import is_person_name
@@ -70,7 +70,7 @@ def register_rows(table: Table, header: Header | None, group: str | None = None)
         return []
     above = [cell.text for row in table.rows[: header.row + 1] for cell in row if is_planned_date(cell.text)]
     reader = _RegisterReader(header, above[-1] if above else group)  # the first date may be in or above the header
-    for own, cells in zip(table.rows[header.row + 1 :], standing(table)[header.row + 1 :], strict=True):
+    for own, cells in zip(table.rows[header.row + 1 :], cells_by_column(table)[header.row + 1 :], strict=True):
         reader.read(own, cells)
     return reader.rows
 
@@ -101,7 +101,7 @@ class _RegisterReader:
                 self.rows.append(PlanRow({"date": cell}))
             self.group = cell.text
             return True
-        if not heads_group(row) or (role == "title" and _titles_are_bold(self.rows)):
+        if not is_heading_row(row) or (role == "title" and _titles_are_bold(self.rows)):
             return False
         if is_unscheduled(cell.text):  # any other heading, such as "Pre-decision scrutiny", is within a meeting
             self.group = None

@@ -234,7 +234,7 @@ def column_role(header: str) -> Role | None:
 
 def is_known_header(header: str) -> bool:
     """Whether a header has a role and consists only of the usual header words."""
-    return column_role(header) not in (None, "period") and not names_set(header)
+    return column_role(header) not in (None, "period") and not names_subject(header)
 
 
 def is_tick(text: str) -> bool:
@@ -247,7 +247,7 @@ def names_unit(text: str) -> bool:
     return _UNIT.fullmatch(text) is not None
 
 
-def names_set(header: str) -> bool:
+def names_subject(header: str) -> bool:
     """Whether the header of the first column names what the table is about ("Public Health KPIs"), or only its kind."""
     words = regex.findall(r"\p{L}+", fold(_BRACKETS.sub(" ", header)))
     return not _COMMON.issuperset(words)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.tables.status import ARROWS, DISCS, StatusText, read_status
+from agendaparse.grammar.tables.status import ARROWS, STATUS_SYMBOLS, StatusText, read_status
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _NUMBER = r"[-+−<>≤≥]?\s?£?\d(?:[\d,.:]{0,16}\d)?(?:\s?%|[kmb]n?\b)?"
@@ -25,7 +25,7 @@ _TOLERANCE = regex.compile(
     _FLAGS,
 )
 _TWO_FIGURES = regex.compile(rf"(?P<target>{_NUMBER})\ ?[(/\ ]\ ?(?P<tolerance>{_NUMBER})\)?", _FLAGS)
-_SYMBOLS = "".join({*ARROWS, *DISCS, *"●⬤■★◆"} - {"="})
+_SYMBOLS = "".join({*ARROWS, *STATUS_SYMBOLS, *"●⬤■★◆"} - {"="})
 MAX_LENGTH = 60  # characters of a cell that holds a figure and its status
 
 

@@ -196,7 +196,7 @@ def strip_as_at(title: str) -> str:
     return (title[: note.start()] if note is not None and note["end"] is not None else title).strip(" -–—:,;([")
 
 
-def read_day(text: str) -> datetime.date | None:
+def single_date(text: str) -> datetime.date | None:
     """The single date in a text ("Tuesday 5 March 2025, 7pm"); None for ranges and provisional dates."""
     if not text or len(text) > 120:
         return None
@@ -223,7 +223,7 @@ def is_month(text: str) -> bool:
     return _MONTH_ALONE.fullmatch(text.strip()) is not None or quarter_of(text) is not None
 
 
-def read_key(text: str, *, flag: bool = False) -> bool | None:
+def read_key_decision(text: str, *, flag: bool = False) -> bool | None:
     """Whether a cell says key ("Yes", "Key") or not ("No", "Non-key").
 
     Args:

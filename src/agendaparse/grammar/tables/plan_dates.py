@@ -10,7 +10,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, WEEKDAYS, find_dates
 from agendaparse.grammar.tables.periods import Period, find_period
-from agendaparse.grammar.tables.plan_columns import is_meeting_date, is_month, read_day
+from agendaparse.grammar.tables.plan_columns import is_meeting_date, is_month, single_date
 from agendaparse.grammar.values import look_up, make_date, parse_int
 
 _ASIDE = regex.compile(
@@ -74,7 +74,7 @@ def is_unscheduled(heading: str) -> bool:
 
 def printed_date(text: str) -> datetime.date | None:
     """The meeting's date if it is printed in full; a deadline or former date after it is ignored."""
-    return read_day(_ASIDE.sub("", text)) if len(text) <= MAX_LENGTH else None
+    return single_date(_ASIDE.sub("", text)) if len(text) <= MAX_LENGTH else None
 
 
 def infer_dates(texts: Sequence[str], titles: Sequence[str], written: datetime.date | None) -> dict[str, datetime.date]:
@@ -132,7 +132,7 @@ def _month_day(text: str) -> _MonthDay | None:
     found = find_dates(text, default_year=LEAP_YEAR)
     if len(found) != 1 or found[0].year_from != "default":
         return None
-    if read_day(f"{text[: found[0].start]} 1 May {LEAP_YEAR} {text[found[0].end :]}") is None:  # "Not before 1 July"
+    if single_date(f"{text[: found[0].start]} 1 May {LEAP_YEAR} {text[found[0].end :]}") is None:  # "Not before 1 July"
         return None
     return _MonthDay(found[0].date.month, found[0].date.day, look_up(WEEKDAYS, found[0].weekday))
 

@@ -13,7 +13,7 @@ Status = Literal["red", "amber", "green", "blue", "grey", "complete", "not_start
 Direction = Literal["improving", "stable", "worsening"]
 Arrow = Literal["up", "down", "level"]
 """Where an arrow points; sideways arrows, both-ways arrows and equals arrows are level."""
-ARROW_MEANS: dict[Arrow | None, Direction] = {"up": "improving", "down": "worsening", "level": "stable"}
+ARROW_DIRECTIONS: dict[Arrow | None, Direction] = {"up": "improving", "down": "worsening", "level": "stable"}
 Strength = Literal["colour", "letter", "word"]
 
 COLOUR_WORDS: dict[str, Status] = {
@@ -105,7 +105,7 @@ WINGDINGS: dict[str, dict[Arrow, str]] = {
 }
 """The letters for which symbol fonts draw arrows, by font."""
 
-DISCS: dict[str, Status] = {
+STATUS_SYMBOLS: dict[str, Status] = {
     **dict.fromkeys("🟢🟩😀😃😊🙂☺✅✔✓☑\uf0fc\uf04a\uf0fe", "green"),
     **dict.fromkeys("🟠🟧🟡🟨😐\uf04b", "amber"),
     **dict.fromkeys("🔴🟥☹🙁❌❎✘✗☒\uf0fb\uf04c\uf0fd", "red"),
@@ -204,7 +204,7 @@ def could_start_with_status(text: str) -> bool:
 @cached(maxsize=4096)
 def _could_start_status(word: str) -> bool:
     word = fold(word)
-    if word in LETTERS or not _without_labels(word) or any(name.startswith(word) for name in STATUSES.meanings()):
+    if word in LETTERS or not _without_labels(word) or any(str(name).startswith(word) for name in STATUSES.meanings()):
         return True
     return _STATUS.fullmatch(word, partial=True) is not None
 

@@ -8,7 +8,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.status import (
     ARROWS,
     COLOUR_WORDS,
-    DISCS,
+    STATUS_SYMBOLS,
     Direction,
     Status,
     read_direction,
@@ -16,7 +16,7 @@ from agendaparse.grammar.tables.status import (
 )
 from agendaparse.grammar.text import fold
 
-_SYMBOL_CHARACTERS = "".join(sorted({*ARROWS, *DISCS, *"★☆✶●○⬤◉■□◼◆◇♦⚠"} - {"=", "═"}))
+_SYMBOL_CHARACTERS = "".join(sorted({*ARROWS, *STATUS_SYMBOLS, *"★☆✶●○⬤◉■□◼◆◇♦⚠"} - {"=", "═"}))
 _SYMBOL = rf"{regex.escape(_SYMBOL_CHARACTERS)}\uf021-\uf0ff"
 _HAS_SYMBOL = regex.compile(rf"[{_SYMBOL}]")
 _SYMBOL_ENTRY = regex.compile(rf"([{_SYMBOL}])\ufe0f?\)?\s*[-–—=:]*\s*(\p{{L}}[^{_SYMBOL};|]*)")

@@ -69,7 +69,7 @@ def _table(before: Sequence[Row], body: Sequence[Row], figures: Sequence[Interva
     return found
 
 
-def join_typed(items: Sequence[Item]) -> list[Item]:
+def join_typed_rows(items: Sequence[Item]) -> list[Item]:
     """The items of a page, with one-line paragraphs that were typed as the rows of a table replaced by that table."""
     joined: list[Item] = []
     for one_line, group in groupby(items, lambda item: isinstance(item, Block) and len(item.lines) == 1):
@@ -83,7 +83,7 @@ def join_typed(items: Sequence[Item]) -> list[Item]:
     return joined
 
 
-def prefer_whole(
+def choose_more_complete(
     ruled: Sequence[FoundTable], figures: Sequence[FoundTable]
 ) -> tuple[list[FoundTable], list[FoundTable]]:
     """Where a partly ruled table and tables of figures share text, keep whichever covers more of it."""

@@ -41,7 +41,7 @@ def find_headed_tables(lines: Sequence[Line]) -> list[FoundTable]:
     return _find_tables(chunk_lines(lines), 0, count_pdf_header_lines)[0] if has_columns else []
 
 
-def find_word_tables(lines: Sequence[Line], continued_width: int = 0) -> tuple[list[FoundTable], int]:
+def find_plain_text_tables(lines: Sequence[Line], continued_width: int = 0) -> tuple[list[FoundTable], int]:
     """The aligned tables on a page that has no styles or rules, such as plain text or OCR output.
 
     Args:

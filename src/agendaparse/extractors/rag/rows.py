@@ -11,7 +11,14 @@ from dataclasses import replace
 from itertools import takewhile
 
 from agendaparse.document import Cell, Table
-from agendaparse.extractors.printed_tables import Heading, Row, heads_group, holds, read_heading, standing
+from agendaparse.extractors.printed_tables import (
+    Heading,
+    Row,
+    cells_by_column,
+    has_content,
+    is_heading_row,
+    read_header,
+)
 from agendaparse.extractors.rag.cells import GRADES, fill_status
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import is_pale
@@ -52,20 +59,20 @@ def _is_status_value(cell: Cell, row: Sequence[Cell]) -> bool:
     return not cell.bold and cell.fill is None and fold(cell.text) in ("in progress", "not started", "no update")
 
 
-def find_heading(table: Table) -> Heading:
+def find_header(table: Table) -> Heading:
     """The table's heading, which may start below title rows and may have a second level that is not emphasised."""
-    heading = read_heading(table)
+    heading = read_header(table)
     if not any(map(names_columns, table.rows[: heading.rows])):
         top = next(
             (n for n, row in enumerate(table.rows[:MAX_TITLE_ROWS]) if len(row) > 2 and names_columns(row)), None
         )
         if top is not None:
-            titles = (cell.text for row in table.rows[:top] if heads_group(row) for cell in row if cell.text)
+            titles = (cell.text for row in table.rows[:top] if is_heading_row(row) for cell in row if cell.text)
             heading = Heading(tuple(titles), _joined_headers([()] * table.width, table.rows[top]), top + 1)
     spanned = max((cell.row + cell.rowspan for row in table.rows[: heading.rows] for cell in row), default=0)
     while 0 < heading.rows < len(table.rows) - 1 and _continues_header(table, heading, spanned):
         columns = _joined_headers([(name,) for name in heading.columns], table.rows[heading.rows])
-        heading = Heading(heading.across, columns, heading.rows + 1)
+        heading = Heading(heading.captions, columns, heading.rows + 1)
     return heading
 
 
@@ -89,8 +96,8 @@ def read_body(table: Table, heading: Heading) -> tuple[Heading, list[Row]]:
     """The rows under a heading, and the heading with a column added if commentary is printed under the rows."""
     rows: list[Row] = []
     group: str | None = None
-    for own, cells in zip(table.rows[heading.rows :], standing(table)[heading.rows :], strict=True):
-        if not any(map(holds, own)) or _repeats_header(cells, heading):
+    for own, cells in zip(table.rows[heading.rows :], cells_by_column(table)[heading.rows :], strict=True):
+        if not any(map(has_content, own)) or _repeats_header(cells, heading):
             continue
         if rows and (comment := _comment(own, table.width)) is not None:
             above = rows[-1].cells.get(table.width)
@@ -108,11 +115,11 @@ def read_body(table: Table, heading: Heading) -> tuple[Heading, list[Row]]:
 
 def _take_first_group(heading: Heading, rows: Sequence[Row]) -> Heading:
     """If only the first rows have no group, theirs is printed above the header. Return the header without it."""
-    if not heading.across or not any(row.group for row in rows) or rows[0].group is not None:
+    if not heading.captions or not any(row.group for row in rows) or rows[0].group is not None:
         return heading
     for row in takewhile(lambda row: row.group is None, rows):
-        row.group = heading.across[-1]
-    return heading._replace(across=heading.across[:-1])
+        row.group = heading.captions[-1]
+    return heading._replace(captions=heading.captions[:-1])
 
 
 def _repeats_header(cells: dict[int, Cell], heading: Heading) -> bool:
@@ -131,9 +138,9 @@ def _comment(row: Sequence[Cell], width: int) -> Cell | None:
         return filled[-1]
     text = filled[0].text
     is_prose = (
-        len(text.split()) >= MIN_COMMENT_WORDS and not filled[0].bold and (text[-1] == "." or not heads_group(row))
+        len(text.split()) >= MIN_COMMENT_WORDS and not filled[0].bold and (text[-1] == "." or not is_heading_row(row))
     )
-    return filled[0] if len(filled) == 1 and is_prose and (filled[0].fill is None or not heads_group(row)) else None
+    return filled[0] if len(filled) == 1 and is_prose and (filled[0].fill is None or not is_heading_row(row)) else None
 
 
 def _is_group_heading(row: Sequence[Cell]) -> bool:
@@ -145,7 +152,7 @@ def _is_group_heading(row: Sequence[Cell]) -> bool:
     if any(cell.drawings or (fill_status(cell) and cell.fill != filled[0].fill) for cell in others):
         return False  # a bold title beside a blank coloured cell is a rated row
     banded = len(row) > 2 and filled[0].fill is not None and all(cell.fill == filled[0].fill for cell in row)
-    return heads_group(row) or banded
+    return is_heading_row(row) or banded
 
 
 def _remove_banding(rows: Sequence[Row]) -> None:
@@ -191,6 +198,6 @@ def _same_cell(one: Cell, other: Cell | None) -> bool:
 def _both_rated(above: Row, row: Row, status: int) -> bool:
     """Whether two rows each have their own status cell. A figure above a colour's name is one status."""
     upper, lower = above.cells.get(status), row.cells.get(status)
-    if upper is None or lower is None or _same_cell(lower, upper) or not (holds(upper) and holds(lower)):
+    if upper is None or lower is None or _same_cell(lower, upper) or not (has_content(upper) and has_content(lower)):
         return False
     return any(not _same_cell(cell, above.cells.get(n)) and cell.text for n, cell in row.cells.items() if n != status)
