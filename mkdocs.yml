@@ -20,6 +20,7 @@ nav:
   - Checking and correcting:
       - review.md
       - inspect.md
+      - troubleshooting.md
   - Archives:
       - archives.md
       - queries.md
@@ -31,6 +32,7 @@ nav:
       - accuracy.md
       - performance.md
       - formats.md
+      - profiles.md
       - limits.md
       - diagnostics.md
       - archive-tables.md

@@ -1,7 +1,4 @@
-"""Runs the notebook of the manual from its first to its last cell, and writes what it shows into it.
-
-python -m docs.notebook
-"""
+"""Run the notebook and store its outputs in it: `python -m docs.notebook`."""
 
 from __future__ import annotations
 
@@ -18,14 +15,14 @@ from PIL import Image
 
 from fixtures.archive import make
 
-PLACE = Path(__file__).with_suffix(".ipynb")
+NOTEBOOK = Path(__file__).with_suffix(".ipynb")
 
 
 def run(folder: Path) -> NotebookNode:
-    """Run the notebook in a folder, where its packs are put first; a cell that fails ends it."""
+    """Generate the packs in a folder and run the notebook there. A failing cell raises an error."""
     make(folder / "heap")
     shutil.copytree(folder / "heap/larkholme", folder / "packs")
-    notebook = nbformat.read(PLACE, as_version=4)
+    notebook = nbformat.read(NOTEBOOK, as_version=4)
     NotebookClient(notebook, timeout=300, record_timing=False, resources={"metadata": {"path": str(folder)}}).execute()
     for cell in notebook.cells:
         if cell.cell_type == "code":
@@ -33,12 +30,12 @@ def run(folder: Path) -> NotebookNode:
             for output in cell.outputs:
                 best = next(form for form in ("text/html", "image/png", "text/plain") if form in output.data)
                 shown = output.data[best]
-                output.data = NotebookNode({best: _small(shown) if best == "image/png" else shown})
+                output.data = NotebookNode({best: _reduce_colours(shown) if best == "image/png" else shown})
     return notebook
 
 
-def _small(picture: str) -> str:
-    """A picture of few colours takes a fifth of the room."""
+def _reduce_colours(picture: str) -> str:
+    """Quantise a base64 PNG to 64 colours, which makes it a fifth of the size."""
     file = BytesIO()
     Image.open(BytesIO(b64decode(picture))).convert("RGB").quantize(64).save(file, "png", optimize=True)
     return b64encode(file.getvalue()).decode()
@@ -46,5 +43,5 @@ def _small(picture: str) -> str:
 
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as scratch:
-        nbformat.write(run(Path(scratch)), PLACE)
-    print(f"{PLACE} ({PLACE.stat().st_size // 1024} kB)")
+        nbformat.write(run(Path(scratch)), NOTEBOOK)
+    print(f"{NOTEBOOK} ({NOTEBOOK.stat().st_size // 1024} kB)")

@@ -1,7 +1,4 @@
-"""Draws the pictures of the manual from a fixture: a page with what was read from it, and a review.
-
-python docs/pictures.py    (the review needs Chromium)
-"""
+"""Draw the pictures of the docs from a fixture: `python docs/pictures.py`. The review picture needs Chromium."""
 
 from __future__ import annotations
 
@@ -23,15 +20,15 @@ from agendaparse.readers import open_source, read
 ROOT = Path(__file__).parents[1]
 PACK = ROOT / "fixtures/packs/brackenshire-scrutiny/pack.pdf"
 PAGE = 12
-OUT = ROOT / "docs/images/page-to-data.png"
+PAGE_TO_DATA = ROOT / "docs/images/page-to-data.png"
 ROLES = ROOT / "docs/images/roles.png"
 REVIEW = ROOT / "docs/images/review.png"
 FACT = "minutes[0].items[3].resolutions[0]"
 SHOWN = ("ref", "group", "title", "status", "status_source", "due", "lead", "where")
 
 
-def main() -> None:
-    """Write the picture."""
+def draw_page_to_data() -> None:
+    """Draw a page beside a record that was parsed from it."""
     pack = agendaparse.parse(PACK)
     row = next(row for row in pack.rag_tables[0].rows if row.where[0].page == PAGE)
     record = {key: value for key, value in json.loads(row.model_dump_json()).items() if key in SHOWN}
@@ -49,13 +46,13 @@ def main() -> None:
     pen = ImageDraw.Draw(picture)
     pen.rectangle((page.width, 0, picture.width, picture.height), fill="#f6f8fa")
     pen.multiline_text((page.width + 16, 16), _wrapped(text), fill="#1f2328", font=font, spacing=5)
-    OUT.parent.mkdir(exist_ok=True)
-    picture.quantize(200).save(OUT, optimize=True)
-    print(f"{OUT.relative_to(ROOT)} ({OUT.stat().st_size // 1024} kB)")
+    PAGE_TO_DATA.parent.mkdir(exist_ok=True)
+    picture.quantize(200).save(PAGE_TO_DATA, optimize=True)
+    print(f"{PAGE_TO_DATA.relative_to(ROOT)} ({PAGE_TO_DATA.stat().st_size // 1024} kB)")
 
 
 def draw_review() -> None:
-    """Write the picture of a review that shows a decision in its place."""
+    """Take a screenshot of a review page with a resolution selected."""
     with tempfile.TemporaryDirectory() as folder:
         page, drawn = Path(folder) / "review.html", Path(folder) / "review.png"
         page.write_text(agendaparse.review(PACK), encoding="utf-8")
@@ -71,7 +68,7 @@ def draw_review() -> None:
 
 
 def draw_roles() -> None:
-    """Write the picture of what the blocks of a page of minutes were taken for."""
+    """Draw a page of minutes with the role of each block."""
     source = open_source(PACK)
     marks, colours = role_marks(Roles(lay_out(read(source))).on(3))
     with tempfile.TemporaryDirectory() as folder:
@@ -85,11 +82,11 @@ def draw_roles() -> None:
 
 
 def _wrapped(text: str, width: int = 52) -> str:
-    """Long lines folded, so that they stay in the picture."""
+    """Wrap long lines to fit the picture."""
     return "\n".join(textwrap.fill(line, width, subsequent_indent="      ") for line in text.splitlines())
 
 
 if __name__ == "__main__":
-    main()
+    draw_page_to_data()
     draw_review()
     draw_roles()

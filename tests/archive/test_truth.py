@@ -18,6 +18,7 @@ from tests.corpus import has_text, parsed
 from tests.gate.papers import Paper, papers
 
 SLOW = (".doc", ".rtf")  # these need LibreOffice
+SUITES = {"packs", *(f"round {number}" for number in range(1, 7))}  # their gold has every field that is queried
 GOLD_KEYS = ("meeting", "minutes", "reports", "rag_tables", "work_plans")
 MINUTE = "coalesce(minutes.title, minutes.number)"
 QUESTIONS = {
@@ -83,9 +84,7 @@ QUESTIONS = {
 def chosen() -> list[Paper]:
     """The papers with gold facts that need neither OCR nor LibreOffice."""
     real = [
-        paper
-        for paper in papers()
-        if not paper.wide and paper.suite.startswith(("packs", "round")) and any(map(paper.gold.get, GOLD_KEYS))
+        paper for paper in papers() if not paper.wide and paper.suite in SUITES and any(map(paper.gold.get, GOLD_KEYS))
     ]
     return [one for one in real if one.path.suffix not in SLOW and (one.path.suffix != ".pdf" or has_text(one.path))]
 

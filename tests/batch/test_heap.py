@@ -12,7 +12,7 @@ from agendaparse.archive.storage.folder import decompress, open_store
 from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
-from fixtures.archive import ODD
+from fixtures.archive import FAILURES
 from fixtures.archive.facts import COUNCILS
 from tests.batch.archives import files, table
 from tests.batch.conftest import BUDGET
@@ -28,7 +28,7 @@ def test_every_file_is_accounted_for(heap, undisturbed):
     assert len(rows) == 59
     assert {row["status"] for row in rows.values()} == {"parsed", "duplicate", "failed"}
     failed = {name: row["reason"] for name, row in rows.items() if row["status"] == "failed"}
-    assert failed == {str(heap / name): reason for name, reason in ODD.items() if reason != "timeout"}
+    assert failed == {str(heap / name): reason for name, reason in FAILURES.items() if reason != "timeout"}
     for row in rows.values():
         assert (row["message"] is not None) == (row["status"] == "failed")
         if row["status"] == "failed":
@@ -45,7 +45,7 @@ def test_only_killed_files_are_tried_twice(undisturbed):
 def test_a_pdf_that_hangs_times_out_twice(heap, engine, tmp_path):
     run_batch([str(heap.with_name("hangs.pdf"))], tmp_path / "out", engine=engine, progress=Progress(), timeout=1)
     (row,) = files(tmp_path / "out").values()
-    assert (row["status"], row["reason"], row["attempts"]) == ("failed", ODD["broken/hangs.pdf"], 2)
+    assert (row["status"], row["reason"], row["attempts"]) == ("failed", FAILURES["broken/hangs.pdf"], 2)
     assert "--timeout" in row["remedy"]
 
 

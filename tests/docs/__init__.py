@@ -1,1 +1,1 @@
-"""The documentation says what is true now."""
+"""Tests of the documentation and its examples."""

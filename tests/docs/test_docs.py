@@ -1,4 +1,4 @@
-"""Pages made from code are current, and what a page names is there."""
+"""Generated pages are current, and the files that a page names exist."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def test_diagnostics_page_is_current() -> None:
 
 
 @pytest.mark.parametrize("page", ["README.md", *(f"docs/{path.name}" for path in sorted((ROOT / "docs").glob("*.md")))])
-def test_what_a_page_names_is_there(page: str) -> None:
+def test_files_named_in_a_page_exist(page: str) -> None:
     text = (ROOT / page).read_text("utf8")
     files = regex.findall(r"(?:[\w-]+/)+[\w-]+\.(?:py|[ch])\b", text)
     files += regex.findall(r"\]\(([^)#:]+)(?:#[^)]*)?\)", text)

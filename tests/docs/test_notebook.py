@@ -1,4 +1,4 @@
-"""docs/notebook.ipynb runs from its first to its last cell, and holds what it shows."""
+"""docs/notebook.ipynb runs, and its stored outputs have the same types as a new run."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ pytest.importorskip("typst")
 nbformat = pytest.importorskip("nbformat")
 
 
-def test_the_notebook_runs_and_shows_what_it_holds(tmp_path: Path) -> None:
+def test_the_notebook_runs_and_its_outputs_are_current(tmp_path: Path) -> None:
     maker = runpy.run_path(str(ROOT / "docs/notebook.py"))
-    stored, now = nbformat.read(maker["PLACE"], as_version=4), maker["run"](tmp_path)
+    stored, now = nbformat.read(maker["NOTEBOOK"], as_version=4), maker["run"](tmp_path)
     shown = [[list(output.data) for cell in one.cells for output in cell.get("outputs", ())] for one in (stored, now)]
     assert shown[0] == shown[1], "Run: python -m docs.notebook"
     assert shown[1].count(["text/html"]) == 5

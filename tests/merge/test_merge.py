@@ -114,8 +114,8 @@ def test_conflicting_files_get_a_diagnostic() -> None:
     later = FRONT.format(time="6.30 pm", pages="(Pages 5 - 9)") + "\n4. **Ferry** (Pages 10 - 12)\n"
     merged = agendaparse.parse([front.encode(), later.encode()])
     assert [item.number for item in merged.agenda] == ["1", "2", "3", "4"]
-    said = [d.message for d in merged.diagnostics if d.code == "files-disagree"]
-    assert any("time" in message for message in said)
+    messages = [d.message for d in merged.diagnostics if d.code == "files-disagree"]
+    assert any("time" in message for message in messages)
 
 
 MINUTES = """# Larkholme Parish Council

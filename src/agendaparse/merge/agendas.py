@@ -33,7 +33,7 @@ def merge_meetings(
     for other in others:
         if other is None:
             continue
-        lead = other if lead is None else _fill_gaps(lead, other, "the meeting", _MAY_DIFFER, diagnostics)
+        lead = other if lead is None else _fill_gaps(lead, other, "The meeting", _MAY_DIFFER, diagnostics)
     return lead
 
 
@@ -50,7 +50,7 @@ def merge_agendas(
                 previous += 1
                 merged.insert(previous, item)
             else:
-                name = f"item {item.number}" if item.number else f"the item {item.title!r}"
+                name = f"Item {item.number}" if item.number else f"The item {item.title!r}"
                 merged[index] = _fill_gaps(
                     merged[index], item, name, frozenset({"where", "group", "level"}), diagnostics
                 )
@@ -93,7 +93,7 @@ def _fill_gaps(lead: R, other: R, name: str, may_differ: frozenset[str], diagnos
         elif field not in may_differ and not _agree(own, value):
             diagnostics.append(
                 merge_diagnostic(
-                    "files-disagree", f"{name}: {field} is {own!s} in one file and {value!s} in another", lead, other
+                    "files-disagree", f"{name}: {field} is {own!s} in one file and {value!s} in another.", lead, other
                 )
             )
     if changed:

@@ -50,7 +50,7 @@ def merge_packs(packs: Sequence[AgendaPack]) -> AgendaPack:
     distinct: list[AgendaPack] = []
     for pack, name in zip(packs, file_names(packs), strict=True):
         if any(pack.source.sha256 == known.source.sha256 for known in distinct):
-            diagnostics.append(merge_diagnostic("document-repeated", f"{name} has the same content as another file"))
+            diagnostics.append(merge_diagnostic("document-repeated", f"{name} has the same content as another file."))
             continue
         distinct.append(from_file(pack, name))
     if len(packs) == 1:
@@ -110,11 +110,11 @@ def _drop_copies(records: Sequence[R], diagnostics: list[Diagnostic]) -> tuple[R
         known = kept[index]
         diagnostics.append(
             merge_diagnostic(
-                "document-repeated", f"{_describe(record)} is in two files and counted once", known, record
+                "document-repeated", f"{_describe(record)} is in two files and was kept once.", known, record
             )
         )
         if not _same_words(known, record):
-            differs = f"{_describe(record)} differs between two files; the fuller version is kept"
+            differs = f"{_describe(record)} differs between two files; the fuller version was kept."
             diagnostics.append(merge_diagnostic("files-disagree", differs, known, record))
         first, second = (known, record) if _words(known).total() >= _words(record).total() else (record, known)
         assignment = {
@@ -150,9 +150,9 @@ def _words(record: R) -> Counter[str]:
 
 def _describe(record: Minutes | Report | RagTable | WorkPlan) -> str:
     if isinstance(record, Minutes):
-        return f"the set of minutes of {record.date or 'an unknown date'}"
+        return f"The set of minutes of {record.date or 'an unknown date'}"
     kind = {"Report": "report", "RagTable": "table", "WorkPlan": "work plan"}[type(record).__name__]
-    return f"the {kind} {record.title!r}"
+    return f"The {kind} {record.title!r}"
 
 
 def _assign_report(report: Report, agenda: Sequence[AgendaItem]) -> Report:
