@@ -172,11 +172,11 @@ def test_headings_that_are_not_set_apart_where_the_others_are() -> None:
 
 
 def test_a_decision_that_is_bold_with_the_title_before_it():
-    looks = [
+    ends = [
         title_end(Block(text="Finance: RESOLVED that the bill be paid.", lead=lead))
         for lead in ("Finance: RESOLVED", "Finance:", "Finance: RESOLVED that")
     ]
-    assert [look.end for look in looks] == [7, 8, 7]
+    assert ends == [7, 8, 7]
 
 
 def test_capitals_head_items_though_their_sentence_runs_on() -> None:
