@@ -5,17 +5,18 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.document import Block
-from agendaparse.extractors.contacts import Found, Said, gather
 from agendaparse.grammar.names.unlabelled import name_in_place
 from agendaparse.grammar.reports.contact_labels import is_contact_line
+from agendaparse.grammar.reports.contact_lines import ContactFields, ContactLine, read_contact_lines
 
 
 def found_in(text: str, *, trusted: bool = False) -> list[tuple[str | None, str | None, str | None, str | None]]:
     block = Block("paragraph", text)
-    return [_plain(one) for one in gather([Said(line, [block]) for line in text.splitlines()], kept=trusted)]
+    lines = [ContactLine(line, [block]) for line in text.splitlines()]
+    return [_plain(one) for one in read_contact_lines(lines, only_contacts=trusted)]
 
 
-def _plain(one: Found) -> tuple[str | None, str | None, str | None, str | None]:
+def _plain(one: ContactFields) -> tuple[str | None, str | None, str | None, str | None]:
     return one.name, one.role, one.telephone, one.email
 
 

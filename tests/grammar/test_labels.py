@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
+from agendaparse.grammar.reports.answers import parse_yes_no
 from agendaparse.grammar.reports.labels import (
     is_generic_title,
     is_release_status,
     label_field,
-    parse_yes_no,
     read_label,
     split_labels,
 )

@@ -3,24 +3,16 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Collection
 
-from agendaparse.extractors.contacts import Found, Said, gather
+from agendaparse.extractors.contacts import meeting_contacts
 from agendaparse.extractors.context import Context
-from agendaparse.grammar import lazy_regex as regex
-from agendaparse.models.common import Contact, Signatory
+from agendaparse.models.common import Signatory
 from agendaparse.models.diagnostic import Diagnostic
 from agendaparse.models.meeting import Meeting
 from agendaparse.roles.front import FrontSheet
 from agendaparse.roles.front.announcement import Announcement
 from agendaparse.roles.front.council import Body
 from agendaparse.roles.front.when import MeetingDate
-
-_GENERAL_MAILBOX = regex.compile(
-    r"(?:info|information|enquir\p{L}+|contact|customer|council|mail|post|office|reception|help|hello|general|feedback"
-    r"|admin|admins|cyngor|gwybodaeth|ymholiadau)(?:[.\-_]?(?:us|office|council|services?|centre|contact|care|first))*@",
-    regex.IGNORECASE,
-)
 
 
 def extract_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
@@ -41,7 +33,7 @@ def extract_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
         published=found.published[0].date if found.published else None,
         kind=found.kind,
         supplement=found.supplement,
-        contacts=_contacts(found, ctx),
+        contacts=meeting_contacts(found, ctx),
         signatories=tuple(
             Signatory(name=one.name, role=one.role, where=ctx.where(one.lines)) for one in found.signatures
         ),
@@ -109,16 +101,3 @@ def _note_source(field: str, body: Body | None, ctx: Context) -> None:
 
 def _note_property(field: str, value: str, ctx: Context) -> None:
     ctx.add_diagnostic("meeting-from-properties", f"The {field} ({value}) was read from the document's properties.")
-
-
-def _contacts(found: Announcement, ctx: Context) -> tuple[Contact, ...]:
-    lines = [Said(one.text, [one.block], "signed" if one.signed else None) for one in found.contact_texts]
-    signatories = {one.name.casefold() for one in found.signatures}
-    return tuple(one.made(ctx) for one in gather(lines) if _is_contact(one, signatories))
-
-
-def _is_contact(found: Found, signatories: Collection[str]) -> bool:
-    """Exclude the council's switchboard and general mailbox, and a signatory without contact details."""
-    if found.name is None:
-        return found.email is not None and _GENERAL_MAILBOX.match(found.email) is None
-    return found.reachable or found.name.casefold() not in signatories

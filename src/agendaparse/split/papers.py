@@ -24,6 +24,7 @@ from agendaparse.roles.papers.first_pages import (
     starts_with_appendix_heading,
 )
 from agendaparse.roles.papers.kinds import likely_kinds
+from agendaparse.roles.papers.openings import is_title_block_only
 from agendaparse.roles.papers.titles import main_heading
 from agendaparse.split.assignment import file_papers
 from agendaparse.split.paging import Paging, read_paging
@@ -152,7 +153,9 @@ def _starts(
 ) -> list[Start]:
     """The starts from every source that applies to this document."""
     if not laid.paged:
-        return [*title_starts(laid.pages, titles), *stamp_starts(laid.pages, headed=True)]
+        stamped = stamp_starts(laid.pages, headed=True)
+        stamped = (start for start in stamped if not is_title_block_only(laid.pages[: start.page - 1]))
+        return [*title_starts(laid.pages, titles), *stamped]
     outlined = list(outline_starts(laid, titles))
     starts = [*outlined, *stamp_starts(laid.pages), *range_starts(ranges, paging)]
     if _is_complete(outlined, laid.pages):

@@ -32,6 +32,7 @@ from agendaparse.roles.papers.last_pages import (
     listed_appendices,
     stands_for_a_paper,
 )
+from agendaparse.roles.papers.openings import is_title_block_only
 from agendaparse.split.assignment import SHORT_TITLE
 from agendaparse.split.starts import Start
 
@@ -99,6 +100,8 @@ class _Scan:
         page, paper = self.pages[index], self.paper
         if page.starts_paper:  # a source without pages was cut where its papers start
             return True
+        if paper is not None and page.starts_paper is not None and is_title_block_only(paper.pages):
+            return False
         if case is not None:
             return paper is None or self._is_new_case(paper, case) or own_number(page) == 1
         if page.starts_paper is not None:

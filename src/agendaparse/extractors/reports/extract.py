@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 
+from agendaparse.document.texts import sources_of
 from agendaparse.extractors.applications import extract_applications
+from agendaparse.extractors.contacts import report_contacts
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.rag import holds_status
-from agendaparse.extractors.reports.contacts import contact_officers, portfolio_holders
+from agendaparse.extractors.reports.portfolio_holders import portfolio_holders
 from agendaparse.extractors.reports.tables import extract_table
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.labels import is_generic_title
@@ -58,7 +60,7 @@ def extract_report(
         wards=block.wards,
         also_considered_by=tuple(_considerations(block, ctx)),
         portfolio_holders=portfolio_holders(block.portfolio_holders, ctx),
-        contact_officers=contact_officers(structure, ctx),
+        contact_officers=report_contacts(structure, ctx),
         executive_summary=structure.summary,
         supports=structure.supports,
         purpose=structure.purpose,
@@ -80,8 +82,8 @@ def extract_report(
             for title, url, sources in structure.background_papers
         ),
         signatories=tuple(
-            Signatory(name=name, role=role, where=ctx.where(source for piece in pieces for source in piece.sources))
-            for name, role, pieces in structure.signatures
+            Signatory(name=name, role=role, where=ctx.where(sources_of(blocks)))
+            for name, role, blocks in structure.signatures
         ),
         tables=tuple(table for table in tables if table is not None),
         where=ctx.where(paper.items),

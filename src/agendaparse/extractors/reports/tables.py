@@ -18,7 +18,7 @@ def extract_table(data: DataTable, ctx: Context) -> Table | None:
         return None
     title = printed.title
     around = list(caption.notes) if caption else []
-    notes = " ".join([*printed.notes, *(piece.full_text for piece in around)])
+    notes = " ".join([*printed.notes, *(block.full_text for block in around)])
     if caption and caption.title and (caption.explicit or not title):
         title = caption.title.full_text
         around.append(caption.title)

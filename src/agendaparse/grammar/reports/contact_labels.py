@@ -12,7 +12,7 @@ _ASIDE = (  # words that stand beside the one that makes a label, as in "For fur
 _AREA = r"(?:parish|town|committee|democratic|governance|member|support|services|scrutiny|proper|chief)"
 KINDS: dict[str, str] = {
     "name": rf"(?:{_ASIDE}\s+){{0,7}}(?:contacts?|ask\s+for|reply\s+to|enquiries|queries\s+to|further\s+information)"
-    rf"(?:\s+{_ASIDE}){{0,5}}|name|report(?:\s+author|ing\s+officer)|(?:swyddog\s+)?cyswllt|gofynnwch\s+am",
+    rf"(?:\s+{_ASIDE}){{0,5}}|(?:officer\s+)?name|report(?:\s+author|ing\s+officer)|(?:swyddog\s+)?cyswllt|gofynnwch\s+am",
     "role": rf"(?:(?:(?:locum|acting|deputy|assistant|parish|town|committee)\s+){{0,3}}(?:clerk|clerc)"
     rf"|(?:{_AREA}\s+){{1,4}}(?:officer|administrator|co-?ordinator|manager|executive))"
     r"(?:\s+to\s+the\s+(?:\p{L}+\s+)?council|\s*(?:/|&|and)\s*(?:rfo|responsible\s+financial\s+officer))?"
@@ -45,6 +45,7 @@ _OTHER_PEOPLE = regex.compile(
     r"""
     (?:financ\w+|legal)\s+(?:implications?\s+author|officer\s*:|comments?\s+by)     # Legal Implications Author
     | comments\s+(?:for|of|from|on\s+behalf)\s                                    # Comments for ... prepared by
+    | other\s+(?:colleagues|officers)\s | member\s+contacts?\s*:                    # Other colleagues who ...
     | (?:consultees?|reporting\s+to|contributors?|approved(?:\s+by)?|cleared\s+by)\s*(?::|$)
     """,
     regex.IGNORECASE | regex.VERBOSE,

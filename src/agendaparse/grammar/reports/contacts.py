@@ -21,7 +21,7 @@ EMAIL_LABELS: tuple[str, ...] = ("e-mail address", "email address", "e-mail", "e
 
 
 @dataclass(frozen=True, slots=True)
-class Found:
+class ContactDetail:
     """A telephone number or an address, and where it stands."""
 
     value: str
@@ -58,25 +58,29 @@ _BROKEN = (  # how a line ends in the middle of an address or a number, how the 
 )
 
 
-def find_telephones(text: str) -> list[Found]:
+def find_telephones(text: str) -> list[ContactDetail]:
     """Find telephone numbers in UK forms, as printed, and extensions ("Ext. 1234" gives "1234")."""
-    found = [Found(m.group().strip(), m.start(), m.start() + len(m.group().strip())) for m in _TELEPHONE.finditer(text)]
+    found = [
+        ContactDetail(m.group().strip(), m.start(), m.start() + len(m.group().strip()))
+        for m in _TELEPHONE.finditer(text)
+    ]
     for pattern in (_LABELLED, _EXTENSION):
         for match in pattern.finditer(text):
             start, end = match.span("number")
             if not any(start < other.end and other.start < end for other in found):
-                found.append(Found(match["number"], start, end))
+                found.append(ContactDetail(match["number"], start, end))
     return sorted(found, key=lambda item: item.start)
 
 
-def find_emails(text: str) -> list[Found]:
+def find_emails(text: str) -> list[ContactDetail]:
     """Find e-mail addresses; those broken over lines are found after `text.join_lines`."""
     return [
-        Found(m.group().rstrip(".-"), m.start(), m.start() + len(m.group().rstrip(".-"))) for m in _EMAIL.finditer(text)
+        ContactDetail(m.group().rstrip(".-"), m.start(), m.start() + len(m.group().rstrip(".-")))
+        for m in _EMAIL.finditer(text)
     ]
 
 
-def whole_addresses(lines: Iterable[tuple[str, T]]) -> list[tuple[str, T]]:
+def join_broken_addresses(lines: Iterable[tuple[str, T]]) -> list[tuple[str, T]]:
     """Make whole what a line end broke of an address or a telephone number.
 
     Args:

@@ -155,7 +155,9 @@ _LAW = regex.compile(  # that asks for the list of background papers
     r"(?:\bunder\s+)?\bsection\s+100\s*\w?\b|(?:\bof\s+)?(?:\bthe\s+)?\blocal\s+government\b.*?\bact\b(?:\s+19\d\d)?",
     regex.IGNORECASE,
 )
-_PREFIX = regex.compile(r"(?P<number>\d{1,2}(?:\.\d{1,2})*[a-z]?|[A-Z]|[IVX]{1,4})\s*\|\s*(?=\S)")
+_PREFIX = regex.compile(
+    r"(?P<number>\d{1,2}(?:\.\d{1,2})*[a-z]?|[A-Z]|[IVX]{1,4})\s*\|\s*(?=\S)|(?P<number>[A-H])\s[-–]\s"
+)
 _MISSPELT = re.compile(r"rec+om+end", re.IGNORECASE)
 _REMARK = regex.compile(r"(?<=\w)\s*\([^()]{40,}\)$")  # to whoever fills in the form
 _ASIDE = regex.compile(r"\((?P<says>[^()]+)\)$")  # "Description of Decision (Recommendations)"
@@ -170,6 +172,8 @@ _OPENING = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_CAPITALS = regex.compile(r"\p{Lu}{4}[\p{Lu} ()/&]{1,60}?(?= (?:\p{Lu}\p{Ll}|\d\. |\(?[a-z]\) ))")
+_PROPOSAL = regex.compile(r"(?:the\s+)?(?:proposal|decision|conclusion|action|request)s?", regex.IGNORECASE)
 _CASE_PART = regex.compile("|".join(CASE_PARTS), regex.IGNORECASE)
 
 
@@ -243,6 +247,17 @@ def split_run_in(text: str) -> tuple[str, str] | None:
     return None if found is None else (match["head"].strip(), match["rest"].strip())
 
 
+def capitalised_heading(text: str) -> str:
+    """The usual heading that a paragraph starts with in capitals ("SUMMARY The swings ..."); empty if there is none."""
+    match = _CAPITALS.match(text)
+    return match.group() if match is not None and heading_kind(match.group()) not in (None, "topic") else ""
+
+
+def may_head_recommendations(heading: str) -> bool:
+    """Whether a heading such as "Proposal(s)" is over the recommendations in some reports and over prose in others."""
+    return _PROPOSAL.fullmatch(_PLURAL.sub("", heading)) is not None
+
+
 def split_number(text: str) -> tuple[str | None, str]:
     """Take the number off a heading that is set off by a bar: "2 | Recommendations"."""
     match = _PREFIX.match(text)
@@ -262,7 +277,7 @@ def combined_with_recommendations(heading: str) -> Literal["summary", "body"] | 
     return "summary" if "summary" in words else "body" if {"conclusion", "option", "matter"} & set(words) else None
 
 
-def opens_report_text(text: str) -> bool:
+def is_opening_heading(text: str) -> bool:
     """Whether a heading is one that the text of a report may start with, so that it is not the title."""
     return _OPENING.fullmatch(tidy_heading(text)) is not None or heads_case_part(text)
 

@@ -69,7 +69,7 @@ LABELS: dict[Field, tuple[str, ...]] = {
         "decision to be made by", "decision to be taken by", "decision taken by", "decision made by", "taken by",
         "made by", "meeting of", "council/committee", "meeting or decision maker", "considered at",
         "for submission to", "for consideration by", "for meeting of", "forum", "board", "adroddiad i", "pwyllgor",
-        "cyfarfod",
+        "cyfarfod", "non-executive report of the", "executive report of the", "decision forum",
     ),
     "date": ("date", "dyddiad", "on"),
     "title": (
@@ -95,8 +95,9 @@ LABELS: dict[Field, tuple[str, ...]] = {
         "pathway", "previous meetings", "consulted bodies", "other committees", "pre-decision scrutiny",
         "scrutiny date", "report history", "referred from", "reported previously to",
     ),
-    "portfolio_holder": ("portfolio", "cabinet lead", "committee lead", "policy lead"),
-    "contact": ("contact", "name", "officer", "enquiries to", "further information", "contact officer/author"),
+    "portfolio_holder": ("portfolio", "portfolio of", "cabinet lead", "committee lead", "policy lead"),
+    "contact": ("contact", "name", "officer", "enquiries to", "further information", "contact officer/author",
+                "accountable employee", "supporting officer", "report contact"),
     "email": ("email", "e-bost"),
     "telephone": (
         "tel", "telephone", "phone", "ext", "extension", "contact no", "contact number", "direct line", "direct dial",
@@ -120,12 +121,13 @@ LABELS: dict[Field, tuple[str, ...]] = {
         "site address", "address", "application type",
         "local government act", "exempt paragraph", "open report", "sponsor",
         "senior responsible owner", "chief officer", "report authorised by", "authorised by", "contributors",
-        "reporting to", "public report", "reason for lateness", "open or part/fully exempt", "fax", "fax no",
+        "reporting to", "public report", "exemption reason", "responsible head of service",
+        "reason for lateness", "open or part/fully exempt", "fax", "fax no",
     ),
 }  # fmt: skip
 """Labels by what they stand for."""
 
-SPOKEN: frozenset[str] = frozenset(
+RUN_ON_LABELS: frozenset[str] = frozenset(
     """report of|report by|open report on behalf of|report on behalf of
     |report from|report to|joint report of|joint report by|agenda item
     |agenda item no|agenda item number|item no|wards affected|ward affected|meeting of|also considered by""".replace(
@@ -134,7 +136,7 @@ SPOKEN: frozenset[str] = frozenset(
 )
 """Labels that run on into their value without a colon: "Report of the Director of Finance"."""
 
-BACK_FIELDS: frozenset[Field] = frozenset(
+END_FIELDS: frozenset[Field] = frozenset(
     ("contact", "report_author", "email", "telephone", "job_title", "portfolio_holder")
 )
 """Fields whose labels may also stand at the end of a report."""

@@ -9,7 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDIX
-from agendaparse.grammar.reports.label_words import COMPOSED, LABELS, SPOKEN, Field
+from agendaparse.grammar.reports.label_words import COMPOSED, LABELS, RUN_ON_LABELS, Field
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import WordList, cached
 
@@ -55,7 +55,9 @@ _OPEN_ENDED = ("committee", "title", "key_decision", "wards", "contact", "portfo
 _MAX_STATUS_WORDS = 6
 _SMALL = frozenset(("the", "a", "of"))
 _JOINING = frozenset(("and", "or", "(", "."))
-_PLURAL = regex.compile(r"\s*\((?:s|es|ies|(?:if|where)\s+\w+)\)|\s*/s\b|[’']s\b", regex.IGNORECASE)
+_PLURAL = regex.compile(
+    r"\s*\((?:s|es|ies|(?:if|where)\s+\w+|including\s+[\w ]{3,20})\)|\s*/s\b|[’']s\b", regex.IGNORECASE
+)
 _TRAIL = regex.compile(r"(?<![\s.:?\-–—*])[\s.:?\-–—*]+$")
 _ASKS = regex.compile(
     r"(?:is|are)\s+(?:this|it|the\s+(?:decision|report|item|matter))\s+(?:an?\s+|(?=open|public))|relevant\s+"
@@ -84,7 +86,13 @@ _CONDITION = regex.compile(
     r"if\s+(?:yes|so|no|not|relevant|applicable|key)\s*,?\s+(?:please\s+)?(?:(?:add|state|give|list|name|insert|provide)\s+)?(?:the\s+)?",
     regex.IGNORECASE,
 )
-_ANSWERED = regex.compile(r"(?P<label>key decision)\s+(?P<value>no|yes)", regex.IGNORECASE)
+_INSTRUCTION = regex.compile(
+    r"""
+      \([^()]*(?:\([^()]*\)[^()]*)*\):?       # (name and telephone)
+    | (?:if|please)\s.* | .*[:?]              # If yes, give the reason / Tel: E-mail:
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _QUESTION = regex.compile(
     r"(?P<label>(?:Is|Are|Does|Do|Has|Have|Was|Will|Can|Should)\s[^?\n]{6,120}\?)\s*(?P<value>.*)", regex.DOTALL
 )
@@ -149,42 +157,54 @@ def _first_words() -> frozenset[str]:
 
 @cached(maxsize=1024)
 def read_label(text: str) -> LabelText | None:
-    """Read the known label a text begins with.
+    """Read the known label that a text starts with.
 
     Args:
         text: A line or paragraph: "Report of: Head of Finance", "Key Decision", "Wards affected All".
 
     Returns:
-        The label and its value, or None. Without a colon the caller must judge whether it is one (`marked`).
+        The label and its value, or None. If it is not `marked`, the caller must judge whether it is a label.
     """
-    question = _QUESTION.match(text)
-    if question is not None:
-        field = label_field(question["label"])
-        instruction = _IF_YES.match(question["value"])
-        answer = question["value"][instruction.end() if instruction else 0 :].lstrip(": ")
-        if field is not None or answer[:3].casefold() in ("yes", "no", "no.", "n/a"):
-            return LabelText(question["label"], field or "other", answer.strip(), known=field is not None)
+    if (question := _read_question(text)) is not None:
+        return question
     if (_words(text[:_LONGEST].split(" ", 1)[0]) or ("",))[0] not in _first_words():
         return None
     for mark in _MARK.finditer(text[: _LONGEST + 4]):
         label = text[: mark.start()]
         if field := label_field(label) or ("portfolio_holder" if _LEADS.fullmatch(label) else None):
             return LabelText(label + "?" * ("?" in mark.group()), field, text[mark.end() :].lstrip(" .:"))
+    return _read_unpunctuated(text)
+
+
+def _read_question(text: str) -> LabelText | None:
+    """Read a known question, or any question with a yes or no after it."""
+    question = _QUESTION.match(text)
+    if question is None:
+        return None
+    field = label_field(question["label"])
+    answer = _IF_YES.sub("", question["value"]).lstrip(": ")
+    if field is None and answer[:3].casefold() not in ("yes", "no", "no.", "n/a"):
+        return None
+    return LabelText(question["label"], field or "other", answer.strip(), known=field is not None)
+
+
+def _read_unpunctuated(text: str) -> LabelText | None:
+    """Read the longest known label that no colon follows. Capitals before ordinary text mark it as a colon would."""
     for end in reversed([end.start() for end in _END.finditer(text[: _LONGEST + 1])]):
-        value = text[end:].lstrip(" .")
-        if text[end - 2 : end] in ("'s", "’s") or (value[:1].islower() and fold(text[:end]) not in SPOKEN):
-            continue  # the sentence or the name of a post goes on
-        if _MEMBER_NAME.match(value) and fold(text[:end]) == "ward":
+        label, value = text[:end], text[end:].lstrip(" .")
+        if label.endswith(("'s", "’s")) or (value[:1].islower() and fold(label) not in RUN_ON_LABELS):
+            continue  # the sentence or the job title continues
+        if _MEMBER_NAME.match(value) and fold(label) == "ward":
             return None  # "Ward Councillor Ada Brook"
-        if (field := label_field(text[:end])) is not None:
-            return LabelText(text[:end], field, value, marked=False)
+        if (field := label_field(label)) is not None:
+            marked = label.isupper() and any(map(str.islower, value)) and not value.split()[0].rstrip(":").isupper()
+            return LabelText(label, field, value, marked=marked)
     return None
 
 
-def read_answered(text: str) -> LabelText | None:
-    """Read a question for a key decision with its answer right behind it: "Key Decision No"."""
-    match = _ANSWERED.fullmatch(text)
-    return None if match is None else LabelText(match["label"], "key_decision", match["value"])
+def is_instruction(text: str) -> bool:
+    """Whether the text after a label can be advice to whoever fills in the form, instead of its value."""
+    return _INSTRUCTION.fullmatch(text) is not None
 
 
 def read_unknown_label(text: str) -> LabelText | None:
@@ -256,80 +276,4 @@ def is_status(text: str) -> bool:
     return len(text.split()) <= _MAX_STATUS_WORDS and not text.casefold().startswith("to ")
 
 
-def read_key_decision(label: str, value: str) -> bool | None:
-    """Whether a label and its value say that the decision is a key one; None if they do not say.
-
-    Besides a yes or no, this reads a type of decision ("Non-key") and a key decision's number, with or without a label.
-    """
-    field = label_field(label) or opening_field(label)
-    if field == "key_decision" and (answer := parse_yes_no(value.rpartition("?")[2])) is not None:
-        return answer
-    if "key" not in f"{label} {value}".casefold():
-        return None
-    if _KEY_NUMBER.match(f"{label} {value}".strip()):
-        return True
-    if (
-        field in ("status", "classification", "key_decision")
-        or fold(label).endswith("key decision")
-        or (not label and value.casefold().endswith("key decision"))
-    ):
-        kinds = {match["non"] is None for match in _KEY_TYPE.finditer(ticked(value) or value)}
-        if len(kinds) == 1 and (
-            label or kinds == {False} or len(value.split()) > 2
-        ):  # "Key Decision" alone may be a label without its answer
-            return kinds.pop()
-    return states_key_decision(value)
-
-
-def states_key_decision(text: str) -> bool | None:
-    """What a sentence such as "This is not a Key Decision" says; None for any other text."""
-    match = _KEY_SENTENCE.search(text) if "ey " in text or "EY " in text else None
-    return None if match is None else match["not"] is None
-
-
-def ticked(text: str) -> str:
-    """The one answer that is ticked among several with boxes; empty where there is none, or more than one."""
-    if _UNPARTED.search(text) and len(_BOX.findall(text)) > 1:
-        return ""  # the boxes lost their places
-    found = (_TICK_BEFORE if _BOX.match(text.lstrip()) else _TICK_BEHIND).findall(text)
-    return found[0].strip() if len(found) == 1 else ""
-
-
-def parse_yes_no(text: str) -> bool | None:
-    """Read "Yes - it affects two wards", "Non-key", "☒ Yes ☐ No", "Yes ☐ No ☒"; None where neither is said."""
-    text = ticked(text) if _BOX.search(text) else text
-    words = fold(text).strip(" .:-")
-    if _NO.match(words):
-        return False
-    return True if _YES.match(words) else None
-
-
-_KEY_NUMBER = regex.compile(  # "Key Decision No. REG/04/31", "Key Decision Number: KD 5712"
-    r"key\s+decision\s+(?:no|number|ref|reference)\b\W*(?:(?-i:[A-Z]{2,4})\s)?[\p{L}/.-]*\d", regex.IGNORECASE
-)
 _IF_YES = regex.compile(r"^\s*if\s+(?:yes|so)\b[^:]{0,60}:-?", regex.IGNORECASE)  # an instruction before the answer
-_KEY_TYPE = regex.compile(
-    r"\b(?P<non>non[-–\s]*|not\s+(?:an?\s+)?)?key\b(?!\s+(?!decision|executive|urgent|non)\w)", regex.IGNORECASE
-)
-_KEY_SENTENCE = regex.compile(
-    r"""
-    \b(?:this|it|(?:this|the)\s+(?:matter|report|item|decision|proposal))\s+
-    (?: (?:is|represents|constitutes|involves)\s+(?P<not>not\s+)?     # This is not ...
-        (?:(?:deemed|considered)\s+(?:to\s+be\s+)?)?(?P<not>not\s+)?   # This is deemed to be ...
-      | does\s+(?P<not>not)\s+(?:represent|constitute|involve)\s+      # This does not constitute ...
-    )
-    a\s+(?P<not>non[-\s])?key\s+decision\b
-    """,
-    regex.IGNORECASE | regex.VERBOSE,
-)
-_BOX = regex.compile(r"[☒☑✓✔☐□]")
-_TICK_BEFORE = regex.compile(r"[☒☑✓✔]([^☒☑✓✔☐□]+)")
-_TICK_BEHIND = regex.compile(
-    r"\b((?:(?:non|not?)[\s-]+(?:an?\s+)?)?\p{L}++(?:\s+decision)?)\s*[☒☑✓✔]", regex.IGNORECASE
-)
-_UNPARTED = regex.compile(r"\byes\s+no\b", regex.IGNORECASE)
-_NO = regex.compile(
-    r"(?:no\b(?!\s*\.?\s*\d)|non\b|not\s+(?!app|known|yet)|n$|nage\b"
-    r"|(?:this|the)\s+(?:\w+\s+){0,4}(?:not?|never)\b)"
-)
-_YES = regex.compile(r"(?:yes\b|y$|ydy\b|oes\b|key\b|(?:this|the)\s+(?:\w+\s+){0,4}a\s+key\b)")

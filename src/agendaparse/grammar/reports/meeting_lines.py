@@ -9,11 +9,11 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, find_times
 from agendaparse.grammar.meetings.bodies import is_committee
 
-EDGE = " -–—,:;|.()"
+EDGE_PUNCTUATION = " -–—,:;|.()"
 """Marks around a value."""
 
 
-NONE = frozenset(("", "none", "n/a", "not applicable", "no", "na", "nil", "tbc", "-", "not required"))
+EMPTY_VALUES = frozenset(("", "none", "n/a", "not applicable", "no", "na", "nil", "tbc", "-", "not required"))
 """What stands behind a label where there is nothing to tell."""
 _MARKS_BEFORE_DATE = " -–—,:(|\t\n"
 _WORDS_BEFORE_DATE = frozenset(("on", "of", "at", "held", "meeting", "dated", "the", "its"))
@@ -27,7 +27,7 @@ _LETTERS = regex.compile(r"\p{L}+")
 _DATE_WORDS = frozenset(("at", "on", "date", "of", "for", "meeting", "the", "dated", "held", "to", "be", "this"))
 
 
-class Addressed(NamedTuple):
+class AuthorLine(NamedTuple):
     """What one line says of whose a report is, and to whom and for which day it was written."""
 
     author: str
@@ -35,12 +35,12 @@ class Addressed(NamedTuple):
     date: dt.date | None = None
 
 
-def addressed(text: str) -> Addressed:
+def parse_author_line(text: str) -> AuthorLine:
     """Cut "the Head of Parks to the Leisure Committee, 4 May 2031" into its author, body and day."""
     author, committee, day = text, None, None
     for match in _TO_BODY.finditer(text[:_LONGEST_AUTHOR]):
         body, day = body_and_date(text[match.end() :])
-        if is_committee(as_name(body)) and not _ITS_CLERK.search(text):
+        if is_committee(title_case(body)) and not _ITS_CLERK.search(text):
             author, committee = text[: match.start()], body
             break
     else:
@@ -49,10 +49,10 @@ def addressed(text: str) -> Addressed:
             author = before
     if not author.casefold().startswith("the leader"):
         author = _ARTICLE.sub("", author)
-    return Addressed(author, committee, day)
+    return AuthorLine(author, committee, day)
 
 
-def as_name(text: str) -> str:
+def title_case(text: str) -> str:
     """A name without its capitals."""
     return text.title() if text.isupper() else text
 
@@ -61,7 +61,7 @@ def body_and_date(text: str) -> tuple[str, dt.date | None]:
     """The body and the date of "Cabinet - 30 January 2025"."""
     dates = find_dates(text)
     if not dates:
-        return text.strip(EDGE), None
+        return text.strip(EDGE_PUNCTUATION), None
     first = dates[0]
     before = before_date(text[: first.start])
     return before, first.date
@@ -75,14 +75,14 @@ def before_date(text: str) -> str:
         if last.casefold() not in _WORDS_BEFORE_DATE:
             break
         text = head.rstrip(_MARKS_BEFORE_DATE)
-    return text.strip(EDGE)
+    return text.strip(EDGE_PUNCTUATION)
 
 
 def bodies_with_dates(text: str) -> list[tuple[str, dt.date | None]]:
     """Read "Cabinet - 4 May 2031 and Council - 9 June 2031" as two meetings, or "Cabinet" as one without a date."""
     dates = find_dates(text)
     if not dates:
-        return [(body, None)] if is_committee(body := text.strip(EDGE)) else []
+        return [(body, None)] if is_committee(body := text.strip(EDGE_PUNCTUATION)) else []
     found: list[tuple[str, dt.date | None]] = []
     start = 0
     for date in dates:

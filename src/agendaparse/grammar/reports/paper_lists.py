@@ -32,7 +32,7 @@ _STATEMENT = regex.compile(
     regex.IGNORECASE,
 )
 _LAW = regex.compile(r"\(?section\s+100\w?\s+(?:of\s+)?(?:the\s+)?local\s+government\s+act\s+1972\)?", regex.IGNORECASE)
-BEHIND_LIST = regex.compile(  # who signs, what became of the report, who helps to read it
+AFTER_LIST = regex.compile(  # who signs, what became of the report, who helps to read it
     r"(?:signed|signature)\s*[(._…]|call[\s-]*in\s+(?:ends|expires|period|deadline)\b"
     r"|(?:signed|signature|date\s+of\s+publication|date\s+published|published)\s*(?:by\s*)?:|\W*(?:report\s+)?ends?\W*$"
     r"|(?:file\s+|our\s+)?ref(?:erence)?\s*:|previous\s+minute\s+reference"
@@ -45,7 +45,7 @@ BEHIND_LIST = regex.compile(  # who signs, what became of the report, who helps 
 _STARTS = regex.compile(rf"(?=\b(?=\p{{Lu}}\p{{Ll}})(?i:{APPENDIX})\s+(?:\d{{1,2}}|[A-Z])\b\s*[-–:.])")
 
 
-def entries_parted(texts: Sequence[str]) -> list[str]:
+def split_appendix_entries(texts: Sequence[str]) -> list[str]:
     """Texts cut where the name of another appendix begins."""
     return [part.strip(" ;,") for text in texts for part in _STARTS.split(text) if any(map(str.isalpha, part))]
 
@@ -60,7 +60,7 @@ def attached_name(text: str) -> str | None:
     return match["name"].strip(" -–:|") or None
 
 
-def opens_as_appendix(text: str) -> bool:
+def starts_with_appendix_word(text: str) -> bool:
     """Whether an entry opens with a word for what is attached."""
     return _ATTACHED.fullmatch(text) is not None
 
@@ -84,6 +84,6 @@ def names_the_law(text: str) -> bool:
     return _LAW.fullmatch(text) is not None
 
 
-def speaks_of_list(text: str) -> bool:
+def describes_list(text: str) -> bool:
     """Whether a sentence says what the list is: "The following papers were relied upon …"."""
     return len(text.split()) > 9 and _STATEMENT.fullmatch(text) is not None

@@ -108,6 +108,7 @@ _RECOMMENDING = regex.compile(
     """,
     _FLAGS,
 )
+_PASSIVE = regex.compile(r"\bbe\s+(?!asked|recommended|invited|requested|advised)\p{L}+(?:ed|en)\b", regex.IGNORECASE)
 _ARTICLE = regex.compile(r"^(?:that\s+)?(?:the\s+)?", regex.IGNORECASE)
 _QUALIFIER = regex.compile(r",\s+(?:having|taking|subject|in\s+accordance)\b.*", regex.IGNORECASE | regex.DOTALL)
 _BODY_WORDS = regex.compile(
@@ -132,8 +133,8 @@ def read_lead_in(text: str) -> str | None:
         if (match := pattern.fullmatch(text)) is not None:
             body = match.groupdict().get("body") or ""
             unpunctuated = text[:5].casefold() == "that " and text[-1] not in ":-–—"
-            if unpunctuated and not _is_addressee(body):
-                return None  # "That Members note the report" is a recommendation itself
+            if (unpunctuated and not _is_addressee(body)) or _PASSIVE.search(body):
+                return None  # "That Members note the report" and "That Permission be granted:" are recommendations
             return body_name(body) or ""
     if (match := _WITH_INSERTION.fullmatch(text)) is not None and (named := body_name(match["body"])) is not None:
         return named

@@ -14,8 +14,14 @@ from agendaparse.grammar.names.posts import is_name, named
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
-from agendaparse.grammar.reports.labels import is_generic_title, is_release_status
-from agendaparse.grammar.reports.meeting_lines import EDGE, NONE, as_name, body_and_date, is_date_line
+from agendaparse.grammar.reports.labels import is_generic_title, is_release_status, read_label
+from agendaparse.grammar.reports.meeting_lines import (
+    EDGE_PUNCTUATION,
+    EMPTY_VALUES,
+    body_and_date,
+    is_date_line,
+    title_case,
+)
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import cached
 
@@ -148,6 +154,9 @@ _ITEM_PREFIX = regex.compile(
 _STARTS_WITH_BODY = regex.compile(
     r"(?P<body>(?:\p{Lu}[\p{L}’']*,?\s+(?:(?:and|&|of)\s+)?){1,5}?(?:Committee|Panel|Board|Forum))\s+\p{L}"
 )
+_FORM_PREFIX = regex.compile(r"(?:decision|cabinet|committee)\s+report\s*:\s+(?=\S+\s+\S)", regex.IGNORECASE)
+_ITEM_BEFORE_DATE = regex.compile(r"(?:agenda\s+)?item\s+(?:no\.?\s*)?\d{1,2}[a-z]?\s+", regex.IGNORECASE)
+_NEXT_LINE = regex.compile(r"(?<=(?i:council|committee|cabinet|executive|board|panel)|20\d\d) (?=\p{Lu})")
 _ON_SUBJECT = regex.compile(r"(?<!-)\son\s+(?!behalf\b|Sea\b|Thames\b|Trent\b)(?=\S+\s+\S)")
 
 
@@ -203,7 +212,7 @@ def read_meeting_line(text: str) -> tuple[str | None, dt.date | None]:
     if dates and is_date_line(_BESIDE_DATE.sub("", text)):
         return None, dates[0].date
     before, date = body_and_date(text)
-    after = text[dates[0].end :].strip(EDGE) if dates else ""
+    after = text[dates[0].end :].strip(EDGE_PUNCTUATION) if dates else ""
     body = _body_name(before or after)
     if date is not None and names_deciding_member(body):
         return body, date
@@ -212,7 +221,7 @@ def read_meeting_line(text: str) -> tuple[str | None, dt.date | None]:
 
 
 def _names_committee(text: str) -> bool:
-    name = as_name(_PANEL_LETTER.sub("", text))
+    name = title_case(_PANEL_LETTER.sub("", text))
     if fold(name) in _NAMELESS_BODIES or not is_committee(name) or is_council_name(text) or _names_person(text):
         return False
     return not (_ABOUT_A_BODY.search(text) or is_generic_title(text.rpartition(" – ")[2]))
@@ -233,7 +242,7 @@ def read_decision_maker(value: str) -> str | None:
     Returns None for a person's name, a sentence, or text cut off at the end of a line.
     """
     body = _body_name(body_and_date(value)[0])
-    if fold(body) in NONE or _names_person(body) or len(body.split()) > _MAX_DECISION_MAKER_WORDS:
+    if fold(body) in EMPTY_VALUES or _names_person(body) or len(body.split()) > _MAX_DECISION_MAKER_WORDS:
         return None
     if body.endswith(":") or _STATUS.fullmatch(body) or is_release_status(body):
         return None
@@ -288,3 +297,32 @@ def split_subject(author: str) -> tuple[str, str | None]:
     """Split "Director of Parks on the opening hours" into the author and the subject."""
     match = _ON_SUBJECT.search(author)
     return (author[: match.start()], author[match.end() :].rstrip(".")) if match else (author, None)
+
+
+def split_merged_lines(text: str) -> list[str]:
+    """Split "Ambry Council Cabinet Report by ..." into the lines that a converter merged.
+
+    A text is split only after words that are a complete line of a title block: a council, a meeting or a date.
+    """
+    item = _ITEM_BEFORE_DATE.match(text)
+    if item is not None and is_date_line(text[item.end() :]):
+        return [item.group().strip(), text[item.end() :]]
+    for match in _NEXT_LINE.finditer(text[:_MAX_LINE_CHARS]):
+        first, rest = text[: match.start()], text[match.end() :]
+        kind = line_kind(first)
+        if kind in ("council", "meeting") and _starts_line(rest, after_council=kind == "council"):
+            return [first, *split_merged_lines(rest)]
+    return [text]
+
+
+def _starts_line(text: str, *, after_council: bool) -> bool:
+    label = read_label(text)
+    if label is not None and label.value and (label.marked or label.field == "author"):
+        return True
+    return after_council and line_kind(split_merged_lines(text)[0]) == "meeting"
+
+
+def without_form_name(title: str) -> str:
+    """Remove the name of the form from a title: "Decision Report: Skate park" is "Skate park"."""
+    match = _FORM_PREFIX.match(title)
+    return title[match.end() :] if match else title

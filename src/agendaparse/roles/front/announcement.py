@@ -5,12 +5,13 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import DateText, TimeText
 from agendaparse.grammar.meetings.bodies import PackTitle, parse_pack_title
+from agendaparse.grammar.reports.contact_lines import ContactLine
 from agendaparse.grammar.values import look_up
 from agendaparse.roles.front.committee import committee_of
 from agendaparse.roles.front.council import Body, council_of
@@ -45,21 +46,13 @@ _KIND = regex.compile(
 )
 
 
-class ContactText(NamedTuple):
-    """A line or paragraph that may name a contact; `signed` says that it is the name in a signature."""
-
-    text: str
-    block: Block
-    signed: bool = False
-
-
 @dataclass(frozen=True, slots=True)
 class Announcement:
     """What a front sheet says about its meeting. Each value comes with the lines it was read from.
 
     Attributes:
         pack_title: What the publishing system wrote into the document's title. It fills in what is not printed.
-        contact_texts: The text around the agenda, without the notices, in reading order.
+        contact_lines: The text around the agenda, without the notices, in reading order.
     """
 
     council: Body | None
@@ -72,7 +65,7 @@ class Announcement:
     supplement: bool
     signatures: Sequence[Signature]
     notices: Sequence[tuple[str, Block]]
-    contact_texts: Sequence[ContactText]
+    contact_lines: Sequence[ContactLine[Block]]
     pack_title: PackTitle | None
 
     def evidence(self) -> Iterator[tuple[str, Sequence[Block]]]:
@@ -116,7 +109,7 @@ def find_announcement(front: Front, properties: Mapping[str, str], pack_text: It
         supplement=front.supplement or (title is not None and title.supplement),
         signatures=signatures,
         notices=notices,
-        contact_texts=_contact_texts(front, signatures, [block for _, block in notices]),
+        contact_lines=_contact_lines(front, signatures, [block for _, block in notices]),
         pack_title=title,
     )
     _assign_roles(found)
@@ -145,18 +138,18 @@ def _kind(front: Front) -> MeetingKind | None:
     return None
 
 
-def _contact_texts(front: Front, signatures: Sequence[Signature], notices: Sequence[Block]) -> list[ContactText]:
+def _contact_lines(front: Front, signatures: Sequence[Signature], notices: Sequence[Block]) -> list[ContactLine[Block]]:
     signed = {id(one.lines[0]) for one in signatures}
     skipped = {id(block) for block in notices}
-    texts: list[ContactText] = []
+    texts: list[ContactLine[Block]] = []
     for line in front.down or front.lines:
         block = line.sources[0]
         if id(block) in skipped:
             continue
         if not _is_prose(block):
-            texts.append(ContactText(line.text, block, id(line) in signed))
-        elif not texts or texts[-1].block is not block:
-            texts.append(ContactText(block.text, block))
+            texts.append(ContactLine(line.text, [block], "signed" if id(line) in signed else None))
+        elif not texts or texts[-1].sources[0] is not block:
+            texts.append(ContactLine(block.text, [block]))
     return texts
 
 

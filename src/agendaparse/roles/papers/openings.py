@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from agendaparse.document import Block, Item, Table
+from agendaparse.document import Block, Item, PageLayout, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import tells_present
@@ -17,6 +17,7 @@ from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.reports.label_features import REPORT_OF, title_label
 from agendaparse.grammar.reports.nil_values import NOTHING
+from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.roles.papers.first_pages import heads_minutes
 
@@ -41,6 +42,14 @@ def openings_in(items: Sequence[Item]) -> Iterator[int]:
             if floor or not _is_own_head(items[:place]):
                 yield place
             floor = _head_end(items, at)
+
+
+def is_title_block_only(pages: Sequence[PageLayout]) -> bool:
+    """Whether pages hold only the first lines of a title block, such as a committee and a date, without any title."""
+    items = [item for page in pages for item in page.items]
+    return _is_own_head(items) and all(
+        title_label(text) is not None or line_kind(text) != "subject" for text in _texts(items)
+    )
 
 
 def _is_own_head(items: Sequence[Item]) -> bool:

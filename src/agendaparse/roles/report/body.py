@@ -28,11 +28,11 @@ def body_parts(
     parts = [_part(Section("body"), unused_lines)] if unused_lines else []
     seen: set[str] = set()
     for index, section in enumerate(sections):
-        pieces = [piece for piece in section.pieces if id(piece) not in notes]
+        blocks = [block for block in section.blocks if id(block) not in notes]
         if _belongs_to_body(sections, index, repeated=section.kind in seen):
-            if pieces or _keeps_empty_heading(sections, index):
-                parts.append(_part(section, pieces))
-        elif rest := [piece for piece in pieces if id(piece) in kept]:
+            if blocks or _keeps_empty_heading(sections, index):
+                parts.append(_part(section, blocks))
+        elif rest := [block for block in blocks if id(block) in kept]:
             parts.append(_part(section, rest))
         seen.add(section.kind)
     if segments.footnotes:
@@ -53,7 +53,7 @@ def _belongs_to_body(sections: Sequence[Section], index: int, *, repeated: bool)
 def _keeps_empty_heading(sections: Sequence[Section], index: int) -> bool:
     """Whether a heading without text stays in the body. It does not if other fields hold everything under it."""
     section = sections[index]
-    if section.words is None or section.labelled:
+    if section.title is None or section.labelled:
         return False
     if section.kind != "implications" or section.items:
         return True
@@ -61,8 +61,8 @@ def _keeps_empty_heading(sections: Sequence[Section], index: int) -> bool:
     return any(sections[i].numbered or not is_implication(sections, i) for i in under)
 
 
-def _part(section: Section, pieces: Sequence[Block]) -> BodyPart:
-    paragraphs = paragraphs_of(pieces)
+def _part(section: Section, blocks: Sequence[Block]) -> BodyPart:
+    paragraphs = paragraphs_of(blocks)
     heading = section.heading.sources if section.heading is not None else ()
     sources = [*heading, *(block for paragraph in paragraphs for block in paragraph.blocks)]
-    return BodyPart(section.number, section.words, section.level, paragraphs, sources)
+    return BodyPart(section.number, section.title, section.level, paragraphs, sources)

@@ -10,12 +10,13 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import is_job_title
 from agendaparse.grammar.names.posts import GROUP, WHOM_TO_ASK, is_name
 from agendaparse.grammar.numbers.labels import counts_on
+from agendaparse.grammar.reports.answers import is_key_decision_mark
 from agendaparse.grammar.reports.appendices import heads_appendix
-from agendaparse.grammar.reports.headings import opens_report_text
-from agendaparse.grammar.reports.label_words import BACK_FIELDS
-from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.reports.headings import is_opening_heading
+from agendaparse.grammar.reports.label_words import END_FIELDS
+from agendaparse.grammar.reports.labels import label_field, read_label, read_unknown_label
 from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
-from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, known_heading, stem
+from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, known_heading, number_stem
 from agendaparse.roles.report.sections import Section
 
 _AFTER_RECOMMENDATIONS = regex.compile(r"(?:sign(?:ed|ature)\s*(?:by\s*)?|note\s*|n\.?b\.?\s*):", regex.IGNORECASE)
@@ -25,98 +26,113 @@ _MAX_PLAIN_HEADING_WORDS = 5
 _LISTS = ("appendices", "background_papers", "contacts")
 
 
-def stays_in(section: Section, piece: Block, sections: Sequence[Section], following: Flow) -> bool:
+def stays_in(section: Section, block: Block, sections: Sequence[Section], following: Flow) -> bool:
     """Whether a block that looks like a heading is text of the open section.
 
     Args:
         section: The open section.
-        piece: The block.
+        block: The block.
         sections: All sections so far.
         following: The next few items of the report.
     """
     kind = section.kind
     if kind == "recommendations":
-        closes = closes_recommendations(section, piece, following)
-        return not closes and _is_in_recommendations(section, piece, sections, following)
-    if kind in _LISTS and _is_in_list(section, piece):
+        closes = closes_recommendations(section, block, following)
+        return not closes and _is_in_recommendations(section, block, sections, following)
+    if kind in _LISTS and _is_in_list(section, block):
         return True
-    if known_heading(piece) is not None or section.heading is None or piece.label is not None:
+    if known_heading(block) is not None or section.heading is None or block.label is not None:
         return False
-    if section.number is not None and (piece.kind != "heading" or (kind, piece.text[-1]) == ("implication", ":")):
+    if section.number is not None and (block.kind != "heading" or (kind, block.text[-1]) == ("implication", ":")):
         return True  # a bold line in a numbered section, such as the name of the officer who gives the advice
     return (
-        not section.run_in and kind in ("background_papers", "contacts") and piece.emphasis < section.heading.emphasis
+        not section.run_in and kind in ("background_papers", "contacts") and block.emphasis < section.heading.emphasis
     )
 
 
-def closes_recommendations(section: Section, piece: Block, following: Flow) -> bool:
+def closes_recommendations(section: Section, block: Block, following: Flow) -> bool:
     """Whether an unnumbered block after the clauses is not one of them: a signature, a contact, a note, commentary."""
-    if section.kind != "recommendations" or not section.pieces or piece.label is not None:
+    if section.kind != "recommendations" or not section.blocks or block.label is not None:
         return False
-    if _is_commentary(section, piece, following) or _is_plain_heading(section, piece, following):
+    if _is_commentary(section, block, following) or _is_plain_heading(section, block, following):
         return True
-    if piece.word_count > _MAX_NAME_LINE_WORDS:
-        return False
-    if WHOM_TO_ASK.match(piece.text):
-        return True
-    if _AFTER_RECOMMENDATIONS.match(piece.text):
+    if _is_next_field(section, block):
         return not _clauses_resume(section, following)
-    return piece.text[-1:] not in ":;,." and (label_field(piece.text) is not None or is_job_title(piece.text))
+    if block.word_count > _MAX_NAME_LINE_WORDS:
+        return False
+    if WHOM_TO_ASK.match(block.text) or is_key_decision_mark(block.text):
+        return True
+    if _AFTER_RECOMMENDATIONS.match(block.text):
+        return not _clauses_resume(section, following)
+    return block.text[-1:] not in ":;,." and (label_field(block.text) is not None or is_job_title(block.text))
+
+
+def _is_next_field(section: Section, block: Block) -> bool:
+    """Whether a paragraph such as "Corporate Plan link: ..." is the next field of a form, after the last clause."""
+    heading, label = section.heading, read_unknown_label(block.text)
+    if heading is None or label is None or not label.value or not section.blocks[-1].text.endswith("."):
+        return False
+    if len(label.label.split()) > _MAX_PLAIN_HEADING_WORDS or reads_as_recommendation(block.text):
+        return False
+    is_form = section.number is None and (section.run_in or heading.text.endswith(":"))
+    return is_form and last_clause(section) is section.blocks[-1] and not block.lines
 
 
 def last_clause(section: Section) -> Block | None:
     """The last block of a section that has a number or letter."""
-    return next((piece for piece in reversed(section.pieces) if piece.numeral is not None), None)
+    return next((block for block in reversed(section.blocks) if block.numeral is not None), None)
 
 
-def _is_in_list(section: Section, piece: Block) -> bool:
-    if piece.position.follows_in_row or _is_sub_number(piece, section):
+def _is_in_list(section: Section, block: Block) -> bool:
+    if block.position.follows_in_row or _is_sub_number(block, section):
         return True
     if section.kind == "appendices":
-        return known_heading(piece) is None and heads_appendix(piece.text) and piece.word_count > 1
+        return known_heading(block) is None and heads_appendix(block.text) and block.word_count > 1
     if section.kind != "contacts":
         return False
-    text = piece.text
-    in_grid = piece.position.grid in ("contacts", "labels")
-    return in_grid or GROUP.fullmatch(text) is not None or label_field(text) in BACK_FIELDS or is_name(text)
+    text = block.text
+    in_grid = block.position.grid in ("contacts", "labels")
+    label = read_label(text)
+    is_detail = label is not None and label.field in END_FIELDS and (label.marked or not label.value)
+    return in_grid or is_detail or GROUP.fullmatch(text) is not None or is_name(text)
 
 
-def _is_sub_number(piece: Block, section: Section) -> bool:
+def _is_sub_number(block: Block, section: Section) -> bool:
     """Whether a block is numbered under a section, as 2.1 is under 2."""
-    return section.number is not None and (piece.numeral or "").startswith(f"{stem(section.number)}.")
+    return section.number is not None and (block.numeral or "").startswith(f"{number_stem(section.number)}.")
 
 
-def _is_in_recommendations(section: Section, piece: Block, sections: Sequence[Section], following: Flow) -> bool:
+def _is_in_recommendations(section: Section, block: Block, sections: Sequence[Section], following: Flow) -> bool:
     """Whether a heading-like block is a bold clause, a lead-in, or a subheading between clauses."""
-    own, known = section.heading, known_heading(piece)
+    own, known = section.heading, known_heading(block)
     if known is not None and known.kind == "recommendations" and not section.run_in:
-        return known.to is None and (own is None or piece.emphasis < own.emphasis)
-    if known is not None or own is None or opens_report_text(piece.text):
+        return known.to is None and (own is None or block.emphasis < own.emphasis)
+    if known is not None or own is None or is_opening_heading(block.text):
         return False
-    if read_lead_in(piece.text):  # "The Council is asked to:"
+    if read_lead_in(block.text):  # "The Council is asked to:"
         return True
-    if piece.label is not None:
-        return _is_bold_clause(section, piece, sections)
-    if _awaits_clauses(section) and (piece.text.endswith(":") or reads_as_recommendation(piece.text)):
+    if block.label is not None:
+        return _is_bold_clause(section, block, sections)
+    if _awaits_clauses(section) and (block.text.endswith(":") or reads_as_recommendation(block.text)):
         return True  # "GRANT subject to conditions"
     if _subheads_clause(section, following):
         return True
-    if section.run_in or piece.emphasis >= own.emphasis or piece.level <= own.level:
+    if section.run_in or block.emphasis >= own.emphasis or block.level <= own.level:
         return False
     others = (other.heading for other in sections if other.kind != "recommendations")
-    return not any(heading is not None and heading.emphasis == piece.emphasis for heading in others)
+    return not any(heading is not None and heading.emphasis == block.emphasis for heading in others)
 
 
-def _is_bold_clause(section: Section, piece: Block, sections: Sequence[Section]) -> bool:
-    if _is_sub_number(piece, section):
+def _is_bold_clause(section: Section, block: Block, sections: Sequence[Section]) -> bool:
+    if _is_sub_number(block, section):
         return True
     numbered = next((one.heading for one in reversed(sections) if one.heading and one.number), None)
-    if numbered is not None and counts_on(numbered.label, piece.label) and piece.emphasis == numbered.emphasis:
+    if numbered is not None and counts_on(numbered.label, block.label) and block.emphasis == numbered.emphasis:
         return False
     clause = last_clause(section)
-    if (piece.label or "").startswith("(") or (clause is not None and counts_on(clause.label, piece.label)):
+    if (block.label or "").startswith("(") or (clause is not None and counts_on(clause.label, block.label)):
         return True
-    return _is_led_into(section) or (_awaits_clauses(section) and reads_as_recommendation(piece.text))
+    return _is_led_into(section) or (_awaits_clauses(section) and reads_as_recommendation(block.text))
 
 
 def _awaits_clauses(section: Section) -> bool:
@@ -126,7 +142,7 @@ def _awaits_clauses(section: Section) -> bool:
 
 def _is_led_into(section: Section) -> bool:
     """Whether the last line of a section introduces clauses."""
-    last = section.pieces[-1] if section.pieces else section.heading
+    last = section.blocks[-1] if section.blocks else section.heading
     return last is not None and last.text.rstrip(" -–").casefold().endswith((":", "that"))
 
 
@@ -146,36 +162,36 @@ def _subheads_clause(section: Section, following: Flow) -> bool:
     return clause is not None and counts_on(clause.label, below.label)
 
 
-def _is_commentary(section: Section, piece: Block, following: Flow) -> bool:
+def _is_commentary(section: Section, block: Block, following: Flow) -> bool:
     """Whether a paragraph at the margin follows the last clause and asks for nothing itself."""
-    last = section.pieces[-1]
-    if piece.word_count < _MIN_COMMENTARY_WORDS or last.numeral is None or last.text.endswith((":", ";", ",", " and")):
+    last = section.blocks[-1]
+    if block.word_count < _MIN_COMMENTARY_WORDS or last.numeral is None or last.text.endswith((":", ";", ",", " and")):
         return False
     if (
-        piece.number_left is None
+        block.number_left is None
         or last.number_left is None
-        or piece.number_left > last.number_left + 1
-        or piece.position.follows_in_row
+        or block.number_left > last.number_left + 1
+        or block.position.follows_in_row
     ):
         return False
-    return not (piece.text.endswith(":") or reads_as_recommendation(piece.text) or _clauses_resume(section, following))
+    return not (block.text.endswith(":") or reads_as_recommendation(block.text) or _clauses_resume(section, following))
 
 
-def _is_plain_heading(section: Section, piece: Block, following: Flow) -> bool:
+def _is_plain_heading(section: Section, block: Block, following: Flow) -> bool:
     """Whether a short line that nothing emphasises starts the next section, as in plain text."""
     if (
-        is_heading(piece)
-        or piece.bullet
-        or piece.word_count > _MAX_PLAIN_HEADING_WORDS
-        or not piece.text[-1:].isalpha()
+        is_heading(block)
+        or block.bullet
+        or block.word_count > _MAX_PLAIN_HEADING_WORDS
+        or not block.text[-1:].isalpha()
     ):
         return False
-    if opens_report_text(piece.text):
+    if is_opening_heading(block.text):
         return True
     below = following[0] if following else None
-    if not isinstance(below, Block) or below.label is not None or not section.pieces[-1].text.endswith("."):
+    if not isinstance(below, Block) or below.label is not None or not section.blocks[-1].text.endswith("."):
         return False
-    asks = reads_as_recommendation(piece.text) or reads_as_recommendation(below.text)
+    asks = reads_as_recommendation(block.text) or reads_as_recommendation(below.text)
     return below.word_count >= _MIN_COMMENTARY_WORDS and not asks
 
 

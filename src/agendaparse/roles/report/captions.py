@@ -8,7 +8,7 @@ from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.recommendations import read_lead_in
 from agendaparse.grammar.tables.columns import names_unit
-from agendaparse.roles.report.pieces import Flow, is_heading, kind_headed
+from agendaparse.roles.report.flow_blocks import Flow, is_heading, section_kind_of
 from agendaparse.roles.report.structure import Caption
 
 _CAPTION = regex.compile(r"(?:table|chart|figure|tabl)\s*\d*[a-z]?(?:\.\d+)*\s*[-–—:.|]?\s*.*", regex.IGNORECASE)
@@ -28,7 +28,7 @@ def find_captions(flow: Flow) -> dict[int, Caption]:
     for index, item in enumerate(flow):
         if isinstance(item, Block):
             if is_heading(item) and read_lead_in(item.text) is None:
-                heading = None if kind_headed(item) == "recommendations" else item
+                heading = None if section_kind_of(item) == "recommendations" else item
             continue
         caption = Caption(heading)
         before = index - 1
@@ -57,16 +57,16 @@ def _body_size(flow: Flow) -> float:
     return max(sizes, key=lambda size: sizes[size], default=0.0)
 
 
-def _is_note(piece: Block, body: float) -> bool:
+def _is_note(block: Block, body: float) -> bool:
     """Whether a line below a table speaks of the table: by its words, or because it is set smaller than the text."""
-    if _NOTE.fullmatch(piece.text) or names_unit(piece.text):
+    if _NOTE.fullmatch(block.text) or names_unit(block.text):
         return True
-    style = piece.style
+    style = block.style
     small = body > 0 and style is not None and style.size <= body - 0.8
-    return small and piece.label is None and not is_heading(piece) and piece.word_count <= 60
+    return small and block.label is None and not is_heading(block) and block.word_count <= 60
 
 
-def _is_caption(piece: Block) -> bool:
-    if piece.word_count > 30:
+def _is_caption(block: Block) -> bool:
+    if block.word_count > 30:
         return False
-    return is_heading(piece) or _CAPTION.fullmatch(piece.text) is not None or piece.tag == "Caption"
+    return is_heading(block) or _CAPTION.fullmatch(block.text) is not None or block.tag == "Caption"

@@ -9,199 +9,249 @@ from agendaparse.document import Block, Cell, Item, Line, Position, Table
 from agendaparse.document.position import GridKind
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.labels import is_protective_marking, label_field
+from agendaparse.grammar.reports.title_lines import split_merged_lines
 from agendaparse.grammar.text import join_lines
-from agendaparse.roles.report.grids import grid_kind, opens_report, parts_of
+from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, known_heading, working_copy
+from agendaparse.roles.report.grids import grid_kind, grid_kind_at_top, split_table
 from agendaparse.roles.report.headings import mark_plain_headings
-from agendaparse.roles.report.labels import mark_labels
-from agendaparse.roles.report.lines import mark_label_rows
-from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, known_heading, piece_of
+from agendaparse.roles.report.label_grid import mark_labels
+from agendaparse.roles.report.label_lines import mark_label_rows
 
-_BARE_NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,4}[a-z]?|[a-z]|[ivx]{1,5}|[A-Z](?:\.\d{1,2})?)[.)]?|[•●▪]")
-_TITLE_BLOCK = 40  # pieces of a title block at most
-_NEAR = 6  # points between the tops of lines that stand side by side
-_HEADING = 12  # words of a heading in a frame
+_BARE_NUMBER = regex.compile(
+    r"""
+    \(? (?: \d{1,3} (?:\.\d{1,3}){0,4} [a-z]?     # 4, 4.1, 4a
+          | [a-z] | [ivx]{1,5}                    # (b), iv.
+          | [A-Z] (?:\.\d{1,2})?                  # A, A.1
+        ) [.)]?
+    | [•●▪]
+    """,
+    regex.VERBOSE,
+)
+_DECIMAL_NUMBER = regex.compile(r"\d{1,2}(?:\.\d{1,2}){1,2}\.?")
+_FRAMED_HEADING = regex.compile(r"[^:]*[\w)]")
+_MAX_TITLE_BLOCK_ITEMS = 40
+_MAX_VALUE_WORDS = 40  # a longer paragraph without a label starts the body
+_MAX_FRAMED_HEADING_WORDS = 12
+_MAX_MERGED_ITEMS = 3  # at the top of a report, in which a converter may have merged the lines of the title block
+_SAME_TOP_PT = 6
 
 
 def flow_of(items: Sequence[Item]) -> Flow:
-    """Open the grids, part the rows, mend what broke."""
-    flow: Flow = []
-    row = 0
-    parted = [part for item in items for part in (parts_of(item) if isinstance(item, Table) else [item])]
-    for item in parted:
+    """Build the flow of a report, with its plain headings and the labels of its title block marked."""
+    builder = _FlowBuilder()
+    for item in items:
         if isinstance(item, Table):
-            kind = grid_kind(item)
-            if kind in (None, "form", "contacts") and _at_head(flow):
-                kind = opens_report(item) or kind
-            if kind is None:
-                flow.append(item)
-                continue
-            if kind == "labels":
-                row = _open_labels(item, row, flow) + 1
-                continue
-            if (head := _framed_heading(item)) is not None:
-                row += 1
-                flow.append(replace(piece_of(head, Position(row=row, grid=kind)), kind="heading"))
-                continue
-            for cells in item.rows:
-                row += 1
-                if (paired := _paired(cells)) is not None:
-                    for number, block in paired:
-                        piece = piece_of(block, Position(row=row, grid=kind, number_left=_left(cells)))
-                        flow.append(replace(piece, label=number))
-                        row += 1
-                    continue
-                place = 0
-                for cell in cells:
-                    row = _open_cell(cell, kind, row, place, cells, flow)
-                    place += bool(cell.blocks)
-            row += 1
+            for table in split_table(item):
+                builder.add_table(table)
         elif (item.text or item.label) and not is_protective_marking(item.text):
-            last = flow[-1] if flow else None
-            piece = piece_of(item)
-            if isinstance(last, Block) and last.position.grid is None and last.is_left_of(piece):
-                if _labels(last, piece):
-                    flow[-1] = _labelled(last, piece)
-                    continue
-                piece.position = Position(row=last.position.row, row_index=last.position.row_index + 1)
-            else:
-                row += 1
-                piece.position = Position(row=row)
-            flow.append(piece)
+            builder.add_block(item)
+    flow = _with_merged_lines_split(builder.flow)
     mark_plain_headings(flow)
     mark_label_rows(flow)
     return flow
 
 
-def _framed_heading(table: Table) -> Block | None:
-    """A heading that stands in a frame of its own."""
-    blocks = [block for cells in table.rows for cell in cells for block in cell.blocks if block.text]
-    short = len(blocks) == 1 and blocks[0].bold and len(blocks[0].text.split()) <= _HEADING
-    return blocks[0] if short and regex.search(r"^[^:]*[\w)]$", blocks[0].text) else None
+class _FlowBuilder:
+    """Appends items to a flow and numbers its rows."""
+
+    def __init__(self) -> None:
+        self.flow: Flow = []
+        self.row = 0
+
+    @property
+    def _last_block(self) -> Block | None:
+        return self.flow[-1] if self.flow and isinstance(self.flow[-1], Block) else None
+
+    def add_block(self, source: Block) -> None:
+        """Add a block in a new row, beside the previous block, or as the text of the number before it."""
+        last, block = self._last_block, working_copy(source)
+        if last is not None and last.position.grid is None:
+            beside = last.is_left_of(block)
+            if (beside or self._is_detached_number(last)) and _is_number_of(last, block):
+                self.flow[-1] = _with_number(last, block)
+                return
+            if beside:
+                block.position = Position(row=last.position.row, row_index=last.position.row_index + 1)
+                self.flow.append(block)
+                return
+        self.row += 1
+        block.position = Position(row=self.row)
+        self.flow.append(block)
+
+    def _is_detached_number(self, block: Block) -> bool:
+        """Whether a converter put a paragraph number such as "2.1" in a paragraph of its own."""
+        above = self.flow[-2] if len(self.flow) > 1 else None
+        if block.lines or _DECIMAL_NUMBER.fullmatch(block.full_text) is None:
+            return False
+        return not (isinstance(above, Block) and label_field(above.text) in ("agenda_item", "reference", "date"))
+
+    def add_table(self, table: Table) -> None:
+        """Add a data table as it is, and any other table as blocks."""
+        kind = grid_kind(table)
+        if kind in (None, "form", "contacts") and _is_before_body(self.flow):
+            kind = grid_kind_at_top(table) or kind
+        if kind is None:
+            self.flow.append(table)
+        elif kind == "labels":
+            self._add_label_grid(table)
+        elif (heading := _framed_heading(table)) is not None:
+            self.row += 1
+            self.flow.append(replace(working_copy(heading, Position(row=self.row, grid=kind)), kind="heading"))
+        else:
+            for cells in table.rows:
+                self._add_row(cells, kind)
+            self.row += 1
+
+    def _add_row(self, cells: Sequence[Cell], kind: GridKind) -> None:
+        self.row += 1
+        if (numbered := _numbered_paragraphs(cells)) is not None:
+            for number, source in numbered:
+                position = Position(row=self.row, grid=kind, number_left=_left_edge(cells))
+                self.flow.append(replace(working_copy(source, position), label=number))
+                self.row += 1
+            return
+        index = 0
+        for cell in cells:
+            self._add_cell(cell, cells, kind, index)
+            index += bool(cell.blocks)
+
+    def _add_cell(self, cell: Cell, cells: Sequence[Cell], kind: GridKind, index: int) -> None:
+        """Add the blocks of a cell. If at most a number is beside the cell, each of its paragraphs is a row."""
+        own_rows = len(cells) == 1
+        for count, source in enumerate(_printed(cell)):
+            self.row += own_rows and count > 0
+            block = working_copy(source, Position(row=self.row, column=cell.column, row_index=index, grid=kind))
+            last = self._last_block
+            if last and last.position.row == self.row and kind in ("text", "layout") and _is_number_of(last, block):
+                self.flow[-1] = _with_number(last, block)
+                own_rows, index = cell is cells[-1], last.position.row_index
+            else:
+                self.flow.append(block)
+
+    def _add_label_grid(self, table: Table) -> None:
+        """Add the blocks of a title block's grid, with its labels and their values marked."""
+        rows: list[list[list[Block]]] = []
+        for cells in (part for row in table.rows for part in _one_row_per_label(row)):
+            self.row += 1
+            rows.append(_label_grid_row(cells, self.row))
+        mark_labels([cells for cells in rows if cells])
+        self.flow.extend(block for cells in rows for cell in cells for block in cell)
+        self.row += 1
 
 
-def _at_head(flow: Flow) -> bool:
-    """Whether nothing of a report has been read but what may stand in a title block."""
-    return len(flow) <= _TITLE_BLOCK and all(
-        isinstance(item, Block)
-        and (
-            item.field_label
-            or item.value_of
-            or not (is_numbered(item) or item.word_count > 40 or (known_heading(item) and is_heading(item)))
-        )
-        for item in flow
-    )
+def _printed(cell: Cell) -> list[Block]:
+    return [block for block in cell.blocks if block.text or block.label]
 
 
-def _open_labels(table: Table, row: int, flow: Flow) -> int:
-    """Put the pieces of a title block into the flow, its labels and their values told."""
-    opened: list[list[list[Block]]] = []
-    for cells in (part for row in table.rows for part in _by_label(row)):
-        row += 1
-        full = [[b for b in cell.blocks if b.text or b.label] for cell in cells]
-        filled = [blocks for blocks in full if blocks]
-        if len(filled) == 2 and len(filled[0]) == 1 and _labels(piece_of(filled[0][0]), filled[1][0]):
-            number, (first, *rest) = filled[0][0], filled[1]  # a numbered clause of the section in the row above
+def _label_grid_row(cells: Sequence[Cell], row: int) -> list[list[Block]]:
+    """Working copies of the blocks of a row, cell by cell."""
+    filled = [(cell.column, blocks) for cell in cells if (blocks := _printed(cell))]
+    if len(filled) == 2:
+        (_, (number, *more)), (_, (first, *rest)) = filled
+        if not more and _is_number_of(working_copy(number), first):  # a clause of the section in the row above
             position = Position(row=row, column=1, row_index=1, grid="labels")
-            numbered = _labelled(piece_of(number, position), piece_of(first, position))
-            opened.append([[numbered, *(piece_of(block, position) for block in rest)]])
+            clause = _with_number(working_copy(number, position), working_copy(first, position))
+            return [[clause, *(working_copy(block, position) for block in rest)]]
+    return [
+        [working_copy(block, Position(row=row, column=column, row_index=index, grid="labels")) for block in blocks]
+        for index, (column, blocks) in enumerate(filled)
+    ]
+
+
+def _framed_heading(table: Table) -> Block | None:
+    """The heading that is all a table holds, or None."""
+    blocks = [block for cells in table.rows for cell in cells for block in cell.blocks if block.text]
+    short = len(blocks) == 1 and blocks[0].bold and blocks[0].word_count <= _MAX_FRAMED_HEADING_WORDS
+    return blocks[0] if short and _FRAMED_HEADING.fullmatch(blocks[0].text) else None
+
+
+def _is_before_body(flow: Flow) -> bool:
+    """Whether everything so far can be part of a title block."""
+    return len(flow) <= _MAX_TITLE_BLOCK_ITEMS and all(map(_fits_title_block, flow))
+
+
+def _fits_title_block(item: Item) -> bool:
+    if not isinstance(item, Block):
+        return False
+    if item.field_label or item.value_of:
+        return True
+    return not (is_numbered(item) or item.word_count > _MAX_VALUE_WORDS or (known_heading(item) and is_heading(item)))
+
+
+def _with_merged_lines_split(flow: Flow) -> Flow:
+    """Split the first blocks where a converter ran the council, the committee and the author into one paragraph."""
+    top: Flow = []
+    for item in flow[:_MAX_MERGED_ITEMS]:
+        plain = isinstance(item, Block) and not (item.lines or item.label or item.field_label or item.value_of)
+        texts = split_merged_lines(item.text) if plain else []
+        if not isinstance(item, Block) or len(texts) < 2:
+            top.append(item)
             continue
-        opened.append(
-            [
-                [piece_of(b, Position(row=row, column=column, row_index=place, grid="labels")) for b in blocks]
-                for place, (column, blocks) in enumerate((c.column, b) for c, b in zip(cells, full, strict=True) if b)
-            ]
-        )
-    mark_labels([cells for cells in opened if cells])
-    flow.extend(piece for cells in opened for cell in cells for piece in cell)
-    return row
+        rows = range(-len(top) - len(texts), -len(top))  # the other rows count from 1
+        top.extend(replace(item, text=text, position=Position(row=row)) for text, row in zip(texts, rows, strict=True))
+    return [*top, *flow[_MAX_MERGED_ITEMS:]]
 
 
-def _by_label(row: list[Cell]) -> list[list[Cell]]:
-    """A row for each label, where one cell has several below each other, and the other their values as high."""
-    full = [cell for cell in row if cell.text]
-    labels, *values = [[line for block in cell.blocks for line in block.lines] for cell in full] or [[]]
+def _one_row_per_label(row: list[Cell]) -> list[list[Cell]]:
+    """Split a row whose first cell has several labels below each other, with their values level in the second."""
+    filled = [cell for cell in row if cell.text]
+    labels, *values = [[line for block in cell.blocks for line in block.lines] for cell in filled] or [[]]
     if len(values) != 1 or len(labels) < 2 or any(label_field(line.text) is None for line in labels):
         return [row]
     beside: list[list[Line]] = [[] for _ in labels]
     for line in values[0]:
-        middle = line.box.top + line.box.height / 2
-        beside[max(sum(label.box.top <= middle for label in labels), 1) - 1].append(line)
+        beside[max(sum(label.box.top <= line.box.mid_y for label in labels), 1) - 1].append(line)
     if not all(beside):
         return [row]
-    return [[_of_lines(full[0], [a]), _of_lines(full[1], b)] for a, b in zip(labels, beside, strict=True)]
+    pairs = zip(labels, beside, strict=True)
+    return [[_cell_with(filled[0], [label]), _cell_with(filled[1], lines)] for label, lines in pairs]
 
 
-def _of_lines(cell: Cell, lines: list[Line]) -> Cell:
-    """A cell with some of its lines alone."""
+def _cell_with(cell: Cell, lines: list[Line]) -> Cell:
+    """A copy of a cell with only some of its lines."""
     source = next(block for block in cell.blocks if any(line is lines[0] for line in block.lines))
-    return replace(cell, blocks=[_cut(source, lines)])
+    return replace(cell, blocks=[replace(source, text=join_lines([line.text for line in lines]), lines=lines)])
 
 
-def _cut(block: Block, lines: list[Line]) -> Block:
-    """A block with some of its lines alone."""
-    return replace(block, text=join_lines([line.text for line in lines]), lines=lines)
-
-
-def _open_cell(cell: Cell, kind: GridKind, row: int, place: int, cells: Sequence[Cell], flow: Flow) -> int:
-    """Put the blocks of a cell into the flow; each paragraph of a cell that only has a number beside it is a row."""
-    alone, labelled = len(cells) == 1, False
-    for i, block in enumerate(block for block in cell.blocks if block.text or block.label):
-        if (alone or labelled) and i:
-            row += 1
-        piece = piece_of(block, Position(row=row, column=cell.column, row_index=place, grid=kind))
-        last = flow[-1] if flow else None
-        if isinstance(last, Block) and last.position.row == row and kind in ("text", "layout") and _labels(last, piece):
-            flow[-1] = _labelled(last, piece)
-            labelled, place = cell is cells[-1], last.position.row_index
-        else:
-            flow.append(piece)
-    return row
-
-
-def _paired(cells: Sequence[Cell]) -> list[tuple[str | None, Block]] | None:
-    """The paragraphs of a cell, each with the number that stands at its height in the cell before."""
-    full = [cell for cell in cells if cell.text]
-    if len(full) != 2 or len(full[0].blocks) < 2:
+def _numbered_paragraphs(cells: Sequence[Cell]) -> list[tuple[str | None, Block]] | None:
+    """Pair the paragraphs of a cell with the numbers at their height in the cell before; None for any other row."""
+    filled = [cell for cell in cells if cell.text]
+    if len(filled) != 2 or len(filled[0].blocks) < 2:
         return None
-    numbers = [(block.label or block.text, block) for block in full[0].blocks if block.text or block.label]
-    paragraphs = [block for block in full[1].blocks if block.text or block.label]
+    numbers = [(block.label or block.text, block) for block in _printed(filled[0])]
+    paragraphs = _printed(filled[1])
     if not all(_BARE_NUMBER.fullmatch(number) for number, _ in numbers):
         return None
     if len(numbers) == len(paragraphs):
         return [(number, block) for (number, _), block in zip(numbers, paragraphs, strict=True)]
     return [
-        (next((number for number, at in numbers if _level(at.lines, block.lines)), block.label), block)
+        (next((number for number, source in numbers if _start_level(source.lines, block.lines)), block.label), block)
         for block in paragraphs
     ]
 
 
-def _level(one: Sequence[Line], other: Sequence[Line]) -> bool:
-    """Whether two paragraphs begin at one height."""
+def _start_level(one: Sequence[Line], other: Sequence[Line]) -> bool:
+    """Whether two paragraphs start at the same height."""
     if not one or not other or one[0].page != other[0].page:
         return False
-    return abs(one[0].box.top - other[0].box.top) < _NEAR
+    return abs(one[0].box.top - other[0].box.top) < _SAME_TOP_PT
 
 
-def _left(cells: Sequence[Cell]) -> float | None:
-    """The left edge of the numbers in a row."""
+def _left_edge(cells: Sequence[Cell]) -> float | None:
     lines = next((cell.blocks[0].lines for cell in cells if cell.text), [])
     return lines[0].box.x0 if lines else None
 
 
-def _labels(last: Block, piece: Block) -> bool:
-    """Whether a piece is nothing but the number or bullet of the one right of it."""
-    if piece.label is not None or not piece.text:
+def _is_number_of(number: Block, block: Block) -> bool:
+    """Whether one block is only the number or bullet of another."""
+    if block.label is not None or not block.text:
         return False
-    if not last.text:
-        return last.label is not None
-    return (
-        last.label is None
-        and last.position.grid in (None, "text", "layout")
-        and _BARE_NUMBER.fullmatch(last.text) is not None
-    )
+    if not number.text:
+        return number.label is not None
+    in_text = number.position.grid in (None, "text", "layout")
+    return number.label is None and in_text and _BARE_NUMBER.fullmatch(number.text) is not None
 
 
-def _labelled(last: Block, piece: Block) -> Block:
-    """The text with the number that stands left of it."""
-    position = last.position._replace(number_left=last.number_left, grid=piece.position.grid)
-    return replace(piece, label=last.label or last.text, position=position, sources=piece.sources + last.sources)
+def _with_number(number: Block, block: Block) -> Block:
+    position = number.position._replace(number_left=number.number_left, grid=block.position.grid)
+    return replace(block, label=number.label or number.text, position=position, sources=block.sources + number.sources)

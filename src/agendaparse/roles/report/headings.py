@@ -4,103 +4,122 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from itertools import pairwise
+from typing import NamedTuple
 
 from agendaparse.document import Block, Table
 from agendaparse.grammar.names.posts import named
 from agendaparse.grammar.numbers.labels import counts_on
-from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, kind_headed, known_heading, rows_of, stem
+from agendaparse.roles.report.flow_blocks import (
+    Flow,
+    is_heading,
+    is_numbered,
+    known_heading,
+    number_stem,
+    rows_of,
+    section_kind_of,
+)
 from agendaparse.roles.series import figures_of
 
-_MOST = 14  # words of a heading
-_PARAGRAPH = 15  # words of a paragraph, at least
+_MAX_HEADING_WORDS = 14
+_MIN_PARAGRAPH_WORDS = 15
+_SAME_EDGE_PT = 3
+
+
+class _Candidate(NamedTuple):
+    """A short line that is alone in its row, with the blocks before and after it."""
+
+    above: Block
+    block: Block
+    below: Block
 
 
 def mark_plain_headings(flow: Flow) -> None:
-    """Take short lines for headings where paragraphs count on below them, or where they part the paragraphs of a text.
+    """Make headings of short lines that are numbered like headings, are in italics, or separate paragraphs.
 
-    The latter only where most headings that their words tell are as plain.
+    The last applies only in a report whose usual headings ("Recommendations") are mostly plain too.
     """
     rows = list(rows_of([item for item in flow if isinstance(item, Block)]))
-    near = zip(rows, rows[1:], rows[2:], strict=False)
-    short = [(above[-1], row[0], below[0]) for above, row, below in near if len(row) == 1 and _is_short(row[0])]
-    found = _counted([(piece, below) for _, piece, below in short if is_numbered(piece)], flow)
-    known = [
-        row[0] for row in rows if is_heading(row[0]) and known_heading(row[0]) is not None and not is_numbered(row[0])
-    ]
-    if 2 * sum(map(_is_plain, known)) > len(known):
-        found += [piece for above, piece, below in short if _parts(above, piece, below)]
-    found += [
-        piece for above, piece, _ in short if (kind_headed(above), kind_headed(piece)) == ("implications", "topic")
-    ]
-    edges = {row[0].number_left or 0.0 for row in rows if is_heading(row[0])}
-    found += [piece for _, piece, below in short if _slopes(piece, below) and any(_near(piece, x0) for x0 in edges)]
-    for piece in found:
-        piece.kind = "heading"
+    triples = zip(rows, rows[1:], rows[2:], strict=False)
+    lines = [_Candidate(up[-1], row[0], down[0]) for up, row, down in triples if len(row) == 1 and _is_short(row[0])]
+    headings = [row[0] for row in rows if is_heading(row[0])]
+    usual = [block for block in headings if known_heading(block) is not None and not is_numbered(block)]
+    mostly_plain = 2 * sum(map(_is_plain, usual)) > len(usual)
+    edges = {block.number_left or 0.0 for block in headings}
+
+    found = _numbered_headings([line for line in lines if is_numbered(line.block)], flow)
+    for line in lines:
+        is_topic = section_kind_of(line.above) == "implications" and section_kind_of(line.block) == "topic"
+        is_italic = _is_italic_heading(line) and any(_starts_at(line.block, edge) for edge in edges)
+        if is_topic or is_italic or (mostly_plain and _separates_paragraphs(line)):
+            found.append(line.block)
+    for block in found:
+        block.kind = "heading"
 
 
-def _counted(short: Sequence[tuple[Block, Block]], flow: Flow) -> list[Block]:
-    """Lines whose numbers count up as those of headings do: paragraphs count on below one, or its words are known."""
-    over_table = {id(one) for one, below in pairwise(flow) if isinstance(below, Table)}
-    first = {id(piece) for piece, below in short if _counts_under(below, piece)}
-    plain = all(_is_plain(piece) for piece, _ in short if is_heading(piece))
-    told = [piece for piece, _ in short if id(piece) in first or (plain and is_heading(piece))]
+def _numbered_headings(lines: Sequence[_Candidate], flow: Flow) -> list[Block]:
+    """The lines that are numbered in one series with a certain heading, such as a "4" that has "4.1" below it."""
+    above_table = {id(item) for item, below in pairwise(flow) if isinstance(below, Table)}
+    with_paragraphs = {id(block) for _, block, below in lines if _is_first_under(below, block)}
+    all_plain = all(_is_plain(block) for _, block, _ in lines if is_heading(block))
+    certain = [block for _, block, _ in lines if id(block) in with_paragraphs or (all_plain and is_heading(block))]
     found: list[Block] = []
-    for piece, below in short:
-        listed = counts_on(piece.label, below.label) and below.word_count < _PARAGRAPH
-        text_under = id(piece) in first or id(piece) in over_table or not listed
-        turn, *last = (figures_of(stem(one.numeral)) for one in (piece, *found[-1:]))
-        again = id(piece) not in first and bool(last) and turn <= last[0]  # in a list of its own
-        if text_under and not again and any(_counts_with(piece, one) for one in told):
-            found.append(piece)
+    for _, block, below in lines:
+        if id(block) not in with_paragraphs:
+            in_list = counts_on(block.label, below.label) and below.word_count < _MIN_PARAGRAPH_WORDS
+            restarts = bool(found) and _ordinal(block) <= _ordinal(found[-1])
+            if restarts or (in_list and id(block) not in above_table):
+                continue
+        if any(_in_one_series(block, heading) for heading in certain):
+            found.append(block)
     return found
 
 
-def _is_short(piece: Block) -> bool:
-    """Whether a line has the words of a heading: few, and no sentence."""
-    text = piece.text
-    if (
-        piece.word_count > _MOST
-        or len(piece.lines) > 2
-        or piece.bullet
-        or piece.position.grid not in (None, "layout", "text")
-    ):
+def _ordinal(block: Block) -> tuple[int, ...]:
+    return tuple(figures_of(number_stem(block.numeral)))
+
+
+def _is_short(block: Block) -> bool:
+    """Whether a block is worded like a heading: a few words that are not a sentence."""
+    if block.word_count > _MAX_HEADING_WORDS or len(block.lines) > 2 or block.bullet:
         return False
-    return text[:1].isupper() and (text[-1].isalnum() or text[-1] in ")?")
+    text = block.text
+    return (
+        block.position.grid in (None, "layout", "text")
+        and text[:1].isupper()
+        and (text[-1].isalnum() or text[-1] in ")?")
+    )
 
 
-def _near(piece: Block, x0: float) -> bool:
-    """Whether a piece begins at an edge."""
-    return abs((piece.number_left or 0.0) - x0) <= 3
+def _starts_at(block: Block, left: float) -> bool:
+    return abs((block.number_left or 0.0) - left) <= _SAME_EDGE_PT
 
 
-def _is_plain(piece: Block) -> bool:
-    """Whether nothing but its words tells a heading."""
-    return piece.kind != "heading" and not any(piece.emphasis[1:]) and not piece.italic
+def _is_plain(block: Block) -> bool:
+    return block.kind != "heading" and not (block.capitals or block.bold or block.underlined or block.italic)
 
 
-def _slopes(piece: Block, below: Block) -> bool:
-    """Whether a line is set apart by nothing but its slope from the text under it."""
-    return piece.italic and not piece.label and len(piece.lines) == 1 and not (below.italic or is_heading(below))
+def _is_italic_heading(line: _Candidate) -> bool:
+    _, block, below = line
+    return block.italic and not block.label and len(block.lines) == 1 and not (below.italic or is_heading(below))
 
 
-def _counts_under(piece: Block, heading: Block) -> bool:
-    """Whether a paragraph is the first under the number of a heading, as 4.1 is below 4."""
-    return piece.numeral in (f"{stem(heading.numeral)}.1", f"{stem(heading.numeral)}.01")
+def _is_first_under(block: Block, heading: Block) -> bool:
+    """Whether a paragraph is the first under the number of a heading, as 4.1 is under 4."""
+    stem = number_stem(heading.numeral)
+    return block.numeral in (f"{stem}.1", f"{stem}.01")
 
 
-def _counts_with(piece: Block, heading: Block) -> bool:
-    """Whether a number stands where that of a heading does, and counts at its level."""
-    same = stem(piece.numeral).count(".") == stem(heading.numeral).count(".")
-    return same and _near(piece, heading.number_left or 0.0) and piece.emphasis == heading.emphasis
+def _in_one_series(block: Block, heading: Block) -> bool:
+    """Whether a numbered line has the depth, left edge and style of a heading."""
+    same_depth = number_stem(block.numeral).count(".") == number_stem(heading.numeral).count(".")
+    return same_depth and _starts_at(block, heading.number_left or 0.0) and block.emphasis == heading.emphasis
 
 
-def _parts(above: Block, piece: Block, below: Block) -> bool:
-    """Whether a line without a number stands between two paragraphs, the first of which has ended."""
-    if (
-        piece.label
-        or ":" in piece.text
-        or above.text[-1:] not in (".", "!", "?")
-        or (known_heading(piece) is None and named(piece.text)[0])
-    ):
+def _separates_paragraphs(line: _Candidate) -> bool:
+    """Whether an unnumbered line that is not a name is between a finished paragraph and another one."""
+    above, block, below = line
+    if block.label or ":" in block.text or not above.text.endswith((".", "!", "?")):
         return False
-    return is_numbered(below) or below.word_count >= _PARAGRAPH or below.text[-1:] == "."
+    if known_heading(block) is None and named(block.text)[0]:
+        return False
+    return is_numbered(below) or below.word_count >= _MIN_PARAGRAPH_WORDS or below.text.endswith(".")

@@ -9,10 +9,10 @@ from agendaparse.document import Block, Cell, Table
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import is_implication_kind, names_topic, tidy_heading
-from agendaparse.roles.report.grids import LONG_LINE, lists_implications
-from agendaparse.roles.report.lists import is_set_as_head
+from agendaparse.roles.report.flow_blocks import is_numbered, rows_of, run_in_topic
+from agendaparse.roles.report.grids import MIN_PROSE_WORDS, lists_implications
+from agendaparse.roles.report.list_tables import is_styled_as_header
 from agendaparse.roles.report.paragraphs import text_of
-from agendaparse.roles.report.pieces import is_numbered, rows_of, run_in_topic
 from agendaparse.roles.report.sections import Section
 from agendaparse.roles.report.structure import EqualityRow, Passage
 
@@ -42,26 +42,26 @@ def find_implications(sections: Sequence[Section]) -> list[Passage]:
         if listed or not is_implication(sections, index):
             continue
         own = (section, *_subsections(sections, index))
-        blocks = [piece for one in own for piece in (one.heading, *one.pieces) if piece]
+        blocks = [block for one in own for block in (one.heading, *one.blocks) if block]
         text = text_of(blocks[1:] if section.heading else blocks)
         text = text or " ".join(item.text for item in section.items if isinstance(item, Table))
-        found.append(Passage(tidy_heading(section.words or ""), text, sources_of(blocks)))
+        found.append(Passage(tidy_heading(section.title or ""), text, sources_of(blocks)))
     return found
 
 
 def is_implication(sections: Sequence[Section], index: int) -> bool:
     """Whether a section is one implication, by its own heading or by the headings around it."""
     section = sections[index]
-    if section.words is None or (not section.items and not _subsections(sections, index)):
+    if section.title is None or (not section.items and not _subsections(sections, index)):
         return False
-    if not section.pieces and any(isinstance(item, Table) and lists_implications(item) for item in section.items):
+    if not section.blocks and any(isinstance(item, Table) and lists_implications(item) for item in section.items):
         return False  # each row of its table is one
     before, after = (_is_sibling_implication(sections, i, section.level) for i in (index - 1, index + 1))
     if section.kind == "topic":  # "Risk management" is one only among others
         return section.grouped or before or after
     if section.kind != "body" or section.run_in:
         return section.kind == "implication"
-    return section.grouped or (before and names_topic(section.words) and (after or is_implication_kind(section.words)))
+    return section.grouped or (before and names_topic(section.title) and (after or is_implication_kind(section.title)))
 
 
 def _is_sibling_implication(sections: Sequence[Section], index: int, level: int) -> bool:
@@ -73,8 +73,8 @@ def _subsections(sections: Sequence[Section], index: int) -> list[Section]:
     """The sections at a lower level under one, up to the first that is an implication itself."""
     own, following = sections[index], sections[index + 1 :]
     under = list(takewhile(lambda one: one.level > own.level and one.kind == "body" and not one.run_in, following))
-    numbered = any(map(is_numbered, own.pieces))
-    while under and numbered and not any(map(is_numbered, under[-1].pieces)):
+    numbered = any(map(is_numbered, own.blocks))
+    while under and numbered and not any(map(is_numbered, under[-1].blocks)):
         under.pop()  # unnumbered text after numbered paragraphs is the end matter of the report
     return under
 
@@ -84,9 +84,9 @@ def _from_paragraphs(section: Section) -> list[Passage]:
     found: list[tuple[str, list[str], list[Block]]] = []
     known = 0
     in_list = section.kind == "implications"
-    for row in rows_of(section.pieces):
-        first, beside = row[0], " ".join(piece.full_text for piece in row[1:])
-        in_cell = first.position.grid is not None and first.word_count <= LONG_LINE
+    for row in rows_of(section.blocks):
+        first, beside = row[0], " ".join(block.full_text for block in row[1:])
+        in_cell = first.position.grid is not None and first.word_count <= MIN_PROSE_WORDS
         split = (first.text, beside) if beside or in_cell else run_in_topic(first)
         listed = in_list and is_numbered(first)
         if split is not None and is_implication_kind(split[0]) and (beside or in_cell or is_numbered(first)):
@@ -100,7 +100,7 @@ def _from_paragraphs(section: Section) -> list[Passage]:
         elif split is None or not (first.text.endswith(":") if beside else listed):
             continue
         found.append((tidy_heading(split[0]), [split[1]] if split[1] else [], row))
-    passages = [Passage(kind, " ".join(texts), sources_of(pieces)) for kind, texts, pieces in found if texts]
+    passages = [Passage(kind, " ".join(texts), sources_of(blocks)) for kind, texts, blocks in found if texts]
     return passages if known > 1 or (known and in_list) else []
 
 
@@ -115,7 +115,7 @@ def _table_rows(table: Table) -> list[Passage]:
     found: list[Passage] = []
     for row in table.rows:
         cells = [cell for cell in row if cell.text and cell.column not in sign_off]
-        if len(cells) < 2 or cells[0].column != 0 or is_set_as_head(cells):
+        if len(cells) < 2 or cells[0].column != 0 or is_styled_as_header(cells):
             continue
         if not any(_HEADER.fullmatch(cell.text) for cell in cells[1:]):
             text = " ".join(cell.text for cell in cells[1:] if not _RELEVANT.fullmatch(cell.text))

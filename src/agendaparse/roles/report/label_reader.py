@@ -2,150 +2,173 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
-from itertools import takewhile
+from collections.abc import Callable, Iterable, Sequence
+from functools import cached_property
+from itertools import islice
 
 from agendaparse.document import Block, Table
 from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.reports.answers import read_key_decision_line
 from agendaparse.grammar.reports.contact_labels import names_other_people
-from agendaparse.grammar.reports.label_words import BACK_FIELDS, Field
+from agendaparse.grammar.reports.label_words import END_FIELDS, Field
 from agendaparse.grammar.reports.labels import (
     LabelText,
     is_meeting_date_label,
     is_release_status,
     label_field,
-    read_answered,
     read_label,
     read_unknown_label,
     split_labels,
 )
-from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, known_heading, same_text
-from agendaparse.roles.report.sections import FRONT, Entry, Section, Segments
+from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, known_heading, with_text
+from agendaparse.roles.report.sections import TITLE_BLOCK_SECTIONS, Entry, Section, Segments
 from agendaparse.roles.report.title_block.extent import find_extent
 
-_SHORT = 5  # letters of a label that says too little behind the title block: "Name:", "Tel:"
-_AT_END: dict[Field, int] = {"wards": 30, "portfolio_holder": 30, "classification": 30, "key_decision": 6, "date": 6}
-"""Labels that may head their value at the end of a report, and how many words it has at most."""
-_MOST = 60  # words of a label with its value
+_MAX_VAGUE_LABEL_CHARS = 5  # "Name:" and "Tel:" start no list of contacts in the body
+_MAX_WORDS = 60  # of a label with its value
+_MAX_WORDS_AT_END: dict[Field, int] = {
+    "wards": 30, "portfolio_holder": 30, "classification": 30, "key_decision": 6, "date": 6,
+}  # fmt: skip
+"""The fields that may be printed after the title block, with the longest value that each can have there."""
+_CONTACT_FIELDS = END_FIELDS.difference(_MAX_WORDS_AT_END)
 
 
 class LabelReader:
-    """Takes labels and their values out of the flow; `head` holds until the body of the report begins."""
+    """The steps of the segmenter that read labels. Each returns whether it consumed the block."""
 
     def __init__(self, flow: Flow) -> None:
-        """Start at the head of a report."""
+        """Start at the top of a report."""
         self.flow = flow
         self.found = Segments()
-        self.head = True
+        self.in_title_block = True
         self.section: Section | None = None
-        self.told: dict[int, Entry] = {}
-        self.block_end = find_extent(flow)[0]
+        self.entries: dict[int, Entry] = {}  # by the identity of the label's block
+        self.title_block_end = find_extent(flow)[0]
 
-    def _marked_label(self, index: int, piece: Block) -> bool:
-        """Take what was told before: a label of the title block, or what answers one."""
-        if piece.value_of is not None:
-            entry = self.told.get(id(piece.value_of))
+    @property
+    def in_contacts(self) -> bool:
+        """Whether the open section lists contacts."""
+        return self.section is not None and self.section.kind == "contacts"
+
+    def read_marked_label(self, index: int, block: Block) -> bool:
+        """Read a label or value that was marked when the flow was built."""
+        if block.value_of is not None:
+            entry = self.entries.get(id(block.value_of))
             if entry is not None:
-                entry.add(piece, piece.full_text)
+                entry.add(block, block.full_text)
             return entry is not None
-        if piece.field_label is None:
+        if block.field_label is None:
             return False
-        section = None if self.head else self.section
-        if section is not None and (section.kind == "contacts" or names_other_people(section.words or "")):
-            return piece.field_label.field == "key_decision" and self._enter(piece, piece.field_label)
-        return self._enter(piece, piece.field_label)
+        about_people = self.in_contacts or (self.section is not None and names_other_people(self.section.title or ""))
+        if about_people and not self.in_title_block and block.field_label.field != "key_decision":
+            return False
+        return self._add_entry(block, block.field_label)
 
-    def _labels(self, index: int, piece: Block) -> bool:
-        """Take a label behind the title block: with its value behind it, beside it, or below in a few words."""
-        if piece.bullet or piece.position.grid == "labels" or piece.word_count > _MOST:
+    def read_release_status(self, index: int, block: Block) -> bool:
+        """Read a line such as "Unrestricted" in the title block."""
+        if not self.in_title_block or block.label is not None or self.found.release is not None:
             return False
-        following = self.flow[index + 1 :]
-        place = piece.position.row_index
-        beside = [
-            *takewhile(
-                lambda one: isinstance(one, Block) and (one.position.row_index > place or one.after_line_break),
-                following,
-            )
-        ]
-        read = read_answered(piece.text) or read_label(piece.text)
-        if read is None and self.head and beside and known_heading(piece) is None:
-            read = read_unknown_label(piece.text)
-        if read is None or read.field == "purpose":
+        self.found.release = block if is_release_status(block.text) else None
+        return self.found.release is not None
+
+    def read_unmarked_label(self, index: int, block: Block) -> bool:
+        """Read any other label, with its value after it, beside it, or in a few words below it."""
+        if block.bullet or block.position.grid == "labels" or block.word_count > _MAX_WORDS:
             return False
-        if is_heading(piece) and not self.head and not read.value and not beside and read.field != "date":
-            return self._over_value(piece, read, following)
-        set_apart = read.marked or (piece.lead and label_field(piece.lead)) or not read.value
-        if is_numbered(piece) or not set_apart or not (read.value or beside):
+        beside = self._blocks_after(index, lambda one: _is_beside(one, block))
+        label = read_key_decision_line(block.text) or read_label(block.text)
+        if label is None and self.in_title_block and beside and known_heading(block) is None:
+            label = read_unknown_label(block.text)
+        if label is None or label.field == "purpose":
             return False
-        asked = self.section is not None and self.section.kind == "contacts"
-        if read.field in ("appendices", "background_papers"):
-            if beside and not read.value and not asked:
-                self._open(Section(read.field, piece, None, read.label))
+        if not (label.value or beside):
+            is_late_heading = is_heading(block) and not self.in_title_block and label.field != "date"
+            return is_late_heading and self._read_value_below(index, block, label)
+        is_set_off = label.marked or (block.lead and label_field(block.lead)) or not label.value
+        return bool(is_set_off) and not is_numbered(block) and self._read_labelled_value(block, label, beside)
+
+    def _read_labelled_value(self, block: Block, label: LabelText, beside: Sequence[Block]) -> bool:
+        if label.field in ("appendices", "background_papers"):
+            starts_list = bool(beside) and not label.value and not self.in_contacts
+            if starts_list:
+                self.open_section(Section(label.field, block, None, label.label))
+            return starts_list
+        if not self.in_contacts:
+            if self.in_title_block:
+                return self._add_entry(block, label, beside)
+            if label.field in _CONTACT_FIELDS and len(label.label) > _MAX_VAGUE_LABEL_CHARS:
+                values = [with_text(block, label.value)] if label.value else []
+                self.open_section(Section("contacts", block, title=label.label, run_in=True), *values)
                 return True
-            return False
-        if not self.head and not asked and read.field in BACK_FIELDS.difference(_AT_END) and len(read.label) > _SHORT:
-            values = [same_text(piece, read.value)] if read.value else []
-            self._open(Section("contacts", piece, words=read.label, run_in=True), *values)
-            return True
-        if self.head and not asked:
-            return self._enter(piece, read, beside)
-        told = [one for item in self.flow if isinstance(item, Block) and (one := read_label(item.text)) is not None]
-        once = (
-            sum(
-                one.field == read.field and one.marked and (one.field != "date" or one.label == read.label)
-                for one in told
-            )
-            == 1
-        )  # several tell of sites, or of members
-        said = read.value.count(" ") + 1 + sum(one.word_count for one in beside if isinstance(one, Block))
-        local = read.field != "wards" or not opens_with_person(read.value)
-        local = local and (read.field != "date" or is_meeting_date_label(read.label))
-        return local and once and said <= _AT_END.get(read.field, 0) and self._enter(piece, read, beside)
+        return self._is_field_of_report(label, beside) and self._add_entry(block, label, beside)
 
-    def _over_value(self, piece: Block, read: LabelText, following: Sequence[Block | Table]) -> bool:
-        """Take a label that heads a few words of its own at the end: "Wards Affected", "Quay"."""
-        below = takewhile(lambda one: isinstance(one, Block) and not is_heading(one), following)
-        values = [one for one in below if isinstance(one, Block)]
-        again = sum(isinstance(one, Block) and one.text == piece.text for one in self.flow) > 1
-        if again or not 0 < sum(value.word_count for value in values) <= _AT_END.get(read.field, 0):
+    def _is_field_of_report(self, label: LabelText, beside: Sequence[Block]) -> bool:
+        """Whether a label in the body is about the whole report, and not about one of several sites or members."""
+        words = label.value.count(" ") + 1 + sum(block.word_count for block in beside)
+        if words > _MAX_WORDS_AT_END.get(label.field, 0) or (label.field == "wards" and opens_with_person(label.value)):
+            return False
+        if label.field == "date":
+            return is_meeting_date_label(label.label) and sum(one.label == label.label for one in self._labels) == 1
+        return sum(one.field == label.field for one in self._labels) == 1
+
+    @cached_property
+    def _labels(self) -> list[LabelText]:
+        """Every label of the report that has a colon or the like after it."""
+        labels = (read_label(item.text) for item in self.flow if isinstance(item, Block))
+        return [label for label in labels if label is not None and label.marked]
+
+    def _read_value_below(self, index: int, block: Block, label: LabelText) -> bool:
+        """Read a label that is set as a heading over a few words: "Wards Affected" / "Quay"."""
+        values = self._blocks_after(index, lambda one: not is_heading(one))
+        if not 0 < sum(value.word_count for value in values) <= _MAX_WORDS_AT_END.get(label.field, 0):
+            return False
+        if sum(isinstance(item, Block) and item.text == block.text for item in self.flow) > 1:
             return False
         if not is_numbered(values[0]):
-            return self._enter(piece, read, values)
-        self._enter(piece, read)  # "2. Key Decision" over "2.1 No." is a part of the report too
+            return self._add_entry(block, label, values)
+        self._add_entry(block, label)  # "2. Key Decision" over "2.1 No." is a section of the report too
         for value in values:
-            self.told[id(piece)].add(value, value.text)
+            self.entries[id(block)].add(value, value.text)
         return False
 
-    def _enter(self, piece: Block, read: LabelText, values: Iterable[Block | Table] = ()) -> bool:
-        """Enter a label with what answers it, and those that stand in its value with their own."""
-        if self.head:
+    def _blocks_after(self, index: int, belongs: Callable[[Block], bool]) -> list[Block]:
+        """The blocks after an index, up to the first table or the first block that fails a test."""
+        found: list[Block] = []
+        for item in islice(self.flow, index + 1, None):
+            if not isinstance(item, Block) or not belongs(item):
+                break
+            found.append(item)
+        return found
+
+    def _add_entry(self, block: Block, label: LabelText, values: Iterable[Block] = ()) -> bool:
+        """Record a label with its value, and any further labels inside that value."""
+        if self.in_title_block:
             self.section = None
         elif self.section is not None and not self.section.items:
             self.section.labelled = True
-        for label, value in split_labels(read.value, piece.bold_spans):
-            field = read.field if label is None else label_field(label) or "other"
-            self.told[id(piece)] = Entry(label or read.label, field, piece, back=not self.head)
-            self.told[id(piece)].add(piece, value)
-            self.found.labels.append(self.told[id(piece)])
-        for one in values:
-            one.value_of = piece  # type: ignore[union-attr]
+        for inner, value in split_labels(label.value, block.bold_spans):
+            field = label.field if inner is None else label_field(inner) or "other"
+            entry = self.entries[id(block)] = Entry(inner or label.label, field, block, at_end=not self.in_title_block)
+            entry.add(block, value)
+            self.found.labels.append(entry)
+        for value_block in values:
+            value_block.value_of = block
         return True
 
-    def _release(self, index: int, piece: Block) -> bool:
-        if not self.head or piece.label is not None or self.found.release is not None:
-            return False
-        self.found.release = piece if is_release_status(piece.text) else None
-        return self.found.release is not None
-
-    def _take(self, item: Block | Table) -> bool:
-        """Put what was read into the open part."""
+    def add_to_section(self, item: Block | Table) -> bool:
+        """Add an item to the open section."""
         assert self.section is not None
         self.section.items.append(item)
         return True
 
-    def _open(self, section: Section, *items: Block | Table) -> None:
+    def open_section(self, section: Section, *items: Block | Table) -> None:
+        """Start a section. Most kinds of section end the title block."""
         section.items.extend(items)
         self.section = section
         self.found.sections.append(section)
-        if section.kind not in FRONT:
-            self.head = False
+        if section.kind not in TITLE_BLOCK_SECTIONS:
+            self.in_title_block = False
+
+
+def _is_beside(block: Block, label: Block) -> bool:
+    return block.position.row_index > label.position.row_index or block.after_line_break

@@ -6,10 +6,10 @@ from collections import Counter
 from collections.abc import Sequence
 
 from agendaparse.document import Block
-from agendaparse.grammar.reports.headings import heading_kind, opens_report_text
+from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
 from agendaparse.roles.outlines import Candidate, Proposal, choose_outline, describe_heading, propose_by_style
-from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, stem
+from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, number_stem
 from agendaparse.roles.report.structure import Contest
 from agendaparse.roles.report.title_block.extent import find_extent
 
@@ -50,7 +50,7 @@ def _top_level(blocks: Sequence[Block]) -> list[int]:
 
 
 def _has_top_level_number(block: Block) -> bool:
-    return is_numbered(block) and "." not in stem(block.numeral)
+    return is_numbered(block) and "." not in number_stem(block.numeral)
 
 
 def _is_not_heading(candidate: Candidate, block: Block) -> bool:
@@ -67,4 +67,4 @@ def _asks(text: str) -> bool:
 
 
 def _is_usual_title(title: str) -> bool:
-    return heading_kind(title) is not None or opens_report_text(title)
+    return heading_kind(title) is not None or is_opening_heading(title)

@@ -6,50 +6,50 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.roles.report.pieces import is_numbered
+from agendaparse.roles.report.flow_blocks import is_numbered
 from agendaparse.roles.report.structure import Paragraph
 
 _DECIMAL = regex.compile(r"\(?\d{1,3}(?:\.\d{1,3})+[a-z]?[.):]?")
 _DEEPER = 4.0  # points right of a number where its paragraph's further text stands
 
 
-def paragraphs_of(pieces: Sequence[Block]) -> list[Paragraph]:
+def paragraphs_of(blocks: Sequence[Block]) -> list[Paragraph]:
     """Paragraphs with what stands under each: bullets, lettered points, and text set in from its number."""
     found: list[Paragraph] = []
-    scheme = _scheme(pieces)
+    scheme = _scheme(blocks)
     row: int | None = None
-    for piece in pieces:
-        beside = row == piece.position.row and piece.position.row_index > 0 and bool(found)
-        row = piece.position.row
+    for block in blocks:
+        beside = row == block.position.row and block.position.row_index > 0 and bool(found)
+        row = block.position.row
         if beside:
-            _carry_on(found[-1], piece)
-        elif piece.label is not None and scheme is not None and _kind(piece) == scheme:
-            found.append(Paragraph(piece.numeral, [piece.text], piece, blocks=list(piece.sources)))
-        elif piece.label is not None:
+            _carry_on(found[-1], block)
+        elif block.label is not None and scheme is not None and _kind(block) == scheme:
+            found.append(Paragraph(block.numeral, [block.text], block, blocks=list(block.sources)))
+        elif block.label is not None:
             if not found:
-                found.append(Paragraph(None, [], piece))
-            found[-1].bullets.append(piece.full_text)
-            found[-1].blocks.extend(piece.sources)
-        elif found and _belongs(piece, found, scheme):
-            found[-1].texts.append(piece.text)
-            found[-1].blocks.extend(piece.sources)
+                found.append(Paragraph(None, [], block))
+            found[-1].bullets.append(block.full_text)
+            found[-1].blocks.extend(block.sources)
+        elif found and _belongs(block, found, scheme):
+            found[-1].texts.append(block.text)
+            found[-1].blocks.extend(block.sources)
         else:
-            found.append(Paragraph(None, [piece.text], piece, blocks=list(piece.sources)))
+            found.append(Paragraph(None, [block.text], block, blocks=list(block.sources)))
     return found
 
 
-def _carry_on(paragraph: Paragraph, piece: Block) -> None:
+def _carry_on(paragraph: Paragraph, block: Block) -> None:
     """What stands beside a paragraph in its row is read on with it."""
     if paragraph.bullets:
-        paragraph.bullets[-1] = f"{paragraph.bullets[-1]} {piece.full_text}"
+        paragraph.bullets[-1] = f"{paragraph.bullets[-1]} {block.full_text}"
     else:
-        paragraph.texts.append(piece.full_text)
-    paragraph.blocks.extend(piece.sources)
+        paragraph.texts.append(block.full_text)
+    paragraph.blocks.extend(block.sources)
 
 
-def _scheme(pieces: Sequence[Block]) -> str | None:
+def _scheme(blocks: Sequence[Block]) -> str | None:
     """How paragraphs are numbered: as the first is, or as those are that count on below it ("1", "1.1")."""
-    told = [(kind, piece.numeral or "") for piece in pieces if (kind := _kind(piece)) in ("decimal", "number")]
+    told = [(kind, block.numeral or "") for block in blocks if (kind := _kind(block)) in ("decimal", "number")]
     if not told:
         return None
     first, number = told[0]
@@ -57,35 +57,35 @@ def _scheme(pieces: Sequence[Block]) -> str | None:
     return "decimal" if under else first
 
 
-def _kind(piece: Block) -> str | None:
-    label = piece.label or ""
-    if piece.bullet:
+def _kind(block: Block) -> str | None:
+    label = block.label or ""
+    if block.bullet:
         return None
     if _DECIMAL.fullmatch(label):
         return "decimal"
-    return "number" if is_numbered(piece) and not label.startswith("(") else "letter"
+    return "number" if is_numbered(block) and not label.startswith("(") else "letter"
 
 
-def _belongs(piece: Block, found: Sequence[Paragraph], scheme: str | None) -> bool:
+def _belongs(block: Block, found: Sequence[Paragraph], scheme: str | None) -> bool:
     """Whether text without a number goes on with the numbered paragraph above it.
 
     In a part whose every paragraph is numbered it does; where a list of numbers stands among plain paragraphs, only
     text set in from the number does.
     """
-    if piece.after_line_break and not found[-1].bullets:
+    if block.after_line_break and not found[-1].bullets:
         return True
     if found[-1].number is None:
         return False
     if scheme == "decimal" or found[0].number is not None:
         return True
     at = found[-1].first
-    if piece.number_left is None or at.number_left is None or piece.lines[0].page != at.lines[-1].page:
+    if block.number_left is None or at.number_left is None or block.lines[0].page != at.lines[-1].page:
         return False
-    return piece.number_left > at.number_left + _DEEPER
+    return block.number_left > at.number_left + _DEEPER
 
 
-def text_of(pieces: Sequence[Block]) -> str:
+def text_of(blocks: Sequence[Block]) -> str:
     """The words of pieces in order, letters kept, paragraph numbers and bullets left out."""
     return " ".join(
-        text for piece in pieces if (text := piece.text if _kind(piece) in ("decimal", "number") else piece.full_text)
+        text for block in blocks if (text := block.text if _kind(block) in ("decimal", "number") else block.full_text)
     )

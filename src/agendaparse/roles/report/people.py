@@ -8,13 +8,14 @@ from agendaparse.document import Block, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.posts import is_name, named
 from agendaparse.grammar.reports.contact_labels import names_other_people
+from agendaparse.grammar.reports.contact_lines import ContactLine, name_with_role
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
-from agendaparse.grammar.reports.label_words import BACK_FIELDS
+from agendaparse.grammar.reports.label_words import END_FIELDS
 from agendaparse.grammar.reports.labels import label_field, read_label
-from agendaparse.grammar.reports.meeting_lines import NONE
+from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES
 from agendaparse.grammar.text import fold
-from agendaparse.roles.report.lists import full_rows
-from agendaparse.roles.report.pieces import is_entire, piece_of, rows_of
+from agendaparse.roles.report.flow_blocks import has_all_lines, rows_of, working_copy
+from agendaparse.roles.report.list_tables import full_rows
 from agendaparse.roles.report.sections import Entry, Section, Segments
 from agendaparse.roles.report.structure import TextLine
 
@@ -26,7 +27,7 @@ _LINE_KINDS = {
     "telephone": "telephone",
     "email": "email",
 }
-_CONTACT_FIELDS = (*BACK_FIELDS, "author", "title")  # "Title" is the job title in a contact form
+_CONTACT_FIELDS = (*END_FIELDS, "author", "title")  # "Title" is the job title in a contact form
 _CLOSING_PARAGRAPHS = 4
 _JOB_LABEL = regex.compile(r"(?<!\S)(?:(?:Job|Post) [Tt]itle|Post|Position|Designation|Title) ?: ?")
 _SEPARATOR = regex.compile(r"\s*(?:;|\n|\s/\s)\s*")
@@ -43,8 +44,8 @@ def contact_lines(segments: Segments) -> list[list[TextLine]]:
 
 def closing_lines(sections: Sequence[Section]) -> list[TextLine]:
     """The last paragraphs of a report, such as "This report was written by Jo Reed, who ..."."""
-    pieces = [piece for section in sections[-_CLOSING_PARAGRAPHS:] for piece in section.pieces]
-    return [TextLine(piece.text, piece.sources) for piece in pieces[-_CLOSING_PARAGRAPHS:]]
+    blocks = [block for section in sections[-_CLOSING_PARAGRAPHS:] for block in section.blocks]
+    return [ContactLine(block.text, block.sources) for block in blocks[-_CLOSING_PARAGRAPHS:]]
 
 
 def _labelled_lines(labels: Sequence[Entry]) -> Iterator[TextLine]:
@@ -58,26 +59,26 @@ def _labelled_lines(labels: Sequence[Entry]) -> Iterator[TextLine]:
             in_contact, about_others = _names_contact(entry), False
         if kind is None or not in_contact:
             continue
-        for piece, text in zip(entry.pieces, entry.texts, strict=True):
-            for part in _value_parts(piece, text):
-                for line in _split_fields(part, piece):
-                    yield TextLine(line.text.removeprefix("Name:"), line.sources, kind)
+        for block, text in zip(entry.blocks, entry.texts, strict=True):
+            for part in _value_parts(block, text):
+                for line in _split_fields(part, block):
+                    yield ContactLine(line.text.removeprefix("Name:"), line.sources, kind)
                     kind = None
 
 
 def _names_contact(entry: Entry) -> bool:
     """Whether a label names someone to ask. "Report of" does only if it gives a telephone number or an address."""
     value = entry.value
-    if fold(value).strip(" .") in NONE | {"all"}:
+    if fold(value).strip(" .") in EMPTY_VALUES | {"all"}:
         return False
     if entry.kind == "contact" or find_emails(value) or find_telephones(value):
         return True
-    return entry.kind == "report_author" and named(_SEPARATOR.split(value)[0])[0] is not None
+    return entry.kind == "report_author" and name_with_role(_SEPARATOR.split(value)[0])[0] is not None
 
 
-def _value_parts(piece: Block, text: str) -> Iterator[str]:
+def _value_parts(block: Block, text: str) -> Iterator[str]:
     """Split a value at line ends, at semicolons and between two names."""
-    lines = [line.text for line in piece.lines] if text == piece.full_text and piece.lines else [text]
+    lines = [line.text for line in block.lines] if text == block.full_text and block.lines else [text]
     if len(lines) > 1 and named(lines[0])[0] is None and named(f"{lines[0]} {lines[1]}")[0] is not None:
         lines[:2] = [f"{lines[0]} {lines[1]}"]  # the line ends inside the name
     for line in lines:
@@ -88,24 +89,24 @@ def _value_parts(piece: Block, text: str) -> Iterator[str]:
 def _section_columns(section: Section) -> Iterator[list[TextLine]]:
     """The lines under a heading: in reading order if each row is one person, otherwise column by column."""
     rows = [values for row in _contact_rows(section) if (values := _without_label(row))]
-    pieces = [piece for row in rows for piece in row]
-    places = sorted({piece.position.row_index for piece in pieces})
-    columns = [[piece for piece in pieces if piece.position.row_index == place] for place in places]
-    for column in [pieces] if all(map(_is_one_person, rows)) else columns:
-        yield [part for piece in column for line in _printed_lines(piece) for part in _split_fields(line, piece)]
+    blocks = [block for row in rows for block in row]
+    places = sorted({block.position.row_index for block in blocks})
+    columns = [[block for block in blocks if block.position.row_index == place] for place in places]
+    for column in [blocks] if all(map(_is_one_person, rows)) else columns:
+        yield [part for block in column for line in _printed_lines(block) for part in _split_fields(line, block)]
 
 
 def _contact_rows(section: Section) -> Iterator[list[Block]]:
     """The rows of a section, without those about other people: advisers, consultees and whoever approved it."""
     about_others = False
-    for row in (*rows_of(section.pieces), *_table_rows(section)):
+    for row in (*rows_of(section.blocks), *_table_rows(section)):
         text = row[0].text
         label = read_label(text)
         if names_other_people(text):
             about_others = True
         elif label is not None and label.field in ("contact", "report_author") and fold(label.label) != "name":
             about_others = False
-        if not about_others and not (len(row) > 1 and all(label_field(piece.text) for piece in row)):
+        if not about_others and not (len(row) > 1 and all(label_field(block.text) for block in row)):
             yield row
 
 
@@ -114,22 +115,22 @@ def _table_rows(section: Section) -> Iterator[list[Block]]:
     for table in (item for item in section.items if isinstance(item, Table)):
         header, *rows = full_rows(table) or [[]]
         if header and fold(header[0].text) == "name":
-            yield from ([piece_of(block) for cell in row for block in cell.blocks if block.text] for row in rows)
+            yield from ([working_copy(block) for cell in row for block in cell.blocks if block.text] for row in rows)
 
 
-def _split_fields(line: str, piece: Block) -> Iterator[TextLine]:
+def _split_fields(line: str, block: Block) -> Iterator[TextLine]:
     """Split "Name: Ann Ash Post: Engineer" before the label of the job title."""
     match = _JOB_LABEL.search(line)
     if match is None:
-        yield TextLine(line, piece.sources)
+        yield ContactLine(line, block.sources)
     else:
-        yield from [TextLine(line[: match.start()], piece.sources)] if match.start() else []
-        yield TextLine(line[match.end() :], piece.sources)
+        yield from [ContactLine(line[: match.start()], block.sources)] if match.start() else []
+        yield ContactLine(line[match.end() :], block.sources)
 
 
-def _printed_lines(piece: Block) -> list[str]:
-    lines = [line.text for line in piece.lines] if is_entire(piece) and piece.lines else piece.full_text.split("\n")
-    return [lines[0].removeprefix(piece.label or "").strip(), *lines[1:]]
+def _printed_lines(block: Block) -> list[str]:
+    lines = [line.text for line in block.lines] if has_all_lines(block) and block.lines else block.full_text.split("\n")
+    return [lines[0].removeprefix(block.label or "").strip(), *lines[1:]]
 
 
 def _without_label(row: Sequence[Block]) -> Sequence[Block]:
@@ -144,6 +145,6 @@ def _without_label(row: Sequence[Block]) -> Sequence[Block]:
 
 def _is_one_person(row: Sequence[Block]) -> bool:
     """Whether a row holds at most one name, one telephone number and one address."""
-    emails = sum(len(find_emails(piece.text)) for piece in row)
-    numbers = sum(len(find_telephones(piece.text)) for piece in row)
-    return emails < 2 and numbers < 2 and sum(is_name(piece.text) for piece in row) < 2
+    emails = sum(len(find_emails(block.text)) for block in row)
+    numbers = sum(len(find_telephones(block.text)) for block in row)
+    return emails < 2 and numbers < 2 and sum(is_name(block.text) for block in row) < 2

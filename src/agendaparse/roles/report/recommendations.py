@@ -9,17 +9,20 @@ from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import Label, counts_on, parse_label
+from agendaparse.grammar.reports.headings import combined_with_recommendations, may_head_recommendations
 from agendaparse.grammar.reports.meeting_lines import is_date_line
-from agendaparse.grammar.reports.recommendations import body_name, read_lead_in, split_lead_in
+from agendaparse.grammar.reports.recommendations import body_name, read_lead_in, reads_as_recommendation, split_lead_in
 from agendaparse.grammar.text import fold
-from agendaparse.roles.report.pieces import is_numbered, same_text
+from agendaparse.roles.report.flow_blocks import is_numbered, with_text
 from agendaparse.roles.report.sections import Section
 from agendaparse.roles.report.structure import Passage, RecommendationText
 
 _SUB_CLAUSE_INDENT_PT = 8.0
 _MAX_LEAD_IN_WORDS = 40
 _MAX_SUBHEADING_WORDS = 8
-_NO_RECOMMENDATION = regex.compile(r"\W*(?:none|n/a|not\s+applicable|(?:as|see)\b.{0,40}\babove)\W*", regex.IGNORECASE)
+_NO_RECOMMENDATION = regex.compile(
+    r"\W*(?:none|yes|no|n/a|not\s+applicable|(?:as|see)\b.{0,40}\babove)\W*", regex.IGNORECASE
+)
 
 
 @dataclass
@@ -28,6 +31,38 @@ class _Draft:
 
     to: str | None
     parts: list[Block] = field(default_factory=list)
+
+
+def split_narrative(section: Section, following: Section | None) -> list[Section]:
+    """Split "Summary and Recommendations" or "Conclusions and Recommendations" where the recommendations start."""
+    kind = combined_with_recommendations(section.title or "") if section.kind == "recommendations" else None
+    if kind is None:
+        return [section]
+    start = next((i for i, item in enumerate(section.items) if isinstance(item, Block) and _asks(item.text)), None)
+    if start is None and following is not None and following.kind == "recommendations":
+        return [replace(section, kind=kind)]
+    if not start:
+        return [section]
+    narrative = replace(section, kind=kind, items=section.items[:start])
+    return [narrative, Section("recommendations", to=section.to, items=section.items[start:])]
+
+
+def with_proposals_as_recommendations(sections: list[Section]) -> list[Section]:
+    """In a report without recommendations, take for them a section such as "Proposal" that is worded like them."""
+    if any(section.kind == "recommendations" for section in sections):
+        return sections
+    return [replace(section, kind="recommendations") if _is_proposal(section) else section for section in sections]
+
+
+def _is_proposal(section: Section) -> bool:
+    if section.kind != "body" or not may_head_recommendations(section.title or "") or not section.blocks:
+        return False
+    text = section.blocks[0].text
+    return read_lead_in(text) is not None or split_lead_in(text)[1] != text or text.startswith("That ")
+
+
+def _asks(text: str) -> bool:
+    return read_lead_in(text) is not None or reads_as_recommendation(text)
 
 
 def find_recommendations(sections: Sequence[Section], decision_maker: str | None) -> list[RecommendationText]:
@@ -57,39 +92,48 @@ def _starts_with_name(text: str, name: str) -> bool:
 
 def _split_by_body(section: Section) -> list[_Draft]:
     """Split a section at each lead-in that addresses another body, and drop the lead-ins."""
-    addressed = (body_name(section.to) or section.to) if section.to else read_lead_in(section.words or "")
+    addressed = (body_name(section.to) or section.to) if section.to else read_lead_in(section.title or "")
     drafts = [_Draft(addressed or None)]
-    pieces = [piece for piece in section.pieces if piece.label or any(map(str.isalnum, piece.text))]  # no ornaments
-    for piece in pieces:
+    blocks = [block for block in section.blocks if block.label or any(map(str.isalnum, block.text))]  # no ornaments
+    for block in blocks:
         draft = drafts[-1]
-        body = _lead_in_body(piece, started=bool(draft.parts))
+        body = _lead_in_body(block, started=bool(draft.parts))
         if not draft.parts:
-            _start(draft, piece, body, pieces)
+            _start(draft, block, body, blocks)
+        elif body is None and _addresses_another_body(draft, block):
+            drafts.append(_Draft(None))
+            _start(drafts[-1], block, None, ())
         elif not body:
-            draft.parts.append(piece)
+            draft.parts.append(block)
         elif body != draft.to:
             drafts.append(_Draft(body))
     return [draft for draft in drafts if draft.parts]
 
 
-def _lead_in_body(piece: Block, *, started: bool) -> str | None:
+def _addresses_another_body(draft: _Draft, block: Block) -> bool:
+    """Whether an unnumbered sentence such as "Council is asked to approve it" follows one to a different body."""
+    to = split_lead_in(block.text)[0] if draft.to and block.label is None else ""
+    return bool(to) and fold(to) not in fold(draft.to or "") and fold(draft.to or "") not in fold(to)
+
+
+def _lead_in_body(block: Block, *, started: bool) -> str | None:
     """The body that a lead-in addresses, "" if it names none, or None if the block is not a lead-in."""
-    lettered_clause = started and piece.numeral is not None and not is_numbered(piece)
-    if piece.bullet or lettered_clause or piece.word_count > _MAX_LEAD_IN_WORDS:
+    lettered_clause = started and block.numeral is not None and not is_numbered(block)
+    if block.bullet or lettered_clause or block.word_count > _MAX_LEAD_IN_WORDS:
         return None
-    return None if piece.text == "That" else read_lead_in(piece.text)  # the clauses complete its sentence
+    return None if block.text == "That" else read_lead_in(block.text)  # the clauses complete its sentence
 
 
-def _start(draft: _Draft, piece: Block, lead_in_body: str | None, pieces: Sequence[Block]) -> None:
+def _start(draft: _Draft, block: Block, lead_in_body: str | None, blocks: Sequence[Block]) -> None:
     """Give an empty draft its first block, without the lead-in that the block is or starts with."""
-    to, rest = split_lead_in(piece.text) if lead_in_body is None else (lead_in_body, "")
+    to, rest = split_lead_in(block.text) if lead_in_body is None else (lead_in_body, "")
     draft.to = draft.to or to or None
     if lead_in_body is not None:
         return
-    if rest == piece.text or any(counts_on(piece.label, other.label) for other in pieces):
-        draft.parts.append(piece)  # in a series of clauses, each may repeat "Members are asked to"
+    if rest == block.text or any(counts_on(block.label, other.label) for other in blocks):
+        draft.parts.append(block)  # in a series of clauses, each may repeat "Members are asked to"
     elif rest:
-        draft.parts.append(same_text(piece, rest))
+        draft.parts.append(with_text(block, rest))
 
 
 def _without_paragraph_number(parts: list[Block]) -> list[Block]:
@@ -99,7 +143,7 @@ def _without_paragraph_number(parts: list[Block]) -> list[Block]:
         return parts
     inner = parse_label(first.text)
     if inner is None or not any(counts_on(inner.raw, part.label) for part in parts[1:]):
-        return [same_text(first, first.text), *parts[1:]]
+        return [with_text(first, first.text), *parts[1:]]
     position = first.position._replace(number_left=next(part.number_left for part in parts[1:] if part.label))
     return [replace(first, text=first.text[inner.end :], label=inner.raw.strip(), position=position), *parts[1:]]
 

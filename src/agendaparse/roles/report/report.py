@@ -9,20 +9,20 @@ from agendaparse.roles.applications import label_report_applications
 from agendaparse.roles.report.body import body_parts
 from agendaparse.roles.report.captions import find_captions
 from agendaparse.roles.report.flow import flow_of
+from agendaparse.roles.report.flow_blocks import Flow
 from agendaparse.roles.report.grids import is_data_table, lists_implications
 from agendaparse.roles.report.implications import equality_rows, find_implications, is_equality_form
 from agendaparse.roles.report.outline import choose_main_headings
 from agendaparse.roles.report.paper_lists import find_appendices, find_background_papers
 from agendaparse.roles.report.paragraphs import text_of
 from agendaparse.roles.report.people import closing_lines, contact_lines
-from agendaparse.roles.report.pieces import Flow
 from agendaparse.roles.report.recommendations import find_recommendations
 from agendaparse.roles.report.sections import Section
+from agendaparse.roles.report.segmenter import segment
 from agendaparse.roles.report.signatures import take_signatures
 from agendaparse.roles.report.structure import Caption, DataTable, ReportStructure
 from agendaparse.roles.report.title_block.fields import read_fields, unused_lines
 from agendaparse.roles.report.title_block.readings import choose_reading
-from agendaparse.roles.report.walk import segment
 
 _LISTING_SECTIONS = ("appendices", "background_papers", "contacts")  # their tables fill fields of their own
 
@@ -96,5 +96,5 @@ def _data_tables(flow: Flow, sections: Sequence[Section], captions: dict[int, Ca
 
 def _first_text(sections: Sequence[Section], kind: str) -> str | None:
     """The text of the first section of a kind that has any."""
-    texts = (text_of(section.pieces) for section in sections if section.kind == kind)
+    texts = (text_of(section.blocks) for section in sections if section.kind == kind)
     return next(filter(None, texts), None)

@@ -9,48 +9,58 @@ from typing import Literal
 from agendaparse.document import Block, Table
 from agendaparse.grammar.reports.headings import PartKind
 from agendaparse.grammar.reports.label_words import Field
-from agendaparse.roles.report.pieces import is_numbered, stem
+from agendaparse.roles.report.flow_blocks import is_numbered, number_stem
 
 SectionKind = PartKind | Literal["body", "supports"]
 
-FRONT: frozenset[str] = frozenset(("summary", "purpose", "recommendations", "reason", "supports", "contacts"))
-"""Sections that may stand inside a title block: labels may follow them."""
+TITLE_BLOCK_SECTIONS = frozenset(("summary", "purpose", "recommendations", "reason", "supports", "contacts"))
+"""Sections that may be inside a title block, so that labels may follow them."""
 
-
-_APART = 3  # headings between two that name topics, at most
+_MAX_LEVEL = 6
+_NO_LEVEL = 9  # ranks below every heading level
+_MAX_TOPIC_DISTANCE = 3  # sections from one heading that names a topic to the next
+_UNDER_IMPLICATIONS = ("implication", "topic", "body")
 
 
 @dataclass
 class Entry:
-    """A label of the title block and the pieces that are its value."""
+    """A label with the texts and blocks of its value; `at_end` is true for one after the title block."""
 
     label: str
     kind: Field
-    at: Block
-    back: bool = False
+    label_block: Block
+    at_end: bool = False
     texts: list[str] = field(default_factory=list)
-    pieces: list[Block] = field(default_factory=list)
+    blocks: list[Block] = field(default_factory=list)
 
     @property
     def value(self) -> str:
-        """Its whole text."""
-        return " ".join(text for text in self.texts if text)
+        """The whole text of the value."""
+        return " ".join(self.texts)
 
-    def add(self, piece: Block, text: str) -> None:
-        """Take in a piece of the value."""
+    def add(self, block: Block, text: str) -> None:
+        """Add a part of the value."""
         if text:
             self.texts.append(text)
-            self.pieces.append(piece)
+            self.blocks.append(block)
 
 
 @dataclass
 class Section:
-    """A heading and what stands under it."""
+    """A heading and the items under it.
+
+    Attributes:
+        title: The heading without its number.
+        to: The body that a heading such as "Recommendations to Council" names.
+        run_in: Whether the heading starts a paragraph.
+        grouped: Whether it is under a heading such as "Implications".
+        labelled: Whether its content was read as labelled values.
+    """
 
     kind: SectionKind
     heading: Block | None = None
     number: str | None = None
-    words: str | None = None
+    title: str | None = None
     to: str | None = None
     run_in: bool = False
     level: int = 1
@@ -59,30 +69,30 @@ class Section:
     labelled: bool = False
 
     @property
-    def pieces(self) -> list[Block]:
-        """Its text without the tables."""
+    def blocks(self) -> list[Block]:
+        """Its items without the tables."""
         return [item for item in self.items if isinstance(item, Block)]
 
     @property
     def numbered(self) -> bool:
-        """Whether it or a paragraph of it bears a number of the report's own count."""
-        return self.number is not None or any(is_numbered(p) and not p.bullet for p in self.pieces)
+        """Whether its heading or one of its paragraphs is numbered."""
+        return self.number is not None or any(map(is_numbered, self.blocks))
 
 
 @dataclass
 class Segments:
-    """What a report is made of, in printed order.
+    """The parts of a report, in printed order.
 
     Attributes:
-        labels: Those of its title block, and the ones at its end, with their values.
-        loose: The lines of its title block that have no label.
-        sections: Its headings with what stands under each.
+        labels: The labels of its title block and of its end, with their values.
+        unlabelled: The other lines of its title block.
+        sections: Its headings with the items under each.
         release: The line that says who may read it, or None.
         footnotes: Its footnotes.
     """
 
     labels: list[Entry] = field(default_factory=list)
-    loose: list[Block] = field(default_factory=list)
+    unlabelled: list[Block] = field(default_factory=list)
     sections: list[Section] = field(default_factory=list)
     release: Block | None = None
     footnotes: list[Block] = field(default_factory=list)
@@ -90,53 +100,61 @@ class Segments:
     @property
     def head_labels(self) -> list[Entry]:
         """The labels of the title block, without those at the end of the report."""
-        return [entry for entry in self.labels if not entry.back]
+        return [entry for entry in self.labels if not entry.at_end]
 
 
 def set_levels(sections: Sequence[Section]) -> None:
-    """Give each section its level, and say which stand under a heading that gathers implications."""
-    headed = [section for section in sections if section.heading is not None]
-    alone = [section for section in headed if not section.run_in]
-    looks = sorted({_rank(section) for section in alone}, reverse=True)
-    for section in headed:
-        if section.number is not None and section.number[0].isdecimal():
-            section.level = len(stem(section.number).split("."))
-        elif not section.run_in:
-            section.level = min(looks.index(_rank(section)) + 1, 6)
-    numbered = [_rank(section) for section in headed if section.number is not None and section.level == 1]
-    for section in alone:  # unnumbered headings that look like the numbered main ones are main ones too
-        if numbered and section.number is None:
-            section.level = 1 if _rank(section) >= min(numbered) else 2
-    _group_siblings(sections)
+    """Set the level of each section, and mark those that are under a heading such as "Implications"."""
+    _set_levels_by_style([section for section in sections if section.heading is not None])
+    _demote_topics(sections)
     group: Section | None = None
     for section in sections:
         if section.kind == "implications":
             group = section
-        elif group is not None and section.kind in ("implication", "topic", "body"):
+        elif group is not None and section.kind in _UNDER_IMPLICATIONS:
             section.grouped = section.level > group.level or (section.run_in and section.kind != "body")
             group = group if section.grouped or section.kind == "implication" else None
         else:
             group = None
 
 
-def _group_siblings(sections: Sequence[Section]) -> None:
-    """Put under an empty heading of implications what is set as it is itself, as far as topics come again and again."""
+def _set_levels_by_style(sections: Sequence[Section]) -> None:
+    """Take a level from the heading's number, or else from the rank of its style."""
+    standalone = [section for section in sections if not section.run_in]
+    styles = sorted({_style_rank(section) for section in standalone}, reverse=True)
+    for section in sections:
+        if section.number is not None and section.number[0].isdecimal():
+            section.level = len(number_stem(section.number).split("."))
+        elif not section.run_in:
+            section.level = min(styles.index(_style_rank(section)) + 1, _MAX_LEVEL)
+    main_styles = [_style_rank(section) for section in sections if section.number is not None and section.level == 1]
+    for section in standalone:  # unnumbered headings in the style of the numbered main headings are main headings too
+        if main_styles and section.number is None:
+            section.level = 1 if _style_rank(section) >= min(main_styles) else 2
+
+
+def _demote_topics(sections: Sequence[Section]) -> None:
+    """Move under an empty "Implications" heading the sections in its style, for as long as topics recur."""
     for index, group in enumerate(sections):
         if group.kind != "implications" or group.items:
             continue
         last = index
-        for place, section in enumerate(sections[index + 1 :], index + 1):
-            if section.kind not in ("implication", "topic", "body") or place - last > _APART:
+        for later, section in enumerate(sections[index + 1 :], index + 1):
+            if section.kind not in _UNDER_IMPLICATIONS or later - last > _MAX_TOPIC_DISTANCE:
                 break
             if section.kind != "body" and section.level == group.level:
-                last = place
+                last = later
         for section in sections[index + 1 : last + 1]:
             section.level += section.level == group.level
 
 
-def _rank(section: Section) -> tuple[float, ...]:
-    assert section.heading is not None
+def _style_rank(section: Section) -> tuple[float, ...]:
     block = section.heading
-    if not block.lines:  # levels are a matter of luck in a conversion: capitals go before them
-        return (block.capitals, -(block.level or 9) if block.kind == "heading" else -9, *block.emphasis)
-    return (-block.level if (block.tag or "").startswith("H") else -9, *block.emphasis)
+    assert block is not None
+    if not block.lines:  # converters assign heading levels unreliably, so capitals count first
+        return (
+            block.capitals,
+            -(block.level if block.kind == "heading" and block.level else _NO_LEVEL),
+            *block.emphasis,
+        )
+    return (-(block.level if (block.tag or "").startswith("H") else _NO_LEVEL), *block.emphasis)

@@ -12,7 +12,7 @@ from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.labels import is_meeting_date_label, label_field, read_label
 from agendaparse.grammar.reports.meeting_lines import is_date_line
-from agendaparse.roles.report.pieces import Flow, is_heading, kind_headed, rows_of
+from agendaparse.roles.report.flow_blocks import Flow, is_heading, rows_of, section_kind_of
 from agendaparse.roles.report.structure import Signature
 
 _TO_SIGN_ON = regex.compile(r"(?:signed|signature)?[\s:]*(?:(?:[._]\s*){6,}|(?:…\s*){2,}\.*\s*)", regex.IGNORECASE)
@@ -29,10 +29,10 @@ def take_signatures(flow: Flow) -> list[Signature]:
     if not found:
         found, below = _at_end([item for item in flow if item not in lines])
         used = [*lines, *below]
-    used = [*used, *(piece for one in found for piece in one.pieces)]
-    for piece in used:
-        piece.set_role(Role("signature", "names who signs, and their office"))
-    flow[:] = [item for item in flow if not any(item is piece for piece in used)]
+    used = [*used, *(block for one in found for block in one.blocks)]
+    for block in used:
+        block.set_role(Role("signature", "names who signs, and their office"))
+    flow[:] = [item for item in flow if not any(item is block for block in used)]
     return found
 
 
@@ -46,9 +46,9 @@ def _on_lines(flow: Flow, lines: Sequence[Block]) -> Iterator[Signature]:
             continue
         name = below.pop(0) if below and _is_name(below[0]) else None
         role = below[0] if below and _is_role(below[0]) and not is_heading(below[0]) else None
-        pieces = [piece for piece in (name, role) if piece is not None]
-        if pieces:
-            yield Signature(name.text if name else None, role.text if role else None, pieces)
+        blocks = [block for block in (name, role) if block is not None]
+        if blocks:
+            yield Signature(name.text if name else None, role.text if role else None, blocks)
 
 
 def _at_end(flow: Flow) -> tuple[list[Signature], list[Block]]:
@@ -65,7 +65,7 @@ def _at_end(flow: Flow) -> tuple[list[Signature], list[Block]]:
             before = rows[index - 1][-1] if index else None
             told = before is not None and (heading_kind(before.text) == "contacts" or label_field(before.text))
             if found and before is not None and not told:  # no line says whom the next one names: the contact
-                below = [piece for row in rows[start:end] for piece in row]
+                below = [block for row in rows[start:end] for block in row]
                 return found, [*below, before] if _SIGNED.fullmatch(before.text) and before.word_count < 4 else below
         last = rows[end - 1]
         above = heading_kind(rows[end - 2][-1].text) if end > 1 else None
@@ -108,10 +108,10 @@ def _may_stand_below(row: Sequence[Block]) -> bool:
     return is_date_line(row[0].text) or (0 < len(words) <= 4 and all(word[0].isupper() for word in words))
 
 
-def _says_author_again(piece: Block, flow: Flow) -> bool:
+def _says_author_again(block: Block, flow: Flow) -> bool:
     """Whether an office that stands alone is the one that the title block names."""
-    head = (item for item in flow[:_TITLE_BLOCK] if isinstance(item, Block) and item is not piece)
-    return any(item.position.row_index and item.text == piece.text for item in head)
+    head = (item for item in flow[:_TITLE_BLOCK] if isinstance(item, Block) and item is not block)
+    return any(item.position.row_index and item.text == block.text for item in head)
 
 
 def _opens_back_matter(first: Block) -> bool:
@@ -119,29 +119,29 @@ def _opens_back_matter(first: Block) -> bool:
     read = read_label(first.text)
     if read is not None and read.marked and (read.field == "wards" or is_meeting_date_label(read.label)):
         return True
-    kind = kind_headed(first) or heading_kind(first.lead or first.text.partition(":")[0])
+    kind = section_kind_of(first) or heading_kind(first.lead or first.text.partition(":")[0])
     return kind in ("appendices", "background_papers", "contacts")
 
 
-def _is_name(piece: Block) -> bool:
-    return piece.label is None and piece.position.grid != "labels" and piece.word_count <= 6 and is_name(piece.text)
+def _is_name(block: Block) -> bool:
+    return block.label is None and block.position.grid != "labels" and block.word_count <= 6 and is_name(block.text)
 
 
-def _is_role(piece: Block) -> bool:
-    text = piece.text
-    if piece.label is not None or piece.word_count > 14 or find_emails(text) or find_telephones(text):
+def _is_role(block: Block) -> bool:
+    text = block.text
+    if block.label is not None or block.word_count > 14 or find_emails(text) or find_telephones(text):
         return False
     return is_job_title(text) or has_job(text)
 
 
-def _name_and_role(piece: Block) -> tuple[str, str] | None:
+def _name_and_role(block: Block) -> tuple[str, str] | None:
     """The name and the office in one paragraph, beside or below each other."""
-    signed = _SIGNED.fullmatch(piece.text)
-    text = signed["who"] if signed is not None else piece.text
-    if piece.label is not None or piece.word_count > 18 or text.endswith("."):
+    signed = _SIGNED.fullmatch(block.text)
+    text = signed["who"] if signed is not None else block.text
+    if block.label is not None or block.word_count > 18 or text.endswith("."):
         return None
     name, role = named(text)
-    lines = [line.text for line in piece.lines]
+    lines = [line.text for line in block.lines]
     if (name is None or role is None) and len(lines) > 1 and is_name(lines[0]):
         name, role = lines[0], " ".join(lines[1:] if len(lines) <= 3 else lines[1:2])  # an address may stand under it
     if name is None or role is None or not has_job(role) or find_emails(role) or find_telephones(role):

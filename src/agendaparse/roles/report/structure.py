@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from agendaparse.document import Block, Cell, Table
+from agendaparse.grammar.reports.contact_lines import ContactLine
 from agendaparse.roles.applications import ApplicationText
 
 _FEW = 2  # labels or headings that are evidence of a report
@@ -21,12 +22,8 @@ class Passage(NamedTuple):
     sources: Sequence[Block | Cell]
 
 
-class TextLine(NamedTuple):
-    """A line that may name a person; `kind` is "name", "role", "telephone" or "email" if a label says so."""
-
-    text: str
-    sources: Sequence[Block]
-    kind: str | None = None
+TextLine = ContactLine[Block]
+"""A line that may name a person or a body, with its blocks."""
 
 
 class Signature(NamedTuple):
@@ -34,7 +31,7 @@ class Signature(NamedTuple):
 
     name: str | None
     role: str | None
-    pieces: Sequence[Block]
+    blocks: Sequence[Block]
 
 
 class ListedPaper(NamedTuple):

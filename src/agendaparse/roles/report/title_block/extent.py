@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from agendaparse.document import Block, Table
-from agendaparse.grammar.reports.headings import opens_report_text
+from agendaparse.grammar.reports.headings import is_opening_heading
 from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.tables.columns import FIGURE
-from agendaparse.roles.report.pieces import Flow, is_heading, is_numbered, kind_headed, run_in_kind
+from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, run_in_kind, section_kind_of
 
 MAX_BLOCKS = 70
 _MAX_TRAILING_LINES = 4  # after the last label, date or committee
@@ -45,11 +45,11 @@ def find_extent(flow: Flow) -> tuple[int, int]:
     return certain, min(end, certain + _MAX_TRAILING_LINES)
 
 
-def _is_typical(piece: Block) -> bool:
+def _is_typical(block: Block) -> bool:
     """Whether a block is something that only a title block holds."""
-    if piece.field_label is not None or piece.value_of is not None:
+    if block.field_label is not None or block.value_of is not None:
         return True
-    return line_kind(piece.text) in ("meeting", "date", "council") or _label_field(piece) in _MAIN_FIELDS
+    return line_kind(block.text) in ("meeting", "date", "council") or _label_field(block) in _MAIN_FIELDS
 
 
 def _label_field(item: Block | Table) -> str | None:
@@ -68,29 +68,29 @@ def _holds_labels(table: Table) -> bool:
 
 def _is_section_heading(flow: Flow, index: int) -> bool:
     """Whether a block is a heading that a report's text starts with, or its first numbered heading."""
-    piece, below = flow[index], flow[index + 1] if index + 1 < len(flow) else None
-    assert isinstance(piece, Block)
-    if piece.position.follows_in_row or piece.value_of is not None or piece.field_label is not None:
+    block, below = flow[index], flow[index + 1] if index + 1 < len(flow) else None
+    assert isinstance(block, Block)
+    if block.position.follows_in_row or block.value_of is not None or block.field_label is not None:
         return False
-    if (kind_headed(piece) or run_in_kind(piece)) in _OPENING_SECTIONS:
+    if (section_kind_of(block) or run_in_kind(block)) in _OPENING_SECTIONS:
         return True
-    if not is_heading(piece) or (isinstance(below, Block) and below.position.follows_in_row):
+    if not is_heading(block) or (isinstance(below, Block) and below.position.follows_in_row):
         return False
-    return piece.numeral in _FIRST_NUMBERS or opens_report_text(piece.text) or kind_headed(piece) == "contacts"
+    return block.numeral in _FIRST_NUMBERS or is_opening_heading(block.text) or section_kind_of(block) == "contacts"
 
 
 def _starts_body(flow: Flow, index: int, margin: float) -> bool:
     """Whether a block is the first numbered paragraph, bullet or sentence of the body."""
-    piece, above = flow[index], flow[index - 1] if index else None
-    assert isinstance(piece, Block)
-    if not piece.text or piece.position.follows_in_row or piece.value_of is not None or piece.field_label is not None:
+    block, above = flow[index], flow[index - 1] if index else None
+    assert isinstance(block, Block)
+    if not block.text or block.position.follows_in_row or block.value_of is not None or block.field_label is not None:
         return False
-    at_margin = piece.left < margin + _VALUE_INDENT_PT
-    if is_numbered(piece):  # an address may start with a number
+    at_margin = block.left < margin + _VALUE_INDENT_PT
+    if is_numbered(block):  # an address may start with a number
         following = flow[index + 1 : index + 1 + _LABEL_LOOKAHEAD]
-        return (piece.numeral in _FIRST_NUMBERS and at_margin) or _MAIN_FIELDS.isdisjoint(map(_label_field, following))
+        return (block.numeral in _FIRST_NUMBERS and at_margin) or _MAIN_FIELDS.isdisjoint(map(_label_field, following))
     if above is not None and _label_field(above) == "title" and label_field(above.text):
         return False
-    sentence = piece.word_count > _SENTENCE_WORDS and piece.text.endswith(".")
-    prose = not piece.emphasised and (sentence or piece.word_count > _PROSE_WORDS)
-    return at_margin and (prose or piece.bullet)
+    sentence = block.word_count > _SENTENCE_WORDS and block.text.endswith(".")
+    prose = not block.emphasised and (sentence or block.word_count > _PROSE_WORDS)
+    return at_margin and (prose or block.bullet)

@@ -14,17 +14,22 @@ from agendaparse.grammar.names.parse import find_people, opens_with_person
 from agendaparse.grammar.names.posts import has_job
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.numbers.references import find_reference
+from agendaparse.grammar.reports.answers import parse_yes_no, read_key_decision, states_key_decision, ticked_option
+from agendaparse.grammar.reports.contact_lines import ContactLine
 from agendaparse.grammar.reports.label_words import Field
 from agendaparse.grammar.reports.labels import (
+    is_generic_title,
     is_release_status,
     is_status,
     label_field,
-    parse_yes_no,
-    read_key_decision,
-    states_key_decision,
-    ticked,
 )
-from agendaparse.grammar.reports.meeting_lines import EDGE, NONE, addressed, body_and_date, is_date_line
+from agendaparse.grammar.reports.meeting_lines import (
+    EDGE_PUNCTUATION,
+    EMPTY_VALUES,
+    body_and_date,
+    is_date_line,
+    parse_author_line,
+)
 from agendaparse.grammar.reports.member_reports import read_member_heading
 from agendaparse.grammar.reports.title_lines import (
     line_kind,
@@ -36,10 +41,11 @@ from agendaparse.grammar.reports.title_lines import (
     read_paper_number,
     split_item_prefix,
     split_subject,
+    without_form_name,
 )
 from agendaparse.grammar.text import fold
-from agendaparse.roles.report.lists import full_rows
-from agendaparse.roles.report.pieces import is_heading
+from agendaparse.roles.report.flow_blocks import is_heading
+from agendaparse.roles.report.list_tables import full_rows
 from agendaparse.roles.report.sections import Entry, Section, Segments
 from agendaparse.roles.report.structure import TextLine, TitleBlock
 from agendaparse.roles.report.title_block.unlabelled import choose_lines, full_title
@@ -71,14 +77,14 @@ class Identity:
 
 def read_identity(segments: Segments, listed_title: str | None) -> Identity:
     """Read the title, committee and date: from their labels if they have any, otherwise from unlabelled lines."""
-    labels, loose = segments.head_labels, segments.loose
+    labels, loose = segments.head_labels, segments.unlabelled
     entry = next((e for e in labels if e.kind == "title" and e.value and not read_item_value(e.value)), None)
     committee, date = _labelled_meeting([e for e in labels if not _names_later_body(e)])
-    lines = [*loose, *(e.at for e in labels if entry is None and _may_be_title(e, labels))]
+    lines = [*loose, *(e.label_block for e in labels if entry is None and _may_be_title(e, labels))]
     choice = choose_lines(
         lines, need_title=entry is None, committee=committee, listed_title=listed_title, has_site=bool(site_of(labels))
     )
-    title, title_blocks = (entry.value, entry.pieces) if entry else (None, [])
+    title, title_blocks = (entry.value, entry.blocks) if entry else (None, [])
     if choice.title is not None:
         title, title_blocks = full_title(choice.title, lines)
     if choice.meeting is not None:
@@ -87,7 +93,9 @@ def read_identity(segments: Segments, listed_title: str | None) -> Identity:
     date = date or _unlabelled_date(loose, committee)
     later_committee, later_date = _labelled_meeting(labels)
     committee, date = committee or later_committee, date or later_date or _writing_date(labels)
-    for author in (addressed(e.value) for e in labels if e.kind == "author"):  # "Report of the Clerk to Cabinet"
+    for author in (
+        parse_author_line(e.value) for e in labels if e.kind == "author"
+    ):  # "Report of the Clerk to Cabinet"
         committee, date = committee or author.committee, date or author.date
         title = title or split_subject(author.author)[1]
     used = [line for line in (*title_blocks, choice.meeting) if line is not None]
@@ -96,7 +104,7 @@ def read_identity(segments: Segments, listed_title: str | None) -> Identity:
 
 def _may_be_title(entry: Entry, labels: Sequence[Entry]) -> bool:
     """Whether a heading that starts with a label may be the title: "Corporate Plan: Year 2", "Report of the Panel"."""
-    if entry.pieces != [entry.at] or not is_heading(entry.at):
+    if entry.blocks != [entry.label_block] or not is_heading(entry.label_block):
         return False
     if entry.kind == "author":
         return sum(other.kind == "author" for other in labels) > 1 and not has_job(entry.value)
@@ -106,12 +114,12 @@ def _may_be_title(entry: Entry, labels: Sequence[Entry]) -> bool:
 def read_fields(segments: Segments, running_heads: Sequence[str], listed_title: str | None) -> TitleBlock:
     """Read all fields of the title block, with those that a report prints at its end or in a running head."""
     identity = _with_fallbacks(read_identity(segments, listed_title), segments, running_heads)
-    not_title = [entry for entry in segments.labels if entry.at.text != identity.title]
+    not_title = [entry for entry in segments.labels if entry.label_block.text != identity.title]
     segments = replace(segments, labels=not_title)
     labels = segments.head_labels
     for line in identity.title_blocks:
         line.set_role(Role("title", "follows its label" if line.value_of else "is set as the title"))
-    prefix, title = split_item_prefix(identity.title or "")
+    prefix, title = split_item_prefix(without_form_name(identity.title or ""))
     item, item_title = split_item_prefix(f"item {_first(labels, 'agenda_item')}")  # "Agenda item 7: Skate park"
     status, release = _status(labels, identity.committee)
     block = TitleBlock(
@@ -136,7 +144,7 @@ def read_fields(segments: Segments, running_heads: Sequence[str], listed_title: 
 
 def unused_lines(segments: Segments, block: TitleBlock) -> list[Block]:
     """The unlabelled lines of the title block that no field holds."""
-    return [line for line in segments.loose if not _is_used(line, block)]
+    return [line for line in segments.unlabelled if not _is_used(line, block)]
 
 
 def _is_used(line: Block, block: TitleBlock) -> bool:
@@ -160,7 +168,7 @@ def _labelled_meeting(labels: Sequence[Entry]) -> tuple[str | None, dt.date | No
     """The committee and the date, each from the first label that gives it."""
     committee: str | None = None
     date: dt.date | None = None
-    for entry in labels:
+    for entry in sorted(labels, key=_is_run_on_heading):
         value = _DOTTED_DATE.sub(r"\1/\2/\3", entry.value)
         day = body_and_date(value)[1]
         if entry.kind == "committee":
@@ -171,6 +179,15 @@ def _labelled_meeting(labels: Sequence[Entry]) -> tuple[str | None, dt.date | No
         elif _may_address_body(entry) and line_kind(value) == "meeting":
             committee, date = committee or read_meeting_line(value)[0], date or day
     return committee, date
+
+
+def _is_run_on_heading(entry: Entry) -> bool:
+    """Whether a label is only the start of a heading such as "Report to Committee", which a form's field overrides."""
+    return (
+        entry.blocks == [entry.label_block]
+        and is_generic_title(entry.label_block.text)
+        and ":" not in entry.label_block.text
+    )
 
 
 def _may_address_body(entry: Entry) -> bool:
@@ -194,11 +211,11 @@ def _writing_date(labels: Sequence[Entry]) -> dt.date | None:
 
 def _with_fallbacks(identity: Identity, segments: Segments, running_heads: Sequence[str]) -> Identity:
     """Fill a missing committee or date from the end of the report, its title or its running heads."""
-    at_end = [entry for entry in segments.labels if entry.back and entry.kind == "date"]
+    at_end = [entry for entry in segments.labels if entry.at_end and entry.kind == "date"]
     date = identity.date or _labelled_meeting(at_end)[1] or _signing_date(segments.sections)
     committee = identity.committee
     if committee is None and date is None:
-        titles = (meeting_in_title(line.text) for line in segments.loose if line.may_have_role("heading"))
+        titles = (meeting_in_title(line.text) for line in segments.unlabelled if line.may_have_role("heading"))
         committee, date = next(filter(None, titles), (None, None))
     if committee is None:
         meetings = [read_meeting_line(text) for text in running_heads]
@@ -211,9 +228,9 @@ def _with_fallbacks(identity: Identity, segments: Segments, running_heads: Seque
 
 def _signing_date(sections: Sequence[Section]) -> dt.date | None:
     """The date on a line of its own at the end, where a decision is signed, or after "Decision made:"."""
-    last = sections[-1].pieces[-_SIGNATURE_LINES:] if sections else []
-    last += [piece for section in sections[:1] if section.kind == "recommendations" for piece in section.pieces[:1]]
-    dates = {parse_date(piece.text) for piece in last if is_date_line(piece.text)}
+    last = sections[-1].blocks[-_SIGNATURE_LINES:] if sections else []
+    last += [block for section in sections[:1] if section.kind == "recommendations" for block in section.blocks[:1]]
+    dates = {parse_date(block.text) for block in last if is_date_line(block.text)}
     return dates.pop() if len(dates) == 1 else None
 
 
@@ -221,7 +238,7 @@ def _as_member_report(block: TitleBlock, segments: Segments) -> TitleBlock:
     """Complete the fields of a councillor's written report, whose heading names its author and the meeting."""
     if len(segments.head_labels) > _MAX_MEMBER_REPORT_LABELS:
         return block
-    texts = [*(entry.at.text for entry in segments.head_labels), *(line.text for line in segments.loose)]
+    texts = [*(entry.label_block.text for entry in segments.head_labels), *(line.text for line in segments.unlabelled)]
     member = read_member_heading(texts)
     if member is None:
         return block
@@ -237,8 +254,8 @@ def _as_member_report(block: TitleBlock, segments: Segments) -> TitleBlock:
 
 def _first(labels: Sequence[Entry], kind: Field) -> str | None:
     """The first value of a kind that is not "None" or "N/A"."""
-    values = (ticked(entry.value) or entry.value for entry in labels if entry.kind == kind)
-    return next((value for value in values if fold(value).strip(EDGE) not in NONE), None)
+    values = (ticked_option(entry.value) or entry.value for entry in labels if entry.kind == kind)
+    return next((value for value in values if fold(value).strip(EDGE_PUNCTUATION) not in EMPTY_VALUES), None)
 
 
 def _printed_lines(blocks: Sequence[Block]) -> list[str]:
@@ -247,8 +264,8 @@ def _printed_lines(blocks: Sequence[Block]) -> list[str]:
 
 def _reference(segments: Segments) -> str | None:
     in_key_decision = (find_reference(entry.value) for entry in segments.labels if entry.kind == "key_decision")
-    in_lines = (find_reference(line.full_text) for line in segments.loose)
-    paper_numbers = map(read_paper_number, _printed_lines(segments.loose))
+    in_lines = (find_reference(line.full_text) for line in segments.unlabelled)
+    paper_numbers = map(read_paper_number, _printed_lines(segments.unlabelled))
     found = (_first(segments.head_labels, "reference"), *in_key_decision, *in_lines, *paper_numbers)
     return next(filter(None, found), None)
 
@@ -261,7 +278,7 @@ def _item_value(labels: Sequence[Entry]) -> tuple[str, str] | None:
 def _agenda_item(segments: Segments, identity: Identity) -> str | None:
     labelled = _item_value(segments.head_labels)
     before_title = (block.numeral for block in identity.title_blocks[:1] if not block.value_of)
-    stamps = map(item_stamp, _printed_lines(segments.loose))
+    stamps = map(item_stamp, _printed_lines(segments.unlabelled))
     found = (labelled[0] if labelled else _first(segments.head_labels, "agenda_item"), *before_title, *stamps)
     return next(filter(None, found), None)
 
@@ -271,10 +288,10 @@ def _author(segments: Segments, title: str | None) -> str | None:
     authors = [entry for entry in labels if not (_may_address_body(entry) and line_kind(entry.value) == "meeting")]
     value = _first(authors, "author") or _first(labels, "report_author")
     if value is not None:
-        author, subject = split_subject(addressed(value).author)
-        return author if subject == title else addressed(value).author
-    people = (line.text for line in segments.loose if not labels and opens_with_person(line.text))
-    posts = (line.text for line in segments.loose if line_kind(line.text) == "post" and not line.has_role("title"))
+        author, subject = split_subject(parse_author_line(value).author)
+        return author if subject == title else parse_author_line(value).author
+    people = (line.text for line in segments.unlabelled if not labels and opens_with_person(line.text))
+    posts = (line.text for line in segments.unlabelled if line_kind(line.text) == "post" and not line.has_role("title"))
     return next(people, None) or next((post for post in posts if not names_portfolio_holder(post)), None)
 
 
@@ -303,7 +320,7 @@ def _key_decision(segments: Segments) -> bool | None:
     entries = sorted(segments.labels, key=lambda entry: entry.kind != "key_decision")
     answers = (
         *(read_key_decision(entry.label, entry.value) for entry in entries),
-        *(read_key_decision("", line.text) for line in segments.loose),
+        *(read_key_decision("", line.text) for line in segments.unlabelled),
     )
     answer = next((answer for answer in answers if answer is not None), None)
     if answer is not None:
@@ -341,8 +358,8 @@ def site_of(labels: Sequence[Entry]) -> str | None:
 def _also_considered(labels: Sequence[Entry]) -> Iterator[TextLine]:
     for entry in labels:
         for text in entry.texts if entry.kind == "also_considered_by" else ():
-            if fold(text).strip(EDGE) not in NONE:
-                yield TextLine(text, sources_of(entry.pieces))
+            if fold(text).strip(EDGE_PUNCTUATION) not in EMPTY_VALUES:
+                yield ContactLine(text, sources_of(entry.blocks))
 
 
 def _is_by_member(entry: Entry) -> bool:
@@ -352,7 +369,7 @@ def _is_by_member(entry: Entry) -> bool:
 def _portfolio_holders(segments: Segments) -> Iterator[TextLine]:
     """The values of the portfolio holder's labels; failing those, lines that give a councillor such a post."""
     entries = [e for e in segments.labels if e.kind == "portfolio_holder" or _is_by_member(e)]
-    lines = [TextLine(entry.value, sources_of(entry.pieces)) for entry in entries]
-    lines += [TextLine(line.text, line.sources) for line in segments.loose if names_portfolio_holder(line.text)]
+    lines = [ContactLine(entry.value, sources_of(entry.blocks)) for entry in entries]
+    lines += [ContactLine(line.text, line.sources) for line in segments.unlabelled if names_portfolio_holder(line.text)]
     authors = (entry for entry in segments.head_labels if entry.kind in ("author", "report_author"))
-    yield from lines or (TextLine(e.value, sources_of(e.pieces)) for e in authors if names_portfolio_holder(e.value))
+    yield from lines or (ContactLine(e.value, sources_of(e.blocks)) for e in authors if names_portfolio_holder(e.value))

@@ -10,7 +10,7 @@ from agendaparse.document.blocks import Segment
 from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.text import join_lines, normalise
-from agendaparse.roles.report.pieces import Flow
+from agendaparse.roles.report.flow_blocks import Flow
 
 ALIGNMENT_PT = 4.0
 _LINE_GAP = 0.42  # between the lines of one paragraph, at most, in type sizes
@@ -69,13 +69,13 @@ class Fragment:
     def to_block(self) -> Block:
         """The fragment as a block of the flow."""
         source = self.blocks[0]
-        piece = source.excerpt(self.text, self.lines)
-        piece.sources, piece.role = tuple(self.blocks), None
-        piece.bold, piece.lead, piece.capitals = self.bold, self.lead, self.text.isupper()
-        piece.bold_spans = source.bold_spans
+        block = source.excerpt(self.text, self.lines)
+        block.sources, block.role = tuple(self.blocks), None
+        block.bold, block.lead, block.capitals = self.bold, self.lead, self.text.isupper()
+        block.bold_spans = source.bold_spans
         if self.bold or source.kind == "heading":
-            piece.kind = "heading"
-        return piece
+            block.kind = "heading"
+        return block
 
 
 def middle(box: Box) -> float:

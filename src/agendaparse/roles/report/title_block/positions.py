@@ -17,7 +17,7 @@ from typing import Literal
 from agendaparse.document import Block, Position
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import heading_kind
-from agendaparse.grammar.reports.label_words import SPOKEN
+from agendaparse.grammar.reports.label_words import RUN_ON_LABELS
 from agendaparse.grammar.reports.labels import LabelText, label_field, opening_field, read_label, read_unknown_label
 from agendaparse.grammar.reports.title_lines import is_cut_off, line_kind
 from agendaparse.grammar.text import fold
@@ -169,7 +169,7 @@ def _label_with_value(fragment: Fragment) -> LabelText | None:
     """The label at the start of a fragment, if a colon, bold type or the words themselves set it off."""
     lead = fragment.lead.rstrip(" :")
     label = read_label(fragment.text)
-    if label is not None and (label.marked or label.label == lead or fold(label.label) in SPOKEN):
+    if label is not None and (label.marked or label.label == lead or fold(label.label) in RUN_ON_LABELS):
         return label
     unknown = read_unknown_label(fragment.text)
     return unknown if unknown is not None and unknown.value and unknown.label == lead else None

@@ -7,16 +7,17 @@ from dataclasses import dataclass
 
 from agendaparse.document import Block
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.reports.labels import label_field, read_key_decision
+from agendaparse.grammar.reports.answers import read_key_decision
+from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.title_lines import is_cut_off, line_kind, read_decision_maker
-from agendaparse.roles.report.pieces import Flow
+from agendaparse.roles.report.flow_blocks import Flow
 from agendaparse.roles.report.sections import Entry
+from agendaparse.roles.report.segmenter import segment
 from agendaparse.roles.report.structure import Contest
 from agendaparse.roles.report.title_block.extent import find_extent
 from agendaparse.roles.report.title_block.fields import read_identity, site_of
 from agendaparse.roles.report.title_block.fragments import fragments_of
 from agendaparse.roles.report.title_block.positions import LABEL_STYLES, join_wrapped_labels, pair_by_position
-from agendaparse.roles.report.walk import segment
 
 LAYOUT = "layout"
 """The name of the reading that follows the tables and paragraphs found by layout."""
@@ -76,18 +77,21 @@ def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> _R
     identity = read_identity(segments, listed_title)
     main = (identity.title or site_of(segments.head_labels), identity.committee, identity.date)
     in_head = {id(item) for item in head}
-    entries = [entry for entry in segments.labels if id(entry.at) in in_head]
+    entries = [entry for entry in segments.labels if id(entry.label_block) in in_head]
     misfits = [entry for entry in entries if not _fits(entry)]
     fields = {entry.kind for entry in entries if entry not in misfits}.difference(
         _MAIN_FIELDS, ["other", "also_considered_by"]
     )
-    explained = {id(piece) for entry in entries for piece in (entry.at, *entry.pieces)}
+    explained = {id(block) for entry in entries for block in (entry.label_block, *entry.blocks)}
     explained.update(map(id, (*identity.lines, segments.release)))
     unexplained = sum(id(item) not in explained and not _needs_no_label(item) for item in head)
     repeated = [kind for kind in _MAIN_FIELDS if sum(entry.kind == kind for entry in entries) > 1]
     penalty = (
         _UNEXPLAINED * (unexplained + len(repeated))
-        + _UNKNOWN_LABEL * sum(entry.at.field_label is not None and not entry.at.field_label.known for entry in entries)
+        + _UNKNOWN_LABEL
+        * sum(
+            entry.label_block.field_label is not None and not entry.label_block.field_label.known for entry in entries
+        )
         + sum(_MISFIT if entry.value else _UNEXPLAINED for entry in misfits)
         + _MISFIT * (is_cut_off(identity.title or "") + sum(map(_starts_with_council, identity.lines)))
     )

@@ -14,10 +14,10 @@ from agendaparse.document import Block
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.labels import label_field
-from agendaparse.grammar.reports.meeting_lines import as_name
+from agendaparse.grammar.reports.meeting_lines import title_case
 from agendaparse.grammar.reports.title_lines import LineKind, line_kind, names_deciding_member, read_meeting_line
 from agendaparse.grammar.text import fold, join_lines
-from agendaparse.roles.report.pieces import is_heading
+from agendaparse.roles.report.flow_blocks import is_heading
 
 _TITLE_SCORES: dict[LineKind, float] = {
     "subject": 4.0,
@@ -89,7 +89,7 @@ def may_be_title(line: Block, committee: str | None = None) -> bool:
     if committee is not None and fold(body or line.text) == fold(committee):
         return False
     return kind != "meeting" or (
-        is_heading(line) and date is None and line.word_count > 1 and is_committee(as_name(line.text))
+        is_heading(line) and date is None and line.word_count > 1 and is_committee(title_case(line.text))
     )
 
 

@@ -17,7 +17,7 @@ _URL = regex.compile(r"(?:https?://|www\.)\S.*", regex.DOTALL)
 Listed = Literal["appendices", "background_papers"]
 
 
-def listed_in(table: Table) -> Listed | None:
+def list_kind(table: Table) -> Listed | None:
     """What a table lists, by the words over its columns or by how its rows begin."""
     rows = full_rows(table)
     if len(rows) < 2 or max(map(len, rows)) < 2:
@@ -57,14 +57,14 @@ def full_rows(table: Table) -> list[list[Cell]]:
     return [row for row in rows if row]
 
 
-def is_set_as_head(row: Sequence[Cell]) -> bool:
+def is_styled_as_header(row: Sequence[Cell]) -> bool:
     """Whether all cells of a row are marked or set as the heads of columns are."""
     return all(cell.header or cell.bold for cell in row)
 
 
 def _is_head(row: Sequence[Cell]) -> bool:
     """Whether a row is set as the head of the list, or says what it lists."""
-    if is_set_as_head(row) or heading_kind(row[0].text) is not None:
+    if is_styled_as_header(row) or heading_kind(row[0].text) is not None:
         return True
     return names_columns([cell.text for cell in row])
 

@@ -1,0 +1,126 @@
+"""Answers on a form: yes or no, ticked boxes, and whether a decision is a key decision."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.reports.labels import LabelText, label_field, opening_field
+from agendaparse.grammar.text import fold
+
+_FLAGS = regex.IGNORECASE | regex.VERBOSE
+_BOXES = str.maketrans(  # those from U+F000 are Wingdings characters
+    dict.fromkeys("☑✓✔√✗✘⊠\uf078\uf0fb\uf0fc\uf0fd\uf0fe", "☒") | dict.fromkeys("□▢◻\uf06f\uf071\uf0a8", "☐")
+)
+_BOX = regex.compile(r"[☒☐]")
+_TYPED_TICK = regex.compile(r"\[[xX]\]|(?<!\S)[xX](?!\S)")
+_TICK_BEFORE = regex.compile(r"☒([^☒☐]+)")
+_TICK_AFTER = regex.compile(r"\b((?:(?:non|not?)[\s-]+(?:an?\s+)?)?\p{L}++(?:\s+decision)?)\s*☒", regex.IGNORECASE)
+_ADJACENT_OPTIONS = regex.compile(r"\byes\s+no\b", regex.IGNORECASE)
+_OPTION = regex.compile(r"(?:yes|no|y|n|(?:non[-\s]*)?key(?:\s+decision)?)\.?", regex.IGNORECASE)
+_BOTH_OPTIONS = regex.compile(
+    r"""
+      y(?:es)? \s*(?:/|\ or\ |\ )\s* no? (?!\ ?[\w-])       # Yes / No
+    | key (?:\ decision)? \s*(?:/|\ or\ )\s* non\b        # Key or Non-Key
+    """,
+    _FLAGS,
+)
+_NO = regex.compile(
+    r"""
+      no\b (?!\s*\.?\s*\d) | n$ | nage\b                  # No, but not "No. 4"
+    | non\b | not\s+(?!app|known|yet)                     # Non-key, Not a key decision
+    | (?:this|the)\s+(?:\w+\s+){0,4}(?:not?|never)\b      # This is not one
+    """,
+    _FLAGS,
+)
+_YES = regex.compile(r"yes\b | y$ | ydy\b | oes\b | key\b | (?:this|the)\s+(?:\w+\s+){0,4}a\s+key\b", _FLAGS)
+_KEY_LINE = regex.compile(
+    r"""
+      (?P<label>key\ decision)\s+(?P<value>no|yes|y|n)                        # Key Decision No
+    | (?P<label>key(?:\ decision)?)\s+(?P<value>(?:non[-\s]?)?key)            # Key Non-key
+    """,
+    _FLAGS,
+)
+_KEY_NUMBER = regex.compile(  # "Key Decision No. REG/04/31", "Key Decision Number: KD 5712"
+    r"key\s+decision\s+(?:no|number|ref|reference)\b\W*(?:(?-i:[A-Z]{2,4})\s)?[\p{L}/.-]*\d", regex.IGNORECASE
+)
+_KEY_TYPE = regex.compile(
+    r"\b(?P<non>non[-–\s]*|not\s+(?:an?\s+)?)?key\b(?!\s+(?!decision|executive|urgent|non)\w)", regex.IGNORECASE
+)
+_KEY_MARK = regex.compile(r"[(\[](?P<not>non[-\s]?|not\s+a\s+)?key\s+decision[)\]]\.?", regex.IGNORECASE)
+_KEY_SENTENCE = regex.compile(
+    r"""
+    \b(?:this|it|(?:this|the)\s+(?:matter|report|item|decision|proposal))\s+
+    (?: (?:is|represents|constitutes|involves)\s+(?P<not>not\s+)?     # This is not ...
+        (?:(?:deemed|considered)\s+(?:to\s+be\s+)?)?(?P<not>not\s+)?   # This is deemed to be ...
+      | does\s+(?P<not>not)\s+(?:represent|constitute|involve)\s+      # This does not constitute ...
+    )
+    a\s+(?P<not>non[-\s])?key\s+decision\b
+    """,
+    _FLAGS,
+)
+
+
+def ticked_option(text: str) -> str:
+    """The one option that is ticked among several; empty if none or more than one is."""
+    text = text.translate(_BOXES).strip()
+    if _ADJACENT_OPTIONS.search(text) and len(_BOX.findall(text)) > 1:
+        return ""  # "Yes No ☐ ☒": the boxes were separated from their words
+    found = (_TICK_BEFORE if _BOX.match(text) else _TICK_AFTER).findall(text)
+    return found[0].strip(" -") if len(found) == 1 else ""
+
+
+def parse_yes_no(text: str) -> bool | None:
+    """Read "Yes - it affects two wards", "Non-key", "☒ Yes ☐ No" or "Yes No X"; None for an unanswered "Yes / No"."""
+    text = _TYPED_TICK.sub("☒", text).replace("[ ]", "☐").translate(_BOXES).lstrip(" -")
+    if text.strip() == "☒":
+        return True
+    words = fold(ticked_option(text) if _BOX.search(text) else text).strip(" .:-")
+    if _BOTH_OPTIONS.match(words):
+        return None
+    if _NO.match(words):
+        return False
+    return True if _YES.match(words) else None
+
+
+def is_option(text: str, *, boxed: bool = False) -> bool:
+    """Whether a text has a tick box or, unless `boxed` is set, is only an answer such as "Yes" or "Non-key"."""
+    return _BOX.search(text.translate(_BOXES)) is not None or (not boxed and _OPTION.fullmatch(text) is not None)
+
+
+def read_key_decision_line(text: str) -> LabelText | None:
+    """Read the label for a key decision with its answer and no colon between them: "Key Decision No"."""
+    match = _KEY_LINE.fullmatch(text)
+    return None if match is None else LabelText(match["label"], "key_decision", match["value"])
+
+
+def read_key_decision(label: str, value: str) -> bool | None:
+    """Whether a label and its value say that the decision is a key decision; None if they do not say.
+
+    Besides a yes or no, this reads a type of decision ("Non-key") and a key decision's number, with or without a label.
+    """
+    field = label_field(label) or opening_field(label)
+    if field == "key_decision" and (answer := parse_yes_no(value.rpartition("?")[2])) is not None:
+        return answer
+    if "key" not in f"{label} {value}".casefold():
+        return None
+    if _KEY_NUMBER.match(f"{label} {value}".strip()):
+        return True
+    names_type = field in ("status", "classification", "key_decision") or (
+        field == "purpose" and len(value.split()) <= 3
+    )
+    if names_type or fold(label or value).endswith("key decision"):
+        types = {match["non"] is None for match in _KEY_TYPE.finditer(ticked_option(value) or value)}
+        may_be_label = not label and types == {True} and len(value.split()) <= 2  # "Key Decision" without its answer
+        if len(types) == 1 and not may_be_label:
+            return types.pop()
+    return states_key_decision(value)
+
+
+def is_key_decision_mark(text: str) -> bool:
+    """Whether a line is only "(Key Decision)" or "(Non-key decision)"."""
+    return _KEY_MARK.fullmatch(text) is not None
+
+
+def states_key_decision(text: str) -> bool | None:
+    """What "This is not a Key Decision" or "(Key Decision)" says; None for any other text."""
+    match = _KEY_SENTENCE.search(text) or _KEY_MARK.fullmatch(text) if "ey " in text or "EY " in text else None
+    return None if match is None else match["not"] is None

@@ -1,0 +1,156 @@
+"""Tests on the blocks of a report's flow, which are working copies that know their row and column."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import groupby
+
+from agendaparse.document import Block, Position, Table
+from agendaparse.document.position import STANDALONE
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.reports.headings import (
+    HeadingText,
+    PartKind,
+    capitalised_heading,
+    heading_kind,
+    read_heading,
+    split_number,
+    split_run_in,
+    tidy_heading,
+)
+from agendaparse.grammar.values import has_digits
+from agendaparse.grammar.vocabulary import cached
+
+_MAX_HEADING_WORDS = 32  # of a block that layout classified as a heading
+_MAX_PLAIN_HEADING_WORDS = 14  # of any other
+_FOOTNOTE_SIZE_RATIO = 0.75  # of the number to its text, at most
+
+_LEADER = regex.compile(r"\s*(?:\.\s?){4,}\s*|\s*(?:…\s?){2,}")
+_WORD = regex.compile(r"\p{L}{2}")
+_BRACKETED = regex.compile(r"\s*\([^()]{2,40}\)")
+_ADDRESS = regex.compile(r"(?:mailto:|https?:|www\.)|\S@\S")
+_ITEM_WORD = regex.compile(r"(?:agenda\s+)?(?:item|eitem)\b", regex.IGNORECASE)
+_SUPERSCRIPT_NUMBER = regex.compile(r"[¹²³⁴-⁹⁰]+\s?\p{Lu}")
+_PARAGRAPH_NUMBER = regex.compile(r"\(?\d{1,3}(?:\.\d{1,3}){0,4}[a-z]?[.):]?")
+
+Flow = list[Block | Table]
+
+
+def working_copy(source: Block, position: Position = STANDALONE) -> Block:
+    """Copy a block for the flow, without the dots that lead to a page number."""
+    block = source.copy(position)
+    if "...." in block.text or ". . ." in block.text or "……" in block.text:
+        block.text = _LEADER.sub(" ", block.text).strip()
+    if block.label and _ITEM_WORD.match(block.label):  # "Agenda item 7: Skate park" is not a numbered paragraph
+        block.text, block.label = f"{block.label} {block.text}".strip(), None
+        block.kind = "heading" if source.kind == "heading" else "paragraph"
+    if not (block.lines or block.lead) and block.text[:4].isupper():
+        block.lead = capitalised_heading(block.text)  # converters drop bold type but keep capitals
+    return block
+
+
+def has_all_lines(block: Block) -> bool:
+    """Whether a block has the whole text of its source, so that the source's lines are its own."""
+    return block.text == block.sources[0].text
+
+
+def is_numbered(block: Block) -> bool:
+    """Whether a block's label is a number that a paragraph or heading of a report may have."""
+    return block.label is not None and _PARAGRAPH_NUMBER.fullmatch(block.label) is not None
+
+
+def is_footnote(block: Block) -> bool:
+    """Whether a block starts with a superscript number."""
+    if not block.lines:
+        return _SUPERSCRIPT_NUMBER.match(block.text) is not None
+    if not has_digits((block.label or block.sources[0].text)[:1]):
+        return False
+    runs = [run for run in block.lines[0].runs if run.text.strip()][:2]
+    if len(runs) < 2 or not has_digits(runs[0].text.strip()[:1]):
+        return False
+    return runs[0].superscript or runs[0].style.size <= _FOOTNOTE_SIZE_RATIO * runs[1].style.size
+
+
+def known_heading(block: Block) -> HeadingText | None:
+    """Parse a block as one of the usual headings of reports, whatever its style."""
+    return _known_heading(block.text)
+
+
+@cached(maxsize=512)  # every step of the segmenter asks
+def _known_heading(text: str) -> HeadingText | None:
+    return read_heading(split_number(text)[1])
+
+
+def section_kind_of(block: Block) -> PartKind | None:
+    """The kind of section that a block's words are the heading of."""
+    return heading.kind if (heading := known_heading(block)) is not None else None
+
+
+def run_in_heading(block: Block) -> tuple[str, str] | None:
+    """Split a block that starts with one of the usual headings into that heading and the rest."""
+    is_known = block.lead != "" and read_heading(block.lead) is not None
+    at_lead = (block.lead, block.text.removeprefix(block.lead).strip(" :-–")) if is_known else None
+    return split_run_in(block.text) or at_lead
+
+
+def run_in_kind(block: Block) -> PartKind | None:
+    """The kind of section whose heading a block starts with."""
+    split = run_in_heading(block)
+    return heading_kind(split[0]) if split is not None else None
+
+
+def run_in_topic(block: Block) -> tuple[str, str] | None:
+    """Split a paragraph into its topic, which is in bold or before a colon or dash, and the rest."""
+    rest = block.text.removeprefix(block.lead).strip(" :-–")
+    at_lead = (block.lead.strip(" :-–"), rest) if block.lead and rest and block.lead != block.text else None
+    return split_run_in(block.text) or at_lead
+
+
+def rows_of(blocks: Sequence[Block]) -> Iterator[list[Block]]:
+    """Group blocks by visual row."""
+    return (list(row) for _, row in groupby(blocks, key=lambda block: block.position.row))
+
+
+def number_stem(number: str | None) -> str:
+    """The prefix of the numbers under a heading: 4 for both 4 and 4.00."""
+    stem, dot, decimals = (number or "").rpartition(".")
+    return stem if dot and decimals and not decimals.strip("0") else number or ""
+
+
+def with_text(block: Block, text: str, label: str | None = None) -> Block:
+    """A copy of a block with other text, such as what follows its heading."""
+    return replace(block, text=text, label=label)
+
+
+def is_heading(block: Block) -> bool:
+    """Whether a block is a heading, by its tag, style or words."""
+    text = block.text
+    if block.word_count > (_MAX_HEADING_WORDS if block.kind == "heading" else _MAX_PLAIN_HEADING_WORDS):
+        return False
+    if block.position.grid == "form" or block.bullet or not _WORD.search(text):
+        return False
+    if block.kind == "heading":
+        return not _ADDRESS.search(text)
+    if block.lead and _BRACKETED.fullmatch(text.removeprefix(block.lead)):
+        return True  # a bold heading with a plain reference after it
+    if block.bold or block.underlined:
+        return _is_emphasised_heading(block)
+    is_one_plain_line = len(block.lines) < 2 and (not block.lines or text[-1] not in ".,;-–")
+    return (block.italic or is_one_plain_line) and section_kind_of(block) not in (None, "topic")
+
+
+def _is_emphasised_heading(block: Block) -> bool:
+    """Whether a bold or underlined paragraph is a heading. Layout does not classify those in table cells."""
+    end, grid = block.text[-1], block.position.grid
+    if (grid == "text" and end not in ".:;,?") or (grid == "layout" and is_numbered(block)):
+        return True
+    if end in ".:" and not block.links:
+        return known_heading(block) is not None or (block.bold and end == ":")
+    return section_kind_of(block) not in (None, "topic")
+
+
+def number_and_title(block: Block) -> tuple[str | None, str]:
+    """Split a heading into its number and its title."""
+    number, text = split_number(block.text)
+    return block.numeral or number, tidy_heading(text)
