@@ -58,8 +58,9 @@ floors: $(VENV)/installed-dev
 schema: $(VENV)/installed-dev
 	$(BIN)/python -m agendaparse.schema
 
+# Speed and memory. `make bench ARGS=--help` lists the options.
 bench: $(VENV)/installed-dev
-	$(BIN)/python tests/benchmark/bench.py
+	$(BIN)/python -m tests.benchmark.bench $(ARGS)
 
 # Compare our tables with pdfplumber's and camelot's on every page, and update the record that a test checks.
 tables: $(VENV)/installed-dev

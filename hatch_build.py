@@ -4,17 +4,13 @@ Both only make parsing faster, so a failure is a warning. The C library needs on
 Python 3 on a platform. Without a compiler the wheel is pure Python.
 """
 
-import gc
-import importlib
 import os
-import pkgutil
 import re
 import runpy
 import shlex
 import subprocess
 import sys
 import tempfile
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -52,13 +48,9 @@ def platform_tag(library: Path) -> str:
 def compile_patterns(source: Path, path: Path) -> None:
     """Import the package from its source folder and store the program of every pattern that it defines."""
     sys.path.insert(0, str(source))
-    from agendaparse.grammar import lazy_regex, precompiled
+    from agendaparse.grammar.build_patterns import build_patterns
 
-    for module in pkgutil.walk_packages([str(source / "agendaparse")], "agendaparse."):
-        if not module.name.endswith("__main__"):
-            with suppress(Exception):  # a module that needs an extra compiles its patterns on first use
-                importlib.import_module(module.name)
-    precompiled.write({thing.key for thing in gc.get_objects() if type(thing) is lazy_regex.LazyPattern}, path)
+    build_patterns(path)
 
 
 class CustomBuildHook(BuildHookInterface):

@@ -1,11 +1,11 @@
-"""What reading costs: `parse` beside PDFium's raw text and beside pdfplumber, on files the process has not seen.
+"""Measure what users wait for, and print the tables of docs/performance.md.
 
-    python tests/benchmark/bench.py [--runs 5] [FILE …]
+    python -m tests.benchmark.bench                       everything, in about three minutes
+    python -m tests.benchmark.bench --against HEAD~5      and the same for a commit or another source tree
+    python -m tests.benchmark.bench city --instructions   one workload, in instructions counted by valgrind
 
-Each run is a process of its own. It has read other papers, as one in the middle of an archive has; then it reads each
-file in all ways in turn. Told are medians of processor time: of each way, and of the ratios within a run, which other
-load on the machine disturbs least. The real packs beside the repository are read where they are at hand, and one of
-`LONG` pages put together from many.
+Each run is a new process that has not seen the files. It reads each one with PDFium and with `parse` in turn, so load
+on the machine affects both alike. The figures are medians of the ratios within a run.
 """
 
 from __future__ import annotations
@@ -13,178 +13,221 @@ from __future__ import annotations
 import argparse
 import json
 import os
+import resource
+import shutil
 import subprocess
 import sys
 import tempfile
-import time
-from collections.abc import Callable
+import warnings
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass, field
 from pathlib import Path
 from statistics import median
+from typing import Any
 
-ROOT = Path(__file__).resolve().parents[2]
-FIXTURES = ROOT / "fixtures" / "packs"
-SHARED = ROOT.parent / "shared" / "packs"
-PACKS = ("sevenoaks-*/pack.pdf", "kent-budget-*/*.pdf", "bristol-tcpc-*/*.pdf")
-LONG = 300  # pages of the pack that is put together
-SLOW_RUNS = 1  # enough for what takes many times as long as the noise lasts
-SMALL = 5  # most pages of a file in the folder of small ones
+from tests.benchmark import measure
+from tests.benchmark.workloads import ASSEMBLED, LONG_PACK_PAGES, SHORT_PAPER, WARM_UP, Workload, find_workloads
+from tests.conftest import ROOT
 
+BUILD = ROOT / "build" / "bench"
+DOC = ROOT / "docs" / "performance.md"
+DOC_START, DOC_END = "<!-- bench -->\n", "<!-- /bench -->\n"
+COMMAND = "commands"  # the word that selects start-up, the folder of short papers and memory
+START_UP_RUNS = 3  # for each run of the rest: it is short, and so noisier
 
-def floor(path: str) -> None:
-    """Raw text by PDFium: nothing that reads a PDF is quicker."""
-    import pypdfium2
-
-    document = pypdfium2.PdfDocument(path)
-    for page in document:
-        text = page.get_textpage()
-        text.get_text_range()
-        text.close()
-        page.close()
-    document.close()
+Costs = dict[str, float]
 
 
-def parse(path: str) -> None:
-    """The whole of `agendaparse.parse`, but for OCR."""
-    import agendaparse
+@dataclass
+class Tree:
+    """A version of the package, and its costs in each run by workload."""
 
-    agendaparse.parse(path, ocr=False)
+    name: str
+    source: Path
+    instructions: bool
+    runs: dict[str, list[Costs]] = field(default_factory=lambda: defaultdict(list))
 
+    def run(self, *arguments: object, job: dict[str, Any] | None = None) -> tuple[str, float]:
+        """Run Python with this version. Return its output, and its processor seconds or 10^9 instructions."""
+        environment = {name: value for name, value in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"}
+        environment |= {"PYTHONPATH": str(self.source), "PYTHONHASHSEED": "0", "XDG_CACHE_HOME": str(BUILD / "cache")}
+        with tempfile.TemporaryDirectory() as folder:
+            dumps = f"{folder}/callgrind" if self.instructions else None
+            valgrind = ["valgrind", "-q", "--tool=callgrind", f"--callgrind-out-file={dumps}"] if dumps else []
+            valgrind += [f"--dump-before={measure.MARKER}"] if dumps and job else []
+            before = _children_seconds()
+            output = subprocess.check_output(
+                [*valgrind, sys.executable, "-P", *map(str, arguments)],
+                input=json.dumps((job or {}) | {"dumps": dumps}),
+                text=True,
+                env=environment,
+            )
+            return output, measure.instructions_in(Path(dumps)) if dumps else _children_seconds() - before
 
-def pdfplumber(path: str) -> None:
-    """What users write today: text and tables of every page."""
-    import pdfplumber
+    def measure(self, **job: object) -> dict[str, Any]:
+        output, _ = self.run(measure.__file__, job=job)
+        return json.loads(output.splitlines()[-1])
 
-    with pdfplumber.open(path) as pdf:
-        for page in pdf.pages:
-            page.extract_text()
-            page.extract_tables()
-            page.close()
-
-
-WAYS: dict[str, Callable[[str], None]] = {"floor": floor, "parse": parse, "pdfplumber": pdfplumber}
-
-
-def measure_here(ways: list[str], paths: list[str]) -> list[dict[str, float]]:
-    """Seconds of processor time by way, for each file; in this process."""
-    for path in sorted(FIXTURES.glob("*/*.pdf")):
-        for way in ways:
-            if way != "pdfplumber" or path.parent.name == "wickmere-parish":
-                WAYS[way](str(path))
-    found = []
-    for path in paths:
-        Path(path).read_bytes()  # from the disk, for whoever reads it first
-        times: dict[str, float] = {}
-        for way in ways:
-            start = time.process_time()
-            WAYS[way](path)
-            times[way] = time.process_time() - start
-        found.append(times)
-    return found
+    def median(self, workload: str, figure: Callable[[Costs], float]) -> float:
+        return median(map(figure, self.runs[workload]))
 
 
-def environment(folder: Path) -> dict[str, str]:
-    """That of an installation in use: Python keeps what it compiles, here apart from the sources."""
-    told = {name: value for name, value in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"}
-    return told | {"PYTHONPYCACHEPREFIX": str(folder / "compiled")}
+def _children_seconds() -> float:
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
 
 
-def measure(paths: list[Path], runs: int, env: dict[str, str]) -> list[list[dict[str, float]]]:
-    """What each run finds for each file; the first runs try the slow way too."""
-    found: list[list[dict[str, float]]] = [[] for _ in paths]
+def source_of(version: str) -> Path:
+    """The folder that holds the package: in a source tree as it is built, or installed from a commit."""
+    for folder in (Path(version) / "src", Path(version)):
+        if (folder / "agendaparse").is_dir():
+            return folder.resolve()
+    commit = subprocess.check_output(["git", "rev-parse", "--verify", f"{version}^{{commit}}"], cwd=ROOT, text=True)
+    target = BUILD / commit.strip()
+    if not target.is_dir():
+        with tempfile.TemporaryDirectory() as folder:
+            archive = f"{folder}/source.tar.gz"
+            subprocess.run(["git", "archive", "-o", archive, commit.strip()], cwd=ROOT, check=True)
+            subprocess.run(
+                [sys.executable, "-m", "pip", "install", "-q", "--no-deps", "-t", target, archive], check=True
+            )
+    return target
+
+
+def measure_parsing(tree: Tree, workloads: Sequence[Workload], *, pdfplumber: bool) -> None:
+    groups = {
+        one.name: {
+            "files": list(map(str, one.files)),
+            "tasks": ["pdfium", *["agenda"] * (one.name == ASSEMBLED), "parse", *["pdfplumber"] * pdfplumber],
+        }
+        for one in workloads
+    }
+    results = tree.measure(warm_up=list(map(str, WARM_UP)), groups=groups)
+    for name, costs in results.items():
+        tree.runs[name].append(costs)
+    keys = {key for costs in results.values() for key in costs}
+    tree.runs["all"].append({key: sum(costs.get(key, 0) for costs in results.values()) for key in keys})
+
+
+def measure_commands(trees: Sequence[Tree], short: Workload, long_pack: Path, folder: Path, runs: int) -> None:
+    papers = folder / "short"
+    papers.mkdir()
+    for number, path in enumerate(short.files):
+        shutil.copy(path, papers / f"{number}.pdf")
+    for _ in range(runs * (1 if trees[0].instructions else START_UP_RUNS)):
+        for tree in trees:
+            tree.runs["start-up"].append({"cost": tree.run("-m", "agendaparse", "parse", SHORT_PAPER)[1]})
+    for tree in trees:
+        tree.runs["first"].append(tree.measure(short=str(SHORT_PAPER), long=str(long_pack)))
     for run in range(runs):
-        ways = list(WAYS) if run < SLOW_RUNS else ["floor", "parse"]
-        order = [(place + run) % len(paths) for place in range(len(paths))]
-        command = [sys.executable, __file__, "--here", ",".join(ways), *(str(paths[place]) for place in order)]
-        result = subprocess.run(command, capture_output=True, text=True, check=True, env=env)
-        for place, times in zip(order, json.loads(result.stdout.splitlines()[-1]), strict=True):
-            found[place].append(times)
-    return found
+        for index, tree in enumerate(trees):
+            _, cost = tree.run(
+                "-m", "agendaparse", "parse", *sorted(papers.iterdir()), "-o", f"{folder}/{run}-{index}/"
+            )
+            tree.runs["folder"].append({"cost": cost})
 
 
-def page_count(path: Path) -> int:
-    """Number of pages with text; 0 for a scan."""
-    import pypdfium2
-
-    document = pypdfium2.PdfDocument(path)
-    try:
-        return len(document) if any(page.get_textpage().count_chars() for page in document) else 0
-    finally:
-        document.close()
+def table(header: Sequence[str], rows: Iterable[Sequence[object]]) -> str:
+    return "".join(f"| {' | '.join(map(str, row))} |\n" for row in (header, ["---"] * len(header), *rows))
 
 
-def put_together(paths: list[Path], target: Path) -> None:
-    """One file of `LONG` pages from many, each page once as far as they reach."""
-    from pikepdf import Pdf
+def parsing_tables(trees: Sequence[Tree], workloads: Sequence[Workload]) -> Iterator[str]:
+    ours, *others = trees
+    pages = {one.name: one.pages for one in workloads}
+    pages["all"] = sum(pages.values())
 
-    with Pdf.new() as long:
-        while len(long.pages) < LONG:
-            for path in paths:
-                with Pdf.open(path) as pack:
-                    long.pages.extend(pack.pages[: LONG - len(long.pages)])
-        long.save(target)
+    def times_pdfium(tree: Tree, name: str, key: str) -> float:
+        return tree.median(name, lambda costs: costs.get(key, 0) / costs["pdfium"])
+
+    def summary(name: str) -> list[object]:
+        per_page = [
+            ours.median(name, lambda costs, key=key: 1000 * costs[key] / pages[name]) for key in ("pdfium", "parse")
+        ]
+        first = ours.runs[name][0]
+        faster = f"{first['pdfplumber'] / first['parse']:.1f} ×" if "pdfplumber" in first else ""
+        ratios = [f"{times_pdfium(tree, name, 'parse'):.1f} ×" for tree in trees]
+        return [name, pages[name], *(f"{cost:.1f}" for cost in per_page), ratios[0], faster, *ratios[1:]]
+
+    def stages(name: str) -> list[str]:
+        ratios = [times_pdfium(ours, name, stage) for stage in measure.STAGES]
+        return [name, *(f"{ratio:.2f}" for ratio in (*ratios, times_pdfium(ours, name, "parse") - sum(ratios)))]
+
+    unit = "million instructions" if ours.instructions else "ms"
+    header = [
+        "files",
+        "pages",
+        f"PDFium, {unit} a page",
+        f"parse, {unit} a page",
+        "parse ÷ PDFium",
+        "pdfplumber ÷ parse",
+    ]
+    yield table([*header, *(f"{tree.name} ÷ PDFium" for tree in others)], map(summary, pages))
+    yield table(["stage ÷ PDFium", *measure.STAGES, "other"], map(stages, pages))
 
 
-def small_files_a_second(paths: list[Path], folder: Path) -> float:
-    """Files that `agendaparse batch` puts into an archive in a second of processor time, its start included."""
-    source = folder / "small"
-    source.mkdir()
-    for number, path in enumerate(paths):
-        (source / f"{number}-{path.name}").symlink_to(path)
-    spent = []
-    for run in range(4):  # the first keeps what is compiled
-        command = [sys.executable, "-m", "agendaparse", "batch", str(source), "--out", str(folder / f"archive-{run}")]
-        before = os.times()
-        subprocess.run(
-            [*command, "--workers", "1", "--no-ocr"], capture_output=True, check=True, env=environment(folder)
-        )
-        after = os.times()
-        spent.append(after.children_user - before.children_user + after.children_system - before.children_system)
-    return len(paths) / median(spent[1:])
+def _two_decimals(figure: float) -> str:
+    """Format a figure. It is about 0 for a feature that a version does not have."""
+    return f"{figure:.2f}" if figure > 0.001 else "-"
 
 
-def row(name: str, pages: int, runs: list[dict[str, float]]) -> str:
-    """A line of the table in Markdown."""
+def command_table(trees: Sequence[Tree], short: Workload) -> str:
+    unit = "billion instructions" if trees[0].instructions else "s"
+    long = f"{LONG_PACK_PAGES}-page pack"
+    rows: list[tuple[str, str, Callable[[Costs], float]]] = [
+        (f"`agendaparse parse` on one short paper, with start-up ({unit})", "start-up", lambda c: c["cost"]),
+        (
+            f"the same on a folder of {len(short.files)} papers, {short.pages} pages ({unit})",
+            "folder",
+            lambda c: c["cost"],
+        ),
+        (f"{long} as the first long pack of a process ÷ PDFium", "first", lambda c: c["parse"] / c["pdfium"]),
+        (f"peak memory for each page of the {long} (MB)", "first", lambda c: c["mb"] / LONG_PACK_PAGES),
+        (f'`parts=["agenda"]` on the {long} ÷ its full parse', ASSEMBLED, lambda c: c["agenda"] / c["parse"]),
+    ]
+    figures = (
+        [title, *(_two_decimals(tree.median(name, figure)) for tree in trees)]
+        for title, name, figure in rows
+        if trees[0].runs[name]
+    )
+    return table(["", *(tree.name for tree in trees)], figures)
 
-    def milliseconds(way: str) -> str:
-        return f"{1000 * median(run[way] for run in runs if way in run) / pages:.1f}"
 
-    over_floor = median(run["parse"] / run["floor"] for run in runs)
-    under_plumber = median(run["pdfplumber"] / run["parse"] for run in runs if "pdfplumber" in run)
-    times = " | ".join(map(milliseconds, WAYS))
-    return f"| {name} | {pages} | {times} | {over_floor:.1f} × | {under_plumber:.1f} × |"
+def arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("words", nargs="*", help=f"only workloads with one of these in their name, or {COMMAND!r}")
+    parser.add_argument("--runs", type=int, default=3, help="processes that read each file (default 3)")
+    parser.add_argument("--against", metavar="VERSION", action="append", default=[], help="a commit or a source tree")
+    parser.add_argument("--instructions", action="store_true", help="count instructions, once; 50 times slower")
+    parser.add_argument("--no-pdfplumber", action="store_true", help="skip pdfplumber, which takes half of the time")
+    parser.add_argument("--write", action="store_true", help="replace the tables in docs/performance.md")
+    return parser.parse_args()
 
 
 def main() -> None:
-    """Run the benchmark and print a table for docs/performance.md."""
-    parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
-    parser.add_argument("files", nargs="*", help="only these files")
-    parser.add_argument("--runs", type=int, default=5, help="processes that read each file (default 5)")
-    parser.add_argument("--here", metavar="WAYS", help=argparse.SUPPRESS)
-    options = parser.parse_args()
-    if options.here:
-        print(json.dumps(measure_here(options.here.split(","), options.files)))
-        return
-    with tempfile.TemporaryDirectory() as room:
-        folder = Path(room)
-        files = [Path(file).resolve() for file in options.files]
-        at_hand = [path for path in (*SHARED.glob("*/*.pdf"), *FIXTURES.glob("*/*.pdf")) if page_count(path)]
-        if not files:
-            files = [path for pattern in PACKS for path in SHARED.glob(pattern)] or [
-                FIXTURES / "brackenshire-scrutiny/pack.pdf"
-            ]
-            files.append(folder / f"{LONG}-pages.pdf")
-            put_together([path for path in at_hand if path not in files], files[-1])
-        print("| file | pages | floor | parse | pdfplumber | parse ÷ floor | pdfplumber ÷ parse |")
-        print("| --- | --- | --- | --- | --- | --- | --- |")
-        for path, runs in zip(files, measure(files, options.runs, environment(folder)), strict=True):
-            name = path.stem if path.parent == folder else f"{path.parent.name}/{path.name}"
-            print(row(name, page_count(path), runs))
-        if not options.files:
-            small = [path for path in at_hand if page_count(path) <= SMALL]
-            rate = small_files_a_second(small, folder)
-            print(
-                f"\n{len(small)} files of 1 to {SMALL} pages: {rate:.1f} a second of processor time, the start included"
-            )
+    options = arguments()
+    runs = 1 if options.instructions else options.runs
+    sources = {"this version": ROOT / "src"} | {version: source_of(version) for version in options.against}
+    trees = [Tree(name, source, options.instructions) for name, source in sources.items()]
+    subprocess.run([sys.executable, "-m", "agendaparse.grammar.build_patterns"], check=True)
+    for name, source in sources.items():  # writes the bytecode and any caches that an installed package would have
+        Tree(name, source, instructions=False).run("-m", "agendaparse", "parse", SHORT_PAPER, *WARM_UP)
+
+    with tempfile.TemporaryDirectory() as folder, warnings.catch_warnings(action="ignore"):
+        everything, short = find_workloads(Path(folder))
+        workloads = [one for one in everything if not options.words or any(word in one.name for word in options.words)]
+        for run in range(runs if workloads else 0):
+            for tree in trees:
+                measure_parsing(tree, workloads, pdfplumber=run == 0 and tree is trees[0] and not options.no_pdfplumber)
+        if not options.words or COMMAND in options.words:
+            measure_commands(trees, short, everything[0].files[0], Path(folder), runs)
+        text = "\n".join([*(parsing_tables(trees, workloads) if workloads else ()), command_table(trees, short)])
+    print(text)
+    if options.write:
+        doc = DOC.read_text("utf-8")
+        DOC.write_text(
+            f"{doc.partition(DOC_START)[0]}{DOC_START}\n{text}\n{DOC_END}{doc.partition(DOC_END)[2]}", "utf-8"
+        )
 
 
 if __name__ == "__main__":

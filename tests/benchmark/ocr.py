@@ -33,7 +33,8 @@ from agendaparse.readers.scan.image import deskew, detect_skew, render, to_grey
 from agendaparse.readers.scan.page import read_page
 from agendaparse.readers.scan.rules import find_rules, ink_in_colour
 from agendaparse.readers.scan.tesseract import find_tesseract
-from tests.benchmark.bench import degrade, peak_mb
+from fixtures.render.degrade import scanned
+from tests.benchmark.measure import peak_mb
 
 ROOT = Path(__file__).resolve().parents[2]
 FIXTURE = ROOT / "fixtures/packs/fenmarsh-report/report-untagged.pdf"
@@ -296,7 +297,7 @@ def main() -> None:
             scans.append((Path(options.scan[0]), Path(options.scan[1]), options.scan[2]))
         else:
             scans.append((Path(folder) / "fixture-scan.pdf", FIXTURE, "1-3"))
-            degrade(FIXTURE, scans[0][0])
+            scans[0][0].write_bytes(scanned(FIXTURE.read_bytes()))
             if DISTRICT.is_dir():
                 scans.append((DISTRICT / "scan.pdf", DISTRICT / "pack.pdf", DISTRICT_PAGES))
         for scan, pdf, listed in scans:

@@ -1,6 +1,6 @@
 """Patterns compiled when the package is built, as `.pyc` files are for modules.
 
-Compiling the patterns that a short paper needs takes longer than parsing it. The build (`hatch_build.py`)
+Compiling the patterns that a short paper needs takes longer than parsing it. The build (`build_patterns`)
 therefore stores the program that `regex` makes of each one in `patterns.bin`. The file holds only strings, numbers and
 bytes, and parsing never writes it. If it is missing, damaged or from another version of `regex`, patterns are compiled
 on first use, with the same results.
@@ -36,8 +36,8 @@ def compile_pattern(key: PatternKey) -> regex.Pattern[str]:
 
 
 def write(keys: Iterable[PatternKey], path: Path) -> None:
-    """Compile patterns and store their programs."""
-    programs = {key: _reduce(regex.compile(*key))[1] for key in sorted(keys)}
+    """Store the programs of these patterns. Only those that are not stored yet are compiled."""
+    programs = {key: _reduce(compile_pattern(key))[1] for key in sorted(keys)}
     data = marshal.dumps(programs)
     path.write_bytes(_checksum(data) + data)
 

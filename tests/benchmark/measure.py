@@ -1,0 +1,158 @@
+"""The process that `bench.py` measures. It reads a job as JSON from standard input and prints its costs as JSON.
+
+It imports nothing from the tests and works with any version of the package that is on `PYTHONPATH`.
+"""
+
+from __future__ import annotations
+
+import inspect
+import json
+import os
+import re
+import resource
+import sys
+import time
+from collections import Counter
+from collections.abc import Callable
+from pathlib import Path
+
+STAGES = {
+    "read": ("read",),
+    "layout": ("lay_out",),
+    "split": ("index_agenda", "split", "resolve_kinds"),
+    "label": ("label_pack",),
+    "extract": ("extract_pack",),
+    "check": ("checked",),
+}
+"""The functions of `agendaparse.api` that make up each stage."""
+
+MARKER = "getppid"  # callgrind writes its counts whenever this function of libc is called
+Clock = Callable[[], float]
+
+
+class InstructionClock:
+    """Counts the instructions that this process has executed under callgrind, in units of 10^9."""
+
+    def __init__(self, dumps: str) -> None:
+        self._dumps = dumps
+        self._calls = 0
+        self._total = 0.0
+
+    def __call__(self) -> float:
+        os.getppid()
+        self._calls += 1
+        self._total += instructions_in(Path(f"{self._dumps}.{self._calls}"))
+        return self._total
+
+
+def instructions_in(dump: Path) -> float:
+    """The instructions in a callgrind dump, in units of 10^9."""
+    with dump.open("rb") as stream:
+        return int(re.findall(rb"summary: (\d+)", stream.read(8192))[0]) / 1e9
+
+
+def raw_text(path: str) -> None:
+    """PDFium's text of every page, which is the least that any reader has to do."""
+    import pypdfium2
+
+    document = pypdfium2.PdfDocument(path)
+    for page in document:
+        text = page.get_textpage()
+        text.get_text_range()
+        text.close()
+        page.close()
+    document.close()
+
+
+def text_and_tables(path: str) -> None:
+    """The usual way to read a pack without this library."""
+    import pdfplumber
+
+    with pdfplumber.open(path) as pdf:
+        for page in pdf.pages:
+            page.extract_text()
+            page.extract_tables()
+            page.close()
+
+
+def parse(path: str) -> None:
+    import agendaparse
+
+    agendaparse.parse(path, ocr=False)
+
+
+def parse_agenda(path: str) -> None:
+    import agendaparse
+
+    if "parts" in inspect.signature(agendaparse.parse).parameters:  # older versions lack it
+        agendaparse.parse(path, ocr=False, parts=["agenda"])
+
+
+TASKS = {"pdfium": raw_text, "agenda": parse_agenda, "parse": parse, "pdfplumber": text_and_tables}
+
+
+def time_stages(clock: Clock, costs: Counter[str]) -> None:
+    """Wrap the stages of the pipeline, so that each adds its cost to `costs`. An older version may lack some."""
+    from agendaparse import api
+
+    def timed(stage: str, function: Callable[..., object]) -> Callable[..., object]:
+        def wrapper(*arguments: object, **options: object) -> object:
+            start = clock()
+            result = function(*arguments, **options)
+            costs[stage] += clock() - start
+            return result
+
+        return wrapper
+
+    for stage, names in STAGES.items():
+        for name in names:
+            if hasattr(api, name):
+                setattr(api, name, timed(stage, getattr(api, name)))
+
+
+def measure_groups(clock: Clock, warm_up: list[str], groups: dict[str, dict[str, list[str]]]) -> dict[str, object]:
+    """Run each group's tasks in turn on each of its files, after parsing other files to load the code."""
+    for path in warm_up:
+        parse(path)
+    stage_costs: Counter[str] = Counter()
+    time_stages(clock, stage_costs)
+    results: dict[str, object] = {}
+    for name, group in groups.items():
+        costs = results[name] = Counter()
+        if "pdfplumber" in group["tasks"]:
+            import pdfplumber  # noqa: F401 (its import is not part of its cost)
+        for path in group["files"]:
+            Path(path).read_bytes()  # so that the first task does not pay for the disk
+            for task in group["tasks"]:
+                stage_costs.clear()
+                start = clock()
+                TASKS[task](path)
+                costs[task] += clock() - start
+                costs.update(stage_costs if task == "parse" else {})
+    return results
+
+
+def measure_first_parse(clock: Clock, short: str, long: str) -> dict[str, object]:
+    """The cost of a process's first long pack after one short paper, and the memory that it adds."""
+    parse(short)
+    memory, start = peak_mb(), clock()
+    parse(long)
+    cost, memory = clock() - start, peak_mb() - memory
+    start = clock()
+    raw_text(long)
+    return {"parse": cost, "pdfium": clock() - start, "mb": memory}
+
+
+def peak_mb() -> float:
+    """The peak resident memory of this process. On Linux, `ru_maxrss` would include that of its parent."""
+    status = Path("/proc/self/status")
+    if status.exists():
+        return int(re.findall(r"VmHWM:\s*(\d+)", status.read_text())[0]) / 1024
+    return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / (1 << 20)  # macOS counts bytes
+
+
+if __name__ == "__main__":
+    job = json.load(sys.stdin)
+    dumps = job.pop("dumps")
+    measure = measure_groups if "groups" in job else measure_first_parse
+    print(json.dumps(measure(InstructionClock(dumps) if dumps else time.process_time, **job)))

@@ -1,0 +1,38 @@
+"""The benchmark still fits the pipeline. Nothing here asserts a time."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+import sys
+
+from agendaparse import api
+from tests.benchmark import bench, measure
+from tests.benchmark.workloads import ASSEMBLED, LONG_PACK_PAGES, SHORT_PAPER, Workload, find_workloads
+
+
+def test_every_stage_is_a_function_of_the_pipeline():
+    assert [name for names in measure.STAGES.values() for name in names if not hasattr(api, name)] == []
+
+
+def test_the_stages_are_parts_of_the_parse():
+    job = {"dumps": None, "warm_up": [], "groups": {"one": {"files": [str(SHORT_PAPER)], "tasks": ["pdfium", "parse"]}}}
+    output = subprocess.check_output([sys.executable, "-P", measure.__file__], input=json.dumps(job), text=True)
+    costs = json.loads(output)["one"]
+    assert set(costs) == {"pdfium", "parse", *measure.STAGES}
+    assert sum(costs[stage] for stage in measure.STAGES) <= costs["parse"]
+
+
+def test_without_real_papers_the_fixtures_are_used(tmp_path, monkeypatch, recwarn):
+    monkeypatch.setattr("tests.benchmark.workloads.papers", list)
+    workloads, short = find_workloads(tmp_path)
+    assert [(one.name, one.pages) for one in workloads] == [(ASSEMBLED, LONG_PACK_PAGES)]
+    assert short.files
+
+
+def test_a_ratio_is_the_median_of_the_ratios_within_runs():
+    tree = bench.Tree("ours", bench.ROOT, instructions=False)
+    runs = [{"pdfium": 1, "parse": 4, "pdfplumber": 48}, {"pdfium": 10, "parse": 30}, {"pdfium": 2, "parse": 18}]
+    tree.runs["one"] = tree.runs["all"] = runs
+    summary, _ = bench.parsing_tables([tree], [Workload("one", [SHORT_PAPER])])
+    assert summary.splitlines()[2].endswith("| 4.0 × | 12.0 × |")
