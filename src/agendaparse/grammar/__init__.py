@@ -1,6 +1,5 @@
-"""Grammar: small pure functions on text, with closed vocabularies as data.
+"""Pure functions on text, and the English and Welsh vocabularies that they use.
 
-Each module reads one kind of phrase (dates, people, labels, page ranges ...) and answers with plain
-values or small frozen dataclasses that carry the span matched. Nothing here knows of pages, PDFs or
-the models.
+Each module parses one kind of phrase, such as dates, names, labels or page ranges. It returns plain values, or small
+frozen dataclasses with the span that matched. Nothing here knows about pages or file formats.
 """

@@ -1,4 +1,4 @@
-"""Names set in capitals for display, given as names."""
+"""Convert names that are printed in upper case for display."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from agendaparse.grammar.dates import ORDINALS
 from agendaparse.grammar.meetings.venues import POSTCODE
 
 SMALL_WORDS = frozenset("a an and at by cum for from in le of on or super the to upon with y a'r ar i o yn".split())
-"""Words a name writes small unless they open it."""
+"""Words that are lower case in a name, except at its start."""
 
 _SHORT_FORMS = frozenset("ST MR MRS DR RD".split())
 _WORD = regex.compile(r"[\p{L}\p{M}’']+")
@@ -15,20 +15,17 @@ _VOWELS = regex.compile(r"[AEIOUYWÂÊÎÔÛŴŶ]")
 
 
 def is_capitals(text: str) -> bool:
-    """Whether a text of some length is set all in capitals."""
+    """Whether a text has more than three letters and all are upper case."""
     letters = [c for c in text if c.isalpha()]
     return len(letters) > 3 and all(c.isupper() for c in letters)
 
 
 def name_case(text: str) -> str:
-    """A name without the capitals it was set in for display: "CABINET" is "Cabinet".
+    """Convert the upper-case name of a body or place to title case: "CABINET" becomes "Cabinet".
 
-    Args:
-        text: The name of a body or a place.
-
-    Returns:
-        The text itself unless all of it is capitals; else each word with one, small words small. Words without a
-        vowel ("NHS") and postcodes stay as they are.
+    Small words become lower case. Postcodes and words without a vowel ("NHS") are kept, and so is a text that is not
+    all
+    upper case.
     """
     if not is_capitals(text):
         return text

@@ -1,20 +1,20 @@
 """Dates and times as councils write them, in English and Welsh.
 
-Only full forms are dates: a month with a year alone is not one, and a day with a month is one only when
-the year can be had from a list that ends in a full date ("2nd May, 4th July and 7th November 2017") or
-from the caller. Day stands before month in figures (13/02/2025). Section numbers, sums and references are
-not dates; a figure with a point ("10.30") is a time only with "am", "pm", "noon" or a word such as "at".
+A date needs a day, a month and a year. The year may come from the end of its list ("2nd May and 7th November 2017") or
+from the caller. Numeric dates have the day first (13/02/2025). Section numbers, sums and references are not dates, and
+"10.30" is a time only with "am", "pm", "noon" or a word such as "at".
 """
 
 from __future__ import annotations
 
 import datetime
+import re
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import contains_any
-from agendaparse.grammar.values import look_up, make_date, make_time, parse_int
+from agendaparse.grammar.values import look_up, lower_case, make_date, make_time, parse_int
 
 MONTHS: dict[str, int] = {
     "january": 1, "february": 2, "march": 3, "april": 4, "may": 5, "june": 6, "july": 7, "august": 8,
@@ -25,7 +25,7 @@ MONTHS: dict[str, int] = {
     "fehefin": 6, "gorffennaf": 7, "orffennaf": 7, "awst": 8, "medi": 9, "fedi": 9, "hydref": 10,
     "tachwedd": 11, "dachwedd": 11, "rhagfyr": 12, "ragfyr": 12,
 }  # fmt: skip
-"""Month names, shortened ones and Welsh ones with their soft mutations."""
+"""Month names: English, abbreviated, and Welsh with their soft mutations."""
 
 WEEKDAYS: dict[str, int] = {
     "monday": 0, "tuesday": 1, "wednesday": 2, "thursday": 3, "friday": 4, "saturday": 5, "sunday": 6,
@@ -35,12 +35,14 @@ WEEKDAYS: dict[str, int] = {
 }  # fmt: skip
 """Weekday names; the Welsh ones follow "Dydd" or "Nos"."""
 
-LEAP_YEAR = 2000  # has every day that a date without a year may mean
-LONGEST_DATE = 30  # letters of "Wednesday 30th September 2031"
+LEAP_YEAR = 2000  # any day and month is valid in it
+MAX_DATE_CHARS = 30  # characters in "Wednesday 30th September 2031"
+WINDOW_CHARS = 60  # on each side of a month or a number, within which the rest of its date must lie
+LOOK_BACK_CHARS = 14  # searched for the word or time before a number
 ORDINALS: tuple[str, ...] = (
     "st", "nd", "rd", "th", "af", "ail", "il", "ydd", "edd", "fed", "eg", "ed", "ain",
 )  # fmt: skip
-"""Endings of day numbers, English and Welsh."""
+"""Ordinal suffixes, English and Welsh."""
 
 DAY_WORDS: dict[str, int] = {
     word: number
@@ -62,16 +64,16 @@ TIME_WORDS: dict[str, datetime.time] = {
 """Words that are a time of day."""
 
 MERIDIEMS: dict[str, bool] = {"am": False, "pm": True, "yb": False, "yp": True, "yh": True}
-"""Marks after a clock time, stops and spaces left out, and whether the time is after noon."""
+"""The suffixes of a time, without stops or spaces, and whether each means after noon."""
 
 NUMBER_NOUNS: tuple[str, ...] = (
     "section", "sections", "paragraph", "paragraphs", "para", "paras", "clause", "article", "rule",
     "regulation", "minute", "item", "version", "table", "figure", "chapter", "policy", "appendix",
 )  # fmt: skip
-"""Words after which a dotted figure is a number of something and no date or time."""
+"""Words after which digits are the number of something, not a date or a time."""
 
 CENTURY_PIVOT = 70
-"""Two-figure years below this are 20xx, the others 19xx."""
+"""Two-digit years below this are 20xx, the others 19xx."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,47 +129,58 @@ _DAY_IN_WORDS = regex.compile(  # "Tuesday the ninth of March 2027", "twenty-fir
     r"(?:,?\s+(?P<year>(?:19|20)\d\d)\b)?",
     regex.IGNORECASE,
 )
-_YEAR = r"(?P<year>(?:1[89]|20|21)\d\d(?![\d\p{L}])|['’]\d\d\b|\d\d(?=\s*(?:$|[\n,;)\]]|\.(?!\d)|at\b|@)))"
 _FULL_YEAR = r"(?P<year>(?:1[89]|20|21)\d\d(?![\d\p{L}]))"
-
+_SHORT_YEAR = r"(?P<year>['’]\d\d\b|\d\d(?=\s*(?:$|[\n,;)\]]|\.(?!\d)|at\b|@)))"
 _DAY_FIRST = regex.compile(
-    rf"(?:{_WEEKDAY})?(?<![\d./£$€]|[\d\s],|\d{{4}}[-–])(?:\b|(?<=day|\bon)){_DAY}(?:\s+day)?(?:\s+(?:of|o))?(?:\s*[-,]?\s*){_MONTH}"
-    rf"(?:\s*/\s*(?P<again>{regex.any_of(MONTHS)})\b)?"  # "12 Mehefin / June 2025"
-    rf"(?:(?:\s*,\s*|\s+|-){_YEAR}|{_FULL_YEAR})?",
-    regex.IGNORECASE,
+    rf"""
+    (?:{_WEEKDAY})?
+    (?<! [\d./£$€] | [\d\s], | \d{{4}}[-–] ) (?: \b | (?<=day|\bon) )        # not the end of another number
+    {_DAY} (?:\s+day)? (?:\s+(?:of|o))? \s*[-,]?\s* {_MONTH}                 # "9th day of June", "9-Jun"
+    (?: \s*/\s* (?P<again>{regex.any_of(MONTHS)}) \b )?                      # "12 Mehefin / June 2025"
+    (?: (?:\s*,\s*|\s+|-) (?:{_FULL_YEAR}|{_SHORT_YEAR}) | {_FULL_YEAR} )?   # " 2031", " '31", "2031"
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _MONTH_FIRST = regex.compile(
-    rf"(?:{_WEEKDAY})?(?<!\d\s)\b{_MONTH}\s+(?:the\s+)?{_DAY}(?![\d\p{{L}}])(?:\s*,\s*|\s+){_FULL_YEAR}"
-    rf"|{_WEEKDAY}{_MONTH}\s+{_DAY}(?![\d\p{{L}}])"
-    rf"|(?<!\d\s)\b{_MONTH}\s+(?:the\s+)?(?P<day>\d{{1,2}})(?:st|nd|rd|th)(?![\d\p{{L}}])",
-    regex.IGNORECASE,
+    rf"""
+      (?:{_WEEKDAY})? (?<!\d\s) \b {_MONTH} \s+ (?:the\s+)? {_DAY} (?![\d\p{{L}}])
+      (?:\s*,\s*|\s+) {_FULL_YEAR}                                           # "June 9, 2031"
+    | {_WEEKDAY} {_MONTH} \s+ {_DAY} (?![\d\p{{L}}])                         # "Monday June 9"
+    | (?<!\d\s) \b {_MONTH} \s+ (?:the\s+)? (?P<day>\d{{1,2}}) (?:st|nd|rd|th) (?![\d\p{{L}}])     # "June the 9th"
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
-_FIGURES = regex.compile(
-    rf"(?:{_WEEKDAY})?(?<![\d./£$€\-–\p{{L}}])(?:"
-    r"(?P<day>\d{1,2})(?P<sep>[/.\-])(?P<month>\d{1,2})(?P=sep)(?P<year>(?:19|20|21)\d\d|\d\d)"
-    r"|(?P<year>(?:19|20|21)\d\d)-(?P<month>\d\d)-(?P<day>\d\d))(?![\d\p{L}]|[./\-]\d)",
-    regex.IGNORECASE,
+_NUMERIC_DATE = regex.compile(
+    rf"""
+    (?:{_WEEKDAY})? (?<![\d./£$€\-–\p{{L}}])
+    (?: (?P<day>\d{{1,2}}) (?P<sep>[/.\-]) (?P<month>\d{{1,2}}) (?P=sep) (?P<year>(?:19|20|21)\d\d|\d\d)   # 9/6/31
+      | (?P<year>(?:19|20|21)\d\d) - (?P<month>\d\d) - (?P<day>\d\d)                                       # 2031-06-09
+    ) (?! [\d\p{{L}}] | [./\-]\d )
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
-_MONTH_STEMS = tuple(sorted({name[:3] for name in MONTHS}))
-_FIGURE = regex.compile(r"\d")
-_WORD = regex.compile(r"\p{L}{3}")
-_PARTED_TWICE = regex.compile(r"\d[/.\-]\d{1,4}[/.\-]\d")
-_DATED = regex.compile(r"\b(?:held|meeting)\s+(?:on\s+)?$|\bdated?\s*:?\s*$", regex.IGNORECASE)
+# Cheap tests that find where the patterns above can match. `re` scans for literals faster than `regex` does.
+_MONTH_NAME = re.compile(rf"(?:{'|'.join(MONTHS)})(?![a-z])")
+_DAY_AFTER_MONTH = re.compile(r"\.?\s+(?:the\s+)?\d\d?(?!\d)")
+_DIGIT = re.compile(r"\d")
+_THREE_NUMBERS = re.compile(r"\d[/.\-]\d\d?[/.\-]\d")
+_INTRODUCES_DATE = regex.compile(r"\b(?:held|meeting)\s+(?:on\s+)?$|\bdated?\s*:?\s*$", regex.IGNORECASE)
 _NUMBER_NOUN_BEFORE = regex.compile(rf"\b(?:{regex.any_of(NUMBER_NOUNS)})s?\s*$", regex.IGNORECASE)
 _LIST_LINK = regex.compile(r"\s*(?:(?:,|;|&|[-–—]|\band\b|\bto\b|\bor\b|\buntil\b|\ba\b|\bi\b)\s*)+", regex.IGNORECASE)
 
-_CLOCK = r"(?P<hour>\d{1,2})(?:[.:]\s?(?P<minute>[0-5]\d)|-(?P<minute>00|15|30|45))?"
-_MERIDIEM = r"(?P<meridiem>[ap]\.\s?m\.|[ap]\.?\s?m\b|y\.\s?[bph]\.|y\.?\s?[bph]\b)"
 _TIME = regex.compile(
-    r"(?:(?<![\d.,/£$€\p{L}]|\d:)|(?<=\bat))(?:"  # "at7.30pm"
-    rf"{_CLOCK}\s*{_MERIDIEM}"
-    r"|(?:12(?:[.:]00)?\s*)?(?P<word>noon|midday|midnight|hanner\s+dydd|hanner\s+nos)\b"
-    r"|(?P<hour>[01]\d|2[0-4])[.:]?(?P<minute>[0-5]\d)\s*(?:hours|hrs|hrs\.|h)\b"
-    r"|(?P<hour>[01]\d|2[0-3]):(?P<minute>[0-5]\d)(?![\d:]|\.\d)"
-    r"|(?<=(?:\bat|@|\bam|\bfrom|\btime:|\bo)\s*)(?P<hour>[01]?\d|2[0-3])"
-    r"(?:(?<=\d\d)\.|:)(?P<minute>[0-5]\d)(?![\d:%\p{L}]|\.\d|\s*(?:%|per\b|million|billion|pence|m\b|k\b|fte|miles|km))"
-    r")",
-    regex.IGNORECASE,
+    r"""
+    (?: (?<![\d.,/£$€\p{L}]|\d:) | (?<=\bat) )                                             # also "at7.30pm"
+    (?: (?P<hour>\d{1,2}) (?: [.:]\s?(?P<minute>[0-5]\d) | -(?P<minute>00|15|30|45) )? \s*
+        (?P<meridiem> [ap]\.\s?m\. | [ap]\.?\s?m\b | y\.\s?[bph]\. | y\.?\s?[bph]\b )      # "7.30 pm", "7 y.h."
+      | (?:12(?:[.:]00)?\s*)? (?P<word>noon|midday|midnight|hanner\s+dydd|hanner\s+nos) \b     # "12 noon"
+      | (?P<hour>[01]\d|2[0-4]) [.:]? (?P<minute>[0-5]\d) \s* (?:hours|hrs|hrs\.|h) \b     # "1930 hrs"
+      | (?P<hour>[01]\d|2[0-3]) : (?P<minute>[0-5]\d) (?![\d:]|\.\d)                       # "19:30"
+      | (?<=(?:\bat|@|\bam|\bfrom|\btime:|\bo)\s*)
+        (?P<hour>[01]?\d|2[0-3]) (?:(?<=\d\d)\.|:) (?P<minute>[0-5]\d)                     # "at 10.30"
+        (?! [\d:%\p{L}] | \.\d | \s*(?:%|per\b|million|billion|pence|m\b|k\b|fte|miles|km) )
+    )""",
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _TO = r"\s*(?:-|–|—|\bto\b|\buntil\b|\btill\b|\btan\b)\s*"
 _RANGE_LINK = regex.compile(_TO, regex.IGNORECASE)
@@ -181,84 +194,87 @@ def find_dates(text: str, *, default_year: int | None = None) -> list[DateText]:
 
     Args:
         text: Any text.
-        default_year: The year for dates printed without one; without it they are left out, unless the list
-            they stand in ends in a date with a year.
+        default_year: The year for dates printed without one; without it they are left out, unless their list
+            ends with a date with a year.
 
     Returns:
         One entry per date; impossible dates are left out.
     """
-    if not _may_hold_date(text):
-        return []
-    return list(_dates_in(text, default_year))
+    return list(_dates_in(text, default_year)) if _DIGIT.search(text) else []
 
 
-def _may_hold_date(text: str) -> bool:
-    """Whether a text has a figure and a word, or figures parted twice: what has neither holds no date."""
-    if _FIGURE.search(text) is None:
-        return False
-    return _WORD.search(text) is not None or _PARTED_TWICE.search(text) is not None
-
-
-@lru_cache(maxsize=512)  # several readers ask for the dates of one paragraph
+@lru_cache(maxsize=512)  # several stages ask for the dates of one paragraph
 def _dates_in(text: str, default_year: int | None) -> tuple[DateText, ...]:
-    matches: list[regex.Match[str]] = []
-    if contains_any(text.casefold(), _MONTH_STEMS):
-        matches = [m for m in _DAY_FIRST.finditer(text) if _is_title(text, m) or not _a_number(text, m.start("day"))]
-        matches += _DAY_IN_WORDS.finditer(text) if " of " in text or " OF " in text else ()
-        matches += [m for m in _MONTH_FIRST.finditer(text) if not _overlaps(m, matches)]
-    for match in _FIGURES.finditer(text):
-        if _plausible_figures(match) and not _overlaps(match, matches) and not _a_number(text, match.start()):
-            matches.append(match)
-    matches.sort(key=lambda m: m.start())
     found: list[DateText] = []
-    following: tuple[int, int] | None = None
-    for match in reversed(matches):
+    following: DateText | None = None  # the next date, if its year can apply to this one
+    for match in reversed(_date_matches(text)):
         year, year_from = full_year(match["year"]), "printed"
-        if year is None and following is not None and _LIST_LINK.fullmatch(text, match.end(), following[0]):
-            year, year_from = following[1], "list"
+        if year is None and following is not None and _LIST_LINK.fullmatch(text, match.end(), following.start):
+            year, year_from = following.date.year, "list"
         if year is None:
             year, year_from = default_year, "default"
-        if year is None:
-            following = None
-            continue
-        entry = _dated(match, year, year_from)
-        if entry is None:
-            following = None
-            continue
-        following = None if year_from == "default" else (match.start(), year)
-        found.append(entry)
+        date = None if year is None else _build_date(match, year, year_from)
+        following = None if year_from == "default" else date
+        if date is not None:
+            found.append(date)
     return tuple(reversed(found))
 
 
+def _date_matches(text: str) -> list[regex.Match[str]]:
+    """The matches of all date patterns, in printed order. An earlier pattern wins where two overlap."""
+    lower = text.lower() if text.isascii() else lower_case(text)
+    months = list(_MONTH_NAME.finditer(lower))
+    matches = [one for one in _find_near(_DAY_FIRST, text, months) if _is_title(one) or not _is_numbering(one, "day")]
+    matches += _find_near(_DAY_IN_WORDS, text, [one for one in months if lower.endswith(" of ", 0, one.start())])
+    before_days = [one for one in months if _DAY_AFTER_MONTH.match(lower, one.end())]
+    matches += [one for one in _find_near(_MONTH_FIRST, text, before_days) if not _overlaps(one, matches)]
+    for match in _find_near(_NUMERIC_DATE, text, _THREE_NUMBERS.finditer(text)):
+        if _is_numeric_date(match) and not _overlaps(match, matches) and not _is_numbering(match):
+            matches.append(match)
+    return sorted(matches, key=lambda match: match.start())
+
+
+def _find_near(pattern: regex.Pattern[str], text: str, anchors: Iterable[re.Match[str]]) -> Iterator[regex.Match[str]]:
+    """Search only the parts of a text around some anchors."""
+    windows: list[list[int]] = []
+    for anchor in anchors:
+        if windows and anchor.start() - WINDOW_CHARS <= windows[-1][1]:
+            windows[-1][1] = anchor.end() + WINDOW_CHARS
+        else:
+            windows.append([max(0, anchor.start() - WINDOW_CHARS), anchor.end() + WINDOW_CHARS])
+    for start, end in windows:
+        yield from pattern.finditer(text, start, end)
+
+
 def parse_date(text: str, *, default_year: int | None = None) -> datetime.date | None:
-    """Give the first date in a text, or None."""
+    """Return the first date in a text, or None."""
     found = find_dates(text, default_year=default_year)
     return found[0].date if found else None
 
 
 def is_date_cut(above: str, below: str) -> bool:
-    """Say whether a date begins in one text and ends in the next: "held on Monday 9th June" / "2031 in the hall"."""
-    above, below = above.rstrip()[-LONGEST_DATE:], below[:LONGEST_DATE]
+    """Whether a date starts in one text and ends in the next: "held on Monday 9th June" / "2031 in the hall"."""
+    above, below = above.rstrip()[-MAX_DATE_CHARS:], below[:MAX_DATE_CHARS]
     return any(date.start < len(above) < date.end for date in find_dates(f"{above} {below}"))
 
 
 def starts_with_date(text: str) -> bool:
-    """Say whether a line begins with a date, full or without its year."""
+    """Whether a line starts with a date, with or without its year."""
     stripped = text.lstrip()
     match = _DAY_FIRST.match(stripped) or _MONTH_FIRST.match(stripped)
     if match is not None:
         return 1 <= (parse_int(match["day"]) or 0) <= 31
-    match = _FIGURES.match(stripped)
-    return match is not None and _plausible_figures(match) and _dated(match, 2000, "default") is not None
+    match = _NUMERIC_DATE.match(stripped)
+    return match is not None and _is_numeric_date(match) and _build_date(match, 2000, "default") is not None
 
 
 def find_times(text: str) -> list[TimeText]:
     """Find the times of day in a text, in printed order; "2.00 pm to 4.10 pm" is one entry."""
     singles: list[TimeText] = []
     for match in _TIME.finditer(text):
-        if match["word"] is None and _a_number(text, match.start()):
+        if match["word"] is None and _is_numbering(match):
             continue
-        value = _clock(match)
+        value = _build_time(match)
         if value is not None:
             raw = match.group().rstrip()
             singles.append(TimeText(value, raw, match.start(), match.start() + len(raw)))
@@ -271,28 +287,28 @@ def find_times(text: str) -> list[TimeText]:
                 raw = text[before.start : single.end]
                 found.append(replace(before, until=single.time, raw=raw, end=single.end))
                 continue
-        found.append(_widened(text, single))
+        found.append(_with_range_start(text, single))
     return found
 
 
 def parse_time(text: str) -> datetime.time | None:
-    """Give the first clock time in a text, or None."""
+    """Return the first time of day in a text, or None."""
     return next((found.time for found in find_times(text)), None)
 
 
-def _widened(text: str, single: TimeText) -> TimeText:
-    """Take in the bare beginning of a range: "2.00 - 4.10 pm"."""
-    start = _RANGE_START.search(text, max(0, single.start - 14), single.start)
+def _with_range_start(text: str, single: TimeText) -> TimeText:
+    """Extend a time to the start of its range if that has no "am" or "pm": "2.00 - 4.10 pm"."""
+    start = _RANGE_START.search(text, max(0, single.start - LOOK_BACK_CHARS), single.start)
     value = make_time(parse_int(start["hour"]), parse_int(start["minute"] or "0")) if start is not None else None
-    if start is None or value is None or _a_number(text, start.start()):
+    if start is None or value is None or _is_numbering(start):
         return single
     if value.hour < 12 <= single.time.hour and (later := value.replace(hour=value.hour + 12)) <= single.time:
         value = later
     return TimeText(value, text[start.start() : single.end], start.start(), single.end, until=single.time)
 
 
-def _clock(match: regex.Match[str]) -> datetime.time | None:
-    """Give the time a match of `_TIME` stands for."""
+def _build_time(match: regex.Match[str]) -> datetime.time | None:
+    """Convert a match of `_TIME`; None if there is no such time."""
     if match["word"] is not None:
         return look_up(TIME_WORDS, " ".join(match["word"].split()))
     hour, minute = parse_int(match["hour"]) or 0, parse_int(match["minute"] or "0")
@@ -310,17 +326,17 @@ def _clock(match: regex.Match[str]) -> datetime.time | None:
 
 
 def full_year(printed: str | None) -> int | None:
-    """Give the full year for a printed one."""
+    """Convert a printed year of two or four digits."""
     if printed is None:
         return None
-    figures = parse_int(printed.lstrip("'’"))
-    if figures is None or figures > 99:
-        return figures
-    return figures + (2000 if figures < CENTURY_PIVOT else 1900)
+    number = parse_int(printed.lstrip("'’"))
+    if number is None or number > 99:
+        return number
+    return number + (2000 if number < CENTURY_PIVOT else 1900)
 
 
-def _dated(match: regex.Match[str], year: int, year_from: str) -> DateText | None:
-    """Make the entry for a match, or None where there is no such day."""
+def _build_date(match: regex.Match[str], year: int, year_from: str) -> DateText | None:
+    """Convert a match of a date pattern; None if there is no such date."""
     month = match["month"]
     number = parse_int(month) or look_up(MONTHS, month)
     again = match.groupdict().get("again")
@@ -344,31 +360,31 @@ def _dated(match: regex.Match[str], year: int, year_from: str) -> DateText | Non
 
 
 def _day_in_words(words: str) -> int | None:
-    """Give the number for "ninth" or "twenty-first"."""
+    """Convert "ninth" or "twenty-first" to a number."""
     tens, _, units = words.lower().replace(" ", "-").rpartition("-")
     number = look_up(DAY_WORDS, units)
     return None if number is None else number + {"twenty": 20, "thirty": 30}.get(tens, 0)
 
 
-def _plausible_figures(match: regex.Match[str]) -> bool:
-    """Tell 02.12.19 from a paragraph's number: it has two figures for each, or "held on" or a weekday before it."""
-    if match["sep"] == "/" or match["sep"] is None or len(match["year"]) == 4 or match["weekday"] is not None:
+def _is_numeric_date(match: regex.Match[str]) -> bool:
+    """Tell a date from a paragraph number such as 2.1.19: it has two digits in each part, or words introduce it."""
+    if match["sep"] in ("/", None) or len(match["year"]) == 4 or match["weekday"] is not None:
         return True
-    return (len(match["day"]) == 2 and len(match["month"]) == 2) or _DATED.search(
-        match.string[: match.start()]
-    ) is not None
+    is_padded = len(match["day"]) == len(match["month"]) == 2
+    return is_padded or _INTRODUCES_DATE.search(match.string, 0, match.start()) is not None
 
 
-def _a_number(text: str, start: int) -> bool:
-    """Say whether the word before a figure makes it the number of a section, a paragraph and so on."""
-    return _NUMBER_NOUN_BEFORE.search(text, max(0, start - 14), start) is not None
+def _is_numbering(match: regex.Match[str], group: str | int = 0) -> bool:
+    """Whether a word such as "paragraph" directly precedes the digits of a match."""
+    start = match.start(group)
+    return _NUMBER_NOUN_BEFORE.search(match.string, max(0, start - LOOK_BACK_CHARS), start) is not None
 
 
-def _is_title(text: str, match: regex.Match[str]) -> bool:
-    """Whether a full date stands behind "Minutes", which it is the title of and no number."""
-    return match["year"] is not None and text[: match.start("day")].rstrip().lower().endswith("minutes")
+def _is_title(match: regex.Match[str]) -> bool:
+    """Whether a full date follows "Minutes", where it is a title and not the number of a minute."""
+    return match["year"] is not None and match.string[: match.start("day")].rstrip().lower().endswith("minutes")
 
 
 def _overlaps(match: regex.Match[str], others: list[regex.Match[str]]) -> bool:
-    """Say whether a match shares characters with one found before."""
+    """Whether a match shares characters with any of the others."""
     return any(match.start() < other.end() and other.start() < match.end() for other in others)

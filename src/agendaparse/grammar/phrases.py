@@ -1,64 +1,76 @@
-"""Phrases known by the words they are made of, in whatever order a council puts them."""
+"""Recognise phrases by the words they contain, in any order."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterable
 from itertools import takewhile
-from typing import Generic, TypeVar
+from typing import Generic, NamedTuple, TypeVar
 
 from agendaparse.grammar.text import fold
 
 T = TypeVar("T")
 
-_WORD = re.compile(r"\w+|[^\w\s,'/&).-]|\.(?=\s)|(?<=\s)-(?=\s)")
-_STOPS = frozenset(".:")  # what leads to other words leads to no sentence
-_JOINS = re.compile(r"[&/]")
+_TOKEN = re.compile(r"\w+|[^\w\s,'/&).-]|\.(?=\s)|(?<=\s)-(?=\s)")
+_SENTENCE_MARKS = frozenset(".:")
+_CONJUNCTION = re.compile(r"[&/]")
 
 
 def words_of(text: str) -> tuple[str, ...]:
-    """The words of a text for comparing, without case and plurals; "&" and "/" are "and", marks between words count."""
-    return tuple(map(_singular, _WORD.findall(_JOINS.sub(" and ", fold(text)))))
+    """Split a text into lower-case, singular words and separating punctuation. "&" and "/" become "and"."""
+    return tuple(map(_singular, _TOKEN.findall(_CONJUNCTION.sub(" and ", fold(text)))))
 
 
 def _singular(word: str) -> str:
     return word[:-3] + "y" if word.endswith("ies") else word[:-1] if word[-1] == "s" and len(word) > 3 else word
 
 
-class Phrases(Generic[T]):
-    """What phrases mean, by rows of words.
+class _Rule(NamedTuple):
+    required: list[frozenset[str]]
+    allowed: frozenset[str]
+    links: frozenset[str]
 
-    A row has the meaning, the words that tell it (one must be there, and one of each set that a bar parts), those that
-    may stand beside them, and those that lead to any others behind. A single word is a phrase only where listed.
+
+class Phrases(Generic[T]):
+    """A table of rules that give phrases a meaning.
+
+    A row is (meaning, required, optional, links), and the last three are words separated by spaces. A phrase must have
+    one of the required words, or one from each group if "|" divides them. It may have the optional words. After a link
+    word such as "for" or "of", any words may follow.
     """
 
     def __init__(self, rows: Iterable[tuple[T, str, str, str]], alone: str = "") -> None:
-        """Take the rows, the first that fits first, and the words that may stand alone."""
-        self._rows = [
-            (means, [_set(words) for words in tell.split("|")], _set(f"{tell} {beside}".replace("|", " ")), _set(lead))
-            for means, tell, beside, lead in rows
-        ]
-        self._telling = frozenset[str]().union(*(tell[0] for _, tell, _, _ in self._rows))
-        self._alone = _set(alone)
+        """Store the rows, of which the first that fits wins. Only the words in `alone` are phrases by themselves."""
+        self._rules = [(row[0], _rule(*row[1:])) for row in rows]
+        self._keywords = frozenset[str]().union(*(rule.required[0] for _, rule in self._rules))
+        self._standalone = _word_set(alone)
 
     def read(self, words: tuple[str, ...]) -> T | None:
-        """What the words of a phrase mean, or None."""
-        if self._telling.isdisjoint(words) or (len(words) == 1 and words[0] not in self._alone) or words[0] == "and":
+        """Return the meaning of a phrase that `words_of` has split, or None."""
+        if self._keywords.isdisjoint(words) or words[0] == "and":
             return None
-        for means, tell, known, lead in self._rows:
-            if tell[0].isdisjoint(words):
-                continue
-            said = len(tuple(takewhile(known.__contains__, words)))
-            leads = (i for i in range(1, min(said + 1, len(words))) if words[i] in lead and self._may_lead(words, i))
-            for end in [len(words)] * (said == len(words)) + [*leads]:
-                if not any(one.isdisjoint(words[:end]) for one in tell):
-                    return means
-        return None
+        if len(words) == 1 and words[0] not in self._standalone:
+            return None
+        return next((meaning for meaning, rule in self._rules if self._fits(rule, words)), None)
 
-    def _may_lead(self, words: tuple[str, ...], end: int) -> bool:
-        """Whether the words before a place may lead to others: to no sentence, and from more than a chance word."""
-        return (end > 1 or words[0] in self._alone) and _STOPS.isdisjoint(words[end:])
+    def _fits(self, rule: _Rule, words: tuple[str, ...]) -> bool:
+        if rule.required[0].isdisjoint(words):
+            return False
+        known = len(tuple(takewhile(rule.allowed.__contains__, words)))
+        ends = [at for at in range(1, min(known + 1, len(words))) if words[at] in rule.links and self._links(words, at)]
+        if known == len(words):
+            ends.append(known)
+        return any(not any(group.isdisjoint(words[:end]) for group in rule.required) for end in ends)
+
+    def _links(self, words: tuple[str, ...], at: int) -> bool:
+        """Whether a link word follows a phrase, and is not followed by a sentence."""
+        return (at > 1 or words[0] in self._standalone) and _SENTENCE_MARKS.isdisjoint(words[at:])
 
 
-def _set(words: str) -> frozenset[str]:
+def _rule(required: str, optional: str, links: str) -> _Rule:
+    allowed = _word_set(f"{required} {optional}".replace("|", " "))
+    return _Rule([_word_set(group) for group in required.split("|")], allowed, _word_set(links))
+
+
+def _word_set(words: str) -> frozenset[str]:
     return frozenset(map(_singular, words.split()))

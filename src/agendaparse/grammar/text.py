@@ -1,16 +1,17 @@
-"""Tidy text: one Unicode form, one space between words, words and addresses broken over lines joined.
+"""Normalise text, and join lines, including words and addresses that are broken between them.
 
 A hyphen at a line end is ambiguous. Word processors, which print most council papers, break lines only
 at hyphens the author typed, so a hard hyphen is kept ("self-" / "financing", "2019-" / "20", "Ashby-" /
 "Birch") unless there is evidence that the word was broken:
 
 * the hyphen is soft (U+00AD, or the control characters PDF readers put in its place);
-* the continuation begins with an ending that is no word of its own ("statu-" / "tory");
+* the continuation begins with a suffix that is not a word ("statu-" / "tory");
 * the joined word, and not the hyphenated one, is among ``known_words``.
 """
 
 from __future__ import annotations
 
+import re
 import unicodedata
 from collections.abc import Collection, Iterable
 from functools import lru_cache
@@ -29,7 +30,7 @@ LIGATURES: dict[str, str] = {
 }
 """Presentation forms, and the long s, and the letters they stand for."""
 
-MISNAMED: dict[str, str] = {
+MISMAPPED_LIGATURES: dict[str, str] = {
     "\u019f": "ti",
     "\u01a9": "tt",
     "\u01ab": "tti",
@@ -40,9 +41,9 @@ MISNAMED: dict[str, str] = {
     "\u0138": "ffi",
     "\u0147": "fl",
 }
-"""Letters that printer drivers name ligatures without a character of their own by: "mee\u019fng", "dra\u014c"."""
+"""Letters that printer drivers write in place of ligatures that have no code point: "mee\u019fng", "dra\u014c"."""
 
-JOINING_WORDS = "the|a|an|of|and|or|to|for|in|on|by|with|that|from|at|as"  # at the end of a line: it goes on below
+JOINING_WORDS = "the|a|an|of|and|or|to|for|in|on|by|with|that|from|at|as"  # a line that ends with one continues below
 SOFT_HYPHENS: tuple[str, ...] = ("\u00ad", "\u0002", "\ufffe")
 """The soft hyphen, and what PDF readers print in its place."""
 
@@ -55,7 +56,7 @@ ZERO_WIDTH: tuple[str, ...] = (
     "\u2060",
     "\ufeff",
 )
-"""Characters that take no room and carry no meaning in a council paper."""
+"""Characters that have no width and no meaning in a council paper."""
 
 WORD_ENDINGS: tuple[str, ...] = (
     "tory", "tories", "tion", "tions", "tional", "tionally", "sion", "sions", "ment", "ments", "mental",
@@ -65,17 +66,18 @@ WORD_ENDINGS: tuple[str, ...] = (
     "ised", "ising", "isation", "ized", "izing", "ology", "ological", "ular", "ularly", "ually",
     "lished", "lishing", "mentary", "ernment",
 )  # fmt: skip
-"""Word endings that are never a word of their own: after a hyphen they show a word cut in two."""
+"""Suffixes that are never words. After a hyphen they show that a word was broken."""
 
 TOP_LEVEL_DOMAINS: tuple[str, ...] = (
     "uk", "com", "org", "net", "eu", "ie", "info", "wales", "cymru", "scot", "london", "gov", "biz", "co",
 )  # fmt: skip
 """Endings at which a domain in a council paper may be complete."""
 
-_HALF = regex.compile("[\ud800-\udfff]")
+_UNUSUAL_CHARACTER = re.compile("[^ -~£‘’“”–—•…]")  # a text without one only needs its spaces tidied
+_SURROGATE = regex.compile("[\ud800-\udfff]")
 _LIGATURE = regex.compile("[" + "".join(LIGATURES) + "]")
-_CAPITALS = "[\u014c\u01af\u021a\u0147]"  # letters of names too ("\u014ctaki"), but not behind small letters
-_MISNAMED = regex.compile(
+_CAPITALS = "[\u014c\u01af\u021a\u0147]"  # also in names ("\u014ctaki"), but not after lower case
+_MISMAPPED_LIGATURES = regex.compile(
     rf"[\u019f\u01a9\u01ab\u019e\u0138]|(?<=\p{{Ll}}){_CAPITALS}|(?<=\p{{L}}){_CAPITALS}(?=\p{{Ll}})"
 )
 _SOFT_AT_BREAK = regex.compile("[" + "".join(SOFT_HYPHENS) + r"][ \t]*\r?\n[ \t]*")
@@ -85,21 +87,19 @@ _JOIN_CONTEXT = 400  # characters before a line break that decide how it is join
 _HARD_HYPHENS = ("-", "\u2010", "\u2011")
 _BROKEN_WORD = regex.compile(r"(?<![\p{L}\p{N}])(?P<head>\p{Ll}{2,}|\p{Lu}\p{Ll}+)[-\u2010\u2011]$")
 _CONTINUATION = regex.compile(r"\p{Ll}+")
-_LAST_TOKEN = regex.compile(r"\S+$")
-_FIRST_TOKEN = regex.compile(r"^\S+")
 _URL = regex.compile(r"(?:https?://|www\.)\S*$", regex.IGNORECASE)
 _URL_OPEN_END = regex.compile(r"[/%=&?_#\-+~]$|%[0-9A-Fa-f]$")
 _URL_PART = regex.compile(
     r"[/%?=&#_.]|[\w\-.~]*(?:%[0-9A-Fa-f]{2}|=|_|/[^/\s]*/)|[\w\-]+\.(?:pdf|docx?|xlsx?|html?|aspx?|php)\b"
 )
-_EMAIL_HEAD = regex.compile(r"[\w.+'\-]+@[\w.\-]*$")
-_EMAIL_TAIL = regex.compile(r"[\w.\-]+")
-_EMAIL_LOCAL_HEAD = regex.compile(r"^[\w.+'\-]*[\w][._\-]$")
-_EMAIL_WHOLE = regex.compile(r"[\w.+'\-]+@[\w\-]+\.[\w.\-]+")
+_EMAIL_START = regex.compile(r"[\w.+'\-]+@[\w.\-]*$")
+_DOMAIN_REST = regex.compile(r"[\w.\-]+")
+_EMAIL_LOCAL_PART = regex.compile(r"^[\w.+'\-]*[\w][._\-]$")
+_EMAIL = regex.compile(r"[\w.+'\-]+@[\w\-]+\.[\w.\-]+")
 
 
 def normalise(text: str) -> str:
-    """Put text into the form the data model asks for.
+    """Normalise a text as the data model requires.
 
     Args:
         text: Any text, line breaks included.
@@ -108,19 +108,19 @@ def normalise(text: str) -> str:
         The text in NFC with ligatures expanded, soft hyphens and zero-width characters dropped, and every
         run of white space as one space, none at the ends. Quotes, dashes and case stay as printed.
     """
-    if text.isascii() and "\x02" not in text:
-        return " ".join(_SPACES.sub(" ", text).split()) if not text.isprintable() else " ".join(text.split())
+    if text.isprintable() and (text.isascii() or _UNUSUAL_CHARACTER.search(text) is None):
+        return " ".join(text.split()) if "  " in text else text.strip()
     return _normalised(text)
 
 
 def contains_any(text: str, words: Iterable[str]) -> bool:
-    """Whether one of some words, or beginnings of words, stands in a text: a quick look before a dear pattern."""
+    """Whether a text contains one of some substrings. Use it as a cheap test before a pattern."""
     return any(map(text.__contains__, words))
 
 
 def join_surrogates(text: str) -> str:
-    """The text with the halves of its characters joined, as UTF-16 has them; a half alone is no character."""
-    if _HALF.search(text) is None:
+    """Combine UTF-16 surrogate pairs. A lone surrogate becomes the replacement character."""
+    if _SURROGATE.search(text) is None:
         return text
     return text.encode("utf-16-le", "surrogatepass").decode("utf-16-le", "replace")
 
@@ -131,13 +131,15 @@ def _normalised(text: str) -> str:
     text = _SOFT_AT_BREAK.sub("", text)
     text = _DROPPED.sub("", text)
     text = _LIGATURE.sub(lambda match: LIGATURES[match.group()], text)
-    text = _MISNAMED.sub(lambda match: MISNAMED[match.group()], unicodedata.normalize("NFC", text))
+    text = _MISMAPPED_LIGATURES.sub(
+        lambda match: MISMAPPED_LIGATURES[match.group()], unicodedata.normalize("NFC", text)
+    )
     return _SPACES.sub(" ", text).strip()
 
 
 @lru_cache(maxsize=4096)  # headers, names and labels are compared again and again
 def fold(text: str) -> str:
-    """Give text a form for comparing: normalised, caseless, unaccented, with plain quotes and hyphens."""
+    """Return a text in the form for comparing: lower case, unaccented, with plain quotes and hyphens."""
     text = normalise(text).casefold()
     if text.isascii():
         return text
@@ -153,19 +155,19 @@ _PLAIN = str.maketrans(
 )  # fmt: skip
 
 
-_CODE_CUT = regex.compile(r"\d[\p{L}\d]*/$")  # "33/01234/ / PP"
+_BROKEN_REFERENCE = regex.compile(r"\d[\p{L}\d]*/$")  # "33/01234/ / PP"
 
 
 def join_lines(lines: Iterable[str], *, known_words: Collection[str] = ()) -> str:
     """Join the lines of one paragraph.
 
     Args:
-        lines: The lines in reading order; empty ones are passed over.
-        known_words: Lower-case words that stand elsewhere in the document, as evidence on whether a word
-            cut at a hyphen is written with it.
+        lines: The lines in reading order; empty ones are skipped.
+        known_words: Lower-case words from elsewhere in the document, as evidence of whether a word that is
+            broken at a hyphen is spelt with it.
 
     Returns:
-        The paragraph, normalised, with words, web addresses and e-mail addresses made whole.
+        The paragraph, normalised, with broken words and addresses rejoined.
     """
     finished: list[str] = []
     result = ""
@@ -189,7 +191,9 @@ def _join_two(before: str, after: str, soft: bool, known_words: Collection[str])
         return before + after
     if _same_address(before, after):
         return before + after
-    if (_CODE_CUT.search(before) and after[0].isalnum()) or (before[-1].isdecimal() and after[0] == "%"):
+    if (before[-1] == "/" and _BROKEN_REFERENCE.search(before) and after[0].isalnum()) or (
+        before[-1].isdecimal() and after[0] == "%"
+    ):
         return before + after
     if before.endswith(_HARD_HYPHENS):
         if len(before) > 1 and before[-2].isspace():
@@ -203,7 +207,7 @@ def _join_two(before: str, after: str, soft: bool, known_words: Collection[str])
 
 
 def _was_broken(head: str, tail: str, known_words: Collection[str]) -> bool:
-    """Say whether a hyphen between the two halves came from the line break alone."""
+    """Whether the hyphen between two halves of a word was only added for the line break."""
     if known_words:
         whole, compound = (head + tail).lower(), f"{head}-{tail}".lower()
         if compound in known_words:
@@ -214,50 +218,51 @@ def _was_broken(head: str, tail: str, known_words: Collection[str]) -> bool:
 
 
 def _same_address(before: str, after: str) -> bool:
-    """Say whether a web or e-mail address runs on from one line to the next."""
-    last_match = _LAST_TOKEN.search(before)
-    first_match = _FIRST_TOKEN.match(after)
-    if last_match is None or first_match is None:
-        return False
-    last, first = last_match.group(), first_match.group()
+    """Whether a web or e-mail address continues from one line to the next."""
+    last, first = before.rpartition(" ")[2], after.partition(" ")[0]
     if "://" in last or "www." in last.lower():
-        if _URL.search(last) is None or last[-1] in ",;)>":
-            return False
-        return bool(_URL_OPEN_END.search(last) or _URL_PART.match(first))
+        return _continues_url(last, first)
     if "@" in last:
-        head = _EMAIL_HEAD.search(last)
-        tail = _EMAIL_TAIL.match(first)
-        if head is None or tail is None:
-            return False
-        if first.startswith("."):
-            return True
-        domain = head.group().partition("@")[2]
-        if "." not in domain and "." in tail.group().rstrip("."):  # no address ends without a dot in its domain
-            return True
-        if "." in domain and domain.rpartition(".")[2].lower() in TOP_LEVEL_DOMAINS:
-            return False
-        whole = (domain + tail.group()).rstrip(".")
-        return "." in whole and whole.rpartition(".")[2].lower() in TOP_LEVEL_DOMAINS
-    if "@" in first and _EMAIL_WHOLE.match(first):
-        return last == before and _EMAIL_LOCAL_HEAD.match(last) is not None
-    return False
+        return _continues_domain(last, first)
+    is_local_part = "@" in first and last == before and _EMAIL_LOCAL_PART.match(last) is not None
+    return is_local_part and _EMAIL.match(first) is not None
 
 
-_SMALL_WELSH = frozenset("y yr yn ac ar gan wedi bod fod oedd ei eu".split())
-_SMALL_ENGLISH = frozenset("the of and to was were that by for with".split())
+def _continues_url(last: str, first: str) -> bool:
+    if _URL.search(last) is None or last[-1] in ",;)>":
+        return False
+    return bool(_URL_OPEN_END.search(last) or _URL_PART.match(first))
+
+
+def _continues_domain(last: str, first: str) -> bool:
+    """Whether the first word of a line completes the domain of the e-mail address that ends the line above."""
+    start, rest = _EMAIL_START.search(last), _DOMAIN_REST.match(first)
+    if start is None or rest is None:
+        return False
+    domain = start.group().partition("@")[2]
+    if first.startswith(".") or ("." not in domain and "." in rest.group().rstrip(".")):
+        return True
+    return not _is_complete_domain(domain) and _is_complete_domain((domain + rest.group()).rstrip("."))
+
+
+def _is_complete_domain(domain: str) -> bool:
+    return "." in domain and domain.rpartition(".")[2].lower() in TOP_LEVEL_DOMAINS
+
+
+_WELSH_STOP_WORDS = frozenset("y yr yn ac ar gan wedi bod fod oedd ei eu".split())
+_ENGLISH_STOP_WORDS = frozenset("the of and to was were that by for with".split())
 
 
 def welsh_words(text: str) -> int:
-    """How many more small words of a text are Welsh than English; a text of some sentences is in Welsh above 0."""
+    """Count Welsh stop words less English ones. A text of a few sentences is in Welsh if this is above 0."""
     words = text.casefold().split()
-    return sum((word in _SMALL_WELSH) - (word in _SMALL_ENGLISH) for word in words)
+    return sum((word in _WELSH_STOP_WORDS) - (word in _ENGLISH_STOP_WORDS) for word in words)
 
 
 def in_capitals(text: str) -> bool:
-    """Whether a text is set in capitals, all but a letter or two."""
-    # The head of a paragraph in small letters settles it, without a walk through all of it.
-    for reach in (16, 80):
-        if sum(map(str.islower, text[:reach])) > 0.1 * len(text):
+    """Whether nearly all letters of a text are upper case."""
+    for length in (16, 80):  # the start of a lower-case paragraph decides, without a scan of the rest
+        if sum(map(str.islower, text[:length])) > 0.1 * len(text):
             return False
     letters = sum(map(str.isalpha, text))
     return letters > 1 and sum(map(str.isupper, text)) >= 0.9 * letters

@@ -1,4 +1,4 @@
-"""How long words are in print, told from the name of their face and the widths of letters that every printer knows."""
+"""Estimate the printed width of text from its font's name and the metrics of the standard PDF fonts."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from pdfminer.fontmetrics import FONT_METRICS
 
 from agendaparse.grammar import lazy_regex as regex
 
-# Faces by name, the base face whose letters have the same proportions, and how wide these are beside it.
-_FACES = (
+# A pattern for font names, the standard font with the same proportions, and the width relative to it.
+_FONT_FAMILIES = (
     (regex.compile(r"narrow|condensed", regex.IGNORECASE), "Helvetica", 0.82),
     (regex.compile(r"arial|helvetica|liberation ?sans|nimbus ?sans", regex.IGNORECASE), "Helvetica", 1.0),
     (regex.compile(r"calibri|carlito", regex.IGNORECASE), "Helvetica", 0.92),
@@ -18,34 +18,28 @@ _FACES = (
     (regex.compile(r"times|serif|roman|cambria|georgia|garamond|minion|book", regex.IGNORECASE), "Times", 1.0),
     (regex.compile(""), "Helvetica", 0.95),
 )
-_HEAVY = {"Helvetica": "Helvetica-Bold", "Times": "Times-Bold", "Courier": "Courier-Bold"}
-_PLAIN = {"Helvetica": "Helvetica", "Times": "Times-Roman", "Courier": "Courier"}
-_OTHER = 556  # thousandths of the type size: most letters that are not in the tables
-_MEAN = 0.441  # type sizes of a letter of English prose, spaces and all
+_BOLD = {"Helvetica": "Helvetica-Bold", "Times": "Times-Bold", "Courier": "Courier-Bold"}
+_REGULAR = {"Helvetica": "Helvetica", "Times": "Times-Roman", "Courier": "Courier"}
+_DEFAULT_WIDTH = 556  # thousandths of an em, for characters without metrics
+_MEAN_WIDTH = 0.441  # ems per character of English prose, including spaces
 
 GRID_FONT = "(grid)"
-"""The face of plain text, whose letters stand on a grid."""
+"""The font name given to plain text, in which every character has the same width."""
 
 
 @lru_cache(maxsize=1024)
-def _letters(face: str, bold: bool) -> tuple[dict[str, int], float]:
-    base, share = next((base, share) for name, base, share in _FACES if name.search(face))
-    return FONT_METRICS[(_HEAVY if bold else _PLAIN)[base]][1], share / 1000
+def _metrics(font: str, bold: bool) -> tuple[dict[str, int], float]:
+    base, scale = next((base, scale) for name, base, scale in _FONT_FAMILIES if name.search(font))
+    return FONT_METRICS[(_BOLD if bold else _REGULAR)[base]][1], scale / 1000
 
 
-def length_of(words: str, face: str, bold: bool) -> float:
-    """How long words are, in type sizes.
-
-    Args:
-        words: The words.
-        face: Name of the font.
-        bold: Whether they are set in its heavy face.
-    """
-    widths, share = _letters(face, bold)
-    return sum([widths.get(letter, _OTHER) for letter in words]) * share
+def length_of(words: str, font: str, bold: bool) -> float:
+    """Return the width of a text in ems (multiples of the font size)."""
+    widths, scale = _metrics(font, bold)
+    return sum([widths.get(character, _DEFAULT_WIDTH) for character in words]) * scale
 
 
 @lru_cache(maxsize=8192)
 def printed_length(text: str) -> float:
-    """How many letters of mean width would be as long as these in print; those of a grid are all of one width."""
-    return length_of(text, "Helvetica", False) / _MEAN
+    """Return the width of a text in proportional type, counted in characters of average width."""
+    return length_of(text, "Helvetica", False) / _MEAN_WIDTH

@@ -24,30 +24,37 @@ _STRONG_VERB = regex.compile(
     r"\b(?:declar(?:ed|es|ing)|disclosed|registered|ddatgan|datganodd|datganwyd|datganiad)\b", regex.IGNORECASE
 )
 _INTEREST = regex.compile(
-    r"\binterests?\b|\btransparency\b|\b(?:was|is|were|are|been|being)\s+(?:also\s+)?(?:an?|the|one\s+of|appointed|members?|trustees?|governors?|employed|director|chair\w*|"
-    r"owner|related|acquainted|known|married|friend\w*|in\s+receipt|neighbours?|patients?|tenants?|close)\b|\bpredetermin\w+|\b[bf]uddiant\w*|\bd?diddordeb\w*|"
-    r"\b(?:lived|lives|worked|works|owned|owns|knew|knows|held|holds|sat|sits|rented|rents|had|has)\b",
-    regex.IGNORECASE,
+    r"""(?ix) \b (?: interests?\b | transparency\b | predetermin\w+ | [bf]uddiant\w* | d?diddordeb\w*
+    | (?:was|is|were|are|been|being) \s+ (?:also\s+)?                                # "she was a trustee"
+      (?: an? | the | one\s+of | appointed | members? | trustees? | governors? | employed | director | chair\w* | owner
+        | related | acquainted | known | married | friend\w* | in\s+receipt | neighbours? | patients? | tenants? | close
+      ) \b
+    | (?:lived|lives|worked|works|owned|owns|knew|knows|held|holds|sat|sits|rented|rents|had|has) \b  # "he rents"
+    )"""
 )
-# What the Member did next is no part of the interest.
-_LEFT = regex.compile(
-    r"(?:^|[,;]\s+|[,;]?\s+and\s+)(?:(?:therefore|then|so|she|he|they|would)\s+)*(?:left|leave|withdr\w+|vacated|retired|remained|stayed|took\s+no|take\s+no|"
-    r"did\s+not|abstain\w*)\b.*$|(?:^|,\s+|\s+(?=ac?|gan|fe))(?:(?:ac?|gan|fe\s+wnaeth)\s+)*(?:ni\s+chymer|ymatal|g?adael|gadawodd).*$",
-    regex.IGNORECASE | regex.DOTALL,
+_NEXT_ACTION = regex.compile(  # what the member did next is not part of the interest
+    r"""(?isx) (?: ^ | [,;]\s+ | [,;]?\s+and\s+ ) (?: (?:therefore|then|so|she|he|they|would) \s+ )*
+      (?: left | leave | withdr\w+ | vacated | retired | remained | stayed           # "and then left the room"
+        | took\s+no | take\s+no | did\s+not | abstain\w* ) \b .* $
+    | (?: ^ | ,\s+ | \s+(?=ac?|gan|fe) ) (?: (?:ac?|gan|fe\s+wnaeth) \s+ )*
+      (?: ni\s+chymer | ymatal | g?adael | gadawodd ) .* $                           # "a gadawodd yr ystafell"
+    """
 )
 # "Having declared an interest, he left the room": the declaration is recorded elsewhere.
 _ALREADY = regex.compile(r"\bhaving\s+(?:already\s+|previously\s+|earlier\s+)?declared\b", regex.IGNORECASE)
 NAMED_INTEREST: regex.Pattern[str] = regex.compile(r"\binterests?\b|[bf]uddiant|diddordeb", regex.IGNORECASE)
-"""The word itself."""
+"""The word "interest" in English or Welsh."""
 _NONE = regex.compile(
-    r"\b(?:no(?![.\s]*\d)|none|nil|not\s+any)\b.{0,60}\b(?:declar|interest|made|received|disclos)|^\s*(?:there\s+were\s+)?(?:none|nil)\b|\bno\s+(?:other\s+|further\s+)?(?:declarations|"
-    r"interests)|^\s*(?:dim|ni\s+)\b|there\s+were\s+none",
-    regex.IGNORECASE,
+    r"""(?ix) \b (?: no(?![.\s]*\d) | none | nil | not\s+any ) \b .{0,60}
+      \b (?:declar|interest|made|received|disclos)                       # "None were made", but not "Item No. 5"
+    | ^ \s* (?:there\s+were\s+)? (?:none|nil) \b | there\s+were\s+none
+    | \b no \s+ (?:other\s+|further\s+)? (?:declarations|interests)
+    | ^ \s* (?:dim|ni\s+) \b                                             # "Ni ddatganwyd buddiant"
+    """
 )
-_COLLECTIVE = regex.compile(
-    rf"^(?:(?:all|several|some|those|both|various|other|the\s+following|the|each)\s+)*(?:(?:[\p{{L}}'’-]+\s+){{0,3}}?)(?:members?|{CLLRS}|committee|board|"
-    r"trustees|aelodau)\b",
-    regex.IGNORECASE,
+_COLLECTIVE = regex.compile(  # "All Members", "Several Labour councillors"
+    rf"""(?ix) ^ (?: (?:all|several|some|those|both|various|other|the\s+following|the|each) \s+ )*
+    (?:[\p{{L}}'’-]+\s+){{0,3}}? (?: members? | {CLLRS} | committee | board | trustees | aelodau ) \b"""
 )
 _HAD = regex.compile(
     r"^(?:that\s+)?(?:she|he|they|they\s+each|s/he|both)\s+(?:had|have|has)\s+(?=(?:an?|the|no)\s)", regex.IGNORECASE
@@ -60,31 +67,39 @@ _REQUEST = regex.compile(
     r"\b(?:were|was|are|is)\s+(?:asked|invited|reminded|requested)\b|\bshould\s+declare\b", regex.IGNORECASE
 )
 _MADE_BY = regex.compile(
-    r"\b(?:interests?|declarations?)\b.{0,80}?\b(?:declared|made|received|disclosed|registered)\s+(?:by|from)\b\s*:?\s*|"
-    r"\bdatganiad\w*\s+o\s+(?:ddiddordeb|fuddiant)\s+gan\s+(?:y\s+)?",
-    regex.IGNORECASE,
+    r"""(?ix) \b (?:interests?|declarations?) \b .{0,80}?
+      \b (?:declared|made|received|disclosed|registered) \s+ (?:by|from) \b \s* :? \s*  # "Interests were declared by"
+    | \b datganiad\w* \s+ o \s+ (?:ddiddordeb|fuddiant) \s+ gan \s+ (?:y\s+)?              # the same in Welsh
+    """
 )
-_OPENS_WHAT = regex.compile(r"^\s*(?:\(|in\s+(?:respect\s+of|relation\s+to)|in|on|for|regarding)\s*", regex.IGNORECASE)
+_BEFORE_INTEREST = regex.compile(r"^\s*(?:\(|in\s+(?:respect\s+of|relation\s+to)|in|on|for|regarding)\s*", regex.I)
 _OF_OFFICE = regex.compile(r"\b(?:oath|acceptance)\s+of\s+office\b", regex.IGNORECASE)  # no interest is declared
 _EMPTY = regex.compile(r"n/?a|not\s+applicable|no|[-–—]*", regex.IGNORECASE)
-_AND_END = regex.compile(r",?\s+and\s*$")
-_WHAT = regex.compile(
-    r"item|interest|minute|pecuniary|personal|prejudicial|owner\b|neighbour|adjacent|famil(?:y|ial)|eitem|diddordeb|cofnod|"
-    r"rhagfarn|perchennog|tirfeddiannwr|cymydog|wrth\s+ymyl|teulu",
-    regex.IGNORECASE,
+_FINAL_AND = regex.compile(r",?\s+and\s*$")
+_INTEREST_WORD = regex.compile(
+    r"""(?ix) item | interest | minute | pecuniary | personal | prejudicial | owner\b | neighbour | adjacent
+    | famil(?:y|ial)
+    | eitem | diddordeb | cofnod | rhagfarn | perchennog | tirfeddiannwr | cymydog | wrth\s+ymyl | teulu"""
 )
-# What a Member is or did, after the dash: "Member of the Trust", "had worked with the applicant".
-_HOLDS = regex.compile(
-    r"(?:(?:an?|the|is|was|has|had|as)\s+){0,3}(?:members?|trustees?|governors?|employ\w+|directors?|owners?|chair\w*(?=\s+of\b)|tenants?|shareholder|worked|knows?|known|"
-    r"acquainted|related|lives?|lived|made|been|attended|spoken)\b",
-    regex.IGNORECASE,
+_CONNECTION = regex.compile(
+    r"""(?ix) (?: (?:an?|the|is|was|has|had|as) \s+ ){0,3}
+    (?: members? | trustees? | governors? | employ\w+ | directors? | owners? | chair\w*(?=\s+of\b)
+      | tenants? | shareholder                                                       # "Member of the Trust"
+      | worked | knows? | known | acquainted | related | lives? | lived
+      | made | been | attended | spoken                                              # "had worked with the applicant"
+    ) \b"""
 )
-_APPLICATION = regex.compile(r"[^\s/]{0,20}\d/\S{0,20}\d")  # its number
-_NEXT_MEMBER = regex.compile(
+_APPLICATION_NUMBER = regex.compile(r"[^\s/]{0,20}\d/\S{0,20}\d")
+_NEXT_MEMBER = regex.compile(  # "Cllr Ash - item 5; Cllr Elm - item 6"
     rf"(?:;|\s(?:and|&))\s+(?={ANY_TITLE}\b[^;]{{3,40}}\s(?:[-–—]|re)\s)"
-)  # each with an interest
-_LISTED = regex.compile(
-    r"(?P<who>.{3,80}?)\s*(?:[–—:]|-(?!\p{L})|(?<=\s)-|,(?=\s(?i:agenda\s+)?(?i:item|minute|personal|prejudicial|pecuniary|non-pecuniary|disclosable)\b)|(?P<of>\b(?:in\s+respect\s+of|regarding|(?<=\p{L}\.?\s)re|ynghylch|parthed)\b))\s*(?P<what>.{4,})$"
+)
+_NAME_AND_INTEREST = regex.compile(
+    r"""(?x) (?P<who>.{3,80}?) \s*
+    (?: [–—:] | -(?!\p{L}) | (?<=\s)-                                                # "Cllr Ash - item 7"
+      | , (?= \s (?i:agenda\s+)?                                                     # "Cllr Ash, personal"
+              (?i:item|minute|personal|prejudicial|pecuniary|non-pecuniary|disclosable) \b )
+      | (?P<of> \b (?: in\s+respect\s+of | regarding | (?<=\p{L}\.?\s)re | ynghylch | parthed ) \b )
+    ) \s* (?P<what>.{4,}) $"""
 )
 _DECLARED_INTEREST = regex.compile(r"(?:also\s+)?declared\s+an?\s+(?:[\p{L}-]+\s+){0,4}interest\b")
 _DISCLAIMER = regex.compile(  # "... and stated that he had no pecuniary interest"
@@ -145,23 +160,30 @@ def _in_sentence(sentence: str, strict: bool, names: Sequence[PersonText]) -> li
     sentence = _DISCLAIMER.sub("", sentence) if _DECLARED_INTEREST.search(sentence) else sentence
     verbs = list(_VERB.finditer(sentence))
     if not verbs or _NONE.search(sentence) or _REQUEST.search(sentence):
-        return _listed(sentence, strict, names)
-    if strict and _ALREADY.search(sentence):
-        return []
-    if strict and not (_STRONG_VERB.search(sentence) and NAMED_INTEREST.search(sentence)):
+        return _in_list(sentence, strict, names)
+    if strict and (
+        _ALREADY.search(sentence) or not (_STRONG_VERB.search(sentence) and NAMED_INTEREST.search(sentence))
+    ):
         return []
     clauses = _clauses(verbs, _people_in(sentence, verbs[0].start(), names, strict=strict))
     found: list[DeclarationText] = []
     for (verb, own, start), following in zip_longest(clauses, clauses[1:]):
-        words = _interest(sentence[start : following[1][0].start if following and following[1] else len(sentence)])
-        if words is None or not (_STRONG_VERB.search(verb.group()) or _INTEREST.search(words)):
-            continue
-        if _OF_OFFICE.search(words) or (strict and NAMED_INTEREST.search(words) is None):
+        words = _trimmed_interest(
+            sentence[start : following[1][0].start if following and following[1] else len(sentence)]
+        )
+        if words is None or not _is_interest(verb.group(), words, strict=strict):
             continue
         found += [DeclarationText(person, person.raw, words) for person in own]
         if not own and not strict:
             found += _collective(sentence[: verb.start()], words)
     return found
+
+
+def _is_interest(verb: str, words: str, *, strict: bool) -> bool:
+    """Whether the words after a verb are an interest. After "said" or "explained" they must look like one."""
+    if _OF_OFFICE.search(words) or (strict and NAMED_INTEREST.search(words) is None):
+        return False
+    return _STRONG_VERB.search(verb) is not None or _INTEREST.search(words) is not None
 
 
 def _people_in(sentence: str, verb_start: int, names: Sequence[PersonText], *, strict: bool) -> list[PersonText]:
@@ -226,24 +248,26 @@ def _made_by(sentence: str, names: Sequence[PersonText]) -> list[DeclarationText
     words: str | None = None
     for at in range(len(people) - 1, -1, -1):  # "by Cllrs Ash and Elm in item 5": it follows the last name
         end = people[at + 1].start if at + 1 < len(people) else len(rest)
-        own = _interest(_OPENS_WHAT.sub("", _AND_END.sub("", rest[people[at].end : end])).strip(" ,;:.()"))
+        own = _trimmed_interest(
+            _BEFORE_INTEREST.sub("", _FINAL_AND.sub("", rest[people[at].end : end])).strip(" ,;:.()")
+        )
         words = own or words
         found.insert(0, DeclarationText(people[at], people[at].raw, words))
     return found
 
 
-def _interest(text: str) -> str | None:
+def _trimmed_interest(text: str) -> str | None:
     words = text.strip(" ,;:.")
-    words = _AND_END.sub("", words)
-    words = _LEFT.sub("", words)
+    words = _FINAL_AND.sub("", words)
+    words = _NEXT_ACTION.sub("", words)
     words = _THAT.sub("", words)
     words = _HAD.sub("", words).strip(" ,;:.")
     return words or None
 
 
-def _listed(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[DeclarationText]:
+def _in_list(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[DeclarationText]:
     """Read a list without a verb: "Cllr Ash - item 7 - non-pecuniary, trustee", "Item 8 - Councillor Ash"."""
-    match = _LISTED.match(sentence) if not strict and not _NONE.search(sentence) else None
+    match = _NAME_AND_INTEREST.match(sentence) if not strict and not _NONE.search(sentence) else None
     if match is None:
         return []
     who, what = match["who"], match["what"].strip(" .")
@@ -251,7 +275,9 @@ def _listed(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[De
     people = listed or find_known(who, names, find_people(who))
     if not people:  # "Item 8 - Councillors Ash and Elm"
         return [DeclarationText(one, one.raw, who) for one in only_people(what)]
-    is_interest = match["of"] or _WHAT.search(what) or _HOLDS.match(what) or _APPLICATION.match(what)
+    is_interest = (
+        match["of"] or _INTEREST_WORD.search(what) or _CONNECTION.match(what) or _APPLICATION_NUMBER.match(what)
+    )
     if is_interest and (listed or (len(people) == 1 and len(people[0].raw) > MIN_NAME_SHARE * len(who))):
         return [DeclarationText(one, one.raw, what) for one in people]
     return []

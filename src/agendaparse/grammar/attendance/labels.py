@@ -27,13 +27,13 @@ AttendanceKind = Literal[
 ]
 """What a label announces; the kinds from `attending` on are not statuses of the data model."""
 
-_AWAY: dict[str, AttendanceKind] = {
+_ABSENCE_WORDS: dict[str, AttendanceKind] = {
     "apology": "apologies", "apologies": "apologies", "regrets": "apologies", "ymddiheuriadau": "apologies",
     "absent": "absent", "absence": "absent", "absences": "absent", "absentees": "absent", "absennol": "absent",
 }  # fmt: skip
 """Words of absence; the first one counts: "Apologies for absence", "Absent without apologies"."""
 
-_HERE: tuple[tuple[AttendanceKind, str], ...] = (
+_PRESENCE_WORDS: tuple[tuple[AttendanceKind, str], ...] = (
     ("virtual", "virtual virtually remote remotely online zoom teams video bell"),
     ("parties", "applicant applicants objector objectors parties speakers"),
     ("public", "public press residents parishioners"),
@@ -49,16 +49,16 @@ _HERE: tuple[tuple[AttendanceKind, str], ...] = (
 )
 """Words of presence, the more specific ones first."""
 
-_KINDS: dict[str, AttendanceKind] = {word: kind for kind, words in _HERE for word in words.split()}
-LABEL_WORDS: WordList[AttendanceKind] = WordList("attendance", _KINDS | _AWAY)
+_KINDS: dict[str, AttendanceKind] = {word: kind for kind, words in _PRESENCE_WORDS for word in words.split()}
+LABEL_WORDS: WordList[AttendanceKind] = WordList("attendance", _KINDS | _ABSENCE_WORDS)
 """The built-in words, from which labels are composed, and the whole labels that a profile adds."""
-_ORDER: list[AttendanceKind] = [kind for kind, _ in _HERE]
-_STATES = frozenset(
+_ORDER: list[AttendanceKind] = [kind for kind, _ in _PRESENCE_WORDS]
+_STATUS_WORDS = frozenset(
     "present presennol bresennol attendance attending attended attendees sederunt public press".split()
-) | frozenset(_AWAY)
+) | frozenset(_ABSENCE_WORDS)
 """Words that state presence or absence. A label with one needs no colon."""
 _CHAIRS = frozenset("chair chairman chairwoman chairperson convener convenor cadeirydd".split())
-_UNMISTAKABLE = _STATES | _CHAIRS | frozenset("clerk councillors officers guests observers substitutes".split())
+_UNMISTAKABLE = _STATUS_WORDS | _CHAIRS | frozenset("clerk councillors officers guests observers substitutes".split())
 """Words that start a new list even if they follow a name without punctuation."""
 _VERBS = frozenset("were was from by gan".split())
 _JOINING = _VERBS | frozenset(
@@ -79,7 +79,7 @@ _OF_OTHERS = regex.compile(  # "District & County Councillors", "Other members"
     | \b (?:county|district|borough|city|unitary|ward) \s (?:(?:county|district|borough)\s)? (?:{ANY_CLLR}|members?)"""
 )
 _WORD = regex.compile(r"(?:[\s&/]*|-)(?P<word>\p{L}+)(?:\([sS]\))?")
-_MARK = regex.compile(
+_LABEL_END = regex.compile(
     r"(?:\s*\((?P<note>[^()]{1,40})\)(?=\s*(?:[:;–—-]|$)))?\s*(?P<mark>[:;]\s*[-–—]*|[-–—]+(?=\s|$)|\d{1,3}$|\.?$|)\s*"
 )
 _FORMS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
@@ -117,8 +117,8 @@ _POST_BEFORE = regex.compile(
 _QUALIFIED = regex.compile(r"(?P<label>[^:]{4,40}:)\s*\((?:Councillors|Members|Officers)\)")
 _COLON = regex.compile(r"\s*(?:\([^()]{1,40}\)\s*)?:")
 _TITLE = regex.compile(rf"{ANY_TITLE}\b")
-_ALONE = regex.compile(r"\p{L}+")
-_LIGHT = _POSTS | _JOINING
+_LETTERS = regex.compile(r"\p{L}+")
+_WEAK_WORDS = _POSTS | _JOINING
 _VOCABULARY = _JOINING | LABEL_WORDS.built_in.keys()
 
 
@@ -142,10 +142,10 @@ def attendance_label(text: str) -> tuple[AttendanceKind, int] | None:
         return (inner[0], len(text)) if inner is not None and inner[1] == len(text) - 2 else None
     words = _words(text)
     kind = _kind([word for word, _ in words])
-    mark = _MARK.match(text, words[-1][1]) if kind is not None else None
+    mark = _LABEL_END.match(text, words[-1][1]) if kind is not None else None
     if kind is not None and mark is not None:
-        heavy = any(word not in _LIGHT for word, _ in words) or "(s)" in text[: mark.end()].lower()
-        if mark["mark"].strip(". ") or (heavy and mark.end() >= len(text)):
+        has_strong_word = any(word not in _WEAK_WORDS for word, _ in words) or "(s)" in text[: mark.end()].lower()
+        if mark["mark"].strip(". ") or (has_strong_word and mark.end() >= len(text)):
             remote = mark["note"] is not None and _kind(mark["note"].lower().split()) == "virtual"
             return "virtual" if remote else kind, mark.end()
         opening = label_before_names(text)
@@ -158,7 +158,7 @@ def attendance_label(text: str) -> tuple[AttendanceKind, int] | None:
 def _added_label(text: str) -> tuple[AttendanceKind, int] | None:
     """Read a label of the profile. It needs no colon if it is the whole text or a name follows."""
     label = LABEL_WORDS.match_added(text)
-    mark = _MARK.match(text, label.end()) if label is not None else None
+    mark = _LABEL_END.match(text, label.end()) if label is not None else None
     if label is None or mark is None or (kind := LABEL_WORDS.get(label.group())) is None:
         return None
     is_complete = mark["mark"].strip() or mark.end() == len(text) or _TITLE.match(text, mark.end())
@@ -170,12 +170,12 @@ def _open_label(text: str) -> tuple[AttendanceKind, int] | None:
     match = _OPEN_LABEL.match(text) if ":" in text[:MAX_LABEL_LENGTH] or len(text) < MAX_LABEL_LENGTH else None
     if match is None:
         return None
-    words = [word.lower() for word in _ALONE.findall(match["label"])]
+    words = [word.lower() for word in _LETTERS.findall(match["label"])]
     if _GROUPS.isdisjoint(words) or not _NOT_IN_LABELS.isdisjoint(words) or words[0] in _NEVER_FIRST:
         return None
     if not match["colon"] and words[-1] not in ("present", "absent") and words[-2:] != ["in", "attendance"]:
         return None
-    if _STATES.isdisjoint(words) or "public" in words:
+    if _STATUS_WORDS.isdisjoint(words) or "public" in words:
         return None
     kind = "also_present" if _BY_RIGHT.search(match["label"]) else _kind([one for one in words if one in _VOCABULARY])
     return (kind, match.end()) if kind is not None else None
@@ -195,7 +195,7 @@ def names_a_status(label: str) -> bool:
 def label_before_names(text: str) -> tuple[AttendanceKind, int] | None:
     """Read a label that has no colon and runs into its names: "Also present were Cllrs Elm and Fir"."""
     words = _words(text)
-    last = next((at for at in range(len(words), 0, -1) if words[at - 1][0] in _STATES | _VERBS), 0)
+    last = next((at for at in range(len(words), 0, -1) if words[at - 1][0] in _STATUS_WORDS | _VERBS), 0)
     kind = _kind([word for word, _ in words[:last]])
     if kind is None or not _has_word(text[: words[last - 1][1]]):
         return None
@@ -216,7 +216,7 @@ def _split_at_built_in_labels(text: str) -> list[str]:
     names = (attendance_label(text) or ("", 0))[1]  # where the names of the last label start
     for colon in _COLON.finditer(text, names):
         begin = colon.start()
-        for word in reversed(list(_ALONE.finditer(text, names, begin))):
+        for word in reversed(list(_LETTERS.finditer(text, names, begin))):
             if word.group().lower() not in _VOCABULARY or text[word.end() : begin].strip(" &/-"):
                 break
             begin = word.start()
@@ -234,9 +234,9 @@ def _split_at_built_in_labels(text: str) -> list[str]:
     return [*parts, text[start:]]
 
 
-def _has_word(text: str, words: frozenset[str] = _STATES) -> bool:
+def _has_word(text: str, words: frozenset[str] = _STATUS_WORDS) -> bool:
     """Whether a text contains one of some words."""
-    return any(word.group().lower() in words for word in _ALONE.finditer(text))
+    return any(word.group().lower() in words for word in _LETTERS.finditer(text))
 
 
 def _words(text: str) -> list[tuple[str, int]]:
@@ -253,9 +253,9 @@ def _words(text: str) -> list[tuple[str, int]]:
 
 def _kind(words: Sequence[str]) -> AttendanceKind | None:
     """What some words announce: absence if any word says so, and otherwise the kind of the most specific word."""
-    away = next((_AWAY[word] for word in words if word in _AWAY), None)
+    away = next((_ABSENCE_WORDS[word] for word in words if word in _ABSENCE_WORDS), None)
     if away is not None or "not" in words:
-        return away or ("absent" if not _STATES.isdisjoint(words) else None)
+        return away or ("absent" if not _STATUS_WORDS.isdisjoint(words) else None)
     if "attendance" in words and "in" not in words:
         words = [*words, "present"]  # "Attendance:" heads those who were there
     kinds = {_KINDS[word] for word in words if word in _KINDS}

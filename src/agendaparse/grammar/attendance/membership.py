@@ -16,16 +16,22 @@ if TYPE_CHECKING:
 Listed: TypeAlias = "MemberRole | Literal['advising']"
 """The role of everyone in a section. Advisers are listed with the members but are not members."""
 
-SECTION = regex.compile(
-    r"(?P<substitute>(?:(?:named|nominated|standing)\s+)?(?:(?:substitute|reserve|deputy)\s+members?|substitutes?|reserves?|deputies)"
-    r"|alternat(?:e|ive)s?(?:\s+members?)?|eilyddion)"
-    r"|(?P<co_opted>(?:(?:non[\s-]?)?voting\s+)?co-?\s?opted(?:\s+(?:\p{L}+\s+){0,2}(?:members?|representatives?))?"
-    r"|(?:independent\s+)?co-?\s?optees?|representatives?\s+of\s[^:,]{3,60}(?=:)|(?:church|parent\s+governor|parent|diocesan|independent|lay)\s+(?:representatives?|members?|persons?))"
-    r"|(?P<advising>(?:(?:technical|professional|independent|legal|investment)\s+)*advis[eo]rs?|observers?|officers?"
-    r"|in\s+attendance)"
-    r"|(?P<ex_officio>ex[\s\-]officio(?:\s+members?)?)"
-    rf"|(?P<member>(?:(?:non-?\s?)?voting\s+|elected\s+|committee\s+)?members?|{CLLRS}\.?)",
-    regex.IGNORECASE,
+_SECTION = regex.compile(
+    rf"""(?ix)
+      (?P<substitute> (?:(?:named|nominated|standing)\s+)?
+                      (?: (?:substitute|reserve|deputy)\s+members? | substitutes? | reserves? | deputies )
+                    | alternat(?:e|ive)s? (?:\s+members?)? | eilyddion )
+    | (?P<co_opted> (?:(?:non[\s-]?)?voting\s+)? co-?\s?opted                        # "Voting Co-opted Members"
+                    (?: \s+ (?:\p{{L}}+\s+){{0,2}} (?:members?|representatives?) )?
+                  | (?:independent\s+)? co-?\s?optees?
+                  | representatives?\s+of\s [^:,]{{3,60}} (?=:)                      # "Representatives of the Unions:"
+                  | (?:church|parent\s+governor|parent|diocesan|independent|lay)     # "Lay Members"
+                    \s+ (?:representatives?|members?|persons?) )
+    | (?P<advising> (?:(?:technical|professional|independent|legal|investment)\s+)* advis[eo]rs?
+                  | observers? | officers? | in\s+attendance )
+    | (?P<ex_officio> ex[\s\-]officio (?:\s+members?)? )
+    | (?P<member> (?: (?:non-?\s?)?voting\s+ | elected\s+ | committee\s+ )? members? | {CLLRS}\.? )
+    """
 )
 OF_ONE: tuple[Listed, ...] = ("chair", "vice_chair")
 _ROLES: tuple[Listed, ...] = ("substitute", "co_opted", "advising", "ex_officio", "member")
@@ -34,7 +40,7 @@ _PARTY_HEAD = regex.compile(
     r"(?P<party>\p{Lu}[\p{L}&'’ \-/]{1,40}?)(?:\s+(?i:group|party|members|councillors))?"
     r"(?:\s*[-–]\s*\d{1,3}\s+(?i:members))?\s*(?:\((?P<count>\d{1,3})\)\s*(?P<colon>:?)|(?P<colon>:)|$)\s*"
 )
-_WHOM = regex.compile(r"\s*(?:the\s+)?membership", regex.IGNORECASE)
+_MEMBERSHIP = regex.compile(r"\s*(?:the\s+)?membership", regex.IGNORECASE)
 COUNCILLOR = regex.compile(rf"\b{ANY_CLLR}\b", regex.IGNORECASE)
 
 
@@ -180,7 +186,7 @@ def read_section(text: str) -> tuple[Listed, str, str] | None:
     if colon and (chair := parse_role(label)) in OF_ONE:
         return chair, label, rest.strip()
     for form in (text, second_language(text)):
-        section = SECTION.match(form)
+        section = _SECTION.match(form)
         end = _SECTION_END.match(form, section.end()) if section is not None else None
         if section is not None and end is not None:
             role = next(role for role in _ROLES if section[role])
@@ -189,7 +195,7 @@ def read_section(text: str) -> tuple[Listed, str, str] | None:
 
 
 def second_language(text: str) -> str:
-    """The second half of a short bilingual mark ("Aelodau / Members"); empty where there is none."""
+    """The second half of a short bilingual label ("Aelodau / Members"); empty if there is none."""
     _, slash, second = text.partition(" / ")
     return second if slash and len(text) < 80 and " / " not in second else ""
 
@@ -197,7 +203,7 @@ def second_language(text: str) -> str:
 def office_in(text: str) -> str | None:
     """The office a heading gives to everyone under it ("Councillors:")."""
     match = COUNCILLOR.search(text)
-    return singular_office(match.group()) if match is not None and not _WHOM.match(text) else None
+    return singular_office(match.group()) if match is not None and not _MEMBERSHIP.match(text) else None
 
 
 def party_head(text: str) -> tuple[str, str] | None:

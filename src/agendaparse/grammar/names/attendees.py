@@ -28,9 +28,9 @@ _TITLED = rf"{HONORIFIC}\s[^(),;]{{3,40}}?"
 _LISTED = r"\p{Lu}[\p{L}'’\-]+(?:\s\((?:[^()]{0,40}\b)?(?i:chair\w*|spokes\w+|leader|mayor)\))?"
 
 
-def _where(holds: Callable[[regex.Match[str]], bool], form: str) -> Callable[[regex.Match[str]], str]:
+def _only_if(condition: Callable[[regex.Match[str]], bool], form: str) -> Callable[[regex.Match[str]], str]:
     """A replacement function that expands a template if a condition holds, and otherwise keeps the match."""
-    return lambda match: match.expand(form) if holds(match) else match.group()
+    return lambda match: match.expand(form) if condition(match) else match.group()
 
 
 _INITIALS_AND_SURNAME = regex.compile(r"(?:\p{Lu}{2}[ ]|(?:\p{Lu}(?:\.[ ]?|[ ])){1,3}+)\p{Lu}[\p{L}'’\-]{2,}+")
@@ -72,7 +72,7 @@ _REWRITES: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], st
         regex.compile(
             r"(?P<name>\p{Lu}[\p{L}'’]*\.?\s\p{Lu}[\p{L}'’]+)-(?=(?:(?:Vice|Deputy)[\s-]*)?(?:Chair|Conven[eo]r|Clerk|Secretary|Treasurer))"
         ),
-        _where(lambda one: name_shaped(one["name"]), r"\g<name> - "),
+        _only_if(lambda one: name_shaped(one["name"]), r"\g<name> - "),
     ),
     (regex.compile(r"(?<=\p{Ll}):\s+(?=(?:Secretary|Treasurer|Clerk)\s*:)"), ", "),  # "Chair: A Ash: Secretary: B Elm"
     (  # a line "Ann & Bo Ash"
@@ -105,7 +105,7 @@ _REWRITES: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], st
         regex.compile(
             r"(?<![\p{L}'’\-])(?P<name>\p{Lu}[\p{L}'’\-]++(?:\s\p{Lu}[\p{L}'’\-]++){1,2})\s(?P<key>\p{Lu}{2,3})(?=\s*(?:[,;.\n]|$|and\b|&))"
         ),
-        _where(lambda one: is_key(one["key"], one["name"]), r"\g<name> (\g<key>)"),
+        _only_if(lambda one: is_key(one["key"], one["name"]), r"\g<name> (\g<key>)"),
     ),
     (  # "Alderman Ash, Elm and Fir": the plural is meant
         regex.compile(

@@ -60,6 +60,7 @@ _COLUMN_HEADER = regex.compile(
 _PRESIDES = regex.compile(rf"\b(?:{CHAIR}|mayor|provost|leader)\b", regex.IGNORECASE)
 
 
+@cached(maxsize=1024)  # a grid tests each cell several times
 def is_titled(text: str) -> bool:
     """Whether a text starts with an office or honorific and a name, and is not a post: "Mayor of Hazelmoor"."""
     if text.startswith("Deputy "):
@@ -117,6 +118,7 @@ def is_prose(text: str) -> bool:
     return len(people) > 1 or (is_name_cell(plain) and not any(person.position for person in people))
 
 
+@cached(maxsize=1024)
 def is_one_person(text: str) -> bool:
     """Whether a text is one name, with or without a role or post after it."""
     if not is_name_cell(text) or is_prose(text) or _POSTCODE.search(text):
@@ -154,6 +156,20 @@ def continues(above: str, below: str, *, full_names: bool, had_room: bool) -> bo
         full_names: Whether the list gives first names, so that a single word cannot be a whole name.
         had_room: Whether the upper line had room for the first word of the lower one.
     """
+    by_wording = _continues_by_wording(above, below)
+    if by_wording is not None:
+        return by_wording
+    if had_room or above.endswith((".", ":", ";")) or is_titled(below) or below.endswith(":"):
+        return False
+    if is_prose(above):
+        return (is_prose(below) and above.endswith(",")) or _continues_list(above, below)
+    if not is_name_cell(below):
+        return _continues_post(above, below)
+    return full_names and " " not in _NAME_END.split(below, maxsplit=1)[0] and _is_one_word(above)
+
+
+def _continues_by_wording(above: str, below: str) -> bool | None:
+    """Decide from open brackets, a final title or conjunction, or an unfinished sentence; None if there is none."""
     if above.count("(") > above.count(")"):
         return ")" in below or not is_name_cell(below)
     if below.startswith("("):
@@ -163,20 +179,12 @@ def continues(above: str, below: str, *, full_names: bool, had_room: bool) -> bo
     if _TITLE_AT_END.search(above) and (is_name_cell(below) or is_prose(above)):
         return is_prose(above) or not is_titled(below)
     if _OPEN_END.search(above):
-        return not (above.endswith(("-", "–")) and above[-2:-1] == " " and is_name_cell(below) and " " in below)
+        return not (above.endswith((" -", " –")) and is_name_cell(below) and " " in below)
     if below[:1].islower() and not is_name_cell(below):
         return True
     if _SENTENCE.search(_BRACKETS.sub("", above)) and not is_job_title(above) and not is_name_cell(above):
         return not above.endswith((".", ":", ":-"))
-    if had_room or above.endswith((".", ":", ";")) or is_titled(below) or below.endswith(":"):
-        return False
-    if is_prose(above) and is_prose(below) and above.endswith(","):
-        return True
-    if is_prose(above):
-        return _continues_list(above, below)
-    if not is_name_cell(below):
-        return _continues_post(above, below)
-    return full_names and _is_one_word(above) and " " not in _NAME_END.split(below, maxsplit=1)[0]
+    return None
 
 
 def _continues_list(above: str, below: str) -> bool:

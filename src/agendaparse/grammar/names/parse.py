@@ -17,7 +17,7 @@ from agendaparse.grammar.names.person import (
     parse_role,
     same_person,
 )
-from agendaparse.grammar.names.segments import read_piece
+from agendaparse.grammar.names.segments import read_segment
 from agendaparse.grammar.names.split import split_list
 from agendaparse.grammar.values import has_digits
 from agendaparse.grammar.vocabulary import cached
@@ -78,5 +78,5 @@ def parse_people(text: str, *, listed: bool = False) -> list[PersonText]:
 
 @cached(maxsize=512)  # several stages parse the same line
 def _people_in(text: str, listed: bool) -> tuple[PersonText, ...]:
-    pieces = [read_piece(text, *bounds) for bounds in split_list(text)]
-    return tuple(assemble(text, pieces, listed=listed))
+    segments = [read_segment(text, *bounds) for bounds in split_list(text)]
+    return tuple(assemble(text, segments, listed=listed))

@@ -1,4 +1,4 @@
-"""Names with the posts printed beside them, and the words that stand over those to ask."""
+"""Lines that name a contact, with or without a job title, and the labels above them."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ GROUP = regex.compile(
     r"(?:authors?|officers?|directors?|contacts?|managers?|details)\s*(?:\(s\))?\s*:?",
     regex.IGNORECASE,
 )
-"""Words over contacts that name nobody: "Report author:"."""
+"""A label above contacts: "Report author:"."""
 
 
 WHOM_TO_ASK = regex.compile(
@@ -22,50 +22,50 @@ WHOM_TO_ASK = regex.compile(
     r"|for\s+(?:further|more)\s+(?:information|details)[^.:@]{0,60}contact)\s*:?\s+(?P<who>\p{Lu}.+)",
     regex.IGNORECASE | regex.DOTALL,
 )
-"""A sentence that says whom to ask about the report: "This report was written by Jo Reed, who can be ..."."""
+"""A sentence that names the contact for a report: "This report was written by Jo Reed, who can be ..."."""
 
 
-PLACE = regex.compile(  # what ends the line of an address
+PLACE = regex.compile(  # the last word of a line of an address
     r"\b(?:street|road|square|avenue|crescent|terrace|floor|buildings?|offices?|centre)(?=,|$)", regex.IGNORECASE
 )
 
 
-_NO_NAME = regex.compile(r"[\d:]")
+_NOT_IN_NAMES = regex.compile(r"[\d:]")
 
 
 def has_job(text: str) -> bool:
-    """Whether a text holds a word that job titles are made of."""
+    """Whether a text contains a word that is typical of job titles."""
     return any(word.strip(",.").lower() in JOB_WORDS for word in text.split())
 
 
 def is_name(text: str) -> bool:
-    """Whether a text is nothing but a person's name, by evidence or by its shape."""
+    """Whether a text is a person's name and nothing else."""
     if (
         len(text) > 60
         or not text[:1].isalpha()
         or label_field(text) is not None
         or PLACE.search(text)
-        or _NO_NAME.search(text)
+        or _NOT_IN_NAMES.search(text)
     ):
         return False
     return name_shaped(text) or name_in_place(text) is not None
 
 
 def named(text: str) -> tuple[str | None, str | None]:
-    """Name and post of a line, where it names one person."""
-    head, _, tail = text.partition(",")
-    if not tail or "(" in head:
+    """Split a line that names one person into the name and the post; (None, None) for any other line."""
+    name, _, post = text.partition(",")
+    if not post or "(" in name:
         match = regex.match(r"(.{3,50}?)\s+[-–—]\s+(.+)", text) or regex.match(
             r"([^()]{3,50}?)\s*\(([^()]{4,})\)", text
         )
         if match is not None:
-            head, tail = match.group(1), match.group(2)
-    head = head.strip()
-    if is_name(head):
-        return head, tail.strip(" ,;") or None
+            name, post = match.group(1), match.group(2)
+    name = name.strip()
+    if is_name(name):
+        return name, post.strip(" ,;") or None
     return None, None
 
 
 def opens_contact(text: str) -> bool:
-    """Whether a line is a name, with or without the post behind it."""
+    """Whether a line is a name, with or without a post after it."""
     return is_name(text) or (len(text) < 110 and named(text)[0] is not None)

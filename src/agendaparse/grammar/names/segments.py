@@ -35,7 +35,7 @@ from agendaparse.grammar.names.words import (
     PARTIES,
 )
 
-_INSTEAD = (  # between a substitute and the member replaced
+_IN_PLACE_OF = (  # between a substitute and the member replaced
     r"(?:(?:as\s+)?(?:a\s+)?sub(?:stitute|\.)?(?:\s+member)?\s+for|substitut(?:ing|ed)\s+for|"
     r"in\s+(?:the\s+)?place\s+of|replac(?:ing|ed)|deputising\s+for|on\s+behalf\s+of|yn\s+lle|"
     rf"vice(?=\s+{ANY_TITLE}\b))"
@@ -45,11 +45,11 @@ LEAD_WORDS: frozenset[str] = frozenset({"present", "from", "apologies", "absent"
 
 
 @dataclass(frozen=True, slots=True)
-class Piece:
+class Segment:
     """The text between two separators of a list.
 
     Attributes:
-        kind: "person", "office", "role", "job", "mark" (it qualifies the last person) or "other".
+        kind: "person", "office", "role", "job", "qualifier" (of the last person) or "other".
         start: Its start in the list's text.
         end: Its end.
         separator: The separator before it: "", ",", ";", "and" or a newline.
@@ -95,89 +95,98 @@ _KEY_IN_BRACKETS = regex.compile(rf"\((?P<key>{_KEY.pattern})\)\.?")
 _BODY_FIRST = regex.compile(r"(?:(?:and\s+)?from\s+)?(?:\p{Lu}{2,5}|\p{Lu}\p{Ll}{3,})")  # "ABC Cllrs Ash and Elm"
 _POST_NEXT = regex.compile(r"\s*\(|\s+[-–—]|[–—]|-\s")
 _COUNCILLOR_AFTER = regex.compile(rf"(?:\p{{Lu}}\p{{Ll}}+\s+)?(?:{CLLR}\.?)")
-_OF_WHOM = regex.compile(
+_REPRESENTING = regex.compile(
     r"(?:representing|from)\s+(?:the\s+)?\p{Lu}[\p{L}&'’ -]+|\p{Lu}\p{L}+\s(?:County|District|Borough|City)\sCouncil"
 )  # "Ann Ash representing Hazelmoor Trust"
 _TWO_POSTS = regex.compile(r"\s*[/&]\s*|\s+and\s+")
+_QUALIFIER_SEPARATOR = regex.compile(r"[,;/]|\s?[-–]\s")
 _NUMBER = regex.compile(r"\d{3}")
 MIN_LETTERS = 2  # in a post
 _BODY_LETTERS = regex.compile(r",?\s+\p{Lu}{2,4}$")  # "Convenor CC": of the community council
-_SUBSTITUTION = regex.compile(rf"{_INSTEAD}\s+(?P<who>.+)", regex.IGNORECASE | regex.DOTALL)
+_SUBSTITUTION = regex.compile(rf"{_IN_PLACE_OF}\s+(?P<who>.+)", regex.IGNORECASE | regex.DOTALL)
 
 
-def read_piece(text: str, start: int, end: int, separator: str) -> Piece:
+def read_segment(text: str, start: int, end: int, separator: str) -> Segment:
     """Classify a part of a list: a qualifier of the last person, a label with its text, or a name."""
     start += len(text[start:end]) - len(text[start:end].lstrip())
-    segment, tab, cell = text[start:end].rstrip().partition("\t")
+    part, tab, cell = text[start:end].rstrip().partition("\t")
     if tab:
-        return replace(read_piece(text, start, start + len(segment), separator), cell=cell)
-    if segment.startswith("(") and BRACKETS.fullmatch(segment):  # "Cllrs Ash and (Bo Elm - replaced Cy Fir)"
-        return read_piece(text, start + 1, start + len(segment) - 1, separator)
-    key = _KEY_IN_BRACKETS.search(segment)
-    post = segment[: key.start()].strip() if key is not None and key.end() == len(segment) else ""
+        return replace(read_segment(text, start, start + len(part), separator), cell=cell)
+    if part.startswith("(") and BRACKETS.fullmatch(part):  # "Cllrs Ash and (Bo Elm - replaced Cy Fir)"
+        return read_segment(text, start + 1, start + len(part) - 1, separator)
+    key = _KEY_IN_BRACKETS.search(part)
+    post = part[: key.start()].strip() if key is not None and key.end() == len(part) else ""
     if key is not None and (parse_role(post) or is_job_title(post)):  # "Ann Ash, Chair (AA)"
-        return replace(read_piece(text, start, start + len(post), separator), end=start + len(segment), key=key["key"])
-    whole = Piece("other", start, start + len(segment), separator, segment)
-    return _read_mark(whole) or _read_labelled(text, whole) or _read_name(text, whole)
+        return replace(read_segment(text, start, start + len(post), separator), end=start + len(part), key=key["key"])
+    unclassified = Segment("other", start, start + len(part), separator, part)
+    return _read_qualifier(unclassified) or _read_labelled(text, unclassified) or _read_name(text, unclassified)
 
 
-def _read_mark(whole: Piece) -> Piece | None:
+def _read_qualifier(unclassified: Segment) -> Segment | None:
     """Read a part that is no name: an office, a role, post-nominal letters or a substitution."""
-    bare = whole.value.strip(" .")
-    if match := OFFICE_ALONE.fullmatch(whole.value):
-        return replace(whole, kind="office", value=match["office"])
+    bare = unclassified.value.strip(" .")
+    if match := OFFICE_ALONE.fullmatch(unclassified.value):
+        return replace(unclassified, kind="office", value=match["office"])
     if role := parse_role(bare):
-        return replace(whole, kind="role", value=role)
+        return replace(unclassified, kind="role", value=role)
     if _CHAIR_OF.match(bare) and not STRONG.match(bare.partition("(")[2]):
-        return replace(whole, kind="job", value=bare)
+        return replace(unclassified, kind="job", value=bare)
     letters = bare.partition("(")[0].split()
     if (letters and all(map(is_post_nominal, letters))) or _SUBSTITUTION.fullmatch(bare):
-        return replace(whole, kind="mark", value=bare)
+        return replace(unclassified, kind="qualifier", value=bare)
     return None
 
 
-def _read_labelled(text: str, whole: Piece) -> Piece | None:
+def _read_labelled(text: str, unclassified: Segment) -> Segment | None:
     """Read a part that starts with an office, role or post as its label ("Clerk: J Ash"); otherwise None."""
-    marks = whole.value.count(":") + whole.value.count(" ")
-    if marks > _MAX_MARKS or (label := LABEL.match(whole.value)) is None:
+    marks = unclassified.value.count(":") + unclassified.value.count(" ")
+    if marks > _MAX_MARKS or (label := LABEL.match(unclassified.value)) is None:
         return None
     name = label["label"].strip()
     office = OFFICE_ALONE.fullmatch(name)
     role = parse_role(name)
     marked = label.group().rstrip(" -–").endswith(":")
     marked = marked or (
-        STRONG.match(whole.value, label.end()) is not None and STRONG.match(name) is None
+        STRONG.match(unclassified.value, label.end()) is not None and STRONG.match(name) is None
     )  # "Hazelmoor - Mr Ash"
-    a_title = is_job_title(name) and STRONG.fullmatch(name) is None
-    if not (office or role or marked or a_title):
+    is_post = is_job_title(name) and STRONG.fullmatch(name) is None
+    if not (office or role or marked or is_post):
         return None
-    alone = not whole.value[label.end() :].strip()
-    inner = whole if alone else read_piece(text, whole.start + label.end(), whole.end, whole.separator)
+    alone = not unclassified.value[label.end() :].strip()
+    inner = (
+        unclassified
+        if alone
+        else read_segment(text, unclassified.start + label.end(), unclassified.end, unclassified.separator)
+    )
     if office:
         plural = office["office"]
-        return replace(whole, kind="office", value=plural) if alone else replace(inner, plural=inner.plural or plural)
+        return (
+            replace(unclassified, kind="office", value=plural)
+            if alone
+            else replace(inner, plural=inner.plural or plural)
+        )
     if inner.person is None and not marked:
-        return whole
-    if a_title and inner.kind == "other":  # "Assistant Director: Community Planning"
-        return replace(whole, kind="job", value=whole.value.strip(" ."))
+        return unclassified
+    if is_post and inner.kind == "other":  # "Assistant Director: Community Planning"
+        return replace(unclassified, kind="job", value=unclassified.value.strip(" ."))
     position = bare_title(name) if role is None and is_job_title(name) else None
     inner = replace(inner, role=role or inner.role, position=position or inner.position)
     if position is not None and marked:
         return replace(inner, evident=True)  # "Clerk: Zofia Nowak"
     if position is not None and inner.person is not None:  # "Chief Executive - J Ash"
-        return replace(inner, person=_with_raw(inner.person, text, whole.start, inner.person.end))
+        return replace(inner, person=_with_raw(inner.person, text, unclassified.start, inner.person.end))
     return inner
 
 
-def _strong_name(segment: str) -> tuple[regex.Match[str] | None, str | None, str | None]:
+def _titled_name(part: str) -> tuple[regex.Match[str] | None, str | None, str | None]:
     """Find a name with an office or honorific, and any role or post printed before it."""
-    bracket = segment.find("(")
-    strong = STRONG.search(segment, 0, bracket if bracket > 0 else len(segment))
-    if strong is None and bracket > 0 and (parse_role(segment[:bracket]) or is_job_title(segment[:bracket])):
-        strong = STRONG.search(segment)
+    bracket = part.find("(")
+    strong = STRONG.search(part, 0, bracket if bracket > 0 else len(part))
+    if strong is None and bracket > 0 and (parse_role(part[:bracket]) or is_job_title(part[:bracket])):
+        strong = STRONG.search(part)
     if strong is None or strong.start() == 0:
         return strong, None, None
-    before = segment[: strong.start()].strip(" -–:(")
+    before = part[: strong.start()].strip(" -–:(")
     last = before.split()[-1] if before.split() else ""
     role = parse_role(before)
     titled = is_job_title(before) if not last.islower() else ARTICLE.match(before) is not None and last in JOB_WORDS
@@ -188,29 +197,29 @@ def _strong_name(segment: str) -> tuple[regex.Match[str] | None, str | None, str
     return strong, role, None
 
 
-def _read_name(text: str, whole: Piece) -> Piece:
+def _read_name(text: str, unclassified: Segment) -> Segment:
     """Read a part as a person and their qualifiers; failing that as a job title or as other words."""
-    segment, start = whole.value, whole.start
-    bare = without_note(segment.strip(" ."))
-    job = replace(whole, kind="job", value=bare) if is_job_title(bare) else None
-    strong, role, position = _strong_name(segment)
-    named = name_after_title(segment) if strong is None else 0
+    part, start = unclassified.value, unclassified.start
+    bare = without_note(part.strip(" ."))
+    job = replace(unclassified, kind="job", value=bare) if is_job_title(bare) else None
+    strong, role, position = _titled_name(part)
+    named = name_after_title(part) if strong is None else 0
     if named:
-        role = parse_role(segment[:named])
-        position = None if role else bare_title(segment[:named].rstrip(" ("))
-    match = strong if strong is not None else CORE.match(segment, named)
+        role = parse_role(part[:named])
+        position = None if role else bare_title(part[:named].rstrip(" ("))
+    match = strong if strong is not None else CORE.match(part, named)
     built = build_person(match, start + match.start(), strong=strong is not None) if match is not None else None
     if match is None or built is None:
-        return job or whole
+        return job or unclassified
     person, used = built
-    if strong is None and job is not None and not named and not _POST_NEXT.match(segment, match.start() + used):
+    if strong is None and job is not None and not named and not _POST_NEXT.match(part, match.start() + used):
         return job
     rest_start = match.start() + used
-    rest_start += _closes(segment, 0, rest_start)
-    person, consumed, stop, confirmed = read_trailing(person, segment[rest_start:])
-    ended = stop and segment[rest_start - 1] == "." and _NEXT_SENTENCE.match(segment, rest_start) is not None
+    rest_start += _closes_bracket(part, 0, rest_start)
+    person, consumed, stop, confirmed = read_trailing(person, part[rest_start:])
+    ended = stop and part[rest_start - 1] == "." and _NEXT_SENTENCE.match(part, rest_start) is not None
     if strong is None and stop and not (confirmed and person.position) and not ended:
-        return whole
+        return unclassified
     person = _with_raw(
         person, text, start if role or position else start + match.start(), start + rest_start + consumed
     )
@@ -218,20 +227,20 @@ def _read_name(text: str, whole: Piece) -> Piece:
     plural = printed if printed and is_plural_office(printed) else None
     evident = strong is not None or (named > 0 and " " in person.name) or MEMBERS.is_added(person.name)
     return replace(
-        whole, kind="person", value="", person=person, plural=plural, role=role, position=position,
+        unclassified, kind="person", value="", person=person, plural=plural, role=role, position=position,
         evident=evident or confirmed, weak=strong is None, stop=stop,
     )  # fmt: skip
 
 
 def _with_raw(person: PersonText, text: str, begin: int, finish: int) -> PersonText:
     """Set a person's printed text, including the bracket that closes one opened in it."""
-    finish += _closes(text, begin, finish)
+    finish += _closes_bracket(text, begin, finish)
     if (begin, finish) == (person.start, person.end):
         return person
     return replace(person, raw=text[begin:finish], start=begin, end=finish)
 
 
-def _closes(text: str, begin: int, end: int) -> bool:
+def _closes_bracket(text: str, begin: int, end: int) -> bool:
     """Whether a bracket opened after `begin` closes at `end`, as in "The Mayor (Councillor Ash)"."""
     return text[end : end + 1] == ")" and text.count("(", begin, end) > text.count(")", begin, end)
 
@@ -254,14 +263,8 @@ def read_trailing(person: PersonText, rest: str) -> tuple[PersonText, int, bool,
         if not stripped or stripped in (".", ":", "-"):
             break
         if bracket := BRACKETS.match(stripped):
-            inner = bracket.group()[1:-1]
-            marked, known = apply_qualifier(person, inner)
-            if not known and is_job_title(inner[:1].upper() + inner[1:]):  # "(clerk)"
-                marked, known = replace(person, position=inner), True
-            a_field = _FIELD.fullmatch(inner) is not None and ATTENDING.fullmatch(inner) is None
-            if person.position is not None and position and not known and a_field:
-                marked = replace(person, position=f"{person.position} ({inner})")  # "Team Leader (Major Developments)"
-            person, confirmed = marked, confirmed or known
+            person, known = _apply_bracket(person, bracket.group()[1:-1], is_first=position == 0)
+            confirmed = confirmed or known
             position += len(tail) - len(stripped) + bracket.end()
             continue
         dash = DASH.match(tail)
@@ -269,13 +272,25 @@ def read_trailing(person: PersonText, rest: str) -> tuple[PersonText, int, bool,
         if position and person.office is None and _COUNCILLOR_AFTER.fullmatch(words):  # "Ann Ash (AA) Ward Councillor"
             return replace(person, office=words), len(rest), False, True
         head = words if _SUBSTITUTION.match(words) else BRACKETS.split(words, maxsplit=1)[0].strip()
-        a_note = head[:1].islower() and len(words.split()) <= _SHORT_NOTE  # "Ann Ash - local resident"
-        marked, known = apply_qualifier(person, head, post=dash is not None and not a_note)
-        if not known and (dash is None or not (a_note or head[:1].isupper())):
+        is_note = head[:1].islower() and len(words.split()) <= _SHORT_NOTE  # "Ann Ash - local resident"
+        marked, known = apply_qualifier(person, head, post=dash is not None and not is_note)
+        if not known and (dash is None or not (is_note or head[:1].isupper())):
             return person, position, True, confirmed
         person, confirmed = marked, confirmed or known
         position += tail.index(head) + len(head)
     return person, len(rest.rstrip()), False, confirmed
+
+
+def _apply_bracket(person: PersonText, words: str, *, is_first: bool) -> tuple[PersonText, bool]:
+    """Apply the words in a bracket after a name, as `apply_qualifier` does. After a post they may be its subject."""
+    qualified, known = apply_qualifier(person, words)
+    if known:
+        return qualified, True
+    if is_job_title(words[:1].upper() + words[1:]):  # "(clerk)"
+        return replace(person, position=words), True
+    if person.position is not None and not is_first and _FIELD.fullmatch(words) and not ATTENDING.fullmatch(words):
+        return replace(person, position=f"{person.position} ({words})"), False  # "Team Leader (Major Developments)"
+    return qualified, False
 
 
 def apply_qualifier(person: PersonText, qualifier: str, *, post: bool = False) -> tuple[PersonText, bool]:
@@ -301,30 +316,39 @@ def apply_qualifier(person: PersonText, qualifier: str, *, post: bool = False) -
         return replace(person, role=role), True
     if words.lower() in PARTIES:
         return replace(person, party=words), True
-    of_whom = not post and (_OF_WHOM.fullmatch(words) or COUNCIL_LETTERS.fullmatch(words)) is not None
+    of_whom = not post and (_REPRESENTING.fullmatch(words) or COUNCIL_LETTERS.fullmatch(words)) is not None
     if of_whom or keyed or sum(map(str.isalpha, words)) < MIN_LETTERS:
         return replace(person, notes=(*person.notes, words)), of_whom
     if words and all(is_post_nominal(token) for token in words.split()):
         return replace(person, post_nominals=(*person.post_nominals, *words.split())), True
-    parts = [part.strip() for part in regex.split(r"[,;/]|\s?[-–]\s", words)]
+    if (compound := _apply_compound(person, words, post=post)) is not None:
+        return compound
+    is_post = is_job_title(words)
+    may_be_post = not _NUMBER.search(words) and (not names_organisation(words) or "council" in words.lower())
+    if is_post or (post and may_be_post):
+        return replace(person, role=person.role or _chair_role_in(words), position=words), is_post
+    return replace(person, notes=(*person.notes, words)), False
+
+
+def _apply_compound(person: PersonText, words: str, *, post: bool) -> tuple[PersonText, bool] | None:
+    """Apply a qualifier of several parts that include initials, a role or a party: "Labour, Chair"; otherwise None."""
+    parts = [part.strip() for part in _QUALIFIER_SEPARATOR.split(words)]
+    if len(parts) == 1:
+        return None
     roles = [parse_role(part) for part in parts]
     parties = [part for part in parts if part.lower() in PARTIES]
     key = next((part for part in parts if _KEY.fullmatch(part) and not is_job_title(part)), None)
-    if len(parts) > 1 and key is not None and not parties:  # "AB, Clerk"
+    if key is not None and not parties:  # "AB, Clerk"
         parts.remove(key)
         return apply_qualifier(replace(person, notes=(*person.notes, key)), ", ".join(parts), post=post)
-    if len(parts) > 1 and any(roles) and any(map(names_organisation, parts)):  # "Chair, Hazelmoor Trust"
+    if any(roles) and any(map(names_organisation, parts)):  # "Chair, Hazelmoor Trust"
         return replace(person, position=words), True
-    if len(parts) > 1 and (any(roles) or parties):
-        known = [part for part, role in zip(parts, roles, strict=True) if role or part.lower() in PARTIES]
-        rest = tuple(part for part in parts if part not in known)
-        role = "chair" if "chair" in roles else next((role for role in roles if role), person.role)
-        person = replace(person, role=role, party=parties[0] if parties else person.party)
-        return replace(person, notes=person.notes + rest), True
-    titled = is_job_title(words)
-    if titled or (post and not _NUMBER.search(words) and (not names_organisation(words) or "council" in words.lower())):
-        return replace(person, role=person.role or _presides(words), position=words), titled
-    return replace(person, notes=(*person.notes, words)), False
+    if not any(roles) and not parties:
+        return None
+    others = [part for part, role in zip(parts, roles, strict=True) if not role and part not in parties]
+    role = "chair" if "chair" in roles else next(filter(None, roles), person.role)
+    party = parties[0] if parties else person.party
+    return replace(person, role=role, party=party, notes=(*person.notes, *others)), True
 
 
 def apply_post(person: PersonText, post: str) -> PersonText:
@@ -343,7 +367,7 @@ def is_key(words: str, name: str) -> bool:
     return "".join(c for c in words if c.isupper()) == "".join(word[0] for word in name.split())
 
 
-def _presides(post: str) -> str | None:
+def _chair_role_in(post: str) -> str | None:
     """The chair's role in a pair of posts such as "Councillor/Chairman", or None."""
     roles = (parse_role(part) for part in _TWO_POSTS.split(post))
     return next((role for role in roles if role in ("chair", "vice_chair")), None)
@@ -352,7 +376,7 @@ def _presides(post: str) -> str | None:
 def note_substitution(person: PersonText, who: str) -> PersonText:
     """Record whom a person replaces."""
     words = who.strip(" .)")
-    absent = read_piece(words, 0, len(words), "").person
+    absent = read_segment(words, 0, len(words), "").person
     if absent is None:
         core = CORE.fullmatch(who.strip(" .)"))
         built = build_person(core, 0, strong=True) if core is not None else None

@@ -135,18 +135,22 @@ def _line_separates(text: str, start: int, end: int, resume: int) -> bool:
         return False  # "Flt" / "Sgt Ash"
     if STRONG.match(after) or before[-1] in ")]:." or OFFICE_ALONE.fullmatch(before):
         return True
-    next_part = _SEPARATOR.split(after, maxsplit=1)[0]
     if all(map(DASH.search, (before.rpartition("\n")[2], after.partition("\n")[0]))):
         return True  # "Chief Executive - J Ash" / "Head of Parks - B Elm"
-    if parse_role(next_part) or (is_job_title(next_part) and _HOLDER.match(after, len(next_part))):
+    return _starts_untitled_entry(text, before, after)
+
+
+def _starts_untitled_entry(text: str, before: str, after: str) -> bool:
+    """Whether a line that starts without a title is a new entry of the list `text`, judged by its first part."""
+    next_part = _SEPARATOR.split(after, maxsplit=1)[0]
+    is_post = is_job_title(next_part)
+    if parse_role(next_part) or (is_post and _HOLDER.match(after, len(next_part))):
         return True
-    first, second = before.split(), next_part.split("(")[0].split()
     if name_shaped(next_part) and _POST_AFTER.match(after, len(next_part)):
-        return not is_job_title(next_part)  # "Jane Ash, Business Manager"
+        return not is_post  # "Jane Ash, Business Manager"
+    full_names = len(before.split()) > 1 and len(next_part.split("(")[0].split()) > 1
     if is_job_title(before):
-        return len(second) > 1 and not is_job_title(next_part)
+        return len(next_part.split("(")[0].split()) > 1 and not is_post
     if "," not in text and ";" not in text:
-        if len(first) > 1 and len(second) > 1:
-            return True
-        return any(token.lower().strip(":") in PLURAL_OFFICES for token in text.split())
-    return len(first) > 1 and len(second) > 1 and not is_job_title(next_part)
+        return full_names or any(token.lower().strip(":") in PLURAL_OFFICES for token in text.split())
+    return full_names and not is_post

@@ -1,7 +1,6 @@
-"""Names that only their place gives away: a line in a contact box, above a job title, under "Yours sincerely".
+"""Names that are recognised by their position: in a contact box, above a job title, under "Yours sincerely".
 
-`people` believes a name on its own evidence; where a form or a signature leaves room for nothing but a name, a
-line of two to five capitalised words is one even when no such name is known.
+Elsewhere a name needs evidence such as a title. Here any line of two to five capitalised words is accepted.
 """
 
 from __future__ import annotations
@@ -9,24 +8,17 @@ from __future__ import annotations
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.words import JOB_WORDS, NEVER_NAMES, SURNAMES_TOO
 
-_NO_NAMES = (NEVER_NAMES | JOB_WORDS) - SURNAMES_TOO
-LONGEST = 60  # letters of a line that is a name
+_NOT_NAMES = (NEVER_NAMES | JOB_WORDS) - SURNAMES_TOO
+MAX_NAME_CHARS = 60  # characters
 
 
 def name_in_place(text: str) -> PersonText | None:
-    """Read a line that can only be a name.
-
-    Args:
-        text: The line, without the label before it ("Perpetua Lockridge", "Mrs J. A. Smith, CiLCA").
-
-    Returns:
-        The person, or None where the line holds other words than a name and its letters.
-    """
+    """Parse a line where only a name is expected, such as "Mrs J. A. Smith, CiLCA"; None if it has other words."""
     tidy = " ".join(text.split()).strip(" .,:;")
-    people = parse_people(tidy, listed=True) if len(tidy) < LONGEST else []
+    people = parse_people(tidy, listed=True) if len(tidy) < MAX_NAME_CHARS else []
     if len(people) != 1 or people[0].position or people[0].role or len(people[0].raw.strip(" .,:;")) < len(tidy):
         return None
     words = people[0].name.lower().replace(".", " ").split()
-    if len(words) < 2 or any(word in _NO_NAMES for word in words if len(word) > 1):
+    if len(words) < 2 or any(word in _NOT_NAMES for word in words if len(word) > 1):
         return None
     return people[0]

@@ -11,17 +11,21 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people
 from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.text import contains_any
 
 if TYPE_CHECKING:
     from agendaparse.roles.minutes.outline import Heading
 
 _ROLE = r"(?:the\s+)?(?:town\s+|council\s+)?(?P<vice>vice[\s-]*|deputy\s+)?(?:chair|conven[eo]r)(?P<end>\w*)"
-_ELECTED = regex.compile(  # "Cllr Ash was duly elected Chairman", "RESOLVED to elect Cllr Ash as Chairman"
-    rf"\b(?:re-?)?(?:elect|appoint)(?:ed|ing)?\s+(?P<who>[^.;:]{{3,60}}?)\s+(?:as|to\s+be|to)\s+{_ROLE}"
-    rf"|\b(?:be|was|is|were|and|being)\s+(?:\w+ly\s+|hereby\s+)*(?:nominated\s+and\s+)?(?:re-?)?(?:elected|appointed|seconded)"
-    rf"\s+(?:as\s+|to\s+(?:be\s+)?)?{_ROLE}"
-    rf"|\b(?:would|will|should)\s+(?:be|act\s+as)\s+{_ROLE}(?=\s+(?:for|of)\s+(?:the\s+purposes?\s+of\s+)?(?:the|this)\s+meeting\b)",
-    regex.IGNORECASE,
+_ELECTED = regex.compile(
+    rf"""(?ix)
+      \b (?:re-?)? (?:elect|appoint)(?:ed|ing)? \s+ (?P<who>[^.;:]{{3,60}}?)
+      \s+ (?:as|to\s+be|to) \s+ {_ROLE}                                      # "to elect Cllr Ash as Chairman"
+    | \b (?:be|was|is|were|and|being) \s+ (?:\w+ly\s+|hereby\s+)* (?:nominated\s+and\s+)?
+      (?:re-?)? (?:elected|appointed|seconded) \s+ (?:as\s+|to\s+(?:be\s+)?)? {_ROLE}     # "was duly elected Chairman"
+    | \b (?:would|will|should) \s+ (?:be|act\s+as) \s+ {_ROLE}               # "would act as Chair for this meeting"
+      (?= \s+ (?:for|of) \s+ (?:the\s+purposes?\s+of\s+)? (?:the|this) \s+ meeting \b )
+    """
 )
 _DULY = regex.compile(  # "Cllr Ash was duly elected", under "Election of Chairman"
     r"\b(?:was|and|being)\s+(?:\w+ly\s+)*(?:re-?)?(?:elected|appointed)(?!\s+(?:as|to)\b)", regex.IGNORECASE
@@ -57,13 +61,17 @@ def elections_in(heading: Heading, known: Sequence[PersonText]) -> Iterator[Elec
     """
     title = _OF_TITLE.search(heading.title or "")
     title = None if title is not None and _TWO_ROLES.search(title["rest"]) else title
-    texts = [passage.text for passage in heading.body if title or _AND_ROLE.search(passage.text)]
+    texts = [passage.text for passage in heading.body if title or _mentions_chair(passage.text)]
     found = [one for text in texts for _, sentence in sentences(text) for one in _in_sentence(sentence, title, known)]
     if title is not None and not found:
         named = [one for text in texts for one in _nominated(text, known)]
         if len({one.name for one in named}) == 1:  # nobody stood against them
             found.extend(_election(named, title))
     yield from found
+
+
+def _mentions_chair(text: str) -> bool:
+    return contains_any(text.lower(), ("chair", "conven"))
 
 
 def _nominated(text: str, known: Sequence[PersonText]) -> Iterator[PersonText]:
@@ -78,7 +86,7 @@ def _nominated(text: str, known: Sequence[PersonText]) -> Iterator[PersonText]:
 
 def _in_sentence(sentence: str, title: regex.Match[str] | None, known: Sequence[PersonText]) -> Iterator[Election]:
     """The people elected in a sentence, as opposed to their proposers and seconders."""
-    matches = list(_ELECTED.finditer(sentence))
+    matches = list(_ELECTED.finditer(sentence)) if _mentions_chair(sentence) else []
     duly = _DULY.search(sentence) if title is not None and not matches else None
     if not matches and duly is None:
         return

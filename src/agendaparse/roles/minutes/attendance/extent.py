@@ -53,7 +53,7 @@ def _lines_of(passage: Block) -> list[str]:
     source = passage.sources[0] if len(passage.sources) == 1 else None
     if source is None or source.label or source.text != passage.text:
         return [passage.text]
-    lines = [piece.text for piece in printed_segments(source) if not piece.text.startswith("(")]
+    lines = [segment.text for segment in printed_segments(source) if not segment.text.startswith("(")]
     is_column = bool(lines) and all(len(line) <= MAX_ENTRY_LENGTH for line in lines) and not is_prose(lines[0])
     return lines if is_column else [passage.text]
 

@@ -97,7 +97,12 @@ def _with_offices(rows: Sequence[Row]) -> list[Row]:
     for row in rows:
         spans: list[Span] = []
         for span in row.spans:
-            if spans and _OFFICE_CELL.fullmatch(spans[-1].text) and is_name_cell(span.text) and _leads(spans):
+            if (
+                spans
+                and _OFFICE_CELL.fullmatch(spans[-1].text)
+                and is_name_cell(span.text)
+                and _can_precede_name(spans)
+            ):
                 spans[-1] = replace(spans[-1].joined(span), right=span.right, mark=spans[-1].mark or span.mark)
             elif span.text.startswith("(") and spans and len(row.spans) > 2 and span.text.endswith(")"):
                 spans[-1] = spans[-1].joined(span)
@@ -111,7 +116,7 @@ def _with_offices(rows: Sequence[Row]) -> list[Row]:
     return found
 
 
-def _leads(spans: Sequence[Span]) -> bool:
+def _can_precede_name(spans: Sequence[Span]) -> bool:
     """Whether the last span can precede a name: after an untitled name, "Councillor" is that person's post."""
     return len(spans) == 1 or is_titled(spans[-2].text)
 
@@ -261,9 +266,9 @@ def _attach_posts(cells: Sequence[GridCell], described: set[int]) -> Iterator[Gr
             _continue_post(names, pending)
             pending = []
         text = cell.span.text
-        stands_alone = is_titled(text) or name_after_title(text) > 0 or (text.endswith(":") and is_unknown_label(text))
+        is_standalone = is_titled(text) or name_after_title(text) > 0 or (text.endswith(":") and is_unknown_label(text))
         beside = bool(names) and names[-1].last_row >= cell.row and names[-1].column < cell.column
-        if stands_alone or not (cell.column in described or (beside and is_description(text) and not is_prose(text))):
+        if is_standalone or not (cell.column in described or (beside and is_description(text) and not is_prose(text))):
             cell.posts, pending = pending, []
             names.append(cell)
         elif beside:

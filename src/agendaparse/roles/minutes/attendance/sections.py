@@ -50,7 +50,7 @@ def sections_of(rows: Sequence[Row]) -> list[Section]:
     open_sections = sections[:]  # left to right
     for index, row in enumerate(rows):
         is_wrapped = index > 0 and _continues_bracket(rows[index - 1], row)
-        spans = row.spans if is_wrapped else _labels_apart(row)
+        spans = row.spans if is_wrapped else _with_labels_split(row)
         side_by_side = len(spans) > 1 and all(is_label(span.text) for span in spans)
         shares: dict[int, Row] = {}
         for at, span in enumerate(spans):
@@ -76,7 +76,7 @@ def _continues_bracket(above: Row, row: Row) -> bool:
     return above.text.count("(") > above.text.count(")") and ")" in row.spans[0].text.partition("(")[0]
 
 
-def _labels_apart(row: Row) -> list[Span]:
+def _with_labels_split(row: Row) -> list[Span]:
     """The spans of a row with each label in a span of its own."""
     spans = [part for span in _join_personal_labels(row.spans) for part in _split_label(span)]
     is_repeated = len({span.text for span in spans}) == 1 and is_label(spans[0].text)  # "Councillors" over each column

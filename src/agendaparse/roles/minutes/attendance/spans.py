@@ -81,7 +81,7 @@ class Row:
 def printed_rows(passages: Sequence[Block]) -> list[Row]:
     """The rows as they are printed, without paragraph numbers; none if the source has no geometry."""
     numbers = {passage.label for passage in passages if _is_numbered(passage)}
-    pieces: dict[int, tuple[PrintedSegment, bool]] = {}  # by segment, because passages can share a block
+    segments: dict[int, tuple[PrintedSegment, bool]] = {}  # by segment, because passages can share a block
     for block in _page_blocks(passages):
         for line in block.lines:
             for segment in line.segments:
@@ -89,11 +89,11 @@ def printed_rows(passages: Sequence[Block]) -> list[Row]:
                 is_number = first_word in numbers and segment is block.lines[0].segments[0]
                 if text := rest if is_number else segment.text:
                     bold = block.underlined or all(run.style.bold for run in segment.runs if run.text.strip(" :-–"))
-                    pieces.setdefault(id(segment), (PrintedSegment(text, line.page, segment.box, block), bold))
-    is_bold = {id(piece): bold for piece, bold in pieces.values()}
+                    segments.setdefault(id(segment), (PrintedSegment(text, line.page, segment.box, block), bold))
+    is_bold = {id(printed): bold for printed, bold in segments.values()}
     rows: list[Row] = []
     above: PrintedSegment | None = None
-    for row in group_into_rows(piece for piece, _ in pieces.values()):
+    for row in group_into_rows(printed for printed, _ in segments.values()):
         spans = [Span(one.text, one.box.x0, one.box.x1, (one.block,), is_bold[id(one)]) for one in row]
         first = row[0]
         same_page = above is not None and above.page == first.page
@@ -114,7 +114,7 @@ def cell_rows(passages: Sequence[Block], tables: Iterable[Table]) -> list[Row]:
     rows: list[Row] = []
     for table, group in groupby(_page_blocks(passages), key=lambda block: table_of.get(id(block))):
         if table is None:
-            rows.extend(Row([_whole(block, 0)], spaced=True) for block in group if block.text)
+            rows.extend(Row([_paragraph_span(block, 0)], spaced=True) for block in group if block.text)
         else:
             wanted = {id(block) for block in group}
             rows.extend(row for cells in table.rows for row in _rows_in_cells(cells, wanted))
@@ -138,13 +138,14 @@ def _page_blocks(passages: Sequence[Block]) -> Iterator[Block]:
 
 def _rows_in_cells(cells: Sequence[Cell], wanted: set[int]) -> Iterator[Row]:
     columns = [
-        [_whole(block, cell.column) for block in cell.blocks if block.text and id(block) in wanted] for cell in cells
+        [_paragraph_span(block, cell.column) for block in cell.blocks if block.text and id(block) in wanted]
+        for cell in cells
     ]
     for index in range(max(map(len, columns), default=0)):
         yield Row([column[index] for column in columns if index < len(column)], spaced=index == 0)
 
 
-def _whole(block: Block, column: int) -> Span:
+def _paragraph_span(block: Block, column: int) -> Span:
     """A paragraph as one span, with a star or tick that layout took for its bullet."""
     text = f"{block.label} {block.text}" if block.label in ("*", "✓", "✔", "√", "†") else block.text
     left = CELL_WIDTH * column
