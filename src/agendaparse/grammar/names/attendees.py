@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.job_titles import post_apart
+from agendaparse.grammar.names.job_titles import separate_post
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.person import HONORIFIC, name_shaped
 from agendaparse.grammar.names.run_ons import separate_run_ons
@@ -132,7 +132,7 @@ def _people_listed(text: str) -> list[PersonText]:
     for short, form in _REWRITES:
         text = short.sub(form, text)
     lines = (line for printed in text.split("\n") for line in separate_run_ons(printed).split("\n"))
-    people = parse_people("\n".join(map(post_apart, lines)), listed=True)
+    people = parse_people("\n".join(map(separate_post, lines)), listed=True)
     if "Deputy " in text:
         people = _with_deputies(text, people)
     if sum(len(person.name.split()) == 2 for person in people) >= MIN_FULL_NAMES:

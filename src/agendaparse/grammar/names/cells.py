@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import people_listed
-from agendaparse.grammar.names.job_titles import names_organisation, post_apart
+from agendaparse.grammar.names.job_titles import names_organisation, separate_post
 from agendaparse.grammar.names.parse import PersonText, is_job_title, opens_with_person, parse_people
 from agendaparse.grammar.names.person import (
     HONORIFIC,
@@ -222,7 +222,7 @@ def read_entry(text: str) -> list[PersonText]:
     if people and (people[0].start == 0 or opens_with_person(people[0].raw)):
         return people
     office = "Councillors: "  # makes the grammar accept a surname alone, and names such as "June Park"
-    bare = parse_people(office + post_apart(text), listed=True)
+    bare = parse_people(office + separate_post(text), listed=True)
     return [replace(one, office=None) if not one.raw.startswith(one.office or "") else one for one in bare] or people
 
 

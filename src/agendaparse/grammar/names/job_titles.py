@@ -48,7 +48,7 @@ def name_after_title(segment: str) -> int:
     return 0
 
 
-def post_apart(line: str) -> str:
+def separate_post(line: str) -> str:
     """Insert a tab between a name and a post that follows it without punctuation.
 
     For example "Adam Birch Secretary" and "Olu Moss Member of the Public". Use it only under an attendance label.

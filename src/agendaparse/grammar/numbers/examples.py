@@ -17,18 +17,18 @@ from agendaparse.grammar.vocabulary import active, cached
 
 _EXAMPLE = regex.compile(
     r"""
-    (?P<prefix> (?:[^\d\s]*\ ){0,2}? [^\d\s]*? )             # "Matter ", "§", "["
+    (?P<prefix> (?:[^\d\s]{0,20}+\ ){0,2}? [^\d\s]{0,20}? )  # "Matter ", "§", "["
     (?P<value>
         (?: \b (?!ITEM|NO\b|MIN\b) [\p{Lu}&]{1,4} \.?\  )?   # "PAR " is a part of the number
-        (?: \p{L}+[./\-] | \p{Lu}+ )* \d+                    # "PL/7", "B7"
+        (?:\p{L}{1,8}[./\-]){0,3} \p{Lu}{0,6} \d++           # "PL/7", "B7"
         (?: (?: \ ?[/~_]\ ? | [.:\-] | \ of\  ) \p{Lu}*\d+ | /\p{L}+ )*      # "7/24", "7 of 2024", "7/Plan"
     )
     \p{Ll}? (?P<suffix> (?: \ ?[^\w\s"'“‘(£]+ )* )           # ":", "]", " -"
     """,
     regex.VERBOSE,
 )
-_TOKEN = regex.compile(r"(?P<digits>\d+)|(?P<code>\p{Lu}+(?=[./\-]?\d))|(?P<space> )|(?P<dash>[-–—])|.")
-_PLAIN_NUMBER = regex.compile(r"[\d.]+\p{Ll}?[.:)]?\s*")
+_TOKEN = regex.compile(r"(?P<digits>\d+)|(?P<code>\p{Lu}{1,8}(?=[./\-]?\d))|(?P<space> )|(?P<dash>[-–—])|.")
+_PLAIN_NUMBER = regex.compile(r"[\d.]{1,12}\p{Ll}?[.:)]?\s*")
 _TRIM = " .:"
 _ANY = {"digits": r"\d{1,5}", "code": r"\p{Lu}{1,6}", "space": r"\s*", "dash": "[-–—]"}
 

@@ -9,7 +9,7 @@ from agendaparse.document.printed import printed_segments
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import is_label, label_before_names
 from agendaparse.grammar.names.cells import is_prose
-from agendaparse.grammar.names.job_titles import post_apart
+from agendaparse.grammar.names.job_titles import separate_post
 from agendaparse.grammar.names.parse import is_job_title, names_somebody, opens_with_person
 from agendaparse.grammar.reports.nil_values import says_nobody
 
@@ -68,7 +68,7 @@ def _is_entry(text: str) -> bool:
     """Whether a line is one person, with or without a post, or a person's initials, or says that there is nobody."""
     if _INITIALS.fullmatch(text) or says_nobody(text):
         return True
-    return _is_name_with_post(text) or "\t" in post_apart(text) or _is_name(text)
+    return _is_name_with_post(text) or "\t" in separate_post(text) or _is_name(text)
 
 
 def _is_name_with_post(text: str) -> bool:

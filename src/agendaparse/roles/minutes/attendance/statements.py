@@ -12,7 +12,7 @@ from agendaparse.document.texts import set_source_roles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label, label_before_names, split_at_labels
 from agendaparse.grammar.names.attendees import INITIALLED, people_listed
-from agendaparse.grammar.names.job_titles import names_organisation, post_apart
+from agendaparse.grammar.names.job_titles import names_organisation, separate_post
 from agendaparse.grammar.names.parse import parse_people
 from agendaparse.grammar.names.person import is_job_title, parse_role
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLR
@@ -173,7 +173,7 @@ def heads_non_attendees(text: str) -> bool:
 
 def is_list(text: str) -> bool:
     """Whether most of a text is the names of people."""
-    if "\t" in post_apart(text) or INITIALLED.fullmatch(text):
+    if "\t" in separate_post(text) or INITIALLED.fullmatch(text):
         return True
     if has_verb(text):
         return False
