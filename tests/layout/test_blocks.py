@@ -330,3 +330,40 @@ def test_a_list_after_a_colon_and_dash_keeps_its_first_number():
 def test_a_sentence_continues_in_bold_after_a_comma():
     runs = [run("At the meeting held on 4 May 2031, ", y=100), run("Decision 12 was then called in.", y=114, bold=True)]
     assert len(blocks_of(runs, 1)) == 1
+
+
+PROSE = "the clerk was asked to write to the county about the state of"
+
+
+@pytest.mark.parametrize(
+    ("runs", "expected"),
+    [
+        pytest.param(
+            [run("AGREED:"), run(PROSE, x=150), run("the path beside the school and its gate.", y=114)],
+            [f"AGREED: {PROSE} the path beside the school and its gate."],
+            id="prose wraps under its tab",
+        ),
+        pytest.param(
+            [run("Portfolio"), run(PROSE, x=150), run("holder", y=114)],
+            ["Portfolio holder", PROSE],
+            id="a label wraps beside its value",
+        ),
+        pytest.param(
+            [run(f"{PROSE} "), *lines(PROSE[:54] + " ", "the path.", x=106, y=114)],
+            [f"{PROSE} {PROSE[:54].strip()} the path."],
+            id="three lines of a hanging indent",
+        ),
+        pytest.param(
+            [run("OFFICER"), run("Ada Brook, Clerk", x=190, y=105), run("SUPPORT:", y=113)],
+            ["OFFICER SUPPORT:", "Ada Brook, Clerk"],
+            id="a label in capitals wraps",
+        ),
+        pytest.param(
+            [run(f"6. {FULL}", bold=True), run("RESOLVED", y=114, bold=True), run(": that it be noted.", x=120, y=114)],
+            [f"6. {FULL}", "RESOLVED: that it be noted."],
+            id="a bold cue under a long bold title",
+        ),
+    ],
+)
+def test_tabs_indents_and_labels(runs: list[Run], expected: list[str]) -> None:
+    assert texts(*runs) == expected

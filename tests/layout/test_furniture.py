@@ -279,3 +279,25 @@ def test_artifacts_of_a_tagged_page() -> None:
     drawn: Page = page(words)
     (only,) = laid(drawn)
     assert [f.kind for f in only.furniture] == ["running_foot"]
+
+
+class TestTextAtThePageTop:
+    """Text that happens to start several pages is not furniture."""
+
+    @pytest.mark.parametrize("cue", ["The Committee resolved:-", "RESOLVED: –", "Resolved:"])
+    def test_a_cue_with_a_colon(self, cue: str) -> None:
+        assert all(texts(one)[0] == cue for one in pages([run(cue, y=70)], [run(cue, y=70)]))
+
+    def test_words_at_the_height_where_the_next_page_has_prose(self) -> None:
+        prose = "and the clerk was asked to write to the owner of the field again"
+        first, second, _ = pages([run("RESOLVED", y=70)], [run("RESOLVED", y=70)], [run(prose, y=70)])
+        assert texts(first)[0] == texts(second)[0] == "RESOLVED"
+
+    def test_consecutive_minute_numbers(self) -> None:
+        titles = {12: "Allotments", 13: "Bus shelters", 14: "Cemetery fees"}
+        laid_pages = pages(*[[run(str(n), y=70), run(title, x=120, y=70)] for n, title in titles.items()])
+        assert [texts(one)[0] for one in laid_pages] == [f"{n} {title}" for n, title in titles.items()]
+
+    def test_page_numbers_beside_a_running_head(self) -> None:
+        laid_pages = pages(*[[run(str(n), y=40), run("Cabinet minutes", x=120, y=40)] for n in (12, 13, 14)])
+        assert [found(one, "page_number")[0].value for one in laid_pages] == ["12", "13", "14"]

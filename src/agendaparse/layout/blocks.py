@@ -59,10 +59,21 @@ def _lifetime(paragraph: Paragraph, margins: Margins) -> float:
 def _candidates(line: Line, paragraphs: Sequence[Paragraph], margins: Margins) -> list[Candidate]:
     pairs = list(_with_labels(line.segments, paragraphs, margins))
     lefts: list[float | None] = [(label or segment).box.x0 for segment, label in pairs[1:]]
+    if pairs:
+        lefts.append(_offset_neighbour(pairs[-1][0], paragraphs))
     return [
         Candidate(segment, label, next_left, baseline_of(segment), size_of(segment))
-        for (segment, label), next_left in zip(pairs, [*lefts, None], strict=False)
+        for (segment, label), next_left in zip(pairs, lefts, strict=True)
     ]
+
+
+def _offset_neighbour(segment: Segment, paragraphs: Sequence[Paragraph]) -> float | None:
+    """The left edge of a value that is beside a label but half a line higher, as in a vertically centred cell."""
+    if not segment.text.endswith(":"):
+        return None
+    baseline = baseline_of(segment)
+    beside = [one for one in paragraphs if one.left > segment.box.x1 and baseline - one.baseline < one.size]
+    return min((one.left for one in beside), default=None)
 
 
 def _with_labels(

@@ -109,6 +109,8 @@ def _emphasis_changes(last: Segment, segment: Segment) -> bool:
         return True  # a title, then "**RESOLVED**: that ..."
     if before.style.bold == after.style.bold:
         changes = before.underlined != after.underlined and not (before.link or after.link)
+        if after.underlined and (last.text.endswith(",") or needs_next_word(last.text)):
+            return False  # the sentence continues with a link
         return changes and all(run.underlined == before.underlined for run in _without_number(last))
     if segment.text[:1].islower() and last.runs[0].style.bold == after.style.bold:
         return False  # a bold word ends a line of the sentence: "... and the **amendment** / received"
@@ -255,13 +257,13 @@ def _was_wrapped(line: Candidate, paragraph: Paragraph, margins: Margins) -> boo
     segment, last = line.segment, paragraph.segments[-1]
     if paragraph.next_left is not None and _is_side_heading(segment, paragraph, paragraph.next_left):
         return not _next_word_fits(last, segment, paragraph.next_left - limit.LABEL_COLUMN_GAP_PT)
+    if (paragraph.next_left or line.next_left) and _is_wrapped_label(last, segment):
+        return True
     if _is_next_label(line, paragraph):
         further_apart = line.baseline - paragraph.baseline > margins.usual_leading * line.size  # than lines are
         changes_case = last.text.isupper() and " " in last.text and not segment.text.isupper()  # "CASE FILE / Held at"
         if further_apart or changes_case:
             return False
-        if _is_wrapped_label(last, segment):
-            return True
     if not is_on_grid(segment):
         return _was_wrapped_in_print(line, paragraph, margins)
     if segment.runs[0].style.bold:  # a title was printed in larger type, across the whole page

@@ -54,6 +54,7 @@ HEADER_SHARE, FOOTER_SHARE = 0.13, 0.87  # of the page height: furniture is abov
 SIDE_SHARE = 0.12  # of the page width: rotated stamps are within it
 TEXT_MARGIN_PT = 38.0  # the least depth of the header and footer on a page of plain text: three lines
 SAME_HEIGHT_PT = 3.0  # between the copies of a running head
+MAX_TITLE_GAP_PT = 72.0  # from a minute number at the top of a page to its title
 MIN_CORNER_LEFT_PT = 350.0  # a label in the top right corner starts beyond it
 CORNER_LABEL_SPREAD_PT = 60.0  # between the left edges of its lines
 LINE_NUMBER_MARGIN_SHARE = 0.12  # of the page height, at the top and the bottom: lines there are not numbered

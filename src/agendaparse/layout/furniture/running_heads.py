@@ -21,12 +21,14 @@ from agendaparse.layout.tolerances import SAME_HEIGHT_PT
 
 MAX_PAGE_STEP = 2  # left and right pages may have different heads
 MIN_SHARED_FEET = 3  # pages that must end in the same words before these are a foot across papers
+MAX_COINCIDENCES = 3  # pages that may start with the same line by chance
+MIN_PROSE_SPACES = 9  # in a line
 MAX_HEADER_LINES = 4  # of a table in plain text
 MAX_HEADER_CHARS = 32  # of one of its columns
 
 # Text that repeats above tables and columns but belongs to them.
 _PART_OF_TEXT = regex.compile(
-    r""":$                                                            # a label that waits for its value
+    r""":\ ?[-–—]?$                                                   # "Present:", "The Committee resolved:-"
       | ^\(?(?:all\ )?(?:figures|amounts|values)\ (?:are\ )?in\b      # "(All figures in thousands)"
       | ^\(?£                                                         # "£000"
     """,
@@ -49,9 +51,12 @@ def running_heads(
     papers = _paper_of_page(pages, found)
     sizes = Counter(papers.values())
     upright = [strip for strip in strips if strip.rotation == 0 and strip.text and not strip.is_tagged_content]
+    prose = _prose_by_page(upright)
     repeated: set[int] = set()
     for copies in _grouped(upright):
         repeats_on = _pages_with_repeats(copies, papers, sizes)
+        if repeats_on and _is_coincidence(copies, prose):
+            repeats_on = set()
         for strip in copies:
             repeats = bool(repeats_on) and (strip.page in repeats_on or not papers[strip.page])
             if not (repeats or strip.on_tagged_page) or _is_part_of_text(strip, by_number[strip.page], grids):
@@ -110,6 +115,33 @@ def _pages_with_repeats(copies: Sequence[Strip], papers: Mapping[int, int], size
     if is_foot and not shared and not copies[0].measured:  # the last lines of plain text are all at one height
         return {page for page in pages if 2 * len(texts) >= sizes[papers[page]]}
     return pages
+
+
+def _prose_by_page(strips: Sequence[Strip]) -> dict[int, list[Strip]]:
+    """The long lines that occur only once, which show how far the text of a page extends."""
+    counts = Counter(DIGITS.sub("#", strip.text) for strip in strips)
+    prose: dict[int, list[Strip]] = defaultdict(list)
+    for strip in strips:
+        if strip.text.count(" ") >= MIN_PROSE_SPACES and counts[DIGITS.sub("#", strip.text)] == 1:
+            prose[strip.page].append(strip)
+    return prose
+
+
+def _is_coincidence(copies: Sequence[Strip], prose: Mapping[int, Sequence[Strip]]) -> bool:
+    """Whether a few pages only happen to start or end in the same words, such as "RESOLVED" or "There were none."
+
+    They do if the text of a neighbouring page is at the same height, so that the words are not in the margin.
+    """
+    first = copies[0]
+    if len(copies) > MAX_COINCIDENCES or not first.measured or DIGITS.search(first.text):
+        return False
+    return any(
+        other.at_top == first.at_top
+        and other.run.style.size == first.run.style.size
+        and other.edge_distance <= first.edge_distance + SAME_HEIGHT_PT
+        for page in range(first.page - 1, copies[-1].page + 2)
+        for other in prose.get(page, ())
+    )
 
 
 def _is_repeat(text: str, later: str, page_step: int) -> bool:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.document import FurnitureKind
@@ -15,7 +16,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.pages import bare_page_number, counted_page, item_page_stamp, item_stamp, page_stamp
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.furniture.strips import Strip
-from agendaparse.layout.tolerances import CORNER_LABEL_SPREAD_PT, MIN_CORNER_LEFT_PT
+from agendaparse.layout.tolerances import CORNER_LABEL_SPREAD_PT, MAX_TITLE_GAP_PT, MIN_CORNER_LEFT_PT
 
 MIN_BARE_STAMPS = 3  # numbers without "Page" that must agree to count as stamps
 MIN_AGREEING_SHARE = 0.6  # of the stamps must have the same offset
@@ -80,7 +81,7 @@ def page_numbers(strips: Sequence[Strip]) -> Iterator[tuple[Strip, FurnitureKind
     yield from ((strip, "page_stamp", value) for strip, value in stamps)
     yield from ((strip, "page_number", value) for strip, value in worded)  # the caller skips those that are stamps
     last_page = max((strip.page for strip in strips), default=0)
-    for strip, printed in _own_numbers(upright, last_page):
+    for strip, printed in _own_numbers(_without_item_numbers(upright, strips), last_page):
         number = parse_int(printed)
         yield strip, "page_number", None if number is None else str(number)
 
@@ -135,6 +136,19 @@ def _continuous_numbers(bare: Sequence[_Number], page_count: int) -> list[_Numbe
             and value.startswith(str(strip.page - offset))
         ]
     )
+
+
+def _without_item_numbers(bare: Sequence[_Number], strips: Sequence[Strip]) -> list[_Number]:
+    """Drop the numbers that have a title directly to their right. What is beside a page number repeats."""
+    texts = Counter(DIGITS.sub("#", strip.text) for strip in strips) if bare else Counter()
+    titled = {
+        id(number)
+        for number, title in pairwise(strips if bare else ())
+        if (number.page, number.at_top, number.row) == (title.page, title.at_top, title.row)
+        if 0 < title.box.x0 - number.box.x1 <= MAX_TITLE_GAP_PT and title.text[:1].isalpha()
+        if number.text.isdecimal() and not number.on_tagged_page and texts[DIGITS.sub("#", title.text)] == 1
+    }
+    return [number for number in bare if id(number.strip) not in titled]
 
 
 def _own_numbers(bare: Sequence[_Number], last_page: int) -> Iterator[_Number]:
