@@ -152,7 +152,8 @@ def _gap_after_capital(raw: str, left: int, right: int) -> float:
     following = raw[right : right + 2]
     if not (following[0].islower() or (following.isalpha() and following.isupper() and len(following) == 2)):
         return 0.0
-    is_inner = raw[max(left - 1, 0) : left].isalpha() and raw[left] != "J"  # fonts differ most in "J", which ends no word
+    # The width of "J" differs most between fonts, and no word ends in it.
+    is_inner = raw[max(left - 1, 0) : left].isalpha() and raw[left] != "J"
     return MAX_INNER_CAPITAL_GAP if is_inner else MAX_CAPITAL_GAP
 
 

@@ -42,7 +42,8 @@ def block_lines(block: Block, text: str | None = None) -> Iterator[Line]:
         return
     if text is None:
         is_house_number = (block.label or "").isdecimal() and address_score(block.text[:MAX_STREET]) > 0
-        text = block.full_text if is_house_number else block.text
+        is_reference = "/" in (block.label or "") and any(one.certain for one in find_references(block.label or ""))
+        text = block.full_text if is_house_number or is_reference else block.text
     for field, value in (pair for entry in _entries(block, text) for pair in split_labelled(entry)):
         yield Line(value, field, block, block.emphasised)
 
@@ -74,8 +75,15 @@ def table_lines(table: Table) -> Iterator[Line]:
         for cell in cells:
             if cell.column in columns:
                 yield Line(cell.text, columns[cell.column], cell)
+            elif first is not None and len(cell.blocks) > 1 and not any(map(_ends_line, cell.blocks[:-1])):
+                yield Line(cell.text, None, cell, cell.bold)  # one description, typed with line breaks
             else:
                 yield from (line for block in cell.blocks for line in block_lines(block))
+
+
+def _ends_line(block: Block) -> bool:
+    """Whether a paragraph in a cell is complete: a sentence, a labelled value, or an address."""
+    return block.text.endswith(".") or ":" in block.text or address_score(block.text) > 0
 
 
 def schedule_columns(table: Table) -> dict[int, Field]:

@@ -183,6 +183,8 @@ class Continuation:
             return _Verdict.INCLUDE
         if self.is_narrative(text):
             return _Verdict.STOP
+        if self._is_next_entry(block):
+            return _Verdict.INCLUDE
         if self._unsure and self._unsure[-1].text.endswith(":") and text.startswith("“"):  # a labelled field
             return _Verdict.INCLUDE
         if not self._is_displayed:
@@ -213,6 +215,16 @@ class Continuation:
             return False
         hanging = bool(self._blocks) and self._blocks[-1].label is not None
         return block.text[0].islower() or (hanging and block.left > self._blocks[-1].left + INDENT_TOLERANCE)
+
+    def _is_next_entry(self, block: Block) -> bool:
+        """Whether a block is the next line of a list without bullets, directly under an entry without a full stop."""
+        if self._unsure or not self._blocks or not is_unfinished(self.head) or is_finished(self._last_text):
+            return False
+        last = self._blocks[-1]
+        above, below = last.first_line_box, block.first_line_box
+        if above is None or below is None or len(last.lines) > 1 or block.emphasis != last.emphasis:
+            return False
+        return abs(below.x0 - above.x0) <= INDENT_TOLERANCE and 0 < below.top - above.top < 1.5 * above.height
 
     def _has_same_emphasis(self, block: Block) -> bool:
         """Whether a block continues a text that is set in bold or italics."""

@@ -20,7 +20,8 @@ FAR = 36.0  # points; a label is never this far to the right of its text
 _NAME_OPENED = regex.compile(rf"(?:(?:,|\band|&)\s(?:Sir|Dame|Lord|Lady|{ANY_CLLR})|\s(?:{SHORT_TITLE}|Miss)\.?)$")
 _MOVED_BY = r"(?:proposed|moved|seconded|proposer|mover|seconder|prop|sec)\b\.?(?:\s+by\b)?"
 _MOVED = regex.compile(rf"(?:it\s+was\s+|amendment\s+)?{_MOVED_BY}\s*[:–-]?\s*[^.:;]{{3,60}}[,.]?", regex.IGNORECASE)
-_SECONDED = regex.compile(r"(?:and\s+)?(?:seconded|seconder|sec)\b", regex.IGNORECASE)
+_SECONDED = regex.compile(r"(?:and\s+)?(?:(?:seconded|seconder|sec)\b|2nd:)", regex.IGNORECASE)
+_IS_TEXT = regex.compile(r"[.:][\s–-]{0,2}$|\b(?:resolved|agreed|decisions?|recommend\w+)(?: that)?$", regex.IGNORECASE)
 _YEAR = regex.compile(r"(?:19|20)\d\d(?:[.,;)]|\s\p{Ll}|$)")
 _NUMERIC_DATE = regex.compile(r"\b\d{1,2}([./-])\d{1,2}\1(?:\d{2}){1,2}\b")
 
@@ -113,7 +114,7 @@ def without_heads(blocks: Sequence[Block]) -> list[Block]:
     """Remove running heads that layout cannot distinguish from text.
 
     They are a block at the top of a page that was at the top of an earlier one, or that is only a committee and a date
-    ("CABINET - 22.4.32").
+    ("CABINET - 22.4.32"). A sentence or a decision cue may start several pages and is kept.
     """
     found: list[Block] = []
     openings: set[str] = set()
@@ -123,7 +124,8 @@ def without_heads(blocks: Sequence[Block]) -> list[Block]:
         if block.first_page is not None and block.first_page != page:
             page, place = block.first_page, 0
         short = len(block.text) < MAX_HEAD_CHARS and block.label is None and block.table is None
-        if short and found and place == 0 and (block.text in openings or _is_dated_body(block.text)):
+        repeated = block.text in openings and not _IS_TEXT.search(block.text)
+        if short and found and place == 0 and (repeated or _is_dated_body(block.text)):
             continue
         if place < MAX_HEAD_BLOCKS:
             openings.add(block.text)
