@@ -21,7 +21,7 @@ from agendaparse.readers.pdf.matrix import Matrix, apply, box_of
 from agendaparse.readers.pdf.textpage import BLANK, REMOVED, TextPage
 
 MIN_SPACE = 0.15  # the narrowest word space; those of common fonts are 0.22 to 0.33
-MIN_DRAWN_SPACE = 0.05  # where the producer is known to have drawn a space
+MIN_DRAWN_SPACE = 0.12  # where the producer is known to have drawn a space; more than OVERHANG
 # After a capital of a substituted font that is narrower than the one it replaces: at the start of a word, and inside.
 MAX_CAPITAL_GAP, MAX_INNER_CAPITAL_GAP = 0.3, 0.2
 OVERHANG = 0.11  # how far the ink of "f" or of an italic letter may reach past its advance
