@@ -128,7 +128,7 @@ def _prose_by_page(strips: Sequence[Strip]) -> dict[int, list[Strip]]:
 
 
 def _is_coincidence(copies: Sequence[Strip], prose: Mapping[int, Sequence[Strip]]) -> bool:
-    """Whether a few pages only happen to start or end in the same words, such as "RESOLVED" or "There were none."
+    """Whether a few pages only happen to start or end in the same words, such as "RESOLVED" or "Noted".
 
     They do if the text of a neighbouring page is at the same height, so that the words are not in the margin.
     """

@@ -21,7 +21,7 @@ from agendaparse.readers.pdf.matrix import Matrix, apply, box_of
 from agendaparse.readers.pdf.textpage import BLANK, REMOVED, TextPage
 
 MIN_SPACE = 0.15  # the narrowest word space; those of common fonts are 0.22 to 0.33
-MIN_DRAWN_SPACE = 0.12  # where the producer is known to have drawn a space; more than OVERHANG
+MIN_DRAWN_SPACE = 0.1  # the narrowest space on a page that is known to have narrow ones
 # After a capital of a substituted font that is narrower than the one it replaces: at the start of a word, and inside.
 MAX_CAPITAL_GAP, MAX_INNER_CAPITAL_GAP = 0.3, 0.2
 OVERHANG = 0.11  # how far the ink of "f" or of an italic letter may reach past its advance
@@ -87,6 +87,9 @@ def resolve_gaps(parts: Sequence[Part], characters: TextPage, upright: Matrix) -
     Runs that continue a word lose the generated space between them and their boxes are made to touch. A run that the
     producer moved to a column, however little the gap before it, gets `starts_column`.
     """
+    if _restore_dropped_spaces(parts, characters, upright):  # this page's spaces are too narrow for PDFium to see
+        for part in parts:
+            _insert_narrow_spaces(part, characters, upright)
     joints, columns = _find_gaps(parts, characters, upright)
     tracked = set(_letter_spaced(joints, parts))
     for joint in joints:
@@ -102,7 +105,6 @@ def _find_gaps(parts: Sequence[Part], characters: TextPage, upright: Matrix) -> 
     """The gaps without a written space that may be inside a word, and the parts that start a column."""
     joints: list[_Joint] = []
     columns: list[Part] = []
-    after_space = characters.after_space
     for position, ((last, last_raw, last_start), part) in enumerate(pairwise(parts), 1):
         run, raw, start = part
         size = run.style.size
@@ -112,9 +114,6 @@ def _find_gaps(parts: Sequence[Part], characters: TextPage, upright: Matrix) -> 
         spaced = last_raw[-1] in BLANK
         if ink_gap > COLUMN_GAP:
             columns.append(part)
-        elif start in after_space:
-            if not spaced and ink_gap > -OVERHANG:
-                _restore_space(parts[position - 1], part, characters, upright)
         elif -MIN_SPACE < ink_gap < MAX_BEARINGS and (spaced or ink_gap > MIN_SPACE):
             left, right = last_start + len(last_raw.rstrip(BLANK)) - 1, start + len(raw) - len(raw.lstrip(BLANK))
             if not characters.has_written_space(left + 1, right):
@@ -123,12 +122,40 @@ def _find_gaps(parts: Sequence[Part], characters: TextPage, upright: Matrix) -> 
     return joints, columns
 
 
-def _restore_space(before: Part, after: Part, characters: TextPage, upright: Matrix) -> None:
-    """Put back a narrow space that was a text object of its own: PDFium drops it, and sees no gap to replace it."""
-    (last, last_raw, last_start), (_, raw, start) = before, after
-    gap = _advance_gap(last, last_start + len(last_raw) - 1, start, characters, upright)
-    if raw[0] not in BLANK and gap > MIN_DRAWN_SPACE:
-        last.text += " "
+def _restore_dropped_spaces(parts: Sequence[Part], characters: TextPage, upright: Matrix) -> bool:
+    """Put back narrow spaces that were text objects of their own, and return whether there were any.
+
+    PDFium drops such an object, and generates a space in its place only if the gap is wide.
+    """
+    after_space = characters.after_space
+    restored = False
+    for (last, last_raw, last_start), (run, raw, start) in pairwise(parts) if after_space else ():
+        if start not in after_space or last_raw[-1] in BLANK or raw[0] in BLANK or run.rotation or last.style.size <= 0:
+            continue
+        on_one_line = abs(last.baseline - run.baseline) <= SAME_BASELINE_PT
+        if on_one_line and _is_narrow_space(last, last_start + len(last_raw) - 1, start, characters, upright):
+            last.text += " "
+            restored = True
+    return restored
+
+
+def _insert_narrow_spaces(part: Part, characters: TextPage, upright: Matrix) -> None:
+    """Separate the words of a run between which the producer only moved the pen."""
+    run, raw, start = part
+    indices = [index for index, letter in enumerate(raw, start) if letter != REMOVED]
+    shown = raw.replace(REMOVED, "")
+    if run.rotation or run.style.size <= 0 or run.text.rstrip() != shown.rstrip():
+        return
+    letters = list(run.text)
+    for offset, ((left, right), pair) in enumerate(zip(pairwise(shown), pairwise(indices), strict=True)):
+        if left.islower() and right.isalnum() and _is_narrow_space(run, *pair, characters, upright):
+            letters[offset] += " "
+    run.text = "".join(letters)
+
+
+def _is_narrow_space(run: Run, left: int, right: int, characters: TextPage, upright: Matrix) -> bool:
+    allowed = OVERHANG / 2 if run.style.italic or characters.letters[left] == "f" else 0.0  # it may not overhang
+    return MIN_DRAWN_SPACE + allowed < _advance_gap(run, left, right, characters, upright) < MAX_CAPITAL_GAP
 
 
 def _advance_gap(run: Run, left: int, right: int, characters: TextPage, upright: Matrix) -> float:

@@ -1,0 +1,20 @@
+"""Word spaces that are too narrow for PDFium to report."""
+
+from __future__ import annotations
+
+from tests.readers.pdf.build import segments_of
+
+NARROW = "BT /F1 10 Tf 100 700 Td (Minutes) Tj /B 10 Tf ( ) Tj /F1 10 Tf [145 (approved)] TJ ET "
+KERNED = "BT /F1 10 Tf 100 680 Td [(balance) -130 (sheet)] TJ ET "
+
+
+def test_a_narrow_space_in_its_own_text_object_is_kept() -> None:
+    assert segments_of(NARROW) == ["Minutes approved"]
+
+
+def test_equally_narrow_gaps_on_that_page_are_spaces() -> None:
+    assert segments_of(NARROW + KERNED) == ["Minutes approved", "balance sheet"]
+
+
+def test_on_other_pages_they_are_kerning() -> None:
+    assert segments_of(KERNED) == ["balancesheet"]
