@@ -21,7 +21,7 @@ class Figures(NamedTuple):
     f1: float
 
 
-def figures_of(verdicts: Counter[str]) -> Figures:
+def integers_in(verdicts: Counter[str]) -> Figures:
     """Compute the figures from the number of right, false and missed facts."""
     right, gold = verdicts["right"], verdicts["right"] + verdicts["missed"]
     precision, recall = right / max(1, right + verdicts["false"]), right / max(1, gold)
@@ -41,16 +41,16 @@ def mean_over_kinds(facts: Iterable[Fact]) -> Figures:
     kinds = list(verdicts_by_kind(facts).values())
     counted = [verdicts for verdicts in kinds if verdicts.total() >= FEWEST_FACTS] or kinds
     return Figures(
-        gold=sum(figures_of(verdicts).gold for verdicts in kinds),
-        precision=_mean([figures_of(one).precision for one in counted if one["right"] + one["false"]]),
-        recall=_mean([figures_of(one).recall for one in counted if one["right"] + one["missed"]]),
-        f1=_mean([figures_of(one).f1 for one in counted]),
+        gold=sum(integers_in(verdicts).gold for verdicts in kinds),
+        precision=_mean([integers_in(one).precision for one in counted if one["right"] + one["false"]]),
+        recall=_mean([integers_in(one).recall for one in counted if one["right"] + one["missed"]]),
+        f1=_mean([integers_in(one).f1 for one in counted]),
     )
 
 
 def paper_f1(facts: list[Fact]) -> float:
     """F1 over all facts of one paper; 1 where there is nothing to find and nothing is returned."""
-    return figures_of(Counter(verdict for _, verdict, _ in facts)).f1 if facts else 1.0
+    return integers_in(Counter(verdict for _, verdict, _ in facts)).f1 if facts else 1.0
 
 
 def _mean(values: list[float]) -> float:

@@ -9,7 +9,14 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from agendaparse.grammar.numbers.labels import Label, counts_on, follows, parse_label, resolve, roman_value
+from agendaparse.grammar.numbers.labels import (
+    Label,
+    follows,
+    is_next_label,
+    parse_label,
+    resolve_ambiguous,
+    roman_value,
+)
 
 
 @pytest.mark.parametrize(
@@ -137,7 +144,7 @@ def test_series_settles_letter_or_roman() -> None:
     label = parse_label("(i) x")
     assert label is not None
     assert label.kind == "roman"
-    assert resolve(label, first).kind == "letter"
+    assert resolve_ambiguous(label, first).kind == "letter"
     assert [x.kind for x in chain("(iv) x", "(v) y")] == ["roman", "roman"]
 
 
@@ -175,4 +182,4 @@ def test_any_line_is_read_without_error(line: str) -> None:
      ("1.", "3.", False), ("1.", None, False)],
 )  # fmt: skip
 def test_a_printed_label_counts_on_in_its_own_style(before: str, after: str | None, want: bool) -> None:
-    assert counts_on(before, after) is want
+    assert is_next_label(before, after) is want

@@ -7,13 +7,21 @@ from dataclasses import replace
 import pytest
 
 from agendaparse.grammar.numbers.labels import parse_label
-from agendaparse.roles.series import Numbered, counted, end_of, filled, find_series, missing_between, running_figures
+from agendaparse.roles.series import (
+    Numbered,
+    end_of,
+    find_series,
+    missing_between,
+    pattern_and_count,
+    running_integers,
+    with_gaps_filled,
+)
 
 
 def series(text: str) -> tuple[list[Numbered], list[Numbered]]:
     """The lines of a paper that has these numbers, and those of its series; a bold one has a star."""
     numbers = text.split()
-    running = running_figures({at: number for at, number in enumerate(numbers) if "/" in number})
+    running = running_integers({at: number for at, number in enumerate(numbers) if "/" in number})
     lines: list[Numbered] = []
     for at, number in enumerate(numbers):
         label = parse_label(f"{number.strip('*')}. X") or parse_label(f"{number.strip('*')} X")
@@ -21,7 +29,13 @@ def series(text: str) -> tuple[list[Numbered], list[Numbered]]:
         marks = frozenset(("bold",) if "*" in number else ())
         lines.append(
             Numbered(
-                at, label.value, *counted(replace(label, count=running.get(at))), marks, 72.0, 11.0, 0.1 + len(marks)
+                at,
+                label.value,
+                *pattern_and_count(replace(label, count=running.get(at))),
+                marks,
+                72.0,
+                11.0,
+                0.1 + len(marks),
             )
         )
     return lines, find_series(lines)[0]
@@ -46,7 +60,7 @@ def test_a_series_is_found_among_other_numbers(printed: str, expected: str) -> N
 def test_numbers_printed_twice_misprinted_or_out_of_turn_are_taken_in() -> None:
     for printed in ("*1 *2 *3 *3 *4", "*54 *55 *6 *57 *58", "*3 *1 *2 *4 *5", "*1 *2 *6 *3 *4 *5 *7 *8"):
         lines, found = series(printed)
-        assert [line.value for line in filled(found, lines)] == printed.replace("*", "").split()
+        assert [line.value for line in with_gaps_filled(found, lines)] == printed.replace("*", "").split()
 
 
 def test_a_series_ends_where_it_would_go_on_in_another_list() -> None:

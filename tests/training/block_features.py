@@ -19,7 +19,7 @@ from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.grammar.reports.headings import heading_kind, split_number
 from agendaparse.roles.minutes.titles import SENTENCE_WORD
-from agendaparse.roles.series import INDENTED, Numbered, counted, find_series
+from agendaparse.roles.series import INDENT_TOLERANCE, Numbered, find_series, pattern_and_count
 
 Features = dict[str, float]
 
@@ -64,8 +64,8 @@ def _own(block: Block, size: float, left: float) -> Features:
         "numbered": block.numeral is not None or text[:1].isdecimal(),
         "larger": block.size > size,
         "smaller": block.size < size,
-        "set in": block.left > left + INDENTED,
-        "set out": block.left < left - INDENTED,
+        "set in": block.left > left + INDENT_TOLERANCE,
+        "set out": block.left < left - INDENT_TOLERANCE,
         f"ends in {text[-1] if text[-1] in '.:;,' else 'a word'}": True,
         "opens small": text[0].islower(),
         "standing": STANDING_ITEMS.search(text[:60]) is not None,
@@ -81,7 +81,7 @@ def _own(block: Block, size: float, left: float) -> Features:
 
 
 def _setting(block: Block) -> object:
-    return block.emphasis, bool(block.lead), block.numeral is not None, round(block.left / INDENTED)
+    return block.emphasis, bool(block.lead), block.numeral is not None, round(block.left / INDENT_TOLERANCE)
 
 
 def _series(blocks: Sequence[Block]) -> set[int]:
@@ -91,5 +91,7 @@ def _series(blocks: Sequence[Block]) -> set[int]:
         label = parse_label(block.full_text)
         if label is not None and label.kind != "bullet":
             marks = frozenset(["apart"] if block.emphasised or block.lead else [])
-            lines.append(Numbered(at, label.value, *counted(label), marks, block.left, block.size, 0.1 + len(marks)))
-    return {line.at for line in find_series(lines)[0]}
+            lines.append(
+                Numbered(at, label.value, *pattern_and_count(label), marks, block.left, block.size, 0.1 + len(marks))
+            )
+    return {line.index for line in find_series(lines)[0]}

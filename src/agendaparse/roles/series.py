@@ -18,11 +18,11 @@ from agendaparse.grammar.numbers.labels import Label, roman_value
 from agendaparse.grammar.values import parse_int
 
 MOST_LEFT_OUT = 25  # numbers a series may leave out between two lines
-FEWEST_ALONE = 3  # plain numbers ("1358") that make a series: one may be a year cut off its date
+MIN_PLAIN_NUMBERS = 3  # plain numbers ("1358") that make a series: one may be a year cut off its date
 MOST_MISSING = 5  # a jump over more numbers is a new series and no gap
-SURE = 3  # lines that make a series, whatever follows them
+MIN_CERTAIN_LENGTH = 3  # lines that make a series, whatever follows them
 FARTHEST = 80  # lines that may lie between two of a series
-INDENTED = 14.0  # points
+INDENT_TOLERANCE = 14.0  # points
 # The weights of the link between two lines.
 NEXT, SKIPPED, GAP, TWICE, BACK, BEGINS_AGAIN = 1.5, 0.1, -1.0, -0.5, -2.5, -4.0
 FIRST = 1.01  # the greatest number that a series begins with
@@ -41,36 +41,36 @@ class Numbered:
     """A line that may belong to a series, by its number or by its style.
 
     Attributes:
-        at: Its position.
+        index: Its position.
         value: Its number; empty if it has none.
-        form: The pattern of its number, with "#" for the digits; empty if it has none.
+        pattern: The pattern of its number, with "#" for the digits; empty if it has none.
         count: The running part of its number, with a subdivision as a fraction.
-        marks: Its kinds of emphasis.
+        emphasis: Its kinds of emphasis.
         indent: Its left edge in points.
         size: Its type size in points.
         weight: The evidence for it, regardless of its neighbours.
-        beside: Whether its number is in the margin, or its first words are emphasised.
+        set_off: Whether its number is in the margin, or its first words are emphasised.
         part: The number of headings above it under which numbering may restart.
     """
 
-    at: int
+    index: int
     value: str
-    form: str
+    pattern: str
     count: float
-    marks: frozenset[str]
+    emphasis: frozenset[str]
     indent: float
     size: float
     weight: float
-    beside: bool = False
+    set_off: bool = False
     part: int = 0
 
     @property
-    def look(self) -> tuple[str, int, int]:
+    def style(self) -> tuple[str, int, int]:
         """The pattern of its number, its left edge and its type size."""
-        return self.form, round(self.indent / INDENTED), round(self.size)
+        return self.pattern, round(self.indent / INDENT_TOLERANCE), round(self.size)
 
 
-def counted(label: Label) -> tuple[str, float]:
+def pattern_and_count(label: Label) -> tuple[str, float]:
     """The pattern of a number and its running part; a final letter counts as a fraction."""
     if label.kind in ("letter", "roman"):  # "I." may be either: both ways of counting are tried
         return "letter", float(ord(label.value[0].lower()) - 96) if len(label.value) == 1 else 0.0
@@ -92,7 +92,7 @@ def counted(label: Label) -> tuple[str, float]:
     return (f"({form}" if label.style == "(" else form), count
 
 
-def without_parts(lines: Sequence[Numbered]) -> list[Numbered]:
+def without_subdivisions(lines: Sequence[Numbered]) -> list[Numbered]:
     """Remove the subdivisions of items, such as "6.1" after "6"."""
     found: list[Numbered] = []
     counts: set[str] = set()
@@ -100,7 +100,7 @@ def without_parts(lines: Sequence[Numbered]) -> list[Numbered]:
         whole_number, _, part = line.value.partition(".")
         if part and whole_number in counts:
             continue
-        if line.form == "#":
+        if line.pattern == "#":
             counts.add(line.value)
         found.append(line)
     return found
@@ -116,10 +116,10 @@ def find_series(lines: Sequence[Numbered], *, sparse: bool = False) -> tuple[lis
     best: list[float] = []
     before: list[int] = []
     last: dict[tuple[tuple[str, int, int], float], int] = {}  # where each number was set so
-    looks = [line.look for line in lines]
+    looks = [line.style for line in lines]
     for i, line in enumerate(lines):
         top, link = 0.0, -1
-        listed = last.get((looks[i], line.count - 1), -1) if line.form else -1
+        listed = last.get((looks[i], line.count - 1), -1) if line.pattern else -1
         last[looks[i], line.count] = i
         for j in range(i - 1, max(0, i - FARTHEST) - 1, -1):
             if best[j] + NEXT < top:  # no link is worth more
@@ -143,15 +143,15 @@ def find_series(lines: Sequence[Numbered], *, sparse: bool = False) -> tuple[lis
     return chain[::-1], score
 
 
-def filled(chain: list[Numbered], lines: Sequence[Numbered]) -> list[Numbered]:
+def with_gaps_filled(chain: list[Numbered], lines: Sequence[Numbered]) -> list[Numbered]:
     """Add the lines that have a missing number of a series, and misprinted ones set like their neighbours."""
     found: list[Numbered] = []
     for a, b in pairwise([None, *chain, None]):
         sample = a or b
-        if sample is None or not sample.form:
+        if sample is None or not sample.pattern:
             continue
-        start, end = a.at if a else -1, b.at if b else math.inf
-        found += _missing(a, b, [line for line in lines if start < line.at < end and line.form == sample.form])
+        start, end = a.index if a else -1, b.index if b else math.inf
+        found += _missing(a, b, [line for line in lines if start < line.index < end and line.pattern == sample.pattern])
         if b is not None:
             found.append(b)
     return _with_displaced(found, lines) or chain
@@ -163,21 +163,25 @@ def _with_displaced(series: list[Numbered], lines: Sequence[Numbered]) -> list[N
     if not counts:
         return series
     missing = set(range(max(1, int(min(counts)) - MOST_MISSING), int(max(counts)))) - counts
-    looks = {(line.look, line.marks) for line in series if line.marks}
+    looks = {(line.style, line.emphasis) for line in series if line.emphasis}
     displaced = {
         line.count: line
         for line in lines
-        if line.count in missing and line.at < series[-1].at and (line.look, line.marks) in looks
+        if line.count in missing and line.index < series[-1].index and (line.style, line.emphasis) in looks
     }
-    return sorted([*series, *displaced.values()], key=lambda line: line.at)
+    return sorted([*series, *displaced.values()], key=lambda line: line.index)
 
 
 def with_misprinted(series: Sequence[Numbered], lines: Sequence[Numbered]) -> list[Numbered]:
     """Add each single line between two of a series that is emphasised like both: "11, 10, 12"."""
     found = list(series[:1])
     for a, b in pairwise(series):
-        both = a.marks & b.marks
-        alike = [one for one in lines if a.at < one.at < b.at and one.look in (a.look, b.look) and one.marks >= both]
+        both = a.emphasis & b.emphasis
+        alike = [
+            one
+            for one in lines
+            if a.index < one.index < b.index and one.style in (a.style, b.style) and one.emphasis >= both
+        ]
         alone = both and len(alike) == 1 and alike[0].count > FIRST and alike[0].weight > SURELY  # 1 begins a list
         found += [*alike, b] if alone else [b]
     return found
@@ -191,64 +195,72 @@ def _missing(a: Numbered | None, b: Numbered | None, between: Sequence[Numbered]
             if (
                 first is not None
                 and line.count == first.count - 1
-                and (line.marks or line.beside or _alike(line, first))
+                and (line.emphasis or line.set_off or _alike(line, first))
             ):
                 found.insert(0, line)
         return found
     last = a
     above: set[tuple[tuple[str, int, int], float]] = set()
     for line in between:
-        own_list = (line.look, line.count - 1) in above
-        same = a.indent > 0 and (line.look, line.marks) == (a.look, a.marks)
-        if own_list and not (_alike(line, last) and (line.marks or not a.marks)):
-            above.add((line.look, line.count))
+        own_list = (line.style, line.count - 1) in above
+        same = a.indent > 0 and (line.style, line.emphasis) == (a.style, a.emphasis)
+        if own_list and not (_alike(line, last) and (line.emphasis or not a.emphasis)):
+            above.add((line.style, line.count))
             continue  # "9" after the "8" of a list in the last item
         # A number printed twice heads two items.
-        twice = 0.5 if (same and not own_list) or (line.beside and a.beside) else 0.0
+        twice = 0.5 if (same and not own_list) or (line.set_off and a.set_off) else 0.0
         follows = last.count < line.count + twice < int(last.count) + 2
         only = b is not None and last.count + 1 == line.count == b.count - 1 and not own_list  # the one that lacks
-        alike = line.marks or line.beside or not a.marks or line.form.count("#") > 2 or only or _alike(line, a)
+        alike = (
+            line.emphasis or line.set_off or not a.emphasis or line.pattern.count("#") > 2 or only or _alike(line, a)
+        )
         if alike and follows and (b is None or line.count < b.count + twice):
             found.append(line)
             last = line
         else:
-            above.add((line.look, line.count))
+            above.add((line.style, line.count))
     if b is not None and not found and b.count - a.count > 1:  # "55, 6, 57"
-        found = [t for t in between if t.marks == a.marks == b.marks and abs(t.indent - a.indent) <= INDENTED][:1]
+        found = [
+            t
+            for t in between
+            if t.emphasis == a.emphasis == b.emphasis and abs(t.indent - a.indent) <= INDENT_TOLERANCE
+        ][:1]
     return found
 
 
 def _alike(a: Numbered, b: Numbered) -> bool:
     """Whether two numbers have the same left edge and type size."""
-    return abs(a.indent - b.indent) <= INDENTED and abs(a.size - b.size) <= 1
+    return abs(a.indent - b.indent) <= INDENT_TOLERANCE and abs(a.size - b.size) <= 1
 
 
 def _link_weight(a: Numbered, b: Numbered, sparse: bool) -> float:
     """How well one line continues another."""
     weight = 0.0
-    if a.form != b.form:
+    if a.pattern != b.pattern:
         weight += OTHER_FORM
-    elif a.form:
+    elif a.pattern:
         step = int(b.count) - int(a.count)
         if b.count > a.count and step <= 1:  # "2, 3", "2, 2a", "2b, 3"
             weight += NEXT
         elif 1 < step <= MOST_LEFT_OUT:
             weight += NEXT if sparse else SKIPPED if step <= 3 else GAP
-        elif b.part > a.part and b.count <= FIRST and (a.look, a.marks) == (b.look, b.marks):
+        elif b.part > a.part and b.count <= FIRST and (a.style, a.emphasis) == (b.style, b.emphasis):
             weight += 0.0  # under the heading of another part
         elif b.part > a.part and b.count <= FIRST and b.weight > SURELY:
             return -NEXT  # of another meeting: two lines before it are worth it, a stray figure is not
         elif a.count == b.count:
             weight += TWICE
-        elif not a.marks & b.marks:
+        elif not a.emphasis & b.emphasis:
             return -math.inf  # another list
         else:
             weight += BACK if b.count > 2 else BEGINS_AGAIN
-    if bool(a.marks) != bool(b.marks):
+    if bool(a.emphasis) != bool(b.emphasis):
         weight -= 0.7
-    elif a.marks and not a.marks & b.marks:
+    elif a.emphasis and not a.emphasis & b.emphasis:
         weight -= 0.5
-    if abs(a.indent - b.indent) > INDENTED and a.count.is_integer() and b.count.is_integer():  # parts stand deeper
+    if (
+        abs(a.indent - b.indent) > INDENT_TOLERANCE and a.count.is_integer() and b.count.is_integer()
+    ):  # parts stand deeper
         weight -= 0.5
     if abs(a.size - b.size) > 1:
         weight -= 0.5
@@ -256,18 +268,18 @@ def _link_weight(a: Numbered, b: Numbered, sparse: bool) -> float:
 
 
 @dataclass(frozen=True, slots=True)
-class Running:
+class RunningSeries:
     """Numbers with several integers, one of which counts up while the others stay: "24/25-117", "24/25-118".
 
     Attributes:
-        form: Their pattern, with "#" for the digits.
-        place: The index of the integer that counts up.
+        pattern: Their pattern, with "#" for the digits.
+        counter: The index of the integer that counts up.
         others: The integers that stay the same.
         counts: The running integer of each number in the series, by the number's position in the text.
     """
 
-    form: str
-    place: int
+    pattern: str
+    counter: int
     others: tuple[int, ...]
     counts: dict[int, int]
 
@@ -275,41 +287,41 @@ class Running:
     def is_even(self) -> bool:
         """Whether hardly any number is skipped, which makes them a series whatever text follows them."""
         steps = [b - a for a, b in pairwise(self.counts.values())]
-        return len(steps) >= FEWEST_ALONE and steps.count(1) >= 0.8 * len(steps)
+        return len(steps) >= MIN_PLAIN_NUMBERS and steps.count(1) >= 0.8 * len(steps)
 
 
-def figures_of(value: str) -> list[int]:
+def integers_in(value: str) -> list[int]:
     """The integers in a number."""
     return [parse_int(figure) or 0 for figure in _FIGURES.findall(value)]
 
 
-def running_series(values: Mapping[int, str]) -> list[Running]:
+def running_series(values: Mapping[int, str]) -> list[RunningSeries]:
     """The series among some numbers, given by position: at most one for each pattern."""
     ways: dict[str, dict[tuple[int, tuple[int, ...]], list[Numbered]]] = defaultdict(lambda: defaultdict(list))
     for at, value in values.items():
-        figures = figures_of(value)
+        figures = integers_in(value)
         for place, count in enumerate(figures):
             others = (*figures[:place], *figures[place + 1 :])
             line = Numbered(at, value, "#", count, frozenset(), 0.0, 0.0, weight=0.1)
             ways[_FIGURES.sub("#", value)][place, others].append(line)
-    found: list[Running] = []
+    found: list[RunningSeries] = []
     for form, lines in ways.items():
         (place, others), (chain, score) = max(
             ((way, find_series(same)) for way, same in lines.items()), key=lambda way: way[1][1]
         )
-        if score >= NEXT and len(chain) >= (FEWEST_ALONE if form == "#" else 2):
-            found.append(Running(form, place, others, {line.at: int(line.count) for line in chain}))
+        if score >= NEXT and len(chain) >= (MIN_PLAIN_NUMBERS if form == "#" else 2):
+            found.append(RunningSeries(form, place, others, {line.index: int(line.count) for line in chain}))
     return found
 
 
-def running_figures(values: Mapping[int, str]) -> dict[int, int]:
+def running_integers(values: Mapping[int, str]) -> dict[int, int]:
     """The running integer of each number that belongs to a series."""
     return {at: count for series in running_series(values) for at, count in series.counts.items()}
 
 
 def missing_between(a: Numbered, b: Numbered) -> list[str]:
     """The numbers skipped between two neighbours of a series; none if it continues or restarts."""
-    skipped = range(int(a.count) + 1, int(b.count)) if a.form == b.form and "#" in a.form else range(0)
+    skipped = range(int(a.count) + 1, int(b.count)) if a.pattern == b.pattern and "#" in a.pattern else range(0)
     figure = str(int(b.count)).rjust(len(_FIGURES.findall(b.value)[-1]), "0") if skipped else ""
     head, found, tail = b.value.rpartition(figure) if figure else ("", "", "")
     return [f"{head}{n:0{len(figure)}}{tail}" for n in skipped] if found and len(skipped) <= MOST_MISSING else []
@@ -318,14 +330,14 @@ def missing_between(a: Numbered, b: Numbered) -> list[str]:
 def end_of(series: Sequence[Numbered], lines: Sequence[Numbered]) -> int:
     """Where a series ends: after its last line, or where another list starts that it would run into."""
     for place, (one, following) in enumerate(pairwise(series), 1):
-        listed = [line for line in lines if one.at < line.at < following.at]
-        between = [line for line in listed if (line.look, line.marks) == (following.look, following.marks)]
-        if place >= SURE and {one.count, one.count - 1} <= {line.count for line in between}:
-            return next(line.at for line in between if line.count <= one.count)
-    return series[-1].at + 1
+        listed = [line for line in lines if one.index < line.index < following.index]
+        between = [line for line in listed if (line.style, line.emphasis) == (following.style, following.emphasis)]
+        if place >= MIN_CERTAIN_LENGTH and {one.count, one.count - 1} <= {line.count for line in between}:
+            return next(line.index for line in between if line.count <= one.count)
+    return series[-1].index + 1
 
 
-def ways_to_count(letters: Sequence[Numbered]) -> list[list[Numbered]]:
+def letter_and_roman_readings(letters: Sequence[Numbered]) -> list[list[Numbered]]:
     """Lettered lines read as letters and as Roman numerals, because "I." may be either."""
     found: list[Numbered] = []
     for line in letters:

@@ -3,8 +3,8 @@ import pytest
 
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
+from agendaparse.roles.minutes.blocks import working_copy
 from agendaparse.roles.minutes.broken_lines import margins_of, split_lines
-from agendaparse.roles.minutes.passages import passage_of
 from tests.extractors.minutes.build import minutes_of, table
 from tests.layout.build import lines
 
@@ -194,7 +194,7 @@ def test_a_post_belongs_to_the_name_on_its_own_line():
 
 def test_lines_that_open_with_a_name_and_its_post_stand_for_themselves():
     printed = ["Tom Ash, Chief Executive", "Katlin Huwe, Director of Legal Services", "Jane Elm, Clerk"]
-    passage = passage_of(make_block(lines_of(lines(*printed), 1)))
+    passage = working_copy(make_block(lines_of(lines(*printed), 1)))
     assert [part.text for part in split_lines([passage], margins_of([passage]))] == printed
 
 

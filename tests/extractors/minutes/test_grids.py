@@ -7,7 +7,7 @@ import pytest
 from agendaparse.document import Block, Box, Cell, Table
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.roles.minutes.grids import Grid, seen_rows
-from agendaparse.roles.minutes.reading import passages_in
+from agendaparse.roles.minutes.reading import blocks_of_table
 from tests.extractors.minutes.build import minutes_of, table
 from tests.layout.build import run
 
@@ -89,7 +89,7 @@ def test_initials_stand_beside_what_each_has_to_do() -> None:
     text = Cell(0, 1, [block(said, 72, 100 + 40 * at) for at, said in enumerate(texts)], page=1, box=box)
     actions = Cell(0, 2, [block("AA", 400, 140), block("BE", 400, 180)], page=1, box=box)
     number = Cell(0, 0, [block("1.", 40, 100)], page=1, box=box)
-    found = passages_in(Table([number, text, actions], "ruled"), Grid(actions=2))
+    found = blocks_of_table(Table([number, text, actions], "ruled"), Grid(actions=2))
     assert [[one.text for one in passage.attached("action")] for passage in found] == [[], ["AA"], ["BE"]]
 
 

@@ -8,7 +8,7 @@ import pytest
 from agendaparse.document import Block, Box, Line, Segment
 from agendaparse.extractors.context import Context
 from agendaparse.layout.block_builder import make_block
-from agendaparse.roles.minutes.passages import passage_of
+from agendaparse.roles.minutes.blocks import working_copy
 from agendaparse.roles.minutes.titles import title_end
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table
 from tests.layout.build import run
@@ -409,7 +409,7 @@ def test_a_plain_title_ends_where_its_author_broke_the_line() -> None:
         Line(1, [Segment(text, Box(72, 14 * at, 72 + width, 14 * at + 10), [run(text)])])
         for at, (text, width) in enumerate(said)
     ]
-    passage = passage_of(
+    passage = working_copy(
         replace(make_block(lines), label="11.", text="Remembrance " + " ".join(t for t, _ in said[1:]))
     )
     assert passage.text[: title_end(passage)] == "Remembrance"

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.document import Block
-from agendaparse.roles.minutes.lines import assign_roles
+from agendaparse.roles.minutes.block_roles import assign_roles
 from agendaparse.roles.minutes.owners import take_owners
 
 

@@ -7,8 +7,8 @@ import pytest
 from agendaparse.grammar.names.parse import parse_people
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.models import Motion
+from agendaparse.roles.minutes.blocks import working_copy
 from agendaparse.roles.minutes.debate.vote_tables import read_vote_table
-from agendaparse.roles.minutes.passages import passage_of
 from tests.extractors.minutes.build import minutes_of, table
 from tests.layout.build import run
 
@@ -67,7 +67,7 @@ def test_marks_under_the_sides_without_lines() -> None:
     for at, (name, x) in enumerate([("Ann Ash", 265), ("Ben Oak", 327), ("Cy Elm", None), ("Di Fir", 388)], 1):
         rows.append([run(name, y=100 + 20 * at), *([run("X", x=x, y=102 + 20 * at)] if x else [])])
     rows.append([run("The motion was carried.", y=220)])
-    passages = [passage_of(block) for row in rows for piece in row for block in blocks_of([piece], 1)]
+    passages = [working_copy(block) for row in rows for piece in row for block in blocks_of([piece], 1)]
     found = read_vote_table(passages, 0, parse_people("Councillors Ann Ash, Ben Oak, Cy Elm and Di Fir"))
     assert found is not None
     vote, end = found.event.tally, found.end

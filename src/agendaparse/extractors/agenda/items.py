@@ -183,4 +183,4 @@ def _read_paragraph(entry: Block, details: _Details, ctx: Context) -> None:
 def _note_gaps(agenda: Agenda, ctx: Context) -> None:
     for before, after, missing in agenda.gaps:
         message = f"Between item {before.value} and item {after.value} there is no {', '.join(missing)}."
-        ctx.add_diagnostic("agenda-number-gap", message, [agenda.entries[one.at] for one in (before, after)])
+        ctx.add_diagnostic("agenda-number-gap", message, [agenda.entries[one.index] for one in (before, after)])

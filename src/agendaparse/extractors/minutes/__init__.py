@@ -8,10 +8,10 @@ from agendaparse.extractors.applications import extract_applications
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.meeting import note_sources, note_year
 from agendaparse.extractors.minutes.attendance import extract_attendance, extract_declarations
+from agendaparse.extractors.minutes.citations import cite
 from agendaparse.extractors.minutes.closing import Closing, read_closing
 from agendaparse.extractors.minutes.decisions import resolution_records
 from agendaparse.extractors.minutes.motions import extract_motions
-from agendaparse.extractors.minutes.passages import cite
 from agendaparse.extractors.minutes.tables import read_actions, read_tables
 from agendaparse.models import MinuteItem, MinuteParagraph, Minutes, Where
 from agendaparse.roles.minutes.outline import Heading, Outline

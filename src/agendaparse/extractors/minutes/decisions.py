@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.minutes.passages import cite
+from agendaparse.extractors.minutes.citations import cite
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.capitals import name_case
 from agendaparse.grammar.debates.decision_kinds import DecisionKind, decision_kind, recommended_to

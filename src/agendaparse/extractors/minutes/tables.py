@@ -8,12 +8,12 @@ from agendaparse.document import Block
 from agendaparse.document import Table as Grid
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.minutes.passages import cite
+from agendaparse.extractors.minutes.citations import cite
 from agendaparse.extractors.printed_tables import read_printed
 from agendaparse.grammar.debates.actions import ActionText, actions_in, column_actions, column_owners, owner_below
 from agendaparse.grammar.reports.nil_values import says_nothing
 from agendaparse.models import Action, Table
-from agendaparse.roles.minutes.passages import ACTION, CAPTION
+from agendaparse.roles.minutes.blocks import ACTION, CAPTION
 
 
 def read_tables(body: Sequence[Block], ctx: Context) -> tuple[Table, ...]:

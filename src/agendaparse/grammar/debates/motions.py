@@ -167,7 +167,7 @@ def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
         text: A paragraph.
         names: The people known to attend, so that names without a title are recognised.
     """
-    people = people_in(text, names) if tells_move(text) else []
+    people = people_in(text, names) if mentions_move(text) else []
     if not people:
         return []
     if _NOTICE.match(text):
@@ -195,7 +195,7 @@ def find_unnamed_move(text: str) -> Move | None:
 
 
 @lru_cache(maxsize=2048)
-def tells_move(text: str) -> bool:
+def mentions_move(text: str) -> bool:
     """Return whether a paragraph has words for moving or seconding: a cheap test before `find_moves`."""
     lower = text.lower()
     if _CAPTION_WITH_MOVERS.match(lower):

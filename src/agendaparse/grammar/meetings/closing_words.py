@@ -34,13 +34,13 @@ NEXT_LABEL = regex.compile(  # "Date of next meetings:", but "The next meeting o
 )
 
 
-def time_began(text: str) -> dt.time | None:
+def start_time(text: str) -> dt.time | None:
     """The time behind the words that open a meeting."""
     began = _BEGAN.search(text)
     return next((t.time for t in find_times(text) if t.start >= began.end() - 3), None) if began else None
 
 
-def time_ended(text: str) -> TimeText | None:
+def end_time(text: str) -> TimeText | None:
     """The time behind the words that close a meeting; a break is no end."""
     closed = CONCLUDED.search(text)
     ended = _ENDED.search(text, closed.end()) if closed is not None else None
@@ -53,13 +53,13 @@ def time_ended(text: str) -> TimeText | None:
     return behind[0] if behind else None
 
 
-def time_alone(said: Sequence[str]) -> dt.time | None:
+def time_above_signature(said: Sequence[str]) -> dt.time | None:
     """The time that stands over the signature and nothing else: "9.05 pm       Chairman"."""
     last = next((text for text in reversed(said) if SIGNATURE.fullmatch(text) is None), "")
     return next((found.time for found in find_times(last) if found.raw == last), None)
 
 
-def next_day(text: str, after: dt.date | None) -> dt.date | None:
+def next_meeting_date(text: str, after: dt.date | None) -> dt.date | None:
     """The first day after a meeting that a text names; without its year, or with a wrong one, the next such day."""
     for found in find_dates(text, default_year=after.year if after else None):
         if _DEADLINE.search(text[: found.start]):

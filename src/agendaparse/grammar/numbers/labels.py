@@ -133,10 +133,10 @@ def parse_label(line: str, previous: Label | None = None) -> Label | None:
         if match is not None:
             return Label("bullet", match["mark"], match["mark"], match.end(), 3)
         label = _item(line) or _reference(line) or _letter(line, previous)
-    return resolve(label, previous) if label is not None else None
+    return resolve_ambiguous(label, previous) if label is not None else None
 
 
-def resolve(label: Label, previous: Label | None) -> Label:
+def resolve_ambiguous(label: Label, previous: Label | None) -> Label:
     """Settle whether "i", "v" or "x" is a letter or a roman figure, by the label before it."""
     if previous is None or label.kind not in _LETTERED or not roman_value(label.value):
         return label
@@ -164,7 +164,7 @@ def follows(before: Label, after: Label) -> bool:
     return False
 
 
-def counts_on(before: str | None, after: str | None) -> bool:
+def is_next_label(before: str | None, after: str | None) -> bool:
     """Say whether one printed label is the next behind another, and is written as that is: "b)" behind "a)"."""
     first = parse_label(before or "")
     second = parse_label(after or "", first)

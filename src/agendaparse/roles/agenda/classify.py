@@ -97,11 +97,11 @@ class EntryClassifier:
         """Take the entries, the titles among them, and the index of the agenda's heading."""
         self.entries = entries
         self.series = series
-        self.numbers = {one.at: one for one in series}
-        self.first, self.last = series[0].at, series[-1].at
+        self.numbers = {one.index: one for one in series}
+        self.first, self.last = series[0].index, series[-1].index
         self.start = _list_start(entries, self.first, heading)
-        self.in_table = any(entries[one.at].position.table is not None for one in series)
-        self.titles = TitleStyle(entries, [one.at for one in series])
+        self.in_table = any(entries[one.index].position.table is not None for one in series)
+        self.titles = TitleStyle(entries, [one.index for one in series])
         self.mastheads = set(self._mastheads())
         self.has_contacts = any(names_contact(entry.text) for entry in entries[self.first : self.last])
         self.has_ranges = any(map(is_paged, entries))  # from a publishing system, which numbers nearly all items

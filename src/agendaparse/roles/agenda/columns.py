@@ -16,7 +16,7 @@ from agendaparse.grammar.numbers.pages import find_page_range, parse_pages_cell
 from agendaparse.grammar.reports.contacts import find_telephones
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import text_of
-from agendaparse.roles.series import figures_of
+from agendaparse.roles.series import integers_in
 
 MAX_FIELD_WORDS = 8  # of a time, a reference or a name
 ASIDE = 20.0  # points by which a range in the margin is left of most lines
@@ -242,7 +242,7 @@ def _aligned_page_numbers(beyond: Sequence[Segment], segments: Sequence[Segment]
     left, edge = min(s.box.x0 for s in found), max(s.box.x1 for s in found)
     found = [s for s in found if edge - s.box.x1 < 4 or s.box.x0 - left < 4]
     found = [s for s in found if any(_left_of(o, s) for o in segments) and not any(_left_of(s, o) for o in segments)]
-    pages = [figures_of(s.text) for s in found]
+    pages = [integers_in(s.text) for s in found]
     ranges = sum(len(figures) > 1 for figures in pages)
     counted = all(a[0] < b[0] for a, b in pairwise(pages)) and (ranges > 1 or len(found) > 2)
     return [s.box.x0 for s in found] if len(found) > 1 and counted else []

@@ -115,7 +115,7 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
 
 def _lists_only_some(entries: Sequence[Block], series: Sequence[Numbered]) -> bool:
     """Whether a list is a supplement by its form: it does not start at 1, and every item has papers."""
-    return bool(series) and series[0].count >= 2 and all(is_paged(entries[one.at]) for one in series)
+    return bool(series) and series[0].count >= 2 and all(is_paged(entries[one.index]) for one in series)
 
 
 def _copy_roles(entries: Sequence[Block]) -> None:

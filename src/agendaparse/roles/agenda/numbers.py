@@ -11,7 +11,7 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.meetings.agenda_words import is_standing_title
-from agendaparse.grammar.numbers.labels import Label, counts_on, parse_label, roman_value
+from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label, roman_value
 from agendaparse.grammar.numbers.minute_numbers import MINUTE_NUMBER, is_minute_number
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.block_builder import make_block
@@ -19,15 +19,15 @@ from agendaparse.roles.agenda.columns import is_item_number
 from agendaparse.roles.agenda.entries import can_take_number, in_place_of, is_paged, side_by_side, with_number
 from agendaparse.roles.agenda.paragraphs import text_left
 from agendaparse.roles.series import (
-    FEWEST_ALONE,
-    INDENTED,
+    INDENT_TOLERANCE,
+    MIN_PLAIN_NUMBERS,
     Numbered,
-    counted,
     end_of,
-    filled,
     find_series,
-    running_figures,
-    ways_to_count,
+    letter_and_roman_readings,
+    pattern_and_count,
+    running_integers,
+    with_gaps_filled,
 )
 
 ITEM, WEAK = 0.1, -0.4  # the weight of an entry with a label, and of one that starts with bare digits
@@ -95,19 +95,20 @@ def item_series(
     """
     found, _ = find_series(candidates, sparse=supplement)
     while found:  # a list after the items may be longer: letters received, notes
-        before, worth = find_series([one for one in candidates if one.at < found[0].at], sparse=supplement)
+        before, worth = find_series([one for one in candidates if one.index < found[0].index], sparse=supplement)
         if worth < SURE:
             break
         found = before
     if found:
-        private = [one for one in candidates if one.at > found[-1].at and one.form == "A#"]
+        private = [one for one in candidates if one.index > found[-1].index and one.pattern == "A#"]
         end = end_of(found, candidates)
-        found = filled(*([one for one in lines if one.at < end] for lines in (found, candidates)))
-        if private and found[-1].form != "A#" and private[0].value.endswith("1"):  # "P1" after "7", in private
+        found = with_gaps_filled(*([one for one in lines if one.index < end] for lines in (found, candidates)))
+        if private and found[-1].pattern != "A#" and private[0].value.endswith("1"):  # "P1" after "7", in private
             found += find_series(private)[0]
         return list(_without_lists(found))
     found, _ = max(
-        map(find_series, ways_to_count(_numbered(entries, list(_letters(entries, start))))), key=itemgetter(1)
+        map(find_series, letter_and_roman_readings(_numbered(entries, list(_letters(entries, start))))),
+        key=itemgetter(1),
     )
     return found if len(found) > 2 else []
 
@@ -116,11 +117,11 @@ def other_series(candidates: Sequence[Numbered], series: Sequence[Numbered]) -> 
     """The strongest series before and after a given one, and all numbers that are set like its first."""
     if series:
         for outside in (
-            [one for one in candidates if one.at < series[0].at],
-            [one for one in candidates if one.at > series[-1].at],
+            [one for one in candidates if one.index < series[0].index],
+            [one for one in candidates if one.index > series[-1].index],
         ):
-            yield list(_without_lists(filled(find_series(outside)[0], outside)))
-        yield [one for one in candidates if (one.look, one.marks) == (series[0].look, series[0].marks)]
+            yield list(_without_lists(with_gaps_filled(find_series(outside)[0], outside)))
+        yield [one for one in candidates if (one.style, one.emphasis) == (series[0].style, series[0].emphasis)]
 
 
 def _without_lists(series: Sequence[Numbered]) -> Iterator[Numbered]:
@@ -128,9 +129,9 @@ def _without_lists(series: Sequence[Numbered]) -> Iterator[Numbered]:
     above: Numbered | None = None
     nested = False
     for one in series:
-        deeper = above is not None and one.indent > above.indent + INDENTED
+        deeper = above is not None and one.indent > above.indent + INDENT_TOLERANCE
         restarts = above is not None and one.count < int(above.count) and one.part <= above.part + 1
-        nested = above is not None and deeper and (nested or restarts or one.form != above.form)
+        nested = above is not None and deeper and (nested or restarts or one.pattern != above.pattern)
         if not nested:
             above = one
             yield one
@@ -139,7 +140,7 @@ def _without_lists(series: Sequence[Numbered]) -> Iterator[Numbered]:
 def label_bare_numbers(entries: Sequence[Block], series: Sequence[Numbered]) -> None:
     """Turn into labels the digits that only their series shows to be item numbers."""
     for one in series:
-        entry = entries[one.at]
+        entry = entries[one.index]
         if entry.label is None and one.value:
             entry.label, _, text = entry.text.partition(" ")
             entry.text = text.strip()
@@ -147,7 +148,7 @@ def label_bare_numbers(entries: Sequence[Block], series: Sequence[Numbered]) -> 
 
 def _numbered(entries: Sequence[Block], read: Sequence[tuple[int, Label, str]]) -> list[Numbered]:
     """The candidates for a series, from entries and their parsed numbers."""
-    running = running_figures({at: number for at, _, number in read if "/" in number})
+    running = running_integers({at: number for at, _, number in read if "/" in number})
     found: list[Numbered] = []
     for at, label, number in read:
         block, box = entries[at], entries[at].first_line_box
@@ -155,7 +156,7 @@ def _numbered(entries: Sequence[Block], read: Sequence[tuple[int, Label, str]]) 
         size = block.style.size if block.style else 0.0
         weight = ITEM if entries[at].label is not None else WEAK
         left, text = box.x0 if box else 0.0, text_left(block) or 0.0
-        form = counted(replace(label, count=running.get(at)))
+        form = pattern_and_count(replace(label, count=running.get(at)))
         found.append(Numbered(at, number, *form, marks, left, size, weight, text > left + BESIDE))
     return found
 
@@ -174,23 +175,30 @@ def _weighted(entries: Sequence[Block], numbered: Sequence[Numbered], breaks: Co
             lists[-1].append(one)
         else:
             lists.append([one])
-    led = {one.at for one in numbered if one.at and one.at - 1 not in breaks and entries[one.at - 1].text.endswith(":")}
+    led = {
+        one.index
+        for one in numbered
+        if one.index and one.index - 1 not in breaks and entries[one.index - 1].text.endswith(":")
+    }
     notes = [
-        (listed is not lists[0] and listed[0].at in led) or all(_is_sentence(entries[one.at].text) for one in listed)
+        (listed is not lists[0] and listed[0].index in led)
+        or all(_is_sentence(entries[one.index].text) for one in listed)
         for listed in lists
     ]
     found: list[Numbered] = []
     for one, noted in ((one, noted) for listed, noted in zip(lists, notes, strict=True) for one in listed):
-        entry = entries[one.at]
+        entry = entries[one.index]
         weight = one.weight + STANDING * (is_standing_title(entry.text) + is_paged(entry))
         weight += SENTENCE * (noted and not all(notes))
-        found.append(replace(one, weight=weight, part=sum(at <= one.at for at in breaks)))
+        found.append(replace(one, weight=weight, part=sum(at <= one.index for at in breaks)))
     return sorted(found, key=attrgetter("at"))
 
 
 def _resumes(last: Numbered, one: Numbered, previous: Numbered) -> bool:
     """Whether a number continues an outer list after an indented one."""
-    return one.count == last.count + 1 and abs(one.indent - last.indent) <= INDENTED < previous.indent - one.indent
+    return (
+        one.count == last.count + 1 and abs(one.indent - last.indent) <= INDENT_TOLERANCE < previous.indent - one.indent
+    )
 
 
 def _is_sentence(text: str) -> bool:
@@ -226,7 +234,7 @@ def _letters_like_initials(entries: Sequence[Block]) -> None:
         if match is None:
             continue
         run = [*run, (entry, match)] if match["value"] == chr(ord("A") + len(run)) else []
-        for one, found in run if len(run) >= FEWEST_ALONE else ():
+        for one, found in run if len(run) >= MIN_PLAIN_NUMBERS else ():
             text = one.full_text[found.end() :] if one.label is None else one.text
             one.kind, one.label, one.text = "list_item", found["label"], text
 
@@ -237,10 +245,10 @@ def _counted_lines(entry: Block) -> list[Block]:
     starts: list[tuple[int, str]] = []
     for at, line in enumerate(lines):
         mark = _MARK.match(line.text)
-        if mark is not None and (not starts or counts_on(starts[-1][1], mark[1])):
+        if mark is not None and (not starts or is_next_label(starts[-1][1], mark[1])):
             starts.append((at, mark[1]))
     bare = bool(starts) and starts[0][1].isdecimal()
-    if len(starts) < (FEWEST_ALONE if bare else 2) or (entry.label is not None and starts[0][0]):
+    if len(starts) < (MIN_PLAIN_NUMBERS if bare else 2) or (entry.label is not None and starts[0][0]):
         return [entry]
     found = [in_place_of(entry, make_block(lines[: starts[0][0]]))] if starts[0][0] else []
     for (first, label), end in zip(starts, [*(at for at, _ in starts[1:]), len(lines)], strict=True):
@@ -256,7 +264,7 @@ def _without_first_points(entries: Sequence[Block]) -> Iterator[Block]:
         point = _FIRST_POINT.match(entry.text) if entry.label is not None and entry.label[0].isdecimal() else None
         labels = (one.label for one in entries[at + 1 :] if one.label is not None)
         below = takewhile(lambda label: not label[0].isdecimal(), labels)
-        if point is not None and any(counts_on(point[1].strip("("), label.strip("(")) for label in below):
+        if point is not None and any(is_next_label(point[1].strip("("), label.strip("(")) for label in below):
             yield replace(entry, text="")
             entry.label, entry.text, entry.position = (
                 point[1],

@@ -40,7 +40,7 @@ class Reading(NamedTuple):
     @property
     def places(self) -> frozenset[int]:
         """The positions of its titles."""
-        return frozenset(one.at for one in self.series)
+        return frozenset(one.index for one in self.series)
 
 
 def choose_items(
@@ -93,15 +93,15 @@ def _without_other_lists(
         if not runs or one.count < int(runs[-1][-1].count):
             runs.append([])
         runs[-1].append(one)
-    has_papers = any(is_paged(entries[one.at]) for one in series)
+    has_papers = any(is_paged(entries[one.index]) for one in series)
 
     def is_business(run: Sequence[Numbered]) -> bool:
-        titles = [entries[one.at] for one in run]
+        titles = [entries[one.index] for one in run]
         if 2 * sum(is_certain_member(title.text) for title in titles) > len(titles):
             return False
-        above = entries[max(0, run[0].at - HEADING_DISTANCE) : run[0].at]
+        above = entries[max(0, run[0].index - HEADING_DISTANCE) : run[0].index]
         in_part = any(names_part(entry) or (entry.label is not None and entry.bold) for entry in above)
-        span = entries[run[0].at : run[-1].at + HEADING_DISTANCE]
+        span = entries[run[0].index : run[-1].index + HEADING_DISTANCE]
         return not has_papers or in_part or any(map(is_paged, span)) or any(is_standing_title(t.text) for t in titles)
 
     return [one for run in runs if len(runs) == 1 or is_business(run) for one in run]
@@ -112,8 +112,8 @@ def _is_enough(entries: Sequence[Block], series: Sequence[Numbered], heading: in
     if len(series) != 1:
         return bool(series)
     only = series[0]
-    under_heading = heading is not None and heading < only.at and not only.form.startswith("(")
-    return under_heading or is_paged(entries[only.at]) or (supplement and (bool(only.marks) or only.beside))
+    under_heading = heading is not None and heading < only.index and not only.pattern.startswith("(")
+    return under_heading or is_paged(entries[only.index]) or (supplement and (bool(only.emphasis) or only.set_off))
 
 
 def _unnumbered(places: Sequence[int]) -> list[Numbered]:
@@ -129,7 +129,7 @@ def _challengers(
 ) -> Iterator[Reading]:
     for series in other_series(candidates, rules.series):
         yield Reading("another series of numbers", series)
-    by_place = {one.at: one for one in candidates}
+    by_place = {one.index: one for one in candidates}
     for proposal in propose_by_style(entries):
         places = [one.index for one in proposal.headings if one.index >= start]
         if proposal.headings[0].number is not None:
@@ -145,7 +145,7 @@ def _challengers(
 
 def _example_readings(proposals: Sequence[Proposal], candidates: Sequence[Numbered]) -> Iterator[Reading]:
     """The lists of items that resemble a profile's examples."""
-    by_place = {one.at: one for one in candidates}
+    by_place = {one.index: one for one in candidates}
     for proposal in proposals:
         places = [one.index for one in proposal.headings]
         if proposal.headings[0].number is None:
@@ -156,9 +156,9 @@ def _example_readings(proposals: Sequence[Proposal], candidates: Sequence[Number
 
 def _joins_two_lists(series: Sequence[Numbered], candidates: Sequence[Numbered]) -> bool:
     """Whether a series passes over a number of its own style, as from "4" of one list to "5" of the next."""
-    styles = {(one.look, one.marks) for one in series}
-    within = (one for one in candidates if series and series[0].at < one.at < series[-1].at)
-    return any(one not in series and (one.look, one.marks) in styles for one in within)
+    styles = {(one.style, one.emphasis) for one in series}
+    within = (one for one in candidates if series and series[0].index < one.index < series[-1].index)
+    return any(one not in series and (one.style, one.emphasis) in styles for one in within)
 
 
 def _is_rival(entries: Sequence[Block], reading: Reading, rules: Reading) -> bool:
@@ -180,7 +180,7 @@ def _with_signs(entries: Sequence[Block], places: Iterable[int]) -> list[int]:
 
 def _scored(entries: Sequence[Block], reading: Reading, paged: Sequence[int]) -> Proposal:
     """Score a reading by its numbers, titles and style, and by the page ranges that it accounts for."""
-    headings = tuple(describe_heading(entries, one.at, numbered=bool(one.value)) for one in reading.series)
+    headings = tuple(describe_heading(entries, one.index, numbered=bool(one.value)) for one in reading.series)
     top_level = [head for head, one in zip(headings, reading.series, strict=True) if one.count.is_integer()]
     score = score_outline(entries, top_level or headings, is_usual_title=is_standing_title)
     places = sorted(reading.places)

@@ -18,7 +18,7 @@ from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.plain_text import grid_had_room, is_on_grid
-from agendaparse.roles.minutes.passages import VALUE, pair, passage_of
+from agendaparse.roles.minutes.blocks import VALUE, pair, working_copy
 
 _NEEDS_NAME = regex.compile(  # "... and Councillor", "Ashby District"
     rf"(?:;|\b(?:{ANY_TITLE}|held|county|district|borough|city|town|parish|ward|community|unitary))\s*\.?$",
@@ -90,7 +90,7 @@ def _split(block: Block, margins: Margins) -> list[Block]:
         return [block]
     parts = []
     for first, end in pairwise([0, *breaks, len(lines)]):
-        part = passage_of(make_block(lines[first:end], kind=block.kind, level=block.level, tag=block.tag))
+        part = working_copy(make_block(lines[first:end], kind=block.kind, level=block.level, tag=block.tag))
         parts.append(
             replace(part, centred=block.centred, position=Position(hanging=block.position.hanging and not first))
         )

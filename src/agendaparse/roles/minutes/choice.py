@@ -12,8 +12,8 @@ from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING, ITEM_REFERENCE, STANDING_ITEMS
 from agendaparse.grammar.names.parse import opens_with_person
 from agendaparse.grammar.numbers.labels import Label
-from agendaparse.roles.minutes.lines import ACTION_LINE, ITEM_HEADING, is_closing
-from agendaparse.roles.minutes.passages import LABEL, only_decides
+from agendaparse.roles.minutes.block_roles import ACTION_LINE, ITEM_HEADING, is_closing
+from agendaparse.roles.minutes.blocks import LABEL, is_bare_cue
 from agendaparse.roles.minutes.subheadings import blocks_within_items, labels_decision, states_decision
 from agendaparse.roles.minutes.titles import SENTENCE_WORD, title_end
 from agendaparse.roles.minutes.unnumbered import find_unnumbered_items
@@ -112,7 +112,7 @@ def _challengers(blocks: Sequence[Block], labelled: Sequence[Block]) -> list[Pro
         index = candidate.index
         if blocks[index].role is not None or index in within_items or states_decision(candidate.title):
             return True
-        follows_cue = index > 0 and blocks[index - 1].table is None and only_decides(blocks[index - 1])
+        follows_cue = index > 0 and blocks[index - 1].table is None and is_bare_cue(blocks[index - 1])
         if candidate.number is not None:
             return follows_cue and candidate.number.parts[-1] == 1  # the first clause of a decision
         lists_people = labelled[index].has_role(LABEL) and not _has_sentence(blocks[index : index + 2])

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from agendaparse.document import Block
 from agendaparse.grammar.debates.clauses import split_clauses
 from agendaparse.grammar.numbers.labels import Label
+from agendaparse.roles.minutes.blocks import text_of_blocks
 from agendaparse.roles.minutes.continuation import starts_list
-from agendaparse.roles.minutes.passages import texts
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,7 +46,8 @@ def find_clauses(text: str, first: Block, members: Sequence[Block]) -> list[Deci
     if len(groups) < 2 and not starts_list(opening):
         return []
     return [
-        DecisionClause(label.value, f"{blocks[0].text} {texts(blocks[1:])}".strip(), blocks) for label, blocks in groups
+        DecisionClause(label.value, f"{blocks[0].text} {text_of_blocks(blocks[1:])}".strip(), blocks)
+        for label, blocks in groups
     ]
 
 

@@ -11,17 +11,17 @@ from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decision_cues import INTRODUCTION, VOTE_NOTE
 from agendaparse.grammar.debates.decisions import Cue, decision_end, opening_cue, trailer_start
-from agendaparse.grammar.debates.motions import find_moves, tells_move
+from agendaparse.grammar.debates.motions import find_moves, mentions_move
 from agendaparse.grammar.debates.narrative import is_action, is_narrative, is_operative, is_reason
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.sentences import is_finished, is_unfinished
+from agendaparse.roles.minutes.block_roles import DECIDED
+from agendaparse.roles.minutes.blocks import cues_in, opening_cue_of, text_of_blocks
 from agendaparse.roles.minutes.clauses import DecisionClause, find_clauses
 from agendaparse.roles.minutes.continuation import Continuation, starts_list
-from agendaparse.roles.minutes.lines import DECIDED
 from agendaparse.roles.minutes.paragraphs import Paragraph, paragraph_starts
-from agendaparse.roles.minutes.passages import cues_in, opening_of, texts
 from agendaparse.roles.minutes.quotations import inside_quotations
 
 _LEAD_IN_ALONE = regex.compile(
@@ -70,8 +70,8 @@ class Decision:
     @property
     def text(self) -> str:
         """The whole decision, without the cue and without a vote or reasons run into its last block."""
-        below = texts(self.members)
-        if self.members and self.members[-1].table is None and "eason" not in texts(self.members[:-1]):
+        below = text_of_blocks(self.members)
+        if self.members and self.members[-1].table is None and "eason" not in text_of_blocks(self.members[:-1]):
             below = below[: trailer_start(below, len(below) - len(self.members[-1].text) + 1)]
         doubled = below[:5].lower() == "that " or not self.cue.opens  # "It was agreed that;" / "That ..."
         head = "" if below and doubled and _BARE_THAT.fullmatch(self.head) else self.head
@@ -153,9 +153,9 @@ def _without_notes(blocks: Sequence[Block], head: str) -> list[Block]:
 
 def _completes_cue(block: Block, decision: Decision) -> bool:
     """Return whether the block under a bare cue is its text, although it reads like a result or another decision."""
-    if block.table is not None or tells_move(block.text) or parse_side(block.text) is not None:
+    if block.table is not None or mentions_move(block.text) or parse_side(block.text) is not None:
         return False
-    if (cue := opening_of(block)) is not None:
+    if (cue := opening_cue_of(block)) is not None:
         return not cue.formal and not is_unfinished(block.text)
     return "resolved" in decision.first.text.lower()
 
@@ -168,7 +168,7 @@ def _interrupts(block: Block) -> bool:
     """Return whether a block starts another decision, or reports a motion or a vote."""
     if block.table is not None:
         return sum(parse_side(cell.text) is not None for cell in block.table.cells) > 1
-    if (cue := opening_of(block)) is not None and not cue.present_tense:
+    if (cue := opening_cue_of(block)) is not None and not cue.present_tense:
         is_clause = block.label is not None and not cue.capitals and _DECIDED_CLAUSE.match(block.text)
         return not (is_clause and not cue.punctuated) and not (cue.whole and block.label is not None)
     if block.label is not None or block.bullet or is_operative(block.text):
@@ -194,11 +194,11 @@ def _listed_under_body(body: Sequence[Block], index: int, starts: Set[int]) -> D
 def _is_motion_text(body: Sequence[Block], index: int) -> bool:
     """Return whether "Council resolves to" is part of a motion: it follows a mover, or precedes a mover or a vote."""
     for block in reversed(body[:index]):
-        if tells_move(block.text):
+        if mentions_move(block.text):
             return True
         if find_results(block.text):
             return False
-    return any(tells_move(block.text) or find_results(block.text) for block in body[index + 1 :])
+    return any(mentions_move(block.text) or find_results(block.text) for block in body[index + 1 :])
 
 
 def _quotes_a_cue(block: Block) -> bool:
@@ -228,7 +228,7 @@ def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list
         if one.cue.whole:
             introduces = len(body) - one.end > MAX_BLOCKS_AFTER_NOTING and " received " in one.head
             return one.start < last_decided or introduces
-        if one.cue.formal or not formal or tells_move(one.first.text):
+        if one.cue.formal or not formal or mentions_move(one.first.text):
             return False
         return one.first.label is not None or one.start < formal[-1].start
 

@@ -19,7 +19,7 @@ from agendaparse.grammar.attendance.declarations import (
 from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE, DECLARATIONS_TITLE
 from agendaparse.grammar.names.parse import PersonText, is_person_name, parse_people, same_person
 from agendaparse.grammar.names.titles import ANY_CLLR
-from agendaparse.roles.minutes.reading import passages_in
+from agendaparse.roles.minutes.reading import blocks_of_table
 
 _MEMBER_HEADER = regex.compile(
     rf"""(?ix) (?: name | (?:name\s+of\s+)? (?:the\s+)? (?:members?|{ANY_CLLR}) | y\s+cynghorydd | aelod )
@@ -104,7 +104,7 @@ def _in_table(table: Table, names: Sequence[PersonText]) -> Iterator[Found]:
     headers = {cell.column: cell.text.strip() for cell in table.rows[0]} if table.rows else {}
     member = next((column for column, text in headers.items() if _MEMBER_HEADER.fullmatch(text)), None)
     if member is None:
-        for part in _with_members_joined(passages_in(table)):
+        for part in _with_members_joined(blocks_of_table(table)):
             yield from ((found, part.sources) for found in find_declarations(part.text, names=names))
         return
     others = [column for column in headers if column != member]

@@ -12,8 +12,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.minute_numbers import cell_number
 from agendaparse.grammar.reports.nil_values import says_nothing
-from agendaparse.roles.minutes.lines import DECIDED, SUBJECT
-from agendaparse.roles.minutes.passages import passage_of
+from agendaparse.roles.minutes.block_roles import DECIDED, SUBJECT
+from agendaparse.roles.minutes.blocks import working_copy
 from agendaparse.roles.outlines import parse_heading_number
 
 MAX_CAPTION_CHARS = 60
@@ -146,7 +146,7 @@ def _heading(blocks: Sequence[Block], number: Label | None = None) -> Block:
     if number is None and len(texts) > 1 and (number := _number(texts[0])) is not None:
         del texts[0]
     elif number is None and (blocks[0].label or "").endswith("."):
-        number, texts[0] = passage_of(blocks[0]).number, blocks[0].text
+        number, texts[0] = working_copy(blocks[0]).number, blocks[0].text
     heading = Block("heading", " ".join(texts).strip(), sources=tuple(blocks), bold=True)
     heading.style, heading.capitals, heading.indent = blocks[-1].style, blocks[-1].capitals, blocks[-1].indent
     heading.position = HANGING._replace(number_left=blocks[0].number_left)
@@ -157,7 +157,7 @@ def _heading(blocks: Sequence[Block], number: Label | None = None) -> Block:
 
 def _values(blocks: Sequence[Block], label: str | None) -> list[Block]:
     """The value of one field as plain text: marked if it is the decision, otherwise starting with its label."""
-    passages = [passage_of(block) for block in blocks]
+    passages = [working_copy(block) for block in blocks]
     is_decision = label is not None and _DECISION.fullmatch(label) is not None
     for passage in passages:
         passage.kind, passage.bold = "paragraph", False
@@ -203,7 +203,7 @@ class NoticeColumns:
             if all(cell.text.strip() == self.captions[column] for column, cell in cells.items()):
                 continue
             if len(cells) == 1 and row[0].colspan > 1:  # "Part A - Items considered in public"
-                blocks += map(passage_of, row[0].blocks)
+                blocks += map(working_copy, row[0].blocks)
             else:
                 blocks += self._read_row(cells)
         return blocks

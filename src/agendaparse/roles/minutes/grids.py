@@ -15,7 +15,7 @@ from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.minute_numbers import cell_number, is_minute_number
 from agendaparse.roles.applications.lines import schedule_columns
 from agendaparse.roles.outlines import HeadingNumber, TextStyle, parse_heading_number, step_between, style_of
-from agendaparse.roles.series import running_figures
+from agendaparse.roles.series import running_integers
 
 MINUTES_GRID = 0.4  # share of a paper's words that a ruled table must hold to be the minutes themselves
 MOST_COLUMNS = 4
@@ -69,7 +69,7 @@ def minutes_grids(tables: Sequence[Table], total: int) -> dict[int, Grid]:
         plain = sum(_opens_with_number(head) for head in heads)
         if sum(len(table.text) for table in alike) < MINUTES_GRID * total:
             continue
-        counting = running_figures({at: head for at, head in enumerate(heads) if is_minute_number(head)})
+        counting = running_integers({at: head for at, head in enumerate(heads) if is_minute_number(head)})
         if max(plain, len(counting), _count_in_sequence(heads)) >= 0.5 * len(heads):
             found |= {id(table): Grid(_actions_of(alike)) for table in alike}
     return found

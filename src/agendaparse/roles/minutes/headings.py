@@ -19,19 +19,19 @@ from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.meetings.minutes_words import NEXT_MEETING, STANDING_ITEMS
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.roles.minutes.passages import LABEL
+from agendaparse.roles.minutes.blocks import LABEL
 from agendaparse.roles.minutes.subheadings import blocks_within_items, labels_decision, states_decision
 from agendaparse.roles.minutes.titles import SENTENCE_WORD, SHORT, emphasis_of, title_end
 from agendaparse.roles.series import (
-    INDENTED,
-    SURE,
+    INDENT_TOLERANCE,
+    MIN_CERTAIN_LENGTH,
     Numbered,
-    counted,
-    filled,
     find_series,
-    ways_to_count,
+    letter_and_roman_readings,
+    pattern_and_count,
+    with_gaps_filled,
     with_misprinted,
-    without_parts,
+    without_subdivisions,
 )
 
 MAX_TITLE_CHARS = 200
@@ -75,30 +75,30 @@ def mark_headings(lines: Sequence[Block], first: int, known: Set[int]) -> None:
     free = [i for i, line in enumerate(lines) if line.role is None and line.text]
     within_items = blocks_within_items(lines)
     printed = [t for i in free if i not in within_items and (t := _numbered(lines, i, known)) is not None]
-    numbered = without_parts(printed)
+    numbered = without_subdivisions(printed)
     unnumbered = [t for i in free if i >= first and (t := _unnumbered(lines, i, known)) is not None]
-    lettered = [title for title in numbered if title.form in LETTERS]
-    numbered = [title for title in numbered if title.form not in LETTERS]
+    lettered = [title for title in numbered if title.pattern in LETTERS]
+    numbered = [title for title in numbered if title.pattern not in LETTERS]
     ways = [
-        [t for t in titles if bool(t.marks) == emphasised]
+        [t for t in titles if bool(t.emphasis) == emphasised]
         for titles in (numbered, unnumbered)
         for emphasised in (True, False)
     ]
-    if not any(title.marks for title in numbered):  # else lettered business belongs to a numbered item
-        ways += ways_to_count(lettered)
+    if not any(title.emphasis for title in numbered):  # else lettered business belongs to a numbered item
+        ways += letter_and_roman_readings(lettered)
     chain, _ = max(map(find_series, ways), key=itemgetter(1))
-    if chain and not chain[0].form:
+    if chain and not chain[0].pattern:
         chain = _with_leading_numbers(chain, numbered, lines)
     else:
         chain = _with_unnumbered(
-            with_misprinted(filled(chain, numbered), numbered), numbered, unnumbered if first else [], lines
+            with_misprinted(with_gaps_filled(chain, numbered), numbered), numbered, unnumbered if first else [], lines
         )
         chain = _with_parts(chain, printed, lines)
     for before, title in pairwise([None, *chain]):
         if title is not None:
-            lines[title.at].set_role(Role("item heading", _why(title, before), "paragraph"))
-            if not title.value and lines[title.at].number is not None:
-                line = lines[title.at]
+            lines[title.index].set_role(Role("item heading", _why(title, before), "paragraph"))
+            if not title.value and lines[title.index].number is not None:
+                line = lines[title.index]
                 line.text, line.label, line.number = line.full_text, None, None
 
 
@@ -108,17 +108,18 @@ def _with_parts(chain: Sequence[Numbered], printed: Sequence[Numbered], lines: S
     parts = (
         part
         for part in printed
-        if part.weight >= EMPHASISED and part.value not in items and lines[part.at].emphasised
-        if (item := items.get(part.value.partition(".")[0])) is not None and item.marks - part.marks <= {"capitals"}
+        if part.weight >= EMPHASISED and part.value not in items and lines[part.index].emphasised
+        if (item := items.get(part.value.partition(".")[0])) is not None
+        and item.emphasis - part.emphasis <= {"capitals"}
     )
-    return sorted([*chain, *parts], key=lambda title: title.at)
+    return sorted([*chain, *parts], key=lambda title: title.index)
 
 
 def _why(title: Numbered, before: Numbered | None) -> str:
     """Explain why a block is a heading, for `inspect`."""
-    reasons = [f"set apart ({', '.join(sorted(title.marks))})"] if title.marks else []
-    if title.form:
-        follows = f" after {before.value}" if before is not None and before.form else ""
+    reasons = [f"set apart ({', '.join(sorted(title.emphasis))})"] if title.emphasis else []
+    if title.pattern:
+        follows = f" after {before.value}" if before is not None and before.pattern else ""
         reasons.append(f"numbered {title.value}{follows}")
     return "; ".join(reasons) or "a short line over running text"
 
@@ -138,7 +139,7 @@ def _numbered(lines: Sequence[Block], at: int, known: Set[int]) -> Numbered | No
         return None
     weight = _numbered_weight(line, label, title, lines[at + 1 : at + 2], is_emphasised=bool(marks))
     weight += KNOWN if at in known else 0.0
-    form, count = counted(label)
+    form, count = pattern_and_count(label)
     beside = line.position.hanging or len(line.lead) > 2
     return Numbered(at, label.value, form, count, marks, line.indent, line.size, weight, beside)
 
@@ -227,25 +228,33 @@ def _with_unnumbered(
     if not chain:
         return chain
     first, last = chain[0], chain[-1]
-    known = [t for t in unnumbered if t.marks and t.weight > USUAL_TITLE]
-    labelled = max((at for at in range(first.at) if lines[at].has_role(LABEL)), default=-1)
+    known = [t for t in unnumbered if t.emphasis and t.weight > USUAL_TITLE]
+    labelled = max((at for at in range(first.index) if lines[at].has_role(LABEL)), default=-1)
     # "MINUTES" right over item 1 heads them all.
-    over = first.at if first.at and lines[first.at - 1].lead else first.at - 1
-    ahead = [t for t in known if labelled < t.at < over and t.marks >= first.marks]
-    ahead = [t for t in ahead if lines[t.at].text.lower().rstrip(":") != "apologies"]  # still the attendance
+    over = first.index if first.index and lines[first.index - 1].lead else first.index - 1
+    ahead = [t for t in known if labelled < t.index < over and t.emphasis >= first.emphasis]
+    ahead = [t for t in ahead if lines[t.index].text.lower().rstrip(":") != "apologies"]  # still the attendance
     if first.count > SECOND:  # "Staff reports" over "2031-77", or the first numbers are lost
-        above, _ = find_series([t for t in unnumbered if t.at < first.at and t.marks])
-        ahead = above if len(above) >= SURE else ahead
-    misprinted = [t for t in numbered if t.at > last.at and t.marks & last.marks and t.weight > EMPHASISED]
-    misprinted = [t for t in misprinted if t.form in ("#", last.form)]  # "SR/080/15" is a site
+        above, _ = find_series([t for t in unnumbered if t.index < first.index and t.emphasis])
+        ahead = above if len(above) >= MIN_CERTAIN_LENGTH else ahead
+    misprinted = [t for t in numbered if t.index > last.index and t.emphasis & last.emphasis and t.weight > EMPHASISED]
+    misprinted = [t for t in misprinted if t.pattern in ("#", last.pattern)]  # "SR/080/15" is a site
     if misprinted:
         return [*ahead, *chain, *misprinted]
-    subheading = _first_subheading_like(last, first.at, lines)
-    known = [t for t in known if t.at <= subheading or _CLOSING_BUSINESS.search(lines[t.at].text)]
-    end = next((t.at for t in unnumbered if t.at > last.at and NEXT_MEETING.search(lines[t.at].text)), len(lines))
-    tables = {at - 1 for at in range(last.at, len(lines)) if lines[at].table is not None}
-    after = (t for t in known if last.at + 1 < t.at < end and t.marks >= last.marks and t.at not in tables)
-    return [*ahead, *chain, *(t for t in after if t.indent <= last.indent + INDENTED and t.size >= last.size - 1)]
+    subheading = _first_subheading_like(last, first.index, lines)
+    known = [t for t in known if t.index <= subheading or _CLOSING_BUSINESS.search(lines[t.index].text)]
+    end = next(
+        (t.index for t in unnumbered if t.index > last.index and NEXT_MEETING.search(lines[t.index].text)), len(lines)
+    )
+    tables = {at - 1 for at in range(last.index, len(lines)) if lines[at].table is not None}
+    after = (
+        t for t in known if last.index + 1 < t.index < end and t.emphasis >= last.emphasis and t.index not in tables
+    )
+    return [
+        *ahead,
+        *chain,
+        *(t for t in after if t.indent <= last.indent + INDENT_TOLERANCE and t.size >= last.size - 1),
+    ]
 
 
 def _first_subheading_like(item: Numbered, start: int, lines: Sequence[Block]) -> int:
@@ -253,8 +262,8 @@ def _first_subheading_like(item: Numbered, start: int, lines: Sequence[Block]) -
     alike = (
         at
         for at, line in enumerate(lines[start:], start)
-        if line.emphasised and line.label is None and line.role is None and emphasis_of(line) == item.marks
-        if at < item.at or not STANDING_ITEMS.search(line.text)
+        if line.emphasised and line.label is None and line.role is None and emphasis_of(line) == item.emphasis
+        if at < item.index or not STANDING_ITEMS.search(line.text)
     )
     return next(alike, len(lines))
 
@@ -263,12 +272,16 @@ def _with_leading_numbers(
     chain: list[Numbered], numbered: Sequence[Numbered], lines: Sequence[Block]
 ) -> list[Numbered]:
     """Add blocks that start with a number but are set like the unnumbered headings: "3 Mills Way" is not item 3."""
-    looks = {(title.marks, round(title.indent / INDENTED)) for title in chain}
+    looks = {(title.emphasis, round(title.indent / INDENT_TOLERANCE)) for title in chain}
     alike = [
-        t for t in numbered if (t.marks, round(t.indent / INDENTED)) in looks and t.weight > 0 and t.at > chain[0].at
+        t
+        for t in numbered
+        if (t.emphasis, round(t.indent / INDENT_TOLERANCE)) in looks and t.weight > 0 and t.index > chain[0].index
     ]
     worded = [
-        t.at for t in alike if (label := lines[t.at].number) and not label.style and not lines[t.at].position.hanging
+        t.index
+        for t in alike
+        if (label := lines[t.index].number) and not label.style and not lines[t.index].position.hanging
     ]
-    found = [replace(title, value="") if title.at in worded else title for title in alike]
-    return sorted({title.at: title for title in [*found, *chain]}.values(), key=lambda title: title.at)
+    found = [replace(title, value="") if title.index in worded else title for title in alike]
+    return sorted({title.index: title for title in [*found, *chain]}.values(), key=lambda title: title.index)

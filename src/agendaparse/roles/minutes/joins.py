@@ -11,7 +11,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
 from agendaparse.grammar.names.titles import ANY_CLLR, SHORT_TITLE
 from agendaparse.grammar.sentences import continues_sentence
-from agendaparse.roles.minutes.passages import only_decides, unlabel_title
+from agendaparse.roles.minutes.blocks import is_bare_cue, unlabel_title
 
 MAX_HEAD_BLOCKS = 5  # blocks at the top of a page that may be its running head
 MAX_HEAD_CHARS = 90  # characters of a running head
@@ -26,7 +26,7 @@ _YEAR = regex.compile(r"(?:19|20)\d\d(?:[.,;)]|\s\p{Ll}|$)")
 _NUMERIC_DATE = regex.compile(r"\b\d{1,2}([./-])\d{1,2}\1(?:\d{2}){1,2}\b")
 
 
-def join_passages(blocks: Sequence[Block]) -> list[Block]:
+def join_split_blocks(blocks: Sequence[Block]) -> list[Block]:
     """Attach standalone numbers to their text, and join sentences that were split."""
     found: list[Block] = []
     pending: Block | None = None
@@ -98,7 +98,7 @@ def _was_split(before: Block, block: Block) -> bool:
         return before.text[-1:].isalpha()
     counted = before.number is not None and before.number.count is not None
     if counted and block.label is None and block.text[:1].islower():  # hangs beside its number
-        return continues_sentence(before.text, block.text) and not only_decides(before)
+        return continues_sentence(before.text, block.text) and not is_bare_cue(before)
     initial = block.label is None or (block.number is not None and block.number.kind == "letter")
     return initial and _NAME_OPENED.search(before.text) is not None and block.full_text[:1].isupper()
 
@@ -110,7 +110,7 @@ def _names_seconder(before: Block, block: Block) -> bool:
     return _SECONDED.match(block.text) is not None and _MOVED.fullmatch(before.text) is not None
 
 
-def without_heads(blocks: Sequence[Block]) -> list[Block]:
+def without_running_heads(blocks: Sequence[Block]) -> list[Block]:
     """Remove running heads that layout cannot distinguish from text.
 
     They are a block at the top of a page that was at the top of an earlier one, or that is only a committee and a date

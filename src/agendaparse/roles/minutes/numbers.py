@@ -14,7 +14,7 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.minute_numbers import MINUTE_NUMBER
-from agendaparse.roles.minutes.passages import unlabel_title
+from agendaparse.roles.minutes.blocks import unlabel_title
 from agendaparse.roles.minutes.subheadings import states_decision
 from agendaparse.roles.outlines import (
     Candidate,
@@ -25,7 +25,7 @@ from agendaparse.roles.outlines import (
     parse_heading_number,
     style_of,
 )
-from agendaparse.roles.series import FEWEST_ALONE, Running, figures_of, running_series
+from agendaparse.roles.series import MIN_PLAIN_NUMBERS, RunningSeries, integers_in, running_series
 
 MIN_CONSECUTIVE = 0.8  # share of the numbers under titles that must follow the one before
 
@@ -49,11 +49,13 @@ def number_by_series(blocks: Sequence[Block]) -> None:
     for emphasised in (True, False):
         values = {at: value for at, (value, so) in enumerate(printed) if value is not None and so == emphasised}
         for series in running_series(values):
-            if not emphasised and (series.form in found or not series.is_even):
+            if not emphasised and (series.pattern in found or not series.is_even):
                 continue
-            if series.form == "#.#" and all((n := blocks[at].number) and n.kind == "decimal" for at in series.counts):
+            if series.pattern == "#.#" and all(
+                (n := blocks[at].number) and n.kind == "decimal" for at in series.counts
+            ):
                 continue  # "5.1" counts the parts of an item
-            found.add(series.form)
+            found.add(series.pattern)
             for at, block in enumerate(blocks):
                 counted = _count_like(block, printed[at][0], series)
                 if counted is not None and (at in series.counts or emphasised or block.emphasised):
@@ -77,7 +79,7 @@ def number_titles(blocks: Sequence[Block]) -> None:
     for sequence in map(best_sequence, by_style.values()):
         steps = [continuity(before.number, after.number) for before, after in pairwise(sequence)]
         if (
-            len(sequence) >= FEWEST_ALONE
+            len(sequence) >= MIN_PLAIN_NUMBERS
             and steps.count(1) >= MIN_CONSECUTIVE * len(steps)
             and _are_unnumbered(sequence, blocks)
         ):
@@ -102,16 +104,16 @@ def _move_number_up(title: Block, paragraph: Block, number: HeadingNumber | None
     title.label, title.number, paragraph.label, paragraph.number = paragraph.label, paragraph.number, None, None
 
 
-def _count_like(block: Block, value: str | None, series: Running) -> tuple[str, int] | None:
+def _count_like(block: Block, value: str | None, series: RunningSeries) -> tuple[str, int] | None:
     """A block's number and its running integer, if it belongs to a series; an emphasised one may be misprinted."""
-    integers = figures_of(value or "")
+    integers = integers_in(value or "")
     other = block.emphasised and len(integers) - 1 != len(series.others) > 1
     misprinted = _MISPRINTED.match(block.full_text) if other else None
     if misprinted is not None:  # "01.18..05"
-        value, integers = misprinted["value"], figures_of(misprinted["value"])
+        value, integers = misprinted["value"], integers_in(misprinted["value"])
     if value is None or len(integers) - 1 != len(series.others):
         return None
-    count = integers.pop(series.place)
+    count = integers.pop(series.counter)
     return (value, count) if tuple(integers) == series.others or block.emphasised else None
 
 

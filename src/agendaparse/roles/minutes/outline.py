@@ -13,17 +13,17 @@ from agendaparse.grammar.reports.labels import label_field
 from agendaparse.roles.applications import ApplicationText
 from agendaparse.roles.minutes.attendance import Roster
 from agendaparse.roles.minutes.attendance.extent import listed_in
+from agendaparse.roles.minutes.block_roles import assign_roles, business_role
+from agendaparse.roles.minutes.blocks import ACTION, CAPTION
 from agendaparse.roles.minutes.broken_lines import margins_of, note_rows, split_lines
 from agendaparse.roles.minutes.choice import choose_reading
 from agendaparse.roles.minutes.debate import Question
 from agendaparse.roles.minutes.decisions import Decision
 from agendaparse.roles.minutes.declarations import DeclaredInterest
-from agendaparse.roles.minutes.lines import assign_roles, business_role
 from agendaparse.roles.minutes.meeting import MinutesHeading
 from agendaparse.roles.minutes.owners import take_owners
 from agendaparse.roles.minutes.paragraphs import Paragraph
-from agendaparse.roles.minutes.passages import ACTION, CAPTION
-from agendaparse.roles.minutes.reading import read_passages
+from agendaparse.roles.minutes.reading import flatten_minutes
 from agendaparse.roles.minutes.titles import title_end
 from agendaparse.roles.outlines import Choice
 
@@ -92,7 +92,7 @@ class Outline:
 
 def find_outline(items: Sequence[Item]) -> Outline:
     """Give each block of minutes a role, and group the blocks into preamble, items and closing words."""
-    blocks, choice = choose_reading(read_passages(items), _label_blocks)
+    blocks, choice = choose_reading(flatten_minutes(items), _label_blocks)
     outline = _grouped(blocks)
     outline.choice = choice
     if not outline.items:

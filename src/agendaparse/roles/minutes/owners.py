@@ -6,8 +6,8 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar.sentences import continues_sentence
-from agendaparse.roles.minutes.lines import MARGIN, OWNER
-from agendaparse.roles.minutes.passages import ACTION
+from agendaparse.roles.minutes.block_roles import MARGIN, OWNER
+from agendaparse.roles.minutes.blocks import ACTION
 
 
 def take_owners(body: Sequence[Block]) -> list[Block]:

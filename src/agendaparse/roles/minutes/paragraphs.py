@@ -9,7 +9,7 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import announces_decision
 from agendaparse.grammar.numbers.labels import Label, follows
-from agendaparse.roles.minutes.passages import only_decides, opening_of, texts
+from agendaparse.roles.minutes.blocks import is_bare_cue, opening_cue_of, text_of_blocks
 
 FIRST_NUMBER_WINDOW = 4  # blocks at the start of a minute in which numbered paragraphs must begin
 
@@ -28,7 +28,7 @@ class Paragraph:
         """Its text without its own number."""
         first, *rest = self.passages
         head = first.text if self.label is not None else first.full_text
-        return " ".join(part for part in (head, texts(rest)) if part)
+        return " ".join(part for part in (head, text_of_blocks(rest)) if part)
 
 
 def group_paragraphs(body: Sequence[Block], number: str | None) -> list[Paragraph]:
@@ -78,7 +78,7 @@ def _is_paragraph_number(label: Label, last: Label | None, above: Block | None, 
     if label.kind == "decimal" and number is not None and label.value.startswith(f"{number}."):
         return True
     if last is not None:
-        if above is not None and only_decides(above):
+        if above is not None and is_bare_cue(above):
             return False
         return label.kind == last.kind and label.style == last.style and follows(last, label)
     if label.style == "(" or (above is not None and _introduces_list(above)):
@@ -87,7 +87,7 @@ def _is_paragraph_number(label: Label, last: Label | None, above: Block | None, 
 
 
 def _introduces_list(block: Block) -> bool:
-    return _LEAD_IN.search(block.text) is not None or announces_decision(block.text) or only_decides(block)
+    return _LEAD_IN.search(block.text) is not None or announces_decision(block.text) or is_bare_cue(block)
 
 
 def _starts_unnumbered_paragraph(block: Block, last: Label | None, above: Block | None) -> bool:
@@ -95,4 +95,4 @@ def _starts_unnumbered_paragraph(block: Block, last: Label | None, above: Block 
         return False
     if last is None and not block.after_line_break:
         return True
-    return opening_of(block) is not None and not (above and _LEAD_IN.search(above.text))
+    return opening_cue_of(block) is not None and not (above and _LEAD_IN.search(above.text))

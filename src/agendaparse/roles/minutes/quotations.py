@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.motions import find_moves, tells_move
+from agendaparse.grammar.debates.motions import find_moves, mentions_move
 from agendaparse.grammar.debates.results import find_results
 
 MAX_QUOTATION_BLOCKS = 60
@@ -42,7 +42,7 @@ def quotation_end(body: Sequence[Block], at: int) -> int:
             return (resumes or index) - 1
         if _closes(text) or (straight and text.count('"') % 2 == 1):
             return index
-    moved = any(tells_move(block.text) for block in body[max(0, at - 1) : at + 1])
+    moved = any(mentions_move(block.text) for block in body[max(0, at - 1) : at + 1])
     return resumes - 1 if resumes is not None and moved else at
 
 

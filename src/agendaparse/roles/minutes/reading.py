@@ -10,7 +10,8 @@ from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.minute_numbers import cell_number, is_minute_number
 from agendaparse.layout.tolerances import HEADING_SIZE_RATIO
-from agendaparse.roles.looks import forget_plain_marks
+from agendaparse.roles.body_emphasis import clear_body_emphasis
+from agendaparse.roles.minutes.blocks import ACTION, pair, table_block, unlabel_title, working_copy
 from agendaparse.roles.minutes.forms import NoticeColumns, has_forms, read_form
 from agendaparse.roles.minutes.grids import (
     LEVEL,
@@ -27,9 +28,8 @@ from agendaparse.roles.minutes.grids import (
     separate_lines,
     tables_in_sequence,
 )
-from agendaparse.roles.minutes.joins import join_passages, without_heads
+from agendaparse.roles.minutes.joins import join_split_blocks, without_running_heads
 from agendaparse.roles.minutes.numbers import number_by_series, number_titles
-from agendaparse.roles.minutes.passages import ACTION, pair, passage_of, table_passage, unlabel_title
 from agendaparse.roles.minutes.subheadings import is_label_within_item
 from agendaparse.roles.minutes.titles import ignore_reference_style
 from agendaparse.roles.minutes.web_items import mark_listed_items
@@ -38,17 +38,17 @@ from agendaparse.roles.outlines import TextStyle, attach_numbers, body_style, jo
 NOTICE_SHARE = 0.6  # of a paper's characters that the table of a decision notice holds, at least
 
 
-def read_passages(items: Sequence[Item]) -> list[Block]:
+def flatten_minutes(items: Sequence[Item]) -> list[Block]:
     """Flatten a paper into one list of blocks, in which each heading is one block with its number.
 
     Layout tables are read cell by cell; a table of data stays one block.
     """
     body = body_style(blocks_in(items))
     blocks = list(_flattened(items, body))
-    forget_plain_marks(blocks)
-    blocks = join_wrapped_numbers(without_heads(blocks))
+    clear_body_emphasis(blocks)
+    blocks = join_wrapped_numbers(without_running_heads(blocks))
     number_by_series(blocks)
-    blocks = attach_numbers(join_passages(blocks))
+    blocks = attach_numbers(join_split_blocks(blocks))
     _mark_titles(blocks, body.size)
     blocks = join_wrapped_titles(blocks, lambda block: block.role is not None or is_label_within_item(block.text))
     number_titles(blocks)
@@ -66,7 +66,7 @@ def _flattened(items: Sequence[Item], body: TextStyle) -> Iterator[Block]:
     columns: NoticeColumns | None = None
     for item in items:
         if isinstance(item, Block):
-            yield passage_of(item)
+            yield working_copy(item)
             continue
         columns = (NoticeColumns.of(item) or columns) if is_notice else None
         borderless = not item.ruled and item.method != "aligned"
@@ -75,9 +75,9 @@ def _flattened(items: Sequence[Item], body: TextStyle) -> Iterator[Block]:
         elif (form := read_form(item, among_forms=among_forms)) is not None:
             yield from form
         elif borderless or item.width == 1 or id(item) in grids or id(item) in frames:
-            yield from passages_in(item, grids.get(id(item)))
+            yield from blocks_of_table(item, grids.get(id(item)))
         else:
-            yield table_passage(item)
+            yield table_block(item)
 
 
 def _is_notice(tables: Sequence[Table], total: int) -> bool:
@@ -94,7 +94,7 @@ def _mark_titles(passages: Sequence[Block], body_size: int) -> None:
             passage.kind = "heading"
 
 
-def passages_in(table: Table, grid: Grid | None = None) -> list[Block]:
+def blocks_of_table(table: Table, grid: Grid | None = None) -> list[Block]:
     """Read a table row by row; a cell that is only a number becomes the label of the text beside it.
 
     Args:
@@ -122,7 +122,7 @@ def passages_in(table: Table, grid: Grid | None = None) -> list[Block]:
                 label = cell
                 continue
             for block in cell.blocks:
-                passage = passage_of(block)
+                passage = working_copy(block)
                 if label is not None:
                     unlabel_title(passage)
                     passage.label, passage.number, passage.position = label.text, cell_number(label.text), HANGING

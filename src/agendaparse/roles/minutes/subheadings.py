@@ -10,7 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.roles.outlines import parse_heading_number
-from agendaparse.roles.series import figures_of
+from agendaparse.roles.series import integers_in
 
 _DECISION_FIELDS = ("committee", "reference", "date", "wards", "key_decision", "contact", "portfolio_holder")
 _DECISION_LABEL = regex.compile(
@@ -74,7 +74,7 @@ def _numbered_paragraphs(blocks: Sequence[Block]) -> set[int]:
     for index, block in enumerate(blocks):
         label = block.number
         if label is not None and label.kind == "decimal" and not label.value.endswith(".0"):
-            parts = tuple(figures_of(label.value))
+            parts = tuple(integers_in(label.value))
             if parts[0] in headings:
                 siblings[parts[:-1]].append(index)
         elif block.emphasised and (number := parse_heading_number(block.full_text)) is not None:

@@ -9,7 +9,7 @@ from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
 from agendaparse.grammar.numbers.labels import Label
-from agendaparse.roles.minutes.lines import ITEM_HEADING
+from agendaparse.roles.minutes.block_roles import ITEM_HEADING
 
 ITEM_TAG = "Item"  # the HTML reader's tag for the title in a row of the table of items
 LISTED_ITEM = Role(ITEM_HEADING, "a row in the page's table of items")

@@ -9,7 +9,7 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import is_job_title
 from agendaparse.grammar.names.posts import GROUP, WHOM_TO_ASK, is_name
-from agendaparse.grammar.numbers.labels import counts_on
+from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.answers import is_key_decision_mark
 from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.grammar.reports.headings import is_opening_heading
@@ -127,10 +127,10 @@ def _is_bold_clause(section: Section, block: Block, sections: Sequence[Section])
     if _is_sub_number(block, section):
         return True
     numbered = next((one.heading for one in reversed(sections) if one.heading and one.number), None)
-    if numbered is not None and counts_on(numbered.label, block.label) and block.emphasis == numbered.emphasis:
+    if numbered is not None and is_next_label(numbered.label, block.label) and block.emphasis == numbered.emphasis:
         return False
     clause = last_clause(section)
-    if (block.label or "").startswith("(") or (clause is not None and counts_on(clause.label, block.label)):
+    if (block.label or "").startswith("(") or (clause is not None and is_next_label(clause.label, block.label)):
         return True
     return _is_led_into(section) or (_awaits_clauses(section) and reads_as_recommendation(block.text))
 
@@ -159,7 +159,7 @@ def _subheads_clause(section: Section, following: Flow) -> bool:
     if _awaits_clauses(section):
         return bool(section.items)
     clause = last_clause(section)
-    return clause is not None and counts_on(clause.label, below.label)
+    return clause is not None and is_next_label(clause.label, below.label)
 
 
 def _is_commentary(section: Section, block: Block, following: Flow) -> bool:
@@ -199,4 +199,4 @@ def _clauses_resume(section: Section, following: Flow) -> bool:
     """Whether the next clause of a section comes before the next heading."""
     clause = last_clause(section)
     blocks = takewhile(lambda one: not is_heading(one), (item for item in following if isinstance(item, Block)))
-    return clause is not None and any(counts_on(clause.label, block.label) for block in blocks)
+    return clause is not None and any(is_next_label(clause.label, block.label) for block in blocks)

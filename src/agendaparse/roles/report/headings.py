@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Table
 from agendaparse.grammar.names.posts import named
-from agendaparse.grammar.numbers.labels import counts_on
+from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.roles.report.flow_blocks import (
     Flow,
     is_heading,
@@ -18,7 +18,7 @@ from agendaparse.roles.report.flow_blocks import (
     rows_of,
     section_kind_of,
 )
-from agendaparse.roles.series import figures_of
+from agendaparse.roles.series import integers_in
 
 _MAX_HEADING_WORDS = 14
 _MIN_PARAGRAPH_WORDS = 15
@@ -65,7 +65,7 @@ def _numbered_headings(lines: Sequence[_Candidate], flow: Flow) -> list[Block]:
     found: list[Block] = []
     for _, block, below in lines:
         if id(block) not in with_paragraphs:
-            in_list = counts_on(block.label, below.label) and below.word_count < _MIN_PARAGRAPH_WORDS
+            in_list = is_next_label(block.label, below.label) and below.word_count < _MIN_PARAGRAPH_WORDS
             restarts = bool(found) and _ordinal(block) <= _ordinal(found[-1])
             if restarts or (in_list and id(block) not in above_table):
                 continue
@@ -75,7 +75,7 @@ def _numbered_headings(lines: Sequence[_Candidate], flow: Flow) -> list[Block]:
 
 
 def _ordinal(block: Block) -> tuple[int, ...]:
-    return tuple(figures_of(number_stem(block.numeral)))
+    return tuple(integers_in(number_stem(block.numeral)))
 
 
 def _is_short(block: Block) -> bool:

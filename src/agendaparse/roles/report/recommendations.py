@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.numbers.labels import Label, counts_on, parse_label
+from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label
 from agendaparse.grammar.reports.headings import combined_with_recommendations, may_head_recommendations
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.reports.recommendations import body_name, read_lead_in, reads_as_recommendation, split_lead_in
@@ -130,7 +130,7 @@ def _start(draft: _Draft, block: Block, lead_in_body: str | None, blocks: Sequen
     draft.to = draft.to or to or None
     if lead_in_body is not None:
         return
-    if rest == block.text or any(counts_on(block.label, other.label) for other in blocks):
+    if rest == block.text or any(is_next_label(block.label, other.label) for other in blocks):
         draft.parts.append(block)  # in a series of clauses, each may repeat "Members are asked to"
     elif rest:
         draft.parts.append(with_text(block, rest))
@@ -142,7 +142,7 @@ def _without_paragraph_number(parts: list[Block]) -> list[Block]:
     if first is None or not is_numbered(first) or (first.label or "")[-1] == ")" or len(_outermost(parts)) > 1:
         return parts
     inner = parse_label(first.text)
-    if inner is None or not any(counts_on(inner.raw, part.label) for part in parts[1:]):
+    if inner is None or not any(is_next_label(inner.raw, part.label) for part in parts[1:]):
         return [with_text(first, first.text), *parts[1:]]
     position = first.position._replace(number_left=next(part.number_left for part in parts[1:] if part.label))
     return [replace(first, text=first.text[inner.end :], label=inner.raw.strip(), position=position), *parts[1:]]

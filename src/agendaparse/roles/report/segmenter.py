@@ -9,7 +9,7 @@ from itertools import zip_longest
 from agendaparse.document import Block, Position, Role, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.posts import opens_contact
-from agendaparse.grammar.numbers.labels import counts_on
+from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.grammar.reports.headings import is_opening_heading, read_heading
 from agendaparse.grammar.reports.labels import is_generic_title, read_label
@@ -33,7 +33,7 @@ from agendaparse.roles.report.list_tables import entries_in, list_kind
 from agendaparse.roles.report.recommendations import split_narrative, with_proposals_as_recommendations
 from agendaparse.roles.report.sections import TITLE_BLOCK_SECTIONS, Section, SectionKind, Segments, set_levels
 from agendaparse.roles.report.title_block.unlabelled import is_likely_title, may_be_title
-from agendaparse.roles.series import figures_of
+from agendaparse.roles.series import integers_in
 
 _SUPPORTS = regex.compile(
     r"""
@@ -169,7 +169,7 @@ class _Segmenter(LabelReader):
             return False
         recent = next((one for one in self.found.sections[:-4:-1] if one.kind == "recommendations"), None)
         clause = last_clause(recent) if recent is not None else None
-        if clause is None or not counts_on(clause.label, block.label):
+        if clause is None or not is_next_label(clause.label, block.label):
             return False
         self.section = recent
         return self.add_to_section(block)
@@ -187,7 +187,7 @@ class _Segmenter(LabelReader):
         if heading is None or id(heading) not in self.main_headings or id(block) not in self.main_headings:
             return False
         same_punctuation = (heading.label or "").endswith(")") == (block.label or "").endswith(")")
-        return same_punctuation and figures_of(number_stem(block.numeral)) > figures_of(number_stem(section.number))
+        return same_punctuation and integers_in(number_stem(block.numeral)) > integers_in(number_stem(section.number))
 
     def start_unheaded_contacts(self, index: int, block: Block) -> bool:
         """Start the contacts at a name with a telephone number or e-mail address below it."""

@@ -27,7 +27,7 @@ from agendaparse.roles.minutes.attendance.statements import (
     is_unknown_label,
     names_councillors,
 )
-from agendaparse.roles.minutes.passages import VALUE
+from agendaparse.roles.minutes.blocks import VALUE
 
 MAX_CONTINUATION = 80  # characters of a line that may continue a list of councillors without being a list itself
 _STATES_PRESENCE = regex.compile(r"present|attend|sederunt|presennol|chair", regex.IGNORECASE)

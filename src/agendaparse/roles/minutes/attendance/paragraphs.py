@@ -9,7 +9,7 @@ from agendaparse.document import Block
 from agendaparse.grammar.names.parse import names_somebody, opens_with_person
 from agendaparse.roles.minutes.attendance.statements import Statement
 from agendaparse.roles.minutes.broken_lines import margins_of, split_lines
-from agendaparse.roles.minutes.reading import passages_in
+from agendaparse.roles.minutes.reading import blocks_of_table
 
 
 def paragraph_lines(passages: Iterable[Block]) -> list[Statement]:
@@ -25,7 +25,7 @@ def paragraph_lines(passages: Iterable[Block]) -> list[Statement]:
 
 def _with_cells(passages: Iterable[Block]) -> Iterator[Block]:
     for passage in passages:
-        cells = passages_in(passage.table) if passage.table is not None else []
+        cells = blocks_of_table(passage.table) if passage.table is not None else []
         yield from split_lines(cells, margins_of(cells)) if cells else [passage]
 
 

@@ -18,7 +18,7 @@ from agendaparse.grammar.names.person import is_job_title, parse_role
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLR
 from agendaparse.grammar.names.words import PARTIES
 from agendaparse.grammar.sentences import sentence_end
-from agendaparse.roles.minutes.passages import NAMES
+from agendaparse.roles.minutes.blocks import NAMES
 
 MIN_COUNCILLORS = 3  # in a list that has no label
 MIN_NAME_SHARE = 0.6  # of the characters of a line that is a list of names

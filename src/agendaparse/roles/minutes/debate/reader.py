@@ -16,6 +16,7 @@ from agendaparse.grammar.debates.results import Result, approved_before, find_re
 from agendaparse.grammar.debates.roll_calls import parse_division
 from agendaparse.grammar.debates.votes import Outcome, outcome_of
 from agendaparse.grammar.names.parse import PersonText
+from agendaparse.roles.minutes.blocks import text_of_blocks
 from agendaparse.roles.minutes.debate.events import (
     Accepted,
     Ballot,
@@ -32,7 +33,6 @@ from agendaparse.roles.minutes.debate.vote_tables import read_vote_table
 from agendaparse.roles.minutes.debate.wording import caption_above, wording_below
 from agendaparse.roles.minutes.decisions import Decision
 from agendaparse.roles.minutes.paragraphs import Paragraph, paragraph_starts
-from agendaparse.roles.minutes.passages import texts
 from agendaparse.roles.minutes.quotations import opens_quotation, quotation_end
 
 MAX_BLOCKS_BEFORE_QUOTATION = 8  # under a heading that names the movers
@@ -265,7 +265,7 @@ class EventReader:
 
 def _add_wording(question: Question, blocks: Sequence[Block]) -> None:
     if blocks:
-        question.text = strip_quotes(f"{question.text or ''} {texts(blocks)}") or None
+        question.text = strip_quotes(f"{question.text or ''} {text_of_blocks(blocks)}") or None
         question.struck += [text for block in blocks for text in block.struck]
         question.sources += sources_of(blocks)
 

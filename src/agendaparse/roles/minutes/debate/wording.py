@@ -6,13 +6,13 @@ from collections.abc import Sequence, Set
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.motions import MotionKind, find_moves, tells_move
+from agendaparse.grammar.debates.motions import MotionKind, find_moves, mentions_move
 from agendaparse.grammar.debates.narrative import is_operative, is_proceedings
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.sentences import is_finished
+from agendaparse.roles.minutes.blocks import opening_cue_of
 from agendaparse.roles.minutes.continuation import Continuation, starts_list
-from agendaparse.roles.minutes.passages import opening_of
 from agendaparse.roles.minutes.quotations import is_quotation, opens_quotation, quotation_end
 
 MAX_BLOCKS_ABOVE = 40  # between a "Motion" or "Amendment" caption and the movers below its wording
@@ -70,9 +70,9 @@ def _interrupts(block: Block) -> bool:
     """Return whether a block is a decision, or reports a motion or a vote."""
     if block.table is not None:
         return sum(parse_side(cell.text) is not None for cell in block.table.cells) > 1
-    if (cue := opening_of(block)) is not None and not cue.present_tense:
+    if (cue := opening_cue_of(block)) is not None and not cue.present_tense:
         return True
-    if tells_move(block.text) and find_moves(block.text):
+    if mentions_move(block.text) and find_moves(block.text):
         return True
     if block.bullet or is_operative(block.text):
         return False

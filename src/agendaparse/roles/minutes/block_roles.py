@@ -13,7 +13,7 @@ from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.declarations import tells_interest
 from agendaparse.grammar.attendance.labels import attendance_label
-from agendaparse.grammar.debates.motions import tells_move
+from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.meetings.minutes_words import (
@@ -29,8 +29,8 @@ from agendaparse.grammar.names.parse import opens_with_person
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.reports.nil_values import says_nobody
 from agendaparse.grammar.text import contains_any
+from agendaparse.roles.minutes.blocks import ACTION, LABEL, NAMES, VALUE, cues_in, is_bare_cue
 from agendaparse.roles.minutes.headings import mark_headings
-from agendaparse.roles.minutes.passages import ACTION, LABEL, NAMES, VALUE, cues_in, only_decides
 from agendaparse.roles.minutes.titles import SENTENCE_WORD
 
 ITEM_HEADING = "item heading"
@@ -151,7 +151,7 @@ def _own_role(lines: Sequence[Block], at: int, *, labelled: bool) -> Role | None
 
 def _numbered_role(line: Block, number: Label, above: Block | None) -> Role | None:
     """The role of a numbered block that cannot be a heading; None if it can."""
-    if above is not None and above.table is None and only_decides(above):
+    if above is not None and above.table is None and is_bare_cue(above):
         return Role("clause", "a numbered block under a decision cue")
     declares = number.raw[:1].isalpha() and opens_with_person(line.text)  # "Item 6 - Councillor Ash"
     return Role("paragraph", "names an item and a person") if declares else None
@@ -177,7 +177,7 @@ def _is_attendance_label(lines: Sequence[Block], at: int, *, labelled: bool) -> 
 
 def business_role(line: Block) -> Role:
     """Classify body text as a decision, a motion, a vote, a declaration of interest or a plain paragraph."""
-    moves = tells_move(line.text)
+    moves = mentions_move(line.text)
     if cues_in(line):
         return Role("decision", "has a decision cue", "motion" if moves else None)
     votes = "vote" in line.text.lower() or bool(find_results(line.text)) or parse_side(line.text) is not None
@@ -225,5 +225,5 @@ def _is_group_heading(lines: Sequence[Block], at: int, *, started: bool) -> bool
         return False
     over = any(below.has_role("item heading") for below in lines[at + 1 : at + 2])
     if GROUP_HEADING.match(line.text.strip(" :")):
-        return over or (not only_decides(line) and (not started or line.capitals or line.kind == "heading"))
+        return over or (not is_bare_cue(line) and (not started or line.capitals or line.kind == "heading"))
     return over and started and line.capitals and line.centred

@@ -11,7 +11,7 @@ LONGEST_HEADING = 80  # characters; longer blocks are taken to be body text
 BODY_SHARE = 0.75  # of the characters that must have an emphasis for it to be the style of the body
 
 
-def forget_plain_marks(lines: Iterable[Block]) -> None:
+def clear_body_emphasis(lines: Iterable[Block]) -> None:
     """Clear bold and underlining on all blocks if the body text itself is set that way.
 
     A block that is smaller than the body text and not emphasised stops being a heading too.

@@ -14,14 +14,14 @@ LABEL, NAMES = "attendance label", "attendance"
 ACTION, VALUE, CAPTION = "action", "value", "table caption"  # roles of blocks attached to another
 
 
-def passage_of(block: Block) -> Block:
+def working_copy(block: Block) -> Block:
     """A working copy of a block, with its label parsed."""
     passage = block.copy()
     passage.number = _read_label(block.label) if block.label else None
     return passage
 
 
-def table_passage(table: Table) -> Block:
+def table_block(table: Table) -> Block:
     """A block that represents a table of data."""
     return Block(text=table.text, pages=table.pages, table=table).copy(HANGING)
 
@@ -50,16 +50,16 @@ def cues_in(passage: Block) -> tuple[Cue, ...]:
     return find_cues(passage.text, set_apart=passage.emphasised)
 
 
-def opening_of(passage: Block) -> Cue | None:
+def opening_cue_of(passage: Block) -> Cue | None:
     """The decision cue that a block starts with, or None."""
     return opening_cue(passage.text, set_apart=passage.emphasised)
 
 
-def only_decides(passage: Block) -> bool:
+def is_bare_cue(passage: Block) -> bool:
     """Whether a block is only a decision cue, such as "It was APPROVED:", with the decision below it."""
-    return (formula := opening_of(passage)) is not None and not passage.text[formula.end :].strip()
+    return (formula := opening_cue_of(passage)) is not None and not passage.text[formula.end :].strip()
 
 
-def texts(passages: Iterable[Block]) -> str:
+def text_of_blocks(passages: Iterable[Block]) -> str:
     """The text of several blocks, with their printed labels."""
     return " ".join(passage.full_text for passage in passages if passage.full_text)
