@@ -23,7 +23,7 @@ def fill(folder: Path) -> None:
     pack = load("wickmere-parish")
     paper = stored(pack, next(iter(pack.files)))
     held = {
-        "agenda": paper.read_bytes(),  # without an ending
+        "agenda": paper.read_bytes(),  # without an extension
         "agenda.html": write_form(paper, "html"),
         "agenda.md": write_form(paper, "pipes"),
         "agenda.txt": write_form(paper, "text"),

@@ -112,7 +112,7 @@ def test_foreign_keys_hold_in_the_whole_archive(undisturbed):
 
 
 def test_a_second_run_does_nothing_and_rewrites_nothing(heap, undisturbed, engine):
-    def state():  # but for the note that there was a run
+    def state():  # except the markers of runs
         files = [path for path in undisturbed.rglob("*") if path.is_file() and path.parent.name != "runs"]
         return {path: path.stat().st_mtime_ns for path in files}
 

@@ -92,7 +92,7 @@ def test_since_run_selects_the_papers_of_the_last_run(run, heap, tmp_path):
 def test_a_resumed_run_counts_as_the_interrupted_one(run, heap, tmp_path):
     run(heap, tmp_path)
     store = open_store(tmp_path / "archive")
-    store.remove(list(store.names("runs"))[-1])  # it never came to its end
+    store.remove(list(store.names("runs"))[-1])  # as if it had been interrupted
     (heap / "new.pdf").write_text("Item of tonight")
     run(heap, tmp_path)
     with agendaparse.open_archive(tmp_path / "archive") as archive:
@@ -137,7 +137,7 @@ def test_an_older_version_is_parsed_again_in_place_of_the_old(run, heap, tmp_pat
     new = content(tmp_path / "archive")
     assert [row["id"] for row in new["agenda_items"]] == [row["id"] for row in old["agenda_items"]]
     versions = {row["name"]: row["version"] for row in new["files"]}
-    assert versions.pop("6.pdf") == "1.0"  # it is gone, and what was read of it is kept
+    assert versions.pop("6.pdf") == "1.0"  # the file is gone, but its result stays
     assert set(versions.values()) == {"1.1"}
     assert run(heap, tmp_path, version="1.1").skipped == 6
     assert run(heap, tmp_path, version="1.0").parsed == 0
@@ -190,7 +190,7 @@ def test_retry_parses_failed_files_again(run, heap, tmp_path):
     summary = run(heap, tmp_path, parser=QUICK, retry=True)
     assert (summary.parsed, summary.skipped) == (1, 7)
     assert len(table(open_store(tmp_path / "archive"), "files")) == 8
-    with agendaparse.open_archive(tmp_path / "archive") as archive:  # nobody could have asked for it before
+    with agendaparse.open_archive(tmp_path / "archive") as archive:  # it is new to queries
         assert archive.sql("select title from agenda_items", since_run=True).fetchall() == [("fail",)]
         assert [hit.text for hit in archive.search("fail", since_run=True)] == ["fail"]
 
@@ -285,6 +285,6 @@ def test_papers_of_an_archive_get_the_users_council_without_being_parsed_again(r
     runs = [run(papers, tmp_path, council="Elmbury Town Council", **options) for _ in range(2)]
     assert [(summary.parsed, summary.reassigned) for summary in runs] == [(0, 1), (0, 0)]
     assert run(papers, tmp_path, **options).parsed == 0
-    assert run(papers, tmp_path, redo=True, **options).parsed == 2  # the name outlasts a later parse
-    whose = {row["name"]: row["council"] for row in files(archive).values()}
-    assert whose == {"wall.md": "Elmbury Town Council", "agenda.md": "Ashcombe Town Council"}
+    assert run(papers, tmp_path, redo=True, **options).parsed == 2  # the council survives a later parse
+    councils = {row["name"]: row["council"] for row in files(archive).values()}
+    assert councils == {"wall.md": "Elmbury Town Council", "agenda.md": "Ashcombe Town Council"}

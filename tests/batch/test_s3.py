@@ -57,7 +57,7 @@ def test_a_second_commit_sees_the_first(bucket: str, tmp_path: Path) -> None:
         assert len(reader.tables.files) == 2
         import s3fs
 
-        # Another process: it shares no list of what the bucket holds.
+        # Like another process, this store shares no cached listing with the first.
         fresh = open_store(store.url, default_block_size=1 << 20)
         assert fresh.filesystem is not store.filesystem
         assert isinstance(fresh.filesystem, s3fs.S3FileSystem)

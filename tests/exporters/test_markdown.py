@@ -108,7 +108,7 @@ def test_printed_text_cannot_become_a_script() -> None:
     assert addresses == [
         "https://example.org/a%20b%28c%29%22%20onmouseover=%22x?a=1&b=2", "papers/one.pdf", "mailto:tom@example.org",
     ]  # fmt: skip
-    assert "javascript:alert(3)" in report_to_markdown(report).replace("\\", "")  # told, not hidden
+    assert "javascript:alert(3)" in report_to_markdown(report).replace("\\", "")  # shown as text
 
 
 def html_of(*blocks) -> str:

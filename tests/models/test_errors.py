@@ -106,16 +106,16 @@ def test_not_a_pdf_says_what_was_found(head: bytes, phrase: str) -> None:
     assert str(e.NotAPdfError.for_bytes(head)) == f"The source cannot be parsed: it {phrase}."
 
 
-@pytest.mark.parametrize("asked", [5, "5", "EncryptedError"])
-def test_exit_codes_are_explained_by_number_and_name(asked: int | str) -> None:
-    text = e.explain_exit(asked)
+@pytest.mark.parametrize("code", [5, "5", "EncryptedError"])
+def test_exit_codes_are_explained_by_number_and_name(code: int | str) -> None:
+    text = e.explain_exit(code)
     assert text is not None
     assert text.startswith("exit code 5 (EncryptedError)\n")
 
 
-@pytest.mark.parametrize("asked", [99, "99", "HatError", "²"])
-def test_unknown_exit_codes_are_not_explained(asked: int | str) -> None:
-    assert e.explain_exit(asked) is None
+@pytest.mark.parametrize("code", [99, "99", "HatError", "²"])
+def test_unknown_exit_codes_are_not_explained(code: int | str) -> None:
+    assert e.explain_exit(code) is None
 
 
 def test_import_is_lazy() -> None:

@@ -15,7 +15,7 @@ PUBLISHED = Path(__file__).resolve().parents[2] / "docs" / "schema.json"
 
 def test_published_schema_is_current() -> None:
     assert PUBLISHED.read_text(encoding="utf-8") == schema_text(), (
-        "the models have changed; write the schema anew with `python -m agendaparse.schema` and commit it"
+        "the models have changed; regenerate the schema with `python -m agendaparse.schema` and commit it"
     )
 
 

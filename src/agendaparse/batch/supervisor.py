@@ -192,9 +192,9 @@ _local = threading.local()
 
 def thread_supervisor(recycle: int, preload: tuple[str, ...] = ()) -> Supervisor:
     """Return the current thread's supervisor, creating it on first use."""
-    supervisor: Supervisor | None = getattr(_local, "warden", None)
+    supervisor: Supervisor | None = getattr(_local, "supervisor", None)
     if supervisor is None or supervisor not in _all or supervisor._stopped:
-        supervisor = _local.warden = Supervisor(recycle, preload)
+        supervisor = _local.supervisor = Supervisor(recycle, preload)
         _all.add(supervisor)
     return supervisor
 

@@ -228,7 +228,7 @@ class Contact(Record):
 
 
 class Signatory(Record):
-    """Somebody who signed the document, such as the chief executive on a front sheet."""
+    """A person who signed the document, such as the chief executive on a front sheet."""
 
     name: str | None = Field(default=None, description="Name as printed, or null when only the role is printed.")
     role: str | None = Field(default=None, description="Job title or office as printed, or null.")

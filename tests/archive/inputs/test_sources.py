@@ -207,7 +207,7 @@ def web(tmp_path: Path) -> Iterator[tuple[Path, str]]:
 
     class Server(ThreadingHTTPServer):
         def handle_error(self, *_: object) -> None:
-            """Nothing: who asked has hung up."""
+            """Ignore clients that disconnect."""
 
     with Server(("127.0.0.1", 0), partial(Quiet, directory=str(tmp_path))) as server:
         Thread(target=server.serve_forever, daemon=True).start()

@@ -32,7 +32,7 @@ def report(text: str = "", *, committee: str = "Cabinet", email: str | None = No
 
 
 @pytest.mark.parametrize(
-    ("text", "email", "said", "source", "known"),
+    ("text", "email", "given", "source", "known"),
     [
         ("As Elmbury District Council owns it.", "ann@elmbury.example", None, "/srv/a.pdf", (small.ELMBURY, "text")),
         ("As Elmbury District Council owns it.", "ann@elmburyshire.example", None, "/srv/a.pdf", (None, None)),
@@ -43,10 +43,10 @@ def report(text: str = "", *, committee: str = "Cabinet", email: str | None = No
     ],
 )
 def test_the_council_of_a_paper(
-    text: str, email: str | None, said: str | None, source: str, known: tuple[str | None, str | None]
+    text: str, email: str | None, given: str | None, source: str, known: tuple[str | None, str | None]
 ) -> None:
-    setting = context_of(report(text, email=email), said, source)
-    assert (setting.council, setting.council_from) == known
+    context = context_of(report(text, email=email), given, source)
+    assert (context.council, context.council_from) == known
 
 
 def test_a_body_has_one_name() -> None:

@@ -131,7 +131,7 @@ def test_export_writes_the_chunks_of_republished_minutes_once(tmp_path):
 
 
 @pytest.mark.parametrize(
-    "ask",
+    "call",
     [
         lambda archive: archive.search("oak", kind="nonsense"),
         lambda archive: archive.search("oak " * 100_000),
@@ -141,9 +141,9 @@ def test_export_writes_the_chunks_of_republished_minutes_once(tmp_path):
         lambda archive: archive.meeting(date="9" * 100_000),
     ],
 )
-def test_bad_arguments_get_a_short_message(archive, ask):
+def test_bad_arguments_get_a_short_message(archive, call):
     with pytest.raises(agendaparse.UsageError) as raised:
-        ask(archive)
+        call(archive)
     assert len(str(raised.value)) < 400
 
 

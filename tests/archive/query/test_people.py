@@ -61,11 +61,11 @@ def test_initials_that_match_one_person_or_two() -> None:
     ]
     people = resolve_people([mention("Ann Clark"), mention("Alan Clark"), mention("A. Clark", 2021)])
     assert [set(person.spellings) for person in people] == [{"Alan Clark"}, {"Ann Clark"}, {"A. Clark"}]
-    assert people[2].doubts == (
+    assert people[2].warnings == (
         "'A. Clark' may be 'Alan Clark': the names agree, but it matches several people.",
         "'A. Clark' may be 'Ann Clark': the names agree, but it matches several people.",
     )
-    assert people[0].doubts == ("'A. Clark' may be this person: the names agree, but it matches several people.",)
+    assert people[0].warnings == ("'A. Clark' may be this person: the names agree, but it matches several people.",)
 
 
 def test_a_full_name_is_one_person_across_years_and_committees() -> None:

@@ -116,16 +116,16 @@ def test_sql_does_not_read_other_scratch_files(folder: str) -> None:
 
 
 def test_several_threads_can_query_one_archive(folder: str) -> None:
-    def ask(number: int) -> tuple[int, int]:
+    def query_counts(number: int) -> tuple[int, int]:
         rows = opened.sql("select count(*) from rag_rows where status = 'green'").fetchall()
         return rows[0][0], len(opened.search("lamps", limit=3))
 
     with agendaparse.open_archive(folder) as opened:
-        assert ask(0) == (6, 3)
+        assert query_counts(0) == (6, 3)
         with ThreadPoolExecutor(4) as pool:
-            assert set(pool.map(ask, range(12))) == {(6, 3)}
+            assert set(pool.map(query_counts, range(12))) == {(6, 3)}
         opened.refresh()
-        assert ask(0) == (6, 3)
+        assert query_counts(0) == (6, 3)
 
 
 def test_a_remote_archive_gives_the_same_results(archive: Archive, remote: Archive) -> None:
@@ -164,7 +164,7 @@ def test_a_meeting_lists_all_its_documents(
     ]  # fmt: skip
     assert [pack.source.name for pack in meeting.packs()] == ["elmbury-06.pdf", "elmbury-06-v2.pdf", "elmbury-09.pdf"]
     assert len(meeting.tables.attendance) == 3
-    assert len(meeting.tables.files) == 0  # a table that does not know of meetings
+    assert len(meeting.tables.files) == 0  # a table without `meeting_key`
     assert str(meeting.tellings[0].citation) == "elmbury-06.pdf, printed page 1 (PDF page 3)"
 
 
