@@ -31,7 +31,7 @@ def test_agreement_is_silent() -> None:
     assert doubts(improving=1, stable=1, worsening=0) == []
 
 
-def test_both_numbers_are_said() -> None:
+def test_both_numbers_are_reported() -> None:
     (doubt,) = doubts(green=3, amber=0, red=1, stable=2)
     assert doubt.startswith("rag-summary-mismatch")
     assert "green: 3 printed, 1 counted" in doubt
@@ -45,5 +45,5 @@ def test_rows_without_status_may_be_the_missing_ones() -> None:
     assert mismatches(pack(missing=3).rag_tables[0]) == [("missing", 3, 0)]
 
 
-def test_unknown_totals_are_passed_over() -> None:
+def test_unknown_totals_are_ignored() -> None:
     assert doubts(percent=70) == []

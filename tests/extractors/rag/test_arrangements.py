@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from tests.extractors.rag.making import paragraph, read_one, read_tables
+from tests.extractors.rag.builders import paragraph, read_one, read_tables
 from tests.extractors.rag.test_layouts import fields, rows
 
 STATUSES = {

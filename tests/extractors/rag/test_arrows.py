@@ -8,7 +8,7 @@ import pytest
 
 from agendaparse.document import Box, Shape
 from agendaparse.extractors.rag.arrows import arrow_of
-from tests.extractors.rag.making import codes, heading, paragraph, read_one, read_tables, table
+from tests.extractors.rag.builders import codes, heading, paragraph, read_one, read_tables, table
 
 Points = tuple[tuple[float, float], ...]
 BLOCK: Points = ((3, 20), (3, 8), (0, 8), (5, 0), (10, 8), (7, 8), (7, 20))

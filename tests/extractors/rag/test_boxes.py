@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.document import Table
-from tests.extractors.rag.making import heading, paragraph, read_tables, stacked, table
+from tests.extractors.rag.builders import heading, paragraph, read_tables, stacked, table
 
 
 def box(title: str, rating: str, latest: str, arrow: str = "@up") -> Table:
@@ -31,7 +31,7 @@ def test_boxes_of_a_section_are_one_table() -> None:
     assert tables[1].rows[0].ref is None
 
 
-def test_boxes_joined_over_a_page_end() -> None:
+def test_boxes_are_joined_across_a_page_break() -> None:
     tables, _ = read_tables(
         heading("Roads"),
         stacked(box("Potholes filled in time", "#G GREEN", "93%"), box("All lamps lit", "#R RED", "70%")),
@@ -39,7 +39,7 @@ def test_boxes_joined_over_a_page_end() -> None:
     assert [row.title for row in tables[0].rows] == ["Potholes filled in time", "All lamps lit"]
 
 
-def test_labels_with_values_behind_them() -> None:
+def test_labels_followed_by_values() -> None:
     tables, _ = read_tables(
         heading("Roads"),
         table(["**Potholes filled in time**", "#G GREEN"], ["Latest: 93%|Target: 90%", "Previous: 91%"], header=False),

@@ -1,4 +1,4 @@
-"""Which tables rate their rows, and which only look so."""
+"""Which tables are RAG tables."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import pytest
 
 from agendaparse.document import Table
 from agendaparse.extractors.rag.structure import read_structure
-from tests.extractors.rag.making import heading, read_one, read_tables, table
+from tests.extractors.rag.builders import heading, read_one, read_tables, table
 
 RATED = {
     "risk scores": table(
@@ -180,14 +180,14 @@ def test_answers_under_a_question_are_a_status() -> None:
     assert [(row.status, row.status_raw) for row in found.rows] == [("red", "No"), ("green", "Yes")]
 
 
-def test_a_risk_is_rated_as_it_stands_after_what_is_done_about_it() -> None:
+def test_a_risk_has_its_residual_rating() -> None:
     heads = ["Risk No.", "Risk", "Inherent score", "Controls", "Residual score", "Direction of travel"]
     found = read_one(table(heads, ["R1", "Cyber attack", "#R 25", "Training", "#A 12", "↑"]))
     (row,) = found.rows
     assert (row.ref, row.status, row.commentary, row.direction) == ("R1", "amber", "Training", None)
 
 
-def test_a_text_over_the_names_of_columns_heads_the_first_group() -> None:
+def test_a_caption_above_the_header_may_head_the_first_group() -> None:
     rows = [["Homes"], ["Measure", "Target", "RAG"], ["Rents paid", "9", "Green"], ["Roads"], ["Bumps", "3", "Red"]]
     (found,), _ = read_tables(heading("Quarter 3"), table(*rows))
     assert (found.title, [row.group for row in found.rows]) == ("Quarter 3", ["Homes", "Roads"])

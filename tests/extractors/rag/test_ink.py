@@ -1,10 +1,10 @@
-"""Statuses told by the colour of the letters."""
+"""Statuses shown by the colour of the text."""
 
 from __future__ import annotations
 
 from agendaparse.document import Style, Table
 from agendaparse.extractors.rag.structure import read_structure
-from tests.extractors.rag.making import COLOURS, read_one, table
+from tests.extractors.rag.builders import COLOURS, read_one, table
 
 
 def inked(*colours: str, header: str = "RAG") -> Table:

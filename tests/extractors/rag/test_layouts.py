@@ -6,7 +6,7 @@ import pytest
 
 from agendaparse.document import Box, Style
 from agendaparse.extractors.rag import cell_roles, has_rag_table
-from tests.extractors.rag.making import COLOURS, heading, paper, paragraph, read_one, read_tables, table
+from tests.extractors.rag.builders import COLOURS, heading, paper, paragraph, read_one, read_tables, table
 
 
 def fields(found, names):

@@ -1,4 +1,4 @@
-"""Rated tables and work plans of whole documents: the real ones, and the rendered ones with every hard case."""
+"""RAG tables and work plans in whole documents, real and rendered."""
 
 from __future__ import annotations
 

@@ -1,11 +1,11 @@
-"""References mended by their sequence, and left alone without proof."""
+"""References are repaired only if the sequence proves the error."""
 
 from __future__ import annotations
 
 import pytest
 
 from agendaparse.extractors.rag.refs import repair_refs
-from tests.extractors.rag.making import codes, read_tables, table
+from tests.extractors.rag.builders import codes, read_tables, table
 
 
 def mended(*printed: str, groups: str | None = None) -> list[str | None]:
@@ -29,7 +29,7 @@ def mended(*printed: str, groups: str | None = None) -> list[str | None]:
         (("MP 7.2", "MP 7.3", "MP 7.,4", "MP 7.5"), None, ["MP 7.2", "MP 7.3", "MP 7.4", "MP 7.5"]),
     ],
 )  # fmt: skip
-def test_mended(printed: tuple[str, ...], groups: str | None, refs: list[str]) -> None:
+def test_repaired(printed: tuple[str, ...], groups: str | None, refs: list[str]) -> None:
     assert mended(*printed, groups=groups) == refs
 
 
@@ -49,7 +49,7 @@ def test_left_alone(printed: tuple[str, ...], groups: str | None) -> None:
     assert mended(*printed, groups=groups) == [text or None for text in printed]
 
 
-def test_repair_is_said() -> None:
+def test_a_repair_is_reported() -> None:
     rows = [[ref, "Sweep the street", "Green"] for ref in ("CS 1.1", "CS 1.2", "S 1,3", "CS 1.4")]
     tables, ctx = read_tables(table(["Ref", "Action", "Status"], *rows))
     assert [(row.ref, row.ref_raw) for row in tables[0].rows][2] == ("CS 1.3", "S 1,3")

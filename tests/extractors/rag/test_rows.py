@@ -1,9 +1,9 @@
-"""Rows: fields by column, groups, rows cut by a page end, parts of one table."""
+"""Rows: their fields, their groups, and tables that continue across pages."""
 
 from __future__ import annotations
 
 from agendaparse.document import Box, Line, Segment
-from tests.extractors.rag.making import codes, heading, paragraph, read_one, read_tables, stacked, table
+from tests.extractors.rag.builders import codes, heading, paragraph, read_one, read_tables, stacked, table
 
 HEADERS = ["Ref", "Action", "By When", "Lead", "Partners", "Status", "Progress"]
 
@@ -44,7 +44,7 @@ def test_measures() -> None:
     assert [row.direction for row in found.rows] == ["improving", "worsening", "stable"]
 
 
-def test_plain_headings_are_told_by_their_words() -> None:
+def test_plain_headers_are_recognised_by_their_words() -> None:
     found = read_one(
         table(
             ["Main risks", "RAG rating", "Planned mitigation measures", "RAG rating (after)"],
@@ -56,7 +56,7 @@ def test_plain_headings_are_told_by_their_words() -> None:
     assert [(row.title, row.status) for row in found.rows] == [("The mill floods", "red"), ("The roof leaks", "amber")]
 
 
-def test_levels_of_heading_are_joined() -> None:
+def test_levels_of_a_header_are_joined() -> None:
     found = read_one(
         table(
             ["Public Health KPIs", "RAG rating", "<", "DoT"],
@@ -203,7 +203,7 @@ def test_parts_without_geometry_are_one_table() -> None:
     ]
 
 
-def test_headings_part_tables() -> None:
+def test_headings_separate_tables() -> None:
     rows = ["1.1", "Sweep the street", "May", "Works", "", "Green"]
     tables, _ = read_tables(heading("Part A"), table(HEADERS[:6], rows), heading("Part B"), table(HEADERS[:6], rows))
     assert [found.title for found in tables] == ["Part A", "Part B"]
@@ -273,7 +273,7 @@ def test_missing_header_and_double_header_keep_their_cells() -> None:
     }
 
 
-def test_no_doubt_where_there_is_none() -> None:
+def test_a_consistent_table_has_no_diagnostics() -> None:
     _, ctx = read_tables(table(["Ref", "Action", "Status"], ["1", "Sweep", "#G Green"], ["2", "Dig", "#R Red"]))
     assert codes(ctx) == []
 
@@ -291,7 +291,7 @@ def test_period_alone_above_the_headers() -> None:
     assert (found.period, found.rows[0].commentary) == ("Quarter 2 2030/31", "Every street was swept once a week.")
 
 
-def test_names_that_come_back_are_groups_and_ranks_are_none() -> None:
+def test_repeated_names_are_groups_but_ranks_are_not() -> None:
     headers = ["Audit", "Recommendation", "Priority", "Status"]
     rows = [
         ["Payroll", "Reconcile each month", "#R High", "Green"],
@@ -325,7 +325,7 @@ def test_of_several_years_the_last_is_the_result() -> None:
     assert (row.status, row.status_raw, row.status_source) == ("red", "No", "colour")
 
 
-def test_the_day_of_the_meeting_is_no_deadline_where_another_column_tells_it() -> None:
+def test_the_meeting_date_is_not_the_due_date() -> None:
     rows = [["1", "Sweep", "18.03.31", "June 2031", "Green"], ["2", "Dig", "18.03.31", "July 2031", "Red"]]
     found = read_one(table(["No", "Action", "Date", "Expected completion date", "RAG"], *rows))
     assert [row.due for row in found.rows] == ["June 2031", "July 2031"]
@@ -333,14 +333,14 @@ def test_the_day_of_the_meeting_is_no_deadline_where_another_column_tells_it() -
     assert [row.due for row in found.rows] == ["18.03.31", "18.03.31"]
 
 
-def test_a_day_or_a_body_over_a_table_is_not_its_title() -> None:
+def test_a_date_or_committee_above_a_table_is_not_its_title() -> None:
     head = [heading("Rolling Actions Log"), heading("Parks Committee"), heading("17 June 2031")]
     head.append(heading("Position as at 10 June 2031"))
     found = read_one(*head, table(["No", "Action", "RAG"], ["1", "Sweep", "Green"], ["2", "Dig", "Red"]))
     assert found.title == "Rolling Actions Log"
 
 
-def test_a_footnote_at_the_end_of_a_page_parts_no_table():
+def test_a_footnote_does_not_split_a_table():
     above = table(["Top risks", "RAG", "Mitigation measures"], ["Prices rise", "Red", "Hold a reserve"], page=1)
     below = table(["Top risks", "RAG", "Mitigation measures"], ["Staff leave", "Amber", "Train others"], page=2)
     read = read_one(above, paragraph("²¹ See the register of risks."), below)
@@ -363,13 +363,13 @@ def test_of_several_months_the_last_printed_is_the_result() -> None:
     assert (row.previous, row.actual) == ("82%", "86%")
 
 
-def test_words_that_say_where_results_go_are_no_results() -> None:
+def test_directions_in_words_are_not_results() -> None:
     heads = ["Indicator", "Good performance", "Jun-30", "Jun-31", "Status", "Performance compared to last year"]
     (row,) = read_one(table(heads, ["Tax paid", "Higher", "29.1%", "29.4%", "Green", "Better"])).rows
     assert (row.previous, row.actual, row.direction) == ("29.1%", "29.4%", "improving")
 
 
-def test_a_result_is_held_against_the_target_of_its_quarter() -> None:
+def test_a_result_has_the_target_of_its_own_quarter() -> None:
     heads = ["Indicator", "Q1 Target", "Q2 Target", "Q3 Target", "Q1 Actual", "Q2 Actual", "RAG"]
     (row,) = read_one(table(heads, ["Fires", "10", "20", "30", "9", "21", "Red"])).rows
     assert (row.target, row.actual, row.previous) == ("20", "21", "9")

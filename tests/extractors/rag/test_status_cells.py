@@ -1,10 +1,10 @@
-"""What a status is read from, and what is said when witnesses disagree or it stands in the wrong column."""
+"""The sources of a status, and the diagnostics when they disagree or it is in the wrong column."""
 
 from __future__ import annotations
 
 import pytest
 
-from tests.extractors.rag.making import codes, read_one, read_tables, table
+from tests.extractors.rag.builders import codes, read_one, read_tables, table
 
 
 def rows_of(written: str) -> list[str]:
@@ -59,12 +59,12 @@ def test_word_and_colour_disagree() -> None:
     assert "red" in ctx.diagnostics[0].message
 
 
-def test_the_colour_of_a_sign_is_believed_before_its_description() -> None:
+def test_the_colour_of_an_icon_outranks_its_alternative_text() -> None:
     rows = read_one(table(HEADERS, rows_of("@disc:R"), *USUAL)).rows
     assert (rows[0].status, rows[0].status_source) == ("red", "icon")
 
 
-def test_sign_and_colour_disagree() -> None:
+def test_icon_and_fill_disagree() -> None:
     _, ctx = read_tables(table(HEADERS, rows_of("#A 🔴"), *USUAL))
     assert codes(ctx) == ["status-conflict"]
 
@@ -110,7 +110,7 @@ def test_counts() -> None:
     assert found.counts() == {None: 1, "red": 1, "green": 1}
 
 
-def test_signs_that_look_like_bullets() -> None:
+def test_symbols_that_look_like_bullets() -> None:
     made = table([*HEADERS, "Trend"], [*rows_of("Green"), "x"], *[[*row, "x"] for row in USUAL])
     for cell in made.cells:
         if cell.column == 5 and cell.row:

@@ -6,7 +6,7 @@ import pytest
 
 from agendaparse.checks.rag import mismatches
 from agendaparse.extractors.rag.totals import read_totals
-from tests.extractors.rag.making import heading, paper, paragraph, read_one, read_tables, table
+from tests.extractors.rag.builders import heading, paper, paragraph, read_one, read_tables, table
 
 ROWS = table(["Ref", "Action", "Status"], ["1", "Sweep", "Green"], ["2", "Dig", "Green"], ["3", "Sow", "Red"])
 TOTALS = table(

@@ -9,7 +9,7 @@ import pytest
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.workplans import extract_work_plans
 from agendaparse.grammar.tables.plan_dates import infer_dates
-from tests.extractors.rag.making import codes, heading, paper, paragraph, table
+from tests.extractors.rag.builders import codes, heading, paper, paragraph, table
 
 TITLE = "Housing Scrutiny Work Programme 2031/32"
 EXPECTED = [("2031-07-15", ("Damp", "Rents")), ("2032-02-03", ("Repairs",))]

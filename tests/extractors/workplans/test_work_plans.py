@@ -9,7 +9,7 @@ from agendaparse.extractors.context import Context
 from agendaparse.extractors.workplans import extract_work_plans
 from agendaparse.models import WorkPlan
 from agendaparse.models.section import SectionKind
-from tests.extractors.rag.making import heading, paper, paragraph, table
+from tests.extractors.rag.builders import heading, paper, paragraph, table
 
 JUNE, JULY = datetime.date(2025, 6, 12), datetime.date(2025, 7, 10)
 
@@ -49,7 +49,7 @@ def test_dates_over_columns_with_labelled_rows() -> None:
     assert entries(plan) == [(JUNE, ("Minutes", "Budget")), (JULY, ("Actions", "Risk"))]
 
 
-def test_seasons_are_no_days() -> None:
+def test_seasons_are_not_dates() -> None:
     plan = read_plan(heading("Work Programme"), table(["Summer 2025", "Autumn 2025"], ["Parks", "Budget"]))
     assert [(entry.date, entry.date_raw, entry.items) for entry in plan.entries] == [
         (None, "Summer 2025", ("Parks",)),
@@ -57,7 +57,7 @@ def test_seasons_are_no_days() -> None:
     ]
 
 
-def test_dates_at_row_heads() -> None:
+def test_dates_in_the_first_column() -> None:
     plan = read_plan(
         heading("Work Programme"),
         table(["12 June 2025", "• Budget|• Waste"], ["10 July 2025", "• Annual report"], header=False),
@@ -104,7 +104,7 @@ def test_who_decides_and_when_in_one_column() -> None:
     assert [entry.decision_taker for entry in plan.register] == ["Cabinet", "Council"]
 
 
-def test_a_day_over_the_table_of_what_is_planned_for_it() -> None:
+def test_a_date_above_the_table_of_its_items() -> None:
     columns = ["Title", "Decision maker", "Lead officer"]
     plan = read_plan(
         heading("Forward Plan"),
@@ -159,7 +159,7 @@ def test_register() -> None:
     assert first.cells["Title and summary of Decision"] == "Bus stops To approve the scheme. Non Key Open"
 
 
-def test_register_with_columns_for_marks() -> None:
+def test_register_with_key_and_exempt_columns() -> None:
     plan = read_plan(
         heading("Forward Plan"),
         table(
@@ -219,7 +219,7 @@ def test_tables_that_are_no_plan() -> None:
 MATRIX = [["Report", "Lead officer", "12 June 2025", "10 July 2025"], ["Accounts", "Finance", "✓", ""]]
 
 
-def test_marks_under_dates() -> None:
+def test_ticks_under_dates() -> None:
     plan = read_plan(heading("Audit Work Programme"), table(*MATRIX, ["Risk register", "Policy", "●", "X"]))
     assert entries(plan) == [(JUNE, ("Accounts", "Risk register")), (JULY, ("Risk register",))]
     assert plan.register == ()
@@ -245,7 +245,7 @@ def test_a_column_shaded_from_top_to_bottom_marks_nothing() -> None:
     assert [(entry.date_raw, entry.items) for entry in plan.entries if entry.items] == [("July", ("Parks", "Budget"))]
 
 
-def test_words_under_dates_are_no_marks() -> None:
+def test_words_under_dates_are_not_ticks() -> None:
     assert read_plans(heading("Work plan"), table(*MATRIX, ["Chair", "", "Minutes", ""])) == ()
 
 
@@ -338,13 +338,13 @@ def test_a_list_of_items_beside_a_date_and_a_deadline() -> None:
     assert entries(plan) == [(JUNE, ("Ambulances", "Dentists")), (JULY, ("Winter plan", "Budget"))]
 
 
-def test_bullets_that_stand_alone_are_no_items() -> None:
+def test_empty_bullets_are_not_items() -> None:
     bullet, item = paragraph("\uf0b7"), paragraph("Damp in homes")
     plan = read_plan(heading("Work Programme"), heading("12 June 2025"), bullet, item, heading("10 July 2025"), item)
     assert entries(plan) == [(JUNE, ("Damp in homes",)), (JULY, ("Damp in homes",))]
 
 
-def test_a_meeting_planned_with_nothing_keeps_its_day() -> None:
+def test_a_meeting_without_items_keeps_its_date() -> None:
     plan = read_plan(
         heading("Work Programme"), table(["Date", "Item"], ["12 June 2025", "Budget"], ["10 July 2025", ""])
     )
@@ -357,7 +357,7 @@ def test_who_attends_is_no_planned_item() -> None:
     assert entries(plan) == [(JUNE, ("Dentists in town",)), (JULY, ("Ambulance times",))]
 
 
-def test_items_under_a_plain_day_over_their_list() -> None:
+def test_items_under_an_unemphasised_date() -> None:
     days = [paragraph("12 June 2025"), paragraph("• Budget"), paragraph("10 July 2025"), paragraph("• Parks")]
     assert entries(read_plan(heading("Work Programme"), *days)) == [(JUNE, ("Budget",)), (JULY, ("Parks",))]
 
@@ -368,7 +368,7 @@ def test_a_column_of_items_lists_them_line_by_line() -> None:
     assert entries(plan) == [(JUNE, ("Budget", "Parks"))]
 
 
-def test_who_decides_printed_before_the_day() -> None:
+def test_decision_taker_printed_before_the_date() -> None:
     heads = ["Decision", "Decision due", "Contact"]
     plan = read_plan(
         heading("Schedule of Key Decisions"), table(heads, ["Buy lorries", "Cabinet 12 June 2025", "Ann Ash"])
@@ -383,7 +383,7 @@ def test_decisions_taken_are_no_plan() -> None:
     assert read_plans(heading("Delegated decisions"), register, kind="report") == ()
 
 
-def test_marks_under_quarters() -> None:
+def test_ticks_under_quarters() -> None:
     plan = read_plan(
         heading("Audit Plan"), table(["Report", "Q1 (June)", "Q2 (Sept)"], ["Accounts", "✓", ""], ["Risk", "✓", "✓"])
     )

@@ -1,4 +1,4 @@
-"""Pages drawn by hand: each hard layout in its smallest form."""
+"""Minimal pages with rules, fills and text."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ ROWS = [["Ref", "Measure", "Status"], ["1.1", "Homes built", "Green"], ["1.2", "
 
 
 class Paper:
-    """A page under the pen."""
+    """A page to draw on."""
 
     def __init__(self, number: int = 1, width: float = 595.0, height: float = 842.0) -> None:
         self.page = Page(number, width, height)
@@ -58,6 +58,6 @@ class Paper:
         return self
 
 
-def said(table: Table) -> list[list[str]]:
+def texts_of(table: Table) -> list[list[str]]:
     """Texts by row."""
     return [[cell.text for cell in row] for row in table.rows]

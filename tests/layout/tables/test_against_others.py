@@ -43,7 +43,7 @@ def test_the_record_is_of_the_pages_that_were_judged():
 
 
 @pytest.mark.parametrize("name", JUDGED_PAGES)
-def test_ours_sees_what_is_there_on_every_page(name):
+def test_our_results_match_the_record(name):
     path = pdf(name)
     for number in range(1, len(pypdfium2.PdfDocument(path)) + 1):
         judged = JUDGED_PAGES[name].get(str(number))
@@ -53,7 +53,7 @@ def test_ours_sees_what_is_there_on_every_page(name):
 
 
 @pytest.mark.parametrize(("name", "number"), sample())
-def test_the_others_see_what_the_record_says(name, number):
+def test_other_finders_match_the_record(name, number):
     path = pdf(name)
     tables = JUDGED_PAGES[name][number]["tables"] if number in JUDGED_PAGES[name] else []
     # pdfplumber takes words marked in colour for tables, stream every paragraph.

@@ -9,7 +9,7 @@ import pytest
 from agendaparse.document import Box, Shape
 from agendaparse.layout.tables import DrawnPages, find_ruled_tables
 from agendaparse.layout.tables.grid import could_be_table
-from tests.layout.tables.pages import BOLD, ROWS, XS, YS, Paper, said
+from tests.layout.tables.pages import BOLD, ROWS, XS, YS, Paper, texts_of
 
 
 def tables(paper: Paper):
@@ -72,7 +72,7 @@ def test_reads_a_grid_however_it_is_drawn(draw):
     paper = Paper().fill()
     draw(paper)
     table = only(paper)
-    assert said(table) == ROWS
+    assert texts_of(table) == ROWS
     assert table.method == "ruled"
     assert table.ruled
 
@@ -88,7 +88,7 @@ def test_takes_the_runs_it_holds_and_no_others():
 
 def test_keeps_empty_cells():
     paper = Paper().grid().fill([["Ref", "", "Status"], ["", "", ""], ["1.2", "", ""]])
-    assert said(only(paper)) == [["Ref", "", "Status"], ["", "", ""], ["1.2", "", ""]]
+    assert texts_of(only(paper)) == [["Ref", "", "Status"], ["", "", ""], ["1.2", "", ""]]
 
 
 def test_merges_cells_across_and_down():
@@ -109,7 +109,7 @@ def test_merges_cells_across_and_down():
     assert spans == {"KPIs": (2, 1), "RAG rating": (1, 2), "Latest": (2, 1), "Previous": (1, 1)}
 
 
-def test_cuts_what_is_no_rectangle_into_rows():
+def test_a_non_rectangular_cell_is_split_into_rows():
     paper = Paper()
     for y in (100, 130, 160):
         paper.across(y, 50, 300)
@@ -164,7 +164,7 @@ def test_puts_icons_in_their_cell():
     assert all(not cell.drawings for place, cell in cells.items() if place != (1, 2))
 
 
-def test_leaves_turned_stamps_out_and_keeps_turned_headings():
+def test_rotated_stamps_are_excluded_and_rotated_headers_kept():
     paper = Paper().grid(ys=[100, 170, 200, 230]).fill(ROWS, ys=[100, 170, 200, 230])
     paper.page.runs = [run for run in paper.page.runs if run.text != "Ref"]
     heading = paper.turn(80, 110, "Reference", 270)
@@ -174,10 +174,10 @@ def test_leaves_turned_stamps_out_and_keeps_turned_headings():
     taken = {id(run) for run in found.runs}
     assert id(heading) in taken
     assert not {id(stamp), id(crossing)} & taken
-    assert said(found.table)[0] == ["Reference", "Measure", "Status"]
+    assert texts_of(found.table)[0] == ["Reference", "Measure", "Status"]
 
 
-def test_reads_lines_turned_upwards_left_to_right():
+def test_lines_rotated_upwards_are_read_left_to_right():
     paper = Paper().grid(ys=[100, 180, 200]).fill([["", "x", "y"], ["1", "2", "3"]], ys=[100, 180, 200])
     paper.turn(92, 110, "second line", 270)
     paper.turn(70, 110, "First and", 270)
@@ -197,7 +197,7 @@ def test_reads_a_table_inside_a_page_frame():
         paper.across(y, 20, 575)
     for x in (20, 575):
         paper.down(x, 20, 822)
-    assert said(only(paper)) == ROWS
+    assert texts_of(only(paper)) == ROWS
 
 
 def test_boxes_rules_and_underlines_are_no_tables():
@@ -223,7 +223,7 @@ def test_a_stack_of_boxes_is_no_table():
     assert tables(paper) == []
 
 
-def test_words_marked_in_colour_are_no_table():
+def test_highlighted_words_are_not_a_table():
     paper = Paper()
     x = 60.0
     for words in ("Key", " ", "decision", " ", "over", " ", "£500k"):
@@ -264,7 +264,7 @@ def test_reads_several_tables_on_a_page_top_down():
     assert [table.cells[0].text for table in tables(paper)] == ["0", "300"]
 
 
-def test_reads_one_row_that_a_page_end_left_over():
+def test_reads_a_single_row_after_a_page_break():
     paper = Paper().grid(XS, [50.0, 85.0]).fill([["", "least means e.g. Trucall.", ""]], XS, [50.0, 85.0])
     paper.area(300, 50, 450, 85, 0x00B050)
     table = only(paper)
@@ -282,7 +282,7 @@ def test_a_page_without_shapes_costs_nothing():
     assert tables(paper) == []
 
 
-def test_splits_stacks_of_figures_that_no_line_parts():
+def test_splits_stacked_figures_without_rules_into_rows():
     xs, ys = [50.0, 200.0, 300.0, 400.0], [100.0, 130.0, 260.0]
     paper = Paper().grid(xs, ys).fill([["", "2025-26", "2026-27"]], xs, ys)
     for i, (name, *figures) in enumerate(
@@ -290,7 +290,7 @@ def test_splits_stacks_of_figures_that_no_line_parts():
     ):
         for x, words in zip(xs, [name, *figures], strict=False):
             paper.write(x + 5, 150 + 25 * i, words)
-    assert said(only(paper)) == [
+    assert texts_of(only(paper)) == [
         ["", "2025-26", "2026-27"],
         ["Pay", "1.0", "-2.5"],
         ["Prices", "10.0", "0.0"],
@@ -299,26 +299,26 @@ def test_splits_stacks_of_figures_that_no_line_parts():
     ]
 
 
-def test_mends_words_that_a_narrow_column_broke():
+def test_joins_words_broken_by_a_narrow_column():
     xs, ys = [50.0, 90.0, 300.0], [100.0, 150.0, 170.0]
     paper = Paper().grid(xs, ys).fill([["Revenu\ne \nBudget", "Detail"], ["97.5", "Other pressures"]], xs, ys)
     assert only(paper).cells[0].text == "Revenue Budget"
 
 
-def test_grids_found_once_serve_all_who_ask():
+def test_grids_are_cached():
     drawn = DrawnPages()
     paper = Paper().grid().fill()
     assert [tuple(grid.box) for grid in drawn.on(paper.page)[0] if could_be_table(grid)] == [(50, 100, 450, 190)]
     paper.page.shapes.clear()
     paper.page.shapes.append(Shape("drawing", Box(500, 10, 510, 20), fill=0))
     (found,) = find_ruled_tables(paper.page, paper.page.runs, drawn=drawn)
-    assert said(found.table) == ROWS
+    assert texts_of(found.table) == ROWS
     drawn.forget(paper.page)
     assert [grid for grid in drawn.on(paper.page)[0] if could_be_table(grid)] == []
 
 
 @pytest.mark.parametrize("rotation", [90, 270])
-def test_a_table_drawn_sideways_is_read_as_if_the_page_were_turned(rotation):
+def test_a_sideways_table_is_read_in_text_order(rotation):
     paper = Paper().grid()
     for c, texts in enumerate(zip(*ROWS, strict=True)):
         for r, words in enumerate(texts):
@@ -326,7 +326,7 @@ def test_a_table_drawn_sideways_is_read_as_if_the_page_were_turned(rotation):
             place = (r, 2 - c) if rotation == 270 else (2 - r, c)
             paper.turn(XS[place[0]] + 50, YS[place[1]] + 3, words[:4], rotation)
     (found,) = find_ruled_tables(paper.page, paper.page.runs)
-    assert said(found.table) == [[words[:4] for words in row] for row in ROWS]
+    assert texts_of(found.table) == [[words[:4] for words in row] for row in ROWS]
 
 
 def test_lines_at_one_height_in_every_column_are_rows_between_two_rules():
@@ -344,7 +344,7 @@ def test_lines_at_one_height_in_every_column_are_rows_between_two_rules():
         for x, words in zip(XS, row, strict=False):
             paper.write(x, 112 + 18 * i, words)
     (found,) = find_ruled_tables(paper.page, paper.page.runs)
-    assert said(found.table) == rows
+    assert texts_of(found.table) == rows
 
 
 def test_the_background_of_an_icon_does_not_split_its_cell():

@@ -1,4 +1,4 @@
-"""Tables, rows and paragraphs over page ends."""
+"""Tables, rows and paragraphs that continue across a page break."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.tables import find_ruled_tables, join_cut_rows, stitch
 from agendaparse.layout.tables.header_rows import count_header_rows
 from agendaparse.layout.tables.stitch import continues_paragraph
-from tests.layout.tables.pages import BOLD, ROWS, XS, Paper, said
+from tests.layout.tables.pages import BOLD, ROWS, XS, Paper, texts_of
 
 HEAD = [["Ref", "Action", "Lead", "Status", "Comment"]]
 EDGES = [50.0, 100.0, 250.0, 330.0, 400.0, 560.0]
@@ -31,16 +31,16 @@ def line(page: int, words: str, y: float = 40, style=None, x: float = 50) -> Blo
     return blocks_of(paper.page.runs, page)[0]
 
 
-def test_joins_parts_and_says_the_heading_once():
+def test_joins_parts_and_drops_the_repeated_header():
     whole = stitch(
         [part(1, ROWS), part(2, [ROWS[0], ["1.3", "Bins emptied", "Amber"]]), part(3, [["1.4", "Trees", "Red"]])]
     )
-    assert [said(table) for table in whole] == [[*ROWS, ["1.3", "Bins emptied", "Amber"], ["1.4", "Trees", "Red"]]]
+    assert [texts_of(table) for table in whole] == [[*ROWS, ["1.3", "Bins emptied", "Amber"], ["1.4", "Trees", "Red"]]]
     assert whole[0].pages == (1, 2, 3)
     assert [row[0].page for row in whole[0].rows] == [1, 1, 1, 2, 3]
 
 
-def test_does_not_change_what_it_is_given():
+def test_does_not_modify_its_input():
     first, second = part(1, ROWS), part(2, [["1.3", "Bins", "Amber"]])
     stitch([first, second])
     assert len(first.rows) == 3
@@ -51,12 +51,12 @@ def test_other_columns_are_another_table():
     assert len(stitch([part(1, ROWS), part(2, ROWS[1:], [50.0, 200.0, 350.0, 450.0])])) == 2
 
 
-def test_columns_may_shift_under_the_same_heading():
+def test_columns_may_shift_under_the_same_header():
     whole = stitch([part(1, ROWS), part(2, [ROWS[0], ["1.3", "Bins", "Amber"]], [50.0, 140.0, 310.0, 450.0])])
     assert [len(table.rows) for table in whole] == [4]
 
 
-def test_pages_bound_like_a_book_have_their_text_further_in():
+def test_a_binding_gutter_may_shift_alternate_pages():
     overleaf = part(2, [["1.3", "Bins", "Amber"]], [x + 36 for x in XS])
     assert [len(table.rows) for table in stitch([part(1, ROWS), overleaf])] == [len(ROWS) + 1]
 
@@ -65,11 +65,11 @@ def test_tables_on_one_page_are_two():
     assert len(stitch([part(1, ROWS), part(1, [["1.3", "Bins", "Amber"]])])) == 2
 
 
-def test_words_between_part_tables():
+def test_text_between_two_tables_keeps_them_separate():
     assert len(stitch([part(1, ROWS), line(2, "Part B"), part(2, ROWS)])) == 3
 
 
-def test_a_unit_printed_above_each_part_is_said_once():
+def test_a_repeated_caption_is_dropped():
     items = [
         line(1, "All figures in £m"),
         part(1, ROWS),
@@ -88,7 +88,7 @@ def test_copies_of_one_form_stay_apart():
     assert len(stitch([part(1, one), part(2, two)])) == 2
 
 
-def test_a_heading_merged_otherwise_is_the_same_heading():
+def test_a_header_with_different_merged_cells_is_still_a_repeat():
     first = part(1, [["", "", "Quarter 2"], ["Ref", "Action", "July to Sept"], ["1", "a", "b"]])
     second = part(2, [["Ref", "Action", "Quarter 2"], ["2", "c", "d"]])
     merged = [replace(cell, rowspan=2) if cell.row == 0 and cell.column < 2 else cell for cell in second.cells]
@@ -99,14 +99,14 @@ def test_a_heading_merged_otherwise_is_the_same_heading():
     assert [row[0].text for row in whole.rows] == ["", "Ref", "1", "2"]
 
 
-def test_a_repeated_heading_may_have_lost_its_first_line():
+def test_a_repeated_header_may_have_lost_its_first_line():
     first = part(1, [["Key Service", "Revenue\nBudget", "Detail"], ["Older People", "97.5", "A pressure"]])
     second = part(2, [["Key Service", "Budget", "Detail"], ["Public Health", "1.0", "None"]])
     (whole,) = stitch([first, second])
     assert [row[0].text for row in whole.rows] == ["Key Service", "Older People", "Public Health"]
 
 
-def test_counts_heading_rows():
+def test_counts_header_rows():
     assert count_header_rows(part(1, ROWS, shade=True)) == 1
     assert count_header_rows(part(1, ROWS)) == 0
 
@@ -127,9 +127,9 @@ def joined(rows) -> int:
     return len(table.rows) - len(join_cut_rows(table).rows)
 
 
-def test_joins_a_row_cut_by_the_page_end():
+def test_joins_a_row_cut_by_a_page_break():
     table = rag([["", "and more", "", "", "went on."], ["1.3", "Third", "All", "Red", "Late."]])
-    rows = said(join_cut_rows(table))
+    rows = texts_of(join_cut_rows(table))
     assert rows[2] == ["1.2", "Do that and more", "Council", "Green", "We began and went on."]
     assert rows[3][0] == "1.3"
 
@@ -138,11 +138,11 @@ def test_keeps_a_new_row_that_only_lacks_its_number():
     assert joined([["", "Another measure", "Police", "Amber", "New."]]) == 0
 
 
-def test_a_row_of_nothing_but_colour_is_the_end_of_the_one_before():
+def test_a_row_with_only_a_fill_ends_the_row_before():
     assert joined([["", "", "", "", ""], ["1.3", "Third", "All", "Red", "Late."]]) == 1
 
 
-def test_a_bare_row_is_cut_even_where_a_sentence_ended():
+def test_a_mostly_empty_row_is_joined_even_after_a_full_stop():
     assert joined([["", "", "", "", "The service will start in May."]]) == 1
 
 
@@ -151,7 +151,7 @@ def test_only_the_first_row_of_a_page_can_be_cut():
     assert join_cut_rows(first) is first
 
 
-def test_joins_a_sentence_over_the_page_end():
+def test_joins_a_sentence_across_a_page_break():
     first, second = (
         line(1, "The decisions recommended through this paper directly impact on end", 800),
         line(2, "users."),

@@ -1,4 +1,4 @@
-"""Tables of the structure tree, held against what is drawn."""
+"""Tagged tables, matched with the drawn grid."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from collections import defaultdict
 from agendaparse.document import Tag
 from agendaparse.extractors.printed_tables import read_printed
 from agendaparse.layout.tables import TaggedTables
-from tests.layout.tables.pages import BOLD, ROWS, XS, YS, Paper, said
+from tests.layout.tables.pages import BOLD, ROWS, XS, YS, Paper, texts_of
 
 
 class Tagger:
-    """A structure tree under construction: cells whose words are written with marks."""
+    """Builds a structure tree whose cells lead to marked text."""
 
     def __init__(self, *papers: Paper) -> None:
         self.papers = {paper.page.number: paper for paper in papers}
@@ -52,7 +52,7 @@ def test_takes_cells_from_the_tree_and_boxes_from_the_lines():
     tag = tagger.table()
     reader = tagger.reader()
     table = reader.table(tag)
-    assert said(table) == ROWS
+    assert texts_of(table) == ROWS
     assert table.ruled
     assert table.method == "tagged"
     assert tuple(table.cells[4].box) == (150, 130, 300, 160)
@@ -79,7 +79,7 @@ def test_an_empty_row_lies_between_its_neighbours():
     assert [cell.fill for cell in tagger.reader().table(tag).rows[1]] == [0xDDDDDD] * 3
 
 
-def test_spans_push_later_cells_aside():
+def test_spans_shift_later_cells():
     tagger = Tagger(Paper())
     tag = Tag(
         "Table",
@@ -114,7 +114,7 @@ def test_layout_tables_have_no_lines():
     tag = tagger.table([["1", "Welcome"]])
     table = tagger.reader().table(tag)
     assert not table.ruled
-    assert said(table) == [["1", "Welcome"]]
+    assert texts_of(table) == [["1", "Welcome"]]
 
 
 def test_a_box_round_a_title_block_does_not_rule_it():
@@ -142,7 +142,7 @@ def test_one_table_over_two_pages_with_a_row_cut_by_the_page_end():
     assert tuple(table.rows[3][0].box) == (50, 130, 150, 160)
 
 
-def test_heading_rows_marked_as_artefacts_are_taken_in_and_their_repeats_claimed():
+def test_header_rows_marked_as_artifacts_are_included_once():
     papers = [Paper(1).grid(), Paper(2).grid()]
     for paper in papers:
         for words, x in zip(ROWS[0], XS, strict=False):
@@ -153,27 +153,27 @@ def test_heading_rows_marked_as_artefacts_are_taken_in_and_their_repeats_claimed
     first.children.extend(later.children)
     reader = tagger.reader()
     table = reader.table(first)
-    assert said(table) == [*ROWS, ["1.3", "Bins", "Amber"]]
+    assert texts_of(table) == [*ROWS, ["1.3", "Bins", "Amber"]]
     assert all(cell.header for cell in table.rows[0])
     assert reader.claimed == {id(run) for paper in papers for run in paper.page.runs if run.mcid is None}
 
 
-def test_print_titles_tagged_on_every_page_are_said_once():
+def test_headers_tagged_on_every_page_are_included_once():
     tagger = Tagger(Paper(1).grid(), Paper(2).grid())
     tag = tagger.table(ROWS[:2], page=1)
     for cell, words, x in zip(tag.children[0].children, ROWS[0], XS, strict=False):
         cell.children[0].children.append(tagger.write(words, x + 5, 115, 2))
     tag.children.append(Tag("TR", [tagger.cell(words, x + 5, 145, 2) for words, x in zip(ROWS[2], XS, strict=False)]))
     reader = tagger.reader()
-    assert said(reader.table(tag)) == ROWS
+    assert texts_of(reader.table(tag)) == ROWS
     assert len(reader.claimed) == 3
 
 
-def test_words_tagged_in_the_wrong_cell_stand_where_they_are_drawn():
+def test_text_tagged_in_the_wrong_cell_moves_to_where_it_is_printed():
     tagger = Tagger(Paper().grid())
     tag = tagger.table(ROWS[:2])
     tag.children.append(Tag("TR", [tagger.cell(), tagger.cell(), tagger.cell("carried over", 155, 175)]))
-    assert said(tagger.reader().table(tag))[2] == ["", "carried over", ""]
+    assert texts_of(tagger.reader().table(tag))[2] == ["", "carried over", ""]
 
 
 def test_tables_in_cells_are_read_as_the_text_of_the_cell():
@@ -198,7 +198,7 @@ def test_fragments_of_a_spreadsheet_are_left_to_what_is_drawn():
     assert all(reader.table(table) is None for table in tables)
 
 
-def test_rows_whose_empty_cells_were_left_out_stand_under_their_columns():
+def test_rows_that_omit_empty_cells_are_aligned_by_position():
     tagger = Tagger(Paper())
     rows = [
         [("Estimates of what is borrowed, in thousands of pounds and more", 60)],
@@ -226,7 +226,7 @@ def test_the_cell_that_marks_the_end_of_a_row_is_no_column():
     table = tagger.table([["", "", ""], *ROWS[1:]])
     for number, row in enumerate(table.children):
         row.children.append(tagger.cell("" if number else "overflow", XS[1] + 5, YS[0] + 15))
-    assert said(tagger.reader().table(table)) == [["", "overflow", ""], *ROWS[1:]]
+    assert texts_of(tagger.reader().table(table)) == [["", "overflow", ""], *ROWS[1:]]
 
 
 def test_a_column_of_fills_without_text_is_found_in_a_padded_grid():

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.extractors.printed_tables import read_header
-from tests.extractors.rag.making import table
+from tests.extractors.rag.builders import table
 
 
 def test_a_dated_row_without_an_amount_is_not_part_of_the_header():

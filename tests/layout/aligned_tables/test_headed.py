@@ -97,7 +97,7 @@ Head of Planning        Local plan                           19 Mar 2026    Plan
     ]
 
 
-def test_each_line_is_a_row_where_lines_are_whole() -> None:
+def test_each_line_is_a_row_if_most_lines_are_complete() -> None:
     (table,) = tables("""
 Councillor          For      Against     Abstain
 Anwar               X
@@ -109,7 +109,7 @@ Total               2        1           1
     assert [row[0] for row in cells(table)[1:]] == ["Anwar", "Crewe", "Dodgson", "Pallister", "Total"]
 
 
-def test_heading_of_another_table_and_its_title_end_a_table() -> None:
+def test_the_title_and_header_of_another_table_end_a_table() -> None:
     text = """
 Ref    Measure                    Target    Latest
 H1     Homes let in a month       12        9
@@ -126,7 +126,7 @@ W2     Waste composted            55%       53.2%
     assert blocks(text) == ["Waste"]
 
 
-def test_table_goes_on_overleaf_with_other_columns_of_white() -> None:
+def test_a_table_continues_overleaf_with_different_gaps() -> None:
     first, second = tables(
         """
 Ref     Action                 By When      Lead         Status   Progress
@@ -222,7 +222,7 @@ MP 5    Paint the railings        Dec 2032    Parks       All           Green   
 """
 
 
-def test_unit_above_a_repeated_heading_is_no_row() -> None:
+def test_a_unit_above_a_repeated_header_is_not_a_row() -> None:
     found = tables(OVERLEAF.format(tail=" " * 81 + "All figures in £m"))
     assert not any("£m" in cell for table in found for row in cells(table) for cell in row)
 
@@ -242,7 +242,7 @@ ROW = "1.1      Mark the machinery of the farms  June 2031    Trading          G
 ROWS = HEADING + ROW + ROW.replace("1.1", "1.2") + ROW.replace("1.1", "1.3")
 
 
-def test_a_row_may_stand_beside_its_columns() -> None:
+def test_a_row_may_be_offset_from_its_columns() -> None:
     text = "1.4      Open a place of safety       March 2032   Street Pastors     Green     Open on all six nights."
     (table,) = tables(ROWS + text)
     assert cells(table)[-1] == [
@@ -281,7 +281,7 @@ def drawn(rows: list[list[str]], style: Style) -> list[list[list[str]]]:
     return [cells(found.table) for found in find_headed_tables(lines_of(paper.page.runs, 1))]
 
 
-def test_on_a_drawn_page_bold_words_side_by_side_head_a_table() -> None:
+def test_bold_words_side_by_side_start_a_table_in_a_pdf() -> None:
     rows = [
         ["Site reference", "Place", "Remarks"],
         ["OV/12/001", "Mill Lane", "No concerns."],
@@ -294,7 +294,7 @@ def test_on_a_drawn_page_bold_words_side_by_side_head_a_table() -> None:
     assert drawn(rows, PLAIN) == []
 
 
-def test_names_of_columns_head_a_table_of_print_that_ends_with_the_next_item() -> None:
+def test_known_headers_start_a_table_that_ends_at_the_next_item() -> None:
     rows = [
         ["Member", "Item", "Interest"],
         ["Cllr Bright", "4", "Lives in Mill Road"],

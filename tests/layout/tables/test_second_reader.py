@@ -1,4 +1,4 @@
-"""Tables as camelot reads them, where somebody asks for it."""
+"""Reading tables again with camelot."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from agendaparse.document.source import Document
 from agendaparse.layout import reread
 from agendaparse.layout.tables import find_ruled_tables
 from tests.conftest import FIXTURES
-from tests.layout.tables.pages import ROWS, Paper, said
+from tests.layout.tables.pages import ROWS, Paper, texts_of
 
 
 def laid(colour=None):
@@ -30,17 +30,17 @@ def test_the_same_words_change_nothing():
     assert document.notes == []
 
 
-def test_other_cells_are_taken_and_told():
+def test_different_cells_are_used_and_reported():
     document = laid()
     theirs = [["Ref Measure", "Status"], ["1.1 Homes built", "Green"]]
     reread(document, lambda tables: iter([theirs]))
-    assert said(document.pages[0].items[0]) == theirs
+    assert texts_of(document.pages[0].items[0]) == theirs
     (note,) = document.notes
     assert (note.code, note.page) == ("table-uncertain", 1)
     assert "2 rows and 2 columns where agendaparse has 3 and 3" in note.message
 
 
-def test_a_table_that_speaks_in_colours_stays_ours():
+def test_a_table_with_fills_is_not_replaced():
     document = laid(0x00FF00)
     before = document.pages[0].items[0]
     reread(document, lambda tables: iter([[["Ref"]]]))

@@ -1,4 +1,4 @@
-"""Headers, titles, dates and marks of work programmes and forward plans."""
+"""Headers, titles, dates and flags of work programmes and forward plans."""
 
 from __future__ import annotations
 
@@ -91,7 +91,7 @@ def test_as_at_in_a_sentence() -> None:
         ("", None),
     ],
 )
-def test_days(text: str, day: datetime.date | None) -> None:
+def test_single_dates(text: str, day: datetime.date | None) -> None:
     assert single_date(text) == day
 
 
@@ -111,7 +111,7 @@ def test_meeting_dates(text: str, is_date: bool) -> None:
     assert is_meeting_date(text) is is_date
 
 
-def test_marks() -> None:
+def test_flags() -> None:
     assert read_key_decision("Non Key", flag=True) is False
     assert read_key_decision("Key decision", flag=True) is True
     assert read_key_decision("Keyworker housing", flag=True) is None

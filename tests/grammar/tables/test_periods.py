@@ -21,5 +21,5 @@ from agendaparse.grammar.tables.periods import last_day
         ("Quarter 2", "None"),
     ],
 )
-def test_a_period_ends_on_a_day(period: str, day: str) -> None:
+def test_last_day_of_a_period(period: str, day: str) -> None:
     assert str(last_day(period)) == day

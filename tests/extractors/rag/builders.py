@@ -1,4 +1,4 @@
-"""Tables, papers and drawn arrows made in a line or two, for the tests of rated tables and work plans."""
+"""Short ways to build tables, papers and arrows for the tests of RAG tables and work plans."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ Written = str | tuple[str, ...]
 
 
 def paragraph(text: str, *, bold: bool = False, kind: str = "paragraph") -> Block:
-    """A block of text; a bullet at its head becomes its label."""
+    """A block of text; a bullet at its start becomes its label."""
     label = None
     if text[:2] in ("• ", "- "):
         label, text = text[0], text[2:]
@@ -35,7 +35,7 @@ def heading(text: str) -> Block:
 
 
 def cell(row: int, column: int, written: str, *, bold: bool = False, colspan: int = 1, rowspan: int = 1) -> Cell:
-    """A cell from a short form: "text", "text|text" for paragraphs, "#G text" on a ground, "**text**" in bold.
+    """A cell from a short form: "text", "text|text" for paragraphs, "#G text" with a fill, "**text**" in bold.
 
     "@up", "@down", "@level" draw an arrow, "@disc:R" a coloured disc; "@up:Arrow_down" has an alternative text,
     "@picture:Green_tick" is a black picture with one.
@@ -47,9 +47,9 @@ def cell(row: int, column: int, written: str, *, bold: bool = False, colspan: in
         fill = COLOURS[name]
     if written.startswith("@"):
         name, _, written = written[1:].partition(" ")
-        name, _, said = name.partition(":")
-        drawings = [disc(COLOURS[said])] if name == "disc" else [disc(0)] if name == "picture" else [arrow(name)]
-        drawings[0].alt = said.replace("_", " ") or None
+        name, _, alt = name.partition(":")
+        drawings = [disc(COLOURS[alt])] if name == "disc" else [disc(0)] if name == "picture" else [arrow(name)]
+        drawings[0].alt = alt.replace("_", " ") or None
     blocks = []
     for text in filter(None, written.split("|")):
         strong = text.startswith("**") and text.endswith("**")
@@ -61,7 +61,7 @@ def table(*rows: Sequence[Written], page: int | None = None, header: bool = True
     """A table of rows of short forms (see `cell`).
 
     A row of one text is merged across; a text "<" continues the cell at its left, "^" the one above. The first row is
-    bold on grey where `header` says so.
+    bold on grey if `header` is true.
     """
     width = max(len(row) for row in rows)
     cells: dict[tuple[int, int], Cell] = {}
@@ -132,17 +132,17 @@ def disc(fill: int) -> Shape:
 def read_tables(
     *items: Item, kind: SectionKind = "appendix", title: str | None = None
 ) -> tuple[tuple[RagTable, ...], Context]:
-    """The rated tables of one paper, and the context with its doubts."""
+    """The RAG tables of one paper, and the context with its diagnostics."""
     ctx = Context({}, {})
     return extract_rag_tables([paper(*items, kind=kind, title=title)], ctx), ctx
 
 
 def read_one(*items: Item) -> RagTable:
-    """The only rated table among some items."""
+    """The only RAG table among some items."""
     (found,), _ = read_tables(*items)
     return found
 
 
 def codes(ctx: Context) -> list[str]:
-    """The codes of the doubts said."""
+    """The codes of the diagnostics."""
     return [diagnostic.code for diagnostic in ctx.diagnostics]

@@ -1,4 +1,4 @@
-"""Borderless tables, and all that only looks like one."""
+"""Aligned tables of figures, and text that only resembles them."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import pytest
 from agendaparse.layout.aligned_tables.figures import find_figure_tables, join_typed_rows
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
-from tests.layout.tables.pages import Paper, said
+from tests.layout.tables.pages import Paper, texts_of
 
 
 def found(rows, xs, step=14):
@@ -19,14 +19,14 @@ def found(rows, xs, step=14):
     return [f.table for f in find_figure_tables(lines_of(paper.page.runs, 1))]
 
 
-def test_reads_figures_under_each_other():
+def test_reads_aligned_figures():
     rows = [
         ["Balance brought forward", "1,204.50", "980.00"],
         ["Receipts", "310.25", "400.10"],
         ["Payments", "-86.00", "-75.40"],
     ]
     (table,) = found(rows, [60, 300, 400])
-    assert said(table) == rows
+    assert texts_of(table) == rows
     assert (table.method, table.ruled) == ("aligned", False)
 
 
@@ -39,7 +39,7 @@ def test_a_heading_between_rows_stays_a_row():
 def test_the_number_of_a_heading_above_begins_no_table():
     rows = [["5.", "Finance"], ["", "J Orme", "£212.50"], ["", "Village Hall", "£18.00"], ["", "Greenway", "£145.00"]]
     (table,) = found(rows, [60, 90, 300])
-    assert said(table) == [row[1:] for row in rows[1:]]
+    assert texts_of(table) == [row[1:] for row in rows[1:]]
 
 
 @pytest.mark.parametrize(
@@ -99,7 +99,7 @@ def test_prose_is_no_table():
     assert found([[words]] * 6, [60]) == []
 
 
-def test_column_heads_over_several_lines_are_one_row():
+def test_headers_on_several_lines_are_one_row():
     rows = [
         ["", "Budget", "Actual"],
         ["Service", "£000", "£000"],
@@ -108,18 +108,18 @@ def test_column_heads_over_several_lines_are_one_row():
         ["Halls", "65", "1,071"],
     ]
     (table,) = found(rows, [60, 300, 400])
-    assert said(table)[0] == ["Service", "Budget £000", "Actual £000"]
+    assert texts_of(table)[0] == ["Service", "Budget £000", "Actual £000"]
     assert all(cell.header for cell in table.rows[0])
 
 
-def test_a_title_across_the_page_heads_no_column():
+def test_a_title_across_the_page_is_not_a_header():
     rows = [["Income and expenditure for the year ended 31 March, all funds of the council together"]]
     rows += [["Parks", "120", "118"], ["Roads", "4", "-"], ["Halls", "65", "1,071"]]
     (table,) = found(rows, [60, 300, 400])
     assert len(table.rows) == 3
 
 
-def test_a_title_over_figures_and_the_words_behind_them_heads_no_column():
+def test_a_title_above_figures_and_words_is_not_a_header():
     paper = Paper()
     paper.write(160, 86, "Quays to be mended from 2030/31 until 2034/35")
     for i, row in enumerate(
@@ -133,19 +133,19 @@ def test_a_title_over_figures_and_the_words_behind_them_heads_no_column():
         for x, words in zip([60, 180, 260, 340], row, strict=True):
             paper.write(x, 100 + 14 * i, words)
     (table,) = (f.table for f in find_figure_tables(lines_of(paper.page.runs, 1)))
-    assert said(table)[0] == ["Quay", "Berths", "Start", "Owner"]
+    assert texts_of(table)[0] == ["Quay", "Berths", "Start", "Owner"]
 
 
-def test_white_and_section_headings_part_no_table():
+def test_blank_lines_and_headings_do_not_split_a_table():
     paper = Paper()
     for y, row in [(100, ["Parks", "120"]), (114, ["Roads", "4"]), (150, ["Central costs"]), (190, ["Staff", "65"])]:
         for x, words in zip([60, 300], row, strict=False):
             paper.write(x, y, words)
     (table,) = (f.table for f in find_figure_tables(lines_of(paper.page.runs, 1)))
-    assert said(table) == [["Parks", "120"], ["Roads", "4"], ["Central costs", ""], ["Staff", "65"]]
+    assert texts_of(table) == [["Parks", "120"], ["Roads", "4"], ["Central costs", ""], ["Staff", "65"]]
 
 
-def test_words_written_in_one_go_with_their_figure_are_two_cells():
+def test_an_amount_in_the_same_run_as_its_label_is_a_separate_cell():
     rows = [["Larchford", "1,208.09", "9.44"], ["Ash", "4.48", "8.56"], ["Total", "12.57", "18.00"]]
     paper = Paper()
     for i, row in enumerate(rows):
@@ -155,7 +155,7 @@ def test_words_written_in_one_go_with_their_figure_are_two_cells():
     joined.text, joined.box = "Larchford 1,208.09", joined.box._replace(x1=paper.page.runs[1].box.x1)
     del paper.page.runs[1]
     (table,) = (f.table for f in find_figure_tables(lines_of(paper.page.runs, 1)))
-    assert said(table) == rows
+    assert texts_of(table) == rows
 
 
 def test_payments_typed_with_spaces_are_read_by_their_columns():
@@ -172,7 +172,7 @@ def test_payments_typed_with_spaces_are_read_by_their_columns():
         for x, words in row:
             paper.write(x, 100 + 14 * y, words)
     (table,) = find_figure_tables(lines_of(paper.page.runs, 1))
-    assert said(table.table) == [
+    assert texts_of(table.table) == [
         ["Ann Ash and Sons", "Larch", "£ 48.00"],
         ["Oak Council", "Costs of the election", "£ 105.00"],
         ["Joe Elm", "Work on the seat (payable to the hall)", "£ 15.00"],
@@ -194,10 +194,14 @@ def test_paragraphs_that_are_rows_of_one_table_are_joined():
                 paper.write(x, 100 + 14 * y, words)
     opening, table = join_typed_rows([make_block([line]) for line in lines_of(paper.page.runs, 1)])
     assert opening.text == "The council resolved to pay:"
-    assert said(table) == [["Mill", "£ 5.88", "Sand"], ["Joe Elm", "£ 250.00", "Site"], ["Green", "£ 64.00", "Grass"]]
+    assert texts_of(table) == [
+        ["Mill", "£ 5.88", "Sand"],
+        ["Joe Elm", "£ 250.00", "Site"],
+        ["Green", "£ 64.00", "Grass"],
+    ]
 
 
-def test_heads_written_in_one_go_are_parted_where_the_heads_below_them_begin():
+def test_headers_in_one_run_are_split_at_the_headers_below():
     paper = Paper()
     rows = [
         (100, [75], ["Forecast Forecast Q3 Forecast Outturn Current"]),
@@ -211,4 +215,4 @@ def test_heads_written_in_one_go_are_parted_where_the_heads_below_them_begin():
             run.box = run.box._replace(x1=(start + (49 if len(words) > 9 else 5.5)) * 4.5)
     (table,) = (f.table for f in find_figure_tables(lines_of(paper.page.runs, 1)))
     heads = ["Forecast", "Forecast", "Q3 Forecast", "Outturn", "Current"]
-    assert said(table)[0] == ["", *(f"{head} £000's" for head in heads)]
+    assert texts_of(table)[0] == ["", *(f"{head} £000's" for head in heads)]

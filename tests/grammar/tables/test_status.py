@@ -1,4 +1,4 @@
-"""Status words, letters, signs and directions."""
+"""Statuses as words, letters and symbols, and directions of travel."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ from agendaparse.grammar.tables.status import read_arrow, read_direction, read_s
         ("Complete - Green", "green", "colour"),
     ],
 )
-def test_whole_status(text: str, status: str, strength: str) -> None:
+def test_status_alone(text: str, status: str, strength: str) -> None:
     found = read_status(text)
     assert found is not None
     assert (found.status, found.strength) == (status, strength)
@@ -155,7 +155,7 @@ def test_arrows(text: str, font: str, arrow: str | None) -> None:
     assert read_arrow(text, font) == arrow
 
 
-def test_what_grades_is_believed_before_what_does_not() -> None:
+def test_a_grade_outranks_words_without_one() -> None:
     found = read_status("Not implemented - overdue")
     assert found is not None
     assert (found.status, found.strength) == ("red", "word")
