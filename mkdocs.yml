@@ -14,6 +14,7 @@ nav:
       - decisions.md
       - applications.md
       - rag-tables.md
+      - work-plans.md
       - tables.md
       - text.md
       - ocr.md

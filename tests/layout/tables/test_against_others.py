@@ -62,7 +62,7 @@ def test_other_finders_match_the_record(name, number):
 
 
 def test_none_of_the_others_is_right_where_ours_is_wrong():
-    """The day this fails, one of them is the better witness somewhere, and should be heard there."""
+    """If this fails, another library reads some kind of table better than we do."""
     better = [
         (name, number, right)
         for name, pages in RIGHT.items()
