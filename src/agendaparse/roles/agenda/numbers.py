@@ -191,7 +191,7 @@ def _weighted(entries: Sequence[Block], numbered: Sequence[Numbered], breaks: Co
         weight = one.weight + STANDING * (is_standing_title(entry.text) + is_paged(entry))
         weight += SENTENCE * (noted and not all(notes))
         found.append(replace(one, weight=weight, part=sum(at <= one.index for at in breaks)))
-    return sorted(found, key=attrgetter("at"))
+    return sorted(found, key=attrgetter("index"))
 
 
 def _resumes(last: Numbered, one: Numbered, previous: Numbered) -> bool:
