@@ -28,6 +28,7 @@ MAX_LABEL_WORDS = 2  # a longer label may include names
 QUOTED_WORDS = 8
 
 _WORD = re.compile(r"[^\W_]+")
+_PUNCTUATION_TO_SPACE = bytes(code if chr(code).isalnum() else ord(" ") for code in range(256))
 # Words that only say what a value is. In the result, the name of a field does that.
 _LEAD_INS = regex.compile(
     rf"""\b(?:
@@ -104,7 +105,7 @@ class Result:
         self._pairs: set[tuple[str, str]] = set()
         self._words: set[str] = set()
         for text in self._texts:
-            words = _WORD.findall(text.casefold())
+            words = _words_of(text)
             self._pairs.update(pairwise(words))
             self._words.update(words)
 
@@ -113,7 +114,7 @@ class Result:
         return {text for text in texts - self._texts if not self._holds(text)}
 
     def _holds(self, text: str) -> bool:
-        words = _WORD.findall(text.casefold())
+        words = _words_of(text)
         if self._holds_words(words):
             return True
         if _NOT_ONLY_NUMBERS.search(text) is None or not self._may_hold_values(words):
@@ -121,7 +122,7 @@ class Result:
         rest = _without_values(text)
         if rest == text:
             return self._holds_names(text)
-        words = _WORD.findall(rest.casefold())
+        words = _words_of(rest)
         words = [word for word in words if word not in _DATE_AND_TIME_WORDS and not _ORDINAL.fullmatch(word)]
         return self._holds_words(words) or self._holds_names(rest)
 
@@ -148,6 +149,12 @@ class Result:
         words = _WORD.findall(text)
         capitalised = sum(word[0].isupper() for word in words)
         return capitalised >= MIN_CAPITALISED_SHARE * len(words) and all(w.casefold() in self._words for w in words)
+
+
+def _words_of(text: str) -> list[str]:
+    """The words of a text in lower case. Splitting ASCII is three times as fast as the pattern."""
+    text = text.casefold().replace("’", " ")
+    return text.encode().translate(_PUNCTUATION_TO_SPACE).decode().split() if text.isascii() else _WORD.findall(text)
 
 
 @lru_cache(maxsize=8192)

@@ -27,7 +27,7 @@ from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, Guard
 from agendaparse.readers.pdf.layers import hidden_layers
 from agendaparse.readers.pdf.lock import using_pdfium
 from agendaparse.readers.pdf.metadata import page_label, read_language, read_outline, read_properties
-from agendaparse.readers.pdf.opening import open_structure, opened, reason_of
+from agendaparse.readers.pdf.opening import open_structure, opened, reason_of, release_freed_memory
 from agendaparse.readers.pdf.tagtree import read_tags
 from agendaparse.readers.pdf.text_pictures import find_text_pictures
 from agendaparse.readers.scan.availability import INSTALL, ocr_missing
@@ -37,6 +37,7 @@ from agendaparse.readers.source import Source
 __all__ = ["opened", "read_pdf"]
 
 MAX_LISTED = 12  # pages or file names in a message
+LONG_DOCUMENT_PAGES = 100
 A4 = (595.0, 842.0)
 
 logging.getLogger("pypdfium2").addHandler(logging.NullHandler())  # its warnings about forms are not for our users
@@ -80,7 +81,7 @@ def read_pdf(
         tags = _read_tags(structure, source, pages and numbers, notes)
         attach_alt_texts(read, tags)
         notes += _read_text_pictures(document, read, ocr=bool(ocr))
-        return Document(
+        result = Document(
             name=source.name,
             sha256=source.sha256,
             media_type="application/pdf",
@@ -93,6 +94,9 @@ def read_pdf(
             text_layer=_text_layer(read),
             notes=notes,
         )
+    if len(read) >= LONG_DOCUMENT_PAGES:
+        release_freed_memory()
+    return result
 
 
 def _check_options(engine: str, ocr: Literal["auto"] | bool) -> None:

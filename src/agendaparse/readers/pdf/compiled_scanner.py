@@ -31,7 +31,7 @@ FUNCTIONS = (
     *("FPDFText_GetTextObject", "FPDFText_GetLooseCharBox", "FPDFText_GetCharBox"),
     *("FPDFText_GetCharOrigin", "FPDFText_IsGenerated"),
 )
-BOLD, HIDDEN, LOOSE, IN_PYTHON, GAPS, AFTER_SPACE = 1, 2, 4, 8, 16, 32
+BOLD, HIDDEN, MAY_SPLIT, IN_PYTHON, EVEN_GAPS, AFTER_SPACE = 1, 2, 4, 8, 16, 32
 SHAPE_KINDS: dict[int, Literal["rule", "area", "frame", "drawing"]] = {
     101: "rule",
     102: "area",
@@ -98,9 +98,9 @@ class CompiledScanner(PageScanner):
                 raw = letters[start:end]
                 run = Run(raw if raw.isprintable() else clean(raw), box, baseline, style, 0, mcid, container > 0)
                 run.hidden = flags & HIDDEN > 0
-                if flags & GAPS:
+                if flags & EVEN_GAPS:
                     evenly_spaced.append(len(texts))
-                texts.append(((run, raw, start), flags & LOOSE > 0))
+                texts.append(((run, raw, start), flags & MAY_SPLIT > 0))
                 page.shapes_before.append(len(shapes))
         for index in evenly_spaced if evenly_spaced and page.vertical_edges else ():
             run, _, _ = part = texts[index][0]

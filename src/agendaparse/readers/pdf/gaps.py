@@ -138,7 +138,9 @@ def _column_gaps(run: Run, raw: str, gaps: Sequence[_Gap], edges: Sequence[Verti
     for gap in gaps:
         if not gap.written:
             widest = widest_unwritten
-        elif _are_separate(raw[cuts[-1].offset if cuts else 0 : gap.offset], raw[gap.offset :]):
+        elif gap.x1 - gap.x0 > LABEL_GAP * size and _are_separate(
+            raw[cuts[-1].offset if cuts else 0 : gap.offset], raw[gap.offset :]
+        ):
             widest = LABEL_GAP * size
         else:
             widest = widest_written

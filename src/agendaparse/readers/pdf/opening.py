@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import ctypes
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from io import BytesIO
@@ -89,6 +91,15 @@ def _open_rebuilt(source: Source, structure: pikepdf.Pdf | None, reason: Excepti
             structure.save(buffer, encryption=False)
             return pypdfium2.PdfDocument(buffer.getvalue())
     raise DamagedError(f"{source.called} is a damaged PDF and cannot be opened: {reason}") from reason
+
+
+def release_freed_memory() -> None:
+    """Give the memory that PDFium and qpdf have freed back to the system.
+
+    glibc would keep it, and Python's objects cannot use it, so the later stages would add their memory on top.
+    """
+    if sys.platform == "linux" and (trim := getattr(ctypes.CDLL(None), "malloc_trim", None)):
+        trim(0)
 
 
 def reason_of(warning: object) -> str:

@@ -9,15 +9,15 @@ enum { RULE = 101, AREA = 102, FRAME = 103, DRAWING = 104 }; /* kinds of shape *
 enum {                 /* flags of a text record */
     BOLD = 1,
     HIDDEN = 2,
-    LOOSE = 4,         /* it has a gap that `gaps.py` must check */
+    MAY_SPLIT = 4,     /* it has a gap that `gaps.py` must check */
     IN_PYTHON = 8,     /* Python must read the object */
-    GAPS = 16,         /* it has wide but even gaps, which only a vertical edge splits */
+    EVEN_GAPS = 16,    /* it has wide but even gaps, which only a vertical edge splits */
     AFTER_SPACE = 32,  /* an object without characters was drawn before it */
 };
 
-/* The same as in `scanner.py`, `geometry.py`, `gaps.py` and `superscripts.py`. In ems, unless the name ends in _PT. */
+/* The same as in the Python modules. In ems, unless the name ends in _PT. */
 static const double ASCENT = 0.76, DESCENT = 0.22, MIN_EXCESS_WIDTH = 0.3, MIN_EXTRA_GAP = 0.5, MIN_RISE = 0.2;
-static const double MAX_COPY_OFFSET = 0.15, SAME_PT = 0.01;
+static const double COLUMN_GAP = 1.5, LABEL_GAP = 0.8, MAX_COPY_OFFSET = 0.15, SAME_PT = 0.01;
 static const double MAX_RULE_THICKNESS_PT = 2.6, MAX_SLANT_PT = 0.6, MAX_ICON_SIZE_PT = 60;
 enum { MAX_FORM_DEPTH = 8, MAX_SEGMENTS = 4000, COPIES = 4, MAX_CORNERS = 6, CACHED_FONTS = 64 };
 static const double MIN_SPACE = 0.15, MAX_CAPITAL_GAP = 0.3; /* these and the next as in `spacing.py` */
@@ -151,11 +151,9 @@ static int has_false_space(const Record *record, int first, int last) {
     return MAX_LETTERS_PER_SPACE * generated >= glyphs;
 }
 
-/* GAPS if a run is so much wider than its characters that it may hold more than word spaces. LOOSE if one gap is wider
-   than the others, or the run moves backwards on its line. Else 0. */
-static int gap_flags(const Record *record, float *widths, double stretch, int first, int last) {
-    double sum = 0, size = record->size, narrowest = 0, widest = 0, left, right, bottom, top;
-    if (last <= first) return 0;
+/* Whether a run is so much wider than its characters that it may hold more than word spaces, as in `gaps.py`. */
+static int is_loose(const Record *record, float *widths, double stretch, int first, int last) {
+    double sum = 0;
     for (int i = first; i <= last; i++) {
         uint32_t letter = page.letters[i];
         float width = letter < WIDTHS ? widths[letter] : 0;
@@ -165,19 +163,37 @@ static int gap_flags(const Record *record, float *widths, double stretch, int fi
         }
         sum += width;
     }
-    if (record->box.x1 - record->box.x0 - sum * size * stretch <= MIN_EXCESS_WIDTH * size) return 0;
-    if (!pdfium.get_char_box(page.characters, first, &left, &right, &bottom, &top)) return LOOSE;
-    if (box_of(&page.to_page, left, bottom, right, top).x0 > record->box.x0 + size) return LOOSE;
+    double excess = record->box.x1 - record->box.x0 - sum * record->size * stretch;
+    return last > first && excess > MIN_EXCESS_WIDTH * record->size;
+}
+
+/* Get the box around the ink of a character. Return 0 if PDFium has none. */
+static int ink_of(int index, Box *ink) {
+    double left, right, bottom, top;
+    if (!pdfium.get_char_box(page.characters, index, &left, &right, &bottom, &top)) return 0;
+    *ink = box_of(&page.to_page, left, bottom, right, top);
+    return 1;
+}
+
+/* Measure the gaps of a loose run. Return MAY_SPLIT if it moves backwards or has a gap that is wide enough for
+   `_column_gaps` in `gaps.py`, and EVEN_GAPS if they are only the spaces of a justified line. */
+static int measure_gaps(const Record *record, int first, int last) {
+    double size = record->size, narrowest = INFINITY, widest_generated = -INFINITY;
+    int count = 0, any_written = 0;
+    Box before, after;
+    if (!ink_of(first, &after) || after.x0 > record->box.x0 + size) return MAY_SPLIT;
     for (int i = first + 1; i < last; i++) {
         if (!is_space(page.letters[i])) continue;
-        if (!pdfium.get_char_box(page.characters, i - 1, &left, &right, &bottom, &top)) return LOOSE;
-        double end = box_of(&page.to_page, left, bottom, right, top).x1;
-        while (is_space(page.letters[i])) i++;
-        if (!pdfium.get_char_box(page.characters, i, &left, &right, &bottom, &top)) return LOOSE;
-        double gap = box_of(&page.to_page, left, bottom, right, top).x0 - end;
-        narrowest = lesser(narrowest, gap), widest = greater(widest, gap);
+        int written = 0, previous = i - 1;
+        for (; is_space(page.letters[i]); i++) written |= !pdfium.is_generated(page.characters, i);
+        if (!ink_of(previous, &before) || !ink_of(i, &after)) return MAY_SPLIT;
+        double gap = after.x0 - before.x1;
+        if (written && gap > LABEL_GAP * size) return MAY_SPLIT;
+        if (!written) widest_generated = greater(widest_generated, gap);
+        narrowest = lesser(narrowest, gap), any_written |= written, count++;
     }
-    return widest > narrowest + MIN_EXTRA_GAP * size ? LOOSE : GAPS;
+    double word_space = count > 1 && !any_written ? narrowest : 0;
+    return widest_generated > lesser(word_space + MIN_EXTRA_GAP * size, COLUMN_GAP * size) ? MAY_SPLIT : EVEN_GAPS;
 }
 
 /* Whether a digit that could be a footnote mcid is raised: `superscripts.py` then decides. */
@@ -185,10 +201,8 @@ static int may_be_raised(const Record *record, int start, int end) {
     for (int i = start; i < end; i++) {
         uint32_t before = i > start ? page.letters[i - 1] : 0;
         if (!is_digit(page.letters[i]) || is_digit(before) || is_space(before)) continue;
-        double left, right, bottom, top;
-        if (!pdfium.get_char_box(page.characters, i, &left, &right, &bottom, &top)) continue;
-        double rise = record->baseline - box_of(&page.to_page, left, bottom, right, top).bottom;
-        if (rise >= MIN_RISE * record->size) return 1;
+        Box ink;
+        if (ink_of(i, &ink) && record->baseline - ink.bottom >= MIN_RISE * record->size) return 1;
     }
     return 0;
 }
@@ -196,18 +210,14 @@ static int may_be_raised(const Record *record, int start, int end) {
 /* Remove the spaces at either end, which PDFium includes in the box. A single character gets its advance box. */
 static void trim(Box *box, int first, int last) {
     float advance[4]; /* left, top, right, bottom */
-    double left, right, bottom, top;
     if (first == last && pdfium.get_advance_box(page.characters, first, advance)) {
         Box around = box_of(&page.to_page, advance[0], advance[3], advance[2], advance[1]);
         box->x0 = around.x0, box->x1 = around.x1;
         return;
     }
-    if (!pdfium.get_char_box(page.characters, first, &left, &right, &bottom, &top)) return;
-    double x0 = box_of(&page.to_page, left, bottom, right, top).x0;
-    if (!pdfium.get_char_box(page.characters, last, &left, &right, &bottom, &top)) return;
-    double x1 = box_of(&page.to_page, left, bottom, right, top).x1;
-    if (x0 > box->x0) box->x0 = x0;
-    if (x1 < box->x1) box->x1 = x1;
+    Box first_ink, last_ink;
+    if (!ink_of(first, &first_ink) || !ink_of(last, &last_ink)) return;
+    box->x0 = greater(box->x0, first_ink.x0), box->x1 = lesser(box->x1, last_ink.x1);
 }
 
 /* Whether text is off the page or entirely outside its clipping path. */
@@ -277,10 +287,11 @@ static void add_text(Handle object, int container) {
     record->baseline = rounded(m.f);
     record->colour = colour < 0 ? WHITE : colour;
     if (page.letters[start] == ' ' || page.letters[end - 1] == ' ' || end - start == 1) trim(&record->box, first, last);
-    record->flags |= (mode == FILL_STROKE ? BOLD : 0) |
-                    (mode == INVISIBLE || is_clipped_away(object, &record->box, outer) ? HIDDEN : 0) |
-                    gap_flags(record, widths_of(record->font), fabs(m.a / m.d), first, last) |
-                    (may_be_raised(record, start, end) ? IN_PYTHON : 0);
+    if (mode == FILL_STROKE) record->flags |= BOLD;
+    if (mode == INVISIBLE || is_clipped_away(object, &record->box, outer)) record->flags |= HIDDEN;
+    if (may_be_raised(record, start, end)) record->flags |= IN_PYTHON;
+    if (is_loose(record, widths_of(record->font), fabs(m.a / m.d), first, last))
+        record->flags |= measure_gaps(record, first, last);
 }
 
 #include "shapes.h"
