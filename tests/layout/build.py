@@ -1,4 +1,4 @@
-"""Runs, pages and documents drawn by hand, for tests of layout: every letter is half the type size wide."""
+"""Build runs, pages and documents for tests of layout. Every character is half an em wide."""
 
 from __future__ import annotations
 
@@ -48,7 +48,7 @@ def run(
     form: bool = False,
     **more: bool,
 ) -> Run:
-    """A run whose baseline stands `y` points below the page's top (right of its left edge, if turned)."""
+    """A run whose baseline is `y` points below the top of the page, or right of its left edge if it is rotated."""
     length = width_of(text, size)
     if rotation in (90, 270):
         across = (y - ASCENT * size, y + DESCENT * size)
@@ -110,7 +110,7 @@ def laid(*pages: Page, tags: Sequence[Tag] = ()) -> list[PageLayout]:
 
 
 def blocks(laid_page: PageLayout) -> list[Block]:
-    """The blocks of a page that stand in no table."""
+    """The blocks of a page that are outside tables."""
     return [item for item in laid_page.items if isinstance(item, Block)]
 
 

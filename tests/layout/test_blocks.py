@@ -1,4 +1,4 @@
-"""Lines to blocks: what is one paragraph, and in which order."""
+"""Grouping lines into blocks, and their reading order."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def one(*runs: Run) -> Block:
 
 
 class TestJoining:
-    """What makes lines one paragraph, and what parts them."""
+    """What joins lines into one paragraph, and what separates them."""
 
     def test_a_wrapped_paragraph(self) -> None:
         assert texts(*wrapped(BODY)) == [BODY]
@@ -63,11 +63,11 @@ class TestJoining:
         heading = run(FULL, underlined=True)
         assert len(blocks_of([heading, *lines("goes on here", y=114)], 1)) == 2
 
-    def test_a_bold_word_at_the_end_of_a_line_does_not_part_a_paragraph(self) -> None:
+    def test_a_bold_word_at_the_end_of_a_line_does_not_split_a_paragraph(self) -> None:
         vote = [run("The motion received two votes and the "), run("amendment", x=300, bold=True)]
         assert len(texts(*vote, *lines("received three votes.", y=114))) == 1
 
-    def test_a_bold_opening_does_not_part_a_paragraph(self) -> None:
+    def test_a_bold_lead_does_not_split_a_paragraph(self) -> None:
         opening = [run("Resolved:", bold=True), run("That the minutes be approved", x=132)]
         assert texts(*opening, run("and signed by the Chair.", y=114)) == [
             "Resolved: That the minutes be approved and signed by the Chair."
@@ -83,7 +83,7 @@ class TestJoining:
         notes = [run("to receive update", x=x, y=y) for x, y in ((252, 100), (256, 128), (255, 142))]
         assert texts(*[item for item in items if item.text], *notes).count("to receive update") == 3
 
-    def test_rows_of_labels_stand_further_apart_than_lines(self) -> None:
+    def test_rows_of_labels_are_further_apart_than_lines(self) -> None:
         labels = [run(text, y=100 + 18 * at, bold=True) for at, text in enumerate(("REPORT TITLE ", "REPORT NUMBER "))]
         values = [run(text, x=180, y=100 + 18 * at) for at, text in enumerate(("Closing of Rural Schools", "ECS/22"))]
         assert texts(*labels, *values, *wrapped(BODY, y=200))[:4:2] == ["REPORT TITLE", "REPORT NUMBER"]
@@ -114,7 +114,7 @@ class TestJoining:
         runs = [run("MINUTES OF THE MEETING OF THE PARISH COUNCIL", x=166), run("HELD IN MAY", x=265, y=114)]
         assert texts(*runs) == ["MINUTES OF THE MEETING OF THE PARISH COUNCIL HELD IN MAY"]
 
-    def test_lines_a_hanging_indent_deep(self) -> None:
+    def test_hanging_indents(self) -> None:
         runs = [run(f"a) {FULL}", x=72), run("goes on here", x=90, y=114)]
         assert texts(*runs) == [f"a) {FULL} goes on here"]
 
@@ -130,7 +130,7 @@ class TestJoining:
             ("clerk@parish.", "example.uk", "clerk@parish.example.uk"),
         ],
     )
-    def test_what_a_line_end_broke_off(self, first: str, second: str, joined: str) -> None:
+    def test_words_split_at_a_line_end(self, first: str, second: str, joined: str) -> None:
         """Joined although there was room: other lines of the column are longer."""
         above = lines("Another paragraph, as wide as the column is")
         assert texts(*above, *lines(first, second, y=130))[1:] == [joined]
@@ -145,7 +145,7 @@ class TestJoining:
         apart = [run for at, text in enumerate(words) for run in lines(text, y=100 + 24 * at)]
         assert texts(*apart) == [" ".join(words)]
 
-    def test_a_number_in_a_sentence_is_no_label(self) -> None:
+    def test_a_number_in_a_sentence_is_not_a_label(self) -> None:
         assert texts(*lines("Cllr Inch declared an interest in item", "19.03.5 as a member of the club.")) == [
             "Cllr Inch declared an interest in item 19.03.5 as a member of the club."
         ]
@@ -188,7 +188,7 @@ class TestLabels:
 
 
 class TestSideBySide:
-    """What stands on one line but not in one sentence."""
+    """Texts that share a line but not a sentence."""
 
     def test_a_contact_block_beside_the_date(self) -> None:
         runs = [
@@ -282,26 +282,26 @@ def test_links_of_a_block() -> None:
     assert one(run("See "), words).links == ("https://example.org",)
 
 
-def test_a_line_that_begins_with_and_sign_carries_on_though_there_was_room() -> None:
+def test_a_line_that_starts_with_an_ampersand_continues() -> None:
     runs = lines("6. Monitoring", "& Enforcement Review for the first quarter of the year", "and what is to follow it")
     assert [block.text for block in blocks_of(runs, 1)] == [
         "Monitoring & Enforcement Review for the first quarter of the year and what is to follow it"
     ]
 
 
-def test_a_dash_at_the_head_of_a_wrapped_line_opens_no_point() -> None:
+def test_a_dash_at_the_start_of_a_wrapped_line_is_not_a_bullet() -> None:
     full = "Minute of the Finance and Resources Committee of 13 March 2025"
     runs = [run("4.1", x=72), run(full, x=112), run("\u2013 submitted for approval", x=112, y=114)]
     (only,) = blocks_of(runs, 1)
     assert (only.label, only.text) == ("4.1", f"{full} \u2013 submitted for approval")
 
 
-def test_points_that_begin_with_a_number_are_no_range() -> None:
+def test_bullets_before_numbers_are_not_a_range() -> None:
     first, second = "- 25 homes at the north site, as was agreed by the Council in 2024", "- 30 homes at the south site"
     assert [block.text for block in blocks_of(lines(first, second), 1)] == [first[2:], second[2:]]
 
 
-def test_a_centred_title_that_fills_the_page_goes_on_without_a_space_at_its_end() -> None:
+def test_a_full_centred_title_wraps_without_a_trailing_space() -> None:
     title = [
         run("MINUTE OF THE MEETING OF THE HARBOURS", x=83),
         run("COMMITTEE HELD IN THE TOWN HALL, ORMEBY", y=114, x=74),

@@ -1,4 +1,4 @@
-"""Line breaks of an author, told from those of a full line."""
+"""Distinguishing manual line breaks from wrapped lines."""
 
 from __future__ import annotations
 
@@ -16,6 +16,6 @@ from tests.layout.build import lines
         ("Minutes of the County Council, which met on", "Tuesday in the old hall", 0.0, False),
     ],
 )
-def test_room_behind_a_line(above: str, below: str, limit: float, expected: bool) -> None:
+def test_whether_the_next_word_fitted(above: str, below: str, limit: float, expected: bool) -> None:
     first, second = lines_of(lines(above, below), 1)
     assert had_room(first, second, limit or first.box.x1) is expected

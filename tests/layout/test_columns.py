@@ -52,7 +52,7 @@ def test_a_title_over_both_columns_and_a_line_below() -> None:
     assert read(*runs) == [title.text, BODY, SECOND, THIRD, below.text]
 
 
-def test_a_headline_between_two_stretches() -> None:
+def test_a_headline_between_two_bands_of_columns() -> None:
     middle = run("AND NOW THE NEWS FROM THE OTHER END OF THE PARISH, BY THE CLERK", x=80, y=400)
     runs = [*column(BODY, x=LEFT), *column(SECOND, x=RIGHT), middle]
     runs += [*column(THIRD, x=LEFT, y=430), *column(BODY, x=RIGHT, y=430)]
@@ -111,7 +111,7 @@ def test_a_date_beside_nothing_stays_above() -> None:
         pytest.param([], id="nothing"),
     ],
 )
-def test_what_is_no_prose_in_columns(runs: list[Run]) -> None:
+def test_columns_that_are_not_prose(runs: list[Run]) -> None:
     (stretch,) = find_columns(lines_of(runs, 1))
     assert not stretch.right
     assert len(stretch.left) == len(lines_of(runs, 1))

@@ -1,4 +1,4 @@
-"""Headings by style, and what stands centred."""
+"""Detecting headings by style, and centred blocks."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def test_what_is_a_heading(runs: list[Run], is_heading: bool) -> None:
     assert (set_over_text(*runs).kind == "heading") is is_heading
 
 
-def test_a_link_is_no_heading() -> None:
+def test_a_link_is_not_a_heading() -> None:
     words = run("The 2018 Assessment", underlined=True)
     block = set_over_text(words, links=[Link(words.box, "https://example.org")])
     assert (block.kind, block.links) == ("paragraph", ("https://example.org",))

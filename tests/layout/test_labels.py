@@ -1,4 +1,4 @@
-"""Labels at the head of a text."""
+"""Labels at the start of a text."""
 
 from __future__ import annotations
 

@@ -146,7 +146,7 @@ def test_tagged_documents(pages: list[Page], tags: list[Tag]) -> None:
 
 @given(documents())
 @settings(max_examples=50)
-def test_blocks_know_where_they_stand(pages: list[Page]) -> None:
+def test_blocks_have_their_positions(pages: list[Page]) -> None:
     for laid_page in laid(*pages):
         for item in laid_page.items:
             assert item.where

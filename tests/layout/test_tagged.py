@@ -115,7 +115,7 @@ def test_a_table() -> None:
     assert [[cell.text for cell in row] for row in table.rows] == [["a", "b"], ["c", "d"]]
 
 
-def test_turned_words_are_kept() -> None:
+def test_rotated_words_are_kept() -> None:
     (only,) = laid(page([run("Sideways", x=300, y=300, rotation=90, mark=0)]), tags=[tag("P", 0)])
     assert texts(only) == ["Sideways"]
 
@@ -125,12 +125,12 @@ def test_a_tree_that_leads_nowhere() -> None:
     assert texts(only) == ["Text"]
 
 
-def test_marks_used_twice_are_read_once() -> None:
+def test_ids_used_twice_are_read_once() -> None:
     (only,) = laid(page([marked("Text", 0)]), tags=[tag("P", 0), tag("P", 0)])
     assert texts(only) == ["Text"]
 
 
-def test_a_title_tagged_with_smaller_lines_stands_alone() -> None:
+def test_a_title_tagged_with_smaller_lines_is_split_from_them() -> None:
     title = run("Schools Forum \u2013 Agenda", y=100, size=15, mark=0)
     (only,) = laid(
         page([title, marked("Date: 16 January 2025", 0, 120), marked("Time: 4.30pm", 0, 134)]), tags=[tag("P", 0)]
@@ -138,7 +138,7 @@ def test_a_title_tagged_with_smaller_lines_stands_alone() -> None:
     assert texts(only) == ["Schools Forum \u2013 Agenda", "Date: 16 January 2025 Time: 4.30pm"]
 
 
-def test_a_mark_that_no_tag_claims_is_none() -> None:
+def test_an_id_that_no_tag_claims_is_dropped() -> None:
     pages = [page([marked(f"{BODY} {n * 7919}", 0), marked(f"Page {n}", 9, 803, x=480)], number=n) for n in (1, 2)]
     found = laid(*pages, tags=[Tag("P", [(n, 0)]) for n in (1, 2)])
     assert [[f.value for f in one.furniture] for one in found] == [["1"], ["2"]]

@@ -1,4 +1,4 @@
-"""What a converter leaves of a page, put right: heads and feet, headings without rank, tables without spans."""
+"""Repairing what converters leave of pages: running heads, merged lines and tables without spans."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def furniture(text: str) -> list[tuple[str, str]]:
 SENTENCE = "The committee heard that the clock had stopped in February and could not be mended here."
 
 
-def test_a_head_that_stands_once_breaks_into_a_list() -> None:
+def test_a_single_running_head_inside_a_list() -> None:
     text = f"{SENTENCE}\n\n(a) that it be sold; and\n\nCABINET - 22.4.32\n\n(b) that another be bought.\n"
     assert furniture(text) == [("running_head", "CABINET - 22.4.32")]
 
@@ -44,7 +44,7 @@ def test_lines_beside_the_stamp_of_each_page_are_heads() -> None:
     assert texts(text) == [SENTENCE] * 4
 
 
-def test_a_heading_over_a_title_is_no_running_head() -> None:
+def test_a_heading_over_a_title_is_not_a_running_head() -> None:
     paper = "Agenda Item 4\n\n# Appendix 1\n\n# {}\n\n" + SENTENCE + "\n\n"
     found = texts(paper.format("Costs") + paper.format("Dates"))
     assert found.count("Appendix 1") == 2
@@ -56,7 +56,7 @@ def test_an_address_at_the_foot_of_every_page_is_furniture() -> None:
     assert foot in texts("\n\n".join([SENTENCE, foot] * 2))
 
 
-def test_an_item_beside_the_name_of_a_body_is_its_stamp() -> None:
+def test_an_item_number_beside_the_committee_is_a_stamp() -> None:
     text = f"**Highways Committee** **Agenda Item 5**\n\n# The Clock\n\n{SENTENCE}\n"
     assert texts(text)[0] == "Highways Committee"
     assert furniture(text) == [("item_stamp", "Agenda Item 5")]
@@ -82,11 +82,11 @@ def test_an_item_beside_the_name_of_a_body_is_its_stamp() -> None:
         ("The clock stopped. 10 May 2032 Nobody knows why.", None),
     ],
 )
-def test_lines_over_a_paper_that_were_run_together(text: str, lines: list[str] | None) -> None:
+def test_heading_lines_that_were_run_together(text: str, lines: list[str] | None) -> None:
     assert texts(text) == (lines or [text.removeprefix("## ")])
 
 
-def test_a_watermark_is_no_text() -> None:
+def test_a_watermark_is_not_text() -> None:
     assert furniture(f"DRAFT\n\n{SENTENCE}\n") == [("watermark", "DRAFT")]
 
 
@@ -107,7 +107,7 @@ def test_a_heading_over_letters_heads_the_questions_beside_them() -> None:
     assert [(cell.text, cell.colspan) for cell in found.rows[0]] == [("Question", 2), ("Answer", 1)]
 
 
-def test_rows_with_gaps_are_no_heading_of_two_levels() -> None:
+def test_rows_with_gaps_are_not_a_header_of_two_levels() -> None:
     found = table("| Ward | Cost | Note |\n| --- | --- | --- |\n| Mill | 4 |  |\n|  | 5 | late |\n| Weir | 6 |  |\n")
     assert {cell.rowspan for cell in found.cells} == {1}
 
@@ -121,5 +121,23 @@ def test_the_name_of_a_group_over_the_columns_lies_across_the_table() -> None:
     ("text", "blank"),
     [("Words.\n\nPage 1\n\nThis page is intentionally left blank\n\nMore words.\n\nPage 3\n", [False, True, False])],
 )
-def test_the_notice_behind_a_stamp_is_a_page_of_its_own(text: str, blank: list[bool]) -> None:
+def test_a_blank_notice_after_a_stamp_is_a_page_of_its_own(text: str, blank: list[bool]) -> None:
     assert [page.blank for page in laid(text).pages] == blank
+
+
+def test_a_merged_cell_that_the_converter_repeated_is_one_cell() -> None:
+    found = table(
+        "# R\n\n| Title | Bus Shelter Renewal | Bus Shelter Renewal |\n|---|---|---|\n| Wards | All | All |\n"
+        "| Author | Ada Brook | Manager |"
+    )
+    assert [[cell.colspan for cell in row] for row in found.rows] == [[1, 2], [1, 2], [1, 1, 1]]
+
+
+def test_equal_short_values_stay_separate() -> None:
+    found = table("# R\n\n| Measure | Q1 | Q2 |\n|---|---|---|\n| Bins | Green | Green |\n| Roads | Red | Red |")
+    assert len(found.cells) == 9
+
+
+def test_a_heading_number_before_a_year_follows_the_series() -> None:
+    headings = items("## 19 Roads\n\nNoted.\n\n## 20 2031/32 Budget\n\nAgreed.")
+    assert [item.label for item in headings if isinstance(item, Block) and item.kind == "heading"] == ["19", "20"]

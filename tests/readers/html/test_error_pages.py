@@ -1,4 +1,4 @@
-"""What web servers say in place of a file."""
+"""Error pages that a web server sends in place of a file."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from agendaparse.readers.html.error_pages import error_title
         "The requested file could not be found",
     ],
 )  # fmt: skip
-def test_an_error_is_told(title: str) -> None:
+def test_an_error_page_is_recognised(title: str) -> None:
     assert error_title(f"<html><head><title> {title} </title></head></html>") == title
 
 
@@ -25,7 +25,7 @@ def test_an_error_is_told(title: str) -> None:
     "title",
     ["404 High Street: planning", "Minutes 404", "500 Homes at Mill Lane", "Lost and found", "Agenda", "410 Bus route"],
 )
-def test_a_paper_is_none(title: str) -> None:
+def test_a_paper_is_not_an_error_page(title: str) -> None:
     assert error_title(f"<html><head><title>{title}</title></head><h1>Agenda</h1></html>") is None
 
 

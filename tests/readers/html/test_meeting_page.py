@@ -1,4 +1,4 @@
-"""Meeting pages as publishing systems and parish sites set them: what the page tells, line by line."""
+"""The meeting pages of publishing systems and parish sites."""
 
 from __future__ import annotations
 
@@ -18,8 +18,8 @@ PAGES = Path(__file__).parents[3] / "fixtures" / "forms" / "pages"
 NAMES = ("publisher", "portal", "attendance", "parish")
 
 
-def told(pack: AgendaPack) -> Iterator[str]:
-    """What a page tells, a line each."""
+def facts(pack: AgendaPack) -> Iterator[str]:
+    """The facts of a page, one on each line."""
     if pack.meeting is not None:
         meeting = pack.meeting
         yield _line("meeting", meeting.council, meeting.committee, meeting.date, meeting.time, meeting.venue)
@@ -52,7 +52,7 @@ def _line(name: str, *values: object) -> str:
 
 
 @pytest.mark.parametrize(
-    ("said", "kind"),
+    ("text", "kind"),
     [
         ("Present, as expected", "Present"),
         ("Attended remotely", "Present"),
@@ -67,14 +67,14 @@ def _line(name: str, *values: object) -> str:
         ("Presentations", None),
     ],
 )
-def test_kind_of_attendance(said: str, kind: str | None) -> None:
-    assert attendance_kind(said) == kind
+def test_kind_of_attendance(text: str, kind: str | None) -> None:
+    assert attendance_kind(text) == kind
 
 
 @pytest.mark.parametrize("page", NAMES)
-def test_a_meeting_page_tells(page: str) -> None:
+def test_the_facts_of_a_meeting_page(page: str) -> None:
     pack = agendaparse.parse(PAGES / f"{page}.html")
-    assert list(told(pack)) == (PAGES / f"{page}.txt").read_text("utf8").splitlines()
+    assert list(facts(pack)) == (PAGES / f"{page}.txt").read_text("utf8").splitlines()
     assert not pack.reports
 
 
@@ -113,21 +113,21 @@ def test_an_older_page_is_minutes_alone(tmp_path: Path) -> None:
     assert [r.text for r in pack.minutes[0].items[0].resolutions] == ["That Cllr Ash be elected."]
 
 
-def test_a_table_with_a_column_of_plain_titles_is_no_older_page(tmp_path: Path) -> None:
-    said = "RESOLVED: That the budget be approved."
-    rows = f"<tr><td>1</td><td>Apologies</td><td>None.</td></tr><tr><td>2</td><td>Budget</td><td>{said}</td></tr>"
+def test_a_table_with_plain_titles_is_read_as_a_table(tmp_path: Path) -> None:
+    text = "RESOLVED: That the budget be approved."
+    rows = f"<tr><td>1</td><td>Apologies</td><td>None.</td></tr><tr><td>2</td><td>Budget</td><td>{text}</td></tr>"
     pack = _page(tmp_path, f"<table><tr><th>Item</th><th>Title</th><th>Minutes</th></tr>{rows}</table>")
     assert [(item.number, item.title) for item in pack.minutes[0].items] == [("1", "Apologies"), ("2", "Budget")]
 
 
-def test_a_log_of_decisions_is_no_minutes(tmp_path: Path) -> None:
+def test_a_log_of_decisions_is_not_minutes(tmp_path: Path) -> None:
     rows = "".join(f"<tr><td>{n}</td><td>A bench</td><td>Clerk</td><td>To be bought</td></tr>" for n in (1, 2))
     heads = "".join(f"<th>{head}</th>" for head in ("No.", "Item", "Lead officer", "Decision"))
     assert not _page(tmp_path, f"<table><tr>{heads}</tr>{rows}</table>", "Log of decisions, May 2010").minutes
 
 
 def _item(number: str, title: str, under: str = "") -> str:
-    """A row as a publishing system sets it: the size of a file stands against its name."""
+    """A row as a publishing system writes it, with the size of a file directly after its name."""
     link = f'<a href="x.pdf">{title}<span>PDF 154 KB</span></a>'
     return f"<tr><td><p>{number}</p></td><td><p>{link}</p>{under}</td></tr>"
 
@@ -147,9 +147,9 @@ def test_an_agenda_alone_comes_out_without_its_files(tmp_path: Path) -> None:
 
 
 def test_decisions_published_before_the_minutes_are_resolutions(tmp_path: Path) -> None:
-    said = "<p>Decision:</p><p>That {} be approved, as the report of the Head of Highways recommends it.</p>"
-    rows = _item("1.", "Apologies") + _item("2.", "Roads", said.format("the works"))
-    rows += _item("3.", "Bridges", said.format("the survey") + "<p>Minutes:</p><p>RESOLVED: That the survey go on.</p>")
+    text = "<p>Decision:</p><p>That {} be approved, as the report of the Head of Highways recommends it.</p>"
+    rows = _item("1.", "Apologies") + _item("2.", "Roads", text.format("the works"))
+    rows += _item("3.", "Bridges", text.format("the survey") + "<p>Minutes:</p><p>RESOLVED: That the survey go on.</p>")
     pack = _page(tmp_path, f"<h2>Agenda and decisions</h2><h2>Items</h2><table class='mgItemTable'>{rows}</table>")
     assert [item.title for item in pack.agenda] == ["Apologies", "Roads", "Bridges"]
     (minutes,) = pack.minutes
@@ -165,3 +165,59 @@ def test_a_page_saved_as_one_file_is_read_like_the_page() -> None:
     found = agendaparse.parse(saved.as_string().replace("\n", "\r\n").encode())
     assert found.source.media_type == "text/html"
     assert found.agenda == agendaparse.parse(page).agenda
+
+
+def _minuted(tmp_path: Path, *rows: str) -> AgendaPack:
+    return _page(tmp_path, f"<h2>Agenda and minutes</h2><table class='mgItemTable'>{''.join(rows)}</table>")
+
+
+def _minutes(text: str) -> str:
+    return f"<p>Minutes:</p><p>{text}</p>"
+
+
+def test_links_in_place_of_minutes_are_not_minutes(tmp_path: Path) -> None:
+    rows = (_item(f"{n}.", title, _minutes(f"View the minutes text for item {n}.")) for n, title in enumerate("AB", 1))
+    pack = _minuted(tmp_path, *rows)
+    assert not pack.minutes
+    assert "page-text-shortened" in [diagnostic.code for diagnostic in pack.diagnostics]
+
+
+def test_the_decision_completes_shortened_minutes(tmp_path: Path) -> None:
+    shortened = _minutes("Members heard that the ... <a href='x'>view the full minutes text for item 2.</a>")
+    decision = "<p>Decision:</p><p>RESOLVED: That the road be closed.</p>"
+    pack = _minuted(tmp_path, _item("1.", "Apologies", _minutes("None.")), _item("2.", "Roads", decision + shortened))
+    roads = pack.minutes[0].items[1]
+    assert [resolution.text for resolution in roads.resolutions] == ["That the road be closed."]
+    assert "view the full" not in " ".join(paragraph.text for paragraph in roads.paragraphs)
+
+
+def test_a_decision_that_the_minutes_reword_is_one_resolution(tmp_path: Path) -> None:
+    decision = "<p>Decision:</p><p>RESOLVED that the road be closed in May.</p>"
+    minutes = _minutes("RESOLVED: That, in May, the road be closed.")
+    pack = _minuted(tmp_path, _item("1.", "Apologies", _minutes("None.")), _item("2.", "Roads", decision + minutes))
+    assert len(pack.minutes[0].items[1].resolutions) == 1
+
+
+def test_an_item_without_text_is_in_the_minutes(tmp_path: Path) -> None:
+    noted = _minutes("The report was noted.")
+    pack = _minuted(tmp_path, _item("7.", "Apologies", noted), _item("8.", "Petitions"), _item("9.", "Roads", noted))
+    assert [item.number for item in pack.minutes[0].items] == ["7", "8", "9"]
+
+
+def test_a_row_of_one_cell_heads_a_part(tmp_path: Path) -> None:
+    part = "<tr><td colspan='2'>Part B - closed to the public</td></tr>"
+    pack = _minuted(tmp_path, _item("1.", "Apologies"), _item("2.", "Roads"), part, _item("3.", "Leases"))
+    assert pack.agenda[-1].group == "Part B - closed to the public"
+
+
+ITEM_PAGE = """<html><body><h1>Agenda item</h1><h2 class="mgSubTitleTxt">Bus Shelters</h2><div class="mgLinks">
+<ul class="mgActionList"><li><a href="m">Meeting of Cabinet, Wednesday, 12th March, 2031 10.00 am (Item 45.)</a></li>
+</ul></div><div class="mgContent"><p>To consider the report.</p><p>Minutes:</p><p>The Director presented the report.</p>
+<p><b>RESOLVED:</b> That the scheme be approved.</p></div></body></html>"""
+
+
+def test_the_page_of_one_item() -> None:
+    (minutes,) = agendaparse.parse(ITEM_PAGE.encode()).minutes
+    (item,) = minutes.items
+    assert (minutes.committee, item.number, item.title) == ("Cabinet", "45", "Bus Shelters")
+    assert [resolution.text for resolution in item.resolutions] == ["That the scheme be approved."]

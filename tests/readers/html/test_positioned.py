@@ -1,4 +1,4 @@
-"""Markup with places, as many programs write it of PDFs: one page of the same words in the dialect of each."""
+"""Positioned markup: one page of the same text, as each converter writes it."""
 
 from __future__ import annotations
 
@@ -43,7 +43,7 @@ BOXES = """<!DOCTYPE html><html xmlns="http://www.w3.org/1999/xhtml"><body><doc>
 
 
 @pytest.mark.parametrize("markup", [POPPLER, OLD_POPPLER, XML, MUPDF, PDF2HTMLEX])
-def test_lines_stand_where_they_were_printed(markup: str) -> None:
+def test_lines_have_their_printed_positions(markup: str) -> None:
     document = read(markup.encode())
     assert document.media_type == ("application/pdf2xml+xml" if markup is XML else "text/html")
     assert (document.paged, document.drawn) == (True, False)
@@ -69,12 +69,12 @@ def test_words_with_boxes() -> None:
     assert [round(edge) for edge in page.runs[1].box] == [115, 66, 170, 78]
 
 
-def test_words_without_width_are_turned() -> None:
+def test_words_without_width_are_rotated() -> None:
     (page,) = read(XML.replace('width="90"', 'width="0"').encode()).pages
     assert [run.rotation for run in page.runs] == [0, 90, 90]
 
 
-def test_a_web_page_with_something_placed_on_it_is_none() -> None:
+def test_one_positioned_element_does_not_make_a_positioned_page() -> None:
     words = "<p>The committee met at the town hall and agreed its minutes.</p>" * 3
     page = (
         f'<html><body><div style="width:900px;height:900px"><p style="left:0;top:0">Menu</p>{words}</div></body></html>'

@@ -1,4 +1,4 @@
-"""Web pages: what is content, how it is set, and the meeting pages of publishing systems."""
+"""Web pages: their content, styles, lists and tables."""
 
 from __future__ import annotations
 
@@ -54,7 +54,7 @@ def test_spans_and_colours() -> None:
     assert [cell.fill for cell in found.rows[2]] == [None, 0x00FF00, 0xFF0000]
 
 
-def test_pictures_speak_only_where_nothing_else_does() -> None:
+def test_alternative_text_counts_only_in_an_otherwise_empty_cell() -> None:
     found = table(
         "<table><tr><th>Status</th><th>Note</th></tr>"
         "<tr><td><img alt='Red'></td><td>Late <img alt='icon'></td></tr></table>"
@@ -75,7 +75,7 @@ def test_site_around_the_page_is_furniture() -> None:
     ]  # fmt: skip
 
 
-def test_styles_say_weight_and_hidden_words_are_left_out() -> None:
+def test_css_sets_bold_and_hides_text() -> None:
     found = blocks("<p><span style='font-weight:700'>Heavy</span></p><p style='display:none'>x</p><p><u>Under</u></p>")
     assert [(b.text, b.bold, b.underlined) for b in found] == [("Heavy", True, False), ("Under", False, True)]
 
@@ -111,14 +111,14 @@ def test_a_page_that_only_wraps_plain_text_is_read_as_that() -> None:
     assert (found.media_type, found.properties) == ("text/html", {"Title": "Agenda"})
 
 
-def test_breaks_of_an_author_part_lines_of_one_paragraph() -> None:
+def test_manual_line_breaks_split_a_paragraph() -> None:
     found = blocks("<p>From: Ada Pell, Leader<br>Ned Vane, Director</p><p>To: Cabinet</p>")
     assert [(b.text, b.after_line_break) for b in found] == [
         ("From: Ada Pell, Leader", False), ("Ned Vane, Director", True), ("To: Cabinet", False),
     ]  # fmt: skip
 
 
-def test_strong_words_are_told_where_not_all_is_strong() -> None:
+def test_bold_spans_in_a_plain_paragraph() -> None:
     (mixed,) = blocks("<p>1. <b>Date:</b> 7 April <b>Ward:</b> Mill</p>")
     assert (mixed.bold, mixed.bold_spans) == (False, ("Date:", "Ward:"))
     (label,) = blocks("<p><b>Item No.</b> 7</p>")
@@ -136,7 +136,7 @@ def test_strong_words_are_told_where_not_all_is_strong() -> None:
         ("Ask ned@marlbeck.gov.example or the clerk.", "Ask ned@marlbeck.gov.example or the clerk."),
     ],
 )
-def test_addresses_cut_in_two_are_whole(html: str, text: str) -> None:
+def test_split_addresses_are_joined(html: str, text: str) -> None:
     assert [b.text for b in blocks(f"<p>{html}</p>")] == [text]
 
 
@@ -145,7 +145,7 @@ def test_struck_words_keep_their_gaps() -> None:
     assert (block.text, block.struck) == ("Note it", ("(2) Endorse it",))
 
 
-def test_an_icon_is_told_by_its_colour_and_description() -> None:
+def test_an_icon_has_its_colour_and_description() -> None:
     icon = "<svg aria-label='Better'><g><path d='M0 10 L5 0 L10 10 Z' fill='#008000'/></g></svg>"
     (shape,) = table(f"<table><tr><td>Way</td><td>{icon}</td></tr></table>").cells[1].drawings
     assert (shape.kind, shape.fill, shape.alt) == ("drawing", 0x008000, "Better")
@@ -156,12 +156,12 @@ def test_a_list_in_heading_cells_is_a_list() -> None:
     assert [(b.text, b.bold) for b in found] == [("01 Ada Pell", False), ("02 Ned Vane", False)]
 
 
-def test_the_site_is_known_by_its_council() -> None:
+def test_the_council_in_the_title_is_the_author() -> None:
     page = read_html("<title>Marlbeck Borough Council > Meetings > Details</title><p>Words</p>")
     assert page.properties["Author"] == "Marlbeck Borough Council"
 
 
-def test_what_stands_around_an_article_is_furniture_and_its_head_is_not() -> None:
+def test_the_site_around_an_article_is_furniture_but_its_header_is_not() -> None:
     found = blocks(
         "<main><article><header class='entry-header'><h1>Minutes</h1><div class='entry-meta'>by clerk</div></header>"
         "<p>Words</p><div class='sharedaddy'><a href=x>Share</a></div></article></main>"
@@ -208,13 +208,13 @@ def test_a_class_that_only_sounds_like_the_site_hides_no_words(wrapped: str) -> 
     assert (found.text, found.tag) == ("The Committee met", "P")
 
 
-def test_a_broken_address_is_made_whole_as_printed() -> None:
+def test_a_split_address_keeps_its_printed_case() -> None:
     (found,) = blocks(r"<p>Ask Jo.Bloggs@ashlow .example (<a href='mailto:jo.bloggs@ashlow.example'>mail</a>)</p>")
     assert found.text == "Ask Jo.Bloggs@ashlow.example (mail)"
     assert blocks(r"<p>Ask <a href='mailto:a\g@b'>a\g @b</a></p>")[0].text == r"Ask a\g@b"
 
 
-def test_looks_that_classes_give() -> None:
+def test_styles_from_classes() -> None:
     bold, cell = "{font-weight:bold}", "{border-top-style:solid; background-color:#ff0000}"
     sheet = f"<style>/* Styles */ .T1 {bold} .A1 {cell} .menu .T2 {bold}</style>"
     rows = "<tr><td class=A1></td><td>Late</td></tr>" * 2
@@ -226,7 +226,7 @@ def test_looks_that_classes_give() -> None:
 @pytest.mark.parametrize(
     ("markup", "labels"),
     [
-        # A list that opens with what stands under its last item carries on.
+        # A list that starts with a nested list continues the numbering.
         ("<ol start=4><li>a</ol><p>b</p><ol><ol type=a><li>c</ol><li>d</ol>", ["4.", None, "a.", "5."]),
         # The number of a paragraph keeps only its last figure where LibreOffice writes it.
         (
@@ -269,7 +269,7 @@ def test_tables_of_labels_that_touch_are_one() -> None:
     assert len(read_html(f"{rows}<p>Words</p>{rows}").items) == 3
 
 
-def test_type_sizes_that_the_source_names() -> None:
+def test_font_sizes_from_css() -> None:
     found = blocks("<p style='font-size:14pt'><b>Clock</b></p><p>It stopped.</p>")
     assert [block.style and block.style.size for block in found] == [14.0, 12.0]
 
@@ -291,3 +291,16 @@ def test_the_declared_character_set_is_used(header, meta, encoding):
         part = f"Content-Type: text/html{header}\nContent-Transfer-Encoding: base64\n\n{b64encode(data).decode()}"
         data = f'Content-Type: multipart/related; boundary="b"\n\n--b\n{part}\n--b--\n'.encode()
     assert [item.text for item in read(data).items] == ["Tŷ Glyndŵr"]
+
+
+def test_a_table_inside_a_cell_keeps_its_text() -> None:
+    inner = "<table><tr><td>Bench</td><td>£90</td></tr></table>"
+    found = table(f"<table><tr><th>Ref</th><th>Costs</th></tr><tr><td>A</td><td>{inner}</td></tr></table>")
+    assert found.rows[1][1].text == "Bench £90"
+
+
+def test_css_sets_the_numbering_and_cancels_bold() -> None:
+    (item,) = blocks(
+        '<ol style="list-style-type: lower-roman"><li><b><span style="font-weight:normal">Noted</span></b>'
+    )
+    assert (item.label, item.bold) == ("i.", False)

@@ -1,4 +1,4 @@
-"""Markdown that converters made of packs: what they get wrong is mended before and after the parser."""
+"""The Markdown that converters make of packs, including their mistakes."""
 
 from __future__ import annotations
 
@@ -104,7 +104,7 @@ The clock has stopped.
 """
 
 
-def test_plain_text_in_the_clothes_of_markdown_is_read_as_plain_text() -> None:
+def test_pseudo_markdown_is_read_as_plain_text() -> None:
     assert texts(BARE)[:2] == [(None, "Marlbeck Town Council"), (None, "Minutes of the meeting held on 4 May 2032")]
     assert ("13", "Clock") in texts(BARE)
     assert not any("|" in text for _, text in texts(BARE))
@@ -121,7 +121,7 @@ def test_paragraphs_of_markdown_are_wrapped(text: str) -> None:
     assert read_markdown(text).items
 
 
-def test_a_bold_head_is_told() -> None:
+def test_a_bold_lead_is_recorded() -> None:
     (block,) = items_of("**Reason for recommendation:** To inform members.")
     assert isinstance(block, Block)
     assert (block.lead, block.bold) == ("Reason for recommendation:", False)
@@ -156,7 +156,7 @@ def test_cell_broken_over_two_lines_and_rule_row() -> None:
     ]
 
 
-def test_numbered_lines_with_a_tab_are_no_table() -> None:
+def test_numbered_lines_with_a_tab_are_not_a_table() -> None:
     assert texts("1.\tApologies\n2.\tMinutes") == [("1.", "Apologies"), ("2.", "Minutes")]
 
 
@@ -192,7 +192,7 @@ def test_the_first_row_of_a_pipe_table_need_not_be_its_heading(text: str, header
     assert not any(cell.header for row in found.rows[1:] for cell in row)
 
 
-def test_breaks_part_the_paragraphs_of_a_pipe_table() -> None:
+def test_breaks_separate_the_paragraphs_of_a_pipe_table() -> None:
     (found,) = (item for item in read_markdown("| a | One.<br>Two. |\n| --- | --- |\n").items)
     assert isinstance(found, Table)
     assert [(block.text, block.after_line_break) for block in found.cells[1].blocks] == [
@@ -207,7 +207,7 @@ LINES = """| **Priority** | **Done since the last**<br>**meeting** |
 """
 
 
-def test_cells_parted_where_lines_ended_on_the_page() -> None:
+def test_cells_with_breaks_at_printed_line_ends() -> None:
     head, row = rows(LINES)
     assert head == ["Priority", "Done since the last meeting"]
     assert row == [
@@ -262,7 +262,7 @@ def test_contacts_in_loose_paragraphs_of_an_agenda() -> None:
     ]  # fmt: skip
 
 
-def test_a_page_number_between_dashes_is_no_list() -> None:
+def test_a_page_number_between_dashes_is_not_a_list() -> None:
     found = [item for item in read_markdown("Words\n\n- 2 -\n\nMore\n").items if isinstance(item, Block)]
     assert [(block.label, block.text) for block in found] == [(None, "Words"), (None, "- 2 -"), (None, "More")]
 
@@ -307,17 +307,17 @@ def test_stamps_in_cells_number_the_pages() -> None:
     assert [row[0].text for table in tables for row in table.rows] == ["Ref", "A 1", "A 2", "A 3", "A 4", "A 5", "A 6"]
 
 
-def test_a_column_of_pages_is_no_furniture() -> None:
+def test_a_column_of_pages_is_not_furniture() -> None:
     text = "Item\tTitle\tWhere\n1\tMinutes\tPage 1\n2\tBudget\tPage 5\n3\tPlan\tPage 9\n"
     assert [row[2] for row in rows(text)[1:]] == ["Page 1", "Page 5", "Page 9"]
 
 
-def test_words_that_repeat_are_no_running_head() -> None:
+def test_repeated_words_are_not_a_running_head() -> None:
     text = "\n\n".join(["Something was said about it.", "**It was APPROVED**"] * 3)
     assert sum(words == "It was APPROVED" for _, words in texts(text)) == 3
 
 
-def test_items_listed_as_headings_are_no_stamps() -> None:
+def test_item_headings_in_sequence_are_not_stamps() -> None:
     text = "\n\n".join(f"## Agenda Item {n}\n\nWords about it." for n in (1, 2, 3))
     assert [label or words for label, words in texts(text) if "Item" in words] == [
         "Agenda Item 1",
@@ -380,3 +380,18 @@ def test_a_table_without_bars_at_its_edges_whose_lines_are_wrapped() -> None:
         ["Roads", ""],
         ["Trees", "None Two were felled."],
     ]
+
+
+@pytest.mark.parametrize(
+    ("markdown", "expected"),
+    [
+        (r"by $1^{\text{st}}$ April", "by 1st April"),
+        (r"less $CO_2$ for $\pounds 40$", "less CO2 for £ 40"),
+        ("from $5 to $9 each", "from $5 to $9 each"),
+        (r"a share of $\frac{1}{3}$", r"a share of $\frac{1}{3}$"),
+        ("38<sup>1</sup> homes", "38¹ homes"),
+        ('Key <input checked="" type="checkbox"/> Yes <input type="checkbox"/> No', "Key ☒ Yes ☐ No"),
+    ],
+)
+def test_inline_markup_becomes_the_printed_text(markdown: str, expected: str) -> None:
+    assert texts(f"# Report\n\n{markdown}")[-1] == (None, expected)

@@ -1,4 +1,4 @@
-"""Headings of plain text, told by how they stand."""
+"""Detecting the headings of plain text from the lines around them."""
 
 from __future__ import annotations
 
@@ -47,12 +47,12 @@ NUMBERED = (f"3.1   {PROSE}", "      and their residents may say more.")
 COLUMNS = "Ref     Measure        Target      Actual"
 
 
-def test_known_headings_with_white_between_and_a_full_stop() -> None:
+def test_usual_headings_with_empty_lines_and_a_full_stop() -> None:
     lines = (PROSE, MORE, "", "Key Implications", "", "Financial", "", PROSE, MORE, "Legal Implications.", PROSE, MORE)
     assert headings(*lines) == ["Key Implications", "Financial", "Legal Implications."]
 
 
-def test_known_heading_over_the_word_that_there_is_nothing() -> None:
+def test_usual_heading_over_none() -> None:
     assert headings(PROSE, MORE, "", "Background papers", "None") == ["Background papers"]
     assert headings(PROSE, MORE, "", "Mrs Maud Ellery", "None") == []
 

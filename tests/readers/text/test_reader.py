@@ -42,7 +42,7 @@ def test_one_page_closed_by_a_form_feed_is_a_page() -> None:
     assert [read_text(text).paged for text in ("One\f", "One", "One\n\f\n")] == [True, False, True]
 
 
-def test_columns_are_parted_and_sentences_joined() -> None:
+def test_columns_are_separated_and_sentences_joined() -> None:
     laid = lay_out(
         read_text("The council has resolved to carry on with the work on the\nold bridge.\n\nLeft      Right\f")
     )
@@ -69,7 +69,7 @@ def test_agenda_without_pages_cites_none() -> None:
     assert [(s.first_page, s.last_page) for s in pack.sections] == [(None, None)]
 
 
-def test_pages_are_cited_where_form_feeds_part_them() -> None:
+def test_pages_are_cited_if_there_are_form_feeds() -> None:
     pack = agendaparse.parse((AGENDA + "\f").encode() + b"An annex\n\f")
     assert pack.source.page_count == 2
     assert {(w.page, w.bbox) for item in pack.agenda for w in item.where} == {(1, None)}
@@ -108,7 +108,7 @@ def test_headings_one_over_another_stay_apart() -> None:
     assert [item.kind for item in found[:3]] == ["heading"] * 3
 
 
-def test_pages_of_an_item_stand_apart_from_its_title() -> None:
+def test_a_page_range_is_separated_from_its_title() -> None:
     document = read_text("3.    Minutes of the meeting held on 13 February, if in order, (Pages 1 - 14)\f")
     assert [run.text for run in document.pages[0].runs] == [
         "3.",
@@ -135,7 +135,7 @@ def test_rows_of_labels_and_values_stay_apart() -> None:
     ]
 
 
-def test_running_foot_is_told_by_its_distance_from_the_foot() -> None:
+def test_a_running_foot_is_found_by_its_distance_from_the_bottom() -> None:
     foot = "Amenities Committee Minutes of March"
     pages = [
         f"{word} was said here about the roads.\n" * count + f"\n{foot}\n"
@@ -145,7 +145,7 @@ def test_running_foot_is_told_by_its_distance_from_the_foot() -> None:
     assert [f.kind for page in laid.pages for f in page.furniture] == ["running_foot", "running_foot"]
 
 
-def test_item_filed_in_the_corner_is_no_date_of_the_meeting() -> None:
+def test_a_corner_label_is_not_the_meeting_date() -> None:
     corner = " " * 70
     text = (
         f"{corner}Item 153b\n{corner}28 Mar 18\n\n\nAmenities Committee\nTuesday 13th March 2018\nTown Hall\n\n"
@@ -160,11 +160,11 @@ def test_item_filed_in_the_corner_is_no_date_of_the_meeting() -> None:
 def test_stored_texts_are_what_poppler_writes(name: str) -> None:
     pack = load(name)
     file = stored(pack, next(iter(pack.files)))
-    # Another release may set white otherwise; the words and the pages are the same.
+    # Another release may space the text differently; the words and the pages are the same.
     assert [page.split() for page in converted(file).split("\f")] == [page.split() for page in text(file).split("\f")]
 
 
-def test_a_joining_word_alone_in_its_column_is_no_stretched_line() -> None:
+def test_a_joining_word_alone_in_its_column_is_not_a_justified_line() -> None:
     rows = ["1    Repair the wall    Head     Green", "     of the park        of", "                        Parks"]
     assert [run.text for run in read_text("\n".join(rows)).pages[0].runs][4:6] == ["of the park", "of"]
 
@@ -194,14 +194,14 @@ def test_titles_of_an_agenda_wrap_before_the_column_of_pages() -> None:
     assert [(i.pages.first, i.pages.last) if i.pages else None for i in agenda] == [(1, 8), None, (9, 16)]
 
 
-def test_labels_that_end_at_one_edge_open_rows() -> None:
+def test_right_aligned_labels_start_rows() -> None:
     text = "    Direct Dial:   01632 960877\n         e-mail:   a.clerk@example.org\n        Ask for:   A Clerk\n\f"
     assert [item.text for item in lay_out(read_text(text)).pages[0].items if isinstance(item, Block)] == [
         "Direct Dial:", "01632 960877", "e-mail:", "a.clerk@example.org", "Ask for:", "A Clerk",
     ]  # fmt: skip
 
 
-def test_place_under_a_centred_date() -> None:
+def test_venue_under_a_centred_date() -> None:
     text = AGENDA.replace(
         "at 7.30 pm in the Village Hall.",
         "                   7 March 2031 @ 7.30pm\n         THE READING ROOM, CHURCH LANE, MILTON",
@@ -219,7 +219,7 @@ def paragraphs(*lines: str) -> list[str]:
     return [item.text for item in laid.pages[0].items if isinstance(item, Block) and PROSE not in item.text]
 
 
-def test_short_lines_none_of_which_runs_on_are_paragraphs() -> None:
+def test_short_lines_that_never_wrap_are_paragraphs() -> None:
     assert paragraphs("      Target met", "      Within 5% of target", "      More than 5% off target") == [
         "Target met",
         "Within 5% of target",
@@ -227,14 +227,14 @@ def test_short_lines_none_of_which_runs_on_are_paragraphs() -> None:
     ]
 
 
-def test_line_that_ends_in_a_joining_word_goes_on() -> None:
+def test_a_line_that_ends_in_a_joining_word_continues() -> None:
     assert paragraphs("The plan of the county and", " “Shaping the Vale”", "The list of sites") == [
         "The plan of the county and “Shaping the Vale”",
         "The list of sites",
     ]
 
 
-def test_pages_beside_titles_are_no_stamps() -> None:
+def test_pages_beside_titles_are_not_stamps() -> None:
     items = [f"{number}.    A matter of some weight {' ' * 20}Page {number}" for number in (1, 2, 6)]
     agenda = ["AGENDA", "", *items, "", *[PROSE] * 12]
     laid = lay_out(read_text("\n".join(agenda) + "\f" + PROSE + "\n\n\n\nPage 1\f"))
@@ -250,7 +250,7 @@ def test_numbers_of_the_pack_and_of_its_papers_that_lie_over_each_other() -> Non
     assert not any(item.text[:1].isdigit() for page in laid.pages for item in page.items if isinstance(item, Block))
 
 
-def test_words_that_two_pages_end_with_are_no_foot() -> None:
+def test_words_that_two_pages_end_with_are_not_a_foot() -> None:
     ends = ("It rained.", "Mr Ash agreed.", "The chair left.", "It was AGREED", "It was AGREED", "All went.", "Signed")
     words = "The council met and said many things about the weather and the state of the road no.\n"
     sheets = [f"{words * 12}Words of a page on {end.lower()}\n\n{end}\n" for end in ends]

@@ -1,4 +1,4 @@
-"""Plain text that kept the words of a page and not their places: labels stand over what they stood beside."""
+"""Plain text without layout, in which labels are above the text that they were beside."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ def test_numbers_are_put_beside_their_titles() -> None:
     assert [person.person.name for person in minutes.attendance] == ["Ash", "Elm", "Oak"]
 
 
-def test_a_sentence_runs_on_over_white() -> None:
+def test_a_sentence_continues_over_an_empty_line() -> None:
     assert texts(MINUTES)[-1][1].endswith("of the committee in June.")
 
 
@@ -63,7 +63,7 @@ def test_a_sentence_runs_on_over_white() -> None:
         ("4\n\nThe clock has stopped.\n\n1.\n\nLamps\n\n2.\n\nTrees\n", "The clock has stopped."),  # a page number
     ],
 )
-def test_words_whose_label_is_not_told_stand_alone(text: str, expected: str) -> None:
+def test_text_whose_label_is_unclear_stays_separate(text: str, expected: str) -> None:
     assert (None, expected) in texts(text)
 
 

@@ -26,6 +26,7 @@ _SPACE_IN_ADDRESS = regex.compile(
     """,
     regex.VERBOSE,
 )
+_SUPERSCRIPT_DIGITS = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")  # otherwise "38" with footnote 1 would read 381
 _ORDINAL_SUFFIX = regex.compile(r"\s*(?:st|nd|rd|th)\b\s*$", regex.IGNORECASE)
 
 
@@ -49,7 +50,7 @@ def unescaped(text: str) -> str:
 
 
 def cleaned(spans: Iterable[TextSpan]) -> list[TextSpan]:
-    """The spans with entities decoded and the spaces around a raised ordinal ("1 <sup>st</sup>May") corrected."""
+    """Decode entities, write raised digits as superscripts, and correct the spaces in "1 <sup>st</sup>May"."""
     result: list[TextSpan] = []
     for span in spans:
         text, last = unescaped(span.text), result[-1] if result else None
@@ -57,6 +58,8 @@ def cleaned(spans: Iterable[TextSpan]) -> list[TextSpan]:
             last.text, text = last.text.rstrip(), text.lstrip()
         elif last is not None and _is_raised_ordinal(last) and text[:1].isalpha():
             text = f" {text}"
+        elif span.style.raised and text.strip().isdecimal():
+            text = text.translate(_SUPERSCRIPT_DIGITS)
         result.append(TextSpan(text, span.style, span.line_break))
     return result
 

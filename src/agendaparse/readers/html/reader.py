@@ -13,6 +13,7 @@ from agendaparse.grammar.meetings.bodies import find_council_name
 from agendaparse.grammar.text import normalise
 from agendaparse.readers.html.flow import HtmlFlow
 from agendaparse.readers.html.inline import unescaped
+from agendaparse.readers.html.item_page import as_meeting_page
 from agendaparse.readers.html.nesting import MAX_DEPTH, flatten
 from agendaparse.readers.html.positioned import read_positioned
 from agendaparse.readers.html.styles import inline_class_styles
@@ -54,7 +55,7 @@ def read_html(text: str) -> Document:
         document.paged, document.drawn, document.page_count = True, False, len(document.pages)
         return document
     inline_class_styles(root)
-    flow = HtmlFlow(_content(root))
+    flow = HtmlFlow(as_meeting_page(_content(root)))
     document.items = flow.items
     document.notes += flow.meeting.notices()
     document.page_count = flow.page_count

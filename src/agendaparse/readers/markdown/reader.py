@@ -34,6 +34,7 @@ from agendaparse.readers.markdown.tables import (
     tab_rows,
     tabs_end,
 )
+from agendaparse.readers.markdown.tex import without_tex
 from agendaparse.readers.numerals import BULLET
 from agendaparse.readers.text.pseudo_markdown import is_pseudo_markdown
 from agendaparse.readers.text.reader import read_text
@@ -47,6 +48,7 @@ _PICTURE_WORDS = regex.compile(
     r"<!-- Start of picture text -->(?P<words>(?:(?!<!--).)*+)<!-- End of picture text -->", regex.DOTALL
 )
 MAX_PICTURE_WORDS = 30  # with more, the converter mistook a page for a picture
+_CHECKBOX = regex.compile(r"""<input\b(?=[^<>]{0,60}\btype=["']?(?:checkbox|radio))[^<>]{0,100}>""")
 _BREAK = regex.compile(r"<br\s*/?>", regex.IGNORECASE)
 _PAGE_NUMBER = regex.compile(r"\s*[-+]\s*\d{1,4}\s*[-+]\s*")
 # Word processors put a no-break space after the marker of a heading or list item; Markdown does not count it.
@@ -84,6 +86,7 @@ def to_html(text: str) -> str:
         head += f'<meta name="author" content="{escape(properties.get("author", ""))}">'
         text = text[front.end() :]
     text = _FALSE_BULLET.sub("", _PICTURE_WORDS.sub(_picture, text))
+    text = _CHECKBOX.sub(lambda box: "☒" if "checked" in box.group() else "☐", without_tex(text))
     text = _HTML_TABLE.sub(lambda match: f"\n\n{' '.join(match.group().split())}\n\n", text)
     by_line = breaks_are_line_ends(text)
     return head + "".join(_rendered(kind, chunk, by_line) for kind, chunk in _chunks(text.split("\n")))

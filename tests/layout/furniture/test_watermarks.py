@@ -1,4 +1,4 @@
-"""Lettering that lies across the text of a page, and what only looks like it."""
+"""Watermarks, and slanted text that is not one."""
 
 from __future__ import annotations
 

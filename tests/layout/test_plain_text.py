@@ -24,15 +24,15 @@ def blocks(text: str) -> list[str]:
 @pytest.mark.parametrize(
     ("text", "begins"),
     [
-        # A short line with room for the next word.
+        # A short line on which the next word would have fitted.
         ("It was left there.\nThe clerk will write again.\n", ["It was left", "The clerk"]),
-        # A sentence in the middle runs on, though a word might just have fitted.
+        # A sentence in the middle continues, though a word might just have fitted.
         (
             "The chair asked whether anyone would take the papers to the office in the town, and Mrs Ann\n"
             "Lovelace said that she would.\n",
             ["The chair asked"],
         ),
-        # Capitals, and words that lead in a list, begin a paragraph where the line above is full and has ended.
+        # Capitals, and words that introduce a list, start a paragraph where the line above is full and has ended.
         (
             "The chair said that the papers had been sent to every house in the parish by the post on Friday.\n"
             "RESOLVED: That they be sent again.\n",
@@ -43,22 +43,22 @@ def blocks(text: str) -> list[str]:
             "The Council agreed:-\n     (a) to send them again; and\n     (b) to ask for answers.\n",
             ["The chair", "The Council agreed", "to send", "to ask"],
         ),
-        # A title in capitals goes on in capitals only.
+        # A title in capitals continues in capitals only.
         ("EXEMPT ITEMS\n(Open to the public)\n", ["EXEMPT ITEMS", "(Open"]),
-        # On a grid the white behind a label may be wider than in print.
+        # On a grid the gap after a label may be wider than in print.
         (
             "1.     That the Council notes the report and the further details of the bridge that were supplied\n"
             "    in the appendix, and approves\n    the terms.\n",
             ["That the Council"],
         ),
-        # A sentence goes on in small letters, also where the line above was set in larger type.
+        # A sentence continues in lower case, also where the line above was set in larger type.
         ("The clerk will write again about the road to\nthe mill.\n", ["The clerk"]),
-        # The name of a room goes on below.
+        # The name of a room continues below.
         (
             "Minutes of the meeting held on Wednesday 14 April 2032 at 6:30pm in the Council\nChamber, The Guildhall\n",
             ["Minutes"],
         ),
-        # What stands left of a labelled line is not its second line.
+        # What is left of a labelled line is not its second line.
         ("    iii) the hedge be left.\nProposed by Mr Ash.\n", ["the hedge", "Proposed"]),
     ],
 )

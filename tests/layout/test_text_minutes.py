@@ -29,7 +29,7 @@ MINUTES = """\
 """
 
 
-def test_a_column_of_numbers_parts_the_rows() -> None:
+def test_a_column_of_numbers_separates_the_rows() -> None:
     (table,) = (item for item in lay_out(read_text(MINUTES + "\f")).pages[0].items if isinstance(item, Table))
     assert [row[0].text for row in table.rows] == [
         "Item",

@@ -22,30 +22,30 @@ def found(laid_page: PageLayout, kind: FurnitureKind) -> list[Furniture]:
     return [f for f in laid_page.furniture if f.kind == kind]
 
 
-def stamp(text: str, *, turned: int = 0, right: bool = False, shift: float = 0.0) -> Run:
-    """A stamp as publishing systems draw it: by a form, in Helvetica 12, at the foot or turned at the side."""
-    if turned:
-        return run(text, x=250, y=805 if right else 38, rotation=turned, form=True)
+def stamp(text: str, *, rotation: int = 0, right: bool = False, shift: float = 0.0) -> Run:
+    """A stamp as publishing systems draw it: in a form XObject, at the bottom or rotated at the side."""
+    if rotation:
+        return run(text, x=250, y=805 if right else 38, rotation=rotation, form=True)
     return run(text, x=480 if right else 275 + shift, y=38 if right else 803, form=True)
 
 
 class TestStamps:
     """Page and item stamps of the publishing system."""
 
-    @pytest.mark.parametrize("turned", [0, 90, 270])
-    def test_upright_and_turned(self, turned: int) -> None:
-        item = {"turned": turned, "right": True}
-        drawn = [[stamp(f"Page {n}", turned=turned), stamp("Agenda Item 7", **item)] for n in (16, 17)]
+    @pytest.mark.parametrize("rotation", [0, 90, 270])
+    def test_upright_and_rotated(self, rotation: int) -> None:
+        item = {"rotation": rotation, "right": True}
+        drawn = [[stamp(f"Page {n}", rotation=rotation), stamp("Agenda Item 7", **item)] for n in (16, 17)]
         first, second = laid(
-            *[page([*own, *body(n)], number=n, width=842 if turned else 595) for n, own in enumerate(drawn, 18)]
+            *[page([*own, *body(n)], number=n, width=842 if rotation else 595) for n, own in enumerate(drawn, 18)]
         )
         assert (first.printed_number, first.stamped_item) == ("16", "7")
         assert (second.printed_number, second.stamped_item) == ("17", "7")
-        assert found(first, "page_stamp")[0].rotation == turned
+        assert found(first, "page_stamp")[0].rotation == rotation
         assert len(blocks(first)) == 1
 
     @pytest.mark.parametrize(("x", "kept"), [(500, False), (285, True)])
-    def test_a_label_in_the_corner_is_filed_there(self, x: float, kept: bool) -> None:
+    def test_a_label_in_the_corner_is_a_stamp(self, x: float, kept: bool) -> None:
         """A clerk's "Item 12b" with the day of the meeting; in the middle of the page it is a heading."""
         (laid_page,) = pages([run("Item 12b", x=x, y=20, size=8), run("28 Mar 31", x=x, y=30, size=8)])
         assert any("28 Mar" in text for text in texts(laid_page)) is kept
@@ -54,14 +54,14 @@ class TestStamps:
         laid_pages = pages(*[[stamp(f"Page {n}", shift=9 * (n % 2))] for n in (1, 2, 3, 4)])
         assert [p.printed_number for p in laid_pages] == ["1", "2", "3", "4"]
 
-    def test_equal_figures_of_one_row_are_no_numbers(self) -> None:
+    def test_equal_numbers_in_one_row_are_not_page_numbers(self) -> None:
         row = [run("851", x=300, y=40), run("851", x=400, y=40)]
         first, _ = pages(row, [])
         assert not found(first, "page_number")
         assert [text for text in texts(first) if "851" in text]
 
-    def test_own_numbers_are_no_stamps(self) -> None:
-        """Two papers number their own pages "Page 1", "Page 2"; the stamps count on through the pack."""
+    def test_own_page_numbers_are_not_stamps(self) -> None:
+        """Two papers each have "Page 1" and "Page 2"; the stamps continue through the pack."""
         own = [1, 2, 3, 1, 2, 3]
         laid_pages = pages(*[[run(f"Page {o}", x=275, y=780), stamp(f"Page {n}")] for n, o in enumerate(own, 5)])
         assert [p.printed_number for p in laid_pages] == ["5", "6", "7", "8", "9", "10"]
@@ -74,14 +74,14 @@ class TestStamps:
         assert [p.printed_number for p in laid_pages] == ["5", "6", "7", "8"]
         assert [found(p, "page_number")[0].value for p in laid_pages] == ["1", "2", "1", "2"]
 
-    def test_bare_numbers_that_run_through_are_stamps(self) -> None:
+    def test_continuous_bare_numbers_are_stamps(self) -> None:
         """Printed and scanned again, a stamp is drawn as the page is."""
         own = [1, 2, 1, 2]
         laid_pages = pages(*[[run(f"Page {o} of 2", y=760), run(str(n), y=800)] for n, o in enumerate(own, 5)])
         assert [p.printed_number for p in laid_pages] == ["5", "6", "7", "8"]
 
-    def test_the_number_of_a_heading_is_none_of_them(self) -> None:
-        """Item 2 stands at the top of page 2; two papers have numbers of their own above those of the pack."""
+    def test_the_number_of_a_heading_is_not_a_stamp(self) -> None:
+        """Item 2 is at the top of page 2; two papers have their own numbers above the pack's."""
         drawn = [[run(f"Page {n} of 4", y=800), *([run(str(n + 2), y=770)] if n < 3 else [])] for n in range(1, 5)]
         drawn[1] += [run("2", x=72, y=60), run("Weir", x=110, y=60)]
         laid_pages = pages(*drawn)
@@ -100,7 +100,7 @@ class TestStamps:
     def test_a_stamp_on_a_table_cell(self) -> None:
         """The turned stamp lies over "CSAP 5" and must not tear it."""
         cells = [run("CSAP", x=28, y=250), run("5", x=28, y=264)]
-        (first, _) = pages([stamp("Page 19", turned=90), *cells], [stamp("Page 20", turned=90)])
+        (first, _) = pages([stamp("Page 19", rotation=90), *cells], [stamp("Page 20", rotation=90)])
         assert first.printed_number == "19"
         assert "CSAP" in " ".join(texts(first))
 
@@ -115,11 +115,11 @@ class TestStamps:
     def test_welsh_page_stamps(self) -> None:
         assert [p.printed_number for p in pages(*[[stamp(f"Tudalen {n}")] for n in (1, 2)])] == ["1", "2"]
 
-    def test_a_heading_at_the_page_top_is_no_stamp(self) -> None:
+    def test_a_heading_at_the_page_top_is_not_a_stamp(self) -> None:
         (only,) = pages([run("Item 7", y=60, bold=True)])
         assert (only.stamped_item, texts(only)[0]) == (None, "Item 7")
 
-    def test_a_sentence_is_no_stamp(self) -> None:
+    def test_a_sentence_is_not_a_stamp(self) -> None:
         (only,) = pages([run("see Agenda Item 7", x=400, y=38)])
         assert only.stamped_item is None
 
@@ -128,29 +128,29 @@ class TestOwnNumbers:
     """Page numbers of the documents themselves."""
 
     @pytest.mark.parametrize("form", ["{}", "- {} -", "Page {} of 3", "{} of 3", "Page | {}"])
-    def test_numbers_that_count_on(self, form: str) -> None:
+    def test_numbers_that_count_up(self, form: str) -> None:
         laid_pages = pages(*[[run(form.format(n), x=290, y=800)] for n in (1, 2, 3)])
         assert [found(p, "page_number")[0].value for p in laid_pages] == ["1", "2", "3"]
         assert all(len(blocks(p)) == 1 for p in laid_pages)
 
-    def test_a_lone_figure_is_text(self) -> None:
+    def test_a_lone_number_is_text(self) -> None:
         laid_pages = pages([run("1848", x=290, y=800)], [])
         assert "1848" in texts(laid_pages[0])
 
-    def test_the_number_of_an_item_counts_no_pages(self) -> None:
+    def test_a_minute_number_is_not_a_page_count(self) -> None:
         _, last = pages([run("1/2", x=290, y=800)], [run("10/25", x=72, y=50), run("Any Other Business", x=140, y=50)])
         assert "10/25" in " ".join(texts(last))
 
 
 class TestRunningHeads:
-    """Lines that stand again at the same height on the next pages."""
+    """Lines that repeat at the same height on the next pages."""
 
     def test_heads_and_feet(self) -> None:
         laid_pages = pages(*[[run("Scrutiny Committee - 1 July", y=50), run("Version 3", y=800)] for _ in range(3)])
         assert [found(p, "running_head")[0].text for p in laid_pages] == ["Scrutiny Committee - 1 July"] * 3
         assert [found(p, "running_foot")[0].text for p in laid_pages] == ["Version 3"] * 3
 
-    def test_words_marked_in_colour_are_in_no_cell(self) -> None:
+    def test_highlighted_words_are_not_a_table_cell(self) -> None:
         mark = Shape("area", Box(71.0, 788.0, 121.0, 804.0), fill=0xE6E6E6)
         drawn = [page([*body(), run("OFFICIAL", y=800)], number=n, shapes=[mark]) for n in (1, 2, 3)]
         assert [found(p, "running_foot")[0].text for p in laid(*drawn)] == ["OFFICIAL"] * 3
@@ -199,7 +199,7 @@ class TestRunningHeads:
 
 
 class TestTables:
-    """The heading of a table at the top of each page is no running head."""
+    """A table's header at the top of each page is not a running head."""
 
     HEADING = ("Action", "Lead", "Status")
 
@@ -232,7 +232,7 @@ class TestTables:
             pytest.param([Shape("area", Box(0, 0, 595, 842), fill=0xFFFFFF)], id="a white page"),
         ],
     )
-    def test_what_is_no_table(self, shapes: list[Shape]) -> None:
+    def test_rules_that_are_not_a_table(self, shapes: list[Shape]) -> None:
         for laid_page in pages(*[[run("Scrutiny Committee", y=60)] for _ in range(3)], shapes=shapes):
             assert [f.text for f in found(laid_page, "running_head")] == ["Scrutiny Committee"]
 
@@ -268,7 +268,7 @@ class TestWholePages:
         assert [f.text for f in found(only, "watermark")] == ["DRAFT"]
         assert "DRAFT" not in " ".join(texts(only))
 
-    def test_a_large_title_is_no_watermark(self) -> None:
+    def test_a_large_title_is_not_a_watermark(self) -> None:
         (only,) = laid(page([run("AGENDA", y=140, size=48), *body()]))
         assert "AGENDA" in texts(only)
 
