@@ -1,142 +1,135 @@
-"""Straight lines of a page, from whatever they were drawn with.
+"""Find the horizontal and vertical edges of a page, however they were drawn.
 
-Producers draw one border in many ways: as a stroked line, as a thin filled bar, cell by cell, twice over, as dots, or
-only as the edge where two filled areas meet. Here all of them become the same thing: a straight edge at one position
-with a start and an end.
+A border may be a stroked line, a thin filled bar, one piece for each cell, a double or dotted line, or only the place
+where two fills meet. Each becomes an `Edge`. All lengths are in points.
 """
 
 from __future__ import annotations
 
 from collections import deque
 from collections.abc import Iterable
+from operator import itemgetter
 from typing import NamedTuple
 
 from agendaparse.document import Box, Run, Shape
 
-SNAP = 3.0  # points between two lines that a reader takes for one (a double border, neighbouring fills)
-MIN_LENGTH = 5.0  # shorter lines bound nothing
-THIN = 4.0  # points; a filled area no thicker is a line
-PAGE_SHARE = 0.88  # a frame or fill that takes this share of the page both ways belongs to the page
-FLUSH = 2.0  # points a line under words may run past them; borders run past them by a cell's margin
-ICON_SIZE = 26.0  # points; the largest text box around an arrow or symbol
-RECENT_FILLS = 200  # areas drawn before an icon, among which the fill of its cell is looked for
+SNAP = 3.0  # lines this close look like one: a double border, or the sides of neighbouring fills
+MIN_LENGTH = 5.0
+MAX_LINE_THICKNESS = 4.0  # a thicker fill is an area
+PAGE_SHARE = 0.88  # a frame or fill with this share of the page's width and height belongs to the page
+MAX_OVERHANG = 2.0  # of an underline beyond its words; a border extends further, by the margin of a cell
+DECORATED_BASELINES = range(-4, 6)  # how far below an underline or strike-through the baseline of its words may be
+MAX_ICON_SIZE = 26.0  # of the text box around an arrow or symbol
+RECENT_FILLS = 200  # fills before an icon that are searched for the fill of its cell
 WHITE = 0xFFFFFF
 
 
 class Edge(NamedTuple):
-    """A straight line: its position across, its extent along, and whether a rule (not just a fill) drew it."""
+    """A horizontal or vertical line.
+
+    Attributes:
+        at: Its y if it is horizontal, and its x if it is vertical.
+        start, end: Its extent in the other direction.
+        ruled: Whether it is drawn as a line, and is not only the side of a fill.
+    """
 
     at: float
     start: float
     end: float
-    hard: bool
+    ruled: bool
+
+
+_Stroke = tuple[float, float, float, bool]
+"""An edge as it was drawn, before it is joined to others. A plain tuple is much quicker to make."""
 
 
 def edges_of(
     shapes: Iterable[Shape], width: float, height: float, runs: Iterable[Run] = ()
 ) -> tuple[list[Edge], list[Edge]]:
-    """Horizontal and vertical edges of a page, merged where they touch, each list sorted by position.
+    """Return the horizontal and the vertical edges of a page, joined where they touch and sorted by position.
 
-    Lines drawn under or through words are left out where the words (`runs`) are given.
+    Lines that underline or strike through the words of `runs` are left out.
     """
-    written = _by_baseline(runs)
-    across: set[tuple[float, float, float, bool]] = set()
-    down: set[tuple[float, float, float, bool]] = set()
-    filled: deque[Shape] = deque(maxlen=RECENT_FILLS)
+    words = _boxes_by_baseline(runs)
+    horizontal: set[_Stroke] = set()
+    vertical: set[_Stroke] = set()
+    fills: deque[Shape] = deque(maxlen=RECENT_FILLS)
     for shape in shapes:
         if shape.kind == "drawing":
             continue
         x0, top, x1, bottom = shape.box
-        w, h = x1 - x0, bottom - top
-        if h <= THIN or w <= THIN:
-            rule = shape.kind == "rule"  # a thin fill may be a space marked in colour
-            if h <= THIN and w <= THIN:  # a dot of a dotted line, or the corner where two lines meet
-                across.add(((top + bottom) / 2, x0, x1, rule))
-                down.add(((x0 + x1) / 2, top, bottom, rule))
-            elif w >= h:
-                if written and _decorates(shape.box, written):
-                    continue
-                across.add(((top + bottom) / 2, x0, x1, rule))
-            else:
-                down.add(((x0 + x1) / 2, top, bottom, rule))
-            continue
-        if w >= PAGE_SHARE * width and h >= PAGE_SHARE * height:
-            continue
-        if shape.kind == "area" and shape.fill == WHITE and shape.stroke is None:
-            continue  # whites out what lies beneath; no reader sees an edge
-        hard = shape.kind == "frame" or shape.stroke is not None
-        if not hard and _is_icon_background(shape, filled):
-            continue
-        filled.append(shape)
-        across.add((top, x0, x1, hard))
-        across.add((bottom, x0, x1, hard))
-        down.add((x0, top, bottom, hard))
-        down.add((x1, top, bottom, hard))
-    return _merged(across), _merged(down)
+        flat, narrow = bottom - top <= MAX_LINE_THICKNESS, x1 - x0 <= MAX_LINE_THICKNESS
+        if flat or narrow:  # a dot of a dotted line, or the corner of two lines, is both
+            ruled = shape.kind == "rule"  # a thin fill may be a highlighted space
+            if narrow:
+                vertical.add(((x0 + x1) / 2, top, bottom, ruled))
+            if flat and (narrow or not _decorates(shape.box, words)):
+                horizontal.add(((top + bottom) / 2, x0, x1, ruled))
+        elif (x1 - x0 < PAGE_SHARE * width or bottom - top < PAGE_SHARE * height) and _has_visible_sides(shape, fills):
+            ruled = shape.kind == "frame" or shape.stroke is not None
+            fills.append(shape)
+            horizontal.update(((top, x0, x1, ruled), (bottom, x0, x1, ruled)))
+            vertical.update(((x0, top, bottom, ruled), (x1, top, bottom, ruled)))
+    return _join_strokes(horizontal), _join_strokes(vertical)
 
 
-def _is_icon_background(shape: Shape, filled: Iterable[Shape]) -> bool:
-    """Whether a small area lies on a much wider one of the same colour, so that its edges cannot be seen."""
+def _has_visible_sides(shape: Shape, fills: Iterable[Shape]) -> bool:
+    """Whether a rectangle can be seen. A white one cannot, nor can that of an icon in a cell of the same colour."""
+    if shape.kind == "frame" or shape.stroke is not None:
+        return True
+    if shape.fill == WHITE and shape.kind == "area":
+        return False
     box = shape.box
-    return max(box.width, box.height) <= ICON_SIZE and any(
+    return max(box.x1 - box.x0, box.bottom - box.top) > MAX_ICON_SIZE or not any(
         other.fill == shape.fill and other.box.width > 2 * box.width and other.box.contains(box.mid_x, box.mid_y)
-        for other in filled
+        for other in fills
     )
 
 
-def _by_baseline(runs: Iterable[Run]) -> dict[int, list[Box]]:
-    """Extents of upright runs by the baseline they stand on, in whole points."""
-    found: dict[int, list[Box]] = {}
+def _boxes_by_baseline(runs: Iterable[Run]) -> dict[int, list[Box]]:
+    """The boxes of the horizontal runs, by their baseline in whole points."""
+    boxes: dict[int, list[Box]] = {}
     for run in runs:
         if run.rotation == 0:
-            found.setdefault(int(run.baseline), []).append(run.box)
-    return found
+            boxes.setdefault(int(run.baseline), []).append(run.box)
+    return boxes
 
 
-def _decorates(rule: Box, written: dict[int, list[Box]]) -> bool:
-    """Whether a line runs under or through words and no further than these."""
-    y = int((rule.top + rule.bottom) / 2)
-    for baseline in range(y - 4, y + 6):
-        boxes = written.get(baseline)
-        if not boxes:
-            continue
-        touched = [box for box in boxes if box.x0 < rule.x1 - 1 and box.x1 > rule.x0 + 1]
-        if (
-            touched
-            and min(box.x0 for box in touched) <= rule.x0 + FLUSH
-            and max(box.x1 for box in touched) >= rule.x1 - FLUSH
+def _decorates(rule: Box, words: dict[int, list[Box]]) -> bool:
+    """Whether a line runs under or through words, and no further than they do."""
+    x0, top, x1, bottom = rule
+    y = int((top + bottom) / 2)
+    for offset in DECORATED_BASELINES:
+        if y + offset in words and (
+            touched := [box for box in words[y + offset] if box.x0 < x1 - 1 and box.x1 > x0 + 1]
         ):
-            return True
+            around = Box.around(touched)
+            if around.x0 <= x0 + MAX_OVERHANG and around.x1 >= x1 - MAX_OVERHANG:
+                return True
     return False
 
 
-def _merged(edges: set[tuple[float, float, float, bool]]) -> list[Edge]:
-    """Edges with those at one position brought together, and joined where one ends as the next begins."""
-    merged: list[Edge] = []
-    group: list[tuple[float, float, float, bool]] = []
-    for edge in sorted(edges):
-        if group and edge[0] - group[0][0] > SNAP:
-            _join(group, merged)
-            group = []
-        group.append(edge)
-    if group:
-        _join(group, merged)
-    return merged
-
-
-def _join(group: list[tuple[float, float, float, bool]], merged: list[Edge]) -> None:
-    # Lines that only run at the same height elsewhere on the page do not move one another much: the window is small.
-    drawn = [edge[0] for edge in group if edge[3]] or [edge[0] for edge in group]
-    at = sum(drawn) / len(drawn)
-    group.sort(key=lambda edge: edge[1])
-    _, start, end, hard = group[0]
-    for _, begin, finish, drawn_hard in group[1:]:
-        if begin - end <= SNAP:
-            end = max(end, finish)
-            hard = hard or drawn_hard
+def _join_strokes(strokes: set[_Stroke]) -> list[Edge]:
+    """Snap strokes to common positions, and join those that continue each other."""
+    groups: list[list[_Stroke]] = []
+    for stroke in sorted(strokes):
+        if groups and stroke[0] - groups[-1][0][0] <= SNAP:
+            groups[-1].append(stroke)
         else:
-            if end - start >= MIN_LENGTH:
-                merged.append(Edge(at, start, end, hard))
-            start, end, hard = begin, finish, drawn_hard
-    if end - start >= MIN_LENGTH:
-        merged.append(Edge(at, start, end, hard))
+            groups.append([stroke])
+    return [edge for group in groups for edge in _join_collinear(group) if edge.end - edge.start >= MIN_LENGTH]
+
+
+def _join_collinear(strokes: list[_Stroke]) -> list[Edge]:
+    """Join strokes at about one position. If some are ruled, their mean is the position of all."""
+    positions = [stroke[0] for stroke in strokes if stroke[3]] or [stroke[0] for stroke in strokes]
+    at = sum(positions) / len(positions)
+    (_, start, end, ruled), *others = sorted(strokes, key=itemgetter(1))
+    edges = []
+    for _, next_start, next_end, next_ruled in others:
+        if next_start - end > SNAP:
+            edges.append(Edge(at, start, end, ruled))
+            start, end, ruled = next_start, next_end, next_ruled
+        else:
+            end, ruled = next_end if next_end > end else end, ruled or next_ruled
+    return [*edges, Edge(at, start, end, ruled)]

@@ -36,7 +36,7 @@ class PageMatch:
         """The index of a cell's drawn cell, from its text or else from its row and column."""
         index = self.regions.get((cell.row, cell.column))
         if index is None and cell.row in self.rows and cell.column in self.columns:
-            return self.grid.owner[self.rows[cell.row] * self.grid.columns + self.columns[cell.column]]
+            return self.grid.region_indices[self.rows[cell.row] * self.grid.columns + self.columns[cell.column]]
         return index
 
     def printed_column(self, cell: TaggedCell) -> int | None:

@@ -44,8 +44,8 @@ def find_horizontally_ruled_tables(
         strips: The grids that are only fills between horizontal rules.
     """
     found: list[FoundTable] = []
-    fill_edges = [edge for grid in strips for edge in grid.down]
-    for group in _rules_by_extent([*rules, *(edge for grid in strips for edge in grid.across)]):
+    fill_edges = [edge for grid in strips for edge in grid.vertical]
+    for group in _rules_by_extent([*rules, *(edge for grid in strips for edge in grid.horizontal)]):
         left, right = group[0].start, group[0].end
         inside = [run for run in runs if run.rotation == 0 and left - SNAP <= run.box.mid_x <= right + SNAP]
         for bands in _rows_of_tables([rule.at for rule in group], runs_by_line(inside), page.height):
@@ -60,7 +60,7 @@ def _rules_by_extent(edges: Sequence[Edge]) -> list[list[Edge]]:
     """Group the long rules that have the same left and right ends, from top to bottom."""
     groups: list[list[Edge]] = []
     for edge in sorted(edges):
-        if edge.end - edge.start < MIN_RULE_LENGTH or not edge.hard:
+        if edge.end - edge.start < MIN_RULE_LENGTH or not edge.ruled:
             continue
         for group in groups:
             if abs(group[0].start - edge.start) <= SNAP and abs(group[0].end - edge.end) <= SNAP:

@@ -48,7 +48,7 @@ def _is_inside(x: float, y: float, boxes: Sequence[Box]) -> bool:
 
 def _is_strip(grid: Grid) -> bool:
     """Whether a grid is only fills between horizontal rules, with no vertical rule."""
-    return grid.open_left and grid.open_right and not grid.hard
+    return grid.open_left and grid.open_right and not grid.ruled
 
 
 def _is_table(found: FoundTable) -> bool:

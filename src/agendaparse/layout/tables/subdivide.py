@@ -33,10 +33,10 @@ def subdivided(grid: Grid, runs: Sequence[Run]) -> Grid:
     new_xs = list(_undrawn_columns(grid, [run for line in lines for run in line]))
     xs = sorted([*grid.xs, *new_xs])
     ys = [*(y for y in grid.ys if y <= top), *new_ys, grid.ys[-1]]
-    horizontal = [edge for edge in grid.across if edge.at <= top + GAP_OVERLAP]
+    horizontal = [edge for edge in grid.horizontal if edge.at <= top + GAP_OVERLAP]
     horizontal += [Edge(y, grid.xs[0], grid.xs[-1], False) for y in new_ys]
-    vertical = sorted([*grid.down, *vertical_edges(inside, new_xs, ys)])
-    return Grid(grid.shapes, xs, ys, horizontal, vertical, grid.open_left, grid.open_right, grid.hard)
+    vertical = sorted([*grid.vertical, *vertical_edges(inside, new_xs, ys)])
+    return Grid(grid.shapes, xs, ys, horizontal, vertical, grid.open_left, grid.open_right, grid.ruled)
 
 
 def _holds_several_rows(cells: Sequence[Sequence[Run]]) -> bool:
