@@ -278,6 +278,8 @@ def _was_wrapped_in_print(line: Candidate, paragraph: Paragraph, margins: Margin
         return True
     if _is_centred(line, paragraph) and not _next_word_fits(last, segment, last.box.x0 + margins.right - margins.left):
         return True  # a centred line grows in both directions
+    if last.text.endswith(".") and margins.changes_id(last, segment):
+        return False
     if margins.ended_by_author(last) or (_has_no_column(line, paragraph, margins) and margins.stops_short(last)):
         return False
     return not _next_word_fits(last, segment, _right_margin(line, paragraph, margins))

@@ -35,6 +35,7 @@ class Margins:
 
     __slots__ = (
         "_continued_edges",
+        "_ids_follow_paragraphs",
         "_right_by_edge",
         "_right_by_size",
         "_wrapped_ends",
@@ -61,6 +62,8 @@ class Margins:
                 if above is not None and segment.text[:1].islower():
                     wraps.append((above, segment))
             above = line.segments[-1]
+        same_id = [above.runs[-1].mcid == below.runs[0].mcid is not None for above, below in wraps]
+        self._ids_follow_paragraphs = bool(same_id) and all(same_id)
         self._measure_leading(wraps)
         self._measure_line_ends([above for above, _ in wraps if not is_on_grid(above)])
 
@@ -93,6 +96,13 @@ class Margins:
             return True
         ends = self._wrapped_ends.get((_edge(last.box.x0), round(size_of(last))), ())
         return len(ends) >= MIN_JUSTIFIED_LINES and min(ends) > margin
+
+    def changes_id(self, last: Segment, segment: Segment) -> bool:
+        """Whether the marked-content id changes between two lines, on a page where it never does inside a sentence.
+
+        The ids remain when the structure tree is dropped, as it is when papers are merged into a pack.
+        """
+        return self._ids_follow_paragraphs and last.runs[-1].mcid != segment.runs[0].mcid
 
     def _record_extent(self, segment: Segment) -> None:
         x0, _, x1, _ = segment.box

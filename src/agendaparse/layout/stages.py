@@ -26,9 +26,10 @@ from agendaparse.layout.conversion.pages import lay_out_conversion
 from agendaparse.layout.decoration import decorate
 from agendaparse.layout.furniture import take_furniture
 from agendaparse.layout.furniture.line_numbers import remove_line_numbers
+from agendaparse.layout.furniture.strips import Evidence
 from agendaparse.layout.headings import mark_centred, mark_headings
 from agendaparse.layout.lines import lines_of
-from agendaparse.layout.structure_tree import drop_unclaimed_ids, read_structure_tree
+from agendaparse.layout.structure_tree import drop_unclaimed_ids, ids_exclude_furniture, read_structure_tree
 from agendaparse.layout.tables import DrawnPages, FoundTable, find_ruled_tables, without
 from agendaparse.layout.tagged import join_labels, rotated_lines
 
@@ -96,7 +97,8 @@ def _lay_out_pages(document: Document) -> list[PageLayout]:
 def _furniture(document: Document, grids: DrawnPages) -> dict[int, list[Furniture]]:
     """The furniture of each page. A source without pages has no margins, so `lay_out_conversion` finds it there."""
     if document.paged and document.furniture is None:
-        return take_furniture(document.pages, drawn=document.drawn, measured=document.measured, grids=grids)
+        evidence = Evidence(document.drawn, document.measured, ids_exclude_furniture(document))
+        return take_furniture(document.pages, evidence, grids)
     by_page: dict[int, list[Furniture]] = defaultdict(list)
     for furniture in document.furniture or ():
         by_page[furniture.page].append(furniture)

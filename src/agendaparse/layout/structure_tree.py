@@ -34,12 +34,8 @@ class TaggedContent:
 
 
 def drop_unclaimed_ids(document: Document) -> None:
-    """Remove the marked-content ids that no tag refers to, because some producers mark headers and footers too.
-
-    Without a structure tree the ids still distinguish the text from its furniture, unless everything has one.
-    """
-    runs = (run for page in document.pages for run in page.runs)
-    if not document.tags and any(run.mcid is None and not run.in_xobject for run in runs):
+    """Remove the marked-content ids that the structure tree does not use: some producers mark headers too."""
+    if not document.tags:
         return
     claimed = {leaf for tag in document.tags for leaf in tag.leaves()}
     for page in document.pages:
@@ -47,6 +43,12 @@ def drop_unclaimed_ids(document: Document) -> None:
         for run in page.runs:
             if run.mcid is not None and (number, run.mcid) not in claimed and not run.in_xobject:
                 run.mcid = None
+
+
+def ids_exclude_furniture(document: Document) -> bool:
+    """Whether marked-content ids distinguish the text from its furniture. Without a tree, some text must lack one."""
+    runs = (run for page in document.pages for run in page.runs)
+    return bool(document.tags) or any(run.mcid is None and not run.in_xobject for run in runs)
 
 
 def read_structure_tree(document: Document, grids: DrawnPages) -> TaggedContent:

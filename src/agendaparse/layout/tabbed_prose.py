@@ -15,7 +15,7 @@ from agendaparse.layout.breaks import had_room
 from agendaparse.layout.labels import is_label, is_reference_number
 from agendaparse.layout.margins import Margins, baseline_of, size_of
 from agendaparse.layout.plain_text import is_on_grid
-from agendaparse.layout.tolerances import ALIGNED_PT, MAX_JUSTIFIED_SPACE_EM
+from agendaparse.layout.tolerances import ALIGNED_PT, MAX_JUSTIFIED_SPACE_EM, MAX_TYPED_GAP_EM
 
 MIN_WORDS = 5  # in a segment of prose
 
@@ -23,11 +23,12 @@ MIN_WORDS = 5  # in a segment of prose
 def join_tabbed_prose(lines: Sequence[Line], margins: Margins) -> list[Line]:
     """The lines, with the two segments of each tabbed line of prose made one."""
     joined = list(lines)
-    for index, line in enumerate(lines[:-1]):
+    for index, line in enumerate(lines):
         if len(line.segments) != 2:
             continue
-        below = lines[index + 1]
-        if _is_justified(line, below, margins) or _wraps_to_left_edge(line, below, margins):
+        below = lines[index + 1] if index + 1 < len(lines) else None
+        wraps = below is not None and (_is_justified(line, below, margins) or _wraps_to_left_edge(line, below, margins))
+        if wraps or (index > 0 and _ends_paragraph(line, lines[index - 1], below, margins)):
             joined[index] = Line(line.page, [Segment(line.text, line.box, list(line.runs))])
     return joined
 
@@ -43,6 +44,18 @@ def _is_justified(line: Line, next_line: Line, margins: Margins) -> bool:
     is_crossed = below.x0 < before.box.mid_x and below.x1 > after.box.x0
     is_narrow = after.box.x0 - before.box.x1 <= MAX_JUSTIFIED_SPACE_EM * size_of(before)
     return is_crossed and is_narrow and before.text.count(" ") >= MIN_WORDS
+
+
+def _ends_paragraph(line: Line, previous: Line, next_line: Line | None, margins: Margins) -> bool:
+    """Whether a line with a short gap is the last of the paragraph above it: "Proposed: AB    Seconded: CD"."""
+    before, after = line.segments
+    above, size = previous.segments[-1], size_of(before)
+    if ": " not in before.text or ": " not in after.text or after.box.x0 - before.box.x1 > MAX_TYPED_GAP_EM * size:
+        return False
+    columns = next_line.segments[1:] if next_line else []
+    is_column = any(abs(segment.box.x0 - after.box.x0) <= ALIGNED_PT for segment in columns)
+    is_under = above.box.x0 <= before.box.x0 + ALIGNED_PT and above.box.x1 > after.box.x1
+    return is_under and not is_column and baseline_of(before) - baseline_of(above) <= margins.max_leading * size
 
 
 def _wraps_to_left_edge(line: Line, next_line: Line, margins: Margins) -> bool:

@@ -33,6 +33,7 @@ SHORT_LINE_SHARE = 0.5  # of the same: a line that ends before it was not
 SHORT_LINE_PT = 220.0  # the same, where the margin is not known
 SHORT_TITLE_SHARE = 0.25  # of its own length: a first line that leaves this much free ends in a manual break
 MAX_JUSTIFIED_SPACE_EM = 1.0  # between two words of a full line
+MAX_TYPED_GAP_EM = 3.5  # a tab or a few spaces inside a paragraph
 WORD_WIDTH_SLACK = 1.12  # times the mean character width: how wide a word may be drawn
 TEXT_WIDTH_ERROR_SHARE = 0.06  # of a line of plain text: the error of its estimated printed length
 

@@ -63,6 +63,7 @@ _MARKDOWN = (
     regex.compile(r"(?<!\*)\*\*[^*\s][^*\n]*\*\*"),
     regex.compile(r"!?\[[^\]\n]*\]\([^)\s]+\)"),
     regex.compile(r"^[^\t\n]*\t.*</?(?:b|i|p|sup|br)>", regex.MULTILINE),
+    regex.compile(r"\n\n<table\b"),
 )
 
 

@@ -9,30 +9,25 @@ from agendaparse.document import Box, Furniture, FurnitureKind, Page
 from agendaparse.grammar.numbers.pages import is_blank_notice
 from agendaparse.layout.furniture.running_heads import running_heads, without_text_tables
 from agendaparse.layout.furniture.stamps import corner_labels, item_stamps, page_numbers
-from agendaparse.layout.furniture.strips import Strip, strips_of
+from agendaparse.layout.furniture.strips import Evidence, Strip, strips_of
 from agendaparse.layout.furniture.watermarks import take_watermarks
 from agendaparse.layout.tables import DrawnPages
 
-MIN_TAGGED_SHARE = 0.6  # of a page's characters are marked content, if the page is tagged
 MAX_BLANK_NOTICE_RUNS = 12
 
 
-def take_furniture(
-    pages: Sequence[Page], *, drawn: bool = True, measured: bool = True, grids: DrawnPages | None = None
-) -> dict[int, list[Furniture]]:
+def take_furniture(pages: Sequence[Page], evidence: Evidence, grids: DrawnPages) -> dict[int, list[Furniture]]:
     """Remove the furniture from the runs of each page, and return it by PDF page.
 
     Args:
         pages: All pages of the document.
-        drawn: Whether the pages have graphics, so that table rules and overlaid stamps can be seen.
-        measured: Whether the pages have their real height. A page of plain text is only as long as its text.
+        evidence: What the source shows about its pages.
         grids: The cache of each page's ruled grids, shared with later steps.
     """
     found = _Collected()
     for page in pages:
         found.by_page[page.number].extend(take_watermarks(page))
-    tagged = {page.number for page in pages if _is_tagged(page)}
-    strips = [strip for page in pages for strip in strips_of(page, drawn, measured, page.number in tagged)]
+    strips = [strip for page in pages for strip in strips_of(page, evidence)]
     for strip, value in item_stamps(strips):
         found.add(strip, "item_stamp", value)
     for strip, kind, value in page_numbers(strips):
@@ -40,9 +35,9 @@ def take_furniture(
     for strip in corner_labels(strips):
         found.add(strip, "item_stamp")
     rest = [strip for strip in strips if not found.has(strip)]
-    if not drawn:
+    if not evidence.drawn:
         rest = without_text_tables(rest, pages, [strip for strip in strips if found.has(strip)])
-    for strip in running_heads(rest, pages, found.by_page, grids or DrawnPages()):
+    for strip in running_heads(rest, pages, found.by_page, grids):
         found.add(strip, "running_head" if strip.at_top else "running_foot")
     found.remove_from(pages)
     for page in pages:
@@ -70,11 +65,6 @@ class _Collected:
         for page in pages:
             if self.by_page[page.number]:
                 page.runs = [run for run in page.runs if id(run) not in taken]
-
-
-def _is_tagged(page: Page) -> bool:
-    marked = sum([len(run.text) for run in page.runs if run.mcid is not None])
-    return marked > 0 and marked > MIN_TAGGED_SHARE * sum([len(run.text) for run in page.runs])
 
 
 def _take_blank_notice(page: Page) -> Iterator[Furniture]:

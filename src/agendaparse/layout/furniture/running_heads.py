@@ -112,7 +112,7 @@ def _pages_with_repeats(copies: Sequence[Strip], papers: Mapping[int, int], size
         if _is_repeat(texts[first], texts[second], second - first)
         for page in (first, second)
     }
-    if is_foot and not shared and not copies[0].measured:  # the last lines of plain text are all at one height
+    if is_foot and not shared and not copies[0].evidence.measured:  # the last lines of plain text are all at one height
         return {page for page in pages if 2 * len(texts) >= sizes[papers[page]]}
     return pages
 
@@ -133,7 +133,7 @@ def _is_coincidence(copies: Sequence[Strip], prose: Mapping[int, Sequence[Strip]
     They do if the text of a neighbouring page is at the same height, so that the words are not in the margin.
     """
     first = copies[0]
-    if len(copies) > MAX_COINCIDENCES or not first.measured or DIGITS.search(first.text):
+    if len(copies) > MAX_COINCIDENCES or not first.evidence.measured or DIGITS.search(first.text):
         return False
     return any(
         other.at_top == first.at_top

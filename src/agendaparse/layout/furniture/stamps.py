@@ -130,7 +130,7 @@ def _continuous_numbers(bare: Sequence[_Number], page_count: int) -> list[_Numbe
         + [  # in plain text two numbers that overlap become one: "3" and "1" are "31"
             _Number(strip, str(strip.page - offset))
             for strip, value in bare
-            if not strip.measured
+            if not strip.evidence.measured
             and strip.page not in stamped
             and value[1:]
             and value.startswith(str(strip.page - offset))

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from typing import NamedTuple
 
 from agendaparse.document import Box, Page, Run
 from agendaparse.grammar.numbers.pages import item_stamp, page_stamp
@@ -12,6 +13,21 @@ from agendaparse.layout.lines import lines_of, text_of
 from agendaparse.layout.tolerances import FOOTER_SHARE, HEADER_SHARE, SIDE_SHARE, TEXT_MARGIN_PT
 
 MAX_STAMP_CHARS = 30
+MIN_TAGGED_SHARE = 0.6  # of a page's characters are marked content, if the page is tagged
+
+
+class Evidence(NamedTuple):
+    """What a source shows about its pages.
+
+    Attributes:
+        drawn: Whether they have graphics, so that table rules and overlaid stamps can be seen.
+        measured: Whether they have their real height. A page of plain text is only as long as its text.
+        marked: Whether text that is marked content can be assumed not to be furniture.
+    """
+
+    drawn: bool
+    measured: bool
+    marked: bool
 
 
 @dataclass(slots=True)
@@ -27,7 +43,7 @@ class Strip:
         at_top: Whether it is in the upper half of the page or, if it is rotated, in the left half.
         row: Its line, counted from the edge.
         page_height: The height of the page.
-        measured: Whether that is the real height. A page of plain text is only as long as its text.
+        evidence: What the source shows about its pages.
         on_tagged_page: Whether most of the page's text is marked content.
     """
 
@@ -39,7 +55,7 @@ class Strip:
     at_top: bool
     row: int
     page_height: float
-    measured: bool
+    evidence: Evidence
     on_tagged_page: bool
 
     @property
@@ -55,7 +71,7 @@ class Strip:
     @property
     def marked(self) -> bool:
         """Whether any of it is marked content."""
-        return any(run.mcid is not None for run in self.runs)
+        return self.evidence.marked and any(run.mcid is not None for run in self.runs)
 
     @property
     def is_tagged_content(self) -> bool:
@@ -63,17 +79,10 @@ class Strip:
         return self.on_tagged_page and self.marked
 
 
-def strips_of(page: Page, drawn: bool, measured: bool, tagged: bool) -> Iterator[Strip]:
-    """Yield the strips of a page: the upright ones, those drawn by form XObjects, then the rotated ones.
-
-    Args:
-        page: The page, with all of its runs.
-        drawn: Whether it has graphics. In plain text, stamps may be between the lines.
-        measured: Whether it has its real height.
-        tagged: Whether most of its text is marked content.
-    """
-    context = page.height, measured, tagged
-    upright = _upright_runs(page, drawn, measured)
+def strips_of(page: Page, evidence: Evidence) -> Iterator[Strip]:
+    """Yield the strips of a page: the upright ones, those drawn by form XObjects, then the rotated ones."""
+    context = page.height, evidence, evidence.marked and _is_tagged(page)
+    upright = _upright_runs(page, evidence)
     for stamped in (False, True):  # a stamp may lie on a footnote, and is no part of its line
         runs = [run for run in upright if run.in_xobject is stamped]
         lines = lines_of(runs, page.number) if runs else []
@@ -88,11 +97,16 @@ def strips_of(page: Page, drawn: bool, measured: bool, tagged: bool) -> Iterator
         yield Strip(page.number, text, box, runs[0].rotation, runs, box.mid_x < page.width / 2, 0, *context)
 
 
-def _upright_runs(page: Page, drawn: bool, measured: bool) -> list[Run]:
+def _is_tagged(page: Page) -> bool:
+    marked = sum([len(run.text) for run in page.runs if run.mcid is not None])
+    return marked > 0 and marked > MIN_TAGGED_SHARE * sum([len(run.text) for run in page.runs])
+
+
+def _upright_runs(page: Page, evidence: Evidence) -> list[Run]:
     header, footer = HEADER_SHARE * page.height, FOOTER_SHARE * page.height
-    if not measured and page.height > 3 * TEXT_MARGIN_PT:  # a page of plain text may be short
+    if not evidence.measured and page.height > 3 * TEXT_MARGIN_PT:  # a page of plain text may be short
         header, footer = max(header, TEXT_MARGIN_PT), min(footer, page.height - TEXT_MARGIN_PT)
-    stamps = set() if drawn else _stamps_between_lines(page.runs)
+    stamps = set() if evidence.drawn else _stamps_between_lines(page.runs)
     return [
         run
         for run in page.runs
