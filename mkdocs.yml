@@ -43,6 +43,7 @@ nav:
       - reference/functions.md
       - reference/models.md
       - reference/archives.md
+      - reference/checking.md
       - reference/plots.md
       - reference/errors.md
   - For contributors:
