@@ -130,7 +130,7 @@ def test_answers_and_hits_in_every_form(archive: Path, tmp_path: Path) -> None:
 
 def test_the_tables_are_described_without_an_archive() -> None:
     described = run("query", "--tables").stdout
-    assert all(f"### `{name}`" in described for name in TABLES)
+    assert all(f"## `{name}`" in described for name in TABLES)
 
 
 def test_several_packs_are_exported_together(notes: list[Path], tmp_path: Path) -> None:

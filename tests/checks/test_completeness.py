@@ -127,7 +127,12 @@ def assert_reported(pack, code, words):
         ("items.2.motions.0.seconder.name", "Cole", "value-implausible", "also the proposer"),
         ("items.2.motions.0.vote", None, "vote-unclaimed", "count"),
         ("items.2.motions.0.vote.ayes.count", 13, "attendance-unaccounted", "14 members voted"),
-        ("items.2.resolutions.0.text", "that the Committee:", "value-implausible", "colon"),
+        ("items.2.resolutions.0.text", "that the Committee:", "value-implausible", "cut short"),
+        ("items.2.resolutions.0.text", "that a lime be planted; and", "value-implausible", "cut short"),
+        ("items.2.resolutions.0.text", "TO RECOMMEND That a lime be planted.", "value-implausible", "starts with"),
+        ("items.2.resolutions.0.text", "that it be noted. Cllr Cole left.", "value-implausible", "runs on"),
+        ("items.2.motions.0.vote.ayes.count", 2, "vote-unclaimed", "count"),
+        ("items.2.paragraphs.0.text", "For: Councillors Birch, Cole and Dunn", "vote-unclaimed", "named vote"),
         ("items.2.resolutions.0.text", "that it be noted. 4. SALE OF LAND", "value-implausible", "runs on"),
         ("items.0.paragraphs.0.text", "RESOLVED so.", "decision-unclaimed", "Minute 1"),
         ("items.2.paragraphs.0.text", "That an oak be planted too.", "decision-unclaimed", "Minute 3"),
@@ -195,6 +200,19 @@ def test_a_house_number_is_not_a_missed_heading():
     address = {"kind": "heading", "level": 1, "label": "27.", "text": "MILL LANE"}
     blocks = [*result(MINUTES)["sections"][0]["blocks"], address]
     assert check_completeness(spoiled(MINUTES, "sections.0.blocks", blocks)) == []
+
+
+def test_a_repeated_sub_heading_is_not_a_missed_item():
+    text = MINUTES.replace("3. Trees", "3. TREES AND HEDGES").replace("2. Declarations of Interest", "2. INTERESTS")
+    text = text.replace("1. Apologies", "1. APOLOGIES")
+    heading = {"kind": "heading", "level": 2, "text": "DISCUSSION"}
+    blocks = [*result(text)["sections"][0]["blocks"], heading, heading]
+    assert check_completeness(spoiled(text, "sections.0.blocks", blocks)) == []
+
+
+def test_officers_listed_only_by_post_are_not_missed():
+    text = MINUTES.replace("Ida Voss (Planning Manager)", "Chief Executive, Planning Manager")
+    assert check_completeness(AgendaPack.model_validate(result(text))) == []
 
 
 def test_two_papers_without_an_agenda_may_be_one():

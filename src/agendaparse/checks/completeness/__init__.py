@@ -10,6 +10,7 @@ from agendaparse.checks.completeness.attendance import check_attendees
 from agendaparse.checks.completeness.decisions import check_decisions
 from agendaparse.checks.completeness.front_sheet import check_front_sheet
 from agendaparse.checks.completeness.minutes import check_minutes_outline
+from agendaparse.checks.completeness.motions import check_motions
 from agendaparse.checks.completeness.papers import check_papers
 from agendaparse.checks.completeness.printed import with_blocks
 from agendaparse.checks.completeness.reports import check_report
@@ -22,7 +23,7 @@ def check_completeness(pack: AgendaPack) -> list[Diagnostic]:
     found = [*check_papers(pack), *check_front_sheet(pack)] if pack.parts is None else []
     for minutes, blocks in with_blocks(pack.minutes, pack.sections, "minutes"):
         found += [*check_minutes_outline(minutes, blocks), *check_attendees(minutes, blocks)]
-        found += check_decisions(minutes)
+        found += [*check_decisions(minutes, blocks), *check_motions(minutes)]
     for report, blocks in with_blocks(pack.reports, pack.sections, "report"):
         found += check_report(report, blocks)
     return [*found, *check_tables(pack)]

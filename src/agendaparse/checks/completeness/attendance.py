@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from itertools import takewhile
 
 from agendaparse.checks.completeness.findings import missing_fields
 from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of, words_in
@@ -16,11 +15,15 @@ MIN_PRESENT = 2
 MIN_COMPARABLE = 3  # with fewer attendees, the list is too incomplete to check movers and votes against
 MAX_ITEMS_BEFORE_APOLOGIES = 5
 MAX_PREAMBLE_BLOCKS = 60
+OFFICER_LIST_CHARS = 80  # searched for a name after the label
 NAMES_SHOWN = 6
 
 _CHAIR = regex.compile(r"\b(?:chair|convener|mayor|provost)", regex.IGNORECASE)
 _VICE_CHAIR = regex.compile(r"\((?:vice|deputy|depute)[ -]?(?:chair|chairman|chairperson|convener)\)", regex.IGNORECASE)
 _OFFICERS = regex.compile(r"^(?:officers?|also present|(?:also )?in attendance)\b", regex.IGNORECASE | regex.MULTILINE)
+_FULL_NAME = regex.compile(
+    r"(?<=^|[:;,\t] ?)\p{Lu}[\p{L}.]* \p{Lu}[\p{L}’'-]+(?= ?(?:[,;(–\t-]|and|$))", regex.MULTILINE
+)
 _ABSENTEES = regex.compile(r"^(?:apologies|absent).{0,20}(?:councillor|cllr)", regex.IGNORECASE | regex.MULTILINE)
 _COUNCILLOR = regex.compile(
     r"""
@@ -48,13 +51,22 @@ def check_attendees(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
 def _expected_entries(minutes: Minutes, preamble: str) -> dict[str, bool]:
     """For each kind of attendee, whether one was found or none appears to be printed."""
     roles, statuses = {one.role for one in minutes.attendance}, {one.status for one in minutes.attendance}
+    # A meeting's web page links to the attendance instead of listing it.
+    lists_members = any(place.page for place in minutes.where) or "present" in preamble.lower()
     return {
-        "members present": _number_present(minutes) >= MIN_PRESENT,
+        "members present": _number_present(minutes) >= MIN_PRESENT or not lists_members,
         "chair": "chair" in roles or not _CHAIR.search(preamble),
         "vice-chair": "vice_chair" in roles or not _VICE_CHAIR.search(preamble),
-        "officers": bool(statuses & {"officer", "also_present"}) or not _OFFICERS.search(preamble),
+        "officers": bool(statuses & {"officer", "also_present"}) or not _names_officers(preamble),
         "apologies": bool(statuses & {"apologies", "absent"}) or not _ABSENTEES.search(preamble),
     }
+
+
+def _names_officers(preamble: str) -> bool:
+    """Whether a list of officers or visitors has a name in it. Some councils list only their posts."""
+    label = _OFFICERS.search(preamble)
+    names = _FULL_NAME.findall(preamble, label.end(), label.end() + OFFICER_LIST_CHARS) if label else []
+    return any(map(is_plausible_name, names))
 
 
 def _number_present(minutes: Minutes) -> int:
@@ -67,10 +79,15 @@ def _is_name(text: str) -> bool:
 
 def _preamble(minutes: Minutes, blocks: Blocks) -> Blocks:
     """The blocks before the first item, or none if its heading is not found near the start."""
-    title = key_of(minutes.items[0].title) if minutes.items else ""
-    start = blocks[:MAX_PREAMBLE_BLOCKS]
-    before = list(takewhile(lambda block: title not in key_of(next(lines_of([block]), "")), start))
-    return before if len(before) < len(start) else ()
+    if not minutes.items:
+        return ()
+    first = minutes.items[0]
+    title, numbered = key_of(first.title), key_of(f"{first.number or ''} {first.title or ''}")
+    for index, block in enumerate(blocks[:MAX_PREAMBLE_BLOCKS]):
+        key = key_of(f"{block.label or ''} {next(lines_of([block]), '')}")
+        if key == title or key_of(block.text) == title or (first.number and key.startswith(numbered)):
+            return blocks[:index]
+    return ()
 
 
 def _apologies(minutes: Minutes) -> Iterator[str]:

@@ -1,17 +1,18 @@
-"""Checks of each minute's decisions, motions, votes, declarations and applications against its wording."""
+"""Checks of each minute's decisions, declarations and applications against its wording."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from agendaparse.checks.completeness.findings import implausible, quoted
-from agendaparse.checks.completeness.printed import key_of
+from agendaparse.checks.completeness.findings import implausible, quoted, unclaimed
+from agendaparse.checks.completeness.printed import Blocks, count_cues, key_of
+from agendaparse.checks.completeness.values import is_cut_short
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import find_references
-from agendaparse.grammar.text import contains_any
-from agendaparse.models import Diagnostic, MinuteItem, Minutes, VoteSide
+from agendaparse.models import Diagnostic, MinuteItem, Minutes
 
 MIN_NARRATED_DECISIONS = 2
+MIN_HEADING_CHARS = 8  # a shorter one may occur in a sentence by chance
 COMPARED_CHARS = 40  # at the start of a clause
 
 _DECISION_CUE = regex.compile(
@@ -32,44 +33,6 @@ _NARRATED_DECISION = regex.compile(
     regex.VERBOSE,
 )
 _THAT_CLAUSE = regex.compile(r"(?:\(?\w{1,3}[.)] )?That (?!was|is|said)")
-_NAMED_SECONDER = regex.compile(
-    r"""
-      (?i:seconded\ by|seconde[dr]\ ?[:–-])\s*\p{Lu}                                # seconded by Councillor Brook
-    | (?:Councillor|Cllr\.?|Mrs?|Ms)\ (?:\p{Lu}[\w’'.-]*\ ){1,3}(?:\w+ly\ )?seconded  # Cllr Brook formally seconded
-    """,
-    regex.VERBOSE,
-)
-_OUTCOME = regex.compile(
-    r"""
-      \b(?:CARRIED|LOST)\b
-    | \b(?:motion|amendment|proposal|proposition)\ (?:was\ )?(?:\w+\ ){0,2}(?:carried|lost|defeated|fell)\b(?!\ out)
-    """,
-    regex.VERBOSE,
-)
-_COUNTED_VOTE = regex.compile(
-    r"""
-      \b\d{1,3}\ (?:votes?\ (?:for|to|in\ favour|against)|against|abstentions?)\b    # by 9 votes to 1
-    | \b(?:against|abstain(?:ed|ing)?|abstentions?|noes)[ :(–-]{1,4}\d{1,3}\b(?![.,/]\d) # Against: 4
-    | \b(?:recorded|named|roll[ -]call)\ vote\ (?:was|being|having\ been)\ taken     # A recorded vote was taken
-    | \b\d{1,3}\ (?:members|councillors)\ (?:voted|voting)\b                         # 12 members voted for
-    | \bfor\ the\ (?:motion|amendment)[ :(–-]{1,4}\d{1,3}\b                          # For the motion (12)
-    """,
-    regex.IGNORECASE | regex.VERBOSE,
-)
-_VOTES_AGAINST = regex.compile(  # printed once for each vote
-    r"""
-      \b\d{1,3}\ (?:votes?\ to|(?:votes?\ |members?\ )?(?:voted\ |voting\ )?against)\b   # 4 against
-    | \b(?:against|for\ the\ amendment)[ :(–-]{1,4}\d                                    # Against: 4
-    """,
-    regex.IGNORECASE | regex.VERBOSE,
-)
-_NAMED_VOTE = regex.compile(
-    r"""
-      \b(?:recorded|named|roll[ -]call)\ vote\ (?:was|being|having\ been)\ (?:taken|held|called|requested)
-    | ^(?:those\ )?(?:voting\ )?against(?:\ the\ \w+)?[ :(–\d)-]{1,10}(?:councillor|cllr|mr)
-    """,
-    regex.IGNORECASE | regex.VERBOSE,
-)
 _DECLARATION = regex.compile(
     r"""
     (?:Councillor|Cllr)s?\.?\ \p{Lu}[^.]{0,120}?                            # Councillor Brook
@@ -80,21 +43,35 @@ _DECLARATION = regex.compile(
 _APPLICATION_OUTCOME = regex.compile(r"\b(?:grant|refus|approv|permi)", regex.IGNORECASE)
 _NOT_IN_RESOLUTION = regex.compile(
     r"""
-      \b\d{1,3}\.?\ (?:\p{Lu}{2,}\ ){2}\p{Lu}{2}                        # 10. DISPOSAL OF LAND
-    | .\ RESOLVED\b
-    | \b[Mm]eeting\ (?:closed|ended|concluded|finished|terminated)\ at\b
+      \b\d{1,3}\.?\ (?:\p{Lu}{2,}\ ){2}\p{Lu}{2}                                # 10. DISPOSAL OF LAND
+    | .\ RESOLVED\b                                                             # the next decision
+    | \b[Mm]eeting\ (?:closed|ended|concluded|finished|terminated)\ at\b        # The meeting closed at
     | \bReasons?\ for\ (?:the\ )?[Dd]ecisions?\b
+    | \.\ \(?(?:At\ this\ point|Voting|The\ Chair\w*\ (?:thanked|then))\b       # At this point Cllr Brook left
+    | \.\ \(?(?:Councillor|Cllr)\ [^.]{3,40}\ (?:left|returned|requested|asked|abstained|voted)\b
+    """,
+    regex.VERBOSE,
+)
+_LEADING_CUE = regex.compile(
+    r"""
+      (?i:to\ |and\ |it\ was\ )?(?:RECOMMEND|RESOLVE|AGREED|DECIDED|DECISION)(?!\ TO)   # TO RECOMMEND That
+    | .{0,30}\b(?i:resolved|agreed|decided|recommend(?:ed)?)\ ?[:–]                   # and further resolved:
     """,
     regex.VERBOSE,
 )
 
 
-def check_decisions(minutes: Minutes) -> Iterator[Diagnostic]:
-    """Report wording of a decision, motion, vote, declaration or application that gave no record."""
+def check_decisions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
+    """Report wording of a decision, declaration or application that gave no record, and implausible resolutions."""
+    headings = {block.text for block in blocks if block.kind == "heading" and len(block.text) >= MIN_HEADING_CHARS}
+    labels = sorted(text for text in headings if text.isupper() or text.endswith(":"))
     for item in minutes.items:
         texts = [paragraph.text for paragraph in item.paragraphs]
-        for check in (_check_resolutions, _check_motions, _check_votes, _check_declarations, _check_applications):
+        for check in (_check_resolutions, _check_declarations, _check_applications):
             yield from check(item, texts)
+        for one in item.resolutions:
+            if fault := _fault_in(one.text, [label for label in labels if label != item.title]):
+                yield implausible("resolution", one.text, fault, one.where)
     if not any(item.resolutions for item in minutes.items):
         yield from _check_narrated_decisions(minutes)
 
@@ -112,16 +89,24 @@ def _check_narrated_decisions(minutes: Minutes) -> Iterator[Diagnostic]:
 
 
 def _check_resolutions(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
-    cues = _count(_DECISION_CUE, texts, ("resol", "decided", "decision", "agreed", "recommended", "ordered", "pender"))
+    cues = count_cues(
+        _DECISION_CUE, texts, ("resol", "decided", "decision", "agreed", "recommended", "ordered", "pender")
+    )
     if cues > len(item.resolutions):
-        yield _unclaimed("decision-unclaimed", item, "a decision", cues, len(item.resolutions))
+        yield unclaimed("decision-unclaimed", item, "a decision", cues, len(item.resolutions))
     elif stray := _stray_clauses(item, texts):
-        yield _unclaimed("decision-unclaimed", item, "a decision", cues + stray, len(item.resolutions))
-    for one in item.resolutions:
-        if one.text.rstrip("-– ").endswith(":"):
-            yield implausible("resolution", one.text, "ends with a colon, so it may be cut short", one.where)
-        elif match := _NOT_IN_RESOLUTION.search(one.text):
-            yield implausible("resolution", one.text, f"runs on into {quoted(match[0])}", one.where)
+        yield unclaimed("decision-unclaimed", item, "a decision", cues + stray, len(item.resolutions))
+
+
+def _fault_in(resolution: str, headings: Sequence[str]) -> str | None:
+    """Describe why a resolution appears to start or end in the wrong place, if it does."""
+    if is_cut_short(resolution):
+        return "appears to be cut short"
+    if _LEADING_CUE.match(resolution):
+        return "starts with the words that introduce it"
+    match = _NOT_IN_RESOLUTION.search(resolution)
+    overrun = match[0] if match else next((text for text in headings if resolution.find(text) > 0), None)
+    return overrun and f"runs on into {quoted(overrun)}"
 
 
 def _stray_clauses(item: MinuteItem, texts: Sequence[str]) -> int:
@@ -133,52 +118,15 @@ def _stray_clauses(item: MinuteItem, texts: Sequence[str]) -> int:
     return sum(clause not in held for clause in clauses)
 
 
-def _check_motions(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
-    seconded = sum(motion.seconder is not None for motion in item.motions)
-    if (cues := _count(_NAMED_SECONDER, texts, ("seconde",))) > seconded:
-        yield _unclaimed("motion-unclaimed", item, "a seconded motion", cues, seconded)
-    decided = sum(motion.outcome is not None for motion in item.motions)
-    cues = _count(_OUTCOME, texts, ("carried", "lost", "defeated", "fell")) if decided < len(item.motions) else 0
-    if cues > decided:
-        yield _unclaimed("motion-unclaimed", item, "the outcome of a motion", cues, decided)
-    for motion in item.motions:
-        if motion.proposer and motion.seconder and motion.proposer.name == motion.seconder.name:
-            yield implausible("seconder", motion.seconder.name, "is also the proposer", motion.where)
-
-
-def _check_votes(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
-    votes = [motion.vote for motion in item.motions if motion.vote is not None]
-    sides: list[VoteSide] = [side for vote in votes for side in (vote.ayes, vote.noes, vote.abstentions)]
-    words = ("vot", "against", "abst", "noes", "for the motion", "for the amendment")
-    if not any(side.count is not None or side.people for side in sides):
-        if cues := _count(_COUNTED_VOTE, texts, words):
-            yield _unclaimed("vote-unclaimed", item, "a count of votes", cues, 0)
-    elif not any(side.people for side in sides) and (cues := _count(_NAMED_VOTE, texts, words)):
-        yield _unclaimed("vote-unclaimed", item, "a named vote", cues, 0)
-    elif (cues := _count(_VOTES_AGAINST, texts, words)) > len(votes):
-        yield _unclaimed("vote-unclaimed", item, "a count of votes", cues, len(votes))
-
-
 def _check_declarations(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
-    if not item.declarations and (cues := _count(_DECLARATION, texts, ("declared", "disclosed"))):
-        yield _unclaimed("declaration-unclaimed", item, "a declaration of interest", cues, 0)
+    if not item.declarations and (cues := count_cues(_DECLARATION, texts, ("declared", "disclosed"))):
+        yield unclaimed("declaration-unclaimed", item, "a declaration of interest", cues, 0)
 
 
 def _check_applications(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
     decided = any(_APPLICATION_OUTCOME.search(resolution.text) for resolution in item.resolutions)
     if decided and not item.applications and item.title and find_references(item.title):
-        yield _unclaimed("application-unclaimed", item, "a planning application", 1, 0)
+        yield unclaimed("application-unclaimed", item, "a planning application", 1, 0)
     elif decided and any(one.outcome is None for one in item.applications):
         found = sum(one.outcome is not None for one in item.applications)
-        yield _unclaimed("application-unclaimed", item, "the outcome of an application", len(item.applications), found)
-
-
-def _count(pattern: regex.Pattern[str], texts: Sequence[str], words: Sequence[str]) -> int:
-    """The number of texts that match. The pattern is tried only on texts with one of the words, for speed."""
-    return sum(contains_any(text.lower(), words) and pattern.search(text) is not None for text in texts)
-
-
-def _unclaimed(code: str, item: MinuteItem, what: str, cues: int, found: int) -> Diagnostic:
-    name = f"Minute {item.number}" if item.number else f"The minute {quoted(item.title or '')}"
-    message = f"{name} has the wording of {what} that was not extracted."
-    return Diagnostic(code=code, message=message, where=item.where, counts={"cues": cues, "found": found})
+        yield unclaimed("application-unclaimed", item, "the outcome of an application", len(item.applications), found)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
-from agendaparse.models import Diagnostic, Evidence
+from agendaparse.models import Diagnostic, Evidence, MinuteItem
 
 QUOTED_CHARS = 60
 
@@ -25,3 +25,10 @@ def missing_fields(record: str, values: Mapping[str, object], where: Evidence) -
 def implausible(field: str, value: str, why: str, where: Evidence) -> Diagnostic:
     """A `value-implausible` diagnostic. `why` continues the sentence: "is too long"."""
     return Diagnostic(code="value-implausible", message=f"The {field} {quoted(value)} {why}.", where=where[:1])
+
+
+def unclaimed(code: str, item: MinuteItem, what: str, cues: int, found: int) -> Diagnostic:
+    """A diagnostic for a minute that has more cues for something than records of it."""
+    name = f"Minute {item.number}" if item.number else f"The minute {quoted(item.title or '')}"
+    message = f"{name} has the wording of {what} that was not extracted."
+    return Diagnostic(code=code, message=message, where=item.where, counts={"cues": cues, "found": found})

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from statistics import mode
 from typing import NamedTuple
@@ -94,6 +95,8 @@ def _missed_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks) -
     unnumbered = [
         block for index, block in others.items() if _is_unnumbered_heading(block, usual) and index > positions[0]
     ]
+    repeats = Counter(block.text for block in unnumbered)
+    unnumbered = [block for block in unnumbered if repeats[block.text] == 1]  # "DISCUSSION" under each item
     # More such lines than items means that the style is also used for sub-headings.
     return unnumbered if MIN_UNNUMBERED <= len(unnumbered) <= len(items) else []
 
@@ -127,7 +130,7 @@ def _is_numbered_heading(block: SectionBlock, usual: _Style | None) -> bool:
 
 def _is_standing_title(block: SectionBlock) -> bool:
     is_heading = block.kind == "heading" or block.text.isupper()
-    return is_heading and _STANDING_TITLE.fullmatch(block.text.strip(" .:")) is not None
+    return is_heading and _STANDING_TITLE.fullmatch(block.text.rstrip(".")) is not None
 
 
 def _is_unnumbered_heading(block: SectionBlock, usual: _Style | None) -> bool:

@@ -6,6 +6,8 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import TypeVar
 
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.text import contains_any
 from agendaparse.models import Minutes, Report, Section, SectionBlock
 
 Record = TypeVar("Record", Minutes, Report)
@@ -45,3 +47,8 @@ def words_in(text: str) -> list[str]:
 def key_of(text: str | None) -> str:
     """A text without case, spaces and punctuation, for comparing a value with what is printed."""
     return "".join(_WORD.findall(text.casefold())) if text else ""
+
+
+def count_cues(pattern: regex.Pattern[str], texts: Iterable[str], words: Sequence[str]) -> int:
+    """The number of texts that match. For speed, only texts with one of the lower-case words are tried."""
+    return sum(contains_any(text.lower(), words) and pattern.search(text) is not None for text in texts)

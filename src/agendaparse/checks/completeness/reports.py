@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from agendaparse.checks.completeness.findings import implausible, missing_fields, quoted
 from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of
-from agendaparse.checks.completeness.values import check_bodies, check_names
+from agendaparse.checks.completeness.values import check_bodies, check_names, is_cut_short
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import Diagnostic, Report
 
@@ -56,7 +56,11 @@ _NOT_A_TITLE = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _LABEL_IN_TITLE = regex.compile(
-    r"\b(?:date|wards?|author|report (?:of|by)|contact|officer|portfolio)\b[\w ()]{0,16}:", regex.IGNORECASE
+    r"""
+      \b(?:date|wards?|author|report\ (?:of|by)|contact|officer|portfolio)\b[\w\ ()]{0,16}:   # Wards affected:
+    | \b\d\d/\d\d/\d{4}\b                                                                   # a date from another cell
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _NOT_IN_RECOMMENDATION = regex.compile(
     r"""
@@ -76,8 +80,8 @@ def check_report(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     yield from check_bodies(report.committee, None, report.where)
     yield from check_names(report.contact_officers)
     for one in report.recommendations:
-        if one.text.rstrip("-– ").endswith(":"):
-            yield implausible("recommendation", one.text, "ends with a colon, so it may be cut short", one.where)
+        if is_cut_short(one.text):
+            yield implausible("recommendation", one.text, "appears to be cut short", one.where)
         elif match := _NOT_IN_RECOMMENDATION.search(one.text):
             yield implausible("recommendation", one.text, f"runs on into {quoted(match[0])}", one.where)
 

@@ -1,4 +1,4 @@
-"""Tests of whether a value can be what its field says: the name of a person, a committee or a council."""
+"""Tests of whether a value can be what its field says: the name of a person or a body, or a decision."""
 
 from __future__ import annotations
 
@@ -37,10 +37,10 @@ _NOT_COUNTED_IN_NAMES = frozenset(
 _NOT_IN_NAMES = frozenset(
     """
     absence absent against agenda also and apologies attendance board business cabinet chair chairman chairperson
-    clerk cllr cllrs committee conservative convener council councillor councillors democratic department deputy
+    chief clerk cllr cllrs committee conservative convener council councillor councillors democratic department deputy
     development director executive finance for from governance group head independent item labour leader legal liberal
-    manager mayor meeting member members minutes officer officers planning present provost public report services
-    solicitor substitute substitutes team vacancy vice with
+    manager mayor meeting member members minutes monitoring officer officers planning present provost public report
+    services solicitor substitute substitutes team vacancy vice with
     """.split()
 )
 
@@ -52,6 +52,11 @@ def check_bodies(committee: str | None, council: str | None, where: Evidence) ->
             yield implausible(field, name, "contains words that are not part of a name", where)
     if committee and committee != council and not _BODY_WORD.search(committee):
         yield implausible("committee", committee, "does not look like the name of a committee", where)
+
+
+def is_cut_short(text: str) -> bool:
+    """Whether a decision ends where a sentence cannot: with a colon, a comma or a word such as "and"."""
+    return text.rstrip("-– ").endswith((":", ";", ",", " and", " or", " the", " of", " that"))
 
 
 def check_names(people: Iterable[Person | Contact]) -> Iterator[Diagnostic]:

@@ -1,0 +1,139 @@
+"""Checks of each minute's motions and votes against its wording."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from collections.abc import Set as AbstractSet
+from itertools import pairwise
+
+from agendaparse.checks.completeness.findings import implausible, unclaimed
+from agendaparse.checks.completeness.printed import count_cues, words_in
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.values import parse_int
+from agendaparse.models import Diagnostic, MinuteItem, Minutes, VoteSide
+
+MIN_LISTED_VOTERS = 3
+MIN_SURNAME_SHARE = 0.2  # of the words in a list of voters
+MAX_SIDE_LABEL_CHARS = 45  # of a line that only names a side, with the voters on the next
+VOTING_VERB_CHARS = 120  # searched at the start of a list of voters
+
+_VOTE_WORDS = ("vot", "against", "abst", "noes", "for the motion", "for the amendment")
+_NAMED_SECONDER = regex.compile(
+    r"""
+      (?i:seconded\ by|seconde[dr]\ ?[:–-])\s*\p{Lu}                                # seconded by Councillor Brook
+    | (?:Councillor|Cllr\.?|Mrs?|Ms)\ (?:\p{Lu}[\w’'.-]*\ ){1,3}(?:\w+ly\ )?seconded  # Cllr Brook formally seconded
+    """,
+    regex.VERBOSE,
+)
+_OUTCOME = regex.compile(
+    r"""
+      \b(?:CARRIED|LOST)\b
+    | \b(?:motion|amendment|proposal|proposition)\ (?:was\ )?(?:\w+\ ){0,2}(?:carried|lost|defeated|fell)\b(?!\ out)
+    """,
+    regex.VERBOSE,
+)
+_COUNTED_VOTE = regex.compile(
+    r"""
+      \b\d{1,3}\ (?:votes?\ (?:for|to|in\ favour|against)|against|abstentions?)\b    # by 9 votes to 1
+    | \b(?:against|abstain(?:ed|ing)?|abstentions?|noes)[ :(–-]{1,4}\d{1,3}\b(?![.,/]\d) # Against: 4
+    | \b(?:recorded|named|roll[ -]call)\ vote\ (?:was|being|having\ been)\ taken     # A recorded vote was taken
+    | \b\d{1,3}\ (?:members|councillors)\ (?:voted|voting)\b                         # 12 members voted for
+    | \bfor\ the\ (?:motion|amendment)[ :(–-]{1,4}\d{1,3}\b                          # For the motion (12)
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_VOTES_AGAINST = regex.compile(  # printed once for each vote
+    r"""
+      \b\d{1,3}\ (?:votes?\ to|(?:votes?\ |members?\ )?(?:voted\ |voting\ )?against)\b   # 4 against
+    | \b(?:against|for\ the\ amendment)[ :(–-]{1,4}\d                                    # Against: 4
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_NAMED_VOTE = regex.compile(
+    r"""
+      \b(?:recorded|named|roll[ -]call)\ vote\ (?:was|being|having\ been)\ (?:taken|held|called|requested)
+    | ^(?:those\ )?(?:voting\ )?against(?:\ the\ \w+)?[ :(–\d)-]{1,10}(?:councillor|cllr|mr)
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_TALLY = regex.compile(
+    r"""
+      \b(\d{1,3})\ (?:(?:votes?|members?|councillors?)\ )?(?:having\ |who\ )?     # 8 members having voted for
+        (?:voted\ |voting\ |cast\ )?(?:for|against|in\ favour|abst\w+)\b
+    | \bby\ (\d{1,3})\ votes\ to\ (\d{1,3})\b                                    # by 9 votes to 1
+    | \b(?:for|against|abst\w+|in\ favour)(?:\ the\ \w+)?\ ?[:(–-]\ ?(\d{1,3})\b  # For the motion (12)
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_SIDE_LABEL = regex.compile(
+    r"\W{0,3}(?:those )?(?:voting )?(?:for|against|abst\w+|ayes|noes|in favour)\b", regex.IGNORECASE
+)
+
+
+def check_motions(minutes: Minutes) -> Iterator[Diagnostic]:
+    """Report wording of a motion, an outcome, a count or a list of voters that no record accounts for."""
+    surnames = {word for one in minutes.attendance for word in words_in(one.person.name.partition(",")[0].lower())[-1:]}
+    for item in minutes.items:
+        texts = [paragraph.text for paragraph in item.paragraphs]
+        yield from _check_movers_and_outcomes(item, texts)
+        if finding := _check_counts(item, texts) or _check_voters(item, texts, surnames):
+            yield finding
+
+
+def _check_movers_and_outcomes(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
+    seconded = sum(motion.seconder is not None for motion in item.motions)
+    if (cues := count_cues(_NAMED_SECONDER, texts, ("seconde",))) > seconded:
+        yield unclaimed("motion-unclaimed", item, "a seconded motion", cues, seconded)
+    if undecided := [motion for motion in item.motions if motion.outcome is None]:
+        decided = len(item.motions) - len(undecided)
+        cues = count_cues(_OUTCOME, texts, ("carried", "lost", "defeated", "fell"))
+        # A motion can be overtaken by an amendment, but a seconded amendment is put to the vote first.
+        open_amendment = any(motion.kind == "amendment" and motion.seconder for motion in undecided)
+        if cues > decided or (open_amendment and _sides(item)):
+            yield unclaimed("motion-unclaimed", item, "the outcome of a motion", cues, decided)
+    for motion in item.motions:
+        if motion.proposer and motion.seconder and motion.proposer.name == motion.seconder.name:
+            yield implausible("seconder", motion.seconder.name, "is also the proposer", motion.where)
+
+
+def _sides(item: MinuteItem) -> list[VoteSide]:
+    votes = (motion.vote for motion in item.motions if motion.vote is not None)
+    return [side for vote in votes for side in (vote.ayes, vote.noes, vote.abstentions)]
+
+
+def _check_counts(item: MinuteItem, texts: Sequence[str]) -> Diagnostic | None:
+    """Compare the printed counts with the votes: their number, and then their values."""
+    voting = [text for text in texts if contains_any(text.lower(), _VOTE_WORDS)]
+    counts = {side.count or len(side.people) for side in _sides(item) if side.count is not None or side.people}
+    votes = sum(motion.vote is not None for motion in item.motions) if counts else 0
+    cues = sum(map(bool, map((_VOTES_AGAINST if counts else _COUNTED_VOTE).search, voting)))
+    tallies = (match.groups() for text in voting for match in _TALLY.finditer(text))
+    printed = {parse_int(number) for numbers in tallies for number in numbers if number}
+    if cues > votes or (counts and printed - counts - {0}):
+        return unclaimed("vote-unclaimed", item, "a count of votes", cues, votes)
+    return None
+
+
+def _check_voters(item: MinuteItem, texts: Sequence[str], surnames: AbstractSet[str]) -> Diagnostic | None:
+    """Report a named vote without names, names without the printed count, and listed members who are on no side."""
+    sides = _sides(item)
+    voters = {word for side in sides for person in side.people for word in words_in(person.name.lower())}
+    rows = ["\t".join(row) for table in item.tables for row in (table.columns, *table.rows)]
+    announced = 0 if voters else count_cues(_NAMED_VOTE, texts, _VOTE_WORDS)
+    uncounted = any(side.count for side in sides) and any(side.people and side.count is None for side in sides)
+    missed = sum(not listed <= voters for listed in _voter_lists([*texts, *rows], surnames))
+    if announced or uncounted or missed:
+        return unclaimed("vote-unclaimed", item, "a named vote", announced or missed, 0)
+    return None
+
+
+def _voter_lists(texts: Sequence[str], surnames: AbstractSet[str]) -> Iterator[set[str]]:
+    """Yield the surnames in each text that lists members on one side of a vote."""
+    for before, text in pairwise(["", *texts]):
+        labelled = _SIDE_LABEL.match(text) or (len(before) <= MAX_SIDE_LABEL_CHARS and _SIDE_LABEL.match(before))
+        if labelled or contains_any(text[:VOTING_VERB_CHARS].lower(), ("voted", "voting")):
+            words = words_in(text)
+            listed = {word.lower() for word in words if word[0].isupper()} & surnames
+            if len(listed) >= max(MIN_LISTED_VOTERS, MIN_SURNAME_SHARE * len(text.split())):
+                yield listed
