@@ -28,6 +28,7 @@ from agendaparse.roles.applications.drafts import ApplicationText, Draft, headin
 from agendaparse.roles.applications.lines import Line, block_lines, text_of, with_values
 
 HEADING_BLOCKS = 6  # at the start of minutes, which name the body that met
+MAX_TAB_EM = 3  # a wider gap in a line separates columns
 _ATTENDANCE = regex.compile(rf"\b(?:present|in attendance|{ANY_CLLR})\b", regex.IGNORECASE)
 _KEYWORDS = ("plann", "licen", "applica", "cynllunio")
 
@@ -97,9 +98,24 @@ def _lines(blocks: Sequence[Block], resolutions: Sequence[Resolution]) -> Iterat
     inside = {
         n: number for number, one in enumerate(resolutions) for n in range(one.start, max(one.end, one.start + 1))
     }
+    joined = -1  # the index of a block that was read with the one before it
     for n, block in enumerate(blocks):
-        for part in (block, *block.side_blocks):
-            yield from (line._replace(decision=inside.get(n)) for line in block_lines(part))
+        if n == joined:
+            continue
+        text = None
+        if n + 1 < len(blocks) and _is_tabbed_heading(block, blocks[n + 1]):
+            joined, text = n + 1, f"{block.full_text} {blocks[n + 1].full_text}"
+        lines = [*block_lines(block, text), *(line for part in block.side_blocks for line in block_lines(part))]
+        yield from (line._replace(decision=inside.get(n)) for line in lines)
+
+
+def _is_tabbed_heading(block: Block, beside: Block) -> bool:
+    """Whether two bold blocks are one line that starts with a reference, which layout split at a short tab."""
+    left, right = block.first_line_box, beside.first_line_box
+    if left is None or right is None or not (block.bold and beside.bold and len(block.lines) == len(beside.lines) == 1):
+        return False
+    is_near = block.is_left_of(beside) and right.x0 - left.x1 <= MAX_TAB_EM * block.size
+    return is_near and bool(find_references(block.full_text.partition(" ")[0]))
 
 
 def _split(title: Sequence[Line], lines: Sequence[Line]) -> list[Draft]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import pairwise
 from operator import itemgetter
 
@@ -200,7 +200,20 @@ def seen_rows(table: Table) -> list[list[Cell]]:
                 rows.append([])
             rows[-1].append(cell)
     heads = [cell.text for cell in rows[0]] if rows else []
-    return [row for at, row in enumerate(rows) if at == 0 or len(row) < 2 or [cell.text for cell in row] != heads]
+    rows = [row for at, row in enumerate(rows) if at == 0 or len(row) < 2 or [cell.text for cell in row] != heads]
+    return [part for row in rows for part in _split_above_number(row)]
+
+
+def _split_above_number(row: list[Cell]) -> list[list[Cell]]:
+    """Split a row whose number was moved down to a bold title: the text above the title is not part of that item."""
+    if len(row) < 2 or len(row[0].blocks) != 1 or len(row[1].blocks) < 2 or row[1].blocks[0].emphasised:
+        return [row]
+    number, text, *others = row
+    start = next((at for at, block in enumerate(text.blocks) if block.bold and number.blocks[0].is_left_of(block)), 0)
+    if not start or _whole_number(number.text) is None:
+        return [row]
+    above = [replace(number, blocks=[]), replace(text, blocks=text.blocks[:start])]
+    return [above, [number, replace(text, blocks=text.blocks[start:]), *others]]
 
 
 def owners_at(cell: Cell) -> list[tuple[float, str]]:
