@@ -98,24 +98,25 @@ def _lines(blocks: Sequence[Block], resolutions: Sequence[Resolution]) -> Iterat
     inside = {
         n: number for number, one in enumerate(resolutions) for n in range(one.start, max(one.end, one.start + 1))
     }
-    joined = -1  # the index of a block that was read with the one before it
+    end = 0  # of the blocks that have been read
     for n, block in enumerate(blocks):
-        if n == joined:
+        if n < end:
             continue
-        text = None
-        if n + 1 < len(blocks) and _is_tabbed_heading(block, blocks[n + 1]):
-            joined, text = n + 1, f"{block.full_text} {blocks[n + 1].full_text}"
+        end = n + 1
+        while end < len(blocks) and _is_tabbed_heading(block, blocks[end - 1], blocks[end]):
+            end += 1
+        text = " ".join(part.full_text for part in blocks[n:end]) if end > n + 1 else None
         lines = [*block_lines(block, text), *(line for part in block.side_blocks for line in block_lines(part))]
         yield from (line._replace(decision=inside.get(n)) for line in lines)
 
 
-def _is_tabbed_heading(block: Block, beside: Block) -> bool:
-    """Whether two bold blocks are one line that starts with a reference, which layout split at a short tab."""
+def _is_tabbed_heading(first: Block, block: Block, beside: Block) -> bool:
+    """Whether layout split two bold blocks at a short tab, in a line whose `first` block starts with a reference."""
     left, right = block.first_line_box, beside.first_line_box
     if left is None or right is None or not (block.bold and beside.bold and len(block.lines) == len(beside.lines) == 1):
         return False
     is_near = block.is_left_of(beside) and right.x0 - left.x1 <= MAX_TAB_EM * block.size
-    return is_near and bool(find_references(block.full_text.partition(" ")[0]))
+    return is_near and bool(find_references(first.full_text.partition(" ")[0]))
 
 
 def _split(title: Sequence[Line], lines: Sequence[Line]) -> list[Draft]:
