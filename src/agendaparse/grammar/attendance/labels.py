@@ -88,6 +88,7 @@ _FORMS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
         "present",  # a letter of it misread or mistyped
         regex.compile(r"(?!prevent)(?:present){e<=1}\s*:|(?:present){s<=1:[^\p{L}\s]}$", regex.IGNORECASE),
     ),
+    ("present", regex.compile(r"P R E S E N T\s*(?::[-–—]*|$)", regex.IGNORECASE)),
     (
         "officer",  # "School Governor Services Clerk:"
         regex.compile(

@@ -13,7 +13,7 @@ from agendaparse.grammar.names.person import HONORIFIC, name_shaped
 from agendaparse.grammar.names.run_ons import separate_run_ons
 from agendaparse.grammar.names.segments import is_key
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS, MEMBER_TITLES
-from agendaparse.grammar.names.words import SECOND_SURNAMES
+from agendaparse.grammar.names.words import CHAIR, SECOND_SURNAMES
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import cached
 
@@ -33,6 +33,8 @@ def _only_if(condition: Callable[[regex.Match[str]], bool], form: str) -> Callab
     return lambda match: match.expand(form) if condition(match) else match.group()
 
 
+ROLE_BEFORE_NAME = regex.compile(rf"\((?i:(?:(?:vice|deputy)[ -]?)?{CHAIR})\)(?=\s\p{{Lu}})")
+_PARTY_LABELS = ("Conservative", "Conservatives", "Labour", "Liberal Democrat", "Liberal Democrats", "Independent")
 _INITIALS_AND_SURNAME = regex.compile(r"(?:\p{Lu}{2}[ ]|(?:\p{Lu}(?:\.[ ]?|[ ])){1,3}+)\p{Lu}[\p{L}'’\-]{2,}+")
 _REWRITES: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], str]], ...] = (
     (regex.compile(r",\s*,"), ","),
@@ -67,6 +69,18 @@ _REWRITES: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], st
             regex.MULTILINE,
         ),
         r"\g<first> (\g<role>Chair), \g<second> (\g<role>Chair)",
+    ),
+    (  # "(Chair) Councillor Ann Ash"
+        regex.compile(rf"^(?P<role>{ROLE_BEFORE_NAME.pattern})\s(?P<name>[^,;()\n\t]+)$", regex.MULTILINE),
+        r"\g<name> \g<role>",
+    ),
+    (  # "Councillors Ash and Elm Labour: Councillor Fir"
+        regex.compile(rf"(?=[ ][^:\n]{{3,30}}:)(?<=\p{{Ll}}|\))[ ](?=(?i:{regex.any_of(_PARTY_LABELS)}):)"),
+        "; ",
+    ),
+    (  # "Councillors Mesdames Ash and Elm and Messrs Fir and Oak"
+        regex.compile(r"(?:,?\sand|,)?\s(?:Mesdames|Messrs\.?)\s+(?=\p{Lu})(?<=Councillors\b.{0,300})"),
+        "; Councillors ",
     ),
     (  # "Ann Ash-Chairman"
         regex.compile(
@@ -115,7 +129,7 @@ _REWRITES: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], st
     ),
 )
 """Abbreviated or irregular forms in lists, and the regular form that each is rewritten to."""
-_FOUR_WORDS = regex.compile(r"(?P<first>\p{Lu}\p{Ll}+ \p{Lu}\p{L}+) (?P<second>\p{Lu}\p{Ll}+ \p{Lu}\p{L}+)")
+_TWO_WORDS = regex.compile(r"\p{Lu}\p{L}+ \p{Lu}[\p{L}'’\-]+")
 _DEPUTY = regex.compile(
     r"\bDeputy (?P<name>\p{Lu}[\p{L}'’\-]+(?: \p{Lu}[\p{Ll}'’][\p{L}'’\-]+){1,2})(?=$|[,.;\n\t]| \(| and | \p{Lu}{2})"
 )
@@ -136,7 +150,7 @@ def _people_listed(text: str) -> list[PersonText]:
     if "Deputy " in text:
         people = _with_deputies(text, people)
     if sum(len(person.name.split()) == 2 for person in people) >= MIN_FULL_NAMES:
-        people = [one for person in people for one in split_four_words(person)]
+        people = [one for person in people for one in split_long_name(person)]
     return _with_shared_surnames(text, people)
 
 
@@ -166,14 +180,15 @@ def _with_shared_surnames(text: str, people: list[PersonText]) -> list[PersonTex
     return [replace(one, name=f"{one.name} {shared}") if one is first else one for one in people]
 
 
-def split_four_words(person: PersonText) -> list[PersonText]:
-    """Split a name of four words into two people whose comma is missing: "Ann Ash Bo Elm"."""
-    names = _FOUR_WORDS.fullmatch(person.name) if person.honorific is None else None
-    if names is None:
+def split_long_name(person: PersonText) -> list[PersonText]:
+    """Split a name of four, six or more words into people whose commas are missing: "Ann Ash Bo Elm"."""
+    names = _TWO_WORDS.findall(person.name) if person.honorific is None else []
+    if len(names) < 2 or " ".join(names) != person.name or names[1] not in person.raw:
         return [person]
-    at = person.raw.find(names["second"])
-    first = PersonText(names["first"], person.office, raw=person.raw[:at].rstrip(), start=person.start)
-    return [first, replace(person, name=names["second"], raw=person.raw[at:], start=person.start + at)]
+    at = person.raw.index(names[1])
+    first = PersonText(names[0], person.office, raw=person.raw[:at].rstrip(), start=person.start)
+    rest = replace(person, name=" ".join(names[1:]), raw=person.raw[at:], start=person.start + at)
+    return [first, *split_long_name(rest)]
 
 
 @lru_cache(maxsize=2048)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.attendees import people_listed
+from agendaparse.grammar.names.attendees import ROLE_BEFORE_NAME, people_listed
 from agendaparse.grammar.names.job_titles import names_organisation, separate_post
 from agendaparse.grammar.names.parse import PersonText, is_job_title, opens_with_person, parse_people
 from agendaparse.grammar.names.person import (
@@ -173,7 +173,7 @@ def _continues_by_wording(above: str, below: str) -> bool | None:
     if above.count("(") > above.count(")"):
         return ")" in below or not is_name_cell(below)
     if below.startswith("("):
-        return True
+        return not (ROLE_BEFORE_NAME.match(below) and ROLE_BEFORE_NAME.match(above))
     if _surname_first(above) is not None or (is_titled_as_chair(above) and is_titled(below) and not is_prose(above)):
         return above.endswith((" and", " &"))
     if _TITLE_AT_END.search(above) and (is_name_cell(below) or is_prose(above)):

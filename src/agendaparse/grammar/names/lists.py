@@ -18,10 +18,9 @@ from agendaparse.grammar.names.person import (
     parse_role,
     singular_office,
 )
-from agendaparse.grammar.names.segments import Segment, apply_post, read_trailing
+from agendaparse.grammar.names.segments import ROLE_AT_END, Segment, apply_post, read_trailing
 from agendaparse.grammar.names.words import CIVIL_HONORIFICS
 
-_ROLE_AT_END = regex.compile(r"\s\((?P<role>[^()]{4,30})\)$")
 _INITIAL_FIRST = regex.compile(r"\p{Lu}\.?\s")
 _POST_WORD = regex.compile(r"\b(?:for|of|director|services?|officer|manager)\b", regex.IGNORECASE)
 _SENTENCE_END = regex.compile(r"\p{Ll}\.\s")
@@ -128,7 +127,7 @@ class _ListParser:
 
     def _without_role(self, segment: Segment) -> Segment:
         """Move a role at the end of a part to the last person: "Councillor Ash, Hazelmoor Council (Chair)"."""
-        mark = _ROLE_AT_END.search(segment.value)
+        mark = ROLE_AT_END.search(segment.value)
         role = parse_role(mark["role"]) if mark is not None else None
         if mark is None or role is None or " " not in segment.value[: mark.start()]:
             return segment  # a word alone may be the next person's surname: "Cllr Ash, Elm (Chair)"

@@ -81,6 +81,7 @@ class Segment:
     cell: str | None = None
 
 
+ROLE_AT_END = regex.compile(r"\s\((?P<role>[^()]{4,30})\)$")
 _NEXT_SENTENCE = regex.compile(r"\s+\p{Lu}\p{Ll}+\s+\p{Ll}")
 _CHAIR_OF = regex.compile(
     rf"(?:the\s+)?(?:vice[\s-]*|deputy\s+)?(?:{CHAIR}|trustee)\s+of\s+(?:the\s+)?\p{{Lu}}",
@@ -355,6 +356,8 @@ def apply_post(person: PersonText, post: str) -> PersonText:
     """Attach the text of the cell beside a name, such as "(AB) Clerk" or "Police Scotland", to the person."""
     keys = [one["key"] for one in _KEY_IN_BRACKETS.finditer(post)]
     person, post = replace(person, notes=(*person.notes, *keys)), _KEY_IN_BRACKETS.sub("", post).strip(" ,;:–-")
+    if (mark := ROLE_AT_END.search(post)) is not None and (role := parse_role(mark["role"])) in ("chair", "vice_chair"):
+        person, post = replace(person, role=role), post[: mark.start()]  # "Leader of the Council (Chair)"
     own = person.position
     person, _ = apply_qualifier(person, _BODY_LETTERS.sub("", post), post=True)
     return replace(person, position=own or (post if person.position or person.role == "member" else None))

@@ -51,6 +51,7 @@ _TITLE_END = regex.compile(
     rf"\p{{Lu}}[\p{{L}}' ]{{2,40}}(?:\(|\s[-–—]\s(?:{HONORIFIC}\s|(?:\p{{Lu}}\.?\s?){{1,3}}\s?\p{{Lu}}\p{{L}}))"
 )
 _FIELD = regex.compile(rf"(?P<field>\p{{Lu}}[\p{{L}}&'’ ]{{2,40}})\({HONORIFIC}\s")
+_TITLE_IN_BRACKETS = regex.compile(rf"\({CLLR}\.?\s")
 _POST_AFTER = regex.compile(r"\s*,\s*\p{Lu}")
 _NEAR = 120  # characters examined on each side of a separator
 _HOLDER = regex.compile(rf"\s*(?:[,:]|and\b)\s*(?:{OFFICE}|{HONORIFIC})\s+\p{{Lu}}")  # "Deputy Mayor, Councillor R Elm"
@@ -144,6 +145,8 @@ def _starts_untitled_entry(text: str, before: str, after: str) -> bool:
     """Whether a line that starts without a title is a new entry of the list `text`, judged by its first part."""
     next_part = _SEPARATOR.split(after, maxsplit=1)[0]
     is_post = is_job_title(next_part)
+    if _TITLE_IN_BRACKETS.search(next_part):  # "The Deputy Mayor (Councillor Elm)"
+        return _TITLE_IN_BRACKETS.search(before) is not None or not is_job_title(before)
     if parse_role(next_part) or (is_post and _HOLDER.match(after, len(next_part))):
         return True
     if name_shaped(next_part) and _POST_AFTER.match(after, len(next_part)):

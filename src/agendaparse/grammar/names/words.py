@@ -38,6 +38,7 @@ HONORIFICS: tuple[str, ...] = (
     "maj.", "fr.", "hon.", "rt. hon.", "messrs", "pc", "pcso", "sgt", "insp", "ch insp", "chief insp", "supt",
     "cso", "ch supt", "chief supt", "det supt", "det insp", "inspector", "chief inspector", "sergeant",
     "constable", "police constable", "chief superintendent", "chief constable",
+    "the right honourable", "right honourable", "the right hon", "right hon", "the right reverend",
     "flt lt", "flt sgt", "fg off", "gp capt", "air cdre", "lt cdr", "ssgt", "cpl", "wo", "wo1", "wo2",
 )  # fmt: skip
 """Titles that belong to the name."""

@@ -268,7 +268,8 @@ def _attach_posts(cells: Sequence[GridCell], described: set[int]) -> Iterator[Gr
         text = cell.span.text
         is_standalone = is_titled(text) or name_after_title(text) > 0 or (text.endswith(":") and is_unknown_label(text))
         beside = bool(names) and names[-1].last_row >= cell.row and names[-1].column < cell.column
-        if is_standalone or not (cell.column in described or (beside and is_description(text) and not is_prose(text))):
+        describes = beside and (_is_linked(names[-1], cell) or (is_description(text) and not is_prose(text)))
+        if is_standalone or not (cell.column in described or describes):
             cell.posts, pending = pending, []
             names.append(cell)
         elif beside:
@@ -277,6 +278,11 @@ def _attach_posts(cells: Sequence[GridCell], described: set[int]) -> Iterator[Gr
             pending.append(cell)
     _continue_post(names, pending)
     yield from names
+
+
+def _is_linked(name: GridCell, cell: GridCell) -> bool:
+    """Whether a dash joins a cell to a titled name. After other text ("Leader - Ann Ash") the cell is the name."""
+    return cell.span.after_dash and is_titled(name.span.text)
 
 
 def _continue_post(names: list[GridCell], orphans: Sequence[GridCell]) -> None:

@@ -30,6 +30,7 @@ from agendaparse.roles.minutes.attendance.statements import (
 from agendaparse.roles.minutes.blocks import VALUE
 
 MAX_CONTINUATION = 80  # characters of a line that may continue a list of councillors without being a list itself
+MAX_CHAIR_LINES = 3  # from the chair's line to the list of the other members
 _STATES_PRESENCE = regex.compile(r"present|attend|sederunt|presennol|chair", regex.IGNORECASE)
 _OFFICE_LABEL = regex.compile(
     rf"(?:(?:county|district|borough|city|unitary)\s+)?(?:{CLLRS}\.?|{CLLR}\.?(?=\(s\)|\s*:))",
@@ -206,12 +207,23 @@ class _ListReader:
         return not any(one.is_entry and one.block.emphasised for one in below)
 
     def _starts_unlabelled_list(self, at: int) -> bool:
-        """Whether councillors are listed below the title with no label, in one line or one to a line."""
+        """Whether members are listed with no label: marked, headed by their chair, or titled as councillors."""
         if self._roster.entries and not self._only_chairs_so_far():
             return False
+        if self._statements[at].status == "present" or self._is_chair_above_list(at):
+            return True
         lines = self._statements[at : at + MIN_COUNCILLORS]
         one_to_a_line = all(one.is_entry for one in lines) and not self._has_present_label
         return names_councillors(", ".join(one.text for one in lines) if one_to_a_line else lines[0].text)
+
+    def _is_chair_above_list(self, at: int) -> bool:
+        """Whether a line names the chair or vice-chair, and the list of the other members follows."""
+        people = people_listed(self._statements[at].text)
+        if not people or any(one.role not in ("chair", "vice_chair") for one in people):
+            return False
+        below = self._statements[at + 1 : at + 1 + MAX_CHAIR_LINES]
+        labels = (one.label[0] for one in below if one.label and not _STATES_PRESENCE.search(one.text[: one.label[1]]))
+        return "present" in labels or any(names_councillors(one.text) for one in below)
 
     def _members_present(self) -> int:
         return sum(one.status == "present" and one.role is None for one in self._roster.entries)

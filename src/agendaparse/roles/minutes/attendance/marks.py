@@ -38,12 +38,23 @@ _KEY_ENTRY = regex.compile(
     ) \)? \s* [:=–-]? \s* (?:(?:denotes|indicates)\s+)? (?:(?:the|an?|those)\s+)? (?:(?:members?|councillors?)\s+)?
     {_MEANING} \s* (?= $ | [,;.)] | \(? (?:[*†‡+]|\p{{L}}{{1,2}}\)?\s*[:=–-]) )"""
 )
+_KEY_MEANING_FIRST = regex.compile(
+    rf"""(?ix) \b {_MEANING}
+    (?: \s* = \s* (?P<mark>{_SYMBOL}|\p{{L}}\b)                                      # "Present = *"
+      | \s+ (?:are\s+|is\s+)? (?:marked|shown|indicated|denoted) \s+ (?:with|by|thus) \s+ (?:an?\s+(?=\S))?
+        [‘'"“(]? (?P<mark>{_SYMBOL}|\p{{L}}\b)                               # "those absent are marked with 'A'"
+    )"""
+)
 _OTHER_KEY = regex.compile(r"(?:\W{1,3}|\(\d\).{0,20})?\s*(?:denotes|indicates)\b", regex.IGNORECASE)
 _MARK_BEFORE = regex.compile(
     rf"(?P<mark>{_SYMBOL})\s*(?P<name>\p{{Lu}}.*)|(?P<mark>\p{{L}}{{1,2}})\s+(?P<name>\p{{Lu}}.*)"
 )
-_MARK_AFTER = regex.compile(  # "Bo Elm* (Chair)", "Bo Elm (P)"
-    rf"(?P<name>.*?[\p{{L}})])\s*(?:(?P<mark>{_SYMBOL})|\((?P<mark>\p{{L}}{{1,2}}|{_SYMBOL})\))(?P<rest>\s*\(.*|[.,;]?)"
+_MARK_AFTER = regex.compile(
+    rf"""(?x) (?P<name>.*?[\p{{L}})]) \s*
+    (?: (?P<mark>{_SYMBOL})                          # "Bo Elm* (Chair)"
+      | \( (?P<mark>\p{{L}}{{1,2}}|{_SYMBOL}) \)     # "Bo Elm (P)"
+      | (?<=\s) [-–] \s (?P<mark>\p{{Lu}})           # "Bo Elm - A"
+    ) (?P<rest> \s*\(.* | [.,;]? )"""
 )
 _SYMBOL_ALONE = regex.compile(_SYMBOL)
 _LETTER_BEFORE_NAME = regex.compile(r"(?P<mark>[PApa])\s+\p{Lu}\p{Ll}+\.?\s+\p{Lu}")
@@ -61,6 +72,8 @@ def take_key(rows: Sequence[Row]) -> tuple[Key, list[Row]]:
         text = row.text
         entries = list(_KEY_ENTRY.finditer(text)) if len(text) < MAX_KEY_LENGTH else []
         key.update((entry["mark"], _meaning(entry)) for entry in entries)
+        if len(text) < MAX_KEY_LENGTH:
+            key.update((entry["mark"], _meaning(entry)) for entry in _KEY_MEANING_FIRST.finditer(text))
         is_key = bool(entries) and text[: entries[0].start()].strip(" (:").lower() in ("", "key", "note")
         spans = [span for span in row.spans if not _OTHER_KEY.match(span.text)]
         if spans and not is_key and not _OTHER_KEY.match(text):

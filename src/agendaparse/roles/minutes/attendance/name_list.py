@@ -7,15 +7,15 @@ from dataclasses import dataclass, field, replace
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind
-from agendaparse.grammar.names.attendees import MIN_FULL_NAMES, people_listed, split_four_words
-from agendaparse.grammar.names.cells import read_entry
+from agendaparse.grammar.names.attendees import MIN_FULL_NAMES, people_listed, split_long_name
+from agendaparse.grammar.names.cells import MAX_NAME_WORDS, read_entry
 from agendaparse.grammar.names.parse import PersonText, is_job_title
 from agendaparse.grammar.names.person import STRONG, is_plural_office, singular_office
 from agendaparse.models import AttendanceStatus
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.sentences import read_substitute_note
 from agendaparse.roles.minutes.attendance.statements import MIN_COUNCILLORS, Statement
-from agendaparse.roles.minutes.attendance.status import is_employee, status_by_note, status_of
+from agendaparse.roles.minutes.attendance.status import is_employee, post_of, status_by_note, status_of
 
 MEMBERS_PER_OFFICE = 3  # if at least one in so many has an office, the office shows who the members are
 _ENDS_WITH_SEPARATOR = regex.compile(r"(?:[,;&]|\band)\s*$")
@@ -82,7 +82,7 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
         sources = [source for line in own or lines for source in line.block.sources]
         if status in ("apologies", "absent"):
             read_substitute_note(person, roster, sources)
-        position = person.position or (" ".join(clerk["title"].split()) if clerk else None)
+        position = post_of(person) or (" ".join(clerk["title"].split()) if clerk else None)
         attendee = Attendee(person, status, role or names.role, position, person.substituting_for, sources)
         attendee.starred = any(line.text.endswith("*") for line in own)
         roster.add(attendee, list_start=list_start)
@@ -109,10 +109,19 @@ def _people_in(names: NameList) -> Iterator[Listed]:
 
 
 def _with_run_ons_split(found: list[Listed]) -> list[Listed]:
-    """Split names of four words, which are two columns run together, if that leaves a list of two-word names."""
-    split = [(one, lines) for person, lines in found for one in split_four_words(person)]
+    """Split long names, which are columns run together, if that leaves a list of two-word names.
+
+    A name that is too long for one person and cannot be split is dropped, and so is reported as unaccounted for.
+    """
+    split = [(one, lines) for person, lines in found for one in split_long_name(person)]
     is_plausible = len(split) > MIN_FULL_NAMES and all(person.name.count(" ") < 2 for person, _ in split)
-    return split if is_plausible else found
+    return split if is_plausible else [one for one in found if _own_words(one[0]) <= MAX_NAME_WORDS]
+
+
+def _own_words(person: PersonText) -> int:
+    """The number of capitalised words in a name, without its honorifics and initials."""
+    words = person.name.removeprefix(person.honorific or "").split()
+    return sum(word[0].isupper() and len(word.replace(".", "")) > 2 for word in words)
 
 
 def _without_stray_words(found: list[Listed]) -> list[Listed]:

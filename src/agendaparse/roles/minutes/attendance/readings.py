@@ -12,9 +12,10 @@ from dataclasses import dataclass, field, replace
 from agendaparse.document import Block, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import LABEL_WORDS, AttendanceKind, attendance_label
-from agendaparse.grammar.names.attendees import people_listed
-from agendaparse.grammar.names.cells import is_one_person, is_prose, is_titled_as_chair
+from agendaparse.grammar.names.attendees import people_listed, split_long_name
+from agendaparse.grammar.names.cells import is_one_person, is_prose, is_titled_as_chair, read_entry
 from agendaparse.grammar.names.parse import is_job_title, parse_role
+from agendaparse.grammar.names.person import OFFICE_ALONE
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR
 from agendaparse.roles.minutes.attendance.grid import GridCell, read_grid
 from agendaparse.roles.minutes.attendance.lists import read_lists
@@ -38,6 +39,7 @@ _TITLE_WORD = regex.compile(r"\b(?:council|committee|minutes?|meeting|held|\d{4}
 _ATTENDANCE_WORD = regex.compile(rf"pres[ie]|attend|apolog|absen|chair|{ANY_CLLR}|member|mayor|clerk|:\s", regex.I)
 _RUN_ON = regex.compile(  # "* Cllr Ann Ash Cllr Bo Elm"
     rf"(?<=[\p{{Ll}})][*†‡]?)\s+(?=(?:[*†‡+#^]\s*)?{CLLR}\.?\s)(?<={CLLR}\b.{{4,80}})(?<!\b(?:for|by|County|District)\s+)"
+    r"|(?<=^[*†‡].+[\p{Ll})])\s+(?=[*†‡]\s?\p{Lu})"  # "* Ann Ash * Bo Elm"
 )
 _BETWEEN_NAMES = regex.compile(rf"(?:[,;]\s*(?:and\s+)?|\s+(?:and|&)\s+|{_RUN_ON.pattern})(?![^()]*\))")
 
@@ -164,13 +166,17 @@ def _with_civic_titles(cells: Sequence[GridCell]) -> list[GridCell]:
     for cell in cells:
         above = found[-1] if found else None
         title = above.span.text if above is not None and not above.posts else ""
-        is_title = is_titled_as_chair(title) and (is_job_title(title) or parse_role(title)) and not people_listed(title)
+        is_title = is_titled_as_chair(title) and (OFFICE_ALONE.fullmatch(title) or _is_post_alone(title))
         follows_name = len(found) > 1 and not found[-2].posts and not is_titled_as_chair(found[-2].span.text)
         if above is not None and is_title and not follows_name and len(people_listed(cell.span.text)) == 1:
             found[-1] = replace(cell, posts=[above, *cell.posts])
         else:
             found.append(cell)
     return found
+
+
+def _is_post_alone(text: str) -> bool:
+    return (is_job_title(text) or parse_role(text) is not None) and not people_listed(text)
 
 
 def _section_lines(cells: Sequence[GridCell], key: Key) -> Iterator[Statement]:
@@ -198,7 +204,13 @@ def _split_marked_prose(cell: GridCell, key: Key) -> Iterator[GridCell]:
         return
     for text in _BETWEEN_NAMES.split(cell.span.text):
         moved = regex.sub(r"^(\p{L}+\.?:?\s+)([*†‡+#^])\s*", r"\2\1", text)  # "Councillors *Ash"
-        yield replace(cell, span=split_mark(replace(cell.span, text=moved), key))
+        span = split_mark(replace(cell.span, text=moved), key)
+        names = [one.raw for person in read_entry(span.text)[:1] for one in split_long_name(person)]
+        if len(names) > 1 and moved.startswith(span.mark):  # "* Ann Ash Bo Elm": the second has no mark
+            yield replace(cell, span=replace(span, text=names[0]))
+            yield from (replace(cell, span=replace(span, text=name, mark="")) for name in names[1:])
+        else:
+            yield replace(cell, span=span)
 
 
 def _statement(span: Span) -> Statement:

@@ -48,7 +48,7 @@ def _score(attendee: Attendee, non_names: Set[str], *, full_names: bool) -> floa
         return NON_NAME
     words = [
         word
-        for word in person.name.replace("-", " ").split()
+        for word in person.name.removeprefix(person.honorific or "").replace("-", " ").split()
         if len(word.strip(".")) > 1 and word.lower() not in HONORIFICS
     ]
     if full_names and " " not in person.name and not person.position and not is_titled(person.raw):

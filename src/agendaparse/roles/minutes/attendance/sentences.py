@@ -75,7 +75,8 @@ _ALSO_PRESENT = regex.compile(
     r"""(?ix) \b (?:was|were|is|are)? \s* also \s+ (?:present|in\s+attendance|attended|attending) \b
     | (?P<plain> ,? \s+ (?: (?:was|were) \s+ (?:in\s+attendance|present)
                           | (?:(?-i:\p{Ll}+)\s+)? joined \s+ the \s+ meeting
-                          | attended (?=\s*(?:[.(]|$|until|from|for|the)) ) \b )"""
+                          | attended (?= \s* (?: [.(] | $ | until | from | for | the | under
+                                             | as\s+(?:an\s+)?observer | at\s+the\s+invitation ) ) ) \b )"""
 )
 _SUBSTITUTE_NOTE = regex.compile(
     r"(?:with\s+)?(?P<who>.+?)\s+(?:substitut(?:ing|ed)|(?:attend\w+\s+)?as\s+substitute)"

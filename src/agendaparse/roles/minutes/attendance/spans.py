@@ -18,6 +18,7 @@ COLUMN_TOLERANCE = 14.0  # points by which the left edges of one column may diff
 CELL_WIDTH = 100.0  # points assumed for a table column that has no measured position
 PARAGRAPH_GAP = 0.7  # line heights of white space above a row that starts a new paragraph
 JUSTIFIED_TOLERANCE = 1.5  # points by which the word gaps of a justified line may differ
+DASH_WIDTH = 10.0  # points taken by a dash and the space after it
 _SEPARATOR_AT_END = regex.compile(r"(?:[,;&]|\band)$")
 _ROW_NUMBER = regex.compile(r"^\d{1,2}[.)]\s*(?=\p{Lu})")  # "1.Ann Ash"
 _FILLER = regex.compile(
@@ -39,6 +40,7 @@ class Span:
         bold: Whether all of it is bold or underlined.
         complete: Whether it is a whole paragraph, so that no later span continues it.
         mark: The attendance mark printed in a cell beside it ("P", "✓"), if any.
+        after_dash: Whether a dash links it to the span on its left, which it therefore describes.
     """
 
     text: str
@@ -48,6 +50,7 @@ class Span:
     bold: bool = False
     complete: bool = False
     mark: str = ""
+    after_dash: bool = False
 
     @property
     def middle(self) -> float:
@@ -167,15 +170,20 @@ def _unjustified(spans: list[Span]) -> list[Span]:
     return [*spans[:start], replace(line, right=words[-1].right)]
 
 
-def _tidy(spans: Iterable[Span]) -> list[Span]:
+def _tidy(spans: Sequence[Span]) -> list[Span]:
     """Drop fillers, and give a colon in a column of its own to the label before it."""
     found: list[Span] = []
-    for span in spans:
+    dashes = [span.text[:1] in "-–—" for span in spans]
+    for at, span in enumerate(spans):
         if span.text.startswith(":") and found:
             found[-1] = replace(found[-1], text=f"{found[-1].text}:")
             if rest := span.text.lstrip(":- "):
                 found.append(replace(span, text=rest))
         elif not _FILLER.fullmatch(span.text):
             text = span.text if "(" in span.text else span.text.removesuffix(" )")  # part of a brace over several rows
-            found.append(replace(span, text=_ROW_NUMBER.sub("", text).lstrip("-–—•· ")))
+            span = replace(span, text=_ROW_NUMBER.sub("", text).lstrip("-–—•· "))
+            is_linked = at > 0 and not dashes[0] and (dashes[at] or spans[at - 1].text in ("-", "–", "—"))
+            if is_linked and found and not found[-1].text.endswith(":"):
+                span = replace(span, left=span.left + DASH_WIDTH * dashes[at], after_dash=True)
+            found.append(span)
     return found

@@ -48,6 +48,9 @@ _SENTENCE_IN_BRACKETS = regex.compile(
 _QUALIFIED_APOLOGY = regex.compile(
     r"\b(?:late(?:ness)?|early|substitut\w+|deputis\w+|replac\w+|attend(?:ed|ing)|joined|in\s+place)\b"
 )
+_ATTENDED_AS_VISITOR = regex.compile(
+    r"\b(?:also\s+attended|attended\s+(?:the\s+meeting\s+)?as\s+(?:an\s+)?observers?)\b"
+)
 _FIRST_WORD = regex.compile(r"\p{L}+\.?")
 _BEFORE_COLON = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\s|$|-)")
 _LAST_PHRASE = regex.compile(r"[,;.]\s(?P<words>\p{Lu}[\p{L} ]{0,40}?(?<=\b(?:of|the|for|[Ii]n|Also|Other)))$")
@@ -100,13 +103,20 @@ def classify_lines(lines: Iterable[Statement]) -> list[Statement]:
         label = attendance_label(line.text) or _label_without_colon(line.text)
         if label is None and line.block.emphasised and below is not None and not below.block.emphasised:
             label = attendance_label(f"{line.text}:")  # "Clerk" above "Ann Ash"
-        if label is not None and label[0] == "apologies" and is_qualified_apology(line.text[label[1] :]):
-            found.append(Statement(line.block))  # a sentence: not everybody it names is absent
+        if label is not None and _is_sentence(line.text, label):
+            found.append(Statement(line.block))
             continue
         is_entry = line.is_entry and label is None and not is_unknown_label(line.text)
         is_names = label is None and (is_entry or is_list(line.text))
         found.append(replace(line, label=label, is_names=is_names, is_entry=is_entry))
     return found
+
+
+def _is_sentence(text: str, label: Label) -> bool:
+    """Whether a line that starts like a list gives its people another status than its label does."""
+    if label[0] == "apologies":
+        return is_qualified_apology(text[label[1] :])
+    return _COUNCILLORS.match(text) is not None and _ATTENDED_AS_VISITOR.search(text, label[1]) is not None
 
 
 def _with_wrapped_labels(lines: Iterable[Statement]) -> list[Statement]:

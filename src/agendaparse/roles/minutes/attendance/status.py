@@ -71,7 +71,7 @@ def status_of(person: PersonText, kind: AttendanceKind, *, among_councillors: bo
 
 def status_by_note(person: PersonText, status: AttendanceStatus) -> AttendanceStatus | None:
     """Correct a status by a note such as "(apologies)". Apologies "(for lateness)" give no status."""
-    for note in person.notes:
+    for note in (*person.notes, person.position or ""):
         if status == "apologies" and _LATE.search(note):
             return None
         if status == "absent" and note.lower().startswith("apolog"):
@@ -79,6 +79,11 @@ def status_by_note(person: PersonText, status: AttendanceStatus) -> AttendanceSt
         if status == "present" and (absence := _ABSENCE_NOTE.fullmatch(note)) is not None:
             return "apologies" if absence["apologies"] else "absent"
     return status
+
+
+def post_of(person: PersonText) -> str | None:
+    """A person's job title. The word after the dash in "Ann Ash - Apologies" is not one."""
+    return None if _ABSENCE_NOTE.fullmatch(person.position or "") else person.position
 
 
 def _is_outsider(person: PersonText) -> bool:
