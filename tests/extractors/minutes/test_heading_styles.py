@@ -4,7 +4,7 @@ import pytest
 
 from agendaparse.roles.minutes import label_minutes
 from tests.extractors.minutes.build import minutes_of, table
-from tests.layout.build import laid, lines, page, run
+from tests.layout.build import laid, lines, page, run, width_of
 
 PRESENT = "**Present**\nCouncillors Ann Ash and Ben Elm\n"
 TEXT = "The report was introduced by the officer and discussed."
@@ -201,3 +201,41 @@ def test_an_unnumbered_procedural_item_among_numbered_ones(unnumbered, is_item):
     titles = ["1. DECLARATIONS OF INTEREST", "2. LIBRARY HOURS", unnumbered, "3. SALE OF LAND"]
     found = headings("\n".join(f"**{title}**\n{TEXT}" for title in titles))
     assert [number for number, _ in found] == (["1", "2", None, "3"] if is_item else ["1", "2", "3"])
+
+
+def test_centred_headings_are_aligned_although_their_left_edges_differ():
+    titles = ["Apologies", "Minutes of the Council", "Sunday Opening of the Leisure Centres", "Alley Gates"]
+    runs = [run("Present: Councillors Ash and Elm", 72, 60)]
+    for index, title in enumerate(titles):
+        runs.append(run(title, 300 - width_of(title) / 2, 100 + 70 * index, bold=True))
+        runs.append(run(f"{FULL_LINE}.", 72, 130 + 70 * index))
+    assert placed(runs) == [(None, title) for title in titles]
+
+
+def decisions_over_pages(top_of_second_page):
+    first = [run("Planning Committee, 10 July 2031", 72, 60), run("1. MILL", 72, 100, bold=True)]
+    first += [run("RESOLVED:", 72, 130, bold=True), run("That the mill be let", 72, 160)]
+    second = [*top_of_second_page, run("That the pond be filled.", 72, 130), run("2. POND", 72, 160, bold=True)]
+    items = [item for one in laid(page(first), page([*second, run(TEXT, 72, 190)], number=2)) for item in one.items]
+    return [decision.text for decision in label_minutes(items).items[0].decisions]
+
+
+def test_a_row_with_the_date_of_the_meeting_at_the_top_of_a_page_is_a_running_head():
+    head = [run("PLNG", 72, 40), run("10 JULY 2031", 450, 40)]
+    assert decisions_over_pages(head) == ["That the mill be let That the pond be filled."]
+
+
+def test_a_cue_at_the_top_of_a_page_is_not_a_running_head():
+    cue = [run("RESOLVED:", 72, 100, bold=True)]
+    assert decisions_over_pages(cue) == ["That the mill be let", "That the pond be filled."]
+
+
+def test_a_bold_sentence_under_a_bare_cue_is_the_decision_although_it_names_movers():
+    text = "The minutes were agreed on the proposal of Councillor Ash, seconded by Councillor Elm."
+    (item,) = minutes_of(PRESENT, f"**1. Minutes**\n**Agreed:**\n**{text}**").items
+    assert [one.text for one in item.resolutions] == [text]
+
+
+def test_the_next_label_of_a_form_ends_the_decision():
+    (item,) = minutes_of(PRESENT, "**1. Mill**\n**Decision:**\nGrant\n**Informatives:**\nThat bats be spared.").items
+    assert [one.text for one in item.resolutions] == ["Grant"]

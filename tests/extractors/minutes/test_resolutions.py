@@ -42,7 +42,7 @@ EXTENTS = [
     "**DECISION**\nAGREED <that the pier be let.>",
     "**DECISION**\n<(a) NOTED the survey.\n(b) AGREED to let the pier.\n(c) AGREED to paint it.>",
     "Decision:\n<In relation to the pier\na. to let it\nIn relation to the kiosks\nb. approve their sale>",
-    "Resolved <to RECOMMEND: (to Council)\nThat the pier be let.\nThat it be painted.>\nReason for Recommendation: To raise income.",
+    "Resolved to RECOMMEND: (to Council)\n<That the pier be let.\nThat it be painted.>\nReason for Recommendation: To raise income.",
     "RESOLVED <to:\n1. Note:\na) the survey; and\nb) its cost.\n2. Let the pier.>",
     "RESOLVED:\n<That the pier be let.\nA further report will come to the meeting in June.>\n(Councillor Ash is a tenant of the pier.)",
     "RESOLVED <that:\n(1) the pier be let; and\n(2) it be painted.>\nNote: This motion will go to the cabinet.",

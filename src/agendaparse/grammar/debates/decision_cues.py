@@ -129,10 +129,19 @@ ADDRESSEE: regex.Pattern[str] = regex.compile(
 )
 """The body between a cue and its recommendation: "RECOMMENDED to Council: ..."."""
 
+TO_RECOMMEND: regex.Pattern[str] = regex.compile(
+    r"""
+    (?: (?i:to)\s+RECOMMEND\b | (?i:to\s+recommend)(?=\s*:|\s+\(to\b|,\s+on\s+the\b) ) [\s,]* (?:[:;–—-]+\s*)?
+    (?!(?i:to)\s[^:]{3,60}?\s(?i:that)\b)                     # "TO RECOMMEND TO COUNCIL that ..." is one sentence
+    (?=$|\(?(?i:that|to|on\s+the)\b|\(?(?:1|a|i)[.)])""",
+    regex.VERBOSE,
+)
+"""The second half of a cue that only recommends: "AGREED TO RECOMMEND That", "Resolved to RECOMMEND: (to Council)"."""
+
 MOVERS_NOTE: regex.Pattern[str] = regex.compile(
     r"""
       \((?:proposed|proposer|moved|prop|on\s+(?:a|the)\s+motion)\b[^()]{3,120}\)\s*     # (proposed Cllr Ash)
-    | (?:to\s+recommend,\s+)?on\s+the\s+(?:motion|proposal|proposition)\s+of\s[^:;]{3,90}?
+    | on\s+the\s+(?:motion|proposal|proposition)\s+of\s[^:;]{3,90}?
       \bseconded\s+by\s[^,:;]{3,60}[,:]\s*
     """,
     regex.IGNORECASE | regex.VERBOSE,

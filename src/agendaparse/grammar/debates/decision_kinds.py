@@ -33,7 +33,7 @@ _RECOMMENDS = regex.compile(
 )
 _ADDRESSEE = regex.compile(
     rf"""
-      \b(?i:recommend(?:s|ed|ation|ations)?)\s+(?:(?:be\s+made|as\s+follows)\s+)?(?i:to)\s+(?i:the\s+)?
+      \b(?i:recommend(?:s|ed|ation|ations)?):?\s+(?:(?:be\s+made|as\s+follows)\s+)?\(?(?i:to)\s+(?i:the\s+)?
       (?P<to> {BODY} | Leader\s+of\s+the\s+Council | Monitoring\s+Officer | Secretary\s+of\s+State | EXECUTIVE
         | (?:Portfolio|Cabinet)\s+(?:Holder|Member)
           (?:\s+for\s+\p{{Lu}}[\p{{L}}&]+(?:\s+(?:and\s+|&\s+)?\p{{Lu}}\p{{L}}+)*)?

@@ -114,7 +114,9 @@ def find_cues(text: str, *, set_apart: bool = False) -> tuple[Cue, ...]:
     found = [first] if first is not None else []
     if contains_any(text.lower(), _FORMAL_WORDS):
         inside = patterns.INSIDE.finditer(text, first.end if first is not None else 0)
-        found += [_cue(match, match.start(), match.end(), opens=False) for match in inside if _is_inner_cue(match)]
+        found += [
+            _cue(match, match.start(), _inner_start(match), opens=False) for match in inside if _is_inner_cue(match)
+        ]
     if VERBS.added:
         found = sorted([*found, *_added_inner_cues(text, found)], key=lambda cue: cue.start)
     return tuple(found[1:] if found[1:] and found[0].whole else found)
@@ -166,7 +168,7 @@ def _is_punctuated(match: regex.Match[str]) -> bool:
 
 def _cue(match: regex.Match[str], start: int, end: int, *, opens: bool) -> Cue:
     return Cue(
-        _verb(match),
+        "recommended" if patterns.TO_RECOMMEND.match(match.string, match.end()) else _verb(match),
         start,
         end,
         opens=opens,
@@ -183,6 +185,8 @@ def _is_impersonal_cue(match: regex.Match[str], *, set_apart: bool) -> bool:
     rest = _rest(match) if verb == "recommended" else match.string[_decision_start(match) :]
     if _NO_DECISION.match(rest):
         return False
+    if patterns.TO_RECOMMEND.match(match.string, match.end()):
+        return verb != "noted"
     introduces = punctuated or _DECISION_START.match(rest) is not None
     if VERBS.is_added(match["verb"]):
         return introduces or not rest or match["verb"].isupper()
@@ -257,7 +261,19 @@ def _is_one_sentence(text: str) -> bool:
 
 
 def _decision_start(match: regex.Match[str]) -> int:
-    """Skip the body that a recommendation is addressed to ("RECOMMENDED to Council: ..."), or the movers."""
-    pattern = patterns.ADDRESSEE if _verb(match) == "recommended" else patterns.MOVERS_NOTE
-    skipped = pattern.match(match.string, match.end())
-    return skipped.end() if skipped else match.end()
+    """Skip "TO RECOMMEND", the body that a recommendation is addressed to ("to Council:") and the movers."""
+    text = match.string
+    start = _skip(patterns.TO_RECOMMEND, text, match.end())
+    if start > match.end() or _verb(match) == "recommended":
+        start = _skip(patterns.ADDRESSEE, text, start)
+    return _skip(patterns.MOVERS_NOTE, text, start)
+
+
+def _inner_start(match: regex.Match[str]) -> int:
+    """Where the decision starts after a cue inside a paragraph."""
+    return _decision_start(match) if patterns.TO_RECOMMEND.match(match.string, match.end()) else match.end()
+
+
+def _skip(pattern: regex.Pattern[str], text: str, start: int) -> int:
+    match = pattern.match(text, start)
+    return match.end() if match else start

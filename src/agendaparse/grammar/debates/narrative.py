@@ -56,7 +56,7 @@ _SPEAKER = regex.compile(
 _AFTERWORD = regex.compile(
     r"""
     [(\[]?\s*
-    (?: (?: (?P<reason>reasons?(?:\s?\(s\))?) | rhes(?:wm|ymau)
+    (?: (?: (?P<reason>reasons?(?:\s?\(s\))?) | rhes(?:wm|ymau) | conditions?\s*(?:/|and|&)\s*reasons?
           | actions?(?:\s?\(s\))?(?:\s+(?:by|points?|required|arising))?
           | notes? | n\.?b\.? | voting | votes? | implementation(?:\s+date)? | key\s+decision | call[\s-]in
           | wards?\s+affected

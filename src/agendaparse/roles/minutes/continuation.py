@@ -20,6 +20,7 @@ from agendaparse.grammar.sentences import is_finished, is_unfinished
 
 MAX_GAP = 8  # blocks without evidence that may lie between two parts of one text
 MAX_CAPTION_WORDS = 16
+MAX_FIELD_WORDS = 4
 MIN_SENTENCE_WORDS = 6
 INDENT_TOLERANCE = 6.0  # points
 _SUBJECT_ALONE = regex.compile(rf"(?:[Tt]hat\s+)?(?:[Tt]he\s+)?{BODY}")  # "The Committee" above "1. notes ..."
@@ -90,7 +91,7 @@ class Continuation:
             return self._judge_table(block)
         if not block.text:  # struck through, or a page number
             return _Verdict.UNSURE
-        if block.has_role("closing"):
+        if block.has_role("closing") or self._is_next_field(block):
             return _Verdict.STOP
         if is_action(block.text):  # each clause may have its own
             return _Verdict.UNSURE if self._labels else _Verdict.STOP
@@ -104,6 +105,13 @@ class Continuation:
         if self.interrupts(block) and not (self._expects_more and is_operative(block.text)):
             return _Verdict.STOP
         return self._judge_bullet(block) if block.bullet or block.label else self._judge_paragraph(block)
+
+    def _is_next_field(self, block: Block) -> bool:
+        """Whether a block is another label of the form in which the opener is the label "Decision:"."""
+        is_field = not self.head and self.opener.text.lower().startswith("decision") and self.opener.text[-1] == ":"
+        is_label = block.text[-1] == ":" and block.label is None and block.word_count <= MAX_FIELD_WORDS
+        set_alike = block.emphasised and block.emphasis == self.opener.emphasis
+        return is_field and is_label and set_alike and not self._expects_more and not is_operative(block.text)
 
     def _judge_table(self, block: Block) -> _Verdict:
         if self.interrupts(block):

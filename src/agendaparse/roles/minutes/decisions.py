@@ -42,6 +42,7 @@ _LINK_TO_NEXT_CUE = regex.compile(  # "... be paid and it was" before another "R
     r"(?:\s+and)?(?:\s+(?:[Ii]t\s+was|The\s+\p{Lu}[\p{L}-]+|(?<=\.\s)(?:Members|Councillors))"
     r"(?:\s+(?:also|further|then))?)?\s*$"
 )
+_STARTS_WITH_MOVER = regex.compile(r"\W*(?:it\s+was\s+)?(?:proposed|moved)\b", regex.IGNORECASE)
 _HAS_OWN_REASONS = regex.compile(r"reason|condition|refus|permission", regex.IGNORECASE)
 MAX_BLOCKS_AFTER_NOTING = 2  # with more text after it, "The Committee noted the report" only introduces the item
 
@@ -153,6 +154,9 @@ def _without_notes(blocks: Sequence[Block], head: str) -> list[Block]:
 
 def _completes_cue(block: Block, decision: Decision) -> bool:
     """Return whether the block under a bare cue is its text, although it reads like a result or another decision."""
+    is_field_value = block.position.follows_in_row or (block.bold and decision.first.bold)
+    if is_field_value and is_finished(block.text) and not _STARTS_WITH_MOVER.match(block.text):
+        return opening_cue_of(block) is None
     if block.table is not None or mentions_move(block.text) or parse_side(block.text) is not None:
         return False
     if (cue := opening_cue_of(block)) is not None:

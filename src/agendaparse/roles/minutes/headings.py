@@ -38,6 +38,7 @@ MAX_TITLE_CHARS = 200
 MAX_STANDALONE_CHARS = 160  # characters of a title that is a paragraph of its own
 USUAL_TITLE_CHARS = 80  # at the start of a title, in which the words of a usual title count
 TITLE_BLOCKS = 4  # at the start of minutes, which name the council and the committee
+CENTRED_INDENT = 300.0  # points; centred headings are aligned, although their left edges differ
 COUNTING = ("number", "decimal", "reference")
 LETTERS = ("letter", "roman")
 SECOND = 2.0  # a series that starts higher may have unnumbered items before it
@@ -186,7 +187,8 @@ def _unnumbered(lines: Sequence[Block], at: int, known: Set[int]) -> Numbered | 
         return None
     weight = _unnumbered_weight(marks, lines[at + 1 : at + 2], is_whole_block=is_whole_block)
     weight += (USUAL_TITLE if STANDING_ITEMS.search(title) else 0.0) + (KNOWN if at in known else 0.0)
-    return Numbered(at, line.number.value if line.number else "", "", 0.0, marks, line.indent, line.size, weight)
+    indent = CENTRED_INDENT if line.centred else line.indent
+    return Numbered(at, line.number.value if line.number else "", "", 0.0, marks, indent, line.size, weight)
 
 
 def _can_be_unnumbered_title(title: str, text: str) -> bool:

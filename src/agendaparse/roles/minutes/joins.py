@@ -2,18 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from itertools import zip_longest
+import datetime as dt
+from collections.abc import Sequence, Set
+from itertools import groupby, takewhile, zip_longest
+from operator import attrgetter
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.debates.narrative import is_narrative
 from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
 from agendaparse.grammar.names.titles import ANY_CLLR, SHORT_TITLE
 from agendaparse.grammar.sentences import continues_sentence
 from agendaparse.roles.minutes.blocks import is_bare_cue, unlabel_title
+from agendaparse.roles.minutes.subheadings import is_label_within_item
 
 MAX_HEAD_BLOCKS = 5  # blocks at the top of a page that may be its running head
+TITLE_BLOCKS = 8  # at the start of minutes, which give the date of the meeting
 MAX_HEAD_CHARS = 90  # characters of a running head
 LEVEL = 3.0  # points by which the heights of two level lines may differ
 FAR = 36.0  # points; a label is never this far to the right of its text
@@ -111,27 +116,39 @@ def _names_seconder(before: Block, block: Block) -> bool:
 
 
 def without_running_heads(blocks: Sequence[Block]) -> list[Block]:
-    """Remove running heads that layout cannot distinguish from text.
-
-    They are a block at the top of a page that was at the top of an earlier one, or that is only a committee and a date
-    ("CABINET - 22.4.32"). A sentence or a decision cue may start several pages and is kept.
-    """
+    """Remove running heads that layout cannot distinguish from text, as in minutes of only two pages."""
     found: list[Block] = []
     openings: set[str] = set()
-    page: int | None = None
-    place = 0  # how many blocks the page has already
-    for block in blocks:
-        if block.first_page is not None and block.first_page != page:
-            page, place = block.first_page, 0
-        short = len(block.text) < MAX_HEAD_CHARS and block.label is None and block.table is None
-        repeated = block.text in openings and not _IS_TEXT.search(block.text)
-        if short and found and place == 0 and (repeated or _is_dated_body(block.text)):
-            continue
-        if place < MAX_HEAD_BLOCKS:
-            openings.add(block.text)
-        found.append(block)
-        place += 1
+    dates: set[dt.date] = set()
+    for _, group in groupby(blocks, key=attrgetter("first_page")):
+        page = list(group)
+        if found and page[0].first_page is not None:
+            del page[: _running_head_length(page, openings, dates)]
+        elif not found and page[0].lines:
+            dates = {one.date for block in page[:TITLE_BLOCKS] for one in find_dates(block.text)}
+        openings.update(block.text for block in page[:MAX_HEAD_BLOCKS])
+        found += page
     return found
+
+
+def _running_head_length(page: Sequence[Block], openings: Set[str], dates: Set[dt.date]) -> int:
+    """How many blocks at the top of a page are its running head.
+
+    That is a row of short blocks with the date of the meeting, a text that an earlier page had at its top, or only a
+    committee and a date ("CABINET - 22.4.32").
+    """
+    short = list(takewhile(_may_be_running_head, page[:MAX_HEAD_BLOCKS]))
+    row = [*short[:1], *takewhile(short[0].is_left_of, short[1:])] if short else []
+    if len(row) > 1 and any(one.date in dates for block in row for one in find_dates(block.text)):
+        return len(row)
+    return len(list(takewhile(lambda block: block.text in openings or _is_dated_body(block.text), short)))
+
+
+def _may_be_running_head(block: Block) -> bool:
+    """Whether a block is short and is not business that merely recurs, such as "RESOLVED:" or "There were none."."""
+    if len(block.text) >= MAX_HEAD_CHARS or block.label is not None or block.table is not None:
+        return False
+    return not (is_label_within_item(block.text) or is_narrative(block.text) or block.text.endswith((":", ":-")))
 
 
 def _is_dated_body(text: str) -> bool:

@@ -20,6 +20,8 @@ _DECISION_LABEL = regex.compile(
     | decisions?\W+s?\W*and\s+reasons?\W*s?\W*                  # Decision(s) and Reason(s)
     | record\s+of\s+(?:\w+\s+)?decisions?                       # Record of Cabinet Decision
     | matters?\s+for\s+decision
+    | (?:(?:further|second)\s+)?amendment(?:\s+\w)? | voting | (?:recorded\s+)?vote    # within a debate
+    | conditions?\s*(?:/|and|&)\s*reasons?
     | scrutiny\s+considerations?
     | for\s+(?:the\s+)?information\b.*                          # For the information of the Council
     | (?:details\s+of\s+)?(?:any\s+)?(?:(?:alternative|other)\s+)?

@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import islice, pairwise
+from operator import attrgetter
 
 from agendaparse.document import Block
 from agendaparse.roles.outlines.numbers import HeadingNumber, parse_heading_number, step_between
@@ -20,6 +21,7 @@ MAX_STEP = 25
 REPEATED_NUMBER = -0.25  # the continuity of a number printed twice, which is a common misprint
 LOOK_BACK = 40  # candidates that may lie between two headings of a sequence
 EDGE_TOLERANCE = 14.0  # points by which the left edges of headings of one level may differ
+CENTRE_TOLERANCE = 8.0  # the same for the centres of centred headings
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,6 +34,7 @@ class Candidate:
         title: Its title, without the number and without body text that runs on in the same block.
         style: The style of the title.
         left: Its left edge in points, number included; 0 without geometry.
+        centre: The horizontal centre of its first line in points; 0 without geometry.
     """
 
     index: int
@@ -39,6 +42,7 @@ class Candidate:
     title: str
     style: TextStyle
     left: float
+    centre: float = 0.0
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,7 +70,8 @@ def describe_heading(blocks: Sequence[Block], index: int, *, numbered: bool = Tr
     if number is not None and label and (own := parse_heading_number(label)) is not None:
         number = own  # "VIII" before "20 mph Zones" is not "VIII 20"
     title = title[number.end :] if number else title
-    return Candidate(index, number, title.strip(), style_of(block), block.number_left or 0.0)
+    centre = block.lines[0].box.mid_x if block.lines else 0.0
+    return Candidate(index, number, title.strip(), style_of(block), block.number_left or 0.0, centre)
 
 
 def propose_by_style(blocks: Sequence[Block], exclude: Callable[[Candidate], bool] = lambda _: False) -> list[Proposal]:
@@ -110,7 +115,7 @@ def _numbered_outlines(candidates: Sequence[Candidate]) -> Iterator[Proposal]:
         if one.number is not None:
             groups[one.number.shape, one.style, True].append(one)
             groups[one.number.shape, one.style.ignoring_case(), False].append(one)
-    edges = (group for members in groups.values() for group in (*_by_left_edge(members), tuple(members)))
+    edges = (group for members in groups.values() for group in (*_by_alignment(members), tuple(members)))
     for sequence in dict.fromkeys(map(best_sequence, dict.fromkeys(edges))):
         if len(sequence) >= MIN_HEADINGS:
             yield Proposal("numbered headings of one style", _with_gaps_filled(sequence, numbered))
@@ -139,20 +144,32 @@ def _unnumbered_outlines(candidates: Sequence[Candidate], blocks: Sequence[Block
         if not has_list_label and len(one.title) <= MAX_UNNUMBERED_CHARS:  # "14 Orchard Way" may be a title
             groups[one.style].append(describe_heading(blocks, one.index, numbered=False))
     for members in groups.values():
-        for group in _by_left_edge(members):
+        for group in _by_alignment(members):
             numbers = [number for one in group if (number := parse_heading_number(one.title)) is not None]
             if sum(continuity(before, after) == 1 for before, after in pairwise(numbers)) < MIN_HEADINGS:
                 yield Proposal("unnumbered headings of one style", group)
 
 
-def _by_left_edge(candidates: Sequence[Candidate]) -> list[tuple[Candidate, ...]]:
-    """Cluster candidates by their left edge; each cluster is in reading order."""
+def _by_alignment(candidates: Sequence[Candidate]) -> list[tuple[Candidate, ...]]:
+    """Cluster candidates by their left edge, and add the clusters of those that are centred on one line."""
+    centred = (
+        cluster
+        for cluster in _clusters(candidates, attrgetter("centre"), CENTRE_TOLERANCE)
+        if max(one.left for one in cluster) - min(one.left for one in cluster) > EDGE_TOLERANCE
+    )
+    return [*_clusters(candidates, attrgetter("left"), EDGE_TOLERANCE), *centred]
+
+
+def _clusters(
+    candidates: Sequence[Candidate], position: Callable[[Candidate], float], tolerance: float
+) -> list[tuple[Candidate, ...]]:
+    """Cluster candidates by a horizontal position; each cluster is in reading order."""
     clusters: list[list[Candidate]] = []
-    for one in sorted(candidates, key=lambda one: one.left):
-        if not clusters or one.left - clusters[-1][0].left > EDGE_TOLERANCE:
+    for one in sorted(candidates, key=position):
+        if not clusters or position(one) - position(clusters[-1][0]) > tolerance:
             clusters.append([])
         clusters[-1].append(one)
-    return [tuple(sorted(cluster, key=lambda one: one.index)) for cluster in clusters]
+    return [tuple(sorted(cluster, key=attrgetter("index"))) for cluster in clusters]
 
 
 def best_sequence(candidates: Sequence[Candidate]) -> tuple[Candidate, ...]:

@@ -13,7 +13,7 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.roles.outlines.examples import BY_EXAMPLE, example_bonus
 from agendaparse.roles.outlines.numbers import HeadingNumber
-from agendaparse.roles.outlines.proposals import EDGE_TOLERANCE, Candidate, Proposal, continuity
+from agendaparse.roles.outlines.proposals import CENTRE_TOLERANCE, EDGE_TOLERANCE, Candidate, Proposal, continuity
 from agendaparse.roles.outlines.styles import TextStyle, body_style
 
 # The evidence that one heading adds to its outline.
@@ -189,14 +189,21 @@ class _Scorer:
     def _style_evidence(self, headings: Sequence[Candidate]) -> float:
         emphasised = sum(one.style.stands_out_from(self._body) for one in headings)
         styles: Counter[TextStyle] = Counter(one.style.ignoring_case() for one in headings)
-        median_left = sorted(one.left for one in headings)[len(headings) // 2]
-        misaligned = sum(abs(one.left - median_left) > EDGE_TOLERANCE for one in headings)
+        misaligned = min(
+            _count_outliers([one.left for one in headings], EDGE_TOLERANCE),
+            _count_outliers([one.centre for one in headings], CENTRE_TOLERANCE) if headings[0].centre else math.inf,
+        )
         return EMPHASISED * emphasised + ODD_ONE_OUT * (len(headings) - max(styles.values()) + misaligned)
 
     def _span(self, headings: Sequence[Candidate]) -> float:
         """The share of the text that lies under the headings, taking the last section to be of average length."""
         between = self._offsets[headings[-1].index] - self._offsets[headings[0].index]
         return min(1.0, between * len(headings) / max(1, len(headings) - 1) / max(1, self._offsets[-1]))
+
+
+def _count_outliers(positions: Sequence[float], tolerance: float) -> int:
+    median = sorted(positions)[len(positions) // 2]
+    return sum(abs(position - median) > tolerance for position in positions)
 
 
 def _sequence_evidence(headings: Sequence[Candidate]) -> float:
