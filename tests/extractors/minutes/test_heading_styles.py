@@ -204,7 +204,7 @@ def test_an_unnumbered_procedural_item_among_numbered_ones(unnumbered, is_item):
 
 
 def test_centred_headings_are_aligned_although_their_left_edges_differ():
-    titles = ["Apologies", "Minutes of the Council", "Sunday Opening of the Leisure Centres", "Alley Gates"]
+    titles = ["Summons", "Minutes of the Council", "Sunday Opening of the Leisure Centres", "Alley Gates"]
     runs = [run("Present: Councillors Ash and Elm", 72, 60)]
     for index, title in enumerate(titles):
         runs.append(run(title, 300 - width_of(title) / 2, 100 + 70 * index, bold=True))
@@ -232,7 +232,7 @@ def test_a_cue_at_the_top_of_a_page_is_not_a_running_head():
 
 def test_a_bold_sentence_under_a_bare_cue_is_the_decision_although_it_names_movers():
     text = "The minutes were agreed on the proposal of Councillor Ash, seconded by Councillor Elm."
-    (item,) = minutes_of(PRESENT, f"**1. Minutes**\n**Agreed:**\n**{text}**").items
+    (item,) = minutes_of(PRESENT, f"**1. Minutes**\n{TEXT} {TEXT}\n**Agreed:**\n**{text}**").items
     assert [one.text for one in item.resolutions] == [text]
 
 

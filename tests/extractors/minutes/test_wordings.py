@@ -106,6 +106,14 @@ def test_debates(text, motions):
         "**Decisions** |",
         "RECOMMENDED to Cabinet",
         "AGREED TO RECOMMEND",
+        "Resolved |",
+        "Decision: | Resolved",
+        "**Cabinet Decision** |",
+        "Decision of the Executive Councillor for Housing |",
+        "Decision(s) Taken:",
+        "RECOMMEND",
+        "To RECOMMEND to Council: |",
+        "The Committee NOTED:- |",
         "RESOLVED TO RECOMMEND TO COUNCIL:",
         "Resolved to RECOMMEND: (to Cabinet) |",
         "After a debate, it was RESOLVED TO RECOMMEND",
@@ -121,6 +129,9 @@ def test_cues(cue):
 @pytest.mark.parametrize(
     ("text", "decision"),
     [
+        ("RESOLVED (1) that it be let; | (2) that it be sold.", "(1) that it be let; (2) that it be sold."),
+        ("RESOLVED that it be let. NB Councillor Elm was absent.", "that it be let."),
+        ("RESOLVED that it be let. (6.45pm - 7.02pm)", "that it be let."),
         (
             "After discussion, the committee | (1) noted it; and | (2) approved the fee.",
             "(1) noted it; and (2) approved the fee.",

@@ -17,6 +17,7 @@ Verb = Literal["resolved", "agreed", "approved", "recommended", "noted"]
 VERBS: WordList[Verb] = WordList("decisions", {
     "resolved": "resolved", "resolves": "resolved", "resolve": "resolved", "resolution": "resolved",
     "decision": "resolved", "delegated decision": "resolved", "decision taken": "resolved",
+    "decisions taken": "resolved", "decision(s) taken": "resolved", "decisions made": "resolved",
     "decision made": "resolved", "decided": "resolved", "ordered": "resolved", "determined": "resolved",
     "agreed": "agreed", "agrees": "agreed", "approved": "approved", "approves": "approved",
     "recommended": "recommended", "recommends": "recommended", "recommend": "recommended",
@@ -42,7 +43,8 @@ _MAJORITY = rf"""
           | (?:by|with)\s+{_COUNT}\s+{_SIDE}(?:,?\s+(?:(?:and|with|to)\s+)?{_COUNT}\s+{_SIDE}){{0,2}}
         ) \s* )"""
 _BRACKET = r"""
-    (?: \( (?: [^()]{1,24}                                              # (24/117.2), (unanimously)
+    (?: \( (?![1aiA]\)\s+\p{L})                                         # not the label of the first clause
+           (?: [^()]{1,24}                                              # (24/117.2), (unanimously)
              | [^()]{0,60}\b(?i:for|against|favou?r|unanim\w+|majority|vot\w+|abst\w+|dissent\w*)\b[^()]{0,90} )
         \) \s* )"""
 _AFTER = rf"""
@@ -65,7 +67,7 @@ _MEETING = r"""
 
 IMPERSONAL: regex.Pattern[str] = regex.compile(
     rf"""
-    (?:(?:[-–—*]|\d+\.)\s*)?
+    (?:(?:[-–—*]|\d+\.)\s*)? (?:to\s+(?=(?-i:RECOMMEND)\b))?
     (?P<was>{INTRODUCTION}it\s+(?:was|is)\s*[:,]?\s+{_MOVED})?
     {_QUALIFIERS}(?P<verb>{_VERB})\b{_AFTER}""",
     regex.IGNORECASE | regex.VERBOSE,
@@ -155,6 +157,7 @@ _RESULTS = r"""
       | Vot(?:e|es|ing)\s*(?:[:–(-]|\d) | (?:For|In\s+favour)\s*[:–-]?\s*\d+\W+(?:\w+\W+)?[Aa]gainst
       | (?:On|Upon)\s+being\s+put | Actions?(?:\s+[Bb]y)?\s*: | ACTIONS?\b | Reasons?\s*:
       | (?:Reasons?|REASONS?)\s+(?i:for\s+(?:the\s+)?decisions?\s*[:–-])
+      | N\.?B\b | (?:Note|NOTE)\s*: | \d\d?[.:]\d\d\s?(?:[ap]m)?\s?[-–]\s?\d\d?[.:]\d\d\s?[ap]m\)
       | (?:Alternative|Other)\s+(?i:options\s+considered) )"""
 TRAILER: regex.Pattern[str] = regex.compile(
     rf"""

@@ -100,7 +100,7 @@ def opening_cue(text: str, *, set_apart: bool = False) -> Cue | None:
         accepted = _is_impersonal_cue(match, set_apart=set_apart)
     elif (match := VERBS.extend(patterns.WITH_SUBJECT).match(text)) is None:
         return None
-    elif _verb(match) == "noted":
+    elif _verb(match) == "noted" and not (match["verb"].isupper() and ":" in match["after"]):
         return Cue("noted", 0, 0, whole=True) if _notes_a_paper(match) else None
     else:
         accepted = _is_cue_with_subject(match)
@@ -192,8 +192,10 @@ def _is_impersonal_cue(match: regex.Match[str], *, set_apart: bool) -> bool:
         return introduces or not rest or match["verb"].isupper()
     if match["was"]:
         return verb != "noted" and (introduces or not rest)
-    if printed in _PRESENT_TENSE:  # "Recommend approval"
-        return False
+    if printed in _PRESENT_TENSE:  # "RECOMMEND that", but not "Recommend approval"
+        return match["verb"] == "RECOMMEND" and (
+            rest.lower().startswith("that") or bool(patterns.ADDRESSEE.match(rest))
+        )
     if not rest:
         return _announces_text_below(match, set_apart=set_apart)
     if printed in _NOUNS:  # "Decision notices were sent"

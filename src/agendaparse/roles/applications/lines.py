@@ -14,6 +14,7 @@ from agendaparse.grammar.applications.subjects import address_score
 from agendaparse.grammar.sentences import ends_mid_phrase
 
 _BEFORE_REFERENCE = regex.compile(r"(?:\b(?:under|applications?|permission|no|number|ref\w*)\.?|:)$", regex.IGNORECASE)
+_ITEM_LETTER = regex.compile(r"^\p{Ll} (?=[\p{Lu}\d])")  # "b Land at Mill Lane", without a stop or bracket
 MAX_STREET = 25  # characters after a house number, which layout takes for the number of a paragraph
 
 
@@ -44,6 +45,7 @@ def block_lines(block: Block, text: str | None = None) -> Iterator[Line]:
         is_house_number = (block.label or "").isdecimal() and address_score(block.text[:MAX_STREET]) > 0
         is_reference = "/" in (block.label or "") and any(one.certain for one in find_references(block.label or ""))
         text = block.full_text if is_house_number or is_reference else block.text
+    text = _ITEM_LETTER.sub("", text) if block.emphasised else text
     for field, value in (pair for entry in _entries(block, text) for pair in split_labelled(entry)):
         yield Line(value, field, block, block.emphasised)
 

@@ -221,6 +221,8 @@ class Continuation:
         """Whether a block is the rest of a sentence that a page break or a manual line break cut off."""
         if any(one.text for one in self._unsure) or is_finished(self._last_text):
             return False
+        if block.bold and self._blocks and not self._blocks[-1].bold:
+            return False
         hanging = bool(self._blocks) and self._blocks[-1].label is not None
         return block.text[0].islower() or (hanging and block.left > self._blocks[-1].left + INDENT_TOLERANCE)
 

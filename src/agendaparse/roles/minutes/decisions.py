@@ -43,7 +43,16 @@ _LINK_TO_NEXT_CUE = regex.compile(  # "... be paid and it was" before another "R
     r"(?:\s+(?:also|further|then))?)?\s*$"
 )
 _STARTS_WITH_MOVER = regex.compile(r"\W*(?:it\s+was\s+)?(?:proposed|moved)\b", regex.IGNORECASE)
+_DECISION_CAPTION = regex.compile(
+    r"""
+    (?: resolved | agreed | decided                                         # without emphasis or a colon
+      | (?:cabinet\ |committee(?:['’]s)?\ |executive\ )?decisions?          # Decisions, Cabinet Decision
+      | (?:decision|resolution)s?\ of\ (?!.*\b(?:district|county|borough)\b).+  # Decision of the Leader
+    ) [\s:–-]*""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _HAS_OWN_REASONS = regex.compile(r"reason|condition|refus|permission", regex.IGNORECASE)
+MAX_CAPTION_CHARS = 100
 MAX_BLOCKS_AFTER_NOTING = 2  # with more text after it, "The Committee noted the report" only introduces the item
 
 
@@ -107,7 +116,7 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
     if (listed := _listed_under_body(body, index, starts)) is not None:
         return [listed]
     cues = [cue for cue in cues_in(block) if not (cue.present_tense and _is_motion_text(body, index))]
-    if _heads_decisions(body, index):
+    if not cues and _heads_decision(body, index):
         cues = [Cue("resolved", 0, len(block.text), punctuated=True)]
     found = []
     for cue, following in zip_longest(cues, cues[1:]):
@@ -120,10 +129,17 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
     return found
 
 
-def _heads_decisions(body: Sequence[Block], index: int) -> bool:
-    """Return whether "Decisions" heads the meeting's own. In a parish it often heads those of the district council."""
-    is_heading = body[index].text.lower().rstrip(":- ") == "decisions"
-    return is_heading and index + 1 < len(body) and is_operative(body[index + 1].text)
+def _heads_decision(body: Sequence[Block], index: int) -> bool:
+    """Return whether a caption that is not a cue by itself has the wording of a decision under it.
+
+    The caption alone is not enough: in a parish, "Decisions" often heads those of the district council.
+    """
+    text = body[index].text
+    caption = _DECISION_CAPTION.fullmatch(text) if len(text) <= MAX_CAPTION_CHARS else None
+    if caption is None or index + 1 == len(body):
+        return False
+    below = body[index + 1]
+    return is_operative(below.text) or (starts_list(below) and _DECIDED_CLAUSE.match(below.text) is not None)
 
 
 def _continue_below(decision: Decision, body: Sequence[Block], starts: Set[int]) -> None:
@@ -131,6 +147,8 @@ def _continue_below(decision: Decision, body: Sequence[Block], starts: Set[int])
     if not decision.head and at < len(body) and _is_vote_note(body[at]):
         at += 1
     first = body[at] if at < len(body) and not decision.head else None
+    if first is not None and first.label is None and _repeats_cue(first):
+        return
 
     def interrupts(block: Block) -> bool:
         return _interrupts(block) and not (block is first and _completes_cue(block, decision))
@@ -139,6 +157,12 @@ def _continue_below(decision: Decision, body: Sequence[Block], starts: Set[int])
     if blocks:
         decision.members = _without_notes(blocks, decision.head)
         decision.end = at + len(blocks)
+
+
+def _repeats_cue(block: Block) -> bool:
+    """Return whether the block under a caption such as "Decision" starts with "Resolved" itself."""
+    cue = opening_cue_of(block)
+    return cue is not None and cue.verb == "resolved" and cue.start == 0 and not cue.present_tense
 
 
 def _without_notes(blocks: Sequence[Block], head: str) -> list[Block]:
