@@ -14,7 +14,7 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.move_patterns import MOVES, UNSECONDED_FORMS, Form, placeholder
 from agendaparse.grammar.debates.movers import people_in
-from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, question_named
+from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, group_in, question_named
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.grammar.text import contains_any
@@ -146,6 +146,7 @@ class Move:
         formal: Whether the statement makes a motion without a seconder or a vote.
         recalled: Whether it may refer to a motion moved earlier: "the motion, as proposed by Cllr Ash".
         aim: What the motion would do, if the statement says so without its wording: "moved refusal".
+        group: The political group whose amendment it is, if the statement says so.
     """
 
     start: int
@@ -158,6 +159,7 @@ class Move:
     formal: bool = False
     recalled: bool = False
     aim: Aim | None = None
+    group: str | None = None
 
 
 def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
@@ -283,7 +285,9 @@ def _move(text: str, form: Form, match: regex.Match[str], masked: _MaskedText) -
     kind = _kind(named, before, wording or f"{between} {rest}".strip())
     formal = formal or _SECONDED_BY_SOMEBODY.search(text, end) is not None
     aim = aim_of(called) if wording is None else None
-    return Move(start, end, proposer, seconder, kind, wording, follows, formal, recalled, aim)
+    group = group_in(f"{before}{text[start:end]}{rest[:OBJECT_WINDOW]}")
+    kind = "amendment" if group and not wording else kind
+    return Move(start, end, proposer, seconder, kind, wording, follows, formal, recalled, aim, group)
 
 
 def _kind(named: QuestionKind | None, before: str, wording: str) -> MotionKind:

@@ -56,8 +56,12 @@ _PATTERNS: dict[Form, str] = {
         (?:by\b\s*:?\s*|gan\s+)?(?:y\s+)?\(?{_MOVER}{_APPOSITION}
         \s*[;,.)(\]/\-–]*{_LINK}[(\[]?\s*(?:ac\s+)?(?:second(?:ed|er)?|sec\.?|2nd(?:ed)?|eiliwyd|eilydd)
         \s*(?:[:\-–]\s*)?(?:by\b\s*:?\s*|gan\s+)?(?:y\s+)?\(?{_SECONDER}""",
-    # Proposed and seconded by Cllr A and Cllr B
-    "both": rf"\b(?:proposed|moved)\s+and\s+seconded\s*(?:by\b|[:–-])\s*:?\s*{_MOVER}\s*(?:,|and|&)\s*{_SECONDER}",
+    # Proposed and seconded by Cllr A and Cllr B; An amendment in the names of Cllrs A and B was moved and seconded
+    "both": rf"""
+          (?:(?P<subject>{_QUESTION})\s+was\s+{_ADVERBS})?
+          \b(?:proposed|moved)\s+and\s+seconded\s*(?:by\b|[:–-])\s*:?\s*{_MOVER}\s*(?:,|and|&)\s*{_SECONDER}
+        | (?P<subject>{_QUESTION})\s+in\s+the\s+names\s+of\s+{_MOVER}\s*(?:and|&)\s*{_SECONDER}
+          \s+was\s+{_ADVERBS}(?:proposed|moved)\s+and\s+seconded""",
     # on the motion of Cllr A, seconded by Cllr B
     "motion_of": rf"""
         \b(?:on|upon)\s+(?:the\s+|a\s+)?(?:motion|proposition|proposal)\s+(?:of|by|from)\s+{_MOVER}{_APPOSITION}
@@ -75,16 +79,18 @@ _PATTERNS: dict[Form, str] = {
     "mover": rf"""
         {_MOVER}{_APPOSITION}\s*,?\s*(?:[^\x00.;]{{3,60}}?(?:,|\band)\s+)?{_ADVERBS}
         (?P<verb>proposed|moved|(?:presented|introduced)(?=\s+\p{{L}}{{1,5}}\s+(?:motion|amendment)\b))
-        (?: ,?\s+(?:as\s+)?(?P<object>{_QUESTION}|that\b) | (?<=moved)(?=\s*:|\s+the\s+following\s*:) )""",
+        (?: ,?\s+(?:as\s+)?(?P<object>{_QUESTION}|that\b) | (?<=moved)(?=\s*:|\s+the\s+following\s*:)
+          | ,\s+(?:and\s+it|which)\s+was\s+(?:duly\s+)?seconded,\s+(?P<object>that\b) )""",
     # Cllr A proposed spending £400: a motion only if somebody seconds it
     "informal": rf"""
         {_MOVER}{_APPOSITION}\s*,?\s*{_ADVERBS}(?:proposed|moved(?!\s+(?:on\s+)?to\s+(?:the|item)))\s+
         (?=\p{{Ll}}+ing\b|to\s|an?\s|the\s|{_SOMEBODY}(?:\.|\s+(?:as|for|to\s+be)\s))""",
-    # An amendment was moved by Cllr A; It was moved by Cllr A; Moved by Cllr A
+    # An amendment was moved by Cllr A; It was moved by Cllr A; Moved by Cllr A; On the motion of Cllr A, ...
     "by": rf"""
         (?: (?P<subject>{_QUESTION}[^\x00.]{{0,60}}?|\bit)\s+(?:was|were)\s+{_ADVERBS}
           | ^[-–\s]*(?:(?P<subject>(?:\w+\s+)?amendment|motion)\s*[:–-]?\s*)? )
-        (?P<verb>proposed|moved)\s+by:?\s+{_MOVER}""",
+        (?P<verb>proposed|moved)\s+by:?\s+{_MOVER}
+        | ^(?:on|upon)\s+(?P<subject>the\s+motion)\s+of\s+{_MOVER}(?=,[^\x00.]{{0,30}}\b(?:resolved|agreed)\b)""",
     # The amendment was seconded by Cllr B
     "seconded_by": rf"""
         (?:(?P<subject>{_QUESTION}|it|this|which)\s+(?:was|were)\s+{_ADVERBS})?

@@ -50,6 +50,9 @@ _BARE_PAIR = regex.compile(  # "Proposed by S. Ash, seconded by O. Elm": the pos
 _SECONDER_IN_CAPTION = regex.compile(  # "Motion (Councillors Ash and Elm)"
     rf"(?:Motion|Amendment)[^()]{{0,4}}\([^()]{{3,60}}?(?:\sand\s|/)(?P<name>{_ANY_NAME})\)", regex.VERBOSE
 )
+_SECOND_OF_TWO_NAMES = regex.compile(  # "in the names of Councillors Ash and Elm"
+    rf"\bnames\sof\s[^,;]{{3,60}}?\sand\s(?P<name>{_ANY_NAME})", regex.VERBOSE
+)
 _INITIAL_AND_SURNAME = regex.compile(r"(?:\p{Lu}\.\s?)+\p{Lu}\p{Ll}[\p{L}'’-]+")
 _BETWEEN_MOVERS = regex.compile(r"[,/&]|\band\b|\s[-–—]\s")
 OFFICE_WINDOW = 120  # characters before a name in which its office is looked for
@@ -97,8 +100,8 @@ def _bare_names(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
         if any(same_person(match["name"], person) is not None for person in attending)
     ]
     paired = [match.span(group) for match in _BARE_PAIR.finditer(text) for group in ("mover", "seconder")]
-    if (caption := _SECONDER_IN_CAPTION.match(text)) is not None:
-        paired.append(caption.span("name"))
+    if (second := _SECONDER_IN_CAPTION.match(text) or _SECOND_OF_TWO_NAMES.search(text)) is not None:
+        paired.append(second.span("name"))
     return [
         PersonText(name=text[start:end], raw=text[start:end], start=start, end=end) for start, end in [*known, *paired]
     ]

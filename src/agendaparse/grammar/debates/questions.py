@@ -17,7 +17,8 @@ Aim = Literal["grant", "refuse", "defer"]
 _QUESTION = regex.compile(
     r"""
     \b(?: (?P<amendment> (?<!\b(?:following|after|with|without)\s(?:one|an?|any)\s(?:\w+\s)?)(?<!without\s)
-              (?:amendment|gwelliant|addendum|counter[\s-]?(?:motion|proposal)) )
+              (?: amendment | (?<=\b(?:both|all)\s(?:\w+\s){0,2})amendments | gwelliant | addendum
+                | counter[\s-]?(?:motion|proposal) ) )
         | (?P<substantive> substantive(?!\s+recommendation) )
         | (?P<procedural> (?:procedur(?:al|e)|closure)\s+motion | motion\s+(?:of|for)\s+closure | the\s+closure )
         | (?P<original> (?:original|main|initial|substantive)\s+(?:motion|recommendations?|propos(?:al|ition)) )
@@ -27,7 +28,7 @@ _QUESTION = regex.compile(
 )
 _KINDS: tuple[QuestionKind, ...] = ("amendment", "substantive", "procedural", "original", "motion")
 _PUT_AS_SUBSTANTIVE = regex.compile(
-    r"\b(?:as|being|now)\s+the\s+substantive\b",
+    r"\b(?:as|being|now|having\s+(?:\w+\s+)?become)\s+the\s+substantive\b",
     regex.IGNORECASE,
 )
 _AS_AMENDED = regex.compile(
@@ -56,6 +57,14 @@ _MOVER = regex.compile(
     """,
     regex.VERBOSE,
 )
+_GROUP = regex.compile(  # "the Labour Group's budget amendment", "the amendment from the Green Group"
+    r"""
+      \b[Tt]he\s+(?P<group>(?:\p{Lu}[\p{L}-]+\s){1,3}?)(?:[Gg]roup(?:['’]s)?\s+)?(?:[Bb]udget\s+)?[Aa]mendment\b
+    | [Aa]mendment\s+(?:\p{Ll}+\s+){1,3}the\s+(?P<group>(?:\p{Lu}[\p{L}-]+\s){1,3}?)[Gg]roup\b
+    """,
+    regex.VERBOSE,
+)
+_EVERY_AMENDMENT = regex.compile(r"\b(?:both|all)\s(?:\w+\s){0,2}amendments\s+were\b", regex.IGNORECASE)
 _PURPOSE = regex.compile(r"\b(?:motion|proposal|recommendation)\s+(?:to|for|of)\s+(?P<aim>\w+)", regex.IGNORECASE)
 _AIM = regex.compile(
     r"""
@@ -78,6 +87,8 @@ class Reference:
         ordinal: Which amendment it is, counted from 1.
         part: The words that name a part of a motion which is voted on separately.
         aim: What the question would do: "the motion to refuse".
+        group: The political group whose amendment it is.
+        every: Whether it is about all pending amendments: "both amendments were lost".
     """
 
     kind: QuestionKind | None = None
@@ -86,6 +97,8 @@ class Reference:
     ordinal: int | None = None
     part: str | None = None
     aim: Aim | None = None
+    group: str | None = None
+    every: bool = False
 
 
 def reference_in(text: str) -> Reference:
@@ -98,7 +111,15 @@ def reference_in(text: str) -> Reference:
         ordinal=_ordinal(text),
         part=part_in(text),
         aim=aim_of(purpose["aim"]) if purpose else None,
+        group=group_in(text),
+        every="mendments" in text and _EVERY_AMENDMENT.search(text) is not None,
     )
+
+
+def group_in(text: str) -> str | None:
+    """Return the political group after which a text names an amendment: "Labour" for "the Labour Group amendment"."""
+    match = _GROUP.search(text) if "mendment" in text else None
+    return match["group"].strip() if match is not None else None
 
 
 def part_in(text: str) -> str | None:

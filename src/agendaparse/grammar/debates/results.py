@@ -24,7 +24,7 @@ _STEMS = (
     "carr", "lost", "fell", "fall", "failed", "supported", "defeated", "withdr", "deferred", "negatived", "passed",
     "vot", "favour", "unanim", "substantive", " put", "against", "agreed", "approved", "adopted", "accepted",
     "rejected", "abst", "by all",
-    "successful", "finding", "referred", "show of hands", "division", "incorporat",
+    "successful", " won", "finding", "referred", "show of hands", "division", "incorporat",
     "derbyniwyd", "gwrthodwyd", "pleidleis", "yn gyt", "unfrydol", "o blaid",
 )  # fmt: skip
 _QUESTION = r"(?:motion|amendment|recommendations?|proposal|proposition|resolution)"
@@ -75,7 +75,7 @@ _DECLARED = regex.compile(  # outcomes stated so plainly that no vote needs to b
     | \bnot\s+(?:supported|agreed)\b
     | \b{_QUESTION}\s+(?:\w+\s+)?(?:failed|falls|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)
     | \b{_QUESTION}\b[^.]{{0,60}}?\b(?:was|were|is)\s+(?:\w+\s+){{0,2}}?
-      (?:agreed|approved|accepted|adopted|rejected|(?:un)?successful)
+      (?:agreed|approved|accepted|adopted|rejected|won|(?:un)?successful)
     | \b(?:council|committee|members|cabinet)\s+(?:\w+ly\s+)?(?:agreed|approved|adopted|rejected)\s+the\s+
       (?:\w+\s+)?(?:motion|amendment)
     | \b(?:it|this)\s+was\s+(?:unanimously\s+)?agreed | ^agreed\.?$ | \b(?:derbyniwyd|gwrthodwyd)\s+y\b
@@ -85,7 +85,7 @@ _DECLARED = regex.compile(  # outcomes stated so plainly that no vote needs to b
 _HYPOTHETICAL = regex.compile(r"\b(?:had|has|have|would|could|should|may(?!\s+\d)|might|if|will)\b", regex.IGNORECASE)
 _AFTER_SECONDER = regex.compile(  # "Proposed by Cllr Ash, seconded by Cllr Elm and carried."
     r"""
-      \b(?:approved|agreed|carried|adopted|accepted|confirmed)\b.{0,120}\bon\s+the\s+(?:motion|proposition)\s+of\b
+      \b(?:approved|agreed|carried|adopted|accepted|confirmed)\b.{0,120}\bon\s+the\s+(?:motion|proposition|proposal)\s+of\b
     | second(?:ed|er)\b.{0,600}(?:\band|\bbut|[;,(–-])\s*
       (?:(?:(?:it|this|which)\s+)?was\s+|(?:members|the\s+council|the\s+committee)\s+)?(?:\w+ly\s+)?
       (?:carried|lost|agreed|approved|confirmed\s+by\s+all|defeated|withdrawn|not\s+(?:carried|supported))\b
@@ -97,7 +97,7 @@ _ACCEPTED = regex.compile(
       \b(?:proposer|mover|seconder|{ANY_TITLE}|leader|she|he)\b[^;]{{0,120}}?
       (?<!not\s)\b(?:accepted|agreed\s+to(?:\s+(?:accept|incorporate|include))?)\s+(?:the|this|that)\s+(?:\w+\s+)?amendment
     | \bamendment\b[^;]{{0,60}}?\bwas\s+(?:\w+ly\s+)?(?:accepted|agreed(?:\s+to)?)\s+
-      (?:by\s+(?:the\s+)?(?:original\s+)?(?:proposer|mover|{ANY_CLLR}|leader)|as\s+(?:a\s+)?friendly)\b
+      (?:by\s+(?:the\s+)?(?:original\s+)?(?:proposer|mover|{ANY_CLLR}|leader)|as\s+(?:an?\s+)?(?:friendly|addendum))\b
     | \bamendment\b[^;]{{0,60}}?\bwas\s+(?:accepted\s+and\s+)?incorporated\b
     """,
     _FLAGS,

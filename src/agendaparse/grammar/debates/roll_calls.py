@@ -13,7 +13,7 @@ from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.sentences import sentence_end, sentences
 from agendaparse.grammar.text import contains_any
 
-LONGEST_ROLL = 3000  # characters of a paragraph that lists voters
+MAX_ROLL_LENGTH = 3000  # characters of a paragraph that lists voters
 
 _SIDE = rf"""
     (?: (?P<ayes>{SIDES["ayes"]})
@@ -30,12 +30,12 @@ _QUESTION = r"""
         (?:\s+(?:by|of|in\s+the\s+name\s+of)\s+(?:the\s+)?(?-i:(?:\p{Lu}[\p{L}'’.-]*\s?){1,4}))? )"""
 _HEADING = regex.compile(
     rf"""
-    (?: ^ | (?<=[.;:,)–-]\s|\band\s|\bvoted\s) | (?<=\s)(?=(?-i:[FA])[a-z]+\b[^:()]{{0,16}}[:(]) )
+    (?: ^\(? | (?<=[.;:,)–-]\s|\band\s|\bvoted\s) | (?<=\s)(?=(?-i:[FA])[a-z]+\b[^:()]{{0,16}}[:(]) )
     (?:(?P<count>{NUMBER})\s+(?![-–]))?                                 # 4 Councillors voted in favour
     (?:the\s+following\s+(?:(?P<count>{NUMBER})\s+)?)?
     (?:(?:total\s+)?number\s+of\s+|total\s+(?=votes))?
     (?P<subject> (?:(?:there|those|members?|{ANY_CLLR}|votes?)\s+){{0,2}}
-                 (?:(?:who\s+)?(?:voting|voted|cast|recorded)\s+)? )
+                 (?:who\s+)? (?:(?:voting|voted|cast|recorded)\s+)? )
     {_SIDE}
     (?:\s+from\s+voting(?:\s+on)?)? (?:\s+(?:of\s+)?(?:the\s+)?(?P<question>{_QUESTION}))?
     (?P<verb>\s+(?:was|were|there\s+voted))?
@@ -47,11 +47,15 @@ _HEADING = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_NAMES_FIRST = regex.compile(  # "Councillors Ash and Elm voted against the motion."
-    rf"\(?(?P<names>{ANY_CLLR}\b.{{2,900}}?)\s+(?:(?:all\s+)?voted\s+|(?=abstained)){_SIDE}"
-    rf"(?:\s+from\s+(?:voting|the\s+vote))?(?:\s+(?:of\s+|on\s+)?the\s+(?P<question>{_QUESTION}))?[.)]*",
+_AFTER_NAMES = regex.compile(  # "Councillors Ash and Elm| voted against the motion (2)."
+    rf"""
+    \s(?:(?:all\s+)?vot(?:ed|ing)\s+|(?=abstain)) {_SIDE}
+    (?:\s+from\s+(?:voting|the\s+vote))? (?:\s+(?:of\s+|on\s+)?the\s+(?P<question>{_QUESTION}))?
+    (?:\s*\((?P<count>{NUMBER})\))? [.;,)]*""",
     regex.IGNORECASE | regex.VERBOSE,
 )
+_FIRST_TITLE = regex.compile(rf"\(?\b(?={ANY_CLLR}\b)", regex.IGNORECASE)
+_IN_BRACKETS = regex.compile(r"\((?P<names>\p{L}[^()]*)\)\.?")
 _DIVISION_COLUMN = regex.compile(
     rf"(?:the\s+)?(?P<question>(?:motion|amendment)(?:\s+[1-9A-H](?=\s*(?:$|[:(–-])))?)"
     rf"(?:\s*[:–-]?\s*\(?(?P<count>{NUMBER})(?:\s+votes?)?\)?)?\s*[:.]?",
@@ -62,9 +66,12 @@ _DIVISION_COUNTS = tuple(
     regex.compile(pattern, regex.IGNORECASE)
     for pattern in (
         # 14 Members voted for the amendment and 8 for the motion
-        rf"(?!a\b)(?P<count>{NUMBER})[^.;:\d]{{0,40}}?\b(?:for|in\s+favou?r\s+of|supported)\s+the\s+{_DIVIDED_QUESTION}",
+        rf"(?!a\b)(?P<count>{NUMBER})(?!\s+amendments)[^.;:\d]{{0,40}}?\b(?:for|in\s+favou?r\s+of|supported)\s+the\s+{_DIVIDED_QUESTION}",
         # the motion received 32 votes and the amendment 20; for the motion: 7; Motion - 5 votes
-        rf"\b{_DIVIDED_QUESTION}\s*(?:received|[-–:(])?\s*(?!a\b)(?P<count>{NUMBER})",
+        rf"\b{_DIVIDED_QUESTION}\s*(?:received|(?:was\s+supported\s+)?by|[-–:(])?\s*(?!a\b)(?P<count>{NUMBER})",
+        # the amendment was carried by 3 votes to 2 for the motion
+        rf"\b{_DIVIDED_QUESTION}\s+was\s+(?:\w+\s+){{1,3}}by\s+(?P<count>{NUMBER})(?=\s+votes?\s+to\s)"
+        rf"|(?<=votes?\s+to\s)(?P<count>{NUMBER})\s+(?:votes?\s+)?for\s+the\s+{_DIVIDED_QUESTION}",
     )
 )
 _STEMS = (
@@ -106,7 +113,7 @@ class RollText:
 @lru_cache(maxsize=1024)
 def find_roll(text: str) -> RollText | None:
     """Find the headings of sides in a paragraph, each followed by nothing or by names."""
-    if len(text) > LONGEST_ROLL or not (_starts_like_heading(text) or _MARKED_SIDE.search(text)):
+    if len(text) > MAX_ROLL_LENGTH or not (_starts_like_heading(text) or _MARKED_SIDE.search(text)):
         return None
     headings = [match for match in _HEADING.finditer(text) if _is_heading(match)]
     sides: list[SideText] = []
@@ -114,13 +121,18 @@ def find_roll(text: str) -> RollText | None:
     for heading, limit in zip(headings, [*(match.start() for match in headings[1:]), len(text)], strict=False):
         stop = min(limit, sentence_end(text, heading.end()))
         names = text[heading.end() : stop].strip(" ;,").removesuffix(" and").strip(" ;,")
+        if (bracketed := _IN_BRACKETS.fullmatch(names)) and is_name_list(bracketed["names"]):
+            names = bracketed["names"]
+        if names.count(")") > names.count("("):  # the whole roll is in brackets
+            names = names.rstrip(".)")
         if names.strip(".)") and not is_name_list(names):
             if "." not in heading["mark"]:
                 continue
             names, stop = "", heading.end()
         start, end = start if sides else heading.start(), stop
         sides.append(_side(heading, names))
-    return RollText(tuple(sides), start, end) if sides else _names_first(text)
+    headed = RollText(tuple(sides), start, end) if sides else None
+    return headed if any(side.names for side in sides) else _names_first(text) or headed
 
 
 def parse_side(text: str) -> SideText | None:
@@ -146,6 +158,8 @@ def parse_division(text: str) -> list[SideText]:
     if "amendment" not in lower or "against" in lower:
         return []
     readings = [list(pattern.finditer(text)) for pattern in _DIVISION_COUNTS]
+    if not any("for the" in match.group() for match in readings[-1]):
+        readings.pop()  # "the amendment was lost by 3 votes to 2 and the motion was carried by 4 votes to 1"
     best = max(readings, key=lambda matches: (len(matches), -matches[0].start() if matches else 0))
     sides = [SideText("ayes", _count(match), "", reference_in(match["question"])) for match in best]
     return sides if len(sides) == len({side.reference for side in sides}) > 1 else []
@@ -156,7 +170,7 @@ def _starts_like_heading(text: str) -> bool:
 
 
 def _is_heading(match: regex.Match[str]) -> bool:
-    """Tell "For: ..." and "Those voting for" from "For information"."""
+    """Distinguish "For: ..." and "Those voting for" from "For information"."""
     if match["count"] or match["verb"] or "vot" in match["subject"].lower():
         return True
     alone = match.start() == 0 and match.end() == len(match.string)
@@ -175,12 +189,26 @@ def _count(match: regex.Match[str]) -> int | None:
 
 
 def _names_first(text: str) -> RollText | None:
-    """Find sentences such as "Councillors Ash and Elm voted in favour."."""
-    if "voted" not in text and "abstained" not in text:
+    """Find sides whose names come first: "Councillors Ash and Elm voted in favour and Councillor Fir abstained"."""
+    if not contains_any(text, ("voted", "voting", "abstained")):
         return None
-    matches = [(start, _NAMES_FIRST.fullmatch(sentence)) for start, sentence in sentences(text)]
-    found = [(start, match) for start, match in matches if match is not None and is_name_list(match["names"])]
+    found = [(start, roll) for start, sentence in sentences(text) if (roll := _names_first_in_sentence(sentence))]
     if not found:
         return None
-    sides = tuple(_side(match, match["names"]) for _, match in found)
-    return RollText(sides, found[0][0], found[-1][0] + found[-1][1].end())
+    (first_start, first), (last_start, last) = found[0], found[-1]
+    sides = tuple(side for _, roll in found for side in roll.sides)
+    return RollText(sides, first_start + first.start, last_start + last.end)
+
+
+def _names_first_in_sentence(sentence: str) -> RollText | None:
+    """A single side counts only if it is the whole sentence; otherwise it may be a remark about one member."""
+    sides: list[SideText] = []
+    start = end = 0
+    for verb in _AFTER_NAMES.finditer(sentence):
+        title = _FIRST_TITLE.search(sentence, end, verb.start())
+        if title is None or not is_name_list(names := sentence[title.end() : verb.start()]):
+            return None
+        start, end = start if sides else title.start(), verb.end()
+        sides.append(_side(verb, names))
+    is_whole = start == 0 and end == len(sentence)
+    return RollText(tuple(sides), start, end) if len(sides) > 1 or (sides and is_whole) else None

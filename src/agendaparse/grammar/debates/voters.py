@@ -23,7 +23,10 @@ OFFICE: str = (
 
 _OFFICE_IN_LIST = regex.compile(rf"(?<=^|[;,]\s|\band\s){OFFICE}(?=\s*(?:[;,](?!\s*Councillor\b)|and\b|$))[;,]?\s*")
 _SEPARATOR = regex.compile(r"[,;&]|\band\b|\n")
-_COUNT_LAST = regex.compile(r"(?<![\s.…_(=–—-])[\s.…_(=–—-]++(?:total\W*)?(?P<count>\d{1,3})[\s).]*$", regex.IGNORECASE)
+_COUNT_LAST = regex.compile(  # "... (3)", "... - 3 votes", "... total 3"
+    r"(?<![\s.…_(=–—-])[\s.…_(=–—-]++(?:total\W*)?(?P<count>\d{1,3})(?:\s(?:votes?|members?))?[\s).]*$",
+    regex.IGNORECASE,
+)
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _ORDINARY_WORD = regex.compile(  # a lower-case word that no list of names contains
     rf"(?<![\p{{L}}'’-])(?!(?:and|the|of|d[aeiu]|de[lnr]|v[ao]n|l[ae]|a[bpl]|bin|el|ul|(?i:{ANY_CLLR}))\b)\p{{Ll}}{{2,}}\b(?!['’-])"
@@ -61,7 +64,7 @@ def find_voters(text: str, count: int | None, attending: Sequence[PersonText]) -
 
 def is_name_list(text: str) -> bool:
     """Return whether a text can be a list of names: apart from links and brackets, it has no ordinary words."""
-    bare = _BRACKETS.sub("", text)
+    bare = _BRACKETS.sub("", split_count(text)[0])
     return any(char.isupper() for char in bare) and _ORDINARY_WORD.search(bare) is None
 
 

@@ -77,7 +77,7 @@ _SIDE_STEMS: dict[Side, tuple[str, ...]] = {
 }
 _SCORE = regex.compile(
     rf"""
-      \b(?:by|vote\s+of|with|voted)\s+(?P<first>{NUMBER})(?:\s+votes?)?(?:\s+for)?\s+to\s+(?P<second>{NUMBER})
+      \b(?:by|(?:vote|majority)\s+of|with|voted)\s+(?P<first>{NUMBER})(?:\s+votes?)?(?:\s+for)?\s+to\s+(?P<second>{NUMBER})
     | (?P<first>{NUMBER})\s+votes?\s+to\s+(?P<second>{NUMBER})                          # 31 votes to 29
     | \b(?:carried|lost|agreed|defeated|passed|vot(?:e|es|ed|ing)\s*:?)\s*(?:by\s+)?
       (?P<first>\d{{1,3}})\s*(?:[-–:]|to)\s*(?P<second>\d{{1,3}})\b(?![-/]\d|\s*[ap]\.?m)   # carried 5-2

@@ -14,29 +14,41 @@ def join_ballots(events: Iterable[Event]) -> list[Event]:
     joined: list[Event] = []
     for event in events:
         last = joined[-1] if joined else None
-        if isinstance(last, Ballot) and isinstance(event, Ballot) and _is_same_vote(last, event):
+        if isinstance(last, Ballot) and isinstance(event, Ballot) and _are_sides_of_division(last, event):
+            supporters = [(one.reference, one.tally.sides["ayes"]) for one in (last, event)]
+            joined[-1] = Division(supporters, event.tally.sides.get("abstentions"), last.sources + event.sources)
+        elif isinstance(last, Ballot) and isinstance(event, Ballot) and _is_same_vote(last, event):
             _absorb(last, event)
         elif isinstance(last, Ballot) and isinstance(event, Division) and not (last.tally or last.outcome):
             joined[-1] = event  # "On a division there voted:" only announces it
-        elif isinstance(last, Division) and isinstance(event, Division) and _names_voters_of(last, event):
-            _add_voters(last, event)
+        elif isinstance(last, Division) and isinstance(event, Division) and _is_same_division(last, event):
+            joined[-1] = _with_counts(event, last) if _has_names(event) else _with_counts(last, event)
         else:
             joined.append(event)
     return joined
 
 
-def _names_voters_of(counted: Division, named: Division) -> bool:
-    """Return whether a division only adds the names to the one before, which gave the counts."""
-    sizes = [{reference.kind: side.size for reference, side in one.supporters} for one in (counted, named)]
-    has_names = [any(side.voters for _, side in one.supporters) for one in (counted, named)]
-    return has_names == [False, True] and sizes[0] == sizes[1]
+def _are_sides_of_division(first: Ballot, second: Ballot) -> bool:
+    """Return whether two ballots give only the supporters of an amendment and only those of the motion."""
+    only_supporters = set(first.tally.sides) == set(second.tally.sides) - {"abstentions"} == {"ayes"}
+    kinds = {first.reference.kind, second.reference.kind}
+    return only_supporters and first.outcome is None and kinds == {"amendment", "motion"}
 
 
-def _add_voters(counted: Division, named: Division) -> None:
+def _has_names(division: Division) -> bool:
+    return any(side.voters for _, side in division.supporters)
+
+
+def _is_same_division(first: Division, second: Division) -> bool:
+    """Return whether one division gives the names and the other the counts of the same vote, in either order."""
+    sizes = [{reference.kind: side.size for reference, side in one.supporters} for one in (first, second)]
+    return _has_names(first) != _has_names(second) and sizes[0] == sizes[1]
+
+
+def _with_counts(named: Division, counted: Division) -> Division:
     for _, side in named.supporters:
         side.count = side.size
-    counted.supporters, counted.abstentions = named.supporters, named.abstentions or counted.abstentions
-    counted.sources += named.sources
+    return Division(named.supporters, named.abstentions or counted.abstentions, counted.sources + named.sources)
 
 
 def _is_same_vote(first: Ballot, second: Ballot) -> bool:
@@ -64,7 +76,13 @@ def _is_another_count(first: Ballot, second: Ballot) -> bool:
 
 def _is_same_question(first: Ballot, second: Ballot) -> bool:
     a, b = first.reference, second.reference
-    details = ((a.paragraph, b.paragraph), (a.mover, b.mover), (a.ordinal, b.ordinal), (a.part, b.part))
+    details = (
+        (a.paragraph, b.paragraph),
+        (a.mover, b.mover),
+        (a.ordinal, b.ordinal),
+        (a.part, b.part),
+        (a.group, b.group),
+    )
     if any(x is not None and y is not None and x != y for x, y in details):
         return False
     if a.part is not None and b.part is None and second.put:
@@ -97,4 +115,5 @@ def _most_specific(a: Reference, b: Reference) -> Reference:
         mover=a.mover or b.mover,
         ordinal=a.ordinal or b.ordinal,
         part=a.part or b.part,
+        group=a.group or b.group,
     )

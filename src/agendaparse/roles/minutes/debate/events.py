@@ -18,6 +18,7 @@ class Question:
 
     Attributes:
         stated_aim: What it would do, where the minutes say so without its wording.
+        group: The political group after which the minutes name it.
         formal: Whether it is certainly a motion, and not a suggestion in the discussion.
         amended: Whether an amendment to it was carried or accepted.
         inferred: Whether its outcome follows from its tally, and is not declared.
@@ -34,6 +35,7 @@ class Question:
     label: str | None = None
     sources: list[Block] = field(default_factory=list)
     stated_aim: Aim | None = None
+    group: str | None = None
     formal: bool = True
     amended: bool = False
     inferred: bool = False

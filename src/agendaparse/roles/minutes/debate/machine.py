@@ -15,6 +15,7 @@ from agendaparse.grammar.debates.motions import is_closure, is_deferral, is_proc
 from agendaparse.grammar.debates.questions import Aim, Reference, aim_of
 from agendaparse.grammar.debates.votes import Outcome
 from agendaparse.grammar.names.parse import PersonText, same_person
+from agendaparse.grammar.text import fold
 from agendaparse.roles.minutes.debate.events import (
     Accepted,
     Ballot,
@@ -39,6 +40,7 @@ class Debate:
         self._pending: list[Question] = []
         self._last_moved: Question | None = None
         self._last_put: Question | None = None
+        self._last_resolved: Question | None = None  # carried by the latest resolution, which its vote may follow
         self._tied: list[Question] = []  # the questions of a division that awaits a casting vote
 
     @property
@@ -59,6 +61,10 @@ class Debate:
                 sides = event.tally.sides
                 supporters = [(Reference("motion"), sides["ayes"]), (Reference("amendment"), sides["noes"])]
                 self._on_division(Division(supporters, sides.get("abstentions"), event.sources))
+            case Ballot() if event.reference.every and event.outcome is not None:
+                for amendment in [one for one in self._pending if one.kind == "amendment"]:
+                    amendment.sources += event.sources
+                    self._decide(amendment, event.outcome)
             case Ballot():
                 self._on_ballot(event)
             case Division():
@@ -79,7 +85,7 @@ class Debate:
         if question.kind == "substantive":
             self._pending.clear()
         self._push(question)
-        self._last_moved, self._last_put = None if event.recalled else question, None
+        self._last_moved, self._last_put, self._last_resolved = None if event.recalled else question, None, None
 
     def _on_seconded(self, event: Seconded) -> None:
         question = next((one for one in reversed(self._pending) if one.proposer and one.seconder is None), None)
@@ -135,7 +141,7 @@ class Debate:
         if event.with_movers and moved and moved.kind != "amendment" and event.text.startswith(moved.text or ""):
             moved.text = event.text
             moved.kind = "procedural" if moved.kind == "original" and is_procedural(event.text) else moved.kind
-        question = next((one for one in reversed(self._pending) if not _is_closure(one)), None)
+        question, self._last_resolved = self._question_resolved(event.text), None
         if question is None or question.kind == "amendment" or question.amended:
             return
         if question.kind != "procedural" and self._last_put is moved is not question and is_procedural(event.text):
@@ -145,6 +151,7 @@ class Debate:
             self._decide(question, "lost")
         elif not _differ(question.aim, aim_of(event.text)):
             self._decide(question, "carried")
+            self._last_resolved = question
 
     # Changes of state
 
@@ -196,6 +203,14 @@ class Debate:
         motion_won = ballot.reference.kind == "motion" and ballot.outcome == ballot.tally.majority == "carried"
         return ballot.on_division and motion_won and [one.kind for one in self._pending] == ["original", "amendment"]
 
+    def _question_resolved(self, text: str) -> Question | None:
+        """Return the topmost pending question or, of rival motions such as nominations, the closest in wording."""
+        stack = [one for one in reversed(self._pending) if not _is_closure(one)]
+        if len(stack) > 1 and all(one.kind == "original" and one.text for one in stack):
+            words = _words(text)
+            return max(stack, key=lambda one: len(words & _words(one.text or "")) / len(words | _words(one.text or "")))
+        return stack[0] if stack else None
+
     def _question_put(self, ballot: Ballot) -> Question | None:
         """Return the question that a ballot is about, and create it if the minutes did not report its moving."""
         reference, last = ballot.reference, self._last_put
@@ -208,8 +223,9 @@ class Debate:
         if question is not None:
             amended = question.amended and ballot.outcome not in ("withdrawn", "deferred")
             return self._substantive(ballot) if amended else question
-        if last is not None and _fits(last, reference) and _restates(last, ballot):
-            return last
+        for decided in filter(None, (self._last_resolved if ballot.tally else None, last)):
+            if _fits(decided, reference) and _restates(decided, ballot):
+                return decided
         if ballot.tally.is_counted:
             kind = reference.kind if reference.kind in ("amendment", "substantive", "procedural") else "original"
             return self._push(Question(kind, label=ballot.label))
@@ -232,13 +248,15 @@ class Debate:
             yield rivals[0]
 
     def _named(self, reference: Reference) -> list[Question]:
-        """Return the questions that a reference identifies by paragraph, mover or number, the latest first."""
+        """Return the questions that a reference identifies by paragraph, mover, group or number, the latest first."""
         questions = [one for one in reversed(self._questions) if _fits(one, reference) or reference.kind == "motion"]
         if reference.paragraph is not None:
             return [one for one in questions if one.label == reference.paragraph and one.proposer is not None]
         if reference.mover is not None:
             mover = reference.mover.split()[-1]
             named = [one for one in questions if one.proposer and one.proposer.name.split()[-1] == mover]
+            return sorted(named, key=lambda one: one not in self._pending)
+        if reference.group is not None and (named := [one for one in questions if one.group == reference.group]):
             return sorted(named, key=lambda one: one not in self._pending)
         if reference.ordinal is not None:
             numbered = questions[::-1][reference.ordinal - 1 : reference.ordinal]
@@ -303,6 +321,10 @@ def _restates(question: Question, ballot: Ballot) -> bool:
 def _outcome_of_decision(question: Question, decided: Aim | None) -> Outcome | None:
     """Return "carried" if what was decided about an application is what the question proposed, or may be."""
     return "carried" if decided is not None and not _differ(question.aim, decided) else None
+
+
+def _words(text: str) -> set[str]:
+    return set(fold(text).rstrip(".").split(" "))
 
 
 def _differ(a: Aim | None, b: Aim | None) -> bool:

@@ -14,8 +14,9 @@ from agendaparse.grammar.debates.narrative import is_operative
 from agendaparse.grammar.debates.questions import Reference
 from agendaparse.grammar.debates.results import Result, approved_before, find_results, outcome_after
 from agendaparse.grammar.debates.roll_calls import parse_division
-from agendaparse.grammar.debates.votes import Outcome, outcome_of
+from agendaparse.grammar.debates.votes import Outcome, outcome_of, parse_vote
 from agendaparse.grammar.names.parse import PersonText
+from agendaparse.grammar.sentences import sentences
 from agendaparse.roles.minutes.blocks import text_of_blocks
 from agendaparse.roles.minutes.debate.events import (
     Accepted,
@@ -201,6 +202,7 @@ class EventReader:
             label=self._labels.get(id(block)),
             sources=list(block.sources),
             stated_aim=move.aim,
+            group=move.group,
             formal=move.formal,
         )
 
@@ -240,8 +242,8 @@ class EventReader:
     def _add_results(self, results: Sequence[Result], text: str, block: Block, move: Move | None = None) -> None:
         sources = list(block.sources)
         stated = text if move is None else " ".join(text[one.start : one.end] for one in results)
-        if (division := parse_division(stated)) and (results or "vot" in stated.lower()):
-            self._events.append(Division([(one.reference, TallySide(one.count)) for one in division], None, sources))
+        if (results or "vot" in stated.lower()) and (divisions := _divisions(stated, sources)):
+            self._events += divisions
             results = [one for one in results if "casting" in text[one.start : one.end] and not one.vote]
         for result in results:
             if result.accepted:
@@ -261,6 +263,20 @@ class EventReader:
                     sources=list(sources),
                 )
             )
+
+
+def _divisions(text: str, sources: list[Block]) -> list[Division]:
+    """Read the counted divisions in a text: one in each of several sentences, or else one in the whole text."""
+    if "amendment" not in text.lower():
+        return []
+    in_sentences = [sentence for _, sentence in sentences(text) if parse_division(sentence)]
+    divisions = []
+    for part in in_sentences if len(in_sentences) > 1 else [text]:
+        if sides := parse_division(part):
+            vote = parse_vote(part)
+            abstained = TallySide(vote.counts["abstentions"]) if vote and "abstentions" in vote.counts else None
+            divisions.append(Division([(one.reference, TallySide(one.count)) for one in sides], abstained, [*sources]))
+    return divisions
 
 
 def _add_wording(question: Question, blocks: Sequence[Block]) -> None:

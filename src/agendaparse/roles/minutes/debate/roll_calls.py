@@ -9,9 +9,11 @@ from agendaparse.document import Block, Box, Table
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.questions import Reference
+from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import SideText, find_roll, parse_division_column
 from agendaparse.grammar.debates.voters import find_voters, is_known, split_count
 from agendaparse.grammar.names.parse import PersonText
+from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.values import parse_int
 from agendaparse.roles.minutes.debate.events import Ballot, Division
 from agendaparse.roles.minutes.debate.tally import Source, Tally, TallySide
@@ -22,6 +24,7 @@ COLUMN_TOLERANCE = 40.0  # points by which a name may start to the left of its h
 _OUTCOME_ALONE = regex.compile(  # capitalised like a name: "Motion Carried"
     r"(?:the\s+)?(?:(?:motion|amendment)\s+)?(?:carried|lost|defeated|agreed|resolved|approved)\W*", regex.IGNORECASE
 )
+_RANK_ALONE = regex.compile(rf"(?:{ANY_CLLR}|alderm[ae]n)s?\W*", regex.IGNORECASE)  # a sub-heading within a side
 _TOTAL = regex.compile(r"(?:total(?:\s+votes)?[\s:=–-]*\(?|\()(?P<count>\d{1,3})\)?\.?", regex.IGNORECASE)  # "Total: 4"
 
 
@@ -91,7 +94,7 @@ def read_roll_call(body: Sequence[Block], start: int, attending: Sequence[Person
     current: RollSide | None = None
     for index in range(start, len(body)):
         block = body[index]
-        if current is not None and not block.text:  # a page number
+        if current is not None and (not block.text or _RANK_ALONE.fullmatch(block.text)):  # or a page number
             continue
         lead, headings, tail = _headings_in(block)
         if headings and (current is None or (not lead and _are_new(roll, headings))):
@@ -103,9 +106,18 @@ def read_roll_call(body: Sequence[Block], start: int, attending: Sequence[Person
         end = index + 1
         if after:
             break
-    named = any(side.votes.voters for side in roll.sides)
-    event = roll.to_event(body[start:end]) if named or end > start + 1 else None
+    if end == start or (end == start + 1 and _is_left_to_results(roll, body[start])):
+        return None
+    event = roll.to_event(body[start:end])
     return RollCall(event, end, before, after) if event is not None else None
+
+
+def _is_left_to_results(roll: Roll, block: Block) -> bool:
+    """Return whether a roll of one block has no names, and `find_results` reads its counts with their outcome."""
+    if any(side.votes.voters for side in roll.sides):
+        return False
+    counted = any(result.vote is not None and len(result.vote.counts) > 1 for result in find_results(block.text))
+    return counted or not {"ayes", "noes"} <= {side.heading.side for side in roll.sides}
 
 
 def add_voters(side: TallySide, text: str, sources: Sequence[Source], attending: Sequence[PersonText]) -> bool:
