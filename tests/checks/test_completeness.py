@@ -172,6 +172,8 @@ def test_a_fault_in_a_front_sheet_is_reported(path, value, code, words):
         ("contact_officers", [], "field-missing", "contact officer"),
         ("title", "Parks Committee", "value-implausible", "report title"),
         ("title", "Street Trees Report of: Director", "value-implausible", "title block"),
+        ("contact_officers.0.name", "Tom Marsh", "value-implausible", "does not match"),
+        ("recommendations.0.text", "The Leader recommends that Cabinet: agree", "value-implausible", "starts with"),
         ("recommendations.0.text", "That limes be planted. 2. Background", "value-implausible", "runs on"),
     ],
 )
@@ -213,6 +215,23 @@ def test_a_repeated_sub_heading_is_not_a_missed_item():
 def test_officers_listed_only_by_post_are_not_missed():
     text = MINUTES.replace("Ida Voss (Planning Manager)", "Chief Executive, Planning Manager")
     assert check_completeness(AgendaPack.model_validate(result(text))) == []
+
+
+def test_a_clause_left_out_of_the_recommendations_is_reported():
+    text = REPORT.replace("That forty limes be planted.", "(a) That limes be planted.\n\n(b) That oaks be felled.")
+    assert check_completeness(AgendaPack.model_validate(result(text))) == []
+    pack = spoiled(text, "reports.0.recommendations", [{"text": "(a) That limes be planted."}])
+    assert_reported(pack, "decision-unclaimed", "oaks")
+
+
+def test_a_title_that_lost_its_second_line_is_reported():
+    blocks = [{"kind": "paragraph", "text": text} for text in ("Street Trees", "Five-Year Programme")]
+    assert_reported(spoiled(REPORT, "sections.0.blocks", blocks), "value-implausible", "Five-Year")
+
+
+def test_statuses_outside_any_table_are_reported():
+    blocks = [{"kind": "paragraph", "text": f"40% {colour}"} for colour in ("Red", "Amber", "Green", "Green")]
+    assert_reported(spoiled(REPORT, "sections.0.blocks", blocks), "table-unclaimed", "4 RAG statuses")
 
 
 def test_two_papers_without_an_agenda_may_be_one():

@@ -42,8 +42,8 @@ ENTRIES = (
     CatalogueEntry(
         "decision-unclaimed",
         "warning",
-        "A minute has the wording of a decision that was not extracted.",
-        "Read the minute's `paragraphs`.",
+        "A minute or report has the wording of a decision or recommendation that was not extracted.",
+        "Read the minute's `paragraphs`, or the page given in `where`.",
     ),
     CatalogueEntry(
         "vote-unclaimed",

@@ -32,7 +32,7 @@ _NARRATED_DECISION = regex.compile(
     """,
     regex.VERBOSE,
 )
-_THAT_CLAUSE = regex.compile(r"(?:\(?\w{1,3}[.)] )?That (?!was|is|said)")
+_THAT_CLAUSE = regex.compile(r"(?:\(?\w{1,3}[.)] )?That (?!was|is|said|.{0,200}(?:exclu|Schedule 12A))")  # not a notice
 _DECLARATION = regex.compile(
     r"""
     (?:Councillor|Cllr)s?\.?\ \p{Lu}[^.]{0,120}?                            # Councillor Brook

@@ -3,17 +3,24 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import pairwise
+from string import ascii_lowercase
 
 from agendaparse.checks.completeness.findings import implausible, missing_fields, quoted
-from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of
-from agendaparse.checks.completeness.values import check_bodies, check_names, is_cut_short
+from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of, words_in
+from agendaparse.checks.completeness.values import check_bodies, check_names, is_cut_short, is_plausible_name
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.models import Diagnostic, Report
+from agendaparse.grammar.text import fold
+from agendaparse.models import Diagnostic, Report, SectionBlock
 
 MAX_TITLE_WORDS = 60
+TITLE_LINE_CHARS = range(8, 80)
+COMPARED_CHARS = 50  # at the start of a clause
+NAME_STEM_CHARS = 3  # "Tim" in "timothy.ash@"
 TITLE_BLOCK_LINES = 25  # from the start of a report
 MAX_LABEL_CHARS = 80  # at the start of a line
 
+_NEXT_LABELS = {*pairwise(ascii_lowercase), *pairwise("i ii iii iv v vi vii viii ix x".split())}
 _RECOMMENDATIONS = regex.compile(
     r"""
       (?:\w+\ ){0,2}recommend(?:ation|ed)(?:s|\(s\))?                           # Officer recommendation:
@@ -40,6 +47,12 @@ _CONTACT_LABEL = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _EMAIL = regex.compile(r"\w\.\w+@[\w.-]+\.(?:uk|wales|scot|cymru)\b")
+_PERSONAL_EMAIL = regex.compile(r"(\p{L}{2,30})\.(\p{L}{3,30})\d*@")
+_TELEPHONE = regex.compile(r"\btel(?:ephone)?\b.{0,12}\d{3}", regex.IGNORECASE)
+_LEAD_IN = regex.compile(
+    r".{0,90}\b(?:recommends|(?:is|are) (?:recommended|asked|requested|invited)) (?:to|that)\b.{0,30}:"
+)
+_NOT_TITLE_LINE = regex.compile(r"(?i:report|.*recommend)|\p{Ll}|.*:")
 _DATE = regex.compile(r"\b\d{1,2}(?:st|nd|rd|th)?\ \p{Lu}\p{L}{2,8},?\ (?:19|20)\d\d\b|\b\d\d?/\d\d?/(?:20)?\d\d\b")
 _COMMITTEE = regex.compile(r"\b(?:committee|cabinet|panel|board|executive|report\ to)\b", regex.IGNORECASE)
 _NOT_A_TITLE = regex.compile(
@@ -76,14 +89,18 @@ def check_report(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report fields that are printed but were not extracted, and implausible values."""
     lines = list(lines_of(blocks))
     yield from missing_fields("report", _expected_fields(report, lines), report.where)
-    yield from _check_title(report)
+    yield from _check_title(report, blocks)
     yield from check_bodies(report.committee, None, report.where)
     yield from check_names(report.contact_officers)
+    for contact in report.contact_officers:
+        if contact.name and contact.email and _is_someone_elses(contact.email, contact.name):
+            yield implausible("email address", contact.email, f"does not match {contact.name}", contact.where)
     for one in report.recommendations:
-        if is_cut_short(one.text):
-            yield implausible("recommendation", one.text, "appears to be cut short", one.where)
-        elif match := _NOT_IN_RECOMMENDATION.search(one.text):
-            yield implausible("recommendation", one.text, f"runs on into {quoted(match[0])}", one.where)
+        if fault := _fault_in(one.text):
+            yield implausible("recommendation", one.text, fault, one.where)
+    if clause := _clause_left_out(report, blocks):
+        message = f"{quoted(f'{clause.label} {clause.text}')} continues the recommendations but is not in them."
+        yield Diagnostic(code="decision-unclaimed", message=message, where=clause.where)
 
 
 def _expected_fields(report: Report, lines: list[str]) -> dict[str, object]:
@@ -98,17 +115,66 @@ def _expected_fields(report: Report, lines: list[str]) -> dict[str, object]:
         "committee": report.committee or not (sparse or _COMMITTEE.search(top)),
         "recommendations": report.recommendations or not (sparse or any(map(_RECOMMENDATIONS.match, starts))),
         "key decision": report.key_decision is not None or not _prints(_KEY_DECISION, lines, "key"),
-        "contact officer": has_contact or not (any(map(_CONTACT_LABEL.search, starts)) or _prints(_EMAIL, lines, "@")),
+        "contact officer": has_contact or not _prints_contact(lines, starts),
     }
+
+
+def _prints_contact(lines: list[str], starts: list[str]) -> bool:
+    return any(map(_CONTACT_LABEL.search, starts)) or _prints(_EMAIL, lines, "@") or _prints(_TELEPHONE, lines, "tel")
 
 
 def _prints(pattern: regex.Pattern[str], lines: list[str], word: str) -> bool:
     return any(word in line.lower() and pattern.search(line) for line in lines)
 
 
-def _check_title(report: Report) -> Iterator[Diagnostic]:
+def _check_title(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     title = report.title or ""
     if len(title.split()) > MAX_TITLE_WORDS or _LABEL_IN_TITLE.search(title):
         yield implausible("report title", title, "contains other parts of the title block", report.where)
     elif title and (_NOT_A_TITLE.match(title) or key_of(title) in (key_of(report.committee), key_of(report.author))):
         yield implausible("report title", title, "looks like a label, a heading, a post or a committee", report.where)
+    elif title and (line := _next_title_line(report, blocks)):
+        yield implausible("report title", title, f"may continue with {quoted(line)}", report.where)
+
+
+def _next_title_line(report: Report, blocks: Blocks) -> str | None:
+    """A short line under the title, in the same style, that no other field holds."""
+    title = key_of(report.title)
+    headings = (part.heading for part in report.content)
+    fields = (*report.header, *report.header.values(), report.author, report.committee, *headings)
+    for block, below in pairwise(block for block in blocks[:TITLE_BLOCK_LINES] if block.text):
+        same_style = (below.kind, below.level, below.label) == (block.kind, block.level, None)
+        if same_style and len(below.text) in TITLE_LINE_CHARS and key_of(block.text).endswith(title):
+            is_other = _NOT_TITLE_LINE.match(below.text) or _DATE.search(below.text)
+            if not is_other and key_of(below.text) not in key_of(" ".join(filter(None, fields))):
+                return below.text
+    return None
+
+
+def _is_someone_elses(email: str, name: str) -> bool:
+    """Whether an address of the form first.last@ has no part of a name in it."""
+    stems = [word[:NAME_STEM_CHARS] for word in words_in(fold(name)) if len(word) > 1]
+    address = _PERSONAL_EMAIL.match(email.lower())
+    is_team = address is None or not is_plausible_name(" ".join(address.groups()))
+    return not is_team and not any(stem in email.lower().partition("@")[0] for stem in stems)
+
+
+def _fault_in(recommendation: str) -> str | None:
+    """Describe why a recommendation appears to start or end in the wrong place, if it does."""
+    if is_cut_short(recommendation):
+        return "appears to be cut short"
+    if _LEAD_IN.match(recommendation):
+        return "starts with the words that introduce it"
+    match = _NOT_IN_RECOMMENDATION.search(recommendation)
+    return f"runs on into {quoted(match[0])}" if match else None
+
+
+def _clause_left_out(report: Report, blocks: Blocks) -> SectionBlock | None:
+    """A lettered clause that is not in the recommendations although the clause before it is."""
+    held = key_of(" ".join(one.text for one in report.recommendations))
+    for block, following in pairwise(blocks if held else ()):
+        if following.label and (key_of(block.label), key_of(following.label)) in _NEXT_LABELS:
+            this, following_key = (key_of(one.text[:COMPARED_CHARS]) for one in (block, following))
+            if this and this in held and following_key not in held:
+                return following
+    return None

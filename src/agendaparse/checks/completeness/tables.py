@@ -12,6 +12,8 @@ UNRATED_ROW_SHARE = 0.25  # of the rows of a RAG table
 MIN_STATUS_CELLS = 3
 MAX_STATUS_CHARS = 20
 MAX_FIGURE_WORDS = 8
+MIN_LOOSE_STATUSES = 4  # a key has three
+MAX_ROW_CHARS = 300
 
 _STATUS_WORDS = frozenset(
     "red,amber,green,r,a,g,on track,off track,on target,off target,at risk,complete,completed,behind schedule,"
@@ -22,6 +24,7 @@ _TARGET_HEADER = regex.compile(r"\btarget\b(?!\ (?:date|completion|end|finish))"
 _ACTUAL_HEADER = regex.compile(r"\b(?:actual|result|out-?turn|value)\b", regex.IGNORECASE)
 _TREND_HEADER = regex.compile(r"\b(?:trend|direction|dot)\b", regex.IGNORECASE)
 _COLOUR = regex.compile(r"\b(?:red|amber|green)\b", regex.IGNORECASE)
+_LOOSE_STATUS = regex.compile(r"(?<![a-z] )\b(?:Red|Amber|Green|RED|AMBER|GREEN)\b(?! (?:[A-Z][a-z]+ )?[a-z])")
 _LEADING_NUMBER = regex.compile(r"\(?(?:\d{1,2}|\p{L})[.)]\ ")
 _PLAN_TITLE = regex.compile(r"\b(?:work\ ?(?:programme|plan)|forward\ plan)\b", regex.IGNORECASE)
 _MEETING_HEADER = regex.compile(r"\b(?:meeting|date)\b", regex.IGNORECASE)
@@ -86,9 +89,23 @@ def _check_unclaimed_tables(pack: AgendaPack) -> Iterator[Diagnostic]:
                 header = quoted(" | ".join(table.columns or table.rows[0]))
                 message = f"A table with statuses gave no RAG rows: {header}."
                 yield Diagnostic(code="table-unclaimed", message=message, where=table.where)
+        if not pack.rag_tables and (count := _count_loose_statuses(section)) >= MIN_LOOSE_STATUSES:
+            message = f"The text has {count} RAG statuses, but no RAG table was found."
+            yield Diagnostic(
+                code="table-unclaimed", message=message, where=section.where[:1], counts={"statuses": count}
+            )
         if not pack.work_plans and _looks_like_plan(section, tables):
             message = f"No work plan was found in {quoted(section.title or 'the work plan')}."
             yield Diagnostic(code="table-unclaimed", message=message, where=section.where[:1])
+
+
+def _count_loose_statuses(section: Section) -> int:
+    """The number of colours outside tables and sentences, as left by a table that was not detected.
+
+    Red and green are also names, so they count only if amber occurs too.
+    """
+    short = "\n".join(block.text for block in section.blocks if len(block.text) <= MAX_ROW_CHARS)
+    return len(_LOOSE_STATUS.findall(short)) if "Amber" in short or "AMBER" in short else 0
 
 
 def _looks_like_plan(section: Section, tables: Sequence[Table]) -> bool:

@@ -38,9 +38,9 @@ _NOT_IN_NAMES = frozenset(
     """
     absence absent against agenda also and apologies attendance board business cabinet chair chairman chairperson
     chief clerk cllr cllrs committee conservative convener council councillor councillors democratic department deputy
-    development director executive finance for from governance group head independent item labour leader legal liberal
-    manager mayor meeting member members minutes monitoring officer officers planning present provost public report
-    services solicitor substitute substitutes team vacancy vice with
+    development director enquiries executive finance for from governance group head independent item labour leader
+    legal liberal manager mayor meeting member members minutes monitoring officer officers planning present provost
+    public report services solicitor substitute substitutes team vacancy vice with
     """.split()
 )
 
