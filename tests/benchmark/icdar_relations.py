@@ -1,7 +1,7 @@
-"""How well a grid of cells was found, by what stands beside and below what (Göbel, Hassan, Oro, Orsi 2012).
+"""Score a table by its adjacency relations (Göbel, Hassan, Oro and Orsi, 2012).
 
-A table is taken for the pairs of neighbours in it: each cell with words, and the next cell with words to its right and
-below it. A grid that is shifted, or lacks a line, keeps the relations it has right; a merged column loses its own only.
+Each non-empty cell is paired with the next non-empty cell to its right and below it. A grid that is shifted or lacks a
+line keeps its correct relations, and a merged column loses only its own.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ Direction = Literal["right", "below"]
 
 
 class GridCell(NamedTuple):
-    """A cell of a table, whoever found it; rows and columns count from 0."""
+    """A cell from any table finder. Rows and columns count from 0."""
 
     row: int
     column: int
@@ -27,7 +27,7 @@ class GridCell(NamedTuple):
 
 
 class Relation(NamedTuple):
-    """Two neighbours: the words of each, and on which side of the first the second stands."""
+    """The texts of two neighbouring cells, and the direction from the first to the second."""
 
     one: str
     other: str
@@ -36,7 +36,7 @@ class Relation(NamedTuple):
 
 @dataclass(frozen=True)
 class Score:
-    """Relations that are right, found and wanted; scores add up."""
+    """The numbers of correct, found and expected relations."""
 
     right: int = 0
     found: int = 0
@@ -62,20 +62,16 @@ class Score:
         return 2 * self.precision * self.recall / both if both else 0.0
 
 
-def plain(text: str) -> str:
-    """Words as they are compared: without white space, case and the forms of signs that fonts differ in."""
+def comparable(text: str) -> str:
+    """Normalise text for comparison: NFKC, lower case, and no white space or soft hyphens."""
     return "".join(c for c in unicodedata.normalize("NFKC", text).casefold() if not c.isspace() and c not in "\u00ad")
 
 
 def relations(cells: Iterable[GridCell]) -> Counter[Relation]:
-    """The neighbours in a table. Empty cells have none and are looked across; a pair met twice counts once.
-
-    Args:
-        cells: One entry for each cell; one that spans rows or columns has neighbours along all of them.
-    """
-    held = [(cell, words) for cell in cells if (words := plain(cell.text))]
+    """The adjacency relations of a table. Empty cells are skipped, and each pair of cells counts once."""
+    filled = [(cell, words) for cell in cells if (words := comparable(cell.text))]
     owner: dict[tuple[int, int], int] = {}
-    for number, (cell, _) in enumerate(held):
+    for number, (cell, _) in enumerate(filled):
         for row in range(cell.row, cell.row + cell.rowspan):
             for column in range(cell.column, cell.column + cell.colspan):
                 owner.setdefault((row, column), number)
@@ -92,9 +88,9 @@ def relations(cells: Iterable[GridCell]) -> Counter[Relation]:
             for one, other in pairwise(members):
                 if one != other:
                     pairs.add((one, other, direction))
-    return Counter(Relation(held[one][1], held[other][1], direction) for one, other, direction in pairs)
+    return Counter(Relation(filled[one][1], filled[other][1], direction) for one, other, direction in pairs)
 
 
 def compare(found: Counter[Relation], wanted: Counter[Relation]) -> Score:
-    """Relations of what was found against those of the truth."""
+    """Score the relations that were found against the ground truth."""
     return Score((found & wanted).total(), found.total(), wanted.total())

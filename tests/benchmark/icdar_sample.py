@@ -1,4 +1,4 @@
-"""An invented set in the form of ICDAR 2013: tables of several kinds, one to a page or two, with their ground truth."""
+"""Invented tables of several kinds, with ground truth in the format of ICDAR 2013."""
 
 from __future__ import annotations
 
@@ -11,22 +11,22 @@ import typst
 
 Rows = Sequence[Sequence[str]]
 
-HALVES = ((60, 400), (460, 800))  # from the top of the page: where the first and the second table of a page may stand
+HALVES = ((60, 400), (460, 800))  # the top and bottom of the two table positions on a page, in points
 HEIGHT = 842
 
 
 @dataclass(frozen=True)
 class Sample:
-    """A table to be set.
+    """A table to typeset.
 
     Attributes:
-        rows: Its texts; None of them spans but those in `spans`.
-        stroke: What is drawn around its cells, in typst.
-        align: How its columns are set, in typst.
-        spans: (row, column) → columns it spans.
-        page: Physical page.
+        rows: The texts of its cells.
+        stroke: Its borders, in Typst syntax.
+        align: The alignment of its columns, in Typst syntax.
+        spans: The row, column and column span of each merged cell.
+        page: Its PDF page.
         half: 0 for the upper half of the page, 1 for the lower.
-        table: Tables of one name are regions of one table.
+        table: Samples with the same name are regions of one table.
     """
 
     rows: Rows

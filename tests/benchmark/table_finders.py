@@ -1,4 +1,4 @@
-"""Our table reader and those of others, asked the same: which tables stand on this page, and what is in their cells?"""
+"""A common interface to our table finder, pdfplumber's and camelot's."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ from agendaparse.layout import lay_out
 from agendaparse.readers import read
 from tests.benchmark.icdar_relations import GridCell
 
-THEIRS = ("pdfplumber", "lattice", "stream", "network")
-NEAR = 1.5  # points between two edges that are one
+OTHER_FINDERS = ("pdfplumber", "lattice", "stream", "network")
+NEAR = 1.5  # points between two edges that count as one
 
 
 @dataclass
 class Grid:
-    """A table found on a page: where it stands, from the top left corner, and its cells."""
+    """A table found on a page: its box, measured from the top left, and its cells."""
 
     box: Box
     cells: list[GridCell]
@@ -37,18 +37,18 @@ class Grid:
 
     @property
     def trimmed(self) -> tuple[int, int]:
-        """The same without the empty rows and columns at its edges: each finder draws those differently."""
-        held = [cell for cell in self.cells if cell.text.strip()]
-        if not held:
+        """The shape without empty outer rows and columns, which finders treat differently."""
+        filled = [cell for cell in self.cells if cell.text.strip()]
+        if not filled:
             return 0, 0
-        rows = [row for cell in held for row in (cell.row, cell.row + cell.rowspan - 1)]
-        columns = [column for cell in held for column in (cell.column, cell.column + cell.colspan - 1)]
+        rows = [row for cell in filled for row in (cell.row, cell.row + cell.rowspan - 1)]
+        columns = [column for cell in filled for column in (cell.column, cell.column + cell.colspan - 1)]
         return max(rows) - min(rows) + 1, max(columns) - min(columns) + 1
 
 
 @dataclass
 class Finding:
-    """What one way finds on one page, and how long it takes."""
+    """The tables that one finder finds on one page, and the time it takes."""
 
     grids: list[Grid] = field(default_factory=list)
     seconds: float = 0.0
@@ -60,16 +60,16 @@ class Finding:
         return [grid.shape for grid in self.grids]
 
 
-Way = Callable[[Path, int], list[Grid]]
+Finder = Callable[[Path, int], list[Grid]]
 
 
-def find(way: str, path: Path, number: int) -> Finding:
-    """The tables on a physical page, by one of `WAYS`; top to bottom."""
+def find(name: str, path: Path, number: int) -> Finding:
+    """Run one of `FINDERS` on a PDF page. The tables are sorted from top to bottom."""
     started = time.perf_counter()
     try:
-        grids = WAYS[way](path, number)
-    except Exception as error:  # another's finder that fails on a page has found nothing, and the record says so
-        if way not in THEIRS:
+        grids = FINDERS[name](path, number)
+    except Exception as error:  # if another library fails on a page, that is recorded as finding nothing
+        if name not in OTHER_FINDERS:
             raise
         return Finding([], time.perf_counter() - started, f"{type(error).__name__}: {error}"[:80])
     grids.sort(key=lambda grid: (round(grid.box.top), grid.box.x0))
@@ -77,45 +77,45 @@ def find(way: str, path: Path, number: int) -> Finding:
 
 
 def ours(path: Path, number: int) -> list[Grid]:
-    """Our reader by geometry alone: lines, fills and alignment, as it reads every file without tags."""
+    """Our finder without the structure tree, as it reads an untagged file."""
     document = read(path, pages=range(number, number + 1), ocr=False)
     document.tags = []
-    return _laid(document)
+    return _visible_tables(document)
 
 
 def tagged(path: Path, number: int) -> list[Grid]:
-    """Our reader with the structure tree before geometry. A tagged table has the rows of all its pages."""
-    return _laid(read(path, pages=range(number, number + 1), ocr=False))
+    """Our finder with the structure tree. A tagged table has the rows of all its pages."""
+    return _visible_tables(read(path, pages=range(number, number + 1), ocr=False))
 
 
-def _laid(document: Document) -> list[Grid]:
-    """The tables a reader sees: tagged ones that nothing drawn shows are made for layout (agendas, title blocks)."""
+def _visible_tables(document: Document) -> list[Grid]:
+    """The visible tables. Tagged tables without borders only position text, as in agendas and title blocks."""
     items = [item for page in lay_out(document).pages for item in page.items if isinstance(item, Table)]
     return [grid_of(item) for item in items if item.ruled or item.method != "tagged"]
 
 
 def grid_of(table: Table) -> Grid:
-    """One of our tables in the common form."""
+    """Convert one of our tables."""
     cells = [GridCell(c.row, c.column, c.text, c.rowspan, c.colspan) for c in table.cells]
     return Grid(table.box or Box(0, 0, 0, 0), cells, len(table.rows), table.width, table.method)
 
 
 def pdfplumber_finder(path: Path, number: int) -> list[Grid]:
-    """pdfplumber's table finder, its defaults."""
+    """pdfplumber's table finder with its default settings."""
     import pdfplumber
 
     with pdfplumber.open(path, pages=[number]) as document:
-        return [_plumbed(table) for table in document.pages[0].find_tables()]
+        return [_from_pdfplumber(table) for table in document.pages[0].find_tables()]
 
 
-def _plumbed(table: object) -> Grid:
+def _from_pdfplumber(table: object) -> Grid:
     rows, texts = table.rows, table.extract()  # type: ignore[attr-defined]
     boxes = [box for row in rows for box in row.cells if box]
     xs = _edges([x for box in boxes for x in (box[0], box[2])])
     ys = _edges([y for box in boxes for y in (box[1], box[3])])
     cells = []
-    for row, said in zip(rows, texts, strict=True):
-        for box, text in zip(row.cells, said, strict=True):
+    for row, row_texts in zip(rows, texts, strict=True):
+        for box, text in zip(row.cells, row_texts, strict=True):
             if box:
                 left, top, right, bottom = _at(xs, box[0]), _at(ys, box[1]), _at(xs, box[2]), _at(ys, box[3])
                 cells.append(GridCell(top, left, text or "", max(1, bottom - top), max(1, right - left)))
@@ -135,8 +135,8 @@ def _at(edges: list[float], position: float) -> int:
     return max(0, bisect_left(edges, position - NEAR))
 
 
-def camelot_finder(flavour: str) -> Way:
-    """One of camelot's flavours, its defaults."""
+def camelot_finder(flavour: str) -> Finder:
+    """One of camelot's flavours with its default settings."""
 
     def finder(path: Path, number: int) -> list[Grid]:
         import camelot
@@ -144,12 +144,12 @@ def camelot_finder(flavour: str) -> Way:
         with _quiet():
             found = camelot.read_pdf(str(path), pages=str(number), flavor=flavour, suppress_stdout=True)
             height = page_height(path, number)
-            return [_camelots(table, height) for table in found]
+            return [_from_camelot(table, height) for table in found]
 
     return finder
 
 
-def _camelots(table: object, height: float) -> Grid:
+def _from_camelot(table: object, height: float) -> Grid:
     lines = table.cells  # type: ignore[attr-defined]
     cells: list[GridCell] = []
     for row, line in enumerate(lines):
@@ -165,7 +165,7 @@ def _camelots(table: object, height: float) -> Grid:
 
 
 def page_height(path: Path, number: int) -> float:
-    """Height of a physical page in points."""
+    """The height of a PDF page in points."""
     import pypdfium2
 
     document = pypdfium2.PdfDocument(path)
@@ -183,7 +183,7 @@ def _quiet() -> Iterator[None]:
         yield
 
 
-WAYS: dict[str, Way] = {
+FINDERS: dict[str, Finder] = {
     "ours": ours,
     "tagged": tagged,
     "pdfplumber": pdfplumber_finder,
@@ -191,4 +191,4 @@ WAYS: dict[str, Way] = {
     "stream": camelot_finder("stream"),
     "network": camelot_finder("network"),
 }
-"""Every way of finding tables, by name."""
+"""The finders by name."""

@@ -1,4 +1,4 @@
-"""The measure on cases worked out by hand, and the command on an invented set in the form of ICDAR 2013."""
+"""Adjacency relations on small examples, and the whole command on invented tables in the format of ICDAR 2013."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from agendaparse.document import Box
-from tests.benchmark.icdar import Truth, judge, read_folder, read_regions, report, upside_down
-from tests.benchmark.icdar_relations import GridCell, Relation, Score, compare, plain, relations
+from tests.benchmark.icdar import Truth, box_from_top, read_folder, read_regions, report, score_document
+from tests.benchmark.icdar_relations import GridCell, Relation, Score, comparable, compare, relations
 from tests.benchmark.icdar_sample import DOCUMENTS, write_set
 
 
@@ -26,7 +26,7 @@ def test_neighbours_right_and_below():
     }
 
 
-def test_empty_cells_are_looked_across():
+def test_empty_cells_are_skipped():
     found = relations(grid("a.b", "...", "c.."))
     assert set(found) == {Relation("a", "b", "right"), Relation("a", "c", "below")}
 
@@ -44,7 +44,7 @@ def test_a_spanning_cell_has_each_neighbour_once():
     }
 
 
-def test_equal_words_are_counted_as_often_as_they_stand():
+def test_equal_texts_are_counted_each_time():
     found = relations(grid("00", "00"))
     assert found == {Relation("0", "0", "right"): 2, Relation("0", "0", "below"): 2}
     assert compare(relations(grid("00")), found) == Score(1, 1, 4)
@@ -57,9 +57,9 @@ def test_a_table_of_one_cell_or_none_has_no_relations():
 
 
 def test_words_are_compared_without_space_case_and_form():
-    assert plain(" Total\u00a0 £\n000 ") == plain("TOTAL£000")
-    assert plain("ﬁrst") == plain("First")
-    assert plain("a-b") != plain("ab")
+    assert comparable(" Total\u00a0 £\n000 ") == comparable("TOTAL£000")
+    assert comparable("ﬁrst") == comparable("First")
+    assert comparable("a-b") != comparable("ab")
 
 
 def test_a_merged_column_loses_its_own_relations_only():
@@ -90,13 +90,13 @@ def test_reads_regions_and_cells(invented):
     cells = regions[0].cells or []
     assert GridCell(0, 3, "2032", 1, 2) in cells
     assert GridCell(3, 4, "2") in cells
-    assert upside_down(regions[0], 842) == Box(60, 60, 535, 400)
+    assert box_from_top(regions[0], 842) == Box(60, 60, 535, 400)
     located = read_regions(invented / "spanning-reg.xml")
     assert located[0].cells is None
     assert located[0].box == regions[0].box
 
 
-def test_slips_of_the_pen_in_the_truth_do_no_harm(tmp_path):
+def test_mistakes_in_the_ground_truth_are_tolerated(tmp_path):
     (tmp_path / "odd-str.xml").write_text(
         "<document><table><region page='2'><cell start-row='1' start-col='4' end-row='1' end-col='0'>"
         "<bounding-box x1='10' y1='30' x2='20' y2='20'/><content>a <i>b</i></content></cell>"
@@ -114,33 +114,33 @@ def test_every_document_of_the_set_is_found(invented):
 @pytest.mark.parametrize("name", DOCUMENTS)
 def test_ours_reads_the_invented_set(invented, name):
     truth = next(truth for truth in read_folder(invented) if truth.pdf.stem == name)
-    judged = judge(truth, "ours")
-    if name == "aligned-words":  # words in columns with nothing drawn may be anything: not read as a table
-        assert judged.structure.found == 0
-        assert judged.located == Score(0, 0, 1)
+    score = score_document(truth, "ours")
+    if name == "aligned-words":  # words in columns without borders are too ambiguous to read as a table
+        assert score.structure.found == 0
+        assert score.located == Score(0, 0, 1)
         return
-    assert judged.structure.f1 == 1.0
-    assert judged.located.right == judged.located.wanted == len(truth.regions)
+    assert score.structure.f1 == 1.0
+    assert score.located.right == score.located.wanted == len(truth.regions)
 
 
-def test_regions_of_one_table_are_judged_on_their_own_pages(invented):
+def test_regions_of_one_table_are_scored_on_their_own_pages(invented):
     truth = next(truth for truth in read_folder(invented) if truth.pdf.stem == "two-pages")
     assert [(region.table, region.page) for region in truth.regions] == [("1", 1), ("1", 2)]
-    first = judge(Truth(truth.pdf, truth.regions[:1]), "ours").structure
-    second = judge(Truth(truth.pdf, truth.regions[1:]), "ours").structure
-    assert first + second == judge(truth, "ours").structure
+    first = score_document(Truth(truth.pdf, truth.regions[:1]), "ours").structure
+    second = score_document(Truth(truth.pdf, truth.regions[1:]), "ours").structure
+    assert first + second == score_document(truth, "ours").structure
     assert (first.wanted, second.wanted) == (31, 24)
 
 
-def test_what_stands_beside_the_regions_counts_against_the_finder(invented):
+def test_tables_outside_the_regions_lower_precision(invented):
     truth = next(truth for truth in read_folder(invented) if truth.pdf.stem == "ruled")
-    both = judge(truth, "ours").structure
-    one = judge(Truth(truth.pdf, truth.regions[:1]), "ours").structure
+    both = score_document(truth, "ours").structure
+    one = score_document(Truth(truth.pdf, truth.regions[:1]), "ours").structure
     assert one.found == both.found
     assert one.precision < 1.0 == one.recall
 
 
-def test_reports_every_document_and_way(invented):
+def test_reports_every_document_and_finder(invented):
     text = report(invented, ("ours", "pdfplumber"))
     lines = text.splitlines()
     assert len(lines) == 1 + 2 * len(DOCUMENTS) + 4
@@ -149,5 +149,5 @@ def test_reports_every_document_and_way(invented):
     assert lines[-4].startswith("all relations")
 
 
-def test_says_so_where_there_is_no_truth(tmp_path):
+def test_reports_a_folder_without_ground_truth(tmp_path):
     assert report(tmp_path, ("ours",)).startswith("No PDF under")
