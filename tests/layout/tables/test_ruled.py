@@ -354,3 +354,13 @@ def test_the_background_of_an_icon_does_not_split_its_cell():
     paper.page.shapes.append(Shape("area", Box(XS[0] + 20, YS[1] + 8, XS[0] + 38, YS[2] + 4), fill=0xFFC000))
     (grid,), _ = DrawnPages().on(paper.page)
     assert (grid.columns, grid.rows) == (len(XS) - 1, len(YS) - 1)
+
+
+def test_shading_behind_each_line_of_a_filled_cell_does_not_split_it():
+    paper = Paper().grid().fill()
+    for left, right in pairwise(XS):
+        paper.area(left, YS[0], right, YS[1], 0xD0CECE)
+        paper.area(left + 5, YS[0], right - 5, YS[0] + 14, 0xD0CECE)
+        paper.area(left + 5, YS[0] + 14, right - 5, YS[0] + 24, 0xD0CECE)
+    (found,) = find_ruled_tables(paper.page, paper.page.runs)
+    assert texts_of(found.table) == ROWS

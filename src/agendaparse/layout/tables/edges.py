@@ -21,6 +21,7 @@ MAX_OVERHANG = 2.0  # of an underline beyond its words; a border extends further
 DECORATED_BASELINES = range(-4, 6)  # how far below an underline or strike-through the baseline of its words may be
 MAX_ICON_SIZE = 26.0  # of the text box around an arrow or symbol
 RECENT_FILLS = 200  # fills before an icon that are searched for the fill of its cell
+MIN_PADDING = 1.0  # between the border of a cell and its text
 WHITE = 0xFFFFFF
 
 
@@ -73,17 +74,26 @@ def edges_of(
     return _join_strokes(horizontal), _join_strokes(vertical)
 
 
-def _has_visible_sides(shape: Shape, fills: Iterable[Shape]) -> bool:
-    """Whether a rectangle can be seen. A white one cannot, nor can that of an icon in a cell of the same colour."""
+def _has_visible_sides(shape: Shape, fills: deque[Shape]) -> bool:
+    """Whether a rectangle can be seen. A white one cannot, nor one behind text or an icon in a cell of its colour."""
     if shape.kind == "frame" or shape.stroke is not None:
         return True
-    if shape.fill == WHITE and shape.kind == "area":
+    if (shape.fill == WHITE and shape.kind == "area") or (fills and _is_text_shading(shape, fills[-1])):
         return False
     box = shape.box
     return max(box.x1 - box.x0, box.bottom - box.top) > MAX_ICON_SIZE or not any(
         other.fill == shape.fill and other.box.width > 2 * box.width and other.box.contains(box.mid_x, box.mid_y)
         for other in fills
     )
+
+
+def _is_text_shading(shape: Shape, cell: Shape) -> bool:
+    """Whether a fill is inside the padding of a cell of the same colour. Word draws one behind each line of text."""
+    inner, outer = shape.box, cell.box
+    if shape.fill != cell.fill or 2 * inner.width < outer.width:
+        return False
+    is_inset = inner.x0 > outer.x0 + MIN_PADDING and inner.x1 < outer.x1 - MIN_PADDING
+    return is_inset and inner.top > outer.top - MIN_PADDING and inner.bottom < outer.bottom + MIN_PADDING
 
 
 def _boxes_by_baseline(runs: Iterable[Run]) -> dict[int, list[Box]]:
