@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from agendaparse.document import Box
 from tests.extractors.rag.builders import paragraph, read_one, read_tables
 from tests.extractors.rag.test_layouts import fields, rows
 
@@ -82,3 +83,11 @@ def test_counts_by_status_are_not_rated_rows():
         read_tables(rows("Service ; Total ; Red ; Amber ; Green", "Homes ; 3 ;  ;  ; 3", "Parks ; 1 ; 1 ;  ; "))[0]
         == ()
     )
+
+
+def test_a_table_resumes_after_a_note():
+    first = rows("Action ; Lead ; Status", "Lamps ; Ann Roe ; Green", page=1)
+    second = rows("Bins ; Bo Lee ; Red", "Roof ; Bo Lee ; Amber", page=2, header=False)
+    first.box = second.box = Box(50, 50, 500, 700)
+    found = read_one(first, paragraph("The lamps were counted in May."), second)
+    assert fields(found, "title") == [("Lamps",), ("Bins",), ("Roof",)]

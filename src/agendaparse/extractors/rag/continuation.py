@@ -70,11 +70,17 @@ class TableParts:
 
     def _has_our_rows(self, table: Table, heading: Heading, columns: Sequence[int]) -> bool:
         """Whether a part has statuses where ours are, from its first row, or is text that overflowed onto a page."""
-        cells = [cell for cell in table.cells if columns[cell.column] == self._status and cell.colspan == 1]
-        rated = [cell.row for cell in cells if (reading := read_cell(cell, self._key)) and reading.status != "grey"]
-        if any(heading.columns):  # an emphasised first row is another table's header, unless it has a status
-            return bool(rated) and rated[0] < heading.rows and len({cell.fill for cell in table.rows[rated[0]]}) > 1
-        return bool(rated) or (len(table.rows) == 1 and table.pages[0] != self.parts[-1].pages[-1])
+        cells = (cell for cell in table.cells if columns[cell.column] == self._status and cell.colspan == 1)
+        readings = ((cell.row, reading) for cell in cells if (reading := read_cell(cell, self._key)))
+        row, reading = next(((row, one) for row, one in readings if one.status != "grey" or one.raw), (0, None))
+        if reading is None:
+            return not any(heading.columns) and len(table.rows) == 1 and table.pages[0] != self.parts[-1].pages[-1]
+        if not any(heading.columns):
+            return True
+        # An emphasised first row is another table's header, unless it has a status. Markdown marks any first row.
+        if table.method == "source" and not all(cell.bold for cell in table.rows[0] if cell.text):
+            return True
+        return row < heading.rows and (reading.raw is not None or len({cell.fill for cell in table.rows[row]}) > 1)
 
     def _append(self, cells: Sequence[Cell], down: int, columns: Sequence[int]) -> None:
         placed: dict[tuple[int, int], Cell] = {}

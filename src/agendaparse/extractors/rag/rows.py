@@ -6,7 +6,7 @@ or with its commentary in a row underneath.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import takewhile
 
@@ -22,8 +22,8 @@ from agendaparse.extractors.printed_tables import (
 from agendaparse.extractors.rag.cells import GRADES, fill_status
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import is_pale
-from agendaparse.grammar.tables.columns import FIGURE, column_role, is_known_header
-from agendaparse.grammar.tables.status import read_status
+from agendaparse.grammar.tables.columns import FIGURE, Role, column_role, is_known_header
+from agendaparse.grammar.tables.status import has_words, read_status
 from agendaparse.grammar.text import fold
 from agendaparse.layout.tables.cut_rows import join_cells
 
@@ -37,6 +37,7 @@ _COMMENT_LABEL = regex.compile(
 )
 MAX_HEADER = 60  # characters
 MAX_TITLE_ROWS = 8  # above the header of a spreadsheet export: titles, a key, blank rows
+MIN_GROUPED_COLUMNS = 4  # in a narrower table, a title alone may be a row that has no rating yet
 MIN_COMMENT_WORDS = 12  # of an unlabelled sentence under a row; a shorter one may be a group heading
 
 
@@ -182,13 +183,47 @@ def merge_spanned_rows(rows: Sequence[Row], title: int, status: int) -> list[Row
             or _both_rated(above, row, status)
         ):
             merged.append(row)
-            continue
-        for column, lower in row.cells.items():
-            upper = above.cells.get(column)
-            if not _same_cell(lower, upper):
-                above.cells[column] = lower if upper is None else join_cells(upper, lower)
-        above.own = [*above.own, *row.own]
+        else:
+            _extend(above, row)
     return merged
+
+
+def resolve_partial_rows(rows: Sequence[Row], title: int, fields: Mapping[Role, int]) -> list[Row]:
+    """Interpret the unrated rows of a converted table, which has no rules or fills to explain them.
+
+    One that starts in lower case or has no title is the rest of the row above. One with only a name heads a group.
+    """
+    values = [fields[role] for role in ("status", "actual", "target") if role in fields]
+    resolved: list[Row] = []
+    group: str | None = None
+    for row in rows:
+        filled = {column: cell for column, cell in row.cells.items() if has_content(cell)}
+        is_partial = filled.keys().isdisjoint(values) and all(cell.box is None for cell in row.own)
+        if is_partial and resolved and fields.get("ref") not in filled and _is_remainder(row.text(title)):
+            _extend(resolved[-1], replace(row, cells=filled))
+        elif is_partial and len(row.cells) >= MIN_GROUPED_COLUMNS and row is not rows[-1] and _is_name(filled, title):
+            group = next(iter(filled.values())).text
+        else:
+            resolved.append(replace(row, group=row.group or group))
+    return resolved
+
+
+def _is_remainder(title: str) -> bool:
+    return not title or title[0].islower() or title[0] == "("
+
+
+def _is_name(filled: Mapping[int, Cell], title: int) -> bool:
+    """Whether a row's only content is a few words, in the title column or left of it."""
+    words = next(iter(filled.values())).text if len(filled) == 1 and min(filled) <= title else ""
+    return has_words(words) and len(words.split()) < MIN_COMMENT_WORDS and not words[-1].isdecimal()
+
+
+def _extend(above: Row, row: Row) -> None:
+    for column, lower in row.cells.items():
+        upper = above.cells.get(column)
+        if not _same_cell(lower, upper):
+            above.cells[column] = lower if upper is None else join_cells(upper, lower)
+    above.own = [*above.own, *row.own]
 
 
 def _same_cell(one: Cell, other: Cell | None) -> bool:

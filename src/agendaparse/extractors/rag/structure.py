@@ -14,7 +14,7 @@ from agendaparse.extractors.rag.fields import Fields, PeriodColumns, assign_fiel
 from agendaparse.extractors.rag.legend import NO_KEY, Key
 from agendaparse.extractors.rag.ratings import status_columns
 from agendaparse.extractors.rag.reshape import group_status, reshaped, transposed
-from agendaparse.extractors.rag.rows import find_header, merge_spanned_rows, read_body
+from agendaparse.extractors.rag.rows import find_header, merge_spanned_rows, read_body, resolve_partial_rows
 from agendaparse.extractors.rag.status import read_cell
 from agendaparse.grammar.tables.columns import Role, column_role
 from agendaparse.grammar.tables.periods import Period, find_period
@@ -94,6 +94,7 @@ def _structure(heading: Heading, rows: list[Row], roles: Sequence[Role | None], 
     if "title" not in fields:
         return None
     rows = merge_spanned_rows(rows, fields["title"], fields["status"])
+    rows = resolve_partial_rows(rows, fields["title"], fields)
     return RagStructure(heading, rows, columns, fields, period_columns(columns, ratings))
 
 

@@ -27,6 +27,8 @@ _KEY_HEADING = regex.compile(r"(?:rag )?(?:key|legend)(?::| to\b|$)", regex.IGNO
 
 MAX_HEADING = 25  # words
 MAX_DATE_HEADING = 60  # characters of a heading that only gives a date
+MAX_FURNITURE_BLOCKS, MAX_FURNITURE_WORDS = 4, 10  # between two parts of a converted table
+MAX_INTERRUPTIONS = 3  # tables to look back over for the RAG table that a part continues
 NEAREST_HEADINGS = 30  # headings above a table that are searched for its title and period
 
 
@@ -108,8 +110,10 @@ def _candidates(items: Sequence[Item], key: Key) -> list[_Candidate]:
             if last_boxes is None or last_boxes.headings is not headings:
                 candidates.append(last_boxes := _Candidate(item, structure, headings))
             last_boxes.boxes.append((item, structure))
-        elif not (candidates and _continue(candidates[-1], item, between, key)):
-            candidates.append(_Candidate(item, structure, headings))
+        else:
+            continued = bool(candidates) and _continue(candidates[-1], item, between, key)
+            if not continued and (structure is not None or not _resume(candidates, item, headings, key)):
+                candidates.append(_Candidate(item, structure, headings))
         between = []
     return candidates
 
@@ -125,12 +129,27 @@ def _start_parts(table: Table, structure: RagStructure | None, key: Key) -> Tabl
 
 def _continue(candidate: _Candidate, table: Table, between: Sequence[Block], key: Key) -> bool:
     """Append a table to the one before it if at most a group heading separates them and their columns agree."""
+    if table.method == "source" and len(between) <= MAX_FURNITURE_BLOCKS:
+        between = [block for block in between if not _could_be_furniture(block)]
     if candidate.boxes or len(between) > 1 or not all(map(_is_group_heading, between)):
         return False
     candidate.parts = candidate.parts or _start_parts(candidate.table, candidate.structure, key)
     if candidate.parts is None or read_totals(table):
         return False
     return candidate.parts.add(table, between[0] if between else None)
+
+
+def _resume(candidates: Sequence[_Candidate], table: Table, headings: list[Block], key: Key) -> bool:
+    """Append a headerless table to a RAG table shortly before it, across a note, a chart or a page that was misread."""
+    last = next((one for one in reversed(candidates[-MAX_INTERRUPTIONS:]) if one.structure is not None), None)
+    if last is None or last.headings is not headings or len(table.rows) < 2 or table.box is None:
+        return False
+    return table.width == last.table.width and _continue(last, table, [], key)
+
+
+def _could_be_furniture(block: Block) -> bool:
+    """Whether a block may be a header or footer that a converter left in the text: a short, plain phrase."""
+    return block.word_count <= MAX_FURNITURE_WORDS and not block.text.endswith((".", ":")) and not _is_heading(block)
 
 
 def _is_group_heading(block: Block) -> bool:

@@ -16,12 +16,13 @@ from agendaparse.grammar.tables.plan_dates import is_planned_date, is_planned_ti
 from agendaparse.grammar.tables.status import has_words
 from agendaparse.grammar.text import fold, join_lines
 from agendaparse.layout.breaks import had_room
-from agendaparse.layout.tables import join_cut_rows
+from agendaparse.layout.tables.cut_rows import join_cells, join_cut_rows
 
 _SEVERAL = regex.compile(
     r"\b(?:items|topics|reports|matters|issues|subjects|business$|agenda$)|\(s\)", regex.IGNORECASE
 )
 """In the header of a column whose cells list several items."""
+_ITEM_SEPARATOR = regex.compile(r"; | [•●▪\uf0b7] ")
 _PLACEHOLDER = regex.compile(
     r"tb[acd]|to be (?:confirmed|agreed|determined|advised)|none|n/a|[-–—]+|(?:meeting )?cancelled|no meeting"
     r"|no (?:items?|business|reports?)(?: (?:currently |yet )?(?:scheduled|planned|identified))?",
@@ -109,6 +110,11 @@ class _RegisterReader:
 
     def _read_items(self, cells: dict[int, Cell]) -> None:
         row = _row(cells, self.header, self.group)
+        if self.rows and _is_remainder(row, self.rows[-1]):
+            above = self.rows[-1]
+            joined = {role: join_cells(above.cells[role], cell) for role, cell in row.cells.items() if cell.text}
+            self.rows[-1] = _with_cells(above, joined)
+            return
         if row.text("date") and self.header.dates_lead:  # printed once for the items below it
             self.group = row.date
         others = (cells[column] for column in self.header.more_titles if column in cells)
@@ -119,6 +125,13 @@ class _RegisterReader:
         self.rows += [item for one in planned for item in _split_items(one, listed=len(rows) > 1)]
         if not planned and row.text("title") and row.text("date"):
             self.rows.append(PlanRow({"date": row.cells["date"]}))
+
+
+def _is_remainder(row: PlanRow, above: PlanRow) -> bool:
+    """Whether a row is only the next line of the one above, as converters write: no date, and a lower-case title."""
+    if row.text("date") or not row.text("title")[:1].islower() or row.cells["title"].blocks[0].label:
+        return False
+    return all(above.text(role) for role in row.cells if row.text(role))
 
 
 def _row(cells: dict[int, Cell], header: Header, group: str | None) -> PlanRow:
@@ -184,8 +197,8 @@ def _with_cells(row: PlanRow, cells: dict[PlanRole, Cell]) -> PlanRow:
 
 
 def split_list(part: Cell) -> list[Cell]:
-    """A cell for each item of a paragraph such as "Damp; Rents; Voids". Each item must start with a capital."""
-    texts = [text.strip() for text in part.text.rstrip(";.").split("; ")]
+    """A cell for each item of "Damp; Rents; Voids" or "Damp • Rents". Each item must start with a capital."""
+    texts = [text.strip() for text in _ITEM_SEPARATOR.split(part.text.rstrip(";."))]
     if len(texts) < 2 or not all(text[:1].isupper() or text[:1].isdecimal() for text in texts):
         return [part]
     return [replace(part, blocks=[part.blocks[0].excerpt(text)]) for text in texts]

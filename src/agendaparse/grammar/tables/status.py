@@ -140,7 +140,7 @@ _TRIM = " .:;,-–—()[]*\"'“”"
 _RATED = "b?rag|status|rating|rated"
 _LABEL_WORDS = regex.compile(
     rf"^(?:(?:current|overall|light|dark|action|project|progress|performance|statws|{_RATED})\b[ :-]*)+"
-    rf"|\b(?:light|{_RATED})$"
+    rf"|\b(?:(?:traffic )?light|circle|icon|square|dot|{_RATED})$"
 )
 _PARTS = regex.compile(r"[-/,;:()]|\band\b")
 _BREAK = regex.compile(r"\s*(?:[:;,.(/\[]|\s[-–—]|[-–—]\s|\bbut\b)\s*")

@@ -40,6 +40,8 @@ MIN_IMPROVEMENT = 0.01  # by which centred cells must score better than cells at
 UNFINISHED = regex.compile(rf"(?:[,\-–—/&]|\b(?:{JOINING_WORDS}|is|be|which))$")
 """The end of a line whose sentence must continue."""
 _CONTINUATION = regex.compile(r"[\p{Ll}&(),;]")
+_DATE_START = regex.compile(r"\p{L}+day,?(?: \d{1,2}(?:st|nd|rd|th)?(?: \p{L}+)?)?|\d{1,2}(?:st|nd|rd|th)? \p{L}+")
+_PART_OF_DATE = regex.compile(r"\p{L}+day \d\d?|\p{Lu}\p{Ll}+ 20\d\d|[\d.]+ ?[ap]m")
 _SENTENCE_END = regex.compile(r"[.!?:;]$")
 _REFERENCE = regex.compile(
     r"""  (?=.*\d)[\p{Lu}\d][\p{L}\d./ -]{0,11}     # KPI 4a
@@ -154,9 +156,16 @@ def _boundary_score(lines: Sequence[TextLine], index: int) -> float:
     before = lines[max(index - LOOK_BACK, 0) : index][::-1]
     for column, text in enumerate(lines[index].cells):
         above = next((line.cells[column] for line in before if line.cells[column]), "")
-        if text and above and _CONTINUATION.match(text) and not _SENTENCE_END.search(above):
+        if text and above and _continues(above, text):
             return -CUT_COST
     return BLANK_LINE_GAIN * (lines[index].y - lines[index - 1].y > BLANK_LINE_LINES)
+
+
+def _continues(above: str, text: str) -> bool:
+    """Whether a line of a cell is the rest of a sentence or of a date: "Thursday 15" above "January 2031"."""
+    if _CONTINUATION.match(text):
+        return not _SENTENCE_END.search(above)
+    return _DATE_START.fullmatch(above) is not None and starts_with_date(f"{above} {text}")
 
 
 def _columns_of(lines: Sequence[TextLine], test: Callable[[str], bool]) -> frozenset[int]:
@@ -174,7 +183,7 @@ def _column_weights(lines: Sequence[TextLine]) -> list[float]:
 
 @lru_cache(maxsize=2048)
 def _is_reference(text: str) -> bool:
-    return _REFERENCE.fullmatch(text) is not None
+    return _REFERENCE.fullmatch(text) is not None and not _PART_OF_DATE.fullmatch(text)
 
 
 @lru_cache(maxsize=2048)

@@ -9,6 +9,7 @@ from dataclasses import replace
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.tables.header_rows import count_header_rows, count_repeated_rows
+from agendaparse.layout.tables.padding import without_padding_columns
 from agendaparse.layout.tables.tolerances import EDGE_TOLERANCE, MAX_GUTTER, MAX_PADDING, SIZE_TOLERANCE
 
 MAX_CAPTION_BLOCKS = 3  # repeated above each part of a table
@@ -28,7 +29,7 @@ def stitch(items: Sequence[Item]) -> list[Item]:
     joined: list[Item] = []
     for item in items:
         if isinstance(item, Table):
-            _add_table(joined, item)
+            _add_table(joined, without_padding_columns(item) if item.method == "source" else item)
         elif joined and isinstance(joined[-1], Block) and continues_paragraph(joined[-1], item):
             joined[-1] = join_blocks(joined[-1], item)
         else:
