@@ -17,12 +17,15 @@ SCORECARDS = {
     "a row for each line": f"{HEADER}|1|Lamps|95%|91%|Red|\n||lit||||\n{BINS}{RENTS}",
     "plain group headings": f"{HEADER}|Streets|||||\n{LAMPS}{BINS}|Homes|||||\n{RENTS}",
     "an icon's alternative text": f"{HEADER}{LAMPS}|2|Bins emptied|4|5|![green circle](icon.png)|\n{RENTS}",
-    "padding columns": f"||Measure|||RAG||\n|---{RULE}|Lamps lit|||Red|||\n|Bins emptied||||Green||\n|Rents paid|||Amber|||\n",
+    "padding columns": (
+        f"||Measure|||RAG||\n|---{RULE}|Lamps lit|||Red|||\n|Bins emptied||||Green||\n|Rents paid|||Amber|||\n"
+    ),
 }
 PLAN_HEADER = "|Date|Item|Lead|\n|---|---|---|\n"
 PLANS = {
     "a row made the header of the next page": (
-        f"{PLAN_HEADER}|15 July 2031|Damp and mould|Ann Roe|\n\n||Rents|Bo Lee|\n|---|---|---|\n|3 May 2032|Voids|Bo Lee|"
+        f"{PLAN_HEADER}|15 July 2031|Damp and mould|Ann Roe|\n\n"
+        "||Rents|Bo Lee|\n|---|---|---|\n|3 May 2032|Voids|Bo Lee|"
     ),
     "a row for each line": f"{PLAN_HEADER}|15 July 2031|Damp and|Ann Roe|\n||mould||\n||Rents||\n|3 May 2032|Voids||",
     "bullets on one line": "|Date|Items|\n|---|---|\n|15 July 2031|• Damp and mould • Rents|\n|3 May 2032|Voids|",
