@@ -77,8 +77,8 @@ class TableParts:
             return not any(heading.columns) and len(table.rows) == 1 and table.pages[0] != self.parts[-1].pages[-1]
         if not any(heading.columns):
             return True
-        # An emphasised first row is another table's header, unless it has a status. Markdown marks any first row.
-        if table.method == "source" and not all(cell.bold for cell in table.rows[0] if cell.text):
+        # An emphasised first row is another table's header, unless it has a status or, in Markdown, a blank cell.
+        if table.method == "source" and not all(heading.columns):
             return True
         return row < heading.rows and (reading.raw is not None or len({cell.fill for cell in table.rows[row]}) > 1)
 

@@ -22,7 +22,7 @@ def without_padding_columns(table: Table) -> Table:
         if cell.blocks or cell.drawings or cell.fill is not None:
             filled[cell.column].add(cell.row)
     top = min((min(rows) for rows in filled if rows), default=0)
-    middles = {n for n in range(1, table.width - 1) if _is_padded(*filled[n - 1 : n + 2], top)}
+    middles = {n for n in range(1, table.width - 1) if _is_padded(filled[n - 1], filled[n], filled[n + 1], top)}
     if not middles:
         return table
     kept = [n for n in range(table.width) if n not in middles and n - 1 not in middles]
