@@ -88,3 +88,11 @@ def test_words_of_one_kind() -> None:
 )
 def test_yes_and_no(text: str, said: bool | None) -> None:
     assert parse_yes_no(text) is said
+
+
+@pytest.mark.parametrize(
+    ("text", "answer"),
+    [("Yes No X", False), ("Yes X No", True), ("Yes / No", None), ("[ ] Yes [x] No", False), ("Key or Non-Key", None)],
+)
+def test_answers_marked_with_a_cross_or_left_open(text: str, answer: bool | None) -> None:
+    assert parse_yes_no(text) is answer

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from agendaparse.document import Block
@@ -51,8 +52,16 @@ def report_contacts(structure: ReportStructure, ctx: Context) -> tuple[Contact, 
     found = [one for lines in structure.contacts for one in read_contact_lines(lines, only_contacts=True)]
     if not any(one.reachable for one in found):
         found.extend(one for one in read_contact_lines(structure.closing_lines) if one.name and one.reachable)
-    merged = merge_contacts(found)
+    merged = merge_contacts(_with_details_named(found))
     return tuple(_contact(one, ctx) for one in merged if one.reachable or _is_officer(one.name or "", len(found)))
+
+
+def _with_details_named(found: list[ContactFields[Block]]) -> list[ContactFields[Block]]:
+    """Name the contact details that are printed apart from the only officer, under a heading of their own."""
+    names = {one.name for one in found if one.name}
+    if len(names) != 1 or any(one.name and one.reachable for one in found) or sum(not one.name for one in found) != 1:
+        return found
+    return [replace(one, name=min(names)) for one in found]
 
 
 def _is_officer(name: str, count: int) -> bool:

@@ -64,7 +64,9 @@ def ticked_option(text: str) -> str:
     text = text.translate(_BOXES).strip()
     if _ADJACENT_OPTIONS.search(text) and len(_BOX.findall(text)) > 1:
         return ""  # "Yes No ☐ ☒": the boxes were separated from their words
-    found = (_TICK_BEFORE if _BOX.match(text) else _TICK_AFTER).findall(text)
+    first_words = _BOX.split(text, maxsplit=1)[0].split()
+    boxes_first = not first_words or not (_BOX.match(text[-1:]) or _OPTION.fullmatch(first_words[-1]))
+    found = (_TICK_BEFORE if boxes_first and len(_BOX.findall(text)) > bool(first_words) else _TICK_AFTER).findall(text)
     return found[0].strip(" -") if len(found) == 1 else ""
 
 

@@ -271,7 +271,8 @@ class _Reader(Generic[T]):
             if self.role_separator and line.kind is None and not PLACE.search(words):
                 role, last.role = f"{last.role}{self.role_separator}{words}", None
                 return None, role
-            if last.role is None and not last.reachable and is_job_title(words):
+            starts_with_job = self.distance <= 1 and has_job(" ".join(words.split()[:2]))
+            if last.role is None and not last.reachable and (is_job_title(words) or starts_with_job):
                 return None, words
         return split_name_and_role(words, rest_is_role=self.only_contacts)
 

@@ -200,6 +200,8 @@ def read_heading(text: str) -> HeadingText | None:
     bare = _MISSPELT.sub("recommend", tidy_heading(_REMARK.sub("", text)))
     if not 1 < len(bare) <= 150 or len(bare.split()) > 18:
         return None
+    if bare.casefold() == "proposal(s)":  # a form's prompt, unlike the "Proposal" of a planning report
+        return HeadingText("recommendations")
     plain = _PLURAL.sub("", bare.replace("’", "'")).rstrip("? ")
     asked = _ASKED.fullmatch(plain)
     if asked is not None and _KINDS.read(words_of(asked["head"])) == "recommendations":

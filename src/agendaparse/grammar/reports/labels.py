@@ -64,6 +64,9 @@ _ASKS = regex.compile(
     r"|(?:is|will\s+(?:this|it)\s+be)\s+(?:an?\s+)?(?=key\b)",
     regex.IGNORECASE,
 )
+_KEY_QUESTION = regex.compile(  # "Is the recommendation a Key Decision", "Does this report involve a key decision?"
+    r"(?:is|are|does|do|will)\s+(?:\p{L}+\s+){1,6}key\s+decisions?\s*[?:]?", regex.IGNORECASE
+)
 _DEFINED = regex.compile(r"\s+as\s+defined\s.*", regex.IGNORECASE)  # "Is this a “Key Decision” as defined in ...?"
 _QUOTES = str.maketrans("", "", '“”"')
 _MARK = regex.compile(r"\s*(?:[:?]\s*[-–]?|[-–—](?=\s))\s*")
@@ -120,6 +123,8 @@ class LabelText:
 @cached(maxsize=1024)
 def label_field(text: str) -> Field | None:
     """Say what a text that is nothing but a label stands for; None where the vocabulary does not have it."""
+    if _KEY_QUESTION.fullmatch(text):
+        return "key_decision"
     words = _words(text) if len(text) <= _LONGEST else ()
     if not words or words[0] in _SMALL or words[-1] in _SMALL:
         return _KNOWN.meanings().get(words)
@@ -180,7 +185,10 @@ def _read_question(text: str) -> LabelText | None:
     """Read a known question, or any question with a yes or no after it."""
     question = _QUESTION.match(text)
     if question is None:
-        return None
+        unpunctuated = _KEY_QUESTION.match(text)
+        value = text[unpunctuated.end() :] if unpunctuated else ""
+        is_answered = unpunctuated is not None and value[:3].casefold() in ("", "yes", "no")
+        return LabelText(text.removesuffix(value).rstrip(" :"), "key_decision", value) if is_answered else None
     field = label_field(question["label"])
     answer = _IF_YES.sub("", question["value"]).lstrip(": ")
     if field is None and answer[:3].casefold() not in ("yes", "no", "no.", "n/a"):

@@ -32,15 +32,20 @@ _STATEMENT = regex.compile(
     regex.IGNORECASE,
 )
 _LAW = regex.compile(r"\(?section\s+100\w?\s+(?:of\s+)?(?:the\s+)?local\s+government\s+act\s+1972\)?", regex.IGNORECASE)
-AFTER_LIST = regex.compile(  # who signs, what became of the report, who helps to read it
-    r"(?:signed|signature)\s*[(._…]|call[\s-]*in\s+(?:ends|expires|period|deadline)\b"
-    r"|(?:signed|signature|date\s+of\s+publication|date\s+published|published)\s*(?:by\s*)?:|\W*(?:report\s+)?ends?\W*$"
-    r"|(?:file\s+|our\s+)?ref(?:erence)?\s*:|previous\s+minute\s+reference"
-    r"|the\s+decision\s+will\s+come\s+into\s+force|i\s+(?:approve|agree|confirm)\b"
-    r"|reasons?\s+for\s+(?:inclusion|exemption|being)\s+in\s+part\b"
-    r"|the\s+recommendations?(?:\(s\))?\s+set\s+out\s+above"
-    r"|(?:please\s+contact|if\s+you\s+(?:need|require|would\s+like|have)|this\s+(?:report|document)\s+(?:is|can\s+be))\b",
-    regex.IGNORECASE,
+AFTER_LIST = regex.compile(
+    r"""
+      (?:signed|signature)\s*[(._…]                                                   # Signed ........
+    | (?:signed|signature|authorised|date\s+of\s+publication|date\s+published|published)\s*(?:by\s*)?:
+    | (?:final\s+)?report\s+clearance\b
+    | call[\s-]*in\s+(?:ends|expires|period|deadline)\b | the\s+decision\s+will\s+come\s+into\s+force
+    | \W*(?:report\s+)?ends?\W*$                                                      # - ENDS -
+    | (?:file\s+|our\s+)?ref(?:erence)?\s*: | previous\s+minute\s+reference
+    | i\s+(?:approve|agree|confirm)\b | the\s+recommendations?(?:\(s\))?\s+set\s+out\s+above
+    | reasons?\s+for\s+(?:inclusion|exemption|being)\s+in\s+part\b                    # ... in Part II
+    | (?:please\s+contact|if\s+you\s+(?:need|require|would\s+like|have))\b            # If you need large print
+    | this\s+(?:report|document)\s+(?:is|can\s+be)\b                                  # This report is available
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _STARTS = regex.compile(rf"(?=\b(?=\p{{Lu}}\p{{Ll}})(?i:{APPENDIX})\s+(?:\d{{1,2}}|[A-Z])\b\s*[-–:.])")
 

@@ -47,6 +47,13 @@ _LEAD_INS = (
         _FLAGS,
     ),
     regex.compile(
+        rf"""
+        \p{{Lu}}[^:;.]{{3,120}}?\s+(?:recommends|asks|requests)\s+(?:that\s+)?  # The Leader recommends that
+        {_BODY}(?:\s+(?:to|{_DECIDE}s?))?\s*:[\-–]?                           # ... Cabinet:
+        """,
+        _FLAGS,
+    ),
+    regex.compile(
         r"""
         (?i:that)\s+(?P<body>(?:the\s+)?                  # That the Committee for Transport:
           (?:(?i:cabinet|committee|council|executive|panel|board|sub-?committee|commission|leader|full|audit|planning

@@ -154,6 +154,8 @@ def _is_prose(chunk: Chunk) -> bool:
 def _figure_columns(body: Sequence[Row]) -> list[Interval]:
     """The columns of figures; empty if the lines are only a list with some numbers, or a table of contents."""
     figures = [chunk for row in body for chunk in row.figures if _DIGIT.search(chunk.text)]
+    if all(chunk.text.endswith(".") for chunk in figures):
+        return []  # paragraph numbers after headings in the margin
     words = [chunk for row in body for chunk in row.chunks if not chunk.is_figure]
     extents = merge_intervals(chunk.extent for chunk in figures)
     members = {column: [chunk for chunk in figures if _overlapped(chunk, [column])] for column in extents}

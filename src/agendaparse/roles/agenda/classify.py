@@ -129,6 +129,8 @@ class EntryClassifier:
         entry = self.entries[index]
         if number := self.numbers.get(index):
             return Role(ITEM, "its number continues the series" if number.value else "is in a list of titles")
+        if self._is_listed_row(index):
+            return Role(ITEM, "is a row of the meeting page's list of items", PART)
         if self._is_exclusion_item(index):
             return Role(ITEM, "has the style of the titles, with its motion below", PART)
         if reason := self._part_reason(index):
@@ -175,6 +177,13 @@ class EntryClassifier:
         if entry.label is not None or not closes_meeting("", entry.text):
             return False
         return self.item is None or not resolves_exclusion(self.item.text)
+
+    def _is_listed_row(self, index: int) -> bool:
+        """Whether an entry is an item on a saved meeting page. The heading of a part has no text under it."""
+        entry = self.entries[index]
+        if entry.tag != "Item" or entry.label is not None or entry.text.endswith(":"):
+            return False
+        return not names_part(entry) or any(below.tag != "Item" for below in self.entries[index + 1 : index + 2])
 
     def _is_exclusion_item(self, index: int) -> bool:
         """Whether "Exclusion of Press and Public" is an unnumbered item, and not the heading of the closed part."""
@@ -289,7 +298,9 @@ class EntryClassifier:
         entry = self.entries[index]
         if is_paged(entry) and (entry.label is not None or not ends_agenda(entry.text)):
             return False
-        if self._is_unnumbered_item(index) or self._is_exclusion_item(index) or self._part_reason(index):
+        if self._is_listed_row(index) or self._is_unnumbered_item(index) or self._is_exclusion_item(index):
+            return False
+        if self._part_reason(index):
             return False
         if entry.position.table is not None:
             return not self._is_description_in_table(index)

@@ -9,6 +9,7 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.exempt import Ground, find_ground, resolves_exclusion, without_ground
 from agendaparse.grammar.numbers.pages import PageRange, find_page_range, parse_pages_cell, without_page_range
+from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.roles.agenda.entries import DESCRIPTION, EXCLUSION, ITEM, PAGES, PART, SUB_ITEM, level_of
 
 _TRAILING_DASH = regex.compile(r"\s+[-–—]$")
@@ -86,7 +87,11 @@ def _item(group: Sequence[Block], pages: tuple[int, int] | None) -> ListedItem:
     title = without_page_range(head.text.lstrip("-–— ") or " ".join(head.struck))
     ground = None if resolves_exclusion(title) else find_ground(title)
     if ground is not None:
-        title = without_ground(title, ground) or title
+        rest = without_ground(title, ground)
+        if rest and ends_mid_phrase(rest):  # "Disclosure of Exempt Information"
+            ground = None
+        else:
+            title = rest or title
     number = head.number.value if head.number is not None else None
     level = level_of(head) or int(head.has_role(SUB_ITEM))
     return ListedItem(group, number, number, level, _TRAILING_DASH.sub("", title) or title, ground, pages)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import takewhile
 
 from agendaparse.document import Block, Item, PageLayout, Table
 from agendaparse.document.texts import blocks_in
@@ -73,6 +74,10 @@ def _head_end(items: Sequence[Item], at: int) -> int:
     return last + 1
 
 
+def _is_numbered_item(item: Item) -> bool:
+    return isinstance(item, Block) and item.numeral is not None and item.word_count > 2 and not _is_label(item)
+
+
 def _is_label(item: Item) -> bool:
     return title_label(_text(item)) is not None
 
@@ -82,7 +87,8 @@ def _opens(items: Sequence[Item], at: int) -> bool:
     item = items[at]
     text = _text(item)
     if _is_label(item) and (at == 0 or not _is_label(items[at - 1])):
-        labels = [label for text in _texts(items[at : at + REACH]) if (label := title_label(text)) is not None]
+        unnumbered = takewhile(lambda one: not _is_numbered_item(one), items[at : at + REACH])
+        labels = [label for text in _texts(list(unnumbered)) if (label := title_label(text)) is not None]
         if len(set(labels)) >= MIN_LABELS:
             return True
     if not isinstance(item, Block):

@@ -12,7 +12,7 @@ from agendaparse.grammar.names.posts import GROUP, WHOM_TO_ASK, is_name
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.answers import is_key_decision_mark
 from agendaparse.grammar.reports.appendices import heads_appendix
-from agendaparse.grammar.reports.headings import is_opening_heading
+from agendaparse.grammar.reports.headings import is_opening_heading, split_number
 from agendaparse.grammar.reports.label_words import END_FIELDS
 from agendaparse.grammar.reports.labels import label_field, read_label, read_unknown_label
 from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
@@ -56,6 +56,8 @@ def closes_recommendations(section: Section, block: Block, following: Flow) -> b
         return False
     if _is_commentary(section, block, following) or _is_plain_heading(section, block, following):
         return True
+    if is_next_label(f"{section.number}.", f"{split_number(block.text)[0]}."):  # "B - Other options" after "A - ..."
+        return True
     if _is_next_field(section, block):
         return not _clauses_resume(section, following)
     if block.word_count > _MAX_NAME_LINE_WORDS:
@@ -74,8 +76,7 @@ def _is_next_field(section: Section, block: Block) -> bool:
         return False
     if len(label.label.split()) > _MAX_PLAIN_HEADING_WORDS or reads_as_recommendation(block.text):
         return False
-    is_form = section.number is None and (section.run_in or heading.text.endswith(":"))
-    return is_form and last_clause(section) is section.blocks[-1] and not block.lines
+    return section.number is None and last_clause(section) is section.blocks[-1] and not block.lines
 
 
 def last_clause(section: Section) -> Block | None:
@@ -191,8 +192,10 @@ def _is_plain_heading(section: Section, block: Block, following: Flow) -> bool:
     below = following[0] if following else None
     if not isinstance(below, Block) or below.label is not None or not section.blocks[-1].text.endswith("."):
         return False
-    asks = reads_as_recommendation(block.text) or reads_as_recommendation(below.text)
-    return below.word_count >= _MIN_COMMENTARY_WORDS and not asks
+    if reads_as_recommendation(block.text) or reads_as_recommendation(below.text):
+        return False
+    after_clauses = not block.lines and section.blocks[-1].label is not None and not _clauses_resume(section, following)
+    return below.word_count >= _MIN_COMMENTARY_WORDS or (after_clauses and below.text.endswith("."))
 
 
 def _clauses_resume(section: Section, following: Flow) -> bool:

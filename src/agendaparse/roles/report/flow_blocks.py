@@ -31,6 +31,7 @@ _WORD = regex.compile(r"\p{L}{2}")
 _BRACKETED = regex.compile(r"\s*\([^()]{2,40}\)")
 _ADDRESS = regex.compile(r"(?:mailto:|https?:|www\.)|\S@\S")
 _ITEM_WORD = regex.compile(r"(?:agenda\s+)?(?:item|eitem)\b", regex.IGNORECASE)
+_PERIOD_LABEL = regex.compile(r"(?:day|week|month)s?\s[^:.]{1,30}:", regex.IGNORECASE)  # "8 Week Expiry Date:"
 _SUPERSCRIPT_NUMBER = regex.compile(r"[¹²³⁴-⁹⁰]+\s?\p{Lu}")
 _PARAGRAPH_NUMBER = regex.compile(r"\(?\d{1,3}(?:\.\d{1,3}){0,4}[a-z]?[.):]?")
 
@@ -45,6 +46,8 @@ def working_copy(source: Block, position: Position = STANDALONE) -> Block:
     if block.label and _ITEM_WORD.match(block.label):  # "Agenda item 7: Skate park" is not a numbered paragraph
         block.text, block.label = f"{block.label} {block.text}".strip(), None
         block.kind = "heading" if source.kind == "heading" else "paragraph"
+    if block.label and block.label.isdecimal() and _PERIOD_LABEL.fullmatch(block.text):
+        block.text, block.label, block.kind = block.full_text, None, "paragraph"
     if not (block.lines or block.lead) and block.text[:4].isupper():
         block.lead = capitalised_heading(block.text)  # converters drop bold type but keep capitals
     return block

@@ -243,7 +243,7 @@ def _unmarked_label(block: Block, known: LabelText | None, unknown: LabelText | 
 
 def _label_by_position(text: str) -> LabelText | None:
     """The label that a few words are because they are in a column of labels."""
-    if not text[:1].isupper() or len(text.split()) > MAX_LABEL_WORDS or text.endswith("."):
+    if not text[:1].isupper() or not text[:2].isalpha() or len(text.split()) > MAX_LABEL_WORDS or text.endswith("."):
         return None
     if _is_always_value(text) or read_heading(text) is not None:
         return None

@@ -109,7 +109,8 @@ class LabelReader:
             return False
         if label.field == "date":
             return is_meeting_date_label(label.label) and sum(one.label == label.label for one in self._labels) == 1
-        return sum(one.field == label.field for one in self._labels) == 1
+        count = sum(one.field == label.field for one in self._labels)
+        return count == 1 or (count == 0 and label.field == "key_decision" and bool(beside))
 
     @cached_property
     def _labels(self) -> list[LabelText]:
@@ -148,7 +149,9 @@ class LabelReader:
             self.section.labelled = True
         for inner, value in split_labels(label.value, block.bold_spans):
             field = label.field if inner is None else label_field(inner) or "other"
-            entry = self.entries[id(block)] = Entry(inner or label.label, field, block, at_end=not self.in_title_block)
+            entry = Entry(inner or label.label, field, block, at_end=not self.in_title_block)
+            if inner is None or label.field != "key_decision":  # the next cell answers the question, not its follow-up
+                self.entries[id(block)] = entry
             entry.add(block, value)
             self.found.labels.append(entry)
         for value_block in values:

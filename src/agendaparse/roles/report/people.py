@@ -90,10 +90,18 @@ def _section_columns(section: Section) -> Iterator[list[TextLine]]:
     """The lines under a heading: in reading order if each row is one person, otherwise column by column."""
     rows = [values for row in _contact_rows(section) if (values := _without_label(row))]
     blocks = [block for row in rows for block in row]
-    places = sorted({block.position.row_index for block in blocks})
-    columns = [[block for block in blocks if block.position.row_index == place] for place in places]
-    for column in [blocks] if all(map(_is_one_person, rows)) else columns:
+    for column in [blocks] if all(map(_is_one_person, rows)) else _columns(rows):
         yield [part for block in column for line in _printed_lines(block) for part in _split_fields(line, block)]
+
+
+def _columns(rows: Sequence[Sequence[Block]]) -> list[list[Block]]:
+    """Group blocks by their index in the row or, outside a table, by the nearest left edge in the widest row."""
+    edges = [block.left for block in max(rows, key=len) if block.lines and block.position.grid is None]
+    columns: dict[int, list[Block]] = {}
+    for block in (block for row in rows for block in row):
+        distances = [abs(block.left - edge) for edge in edges]
+        columns.setdefault(distances.index(min(distances)) if edges else block.position.row_index, []).append(block)
+    return [columns[index] for index in sorted(columns)]
 
 
 def _contact_rows(section: Section) -> Iterator[list[Block]]:
@@ -104,7 +112,11 @@ def _contact_rows(section: Section) -> Iterator[list[Block]]:
         label = read_label(text)
         if names_other_people(text):
             about_others = True
-        elif label is not None and label.field in ("contact", "report_author") and fold(label.label) != "name":
+        elif (
+            label is not None
+            and label.field in ("contact", "report_author")
+            and fold(label.label) not in ("name", "names")
+        ):
             about_others = False
         if not about_others and not (len(row) > 1 and all(label_field(block.text) for block in row)):
             yield row

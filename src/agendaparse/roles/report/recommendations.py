@@ -9,6 +9,7 @@ from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label
+from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.headings import combined_with_recommendations, may_head_recommendations
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.reports.recommendations import body_name, read_lead_in, reads_as_recommendation, split_lead_in
@@ -47,11 +48,26 @@ def split_narrative(section: Section, following: Section | None) -> list[Section
     return [narrative, Section("recommendations", to=section.to, items=section.items[start:])]
 
 
-def with_proposals_as_recommendations(sections: list[Section]) -> list[Section]:
-    """In a report without recommendations, take for them a section such as "Proposal" that is worded like them."""
-    if any(section.kind == "recommendations" for section in sections):
-        return sections
-    return [replace(section, kind="recommendations") if _is_proposal(section) else section for section in sections]
+def resolve_recommendations(sections: list[Section]) -> list[Section]:
+    """Decide which sections are the recommendations, where their headings do not settle it.
+
+    In a report without any, a section such as "Proposal" that is worded like them is. A later section that restates
+    the first and adds its conditions is part of the body.
+    """
+    first = next((section for section in sections if section.kind == "recommendations"), None)
+    if first is None:
+        return [replace(one, kind="recommendations") if _is_proposal(one) else one for one in sections]
+    return [replace(one, kind="body") if one is not first and _adds_conditions(one, first) else one for one in sections]
+
+
+def _adds_conditions(section: Section, first: Section) -> bool:
+    """Whether "That permission be granted subject to these conditions:" repeats an earlier sentence in other order."""
+    if section.kind != "recommendations" or not section.blocks or len(first.blocks) != 1:
+        return False
+    sentence, again = first.blocks[0].text, section.blocks[0].text
+    return (
+        sentence.startswith("That") and again.endswith(":") and set(words_of(sentence)) - {"."} <= set(words_of(again))
+    )
 
 
 def _is_proposal(section: Section) -> bool:

@@ -30,7 +30,7 @@ from agendaparse.roles.report.flow_blocks import (
 )
 from agendaparse.roles.report.label_reader import LabelReader
 from agendaparse.roles.report.list_tables import entries_in, list_kind
-from agendaparse.roles.report.recommendations import split_narrative, with_proposals_as_recommendations
+from agendaparse.roles.report.recommendations import resolve_recommendations, split_narrative
 from agendaparse.roles.report.sections import TITLE_BLOCK_SECTIONS, Section, SectionKind, Segments, set_levels
 from agendaparse.roles.report.title_block.unlabelled import is_likely_title, may_be_title
 from agendaparse.roles.series import integers_in
@@ -78,7 +78,7 @@ def segment(flow: Flow, main_headings: Collection[int] = ()) -> Segments:
             segmenter.read_block(index, item)
         page = item.pages[-1]
     pairs = zip_longest(found.sections, found.sections[1:])
-    found.sections = with_proposals_as_recommendations([part for pair in pairs for part in split_narrative(*pair)])
+    found.sections = resolve_recommendations([part for pair in pairs for part in split_narrative(*pair)])
     set_levels(found.sections)
     return found
 

@@ -16,6 +16,7 @@ from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.reports.answers import parse_yes_no, read_key_decision, states_key_decision, ticked_option
 from agendaparse.grammar.reports.contact_lines import ContactLine
+from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.grammar.reports.label_words import Field
 from agendaparse.grammar.reports.labels import (
     is_generic_title,
@@ -288,11 +289,18 @@ def _author(segments: Segments, title: str | None) -> str | None:
     authors = [entry for entry in labels if not (_may_address_body(entry) and line_kind(entry.value) == "meeting")]
     value = _first(authors, "author") or _first(labels, "report_author")
     if value is not None:
-        author, subject = split_subject(parse_author_line(value).author)
-        return author if subject == title else parse_author_line(value).author
+        whole = _before_contact_details(parse_author_line(value).author)
+        author, subject = split_subject(whole)
+        return author if subject == title else whole
     people = (line.text for line in segments.unlabelled if not labels and opens_with_person(line.text))
     posts = (line.text for line in segments.unlabelled if line_kind(line.text) == "post" and not line.has_role("title"))
     return next(people, None) or next((post for post in posts if not names_portfolio_holder(post)), None)
+
+
+def _before_contact_details(text: str) -> str:
+    """An author without the telephone number or e-mail address that follows without a label."""
+    start = min((detail.start for detail in (*find_telephones(text), *find_emails(text))), default=0)
+    return text[:start].rstrip(" ,;-–") if start and text[:start].rstrip()[-1] not in ":(." else text
 
 
 def _status(labels: Sequence[Entry], committee: str | None) -> tuple[str | None, str | None]:
@@ -317,7 +325,7 @@ def _classification(segments: Segments, release_in_status: str | None) -> str | 
 
 def _key_decision(segments: Segments) -> bool | None:
     """The answer after a label; failing that, a line such as "Key Decision No. 7/24"; failing that, the body."""
-    entries = sorted(segments.labels, key=lambda entry: entry.kind != "key_decision")
+    entries = sorted(segments.labels, key=lambda entry: (entry.kind != "key_decision", _may_label_number(entry)))
     answers = (
         *(read_key_decision(entry.label, entry.value) for entry in entries),
         *(read_key_decision("", line.text) for line in segments.unlabelled),
@@ -331,6 +339,11 @@ def _key_decision(segments: Segments) -> bool | None:
         return in_rows[0]
     stated = {states_key_decision(item.text) for item in items if isinstance(item, Block)} - {None}
     return stated.pop() if len(stated) == 1 else None
+
+
+def _may_label_number(entry: Entry) -> bool:
+    """Whether "Key Decision No" may be the label of a number, and not an answer."""
+    return fold(entry.label_block.text) == "key decision no"
 
 
 def _key_decision_rows(table: Table) -> Iterator[bool]:

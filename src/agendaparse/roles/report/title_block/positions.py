@@ -62,7 +62,7 @@ def pair_by_position(fragments: Sequence[Fragment], style: LabelStyle) -> list[B
     """Read a title block on the assumption that its labels have a style.
 
     Returns:
-        Its blocks in reading order, each label (`tells`) followed by its value (`answers`).
+        Its blocks in reading order, each label followed by its value.
     """
     pairs: list[_Pair] = []
     for fragment in fragments:
@@ -184,7 +184,7 @@ def _wraps_after_colon(fragment: Fragment, fragments: Sequence[Fragment]) -> boo
 def _has_style(fragment: Fragment, fragments: Sequence[Fragment], style: LabelStyle, *, known: bool) -> bool:
     """Whether a fragment without a colon is a label in a style."""
     kind = line_kind(fragment.text)
-    if style == "colon" or kind in _NEVER_LABELS or not fragment.text[:1].isalpha():
+    if style == "colon" or kind in _NEVER_LABELS or not fragment.text[:2].isalpha():
         return False
     right = _right_of(fragment, fragments)
     short = len(fragment.text.split()) <= _MAX_LABEL_WORDS or opening_field(fragment.text) is not None
