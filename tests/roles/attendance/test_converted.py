@@ -36,6 +36,10 @@ def parse(block):
         (PRESENT + "Officers:\nI. Moss (Solicitor), H. Box (Director)\n## FILMING AND SEATING ORDER\nThe Chair spoke.", THREE + " | officer: I. Moss / H. Box"),
         ("Membership:\n\\* Cllr Ann Ash (Chairman)\n\\* Cllr Bo Elm\n\\* Cllr Cy Fir  Cllr Di Oak\n\\* Denotes attendance", "present: Ann Ash* / Bo Elm / Cy Fir | absent: Di Oak"),
         ("Membership:\n\\* Cllr Ann Ash (Chairman) Cllr Di Oak \\* Cllr Bo Elm \\* Cllr Cy Fir\n\\* Denotes attendance", "present: Ann Ash* / Bo Elm / Cy Fir | absent: Di Oak"),
+        ("Present: Ann Ash (in the Chair) Bo Elm Cy Fir", "present: Ann Ash* / Bo Elm / Cy Fir"),
+        (PRESENT + "OFFICER Ida Moss, Senior Lawyer SUPPORT: Hal Box, Head of Culture Eve Yew, Governance Team", THREE + " | officer: Ida Moss / Hal Box / Eve Yew"),
+        (PRESENT + "OTHER Councillor Di Oak MEMBERS Councillor Eve Yew PRESENT:", THREE + " | also_present: Di Oak / Eve Yew"),
+        (PRESENT + "Apologies: Mr Di Oak- Yew, Mr Hal Box", THREE + " | apologies: Mr Di Oak-Yew / Mr Hal Box"),
     ],
 )  # fmt: skip
 def test_lines_run_together(block, people):

@@ -17,6 +17,7 @@ _VERB = regex.compile(
     (?: declar(?:ed|es|ing) | disclosed | advised | stated | announced | indicated | informed | expressed | registered
       | reported | explained | noted | confirmed | said | mentioned | highlighted | ddatgan | datganodd | datganwyd
       | made (?=\s+an?\s+(?:[\p{L}-]+\s+){0,2}(?:declaration|disclosure|transparency\s+statement))
+      | raised | recorded(?=\s+an?\s) | asked (?=\s+(?:that\s+it|for\s+it\s+to)\s+be\s+(?:recorded|noted|minuted))
       | (?:had|has) (?=\s+an?\s+(?:[\p{L}-]+\s+){0,3}interest\b)      # "Cllr Ash had a personal interest"
     ) \b"""
 )
@@ -90,20 +91,26 @@ _CONNECTION = regex.compile(
     ) \b"""
 )
 _APPLICATION_NUMBER = regex.compile(r"[^\s/]{0,20}\d/\S{0,20}\d")
-_NEXT_MEMBER = regex.compile(  # "Cllr Ash - item 5; Cllr Elm - item 6"
-    rf"(?:;|\s(?:and|&))\s+(?={ANY_TITLE}\b[^;]{{3,40}}\s(?:[-–—]|re)\s)"
+_NEXT_MEMBER = regex.compile(
+    rf"""(?x) (?:;|\s(?:and|&)) \s+ (?= {ANY_TITLE}\b [^;]{{3,40}} \s (?:[-–—]|re) \s )   # "...; Cllr Elm - item 6"
+    | \s (?:but|although|however,?) \s+ (?= {ANY_TITLE}\b )          # "None were pecuniary, but Cllr Elm declared"
+    """
+)
+_VERB_OMITTED = regex.compile(  # "Cllr Ash declared an interest in item 5, and Cllr Elm a personal interest in item 6"
+    rf"(?:[,;]|,?\sand)\s(?P<who>{ANY_TITLE}\b[\p{{L}}.'’ -]{{3,40}}?(?<=\p{{Lu}}\S*))\s"
+    r"(?=an?\s(?:[\p{L}-]+\s){0,3}interest\b)"
 )
 _NAME_AND_INTEREST = regex.compile(
     r"""(?x) (?P<who>.{3,80}?) \s*
     (?: [–—:] | -(?!\p{L}) | (?<=\s)-                                                # "Cllr Ash - item 7"
       | , (?= \s (?i:agenda\s+)?                                                     # "Cllr Ash, personal"
-              (?i:item|minute|personal|prejudicial|pecuniary|non-pecuniary|disclosable) \b )
+              (?i:item|minute|personal|prejudicial|pecuniary|non-pecuniary|disclosable|as) \b )
       | (?P<of> \b (?: in\s+respect\s+of | regarding | (?<=\p{L}\.?\s)re | ynghylch | parthed ) \b )
     ) \s* (?P<what>.{4,}) $"""
 )
 _DECLARED_INTEREST = regex.compile(r"(?:also\s+)?declared\s+an?\s+(?:[\p{L}-]+\s+){0,4}interest\b")
 _DISCLAIMER = regex.compile(  # "... and stated that he had no pecuniary interest"
-    r"(?<=\binterest\b.*),?\s+(?:and|but)\s+(?:\p{Ll}+\s+){0,6}no\s.*"
+    r"(?<=\b(?:interest|declared\sthat)\b.*),?\s+(?:and|but)\s+(?:\p{Ll}+\s+){0,6}no\s.*"
 )
 _OFFICE_BEFORE = regex.compile(rf"(?:{ANY_CLLR}:?\s*)?")
 _PREAMBLE = regex.compile(r"^(?:In|For|With|During)\s[^,]{3,80},\s*")  # "In the interest of openness, "
@@ -139,6 +146,7 @@ def find_declarations(text: str, *, strict: bool = False, names: Sequence[Person
     """
     if strict and not tells_interest(text):
         return []
+    text = _VERB_OMITTED.sub(r". \g<who> declared ", text)
     clauses = (one.strip() for _, sentence in sentences(text) for one in _NEXT_MEMBER.split(sentence))
     return [declared for one in clauses for declared in _in_sentence(one, strict, names)]
 
@@ -157,7 +165,8 @@ def declares_nothing(text: str) -> bool:
 def _in_sentence(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[DeclarationText]:
     if (made := _made_by(sentence, names)) and not _NONE.search(sentence):
         return made
-    sentence = _DISCLAIMER.sub("", sentence) if _DECLARED_INTEREST.search(sentence) else sentence
+    if _DECLARED_INTEREST.search(sentence) or "declared that" in sentence:
+        sentence = _DISCLAIMER.sub("", sentence)
     verbs = list(_VERB.finditer(sentence))
     if not verbs or _NONE.search(sentence) or _REQUEST.search(sentence):
         return _in_list(sentence, strict, names)
@@ -267,7 +276,11 @@ def _trimmed_interest(text: str) -> str | None:
 
 def _in_list(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[DeclarationText]:
     """Read a list without a verb: "Cllr Ash - item 7 - non-pecuniary, trustee", "Item 8 - Councillor Ash"."""
-    match = _NAME_AND_INTEREST.match(sentence) if not strict and not _NONE.search(sentence) else None
+    if strict or _NONE.search(sentence):
+        return []
+    if bracketed := _with_interests_in_brackets(sentence):
+        return bracketed
+    match = _NAME_AND_INTEREST.match(sentence)
     if match is None:
         return []
     who, what = match["who"], match["what"].strip(" .")
@@ -281,6 +294,14 @@ def _in_list(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[D
     if is_interest and (listed or (len(people) == 1 and len(people[0].raw) > MIN_NAME_SHARE * len(who))):
         return [DeclarationText(one, one.raw, what) for one in people]
     return []
+
+
+def _with_interests_in_brackets(sentence: str) -> list[DeclarationText]:
+    """Read "Cllr Ash (item 7) and Cllr Elm (item 8)"."""
+    people = only_people(sentence) if sentence.rstrip(".").endswith(")") else []
+    if not all(one.raw.endswith(f"{one.name} ({''.join(one.notes)})") for one in people):
+        return []
+    return [DeclarationText(one, one.raw, one.notes[0]) for one in people if _INTEREST_WORD.search("".join(one.notes))]
 
 
 def only_people(text: str) -> list[PersonText]:

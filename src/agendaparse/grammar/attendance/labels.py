@@ -118,6 +118,7 @@ _POST_BEFORE = regex.compile(
 _QUALIFIED = regex.compile(r"(?P<label>[^:]{4,40}:)\s*\((?:Councillors|Members|Officers)\)")
 _COLON = regex.compile(r"\s*(?:\([^()]{1,40}\)\s*)?:")
 _TITLE = regex.compile(rf"{ANY_TITLE}\b")
+_UPPER_CASE_WORD = regex.compile(r"(?<!\S)(?:\p{Lu}{2,}|&)(?!\S)")
 _LETTERS = regex.compile(r"\p{L}+")
 _WEAK_WORDS = _POSTS | _JOINING
 _VOCABULARY = _JOINING | LABEL_WORDS.built_in.keys()
@@ -201,6 +202,19 @@ def label_before_names(text: str) -> tuple[AttendanceKind, int] | None:
     if kind is None or not _has_word(text[: words[last - 1][1]]):
         return None
     return kind, words[last - 1][1]
+
+
+def join_scattered_label(text: str) -> str:
+    """Rejoin a wrapped label whose lines were interleaved with its names: "OFFICER Ann Ash SUPPORT: Bo Elm"."""
+    before, colon, after = text.partition(":")
+    words = [one for one in _UPPER_CASE_WORD.finditer(before) if one.group().lower() in _VOCABULARY | {"&"}]
+    if not colon or not words or words[0].start() > 0 or words[-1].end() < len(before) or before.isupper():
+        return text
+    label = " ".join(one.group() for one in words)
+    starts, ends = [one.end() for one in words[:-1]], [one.start() for one in words[1:]]
+    names = " ".join([*(before[start:end] for start, end in zip(starts, ends, strict=True)), after])
+    is_one_label = is_label(f"{label}:") and attendance_label(before) is None
+    return f"{label}: {' '.join(names.split())}" if is_one_label else text
 
 
 def split_at_labels(text: str) -> list[str]:

@@ -12,11 +12,11 @@ from agendaparse.grammar.names.person import PARTICLE
 
 MENTIONS_SUBSTITUTE = regex.compile(
     r"substitut|\bin\s+(?:\w+\s+)?place\b|deputi[sz]|\breplac|\breserve|\balternate|\bst(?:oo|an)d(?:ing)?\s+in\b|"
-    r"\brepresent(?:ed\s+by|ative)\b|attend\w*\s+on\s+behalf|\beilydd",
+    r"\brepresent(?:ed\s+by|ative)\b|attend\w*\s+on\s+behalf|\bpresent\s+for\s+(?-i:\p{Lu})|\beilydd",
     regex.IGNORECASE,
 )
 _WORD = rf"(?:{PARTICLE})*\p{{Lu}}[\p{{L}}\p{{M}}'’.\-]*"
-_ASIDE = r"\s*\((?![^()]*(?i:substitut|replac|\bfor\s+C|in\s+place))[^()]*\)"
+_ASIDE = r"\s*\((?![^()]*(?i:substitut|deputi[sz]|replac|\bfor\s+C|in\s+place))[^()]*\)"
 _NAMES = regex.compile(rf"{_WORD}(?:{_ASIDE}|(?:\s*,\s*|\s+)(?:(?:and|&)\s+)?{_WORD})*")
 _SUBSTITUTE = r"(?:substitutes?|reserves?|alternates?|deputy|representative)(?:\s+members?)?"
 _FOR = regex.compile(
@@ -30,7 +30,7 @@ _FOR = regex.compile(
 _FOR_ALONE = regex.compile(r"[\s(,–-]*(?:for|vice)\s*")
 _BY = regex.compile(
     rf"""(?ix) (?: (?:substituted|replaced|represented|deputi[sz]ed) \s+ (?:for\s+)? (?:at\s+the\s+meeting\s+)? by
-               | {_SUBSTITUTE} \s* (?:[:–-]|was|being)       # "Cllr Ash, whose substitute was Cllr Elm"
+               | {_SUBSTITUTE} \s* (?:[:–-]|was|were|being)  # "Cllr Ash, whose substitute was Cllr Elm"
                | \( \s* {_SUBSTITUTE}
     ) \s* $"""
 )
@@ -43,6 +43,7 @@ _ACTED = regex.compile(
     ) \b"""
 )
 _APOLOGIES_FROM = regex.compile(r"apolog(?![^;]*\blate)", regex.IGNORECASE)
+_UNABLE = regex.compile(r"\s(?:was|were)\sunable\sto\sattend\b")
 _LASTING_CHANGE = regex.compile(  # of the membership of a body, rather than for this meeting
     r"\bbe\s+appointed\b|\b(?:on|to)\s+the\s+(?:\p{Lu}\S*\s+(?:and\s+|&\s+)?)+(?:Committee|Board|Authority|Panel)\b"
 )
@@ -85,6 +86,7 @@ def find_substitutions(sentence: str, *, expected: bool = False) -> Substitution
     apologising = False
     for run, following in zip_longest(runs, runs[1:]):
         apologising = _APOLOGIES_FROM.search(run.before) is not None or (apologising and run.before.strip() in "),;and")
+        apologising = apologising or _UNABLE.match(run.after) is not None
         own = run.people
         if following is not None and _BY.search(run.after):
             count = _pair_count(run, following)

@@ -82,6 +82,11 @@ _REWRITES: tuple[tuple[regex.Pattern[str], str | Callable[[regex.Match[str]], st
         regex.compile(r"(?:,?\sand|,)?\s(?:Mesdames|Messrs\.?)\s+(?=\p{Lu})(?<=Councillors\b.{0,300})"),
         "; Councillors ",
     ),
+    (  # "Ann Ash- Elm, ...": a name that was broken at its hyphen
+        regex.compile(r"-[ ](?<=(?P<name>\p{Lu}[\p{L}.]*[ ]\p{Lu}\p{Ll}+)-[ ])(?P<rest>\p{Lu}\p{Ll}+)(?=,|\sand\s)"),
+        _only_if(lambda one: name_shaped(f"A {one['rest']}") and name_shaped(one["name"]), r"-\g<rest>"),
+    ),
+    (regex.compile(r",?\sand\s(?:also\s)?(?:by|from)\s(?=\p{Lu}\S+\s\p{Lu}\S+,)"), "; "),  # "and from Ann Ash, Clerk"
     (  # "Ann Ash-Chairman"
         regex.compile(
             r"(?P<name>\p{Lu}[\p{L}'’]*\.?\s\p{Lu}[\p{L}'’]+)-(?=(?:(?:Vice|Deputy)[\s-]*)?(?:Chair|Conven[eo]r|Clerk|Secretary|Treasurer))"

@@ -7,6 +7,7 @@ from agendaparse.grammar.names.job_titles import name_after_title
 from agendaparse.grammar.names.person import OFFICE_ALONE, STRONG, is_job_title, name_shaped, parse_role
 
 MIN_PAIRED_WORDS = 6  # words in a line from which it cannot be one name
+MIN_WORDS_AFTER_NAME = 4  # the same after another name in the line
 _BEFORE_POST = regex.compile(r"(\s[-–—]\s|,\s)(?![^()]*\))")
 _PLAIN_WORD = regex.compile(r"\p{Lu}\p{Ll}[\p{L}'’\-]*")
 _OPEN_POST = regex.compile(r"(?:\b(?:and|for|of|the|to|by|with|on|in)|[&/])$", regex.IGNORECASE)
@@ -19,10 +20,12 @@ def separate_run_ons(line: str) -> str:
     """
     parts = _BEFORE_POST.split(line)  # name, separator, post and name, separator, ..., post
     if len(parts) == 1:
-        return _in_pairs(line)
+        first, bracket, rest = line.rpartition(") ")  # "Ann Ash (Chair) Bo Elm Cy Fir"
+        names = _in_pairs(rest, MIN_WORDS_AFTER_NAME if bracket else MIN_PAIRED_WORDS)
+        return f"{first}), {names}" if bracket and names != rest else f"{first}{bracket}{names}"
     for at in range(2, len(parts) - 2, 2):
         follows_name = parts[at - 1] != ", " or _is_name(parts[at - 2].rpartition("\n")[2])
-        precedes_post = parts[at + 1] != ", " or is_job_title(parts[at + 2])
+        precedes_post = parts[at + 1] != ", " or "\n" in parts[at - 2] or is_job_title(parts[at + 2])
         if follows_name and precedes_post and parts[at - 1] == parts[at + 1] and (start := _name_after_post(parts[at])):
             parts[at] = f"{parts[at][:start].rstrip()}\n{parts[at][start:]}"
     return "".join(parts)
@@ -44,10 +47,10 @@ def _name_after_post(text: str) -> int:
     return start if is_post and _is_name(name) and not OFFICE_ALONE.fullmatch(name) else 0
 
 
-def _in_pairs(line: str) -> str:
+def _in_pairs(line: str, min_words: int) -> str:
     """Split a long line of nothing but first names and surnames."""
     words = line.split(" ")
-    if len(words) < MIN_PAIRED_WORDS or len(words) % 2 or not all(map(_PLAIN_WORD.fullmatch, words)):
+    if len(words) < min_words or len(words) % 2 or not all(map(_PLAIN_WORD.fullmatch, words)):
         return line
     names = [" ".join(words[at : at + 2]) for at in range(0, len(words), 2)]
     return ", ".join(names) if all(name_shaped(name) and not STRONG.match(name) for name in names) else line

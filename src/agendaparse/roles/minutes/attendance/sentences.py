@@ -36,11 +36,13 @@ _ABSENT = regex.compile(
     | \b did \s+ not \s+ attend \b
     | \b no \s+ apolog\w+ \s+ (?:was|were|had\s+been) \s+ received \s+ from \b"""
 )
-_APOLOGY = regex.compile(r"\bapolog(?:y|ies)\b|\bymddiheuriadau\b|\bunable\s+to\s+attend\b", regex.IGNORECASE)
+_APOLOGY = regex.compile(
+    r"\bapolog(?:y|ies|i[sz]ed\s+for)\b|\bymddiheuriadau\b|\bunable\s+to\s+attend\b", regex.IGNORECASE
+)
 _NOT_ABSENCE = regex.compile(
     r"""(?ix) apolog\w+ \s+ for \s+ (?: late | arriv | (?:(?:hav|need)ing\s+to\s+)? leav | (?:an\s+)? early
                                    | the \s+ (?:error|delay|mistake) )
-    | apologi[sz]ed
+    | apologi[sz]ed (?! \s+ for \s+ (?:his\s+|her\s+|their\s+)? (?:absence|non-attendance) \s* [.,] )
     | \b (?:leav\w+|left) \s+ (?:the\s+meeting\s+)? early \b
     | \b (?:latter|first|second|last) \s+ (?:half|part) \b             # "for the first part of the meeting"
     | \b late \s+ arriv\w+ | \b arriv\w+ \s+ late \b | \b (?:be|running|for|of) \s+ late(?:ness)? \b
@@ -70,7 +72,7 @@ _REASON = regex.compile(
 )
 _SENT_APOLOGIES = regex.compile(r"\s(?:had\s+)?(?:sent|gave|tendered|submitted)\s+(?:his|her|their)\s+apologies\b")
 _BRACKETS = regex.compile(r"\([^()]*\)")
-_VERB = regex.compile(r"\b(?:had|has|have|sent|gave|tendered|submitted|was|were)\b")
+_VERB = regex.compile(r"\b(?:had|has|have|sent|gave|tendered|submitted|apologi[sz]ed|was|were)\b")
 _ALSO_PRESENT = regex.compile(
     r"""(?ix) \b (?:was|were|is|are)? \s* also \s+ (?:present|in\s+attendance|attended|attending) \b
     | (?P<plain> ,? \s+ (?: (?:was|were) \s+ (?:in\s+attendance|present)
@@ -137,11 +139,18 @@ def _read_substitutions(
     if not found.pairs:
         return False
     _add_people(found.apologies, "apologies", sources, absent, roster)
+    absent = absent or _only_absentee(roster)
     unpaired = [person for person, replaced in found.pairs if replaced is None]
     in_order = iter(absent if len(absent) == len(unpaired) else ())
     for person, replaced in found.pairs:
         roster.add_substitute(person, replaced or next(in_order, None), sources)
     return True
+
+
+def _only_absentee(roster: Roster) -> list[PersonText]:
+    """The person who sent apologies, if there is just one: "Cllr Elm attended as her substitute" refers to them."""
+    absent = [one.person for one in roster.entries if one.status == "apologies"]
+    return absent if len(absent) == 1 else []
 
 
 def _read_attendance(sentence: str, sources: list[Block], absent: list[PersonText], roster: Roster) -> bool:

@@ -10,7 +10,13 @@ from agendaparse.document import Block, Role
 from agendaparse.document.position import SECOND_IN_ROW
 from agendaparse.document.texts import set_source_roles
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label, label_before_names, split_at_labels
+from agendaparse.grammar.attendance.labels import (
+    AttendanceKind,
+    attendance_label,
+    join_scattered_label,
+    label_before_names,
+    split_at_labels,
+)
 from agendaparse.grammar.names.attendees import INITIALLED, people_listed
 from agendaparse.grammar.names.job_titles import names_organisation, separate_post
 from agendaparse.grammar.names.parse import parse_people
@@ -197,7 +203,7 @@ def is_list(text: str) -> bool:
 
 def _split_line(line: Block) -> Iterator[Block]:
     """Split a line before each label and each sentence that follows a list, and drop contact details."""
-    for text in split_at_labels(line.text) if ":" in line.text else [line.text]:
+    for text in split_at_labels(join_scattered_label(line.text)) if ":" in line.text else [line.text]:
         public = list(_PUBLIC_COUNT.finditer(text)) if "public" in text.lower() else []
         asides = list(_SENTENCE_IN_BRACKETS.finditer(text)) if "(" in text else []
         rest = _PUBLIC_COUNT.sub("", text) if public else text
