@@ -91,3 +91,8 @@ def test_a_table_resumes_after_a_note():
     first.box = second.box = Box(50, 50, 500, 700)
     found = read_one(first, paragraph("The lamps were counted in May."), second)
     assert fields(found, "title") == [("Lamps",), ("Bins",), ("Roof",)]
+
+
+def test_of_repeated_columns_without_periods_the_last_result_goes_with_the_last_status():
+    found = read_one(rows("Measure ; Actual ; Status ; Actual ; Target ; Status", "Lamps ; 96 ; G ; 91 ; 95 ; R"))
+    assert fields(found, "status actual") == [("red", "91")]

@@ -63,6 +63,10 @@ LAYOUTS = {
         rows("Date ; Item ; Purpose", "15 July ; Damp ; To review the new policy"),
         rows(" ; Rents ; To note the rise", "3 February ; Repairs ; To hear from tenants", header=False),
     ],
+    "a second part with the header repeated": [
+        rows("Date ; Item ; Purpose", "15 July ; Damp ; To review"),
+        rows("Date ; Item ; Purpose", " ; Rents ; To note", "3 February ; Repairs ; To hear"),
+    ],
     "a list for each meeting": [
         *(heading("15 July"), paragraph("• Damp"), paragraph("Tenants will attend."), paragraph("• Rents")),
         *(heading("3 February"), paragraph("• Repairs"), heading("Items to be scheduled"), paragraph("• Garages")),

@@ -116,7 +116,9 @@ def _in_time_order(columns: Sequence[Column]) -> list[Column]:
     """One column for each period, oldest first. Periods without a year are recent; no period means the present."""
     by_period: dict[object, Column] = {}
     for column in sorted(columns, key=lambda c: _CUMULATIVE.search(c.header) is not None):
-        by_period.setdefault(column.period and column.period.key, column)
+        first = by_period.setdefault(column.period and column.period.key, column)
+        if column.period is None and column.header == first.header:  # the periods above them were lost
+            by_period[None] = column
     printed = sorted(by_period.values(), key=lambda c: c.index)
     timed = [(c.period, c) for c in printed if c.period is not None]
     dated = sorted(((p, c) for p, c in timed if p.year), key=lambda pair: pair[0].key)

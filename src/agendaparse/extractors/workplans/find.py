@@ -77,6 +77,7 @@ class _Finder:
         self._year_heading = next((block for block in opening[:YEAR_BLOCKS] if _names_committee_year(block)), None)
         self._title: Block | None = None  # the last heading that names a plan
         self._heading: Block | None = None  # the nearest heading
+        self._heading_of_last_table: Block | None = None
         self._header: Header | None = None  # of the last register, for a continuation without one
 
     def read_block(self, block: Block) -> None:
@@ -103,6 +104,7 @@ class _Finder:
             self.plans.append(Plan(self._title or self._year_heading))
         self.plans[-1].rows.extend(rows)
         self.plans[-1].sources.append(table)
+        self._heading_of_last_table = self._heading
 
     def _planned_rows(self, table: Table) -> list[PlanRow]:
         """The planned items in a table. The less its surroundings say that it is a plan, the more its rows must."""
@@ -124,10 +126,13 @@ class _Finder:
         if rows := ticked_rows(table):
             return rows
         header = find_header(table)
-        if header is None and self._header is not None and self._header.is_continued_by(table):
-            last_date = self.plans[-1].rows[-1].date if self.plans and heading is None else None
-            return register_rows(table, self._header._replace(row=-1), last_date)
-        if rows := register_rows(table, header):
+        last = self._header
+        same_heading = self.plans and self._heading is self._heading_of_last_table
+        date = self.plans[-1].rows[-1].date if same_heading else None  # of the meeting whose items may continue
+        if header is None and last is not None and last.is_continued_by(table):
+            return register_rows(table, last._replace(row=-1), date)
+        is_repeat = header is not None and header == last and header.dates_lead
+        if rows := register_rows(table, header, date if is_repeat else None):
             self._header = header
             return rows
         return rows_under_columns(table) or (form_rows(table, heading) if forms else [])

@@ -61,8 +61,9 @@ class Header(NamedTuple):
     def is_continued_by(self, table: Table) -> bool:
         """Whether a table without a header of its own has the same columns."""
         first = [cell for cell in table.rows[0] if cell.text] if table.rows else []
-        is_complete = len(first) == table.width and not any(is_planned_time(cell.text) for cell in first)
-        emphasised = len(first) > 1 and all(is_complete if cell.header else cell.bold for cell in first)
+        emphasised = len(first) > 1 and all(cell.bold or cell.header for cell in first)
+        if emphasised and table.method == "source":  # Markdown makes any first row a header
+            emphasised = len(first) == table.width and not any(is_planned_time(cell.text) for cell in first)
         return table.width == self.width > 2 and not emphasised
 
 

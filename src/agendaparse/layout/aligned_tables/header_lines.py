@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.reports.labels import label_field
-from agendaparse.grammar.tables.columns import column_role
+from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.periods import is_period, year_of
 from agendaparse.grammar.tables.plan_columns import plan_role
 from agendaparse.layout.aligned_tables.chunks import Chunk, Row
@@ -56,7 +56,7 @@ def count_pdf_header_lines(rows: Sequence[Row], index: int) -> int:
     row = rows[index]
     if len(row.chunks) < MIN_COLUMNS or is_label(row.chunks[0].text):  # an agenda item with its title and pages
         return 0
-    known = sum(_is_known_header(chunk.text) for chunk in row.chunks)
+    known = sum(_is_recognised(chunk.text) for chunk in row.chunks)
     if is_bold(row):  # parties above lists of their members are bold too, so one header must be known
         return known > 0 and not any(map(is_bold, rows[index + 1 : index + 2]))
     return known >= max(MIN_COLUMNS, KNOWN_SHARE * len(row.chunks)) and all(map(_could_be_header, row.chunks))
@@ -72,7 +72,7 @@ def count_text_header_lines(rows: Sequence[Row], index: int) -> int:
         if not _extends_header(row, header):
             break
         header.append(row)
-    if not any(sum(_is_known_header(chunk.text) for chunk in row.chunks) > 1 for row in header):
+    if not any(sum(_is_recognised(chunk.text) for chunk in row.chunks) > 1 for row in header):
         return 0
     widest = _widest(header)
     if all(_AGENDA_HEADER.fullmatch(chunk.text) for chunk in widest.chunks):
@@ -89,7 +89,7 @@ def _extends_header(row: Row, header: Sequence[Row]) -> bool:
     """Whether a line starts or continues a header: most of it is known headers, or a header above spans all of it."""
     if not all(map(_could_be_header, row.chunks)):
         return False
-    known = sum(_is_known_header(chunk.text) + is_period(chunk.text) for chunk in row.chunks)
+    known = sum(_is_recognised(chunk.text) + is_period(chunk.text) for chunk in row.chunks)
     mostly_known = 5 * known >= 3 * len(row.chunks)
     if not header:
         return mostly_known
@@ -103,7 +103,9 @@ def _is_body_line(row: Row, header: Row) -> bool:
     """Whether a line below a complete header line is in the body, as opposed to wrapped headers."""
     if len(header.chunks) < MIN_COLUMNS or not any(one.overlaps(top) for one in row.chunks for top in header.chunks):
         return False
-    return len(row.chunks) > BODY_SHARE * len(header.chunks) or row.start <= header.chunks[0].end
+    if row.start <= header.chunks[0].end:
+        return True
+    return len(row.chunks) > BODY_SHARE * len(header.chunks) and not all(is_known_header(c.text) for c in row.chunks)
 
 
 def _could_be_header(chunk: Chunk) -> bool:
@@ -116,7 +118,7 @@ def _could_be_header(chunk: Chunk) -> bool:
     return not is_status(text) or column_role(text) is not None
 
 
-def _is_known_header(text: str) -> bool:
+def _is_recognised(text: str) -> bool:
     if column_role(text) not in (None, "period") or plan_role(text) is not None:
         return True
     return _COMMON_HEADER.fullmatch(text) is not None or label_field(text) not in (None, "other")
