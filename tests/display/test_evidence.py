@@ -44,7 +44,7 @@ def test_a_record_over_two_pages_gives_two_strips() -> None:
 
 
 def test_a_record_without_a_position_is_an_error(tmp_path: Path) -> None:
-    with pytest.raises(UsageError, match="no place") as caught:
+    with pytest.raises(UsageError, match="no position") as caught:
         agendaparse.show_evidence(PACK, Person(name="Nobody"))
     assert "parsed from" in caught.value.remedy
 
@@ -65,7 +65,7 @@ def test_archive_results_are_shown_from_their_own_files(tmp_path: Path) -> None:
             assert "<table" in getattr(found, "_repr_html_", lambda: "<table")()
         plain = agendaparse.show_evidence(PACK, hits[0])
         assert plain.size == agendaparse.show_evidence(archive, hits[0]).size
-    with pytest.raises(UsageError, match="no place"):
+    with pytest.raises(UsageError, match="no position"):
         agendaparse.show_evidence(FIXTURES / "packs/wickmere-parish/agenda.pdf", hits[0])
 
 

@@ -12,7 +12,7 @@ import typer
 
 from agendaparse.cli.options import (
     EngineOption,
-    FormatOption,
+    InputFormatOption,
     MaxCharsOption,
     OcrOption,
     PagesOption,
@@ -21,7 +21,16 @@ from agendaparse.cli.options import (
     load_profile,
     page_range,
 )
-from agendaparse.cli.output import Output, OutputOption, TableFormat, choose_format, exit_codes, write_rows
+from agendaparse.cli.output import (
+    Output,
+    OutputOption,
+    TableFormat,
+    TableFormatOption,
+    TextFormatOption,
+    choose_format,
+    exit_codes,
+    write_rows,
+)
 from agendaparse.cli.reading import ParseOptions
 from agendaparse.display.console import escape_controls, print_message
 from agendaparse.errors import UsageError
@@ -57,10 +66,7 @@ def _describe_tables(requested: bool) -> None:
 def query(
     archive: ArchiveArgument,
     question: Annotated[str, typer.Argument(metavar="SQL", help="A read-only statement, or - for standard input.")],
-    format: Annotated[
-        TableFormat | None,
-        typer.Option("--format", "-f", help="Output format. [default: from the extension of -o, else table]"),
-    ] = None,
+    format: TableFormatOption = None,
     output: OutputOption = None,
     since_run: SinceRunOption = False,
     _: Annotated[
@@ -102,10 +108,7 @@ def search(
     ] = None,
     since_run: SinceRunOption = False,
     limit: Annotated[int, typer.Option("--limit", "-n", min=1, help="Maximum number of hits.")] = 10,
-    format: Annotated[
-        Literal["text", "csv", "json", "jsonl"] | None,
-        typer.Option("--format", "-f", help="Output format. [default: from the extension of -o, else text]"),
-    ] = None,
+    format: TextFormatOption = None,
     output: OutputOption = None,
     review: Annotated[
         Path | None,
@@ -168,7 +171,7 @@ def export(
     password: PasswordOption = None,
     engine: EngineOption = "auto",
     ocr: OcrOption = None,
-    input_format: FormatOption = None,
+    input_format: InputFormatOption = None,
     profile: ProfileOption = None,
 ) -> None:
     """Export to SQLite, CSV, Excel, JSON Lines or text chunks.
@@ -205,8 +208,8 @@ def export(
         extension = FORMS[to][0]
         file_name = f"{Path(source[0].rstrip('/').rpartition('/')[2]).stem or 'archive'}{extension}"
         target = Output(output or file_name, source)
-        place = target.folder / file_name if target.folder and to != "csv" else Path(output or file_name)
-        for path in write_chunks(rows, place, max_chars) if max_chars else write(rows, to, place):
+        destination = target.folder / file_name if target.folder and to != "csv" else Path(output or file_name)
+        for path in write_chunks(rows, destination, max_chars) if max_chars else write(rows, to, destination):
             typer.echo(escape_controls(str(path)))
 
 

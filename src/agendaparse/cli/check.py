@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import shlex
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Literal
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from agendaparse.cli.options import CorrectionsOption, OcrOption, PasswordOption, ProfileOption, load_profile
-from agendaparse.cli.output import Output, OutputOption, choose_format, exit_codes, write_rows
+from agendaparse.cli.output import Output, OutputOption, TextFormatOption, choose_format, exit_codes, write_rows
 from agendaparse.cli.reading import ParseOptions
 from agendaparse.display.console import print_message
 from agendaparse.errors import AgendaParseError
@@ -24,10 +24,7 @@ def check(
     sources: Annotated[
         list[str], typer.Argument(metavar="SOURCE", help="An archive, papers, folders, or JSON written by `parse`.")
     ],
-    format: Annotated[
-        Literal["text", "csv", "json", "jsonl"] | None,
-        typer.Option("--format", "-f", help="Output format. [default: from the extension of -o, else text]"),
-    ] = None,
+    format: TextFormatOption = None,
     output: OutputOption = None,
     review: Annotated[
         Path | None,

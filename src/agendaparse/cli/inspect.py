@@ -11,7 +11,7 @@ import typer
 from agendaparse.cli.options import (
     EngineOption,
     FileArgument,
-    FormatOption,
+    InputFormatOption,
     OcrOption,
     PasswordOption,
     ProfileOption,
@@ -44,7 +44,7 @@ def inspect(
     password: PasswordOption = None,
     engine: EngineOption = "auto",
     ocr: OcrOption = None,
-    input_format: FormatOption = None,
+    input_format: InputFormatOption = None,
     profile: ProfileOption = None,
 ) -> None:
     """Show how a page was laid out and parsed.

@@ -61,7 +61,7 @@ MaxCharsOption = Annotated[
     typer.Option("--max-chars", min=1, metavar="N", help="Maximum length of a chunk. [default: 1500]"),
 ]
 FormatName = Literal["pdf", "docx", "doc", "rtf", "odt", "markdown", "html", "text", "hocr", "alto", "pdf2xml"]
-FormatOption = Annotated[
+InputFormatOption = Annotated[
     FormatName | None,
     typer.Option("--as", help="The input format. [default: detected from the content]", show_default=False),
 ]

@@ -19,6 +19,14 @@ from agendaparse.errors import AgendaParseError, SourceError, UsageError
 F = TypeVar("F", bound=str)
 
 TableFormat = Literal["table", "csv", "json", "jsonl"]
+TableFormatOption = Annotated[
+    TableFormat | None,
+    typer.Option("--format", "-f", help="Output format. [default: from the extension of -o, else table]"),
+]
+TextFormatOption = Annotated[
+    Literal["text", "csv", "json", "jsonl"] | None,
+    typer.Option("--format", "-f", help="Output format. [default: from the extension of -o, else text]"),
+]
 OutputOption = Annotated[
     str | None,
     typer.Option(

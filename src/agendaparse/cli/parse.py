@@ -9,7 +9,7 @@ import typer
 from agendaparse.cli.options import (
     CorrectionsOption,
     EngineOption,
-    FormatOption,
+    InputFormatOption,
     MaxCharsOption,
     OcrOption,
     PagesOption,
@@ -20,7 +20,7 @@ from agendaparse.cli.options import (
     load_profile,
     page_range,
 )
-from agendaparse.cli.output import Output, OutputOption, TableFormat, choose_format, exit_codes
+from agendaparse.cli.output import Output, OutputOption, TableFormatOption, choose_format, exit_codes
 from agendaparse.cli.reading import ParseOptions, write_each
 from agendaparse.display.console import escape_controls
 from agendaparse.errors import UsageError
@@ -52,7 +52,7 @@ def parse(
     password: PasswordOption = None,
     engine: EngineOption = "auto",
     ocr: OcrOption = None,
-    input_format: FormatOption = None,
+    input_format: InputFormatOption = None,
     profile: ProfileOption = None,
     tables: TablesOption = "auto",
     corrections: CorrectionsOption = None,
@@ -118,17 +118,14 @@ def sections(
     file: Annotated[
         list[str], typer.Argument(metavar="FILE", help="Papers (PDF, Word, HTML ...), or - for standard input.")
     ],
-    format: Annotated[
-        TableFormat | None,
-        typer.Option("--format", "-f", help="Output format. [default: from the extension of -o, else table]"),
-    ] = None,
+    format: TableFormatOption = None,
     json: Annotated[bool, typer.Option("--json", help="The same as --format json.")] = False,
     output: OutputOption = None,
     pages: PagesOption = None,
     password: PasswordOption = None,
     engine: EngineOption = "auto",
     ocr: OcrOption = None,
-    input_format: FormatOption = None,
+    input_format: InputFormatOption = None,
     profile: ProfileOption = None,
 ) -> None:
     """Show which pages are the agenda, minutes, reports and appendices.

@@ -11,7 +11,7 @@ import typer
 from agendaparse.cli.options import (
     CorrectionsOption,
     FileArgument,
-    FormatOption,
+    InputFormatOption,
     OcrOption,
     PasswordOption,
     ProfileOption,
@@ -30,7 +30,7 @@ def review(
     output: OutputOption = None,
     password: PasswordOption = None,
     ocr: OcrOption = None,
-    input_format: FormatOption = None,
+    input_format: InputFormatOption = None,
     profile: ProfileOption = None,
     corrections: CorrectionsOption = None,
     page: Annotated[
@@ -79,7 +79,7 @@ def score(
     ],
     password: PasswordOption = None,
     ocr: OcrOption = None,
-    input_format: FormatOption = None,
+    input_format: InputFormatOption = None,
     profile: ProfileOption = None,
 ) -> None:
     """Compare the parser's output with saved corrections.

@@ -104,8 +104,8 @@ def _apply_change(result: Json, verdict: Verdict) -> None:
 
 def _insertion_index(rows: list[Json], added: Any) -> int:
     """The index at which a record belongs in printed order, or the end if positions are unknown."""
-    place = _start(added)
-    later = (at for at, row in enumerate(rows) if place and (start := _start(row)) and start > place)
+    position = _start(added)
+    later = (at for at, row in enumerate(rows) if position and (start := _start(row)) and start > position)
     return next(later, len(rows))
 
 

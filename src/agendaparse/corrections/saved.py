@@ -105,8 +105,8 @@ def _read(path: Path) -> Corrections:
         raise SourceError.for_path(path, error) from error
     except ValidationError as error:
         first = error.errors()[0]
-        place = ".".join(map(str, first["loc"]))
+        field = ".".join(map(str, first["loc"]))
         raise UsageError(
-            f"{str(path)!r} is not a corrections file: {place + ': ' if place else ''}{first['msg']}.",
+            f"{str(path)!r} is not a corrections file: {field + ': ' if field else ''}{first['msg']}.",
             remedy="Give a file saved from a review page, or a folder of such files.",
         ) from error

@@ -83,8 +83,8 @@ def _person_row(person: ArchivedPerson) -> Sequence[str | None]:
 def _person(person: ArchivedPerson) -> HtmlElement:
     rows = []
     for date, committee, parts in person.meetings:
-        place = next(one.citation for one in person.mentions if (one.date, one.committee) == (date, committee))
-        rows.append((str(date), committee, ", ".join(part.replace("_", " ") for part in parts), str(place)))
+        citation = next(one.citation for one in person.mentions if (one.date, one.committee) == (date, committee))
+        rows.append((str(date), committee, ", ".join(part.replace("_", " ") for part in parts), str(citation)))
     notes = [E.p(text) for text in (*map(str, person.evidence), *person.warnings)]
     spellings = (
         [collapsible(f"Spellings ({len(person.spellings)})", E.p("; ".join(person.spellings)), *notes)] if notes else []

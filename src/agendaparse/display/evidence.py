@@ -73,7 +73,7 @@ def show_evidence(source: SourceLike | Archive, record: Any, *, password: str | 
             strips += _strips(file, {cited: boxes for cited, boxes in shown.items() if cited.pack == pack}, password)
     if not strips:
         raise UsageError(
-            f"{shorten(repr(record), 120)} has no place on a page of this file.",
+            f"{shorten(repr(record), 120)} cites no position on a page of this file.",
             remedy="Give the PDF that it was parsed from. Formats without pages have no positions.",
         )
     if len(boxes_by_page) > MAX_PAGES:

@@ -17,11 +17,11 @@ def to_html(record: Model) -> str | None:
     Returns None for smaller records, for which `repr` is enough.
     """
     if isinstance(record, AgendaPack):
-        body, place = meeting_lines(record)
+        committee, when_and_where = meeting_lines(record)
         parts = [_part(part, opened=part.title == "Agenda") for part in parts_of(record)]
         flagged = record.quality is not None and record.quality.needs_review
         quality = E.p({"class": "flagged" if flagged else "faint"}, describe_quality(record.quality))
-        return markup(E.div(E.h4(body), E.p({"class": "faint"}, place), quality, *parts))
+        return markup(E.div(E.h4(committee), E.p({"class": "faint"}, when_and_where), quality, *parts))
     found = part_of(record)
     return None if found is None else markup(_part(found, opened=True))
 

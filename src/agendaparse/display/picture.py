@@ -32,15 +32,15 @@ Mark = tuple[str, Box, str]
 """A key of `COLOURS`, a box in points, and a short caption."""
 
 
-def page_marks(laid: DocumentLayout, number: int) -> list[Mark]:
+def page_marks(layout: DocumentLayout, number: int) -> list[Mark]:
     """The boxes of everything that layout found on a page, in drawing order.
 
     Args:
-        laid: The document after layout.
+        layout: The document after layout.
         number: The PDF page, from 1.
     """
     marks: list[Mark] = []
-    for page in laid.pages:
+    for page in layout.pages:
         if page.number > number:
             break
         if page.number == number:
@@ -52,10 +52,10 @@ def page_marks(laid: DocumentLayout, number: int) -> list[Mark]:
     return sorted(marks, key=lambda mark: order.index(mark[0]))
 
 
-def page_text(laid: DocumentLayout, number: int) -> str:
+def page_text(layout: DocumentLayout, number: int) -> str:
     """The text of a page in reading order, with one line for each block or table row."""
-    found = [f"{f.kind:<12} {f.text}" for page in laid.pages if page.number == number for f in page.furniture]
-    for page in laid.pages:
+    found = [f"{f.kind:<12} {f.text}" for page in layout.pages if page.number == number for f in page.furniture]
+    for page in layout.pages:
         for item in page.items:
             if number not in item.pages:
                 continue
@@ -95,9 +95,9 @@ def draw_page(
     with opened(source, password, None, []) as document:
         page = render_page(document, number, SCALE)
     legend_width = 40 + LEGEND_CHAR_WIDTH * max(map(len, colours), default=0)
-    picture = Image.new("RGB", (page.width + legend_width, page.height), "white")
-    picture.paste(page)
-    draw = ImageDraw.Draw(picture, "RGBA")
+    rendered = Image.new("RGB", (page.width + legend_width, page.height), "white")
+    rendered.paste(page)
+    draw = ImageDraw.Draw(rendered, "RGBA")
     for kind, box, _ in marks:
         corners = [value * SCALE for value in box]
         width = 1 if kind == "line" else 2
@@ -106,7 +106,7 @@ def draw_page(
         draw_text(draw, box.x0 * SCALE + 2, box.top * SCALE - 13, note[:40], colours[kind])
     _draw_legend(draw, page.width, legend_width, colours)
     try:
-        picture.save(target)
+        rendered.save(target)
     except (OSError, ValueError) as error:
         raise UsageError(
             f"The image could not be written to {str(target)!r}: {error}.",

@@ -55,10 +55,10 @@ class ExplainedBlock(NamedTuple):
 class Roles:
     """The roles and fields of a document's blocks."""
 
-    def __init__(self, laid: DocumentLayout) -> None:
+    def __init__(self, layout: DocumentLayout) -> None:
         """Parse the document, which gives every block its role."""
-        self._layout = laid
-        self._pack = gather(laid)
+        self._layout = layout
+        self._pack = gather(layout)
         if self._pack.rag_tables:
             self._label_rag_cells()
 
@@ -94,20 +94,20 @@ class Roles:
             lines.append(f"{'':6}field {', '.join(fields[:MAX_FIELDS]) or UNCLAIMED}{more}")
         return "\n".join(lines)
 
-    def explain(self, page: int | None, wanted: str) -> str:
+    def explain(self, page: int | None, query: str) -> str:
         """Describe one block in full.
 
         Args:
             page: Its PDF page, or None to search the whole document.
-            wanted: Its number on the page, some of its words, or the path of a field that holds it.
+            query: Its number on the page, some of its words, or the path of a field that holds it.
 
         Raises:
             UsageError: No block matches.
         """
-        found = self._find(page, wanted)
+        found = self._find(page, query)
         if not found:
             raise UsageError(
-                f"No block matches {wanted!r}{f' on PDF page {page}' if page else ''}.",
+                f"No block matches {query!r}{f' on PDF page {page}' if page else ''}.",
                 remedy="`--roles --text` lists the blocks of a page. The words must all be in one block.",
             )
         explained = found[0]
@@ -117,16 +117,16 @@ class Roles:
         )
         return f"{text}\nalso in   {others}" if others else text
 
-    def _find(self, page: int | None, wanted: str) -> list[ExplainedBlock]:
-        if wanted.isdecimal():
-            number = int(wanted)
+    def _find(self, page: int | None, query: str) -> list[ExplainedBlock]:
+        if query.isdecimal():
+            number = int(query)
             return self.on(page or (1 if self._layout.paged else None))[max(number - 1, 0) : number]
-        words = f" {' '.join(_WORD.findall(wanted.casefold()))} "
+        words = f" {' '.join(_WORD.findall(query.casefold()))} "
         pages = [page] if page or not self._layout.paged else [one.number for one in self._layout.pages]
         blocks = [explained for number in pages for explained in self.on(number)]
-        holding = [explained for explained in blocks if wanted in explained.fields]
+        holding = [explained for explained in blocks if query in explained.fields]
         if holding:
-            return sorted(holding, key=lambda explained: explained.fields.index(wanted))
+            return sorted(holding, key=lambda explained: explained.fields.index(query))
         return [one for one in blocks if words in f" {' '.join(_WORD.findall(_text(one.block).casefold()))} "]
 
     def _details(self, explained: ExplainedBlock) -> Iterator[tuple[str, str]]:
@@ -143,9 +143,9 @@ class Roles:
                 yield "above" if other.number < explained.number else "below", f"{other.name}: {_text(other.block, 80)}"
         for section in self._sections(explained.page):
             yield "paper", self._paper(section)
-        pages = {place for place, _ in block.where}
+        pages = {page for page, _ in block.where}
         for diagnostic in self._pack.diagnostics:
-            if any(place.page in pages for place in diagnostic.where) and explained.page:
+            if any(page.page in pages for page in diagnostic.where) and explained.page:
                 yield diagnostic.severity, f"{diagnostic.code}: {diagnostic.message}"
 
     def _sections(self, page: int | None) -> list[Section]:
@@ -231,8 +231,8 @@ def _style(block: Block) -> str:
     emphasis = [name for name in names if getattr(block, name)]
     style = [f"{block.style.font} {block.style.size:g}"] if block.style else []
     basis = f"tag {block.tag}" if block.tag else "its appearance"
-    place = [f"{block.indent:.0f} points from the left"] if block.lines else []
-    return f"{_kind(block)} from {basis}: {', '.join([*style, *emphasis, *place]) or 'no style information'}"
+    indent = [f"{block.indent:.0f} points from the left"] if block.lines else []
+    return f"{_kind(block)} from {basis}: {', '.join([*style, *emphasis, *indent]) or 'no style information'}"
 
 
 def _vocabulary_matches(block: Block) -> Iterator[str]:

@@ -20,9 +20,9 @@ def print_summary(pack: AgendaPack, console: Console) -> None:
     count = source.page_count
     pages = "" if count is None else f"{count} page{'s' * (count != 1)}, "
     file_details = f"{pages}text layer: {source.text_layer}, sha256 {source.sha256[:12]}…"
-    body, place = meeting_lines(pack)
+    committee, when_and_where = meeting_lines(pack)
     quality = Text(describe_quality(pack.quality), style="yellow" if pack.quality and pack.quality.needs_review else "")
-    lines = Group(Text(body, style="bold"), Text(place), Text(file_details, style="dim"), quality)
+    lines = Group(Text(committee, style="bold"), Text(when_and_where), Text(file_details, style="dim"), quality)
     console.print(Panel(lines, title=Text(source.name or "document"), title_align="left"))
     for part in parts_of(pack):
         print_part(part, console)

@@ -33,27 +33,29 @@ BlockData = tuple[list[float] | None, str, str]
 """A box in points or None, the text, and its state: "claimed" by a field, "unclaimed" or "furniture"."""
 
 
-def page_blocks(laid: DocumentLayout, pack: AgendaPack) -> list[dict[str, Any]]:
+def page_blocks(layout: DocumentLayout, pack: AgendaPack) -> list[dict[str, Any]]:
     """List the blocks of each page.
 
     Args:
-        laid: The document after layout.
+        layout: The document after layout.
         pack: Its result.
 
     Returns:
         For each page, its PDF page number, printed number, size in points and blocks. A format without pages gives one
             page without a number or size.
     """
-    unclaimed = _unclaimed_blocks(laid, pack)
-    pages = {page.number: _page(page.number, page.printed_number, page.width, page.height) for page in laid.pages}
-    for page in laid.pages:
+    unclaimed = _unclaimed_blocks(layout, pack)
+    pages = {page.number: _page(page.number, page.printed_number, page.width, page.height) for page in layout.pages}
+    for page in layout.pages:
         for furniture in page.furniture:
             pages[page.number]["blocks"].append((_edges(furniture.box), furniture.text, "furniture"))
         for block in blocks_in(page.items):
             state = "unclaimed" if id(block) in unclaimed else "claimed"
             text = f"{block.label} {block.text}" if block.label else block.text
             spans: list[tuple[int, Box | None, str]]
-            if laid.source.media_type != FORMS["pdf"] and laid.paged:  # no image, so the page is drawn from its lines
+            if (
+                layout.source.media_type != FORMS["pdf"] and layout.paged
+            ):  # no image, so the page is drawn from its lines
                 spans = [(line.page, line.box, line.text) for line in block.lines]
             else:
                 spans = [(number or page.number, box, text) for number, box in block.where]
@@ -61,15 +63,15 @@ def page_blocks(laid: DocumentLayout, pack: AgendaPack) -> list[dict[str, Any]]:
                 target = pages.get(number)
                 if target is not None and span_text:
                     target["blocks"].append((_edges(box), span_text, state))
-    if laid.paged:
+    if layout.paged:
         return list(pages.values())
     texts = [(None, text, state) for page in pages.values() for _, text, state in page["blocks"]]
     return [{**_page(None, None, 0, 0), "blocks": texts}]
 
 
-def _unclaimed_blocks(laid: DocumentLayout, pack: AgendaPack) -> set[int]:
+def _unclaimed_blocks(layout: DocumentLayout, pack: AgendaPack) -> set[int]:
     """The ids of blocks that no field holds. A mere label for held text ("Appendices") counts as held."""
-    blocks = [block for page in laid.pages for block in blocks_in(page.items) if block.text]
+    blocks = [block for page in layout.pages for block in blocks_in(page.items) if block.text]
     lacking = Result(pack).lacks({block.text for block in blocks})
     fields = Fields(pack)
     unclaimed = {id(block) for block in blocks if block.text in lacking and not fields.hold(block)}
@@ -114,12 +116,12 @@ def page_images(
         for done, page in enumerate(pages, 1):
             scale = min(PIXELS_PER_POINT, MAX_PIXELS / max(page.width, page.height, 1.0))
             try:
-                picture = render_page(document, page.number, scale)
+                rendered = render_page(document, page.number, scale)
             except pypdfium2.PdfiumError:  # already reported as `page-unreadable`
                 continue
             yield (
                 page.number,
-                _data_url(picture.rotate(-page.ocr_rotation, expand=True) if page.ocr_rotation else picture),
+                _data_url(rendered.rotate(-page.ocr_rotation, expand=True) if page.ocr_rotation else rendered),
             )
             if progress is not None:
                 progress(done, len(pages))
@@ -128,7 +130,7 @@ def page_images(
 def _data_url(page: Image) -> str:
     from PIL import Image
 
-    for kind, picture, options in (
+    for kind, rendered, options in (
         (
             "png",
             page.quantize(PALETTE_SIZE, Image.Quantize.FASTOCTREE, dither=Image.Dither.NONE),
@@ -137,7 +139,7 @@ def _data_url(page: Image) -> str:
         ("jpeg", page, {"quality": 55}),
     ):
         file = BytesIO()
-        picture.save(file, kind, **options)
+        rendered.save(file, kind, **options)
         if file.tell() < MAX_PNG_BYTES:
             break
     return f"data:image/{kind};base64,{b64encode(file.getvalue()).decode()}"

@@ -72,9 +72,9 @@ def review(
             images: Iterator[tuple[int, str]] = iter(())
             if document.media_type == FORMS["pdf"]:
                 images = page_images(file, password, document.pages, progress)
-            laid = lay_out(document)
-            read_pack = pack or gather(laid)
-            parts.append(ReviewData(read_pack, page_blocks(laid, read_pack), images))
+            layout = lay_out(document)
+            read_pack = pack or gather(layout)
+            parts.append(ReviewData(read_pack, page_blocks(layout, read_pack), images))
     combined = parts[0] if len(parts) == 1 else combine_files(parts)
     return _render_html(*combined, corrections, page)
 
