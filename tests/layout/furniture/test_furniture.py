@@ -301,3 +301,19 @@ class TestTextAtThePageTop:
     def test_page_numbers_beside_a_running_head(self) -> None:
         laid_pages = pages(*[[run(str(n), y=40), run("Cabinet minutes", x=120, y=40)] for n in (12, 13, 14)])
         assert [found(one, "page_number")[0].value for one in laid_pages] == ["12", "13", "14"]
+
+
+@pytest.mark.parametrize(
+    ("head", "number", "is_furniture"),
+    [
+        pytest.param("Cabinet, 4 May 2031", run("2", x=290, y=800), True, id="a date on a numbered page"),
+        pytest.param("Planning Committee", run("2", x=500, y=45), True, id="level with the page number"),
+        pytest.param("Planning Committee", run("2", x=290, y=800), False, id="neither"),
+        pytest.param("Appendix 1 - 4 May 2031", run("2", x=290, y=800), False, id="an appendix"),
+        pytest.param("and met again on 4 May 2031", run("2", x=290, y=800), False, id="part of a sentence"),
+    ],
+)
+def test_a_head_on_the_second_of_two_pages(head: str, number: Run, is_furniture: bool) -> None:
+    first_number = run("1", x=number.box.x0, y=number.baseline)
+    _, second = pages([first_number], [run(head, y=45), number])
+    assert bool(found(second, "running_head")) is is_furniture

@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from agendaparse.document import Box, Furniture, FurnitureKind, Page
 from agendaparse.grammar.numbers.pages import is_blank_notice
 from agendaparse.layout.furniture.running_heads import running_heads, without_text_tables
+from agendaparse.layout.furniture.single_heads import single_heads
 from agendaparse.layout.furniture.stamps import corner_labels, item_stamps, page_numbers
 from agendaparse.layout.furniture.strips import Evidence, Strip, strips_of
 from agendaparse.layout.furniture.watermarks import take_watermarks
@@ -39,6 +40,8 @@ def take_furniture(pages: Sequence[Page], evidence: Evidence, grids: DrawnPages)
         rest = without_text_tables(rest, pages, [strip for strip in strips if found.has(strip)])
     for strip in running_heads(rest, pages, found.by_page, grids):
         found.add(strip, "running_head" if strip.at_top else "running_foot")
+    for strip in list(single_heads([strip for strip in rest if not found.has(strip)], pages, found.by_page)):
+        found.add(strip, "running_head")
     found.remove_from(pages)
     for page in pages:
         found.by_page[page.number].extend(_take_blank_notice(page))
