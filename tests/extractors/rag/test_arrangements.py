@@ -23,6 +23,12 @@ STATUSES = {
         "1 ; Lamps ; Rises each year ; Safer streets ; Few bidders ; Red",
         "2 ; Bins ; Known in advance ; Cleaner parks ; Slow delivery ; Green",
     ],
+    "before and after mitigation": [
+        "Risk ; RAG before mitigation ; Mitigation ; RAG after mitigation",
+        *("Lamps ; Red ; Spares ; Red", "Bins ; Amber ; Lids ; Green"),
+    ],
+    "a symbol before the word": ["Action ; Status", "Lamps ; 🔴 Red", "Bins ; ● On track"],
+    "a rated total": ["Service ; Budget ; RAG", "Lamps ; 90 ; Red", "Bins ; 10 ; Green", "Total ; 100 ; Amber"],
     "lettered references": ["Action ; RAG", "1. A) Lamps ; Red", "1. B) Bins ; Green"],
     "named references": ["Action ; RAG", "Action 1: Lamps ; Red", "Action 2: Bins ; Green"],
 }
@@ -35,6 +41,7 @@ def test_titles_and_statuses(lines):
 
 FIGURES = {
     "a synonym of target": ["Measure ; Plan ; This Qtr ; RAG", "Lamps ; 95% ; 91% ; R", "Bins ; 4 ; 5 ; G"],
+    "an unknown result header": ["Measure ; Target ; Figure ; RAG", "Lamps ; 95% ; 91% ; R", "Bins ; 4 ; 5 ; G"],
     "both in one cell": ["Measure ; Actual (Target) ; RAG", "Lamps ; 91% (95%) ; R", "Bins ; 5 (4) ; G"],
     "both with a slash": ["Measure ; Target / Actual ; RAG", "Lamps ; 95% / 91% ; R", "Bins ; 4 / 5 ; G"],
     "unheaded ticks": ["Measure ; Target ; Actual ; ", "Lamps ; 95% ; 91% ; ✗", "Bins ; 4 ; 5 ; ✓"],
@@ -96,3 +103,17 @@ def test_a_table_resumes_after_a_note():
 def test_of_repeated_columns_without_periods_the_last_result_goes_with_the_last_status():
     found = read_one(rows("Measure ; Actual ; Status ; Actual ; Target ; Status", "Lamps ; 96 ; G ; 91 ; 95 ; R"))
     assert fields(found, "status actual") == [("red", "91")]
+
+
+def test_a_forecast_is_not_a_result():
+    assert fields(read_one(rows("Saving ; Target ; Forecast ; RAG", "Lamps ; 90 ; 70 ; Red")), "actual") == [(None,)]
+
+
+def test_a_previous_status_shown_only_by_its_fill():
+    found = read_one(rows("Project ; Previous ; Current", "Depot ; #G ; #A", "Pool ; #A ; #R"))
+    assert fields(found, "status previous_status") == [("amber", "green"), ("red", "amber")]
+
+
+@pytest.mark.parametrize(("header", "text"), [("RAG", "A/G"), ("On track?", "Partly")])
+def test_between_two_ratings_is_amber(header, text):
+    assert fields(read_one(rows(f"Action ; {header}", f"Lamps ; {text}")), "status") == [("amber",)]

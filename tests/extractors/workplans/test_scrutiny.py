@@ -86,6 +86,10 @@ LAYOUTS = {
         rows("Date ; Pre-decision scrutiny ; Monitoring", "15 July ; Damp ; Rents", "3 February ; None ; Repairs")
     ],
     "items between semicolons": [rows("Date ; Business", "15 July ; Damp; Rents", "3 February ; Repairs")],
+    "ditto marks": [rows("Date ; Topic", "15 July ; Damp", '" ; Rents', "3 February ; Repairs")],
+    "a grid of notes": [
+        rows("Item ; 15 July ; 3 February", "Damp ; Report ; ", "Rents ; Update ; ", "Repairs ;  ; Briefing")
+    ],
     "a revised date": [
         rows("Topic ; Original date ; Revised date", "Damp ; 3 June ; 15 July", "Rents ; 15 July ; ",
              "Repairs ; 3 February ; ")

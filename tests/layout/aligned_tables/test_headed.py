@@ -302,3 +302,15 @@ def test_known_headers_start_a_table_that_ends_at_the_next_item() -> None:
     ]
     after = [["3. Minutes"], ["The minutes were signed."]]
     assert drawn([*rows, *after], PLAIN) == [rows]
+
+
+def test_a_second_header_line_and_a_column_of_symbols() -> None:
+    (table,) = tables("""
+Ref    Indicator        June 2031           September 2031             Owner      Comment
+                        Actual    Status    Actual   Target   Status
+K1     Lamps lit        149       ●         164      120      ▲        Ann Roe    More were fitted.
+K2     Bins emptied     81%       ●         92%      90%      ●        Bo Lee     A new round began.
+K3     Rents paid       97%       ▲         98%      99%      ●        Bo Lee     Arrears fell.
+""")
+    assert [name.split()[-1] for name in cells(table)[0][4:8]] == ["Actual", "Target", "Status", "Owner"]
+    assert cells(table)[1][4:8] == ["164", "120", "▲", "Ann Roe"]

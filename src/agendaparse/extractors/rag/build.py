@@ -20,7 +20,8 @@ from agendaparse.grammar.tables.status import Direction, Status, has_words, read
 from agendaparse.grammar.text import fold
 from agendaparse.models.rag import RagPeriod, RagRow, RagTable
 
-_TOTAL = regex.compile(r"(?:grand |overall |sub[- ]?)?totals?(?: savings)?\W*|.*\b(?:sub-?)?total|cyfanswm", regex.I)
+_TOTAL = regex.compile(r"(?:grand |overall |sub[- ]?)?totals?(?: savings)?\W*|cyfanswm", regex.IGNORECASE)
+_ENDS_IN_TOTAL = regex.compile(r".*\b(?:sub-?)?total", regex.IGNORECASE)
 _NAMES_TOLERANCE = regex.compile(r"floor|tolerance|threshold", regex.IGNORECASE)
 _COLOUR_DIRECTIONS: dict[str | None, Direction] = {"green": "improving", "red": "worsening"}
 MAX_STATUS_WORDS = 6  # of a printed status whose meaning is unknown
@@ -73,10 +74,8 @@ class _RowBuilder:
         reading = self._status(row, values, name)
         raw = (reading.raw if reading else None) or _unknown_status(values["status"], self._fields)
         status = reading.status if reading else None
-        if status is None and ref is None and (values["title"] is None or _TOTAL.fullmatch(values["title"])):
+        if ref is None and _is_total_or_blank(row, values["title"], rated=status is not None):
             return None
-        if not any(cell.text or cell.drawings for cell in row.cells.values()):
-            return None  # a blank row that kept the fill of the one above
         printed_ref = values.get("ref")
         if ref != (printed_ref and printed_ref.rstrip(".")):
             message = f"The reference {printed_ref or ''!r} was changed to {ref!r} to fit the sequence."
@@ -205,6 +204,13 @@ class _RowBuilder:
         colours = [_arrow_colour(row.cells[column]) for row in rows]
         statuses = [reading and reading.status for reading in (self._read(row, self._fields["status"]) for row in rows)]
         return len({*colours}) > 1 and colours != statuses
+
+
+def _is_total_or_blank(row: Row, title: str | None, *, rated: bool) -> bool:
+    """Whether a row is not a measure. A blank row may keep the fill of the one above, and a total may be rated."""
+    if title is None:
+        return not rated or not any(cell.text or cell.drawings for cell in row.cells.values())
+    return _TOTAL.fullmatch(title) is not None or (not rated and _ENDS_IN_TOTAL.fullmatch(title) is not None)
 
 
 def _arrow_colour(cell: Cell) -> str | None:

@@ -17,6 +17,11 @@ _REF = regex.compile(r"\(?(?:[\p{L}&]{1,8}[ .:/_-]{0,3}){0,3}\d+(?:[.:/_ -]\d+)*
 _TARGET_SYNONYM = regex.compile(
     r"(?:\S+ ){0,2}(?:plan(?:ned)?|goal|aim|expected|expectation|standard|profiled?|ambition|sla)", regex.I
 )
+_NOT_A_RESULT = regex.compile(
+    r"forecast|project|estimat|expect|varian|shortfall|gap|remain|outstanding|budget|cost|weight|risk|like|date|start"
+    r"|year$|\bnote|\bpage|\bno\b|\bref",
+    regex.IGNORECASE,
+)
 _LONG_TERM = regex.compile(r"\b(?:long|annual|year|12 months)\b", regex.I)
 _WHOLE_YEAR = regex.compile(r"\b(?:annual|year[ -]end|full[ -]year|end of year|next|stretch)\b", regex.I)
 _PART_SCORE = regex.compile(r"\b(?:likelihood|impact|probability|severity)\b", regex.I)
@@ -84,12 +89,20 @@ def _role_by_content(column: Column, rates: bool) -> Role | None:
 
 
 def _infer_figure_roles(columns: Sequence[Column]) -> None:
-    """Beside a result, figures under "Plan", "Goal" or "Standard" are its target, unless there is a target column."""
+    """Supply the missing one of result and target.
+
+    Beside a result, figures under "Plan" or "Goal" are its target. Beside a target, the only other column of figures is
+    the result, unless its header says that it is something else.
+    """
     roles = {column.role for column in columns}
+    figures = [column for column in columns if 2 * column.figures > len(column.cells) and column.header]
     if "actual" in roles and "target" not in roles:
-        for column in columns:
-            if _TARGET_SYNONYM.fullmatch(column.header) and column.figures:
-                column.role = "target"
+        for column in figures:
+            column.role = "target" if _TARGET_SYNONYM.fullmatch(column.header) else column.role
+    elif "target" in roles and "actual" not in roles:
+        unknown = [c for c in figures if c.role in (None, "commentary", "title") and c.index > 1]
+        if len(unknown) == 1 and not (unknown[0].is_earlier or _NOT_A_RESULT.search(unknown[0].header)):
+            unknown[0].role = "actual"
 
 
 def _holds_references(column: Column) -> bool:

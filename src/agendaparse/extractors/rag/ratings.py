@@ -50,6 +50,7 @@ def status_columns(columns: Sequence[Column], rows: Sequence[Row]) -> list[Colum
     headed = [c for c in columns if c.role in ("status", "previous_status") and _is_headed_rating(c, len(rows))]
     current = _preferred([c for c in headed if c.role == "status"])
     previous = [c for c in headed if c.role == "previous_status"]
+    previous = previous or [c for c in columns if c.role == "previous" and not c.texts and c.grades]  # only fills
     if current and _is_key(columns, current[0]):
         return []
     if current and not all(c.period for c in current):

@@ -20,6 +20,7 @@ _DATED_LINES = (
     regex.compile(r"(?P<date>[^:–—]{5,40}?)(?::| [-–—]) (?P<title>\p{L}.+)"),  # 15 July: Damp; Rents
     regex.compile(r"(?P<title>.+?) (?:\((?P<date>[^()]{5,40})\)|[-–—] (?P<date>[^–—]{5,40}))"),  # Damp (15 July)
 )
+_KIND_OF_ITEM = regex.compile(r"report|update|briefing|review|draft|final|decision|presentation|verbal", regex.I)
 MIN_DATED_LINES = 2
 FORM_WIDTHS = (2, 3, 4)  # columns
 MIN_FORM_FIELDS = 3
@@ -90,7 +91,11 @@ def _ticked_titles(pairs: Sequence[tuple[Cell, Cell]]) -> list[Cell]:
 
 def _is_grid_of_ticks(cells: Sequence[Cell], *, titled: bool) -> bool:
     """Whether any words in a grid are a few notes in place of ticks, as opposed to the items themselves."""
-    notes = [text for cell in cells if (text := visible_text(cell)) and not is_tick(text)]
+    notes = [
+        text
+        for cell in cells
+        if (text := visible_text(cell)) and not is_tick(text) and not _KIND_OF_ITEM.fullmatch(text)
+    ]
     used = sum(bool(visible_text(cell)) or cell.fill is not None for cell in cells)
     are_short = all(len(text.split()) <= MAX_NOTE_WORDS for text in notes)
     return not notes or (titled and are_short and 2 * len(notes) <= used and used > MIN_SHADED)

@@ -22,6 +22,7 @@ _SEVERAL = regex.compile(
     r"\b(?:items|topics|reports|matters|issues|subjects|business$|agenda$)|\(s\)", regex.IGNORECASE
 )
 """In the header of a column whose cells list several items."""
+_DITTO = frozenset({'"', "“", "”", "〃", "ditto", "as above"})
 _ITEM_SEPARATOR = regex.compile(r"; | [•●▪\uf0b7] ")
 _PLACEHOLDER = regex.compile(
     r"tb[acd]|to be (?:confirmed|agreed|determined|advised)|none|n/a|[-–—]+|(?:meeting )?cancelled|no meeting"
@@ -141,6 +142,8 @@ def _row(cells: dict[int, Cell], header: Header, group: str | None) -> PlanRow:
         group=group,
         header=next(header.names.get(column, "") for column, role in header.roles.items() if role == "title"),
     )
+    if row.text("date").lower() in _DITTO:
+        del row.cells["date"]
     revised = cells.get(header.revised_date) if header.revised_date is not None else None
     if revised is not None and is_planned_time(revised.text):
         row.cells["date"] = revised

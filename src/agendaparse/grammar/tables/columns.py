@@ -67,12 +67,13 @@ HEADERS: dict[Role, tuple[str, ...]] = {
         "support from",
     ),
     "target": (
-        "targed", "tgt",
+        "targed", "tgt", "what we aimed for",
     ),
     "actual": (
         "latest", "value", "ytd", "current position", "this quarter", "this period", "this month", "this year",
         "current quarter", "current period", "achieved", "cumulative", "perfformiad", "gwirioneddol",
         "latest quarter", "latest period", "reported value", "current figure", "last value", "latest position",
+        "now", "canlyniad",
     ),
     "previous": (
         "previous", "previous actual", "last report", "blaenorol", "previous figure", "previous data",
@@ -109,6 +110,11 @@ _PATTERNS: tuple[tuple[Role, tuple[str, ...]], ...] = (
     ("due", (
         r"\b(?:due|target|completion|end|delivery|deadline|implementation|finish) date\b",  # Target date
         r"\bby when\b|\btime ?scales?\b|\btime ?frame\b|\bdeadline\b",  # Timescale
+    )),
+    ("status", (
+        r"\b(?:b?rag|rating|score|level)\b.*\b(?:before|after|pre|post|with|without)[ -](?:mitigation|control)",
+        r"\b(?:mitigat|control)\w* (?:risk )?(?:b?rag|rating|score|level)\b",  # Post-mitigation RAG
+        r"\b(?:and|&|with) b?rag(?: rating| status)?$",  # Progress update and RAG
     )),
     ("commentary", (
         r"\bmitigat|\bcontrols?\b",  # Existing controls

@@ -35,7 +35,8 @@ _UPDATE = r"(?:information|data|update|return|response|report)"
 STATUS_WORDS: dict[Status | None, tuple[str, ...]] = {
     "amber": (
         r"(?:slightly|just|marginally) (?:below|off|behind)\b.*", "(?:part(?:ial)?|most)ly (?:met|achieved|on track)",
-        r"(?:some|minor) (?:slippage|concerns?|issues|delays?)", "slippage", "warning", "caution", "in danger",
+        r"(?:some|minor) (?:slippage|concerns?|issues|delays?)", "slippage", "slipp(?:ed|ing)",
+        "warning", "caution", "in danger",
         r"(?:below target but )?within tolerance", r"(?:near|close to|within \d+ ?% of) target", "at risk(?: of .*)?",
         "needs attention", "attention required", "(?:nearly|almost) (?:met|achieved|on target)", "close monitoring",
         "(?:minor|small) (?:risks?|variance)", r"(?:below|off|behind) target but .*", "partially delivered",
@@ -136,6 +137,7 @@ _CHANGE = regex.compile(
 )
 _STATUS_LABEL = regex.compile(r"\b(?:B?RAG(?: [Ss]tatus| [Rr]ating)?|Status|Rating)$")
 _ARROW_CHARACTERS = "".join(ARROWS)
+_SYMBOL_CHARACTERS = "".join((*ARROWS, *STATUS_SYMBOLS, "●⬤■★◆\ufe0f"))
 _TRIM = " .:;,-–—()[]*\"'“”"
 _RATED = "b?rag|status|rating|rated"
 _LABEL_WORDS = regex.compile(
@@ -152,7 +154,9 @@ _ARROW_WORDS: dict[str, Arrow] = {
     **dict.fromkeys(("right", "left", "sideways", "horizontal", "level"), "level"),
 }
 _ARROW_WORD = regex.compile(rf"\b(?:{'|'.join(_ARROW_WORDS)})\b")
-_ANSWER = regex.compile(r"\s*(?:(?P<yes>yes|y|ydy)|no|n|nac ydy)\s*\.?", regex.IGNORECASE)
+_ANSWER = regex.compile(
+    r"\s*(?:(?P<yes>yes|y|ydy)|(?P<partly>partly|partially|in part)|no|n|nac ydy)\s*\.?", regex.IGNORECASE
+)
 _BRACKETS = regex.compile(r"\([^()]*\)|\?")
 _TWO_LETTERS = regex.compile(r"\p{L}{2}")
 
@@ -231,7 +235,7 @@ def _trailing(text: str) -> StatusText | None:
 @cached(maxsize=4096)
 def _full_match(text: str) -> StatusText | None:
     """A text that is a status and nothing else: "Green", "RAG: G", "Amber/Green", "Complete - Green"."""
-    printed = text.strip(" .:;,-–—\"'“”" + _ARROW_CHARACTERS)
+    printed = text.strip(" .:;,-–—\"'“”" + _SYMBOL_CHARACTERS)
     words = fold(printed).strip(_TRIM)
     if len(words) == 1 and not (printed.isupper() or len(text.strip()) == 1):
         return None
@@ -246,6 +250,8 @@ def _combined_meaning(words: str) -> tuple[Status | None, Strength] | None:
     if None in parts:
         return None
     colours = {status for status, strength in meanings if strength == "colour"}
+    if len(meanings) == 2 and all(strength == "letter" for _, strength in meanings):  # "A/G"
+        return ("amber", "letter") if ("amber", "letter") in meanings and ("blue", "letter") not in meanings else None
     if len(colours) > 1:
         return ("amber", "colour") if len(colours) == 2 and "amber" in colours else None
     if colours:
@@ -296,7 +302,7 @@ def read_answer(text: str, question: str) -> StatusText | None:
     asked = _full_match(_BRACKETS.sub("", question)) if answer is not None else None
     if answer is None or asked is None or asked.status != "green":
         return None
-    return StatusText("green" if answer["yes"] else "red", text, "word")
+    return StatusText("green" if answer["yes"] else "amber" if answer["partly"] else "red", text, "word")
 
 
 def read_direction(text: str, *, of_risk: bool = False) -> Direction | None:

@@ -124,7 +124,7 @@ def find_columns(rows: Sequence[Row], header: Sequence[Row] = (), known: Sequenc
     for row in rows:
         chunks.append((row.chunks[0], 1))
         for left, chunk in pairwise(row.chunks):
-            if _is_marker_of(left, chunk, among_figures=bool(known)):
+            if _is_marker_of(left, chunk, among_figures=bool(known)) and not _has_own_header(left, chunk, header):
                 _add(profile, range(ceil(left.end), floor(chunk.start)), 1)  # the space after a bullet is no gap
             else:
                 chunks.append((chunk, 1))
@@ -147,6 +147,11 @@ def _is_marker_of(left: Chunk, chunk: Chunk, *, among_figures: bool) -> bool:
     if chunk.start - left.end > PUSHED_CHARS or (among_figures and left.is_figure):
         return False
     return is_list_marker(left.text)
+
+
+def _has_own_header(symbol: Chunk, text: Chunk, header: Sequence[Row]) -> bool:
+    """Whether a symbol is under a header that does not reach the text beside it, as "●" under "Status" is."""
+    return any(one.overlaps(symbol) and one.end < text.start for row in header for one in row.chunks)
 
 
 def _occupied(chunk: Chunk, starts: Counter[int]) -> Sequence[int]:
