@@ -1,4 +1,4 @@
-"""Cross-checks of minutes: numbers that skip, people both here and away, counts that differ from their lists."""
+"""Consistency checks of minutes: gaps in the numbering, people both present and absent, and the checks of votes."""
 
 from __future__ import annotations
 
@@ -11,9 +11,9 @@ from agendaparse.grammar.values import parse_int
 from agendaparse.models import Attendance, Diagnostic, MinuteItem, Minutes
 
 _PRESENT = frozenset({"present", "also_present", "officer"})
-_AWAY = frozenset({"apologies", "absent"})
-_FIGURES = regex.compile(r"\d+")
-MOST_MISSING = 20  # a longer jump is a new series
+_ABSENT = frozenset({"apologies", "absent"})
+_DIGITS = regex.compile(r"\d+")
+MAX_MISSING = 20  # a longer jump is a new series
 
 
 def check_minutes(minutes: Iterable[Minutes]) -> list[Diagnostic]:
@@ -36,7 +36,7 @@ def number_gaps(minutes: Minutes) -> Iterator[Diagnostic]:
     """Report minute numbers that skip, repeat or go backwards."""
     before: tuple[MinuteItem, str, int] | None = None
     for item in minutes.items:
-        counted = _counter(item.number)
+        counted = _stem_and_count(item.number)
         if counted is None:
             continue
         stem, number = counted
@@ -52,7 +52,11 @@ def attendance_conflicts(minutes: Minutes) -> Iterator[Diagnostic]:
     entries = minutes.attendance
     for index, entry in enumerate(entries):
         for other in entries[index + 1 :]:
-            if {entry.status, other.status} & _PRESENT and {entry.status, other.status} & _AWAY and _same(entry, other):
+            if (
+                {entry.status, other.status} & _PRESENT
+                and {entry.status, other.status} & _ABSENT
+                and _same(entry, other)
+            ):
                 yield Diagnostic(
                     code="attendance-conflict",
                     message=(
@@ -63,20 +67,20 @@ def attendance_conflicts(minutes: Minutes) -> Iterator[Diagnostic]:
                 )
 
 
-def _counter(number: str | None) -> tuple[str, int] | None:
-    """The stem of a number and the part of it that counts: ("24/", 56) of "24/056"."""
+def _stem_and_count(number: str | None) -> tuple[str, int] | None:
+    """Split a minute number into its fixed pattern and the integer that counts up: ("24/#", 56) for "24/056"."""
     if number is None:
         return None
-    figures = list(_FIGURES.finditer(number))
-    if not figures:
+    integers = list(_DIGITS.finditer(number))
+    if not integers:
         return None
     letters = regex.match(r"\p{L}", number) is not None
-    at = figures[0] if letters and len(figures) > 1 else figures[-1]
-    tail = number[at.end() :]
+    counter = integers[0] if letters and len(integers) > 1 else integers[-1]
+    tail = number[counter.end() :]
     if len(tail) == 1 and tail.isalpha():
         tail = ""  # 5a comes after 5
-    count = parse_int(at.group())
-    return None if count is None else (number[: at.start()] + "#" + tail, count)
+    count = parse_int(counter.group())
+    return None if count is None else (number[: counter.start()] + "#" + tail, count)
 
 
 def _gap_message(before: MinuteItem, item: MinuteItem, last: int, number: int) -> str | None:
@@ -84,14 +88,14 @@ def _gap_message(before: MinuteItem, item: MinuteItem, last: int, number: int) -
         return None if before.number != item.number else f"Minute number {item.number} is printed twice."
     if number < last:
         if number == 1:
-            return None  # the numbers begin again
+            return None  # the numbering restarts
         return f"Minute {item.number} comes after minute {before.number}."
     missing = number - last - 1
-    if missing > MOST_MISSING:
+    if missing > MAX_MISSING:
         return None
     names = str(last + 1) if missing == 1 else f"{last + 1} to {number - 1}"
-    lacking = f"number {names} is" if missing == 1 else f"numbers {names} are"
-    return f"Between minutes {before.number} and {item.number} the {lacking} missing."
+    subject = f"number {names} is" if missing == 1 else f"numbers {names} are"
+    return f"Between minutes {before.number} and {item.number} the {subject} missing."
 
 
 def _same(a: Attendance, b: Attendance) -> bool:

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Sequence
 
 from agendaparse.document import Block
 
-LONGEST_HEADING = 80  # characters; longer blocks are taken to be body text
+MAX_HEADING_CHARS = 80  # characters; longer blocks are taken to be body text
 BODY_SHARE = 0.75  # of the characters that must have an emphasis for it to be the style of the body
 
 
@@ -38,7 +38,7 @@ def clear_body_emphasis(lines: Iterable[Block]) -> None:
 def _is_body_style(blocks: Sequence[Block], has_style: Callable[[Block], bool]) -> bool:
     """Whether most of the text has a style, and most of the long paragraphs too; a long title is not a paragraph."""
     paragraphs = [
-        block for block in blocks if len(block.text) > LONGEST_HEADING and (not block.label or block.text[-1] == ".")
+        block for block in blocks if len(block.text) > MAX_HEADING_CHARS and (not block.label or block.text[-1] == ".")
     ]
     return _share(paragraphs, has_style) > BODY_SHARE and _share(blocks, has_style) > 0.5
 

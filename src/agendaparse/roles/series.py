@@ -17,23 +17,28 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import Label, roman_value
 from agendaparse.grammar.values import parse_int
 
-MOST_LEFT_OUT = 25  # numbers a series may leave out between two lines
-MIN_PLAIN_NUMBERS = 3  # plain numbers ("1358") that make a series: one may be a year cut off its date
-MOST_MISSING = 5  # a jump over more numbers is a new series and no gap
+MAX_STEP = 25  # by which a number may exceed the one before it in a series
+MAX_SMALL_STEP = 3  # a step up to this size only suggests a lost heading
+MIN_PLAIN_NUMBERS = 3  # numbers such as "1358" that make a series; a single one may be the year of a date
+MAX_MISSING = 5  # a jump over more numbers starts a new series
 MIN_CERTAIN_LENGTH = 3  # lines that make a series, whatever follows them
-FARTHEST = 80  # lines that may lie between two of a series
+MIN_EVEN_SHARE = 0.8  # of the steps of an even series that are 1
+LOOK_BACK = 80  # candidates that may lie between two lines of a series
 INDENT_TOLERANCE = 14.0  # points
-# The weights of the link between two lines.
-NEXT, SKIPPED, GAP, TWICE, BACK, BEGINS_AGAIN = 1.5, 0.1, -1.0, -0.5, -2.5, -4.0
-FIRST = 1.01  # the greatest number that a series begins with
-SURELY = 1.0  # the weight of a line that heads an item by its words
-OTHER_FORM = -3.0
-OWN_LIST = -3.0  # "9" after the "8" of a list, not of the item above the list
+MAX_FIRST_COUNT = 1.01  # a series starts with "1" or "1a"
+STRONG_EVIDENCE = 1.0  # a line with a greater weight is a heading by its wording or style
 
-_FIGURES = regex.compile(r"\d+")
-_STOPS = regex.compile(r"[^\p{L}#]+")
-_PARTED = regex.compile(r"(?P<whole>\d{1,3})\.(?P<part>\d{1,2})|(?P<whole>[A-Z])/?(?P<part>\d{1,2})")
-_LETTER_BEHIND = regex.compile(r"(?<=\d)\(?(?P<letter>[a-zA-Z])\)?$")  # "5a", "6(c)"
+# The weights of the link between two lines.
+NEXT, SKIPPED, GAP, REPEATED, BACKWARDS, RESTARTED = 1.5, 0.1, -1.0, -0.5, -2.5, -4.0
+OTHER_PATTERN = -3.0
+OWN_LIST = -3.0  # "9" continues the "8" of a list, rather than item 8 above the list
+ONE_UNEMPHASISED = -0.7
+OTHER_STYLE = -0.5  # for each of emphasis, indent and size
+
+_DIGITS = regex.compile(r"\d+")
+_PUNCTUATION = regex.compile(r"[^\p{L}#]+")
+_SUBDIVIDED = regex.compile(r"(?P<main>\d{1,3})\.(?P<part>\d{1,2})|(?P<main>[A-Z])/?(?P<part>\d{1,2})")
+_FINAL_LETTER = regex.compile(r"(?<=\d)\(?(?P<letter>[a-zA-Z])\)?$")  # "5a", "6(c)"
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,24 +77,27 @@ class Numbered:
 
 def pattern_and_count(label: Label) -> tuple[str, float]:
     """The pattern of a number and its running part; a final letter counts as a fraction."""
-    if label.kind in ("letter", "roman"):  # "I." may be either: both ways of counting are tried
+    if label.kind in ("letter", "roman"):  # "I." may be either: both readings are tried
         return "letter", float(ord(label.value[0].lower()) - 96) if len(label.value) == 1 else 0.0
     value = label.value.removesuffix(".0") if label.kind == "decimal" else label.value
-    if label.count is None and (parted := _PARTED.fullmatch(value)) is not None:  # "5.1", "A1"
-        whole_part, part = parted["whole"], parse_int(parted["part"]) or 0
-        if whole_part.isdecimal():
-            return "#", (parse_int(whole_part) or 0) + part / 100
-        return "A#", ord(whole_part) - 64 + part / 100
-    form = _FIGURES.sub("#", value)
-    if label.count is not None:  # of one series, misprinted stops and all
-        return "#".join(_STOPS.split(form)), float(label.count)
-    if "#" not in form:
-        return form, 0.0
-    count = float(parse_int(_FIGURES.findall(value)[-1]) or 0)
-    lettered = _LETTER_BEHIND.search(value)
+    if label.count is None and (subdivided := _SUBDIVIDED.fullmatch(value)) is not None:  # "5.1", "A1"
+        main, part = subdivided["main"], parse_int(subdivided["part"]) or 0
+        if main.isdecimal():
+            return "#", (parse_int(main) or 0) + part / 100
+        return "A#", ord(main) - 64 + part / 100
+    pattern = _DIGITS.sub("#", value)
+    if label.count is not None:  # part of a series, so ignore misprinted punctuation
+        return "#".join(_PUNCTUATION.split(pattern)), float(label.count)
+    if "#" not in pattern:
+        return pattern, 0.0
+    count = float(parse_int(_DIGITS.findall(value)[-1]) or 0)
+    lettered = _FINAL_LETTER.search(value)
     if lettered is not None:
-        form, count = _FIGURES.sub("#", value[: lettered.start()]), count + (ord(lettered["letter"].lower()) - 96) / 100
-    return (f"({form}" if label.style == "(" else form), count
+        pattern, count = (
+            _DIGITS.sub("#", value[: lettered.start()]),
+            count + (ord(lettered["letter"].lower()) - 96) / 100,
+        )
+    return (f"({pattern}" if label.style == "(" else pattern), count
 
 
 def without_subdivisions(lines: Sequence[Numbered]) -> list[Numbered]:
@@ -97,8 +105,8 @@ def without_subdivisions(lines: Sequence[Numbered]) -> list[Numbered]:
     found: list[Numbered] = []
     counts: set[str] = set()
     for line in lines:
-        whole_number, _, part = line.value.partition(".")
-        if part and whole_number in counts:
+        main, _, part = line.value.partition(".")
+        if part and main in counts:
             continue
         if line.pattern == "#":
             counts.add(line.value)
@@ -107,53 +115,48 @@ def without_subdivisions(lines: Sequence[Numbered]) -> list[Numbered]:
 
 
 def find_series(lines: Sequence[Numbered], *, sparse: bool = False) -> tuple[list[Numbered], float]:
-    """The chain of lines with the greatest total of line and link weights, and that total.
+    """Find the chain of lines with the greatest total of line and link weights, and return it with that total.
 
     Args:
         lines: The lines in reading order.
-        sparse: Whether any number may be left out, as in a supplement.
+        sparse: Whether any number may be skipped, as in a supplement.
     """
-    best: list[float] = []
-    before: list[int] = []
-    last: dict[tuple[tuple[str, int, int], float], int] = {}  # where each number was set so
-    looks = [line.style for line in lines]
-    for i, line in enumerate(lines):
-        top, link = 0.0, -1
-        listed = last.get((looks[i], line.count - 1), -1) if line.pattern else -1
-        last[looks[i], line.count] = i
-        for j in range(i - 1, max(0, i - FARTHEST) - 1, -1):
-            if best[j] + NEXT < top:  # no link is worth more
+    totals: list[float] = []
+    links: list[int] = []
+    styles = [line.style for line in lines]
+    latest: dict[tuple[tuple[str, int, int], float], int] = {}  # the last position of each number in each style
+    for position, line in enumerate(lines):
+        best, link = 0.0, -1
+        own_predecessor = latest.get((styles[position], line.count - 1), -1) if line.pattern else -1
+        latest[styles[position], line.count] = position
+        for earlier in range(position - 1, max(0, position - LOOK_BACK) - 1, -1):
+            if totals[earlier] + NEXT < best:  # no link is worth more
                 continue
-            value = (
-                best[j]
-                + _link_weight(lines[j], line, sparse)
-                + (OWN_LIST if j < listed and looks[j] != looks[i] else 0.0)
-            )
-            if value > top or value == top > 0:  # of equal ones the first
-                top, link = value, j
-        best.append(top + line.weight)
-        before.append(link)
-    if not best:
-        return [], 0.0
-    at = max(range(len(best)), key=best.__getitem__)
-    score, chain = best[at], []
-    while at >= 0:
-        chain.append(lines[at])
-        at = before[at]
-    return chain[::-1], score
+            total = totals[earlier] + _link_weight(lines[earlier], line, sparse)
+            total += OWN_LIST if earlier < own_predecessor and styles[earlier] != styles[position] else 0.0
+            if total > best or total == best > 0:  # a tie goes to the earliest
+                best, link = total, earlier
+        totals.append(best + line.weight)
+        links.append(link)
+    position = max(range(len(totals)), key=totals.__getitem__, default=-1)
+    chain = []
+    while position >= 0:
+        chain.append(lines[position])
+        position = links[position]
+    return chain[::-1], max(totals, default=0.0)
 
 
 def with_gaps_filled(chain: list[Numbered], lines: Sequence[Numbered]) -> list[Numbered]:
     """Add the lines that have a missing number of a series, and misprinted ones set like their neighbours."""
     found: list[Numbered] = []
-    for a, b in pairwise([None, *chain, None]):
-        sample = a or b
-        if sample is None or not sample.pattern:
+    for before, after in pairwise([None, *chain, None]):
+        neighbour = before or after
+        if neighbour is None or not neighbour.pattern:
             continue
-        start, end = a.index if a else -1, b.index if b else math.inf
-        found += _missing(a, b, [line for line in lines if start < line.index < end and line.pattern == sample.pattern])
-        if b is not None:
-            found.append(b)
+        start, end = before.index if before else -1, after.index if after else math.inf
+        between = [line for line in lines if start < line.index < end and line.pattern == neighbour.pattern]
+        found += _missing_after(before, after, between) if before else _missing_before(neighbour, between)
+        found += [after] if after else []
     return _with_displaced(found, lines) or chain
 
 
@@ -162,12 +165,12 @@ def _with_displaced(series: list[Numbered], lines: Sequence[Numbered]) -> list[N
     counts = {line.count for line in series}
     if not counts:
         return series
-    missing = set(range(max(1, int(min(counts)) - MOST_MISSING), int(max(counts)))) - counts
-    looks = {(line.style, line.emphasis) for line in series if line.emphasis}
+    missing = set(range(max(1, int(min(counts)) - MAX_MISSING), int(max(counts)))) - counts
+    styles = {(line.style, line.emphasis) for line in series if line.emphasis}
     displaced = {
         line.count: line
         for line in lines
-        if line.count in missing and line.index < series[-1].index and (line.style, line.emphasis) in looks
+        if line.count in missing and line.index < series[-1].index and (line.style, line.emphasis) in styles
     }
     return sorted([*series, *displaced.values()], key=lambda line: line.index)
 
@@ -182,89 +185,94 @@ def with_misprinted(series: Sequence[Numbered], lines: Sequence[Numbered]) -> li
             for one in lines
             if a.index < one.index < b.index and one.style in (a.style, b.style) and one.emphasis >= both
         ]
-        alone = both and len(alike) == 1 and alike[0].count > FIRST and alike[0].weight > SURELY  # 1 begins a list
-        found += [*alike, b] if alone else [b]
+        is_misprint = (
+            both and len(alike) == 1 and alike[0].count > MAX_FIRST_COUNT and alike[0].weight > STRONG_EVIDENCE
+        )  # 1 begins a list
+        found += [*alike, b] if is_misprint else [b]
     return found
 
 
-def _missing(a: Numbered | None, b: Numbered | None, between: Sequence[Numbered]) -> list[Numbered]:
+def _missing_before(first: Numbered, above: Sequence[Numbered]) -> list[Numbered]:
+    """The lines that count up to the first line of a series."""
+    found = [first]
+    for line in reversed(above):
+        if line.count == found[0].count - 1 and (line.emphasis or line.set_off or _is_aligned(line, found[0])):
+            found.insert(0, line)
+    return found[:-1]
+
+
+def _missing_after(before: Numbered, after: Numbered | None, between: Sequence[Numbered]) -> list[Numbered]:
+    """The lines that continue a series from one of its lines, up to the next if there is one."""
     found: list[Numbered] = []
-    if a is None:
-        for line in reversed(between if b is not None else ()):
-            first = found[0] if found else b
-            if (
-                first is not None
-                and line.count == first.count - 1
-                and (line.emphasis or line.set_off or _alike(line, first))
-            ):
-                found.insert(0, line)
-        return found
-    last = a
-    above: set[tuple[tuple[str, int, int], float]] = set()
+    last = before
+    passed_over: set[tuple[tuple[str, int, int], float]] = set()
     for line in between:
-        own_list = (line.style, line.count - 1) in above
-        same = a.indent > 0 and (line.style, line.emphasis) == (a.style, a.emphasis)
-        if own_list and not (_alike(line, last) and (line.emphasis or not a.emphasis)):
-            above.add((line.style, line.count))
-            continue  # "9" after the "8" of a list in the last item
-        # A number printed twice heads two items.
-        twice = 0.5 if (same and not own_list) or (line.set_off and a.set_off) else 0.0
-        follows = last.count < line.count + twice < int(last.count) + 2
-        only = b is not None and last.count + 1 == line.count == b.count - 1 and not own_list  # the one that lacks
-        alike = (
-            line.emphasis or line.set_off or not a.emphasis or line.pattern.count("#") > 2 or only or _alike(line, a)
-        )
-        if alike and follows and (b is None or line.count < b.count + twice):
-            found.append(line)
-            last = line
+        in_own_list = (line.style, line.count - 1) in passed_over  # "9" after the "8" of a list within the item
+        is_set_alike = _is_aligned(line, last) and bool(line.emphasis or not before.emphasis)
+        if (is_set_alike or not in_own_list) and _fills_gap(line, before, last, after, in_own_list=in_own_list):
+            found.append(last := line)
         else:
-            above.add((line.style, line.count))
-    if b is not None and not found and b.count - a.count > 1:  # "55, 6, 57"
-        found = [
-            t
-            for t in between
-            if t.emphasis == a.emphasis == b.emphasis and abs(t.indent - a.indent) <= INDENT_TOLERANCE
-        ][:1]
+            passed_over.add((line.style, line.count))
+    if after is not None and not found and after.count - before.count > 1:  # a misprint: "55, 6, 57"
+        alike = (one for one in between if one.emphasis == before.emphasis == after.emphasis)
+        return [one for one in alike if abs(one.indent - before.indent) <= INDENT_TOLERANCE][:1]
     return found
 
 
-def _alike(a: Numbered, b: Numbered) -> bool:
+def _fills_gap(line: Numbered, model: Numbered, last: Numbered, after: Numbered | None, *, in_own_list: bool) -> bool:
+    """Whether a line has the number after `last` and resembles `model`. One set like it may repeat the number."""
+    same_style = model.indent > 0 and (line.style, line.emphasis) == (model.style, model.emphasis)
+    count = line.count + (0.5 if (same_style and not in_own_list) or (line.set_off and model.set_off) else 0.0)
+    if not last.count < count < int(last.count) + 2 or (after is not None and 2 * line.count - count >= after.count):
+        return False
+    is_only_gap = after is not None and last.count + 1 == line.count == after.count - 1 and not in_own_list
+    stands_out = bool(line.emphasis) or line.set_off or line.pattern.count("#") > 2
+    return is_only_gap or stands_out or not model.emphasis or _is_aligned(line, model)
+
+
+def _is_aligned(a: Numbered, b: Numbered) -> bool:
     """Whether two numbers have the same left edge and type size."""
     return abs(a.indent - b.indent) <= INDENT_TOLERANCE and abs(a.size - b.size) <= 1
 
 
 def _link_weight(a: Numbered, b: Numbered, sparse: bool) -> float:
     """How well one line continues another."""
-    weight = 0.0
     if a.pattern != b.pattern:
-        weight += OTHER_FORM
-    elif a.pattern:
-        step = int(b.count) - int(a.count)
-        if b.count > a.count and step <= 1:  # "2, 3", "2, 2a", "2b, 3"
-            weight += NEXT
-        elif 1 < step <= MOST_LEFT_OUT:
-            weight += NEXT if sparse else SKIPPED if step <= 3 else GAP
-        elif b.part > a.part and b.count <= FIRST and (a.style, a.emphasis) == (b.style, b.emphasis):
-            weight += 0.0  # under the heading of another part
-        elif b.part > a.part and b.count <= FIRST and b.weight > SURELY:
-            return -NEXT  # of another meeting: two lines before it are worth it, a stray figure is not
-        elif a.count == b.count:
-            weight += TWICE
-        elif not a.emphasis & b.emphasis:
-            return -math.inf  # another list
-        else:
-            weight += BACK if b.count > 2 else BEGINS_AGAIN
+        return OTHER_PATTERN + _style_weight(a, b)
+    if not a.pattern:
+        return _style_weight(a, b)
+    step = int(b.count) - int(a.count)
+    if b.count > a.count and step <= 1:  # "2, 3", "2, 2a", "2b, 3"
+        return NEXT + _style_weight(a, b)
+    if 1 < step <= MAX_STEP:
+        return (NEXT if sparse else SKIPPED if step <= MAX_SMALL_STEP else GAP) + _style_weight(a, b)
+    return _weight_out_of_order(a, b)
+
+
+def _weight_out_of_order(a: Numbered, b: Numbered) -> float:
+    """The weight of a link to a number that restarts, repeats, goes back or jumps far ahead."""
+    starts_part = b.part > a.part and b.count <= MAX_FIRST_COUNT
+    if starts_part and (a.style, a.emphasis) == (b.style, b.emphasis):
+        return _style_weight(a, b)
+    if starts_part and b.weight > STRONG_EVIDENCE:
+        return -NEXT  # the agenda of another meeting: worth joining to two lines, but not to one stray number
+    if a.count == b.count:
+        return REPEATED + _style_weight(a, b)
+    if not a.emphasis & b.emphasis:
+        return -math.inf  # another list
+    return (BACKWARDS if b.count > 2 else RESTARTED) + _style_weight(a, b)
+
+
+def _style_weight(a: Numbered, b: Numbered) -> float:
+    """The penalty for differences in emphasis, indent and size. Subdivisions may be indented."""
+    weight = 0.0
     if bool(a.emphasis) != bool(b.emphasis):
-        weight -= 0.7
+        weight += ONE_UNEMPHASISED
     elif a.emphasis and not a.emphasis & b.emphasis:
-        weight -= 0.5
-    if (
-        abs(a.indent - b.indent) > INDENT_TOLERANCE and a.count.is_integer() and b.count.is_integer()
-    ):  # parts stand deeper
-        weight -= 0.5
-    if abs(a.size - b.size) > 1:
-        weight -= 0.5
-    return weight
+        weight += OTHER_STYLE
+    if abs(a.indent - b.indent) > INDENT_TOLERANCE and a.count.is_integer() and b.count.is_integer():
+        weight += OTHER_STYLE
+    return weight + (OTHER_STYLE if abs(a.size - b.size) > 1 else 0.0)
 
 
 @dataclass(frozen=True, slots=True)
@@ -287,52 +295,51 @@ class RunningSeries:
     def is_even(self) -> bool:
         """Whether hardly any number is skipped, which makes them a series whatever text follows them."""
         steps = [b - a for a, b in pairwise(self.counts.values())]
-        return len(steps) >= MIN_PLAIN_NUMBERS and steps.count(1) >= 0.8 * len(steps)
+        return len(steps) >= MIN_PLAIN_NUMBERS and steps.count(1) >= MIN_EVEN_SHARE * len(steps)
 
 
 def integers_in(value: str) -> list[int]:
     """The integers in a number."""
-    return [parse_int(figure) or 0 for figure in _FIGURES.findall(value)]
+    return [parse_int(digits) or 0 for digits in _DIGITS.findall(value)]
 
 
 def running_series(values: Mapping[int, str]) -> list[RunningSeries]:
     """The series among some numbers, given by position: at most one for each pattern."""
-    ways: dict[str, dict[tuple[int, tuple[int, ...]], list[Numbered]]] = defaultdict(lambda: defaultdict(list))
-    for at, value in values.items():
-        figures = integers_in(value)
-        for place, count in enumerate(figures):
-            others = (*figures[:place], *figures[place + 1 :])
-            line = Numbered(at, value, "#", count, frozenset(), 0.0, 0.0, weight=0.1)
-            ways[_FIGURES.sub("#", value)][place, others].append(line)
+    readings: dict[str, dict[tuple[int, tuple[int, ...]], list[Numbered]]] = defaultdict(lambda: defaultdict(list))
+    for index, value in values.items():
+        integers = integers_in(value)
+        for counter, count in enumerate(integers):  # any of the integers may be the one that counts
+            others = (*integers[:counter], *integers[counter + 1 :])
+            line = Numbered(index, value, "#", count, frozenset(), 0.0, 0.0, weight=0.1)
+            readings[_DIGITS.sub("#", value)][counter, others].append(line)
     found: list[RunningSeries] = []
-    for form, lines in ways.items():
-        (place, others), (chain, score) = max(
-            ((way, find_series(same)) for way, same in lines.items()), key=lambda way: way[1][1]
-        )
-        if score >= NEXT and len(chain) >= (MIN_PLAIN_NUMBERS if form == "#" else 2):
-            found.append(RunningSeries(form, place, others, {line.index: int(line.count) for line in chain}))
+    for pattern, groups in readings.items():
+        chains = {key: find_series(lines) for key, lines in groups.items()}
+        (counter, others), (chain, score) = max(chains.items(), key=lambda entry: entry[1][1])
+        if score >= NEXT and len(chain) >= (MIN_PLAIN_NUMBERS if pattern == "#" else 2):
+            found.append(RunningSeries(pattern, counter, others, {line.index: int(line.count) for line in chain}))
     return found
 
 
 def running_integers(values: Mapping[int, str]) -> dict[int, int]:
     """The running integer of each number that belongs to a series."""
-    return {at: count for series in running_series(values) for at, count in series.counts.items()}
+    return {index: count for series in running_series(values) for index, count in series.counts.items()}
 
 
 def missing_between(a: Numbered, b: Numbered) -> list[str]:
     """The numbers skipped between two neighbours of a series; none if it continues or restarts."""
     skipped = range(int(a.count) + 1, int(b.count)) if a.pattern == b.pattern and "#" in a.pattern else range(0)
-    figure = str(int(b.count)).rjust(len(_FIGURES.findall(b.value)[-1]), "0") if skipped else ""
-    head, found, tail = b.value.rpartition(figure) if figure else ("", "", "")
-    return [f"{head}{n:0{len(figure)}}{tail}" for n in skipped] if found and len(skipped) <= MOST_MISSING else []
+    digits = str(int(b.count)).rjust(len(_DIGITS.findall(b.value)[-1]), "0") if skipped else ""
+    head, found, tail = b.value.rpartition(digits) if digits else ("", "", "")
+    return [f"{head}{n:0{len(digits)}}{tail}" for n in skipped] if found and len(skipped) <= MAX_MISSING else []
 
 
 def end_of(series: Sequence[Numbered], lines: Sequence[Numbered]) -> int:
     """Where a series ends: after its last line, or where another list starts that it would run into."""
-    for place, (one, following) in enumerate(pairwise(series), 1):
+    for length, (one, following) in enumerate(pairwise(series), 1):
         listed = [line for line in lines if one.index < line.index < following.index]
         between = [line for line in listed if (line.style, line.emphasis) == (following.style, following.emphasis)]
-        if place >= MIN_CERTAIN_LENGTH and {one.count, one.count - 1} <= {line.count for line in between}:
+        if length >= MIN_CERTAIN_LENGTH and {one.count, one.count - 1} <= {line.count for line in between}:
             return next(line.index for line in between if line.count <= one.count)
     return series[-1].index + 1
 
@@ -341,7 +348,7 @@ def letter_and_roman_readings(letters: Sequence[Numbered]) -> list[list[Numbered
     """Lettered lines read as letters and as Roman numerals, because "I." may be either."""
     found: list[Numbered] = []
     for line in letters:
-        put_in = line.value[-1:] in ("A", "B") and len(line.value) > 1  # "IIA", behind "II"
-        if value := roman_value(line.value[:-1] if put_in else line.value):
-            found.append(replace(line, count=value + (ord(line.value[-1]) - 64) / 100 if put_in else float(value)))
+        inserted = line.value[-1:] in ("A", "B") and len(line.value) > 1  # "IIA" after "II"
+        if value := roman_value(line.value[:-1] if inserted else line.value):
+            found.append(replace(line, count=value + (ord(line.value[-1]) - 64) / 100 if inserted else float(value)))
     return [list(letters), found]

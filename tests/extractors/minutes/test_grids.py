@@ -6,7 +6,7 @@ import pytest
 
 from agendaparse.document import Block, Box, Cell, Table
 from agendaparse.layout.blocks import blocks_of
-from agendaparse.roles.minutes.grids import Grid, seen_rows
+from agendaparse.roles.minutes.grids import Grid, visual_rows
 from agendaparse.roles.minutes.reading import blocks_of_table
 from tests.extractors.minutes.build import minutes_of, table
 from tests.layout.build import run
@@ -27,7 +27,7 @@ def test_a_tagged_row_with_cells_of_two_pages_is_two() -> None:
         ],
         "tagged",
     )
-    assert [[one.text for one in row] for row in seen_rows(grid)] == [
+    assert [[one.text for one in row] for row in visual_rows(grid)] == [
         ["No", "Item"],
         ["1", "Pond"],
         ["The pond was full."],

@@ -65,10 +65,10 @@ def _pages(paper: Paper, ctx: Context) -> tuple[Where, ...]:
 def _note_struck(outline: Outline, ctx: Context) -> None:
     """Report the struck-through words that were left out of each item."""
     items = [(heading.title, [*heading.sources, *heading.body]) for heading in outline.items]
-    for title, passages in [(None, outline.preamble), *items, (None, outline.closing)]:
-        struck = [passage for passage in passages if passage.struck]
+    for title, blocks in [(None, outline.preamble), *items, (None, outline.closing)]:
+        struck = [block for block in blocks if block.struck]
         if struck:
-            words = "; ".join(f"“{text}”" for text in dict.fromkeys(t for passage in struck for t in passage.struck))
+            words = "; ".join(f"“{text}”" for text in dict.fromkeys(t for block in struck for t in block.struck))
             place = f"In the minute “{title}”" if title else "In the minutes"
             ctx.add_diagnostic(
                 "struck-text-removed", f"{place} struck-through words were left out: {words}", sources_of(struck)
@@ -95,7 +95,7 @@ def _minute_item(heading: Heading, ctx: Context) -> MinuteItem:
         group=heading.group,
         exempt=heading.exempt,
         paragraphs=tuple(
-            MinuteParagraph(label=one.label, text=one.text, where=cite(one.passages, ctx))
+            MinuteParagraph(label=one.label, text=one.text, where=cite(one.blocks, ctx))
             for one in paragraphs
             if one.text or one.label
         ),

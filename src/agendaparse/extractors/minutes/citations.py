@@ -1,4 +1,4 @@
-"""What extractors of minutes do with its lines: cite them, put their words together."""
+"""Cite the working copies of blocks by the printed blocks that they came from."""
 
 from __future__ import annotations
 
@@ -10,6 +10,6 @@ from agendaparse.extractors.context import Context
 from agendaparse.models import Where
 
 
-def cite(passages: Iterable[Block], ctx: Context) -> tuple[Where, ...]:
-    """Where some passages stand: one entry a page."""
-    return ctx.where(sources_of(passages))
+def cite(blocks: Iterable[Block], ctx: Context) -> tuple[Where, ...]:
+    """Return the location of some blocks, with one entry for each page."""
+    return ctx.where(sources_of(blocks))

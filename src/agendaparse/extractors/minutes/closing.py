@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import datetime as dt
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import zip_longest
 
+from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.closing_words import (
     NEXT_LABEL,
@@ -17,16 +19,17 @@ from agendaparse.grammar.meetings.closing_words import (
 from agendaparse.grammar.meetings.minutes_words import CONCLUDED, NEXT_MEETING
 from agendaparse.roles.minutes.outline import Outline
 
-NEAR_THE_END = 8  # passages of the last item in which closing words may stand
-OPENING = 2  # passages of the first item in which it may be told when the meeting began
-LONGEST = 300  # letters of a passage that tells when a meeting ended
+LAST_BLOCKS = 8  # at the end of the last items, in which closing words are looked for
+FIRST_BLOCKS = 2  # of the first item, which may give the start time
+MAX_CLOSING_CHARS = 300  # of a block that gives the end time
+BLOCKS_WITH_DATE = 3  # from the label "Date of next meeting", which may hold the date
 
-_OF_CLOSE = regex.compile(r"clos|duration", regex.IGNORECASE)  # the title of an item
+_CLOSING_TITLE = regex.compile(r"clos|duration", regex.IGNORECASE)
 
 
 @dataclass(slots=True)
 class Closing:
-    """What the end of minutes tells of the meeting."""
+    """The times of a meeting and the date of the next, as given outside the title block of its minutes."""
 
     commenced: dt.time | None = None
     concluded: dt.time | None = None
@@ -34,38 +37,55 @@ class Closing:
 
 
 def read_closing(outline: Outline, date: dt.date | None) -> Closing:
-    """Read the closing words.
+    """Read the closing words of minutes.
 
     Args:
         outline: The minutes.
-        date: The day of the meeting, after which the next one is.
+        date: The date of the meeting; the next meeting is after it.
     """
+    body = [block for item in outline.items[-2:] for block in item.body]
+    last = [block for index, block in enumerate(body) if index >= len(body) - LAST_BLOCKS or block.has_role("closing")]
+    found = _times([*outline.closing, *last, *_titled(outline, NEXT_MEETING), *_titled(outline, _CLOSING_TITLE)])
+    ending = [block.text for block in (*last, *outline.closing)]
+    found.concluded = found.concluded or time_above_signature(ending)
+    opening = (start_time(block.text) for item in outline.items[:1] for block in item.body[:FIRST_BLOCKS])
+    found.commenced = found.commenced or next((time for time in opening if time is not None), None)
+    dates = (next_meeting_date(text, date) for text in _about_next_meeting(outline, body[:-LAST_BLOCKS], ending))
+    found.next_meeting = next(filter(None, dates), None)
+    return found
+
+
+def _titled(outline: Outline, title: regex.Pattern[str]) -> list[Block]:
+    """The blocks of the items whose title matches a pattern."""
+    return [block for item in outline.items if title.search(item.title or "") for block in (*item.sources, *item.body)]
+
+
+def _times(blocks: Sequence[Block]) -> Closing:
+    """The first start time and the first end time that some blocks give."""
     found = Closing()
-    under = [passage for item in outline.items[-2:] for passage in item.body]
-    last = [p for at, p in enumerate(under, NEAR_THE_END - len(under)) if at >= 0 or p.has_role("closing")]
-    titled = [p for h in outline.items if NEXT_MEETING.search(h.title or "") for p in [*h.sources, *h.body]]
-    closed = [p for h in outline.items if _OF_CLOSE.search(h.title or "") for p in [*h.sources, *h.body]]
-    said = [passage.text for passage in [*outline.closing, *last, *titled, *closed] if len(passage.text) < LONGEST]
-    for text, below in zip_longest(said, said[1:], fillvalue=""):
+    texts = [block.text for block in blocks if len(block.text) < MAX_CLOSING_CHARS]
+    for text, below in zip_longest(texts, texts[1:], fillvalue=""):
         found.commenced = found.commenced or start_time(text)
-        alone = CONCLUDED.fullmatch(text) is not None  # "Meeting closed" / "21:15hrs"
-        if found.concluded is None and (ended := end_time(f"{text}: {below}" if alone else text)) is not None:
+        is_label = CONCLUDED.fullmatch(text) is not None  # "Meeting closed" above "21:15hrs"
+        if found.concluded is None and (ended := end_time(f"{text}: {below}" if is_label else text)) is not None:
             found.concluded = ended.until or ended.time
             if ended.until is not None:  # "Duration of meeting: 6.30 pm to 7.45 pm"
                 found.commenced = found.commenced or ended.time
-    if outline.items and NEXT_MEETING.search(outline.items[-1].title or ""):
-        titled += outline.closing
-    ends = [passage.text for passage in (*last, *outline.closing)]
-    found.concluded = found.concluded or time_above_signature(ends)
-    opening = (start_time(passage.text) for item in outline.items[:1] for passage in item.body[:OPENING])
-    found.commenced = found.commenced or next((began for began in opening if began is not None), None)
-    ends = [*(passage.text for passage in under[:-NEAR_THE_END]), *ends]  # lists of tasks may stand below the label
-    told = (
-        at
-        for at, text in enumerate(ends)
-        if NEXT_LABEL.match(text) or (at >= len(under) - NEAR_THE_END and NEXT_MEETING.search(text))
-    )
-    following = (text for at in told for text in ends[at : at + 3])  # "Dates of next meetings:" / "20 May, 25 June"
-    days = (next_meeting_date(text, date) for text in [*(passage.text for passage in titled), *following])
-    found.next_meeting = next((day for day in days if day is not None), None)
     return found
+
+
+def _about_next_meeting(outline: Outline, earlier: Sequence[Block], ending: Sequence[str]) -> Iterator[str]:
+    """Yield the texts that may hold the date of the next meeting, the most likely first.
+
+    Args:
+        outline: The minutes.
+        earlier: The blocks of the last items before `ending`, in which only a label counts.
+        ending: The last texts of the minutes, in which any mention counts.
+    """
+    yield from (block.text for block in _titled(outline, NEXT_MEETING))
+    if outline.items and NEXT_MEETING.search(outline.items[-1].title or ""):
+        yield from (block.text for block in outline.closing)
+    texts = [*(block.text for block in earlier), *ending]
+    for index, text in enumerate(texts):
+        if NEXT_LABEL.match(text) or (index >= len(earlier) and NEXT_MEETING.search(text)):
+            yield from texts[index : index + BLOCKS_WITH_DATE]

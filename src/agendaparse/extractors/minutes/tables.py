@@ -17,7 +17,7 @@ from agendaparse.roles.minutes.blocks import ACTION, CAPTION
 
 
 def read_tables(body: Sequence[Block], ctx: Context) -> tuple[Table, ...]:
-    """The data tables of a minute."""
+    """Build the data tables of a minute."""
     found = (
         table_record(one.table, next(iter(one.attached(CAPTION)), None), ctx) for one in body if one.table is not None
     )
@@ -25,7 +25,7 @@ def read_tables(body: Sequence[Block], ctx: Context) -> tuple[Table, ...]:
 
 
 def table_record(grid: Grid, caption: Block | None, ctx: Context) -> Table | None:
-    """A table as printed; the passage above it is its caption where it has no title of its own."""
+    """Build one table. Its title is the caption above it, or else its own title row."""
     printed = read_printed(grid)
     if printed is None:
         return None
@@ -39,28 +39,28 @@ def table_record(grid: Grid, caption: Block | None, ctx: Context) -> Table | Non
 
 
 def read_actions(body: Sequence[Block], ctx: Context) -> tuple[Action, ...]:
-    """The actions of a minute."""
+    """Build the actions of a minute."""
     found: list[Action] = []
     above: Block | None = None
-    for passage in (one for one in body if one.table is None):
-        if above is not None and (owner := owner_below(passage.text)) is not None:
-            found.append(Action(text=above.text, owner=owner, where=cite([above, passage], ctx)))
+    for block in (one for one in body if one.table is None):
+        if above is not None and (owner := owner_below(block.text)) is not None:
+            found.append(Action(text=above.text, owner=owner, where=cite([above, block], ctx)))
             continue
-        if column := passage.attached(ACTION):
-            found.extend(_beside(passage, column, ctx))
-        found.extend(_record(one, [passage], ctx) for one in actions_in(passage.text, above.text if above else ""))
-        above = passage
+        if column := block.attached(ACTION):
+            found.extend(_column_actions(block, column, ctx))
+        found.extend(_record(one, [block], ctx) for one in actions_in(block.text, above.text if above else ""))
+        above = block
     return tuple(action for action in found if not says_nothing(action.owner or action.text))
 
 
-def _beside(passage: Block, column: Sequence[Block], ctx: Context) -> list[Action]:
-    """What the column of actions says beside a paragraph: whole actions, or who has to do what it tells."""
-    said = "\n".join(one.text for one in column)
-    if (actions := column_actions(said)) is not None:
+def _column_actions(block: Block, column: Sequence[Block], ctx: Context) -> list[Action]:
+    """The actions beside a paragraph. If the column only names owners, the paragraph is the action."""
+    text = "\n".join(one.text for one in column)
+    if (actions := column_actions(text)) is not None:
         return [_record(one, column, ctx) for one in actions]
-    return [Action(text=passage.text, owner=column_owners(said), where=cite([passage, *column], ctx))]
+    return [Action(text=block.text, owner=column_owners(text), where=cite([block, *column], ctx))]
 
 
-def _record(action: ActionText, passages: Sequence[Block], ctx: Context) -> Action:
-    where = ctx.where(sources_of(passages), text=action.printed)
+def _record(action: ActionText, blocks: Sequence[Block], ctx: Context) -> Action:
+    where = ctx.where(sources_of(blocks), text=action.printed)
     return Action(text=action.text, owner=action.owner, due=action.due, where=where)

@@ -28,7 +28,7 @@ _WHOLE_LABEL = regex.compile(rf"(?:the\ )?(?:{_ANY_LABEL})(?:\ \([^()]*\))?[\s:.
 _INLINE_LABEL = regex.compile(
     rf"(?:^(?:{_ANY_LABEL})\s*(?::|\s[-–]\s)|(?<=\s)(?=(?-i:\p{{Lu}}))(?:{_ANY_LABEL}):)-?", _FLAGS
 )
-MAX_LABEL = 45  # characters
+MAX_LABEL_CHARS = 45  # characters
 
 REGULATORY_BODY = regex.compile(
     r"""\b(?: planning | plans | licensing | regulatory | development\ (?:control|management|committee)
@@ -59,7 +59,7 @@ OTHER_BUSINESS = regex.compile(
 
 def field_of(label: str) -> Field | None:
     """The field that a label or column header introduces, or None."""
-    match = _WHOLE_LABEL.fullmatch(label) if len(label) <= MAX_LABEL else None
+    match = _WHOLE_LABEL.fullmatch(label) if len(label) <= MAX_LABEL_CHARS else None
     return _field(match) if match else None
 
 

@@ -45,7 +45,7 @@ _OTHER_NUMBER = regex.compile(
     regex.IGNORECASE,
 )
 _LINK = regex.compile(r"(?:\s*\(\w+\))?\s*(?:,|&|\+|;|/|and|, and)?\s*", regex.IGNORECASE)
-CONTEXT = 50  # characters before a reference in which its label is looked for
+CONTEXT_CHARS = 50  # characters before a reference in which its label is looked for
 
 
 class Reference(NamedTuple):
@@ -87,7 +87,7 @@ def find_references(text: str) -> list[Reference]:
         numbers = _DIGITS.findall(token)
         if (digits := sum(map(len, numbers))) < 3 or _NOT_A_REFERENCE.fullmatch(token):
             continue
-        start = max(match.start() - CONTEXT, 0)
+        start = max(match.start() - CONTEXT_CHARS, 0)
         label = _INTRODUCED.search(text, start, match.start())
         if digits < 4 and label is None:
             continue

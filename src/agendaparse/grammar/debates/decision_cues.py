@@ -96,7 +96,7 @@ ANY_VERB_INSIDE: regex.Pattern[str] = regex.compile(
 _TITLE_STOP = rf"(?<=\b(?:\p{{L}}|{SHORT_TITLE}))\."
 INSIDE: regex.Pattern[str] = regex.compile(
     rf"""
-    (?<!\p{{L}}) (?=[iunbordaUNBIORDAP])  # one look ahead is cheaper than all the looks behind
+    (?<!\p{{L}}) (?=[iunbordaUNBIORDAP])  # one lookahead is cheaper than all the lookbehinds
     (?: # "... and it was resolved that"
         (?: (?<=[.;,:)]\s|\b(?:and|whereupon|council|vote|debate|discussion|consideration)\s|^)it
           | (?<=[.;:)]\s)It(?!\s+was\s+decided) )

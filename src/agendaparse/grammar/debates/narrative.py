@@ -1,4 +1,4 @@
-"""Tell the wording of a decision or motion from the narrative around it.
+"""Distinguish the wording of a decision or motion from the narrative around it.
 
 Decisions are written in the subjunctive, the imperative or the present tense ("That the fee be waived", "Approve the
 plan"). Narrative is in the past tense ("The Chair thanked officers").

@@ -1,4 +1,4 @@
-"""What minutes say at their end: when the meeting began and ended, and when the next one is."""
+"""The closing words of minutes: when the meeting started and ended, and the date of the next one."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from agendaparse.grammar.meetings.minutes_words import CONCLUDED, SIGNATURE
 from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.values import make_date
 
-ENDS = 10  # the first hour at which a meeting ends: "at 9.30" is in the evening
-FARTHEST = 730  # days to the next meeting; a year beyond is misprinted
+EARLIEST_END_HOUR = 10  # a meeting that ends "at 9.30" ends in the evening
+MAX_DAYS_TO_NEXT_MEETING = 730  # a later date has a misprinted year
 
 _BEGAN = regex.compile(
     r"\bmeeting,?\s+(?:(?:was|having)\s+)?(?:started|commenced|opened|began|convened)[\s:–-]+(?:at\s+)?",
@@ -28,45 +28,51 @@ _BREAK = regex.compile(  # "The Committee adjourned at 7.30 pm for ten minutes"
 _AT = regex.compile(r"\W*(?:at\s+)?", regex.IGNORECASE)  # "At 9.15 pm the Chair closed the meeting"
 _NEXT = regex.compile(r"\bnext\s+(?:\p{L}+\s+)?meeting\b", regex.IGNORECASE)
 _DEADLINE = regex.compile(r"\b(?:by|before)\s*$", regex.IGNORECASE)  # "Items for the next meeting by 3 May"
-NEXT_LABEL = regex.compile(  # "Date of next meetings:", but "The next meeting of the Forum is on ..."
-    r"(?:(?:dates?|time|day)\b.{0,30}\bof\s+)?(?:the\s+)?next\s+(?:\p{L}+\s+){0,3}?meetings?\s*(?:[:\-–(]|$|\b(?:is|will|on)\b)",
-    regex.IGNORECASE,
+NEXT_LABEL = regex.compile(
+    r"""
+    (?:(?:dates?|time|day)\b.{0,30}\bof\s+)? (?:the\s+)?next\s+(?:\p{L}+\s+){0,3}?meetings?\s*
+    (?:[:\-–(]|$|\b(?:is|will|on)\b)""",
+    regex.IGNORECASE | regex.VERBOSE,
 )
+"""The label "Date of next meeting:". It does not match "The next meeting of the Forum", which is another body's."""
 
 
 def start_time(text: str) -> dt.time | None:
-    """The time behind the words that open a meeting."""
+    """Return the time after words such as "The meeting started at"."""
     began = _BEGAN.search(text)
-    return next((t.time for t in find_times(text) if t.start >= began.end() - 3), None) if began else None
+    return next((one.time for one in find_times(text) if one.start >= began.end() - 3), None) if began else None
 
 
 def end_time(text: str) -> TimeText | None:
-    """The time behind the words that close a meeting; a break is no end."""
+    """Return the time after words such as "The meeting closed at". An adjournment for a break is not the end."""
     closed = CONCLUDED.search(text)
     ended = _ENDED.search(text, closed.end()) if closed is not None else None
     if closed is None or (ended is None and _BREAK.search(text)):
         return None
-    told = find_meeting_times(text, ENDS)
-    times = [t for t in told if t.end > closed.start() or _AT.fullmatch(text[: t.start])]
-    times = [t for t in times if not _NEXT.search(text, closed.end(), max(closed.end(), t.start))]
-    behind = [t for t in times if t.start >= (ended or closed).end() - 2] or times
-    return behind[0] if behind else None
+    times = [
+        one
+        for one in find_meeting_times(text, EARLIEST_END_HOUR)
+        if one.end > closed.start() or _AT.fullmatch(text[: one.start])
+        if not _NEXT.search(text, closed.end(), max(closed.end(), one.start))
+    ]
+    after_verb = [one for one in times if one.start >= (ended or closed).end() - 2]
+    return next(iter(after_verb or times), None)
 
 
-def time_above_signature(said: Sequence[str]) -> dt.time | None:
-    """The time that stands over the signature and nothing else: "9.05 pm       Chairman"."""
-    last = next((text for text in reversed(said) if SIGNATURE.fullmatch(text) is None), "")
+def time_above_signature(texts: Sequence[str]) -> dt.time | None:
+    """Return the time if the last text before the signature is only a time, such as "9.05 pm"."""
+    last = next((text for text in reversed(texts) if SIGNATURE.fullmatch(text) is None), "")
     return next((found.time for found in find_times(last) if found.raw == last), None)
 
 
 def next_meeting_date(text: str, after: dt.date | None) -> dt.date | None:
-    """The first day after a meeting that a text names; without its year, or with a wrong one, the next such day."""
+    """Return the first date in a text that is after a meeting, and infer its year if that is missing or misprinted."""
     for found in find_dates(text, default_year=after.year if after else None):
         if _DEADLINE.search(text[: found.start]):
             continue
-        if after is None or 0 < (found.date - after).days < FARTHEST:
+        if after is None or 0 < (found.date - after).days < MAX_DAYS_TO_NEXT_MEETING:
             return found.date
         if found.year_from == "default" or found.date > after:
-            days = (make_date(after.year + later, found.date.month, found.date.day) for later in (0, 1))
-            return next((date for date in days if date is not None and date > after), None)
+            dates = (make_date(after.year + later, found.date.month, found.date.day) for later in (0, 1))
+            return next((date for date in dates if date is not None and date > after), None)
     return None

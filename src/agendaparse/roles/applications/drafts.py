@@ -69,7 +69,7 @@ def heading_references(line: Line, *, is_title: bool = False) -> list[Reference]
     if line.field == "reference" or _BEFORE_REFERENCE.fullmatch(line.text, 0, first.start):
         labelled = line.field == "reference"
         return [one._replace(certain=one.certain or labelled) for one in linked_references(line.text, found)]
-    bracketed = [n for n, one in enumerate(found) if line.text[: one.start].rstrip().endswith("(")]
+    bracketed = [index for index, one in enumerate(found) if line.text[: one.start].rstrip().endswith("(")]
     is_heading = is_title or (len(line.text.split()) <= MAX_HEADING_WORDS and not _NARRATIVE.search(line.text))
     if not is_heading or (line.field == "proposal" and not bracketed):
         return []

@@ -15,7 +15,7 @@ from agendaparse.grammar.sentences import ends_mid_phrase
 
 _BEFORE_REFERENCE = regex.compile(r"(?:\b(?:under|applications?|permission|no|number|ref\w*)\.?|:)$", regex.IGNORECASE)
 _ITEM_LETTER = regex.compile(r"^\p{Ll} (?=[\p{Lu}\d])")  # "b Land at Mill Lane", without a stop or bracket
-MAX_STREET = 25  # characters after a house number, which layout takes for the number of a paragraph
+MAX_STREET_CHARS = 25  # characters after a house number, which layout takes for the number of a paragraph
 
 
 class Line(NamedTuple):
@@ -37,12 +37,12 @@ class Line(NamedTuple):
 
 
 def block_lines(block: Block, text: str | None = None) -> Iterator[Line]:
-    """The lines of a paragraph, or of the table that a block stands for."""
+    """The lines of a paragraph, or of the table that a block represents."""
     if block.table is not None:
         yield from table_lines(block.table)
         return
     if text is None:
-        is_house_number = (block.label or "").isdecimal() and address_score(block.text[:MAX_STREET]) > 0
+        is_house_number = (block.label or "").isdecimal() and address_score(block.text[:MAX_STREET_CHARS]) > 0
         is_reference = "/" in (block.label or "") and any(one.certain for one in find_references(block.label or ""))
         text = block.full_text if is_house_number or is_reference else block.text
     text = _ITEM_LETTER.sub("", text) if block.emphasised else text

@@ -96,18 +96,20 @@ def label_applications(
 
 def _lines(blocks: Sequence[Block], resolutions: Sequence[Resolution]) -> Iterator[Line]:
     inside = {
-        n: number for number, one in enumerate(resolutions) for n in range(one.start, max(one.end, one.start + 1))
+        index: number
+        for number, one in enumerate(resolutions)
+        for index in range(one.start, max(one.end, one.start + 1))
     }
     end = 0  # of the blocks that have been read
-    for n, block in enumerate(blocks):
-        if n < end:
+    for index, block in enumerate(blocks):
+        if index < end:
             continue
-        end = n + 1
+        end = index + 1
         while end < len(blocks) and _is_tabbed_heading(block, blocks[end - 1], blocks[end]):
             end += 1
-        text = " ".join(part.full_text for part in blocks[n:end]) if end > n + 1 else None
+        text = " ".join(part.full_text for part in blocks[index:end]) if end > index + 1 else None
         lines = [*block_lines(block, text), *(line for part in block.side_blocks for line in block_lines(part))]
-        yield from (line._replace(decision=inside.get(n)) for line in lines)
+        yield from (line._replace(decision=inside.get(index)) for line in lines)
 
 
 def _is_tabbed_heading(first: Block, block: Block, beside: Block) -> bool:
@@ -224,22 +226,35 @@ def _mentioned_reference(draft: Draft, verdict: Verdict | None) -> list[Referenc
 
 def _is_application(draft: Draft, verdict: Verdict | None, body: Body, *, on_topic: bool) -> bool:
     """Whether a draft is an application. One without a reference needs a decision about an application or a site."""
-    site, proposal = draft.subject
     if draft.references:
-        first = draft.references[0]
-        described = bool(site or proposal or verdict) if first.certain else bool(site and (proposal or verdict))
-        if not (body.regulatory or body.consultee or first.is_planning):  # a cabinet numbers its decisions alike
-            described = described and verdict is not None and is_about_application(verdict.raw)
-        return described and (on_topic or first.is_planning) and not first.is_other_case
-    if verdict is None or not on_topic:
+        reference = draft.references[0]
+        is_relevant = (on_topic or reference.is_planning) and not reference.is_other_case
+        return is_relevant and _is_described(draft, verdict, body)
+    return on_topic and verdict is not None and _decides_application(draft, verdict, body)
+
+
+def _is_described(draft: Draft, verdict: Verdict | None, body: Body) -> bool:
+    """Whether there are enough details beside a reference. The less certain it is, the more are needed."""
+    reference, (site, proposal) = draft.references[0], draft.subject
+    may_number_decision = not (body.regulatory or body.consultee or reference.is_planning)  # as a cabinet's do
+    if may_number_decision and (verdict is None or not is_about_application(verdict.raw)):
         return False
+    return bool(site or proposal or verdict) if reference.certain else bool(site and (proposal or verdict))
+
+
+def _decides_application(draft: Draft, verdict: Verdict, body: Body) -> bool:
+    """Whether a decision without any reference is about an application."""
+    site, proposal = draft.subject
+    address = address_score(site) if site else 0
     if body.consultee:
-        return bool(site and proposal and address_score(site))
-    about_one = is_about_application(verdict.raw) and (body.regulatory or bool(SUBJECT_MATTER.search(verdict.raw)))
-    about_one = about_one or (body.regulatory and site is not None and proposal is not None)
+        return bool(proposal and address)
+    names_application = is_about_application(verdict.raw) and bool(
+        body.regulatory or SUBJECT_MATTER.search(verdict.raw)
+    )
+    is_about_one = names_application or (body.regulatory and site is not None and proposal is not None)
     if verdict.outcome is None:
-        return about_one and bool(site and address_score(site))
-    return about_one or (body.regulatory and bool(site and address_score(site) > 1))
+        return is_about_one and address > 0
+    return is_about_one or (body.regulatory and address > 1)
 
 
 def _once_each(applications: Sequence[ApplicationText]) -> list[ApplicationText]:

@@ -13,7 +13,7 @@ from agendaparse.grammar.applications.subjects import address_score
 from agendaparse.roles.applications.drafts import ApplicationText, Draft, heading_references
 from agendaparse.roles.applications.lines import Line, block_lines, schedule_columns, table_lines, with_values
 
-HEAD_LINES = 40  # at the start of a report, among which an application's details are printed
+OPENING_LINES = 40  # at the start of a report, among which an application's details are printed
 _BODY_HEADING = regex.compile(
     r"(?:relevant |planning |site )*"
     r"(?:history|background|introduction|(?:executive )?summary|consultations?|purpose)\b.{0,30}",
@@ -38,17 +38,17 @@ def label_report_applications(
     scheduled = [one for item in items if isinstance(item, Table) for one in _scheduled(item)]
     if scheduled:
         return scheduled
-    head = with_values(islice((line for item in items for line in _lines(item)), HEAD_LINES))
-    head = list(takewhile(lambda line: not (line.emphasised and _BODY_HEADING.fullmatch(line.text)), head))
-    if not head:
+    opening = with_values(islice((line for item in items for line in _lines(item)), OPENING_LINES))
+    opening = list(takewhile(lambda line: not (line.emphasised and _BODY_HEADING.fullmatch(line.text)), opening))
+    if not opening:
         return []
-    details = _details(head, title, header)
-    if not _is_application(details, head, title or ""):
+    details = _details(opening, title, header)
+    if not _is_application(details, opening, title or ""):
         return []
-    advice = " ".join([*(line.text for line in head if line.field == "recommendation"), *recommendations])
+    advice = " ".join([*(line.text for line in opening if line.field == "recommendation"), *recommendations])
     advice = " ".join(recommendations) if read_decision(" ".join(recommendations), recommending=True) else advice
     verdict = read_decision(advice, recommending=True) or next((Verdict(None, one) for one in sentences(advice)), None)
-    proposals = _own_proposals(head) if len(details.references) > 1 else {}
+    proposals = _own_proposals(opening) if len(details.references) > 1 else {}
     found = details.applications(verdict, advice)
     return [one._replace(proposal=proposals.get(one.reference) or one.proposal) for one in found]
 
@@ -57,16 +57,16 @@ def _lines(item: Item) -> Iterator[Line]:
     return block_lines(item) if isinstance(item, Block) else table_lines(item)
 
 
-def _details(head: Sequence[Line], title: str | None, header: Mapping[str, str]) -> Draft:
+def _details(opening: Sequence[Line], title: str | None, header: Mapping[str, str]) -> Draft:
     """The references, site and proposal in the title block, and in the title if no label gives them."""
     draft = Draft()
-    source = head[0].source
+    source = opening[0].source
     for label, value in header.items():
         field = field_of(label)
         if field in ("site", "proposal") and value:
             line = Line(value, field, source)
             draft.add(line, [one for one in heading_references(line) if one.certain and not draft.references])
-    for line in head:
+    for line in opening:
         references = [one for one in heading_references(line) if one.certain]
         if references or line.field in ("site", "proposal"):
             is_list = line.field is None and references and references[0].start == 0 and not line.text[0].isalpha()
@@ -78,18 +78,18 @@ def _details(head: Sequence[Line], title: str | None, header: Mapping[str, str])
     return draft
 
 
-def _is_application(draft: Draft, head: Sequence[Line], title: str) -> bool:
+def _is_application(draft: Draft, opening: Sequence[Line], title: str) -> bool:
     site, proposal = draft.subject
     if not draft.references:
         return bool(site and address_score(site) > 1 and _LICENSING.search(title))
-    on_topic = draft.references[0].is_planning or any(SUBJECT_MATTER.search(line.text) for line in head)
+    on_topic = draft.references[0].is_planning or any(SUBJECT_MATTER.search(line.text) for line in opening)
     return bool(site or proposal) and (on_topic or len(draft.labelled) == 2)
 
 
-def _own_proposals(head: Sequence[Line]) -> dict[str | None, str | None]:
+def _own_proposals(opening: Sequence[Line]) -> dict[str | None, str | None]:
     """The proposal printed after each reference, where a report lists several."""
     proposals: dict[str | None, str | None] = {}
-    for line in head:
+    for line in opening:
         if len(references := heading_references(line)) == 1:
             draft = Draft()
             draft.add(line, references)

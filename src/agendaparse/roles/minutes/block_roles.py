@@ -37,8 +37,8 @@ ITEM_HEADING = "item heading"
 SUBJECT = Role(ITEM_HEADING, "the subject of a form")
 DECIDED = Role("decision", "the decision of a form")
 MAX_HEADING_CHARS = 260  # of a heading, or of the words that close a meeting
-MARGIN = 400.0  # points from the left edge: body text never starts this far right
-PLAIN = ("paragraph", "clause")
+RIGHT_MARGIN_START = 400.0  # points from the left edge: body text never starts this far right
+PROVISIONAL_ROLES = ("paragraph", "clause")
 MAX_OWNER_CHARS = 24
 
 OWNER: regex.Pattern[str] = regex.compile(
@@ -61,131 +61,140 @@ ACTION_LINE: regex.Pattern[str] = regex.compile(r"actions?\s*:\s*\S", regex.IGNO
 _DIGITS = regex.compile(r"\d+")
 
 
-def assign_roles(lines: Sequence[Block], listed: Set[int] = frozenset()) -> None:
+def assign_roles(blocks: Sequence[Block], listed: Set[int] = frozenset()) -> None:
     """Give every block a role; the rules look for item headings unless some blocks are marked as such already.
 
     Args:
-        lines: The blocks in reading order.
+        blocks: The blocks in reading order.
         listed: The positions of the blocks that are in attendance lists.
     """
-    has_headings = any(line.has_role(ITEM_HEADING) for line in lines)
-    after_label = _assign_own_roles(lines, listed)
+    has_headings = any(block.has_role(ITEM_HEADING) for block in blocks)
+    after_label = _assign_own_roles(blocks, listed)
     if not has_headings:
-        known = _headings_by_reference(lines)
-        mark_headings(lines, after_label, known)
-        for at in known:
-            if lines[at].role is None:
-                lines[at].set_role(Role(ITEM_HEADING, "names an item of the agenda"))
-    _assign_remaining_roles(lines)
+        known = _headings_by_reference(blocks)
+        mark_headings(blocks, after_label, known)
+        for index in known:
+            if blocks[index].role is None:
+                blocks[index].set_role(Role(ITEM_HEADING, "names an item of the agenda"))
+    _assign_remaining_roles(blocks)
 
 
-def _assign_own_roles(lines: Sequence[Block], listed: Set[int]) -> int:
+def _assign_own_roles(blocks: Sequence[Block], listed: Set[int]) -> int:
     """Assign the roles that do not depend on the headings; return the position after the first attendance label."""
     after_label = 0
-    for at, line in enumerate(lines):
-        if line.role is not None:
+    for index, block in enumerate(blocks):
+        if block.role is not None:
             continue
-        role = _own_role(lines, at, labelled=after_label > 0)
-        if role is None and at in listed:
-            role = Role(NAMES, "stands in a list of names")
+        role = _own_role(blocks, index, labelled=after_label > 0)
+        if role is None and index in listed:
+            role = Role(NAMES, "in a list of names")
         if role is not None:
-            line.set_role(role)
-        if not after_label and line.has_role(LABEL):
-            after_label = at + 1
+            block.set_role(role)
+        if not after_label and block.has_role(LABEL):
+            after_label = index + 1
     return after_label
 
 
-def _headings_by_reference(lines: Sequence[Block]) -> set[int]:
+def _headings_by_reference(blocks: Sequence[Block]) -> set[int]:
     """The blocks above a reference such as "(Item 3)", and a single heading such as "Item 5 Trees"."""
     known = {
-        at for at, (line, below) in enumerate(pairwise(lines)) if below.has_role("item reference") and _may_head(line)
+        index
+        for index, (block, below) in enumerate(pairwise(blocks))
+        if below.has_role("item reference") and _may_be_heading(block)
     }
-    named = [at for at, line in enumerate(lines) if _names_item(line)]
-    if len(named) == 1 and not any(line.number and line.emphasised for at, line in enumerate(lines) if at not in named):
+    named = [index for index, block in enumerate(blocks) if _names_item(block)]
+    if len(named) == 1 and not any(
+        block.number and block.emphasised for index, block in enumerate(blocks) if index not in named
+    ):
         known.update(named)
     return known
 
 
-def _assign_remaining_roles(lines: Sequence[Block]) -> None:
+def _assign_remaining_roles(blocks: Sequence[Block]) -> None:
     """Assign the roles of group headings and of body text."""
-    first_heading = next((at for at, line in enumerate(lines) if line.has_role(ITEM_HEADING)), len(lines))
-    for at, line in enumerate(lines):
-        if line.role is not None and line.role.name not in PLAIN:
+    first_heading = next((index for index, block in enumerate(blocks) if block.has_role(ITEM_HEADING)), len(blocks))
+    for index, block in enumerate(blocks):
+        if block.role is not None and block.role.name not in PROVISIONAL_ROLES:
             continue
-        if line.role is None and _is_group_heading(lines, at, started=first_heading < at):
-            line.set_role(Role("group heading", "stands over the headings of items"))
-        elif at and lines[at - 1].has_role("group heading") and line.text[:1] + line.text[-1:] == "()":
-            line.set_role(Role("group note", "stands under the heading of a group"))
+        if block.role is None and _is_group_heading(blocks, index, started=first_heading < index):
+            block.set_role(Role("group heading", "above the headings of items"))
+        elif index and blocks[index - 1].has_role("group heading") and block.text[:1] + block.text[-1:] == "()":
+            block.set_role(Role("group note", "under the heading of a group"))
         else:
-            line.set_role(business_role(line))
+            block.set_role(business_role(block))
 
 
-def _names_item(line: Block) -> bool:
+def _names_item(block: Block) -> bool:
     """Whether a block is a heading such as "Item 5 Trees", which may be the only one in an extract of minutes."""
-    worded = line.number is not None and line.number.kind == "number" and line.number.raw[:1].isalpha()
-    return worded and bool(line.text) and line.table is None and not SENTENCE_WORD.search(line.text)
+    has_word = block.number is not None and block.number.kind == "number" and block.number.raw[:1].isalpha()
+    return has_word and bool(block.text) and block.table is None and not SENTENCE_WORD.search(block.text)
 
 
-def _own_role(lines: Sequence[Block], at: int, *, labelled: bool) -> Role | None:
+def _own_role(blocks: Sequence[Block], index: int, *, labelled: bool) -> Role | None:
     """The role that a block has whatever the headings are; None for possible headings and body text."""
-    line = lines[at]
-    if line.table is not None:
+    block = blocks[index]
+    if block.table is not None:
         return Role("table")
-    if line.number is not None:
-        return _numbered_role(line, line.number, lines[at - 1] if at else None)
-    if (role := _role_from_position(line)) is not None:
+    if block.number is not None:
+        return _numbered_role(block, block.number, blocks[index - 1] if index else None)
+    if (role := _role_from_position(block)) is not None:
         return role
-    if is_closing(line.text):
+    if is_closing(block.text):
         return Role("closing")
-    if _is_attendance_label(lines, at, labelled=labelled):
+    if _is_attendance_label(blocks, index, labelled=labelled):
         return Role(LABEL, "introduces a list of attendees")
-    if ACTION_LINE.match(line.text):
+    if ACTION_LINE.match(block.text):
         return Role(ACTION)
-    if not labelled and _TITLE.match(line.text):
+    if not labelled and _TITLE.match(block.text):
         return Role("title")
-    title = line.text if line.emphasised else line.lead  # "COUNCILLORS' REPORTS: none"
-    if len(line.text) <= MAX_HEADING_CHARS and opens_with_person(line.text) and not STANDING_ITEMS.search(title):
+    title = block.text if block.emphasised else block.lead  # "COUNCILLORS' REPORTS: none"
+    if len(block.text) <= MAX_HEADING_CHARS and opens_with_person(block.text) and not STANDING_ITEMS.search(title):
         return Role("paragraph", "starts with a person's name")
     return None
 
 
-def _numbered_role(line: Block, number: Label, above: Block | None) -> Role | None:
+def _numbered_role(block: Block, number: Label, above: Block | None) -> Role | None:
     """The role of a numbered block that cannot be a heading; None if it can."""
     if above is not None and above.table is None and is_bare_cue(above):
         return Role("clause", "a numbered block under a decision cue")
-    declares = number.raw[:1].isalpha() and opens_with_person(line.text)  # "Item 6 - Councillor Ash"
+    declares = number.raw[:1].isalpha() and opens_with_person(block.text)  # "Item 6 - Councillor Ash"
     return Role("paragraph", "names an item and a person") if declares else None
 
 
-def _role_from_position(line: Block) -> Role | None:
+def _role_from_position(block: Block) -> Role | None:
     """The role of a block that only refers to an agenda item, is at the right margin or is beside a label."""
-    if item_reference(line.text) is not None and not ITEM_REFERENCE.sub("", line.text).strip(" ."):
+    if item_reference(block.text) is not None and not ITEM_REFERENCE.sub("", block.text).strip(" ."):
         return Role("item reference")
-    at_margin = line.label is None and not line.centred and line.indent > MARGIN and len(line.text) <= MAX_OWNER_CHARS
-    if at_margin and OWNER.fullmatch(line.text):
+    at_margin = (
+        block.label is None
+        and not block.centred
+        and block.indent > RIGHT_MARGIN_START
+        and len(block.text) <= MAX_OWNER_CHARS
+    )
+    if at_margin and OWNER.fullmatch(block.text):
         return Role(ACTION, "a name at the right margin")
-    return Role(VALUE, "beside its label") if line.position.follows_in_row else None
+    return Role(VALUE, "beside its label") if block.position.follows_in_row else None
 
 
-def _is_attendance_label(lines: Sequence[Block], at: int, *, labelled: bool) -> bool:
+def _is_attendance_label(blocks: Sequence[Block], index: int, *, labelled: bool) -> bool:
     """Whether a block starts a list of attendees. After the first list, "Apologies" may head an item instead."""
-    label = attendance_label(lines[at].text)
+    label = attendance_label(blocks[index].text)
     if label is None:
         return False
-    return not (labelled and label[0] in ("apologies", "substitutes") and _introduces_sentence(lines, at, label[1]))
+    return not (labelled and label[0] in ("apologies", "substitutes") and _introduces_sentence(blocks, index, label[1]))
 
 
-def business_role(line: Block) -> Role:
+def business_role(block: Block) -> Role:
     """Classify body text as a decision, a motion, a vote, a declaration of interest or a plain paragraph."""
-    moves = mentions_move(line.text)
-    if cues_in(line):
+    moves = mentions_move(block.text)
+    if cues_in(block):
         return Role("decision", "has a decision cue", "motion" if moves else None)
-    votes = "vote" in line.text.lower() or bool(find_results(line.text)) or parse_side(line.text) is not None
+    votes = "vote" in block.text.lower() or bool(find_results(block.text)) or parse_side(block.text) is not None
     if moves:
         return Role("motion", "says who moved or seconded", "vote" if votes else None)
     if votes:
         return Role("vote", "reports a vote or its outcome")
-    if tells_interest(line.text):
+    if tells_interest(block.text):
         return Role("declaration", "somebody declares an interest")
     return Role("paragraph", "running text")
 
@@ -198,32 +207,39 @@ def is_closing(text: str) -> bool:
     return (may_give_time and CONCLUDED.search(text) is not None) or SIGNATURE.fullmatch(text.strip()) is not None
 
 
-def _introduces_sentence(lines: Sequence[Block], at: int, end: int) -> bool:
+def _introduces_sentence(blocks: Sequence[Block], index: int, end: int) -> bool:
     """Whether a label such as "Apologies for Absence" is followed by a sentence, which makes it an item heading."""
-    line = lines[at]
-    if end < len(line.text):
-        return SENTENCE_WORD.search(line.text, end) is not None
-    if line.kind == "heading" and line.position.hanging:  # as all items of the table are headed
+    block = blocks[index]
+    if end < len(block.text):
+        return SENTENCE_WORD.search(block.text, end) is not None
+    if block.kind == "heading" and block.position.hanging:  # as all items of the table are headed
         return True
-    below = lines[at + 1] if at + 1 < len(lines) else None
+    below = blocks[index + 1] if index + 1 < len(blocks) else None
     if below is None or below.emphasised or below.text[:1].islower():  # "Apologies: | were sent by"
         return False
     is_sentence = SENTENCE_WORD.search(below.text) is not None or says_nobody(below.text)
     return item_reference(below.text) is not None or is_sentence
 
 
-def _may_head(line: Block) -> bool:
+def _may_be_heading(block: Block) -> bool:
     return (
-        line.table is None and 0 < len(line.text) < MAX_HEADING_CHARS and line.text[-1] not in ".;" and not line.bullet
+        block.table is None
+        and 0 < len(block.text) < MAX_HEADING_CHARS
+        and block.text[-1] not in ".;"
+        and not block.bullet
     )
 
 
-def _is_group_heading(lines: Sequence[Block], at: int, *, started: bool) -> bool:
+def _is_group_heading(blocks: Sequence[Block], index: int, *, started: bool) -> bool:
     """Whether a block is the heading of a group of items."""
-    line = lines[at]
-    if line.label is not None or len(line.text) > MAX_HEADING_CHARS or not (line.emphasised or line.lead[:5].isupper()):
+    block = blocks[index]
+    if (
+        block.label is not None
+        or len(block.text) > MAX_HEADING_CHARS
+        or not (block.emphasised or block.lead[:5].isupper())
+    ):
         return False
-    over = any(below.has_role("item heading") for below in lines[at + 1 : at + 2])
-    if GROUP_HEADING.match(line.text.strip(" :")):
-        return over or (not is_bare_cue(line) and (not started or line.capitals or line.kind == "heading"))
-    return over and started and line.capitals and line.centred
+    is_above_item = any(below.has_role("item heading") for below in blocks[index + 1 : index + 2])
+    if GROUP_HEADING.match(block.text.strip(" :")):
+        return is_above_item or (not is_bare_cue(block) and (not started or block.capitals or block.kind == "heading"))
+    return is_above_item and started and block.capitals and block.centred

@@ -1,4 +1,4 @@
-"""Helpers for passages: the working copies of blocks that the labelling of minutes joins and splits."""
+"""Helpers for the working copies of blocks, which the labelling of minutes joins and splits."""
 
 from __future__ import annotations
 
@@ -16,9 +16,9 @@ ACTION, VALUE, CAPTION = "action", "value", "table caption"  # roles of blocks a
 
 def working_copy(block: Block) -> Block:
     """A working copy of a block, with its label parsed."""
-    passage = block.copy()
-    passage.number = _read_label(block.label) if block.label else None
-    return passage
+    copy = block.copy()
+    copy.number = _read_label(block.label) if block.label else None
+    return copy
 
 
 def table_block(table: Table) -> Block:
@@ -32,11 +32,11 @@ def _read_label(label: str) -> Label | None:
     return None if number is None or number.kind == "bullet" else number
 
 
-def unlabel_title(passage: Block) -> None:
+def unlabel_title(block: Block) -> None:
     """Put a leading number back into the text of a title that gets its number from the margin: "14 Orchard Way"."""
-    if passage.label is not None and passage.text and passage.label[-1].isalnum() and not passage.bullet:
-        passage.text, passage.lead = passage.full_text, passage.lead and f"{passage.label} {passage.lead}"
-        passage.label = passage.number = None
+    if block.label is not None and block.text and block.label[-1].isalnum() and not block.bullet:
+        block.text, block.lead = block.full_text, block.lead and f"{block.label} {block.lead}"
+        block.label = block.number = None
 
 
 def pair(first: Block, second: Block) -> None:
@@ -45,21 +45,21 @@ def pair(first: Block, second: Block) -> None:
     second.position = second.position._replace(row_index=1)
 
 
-def cues_in(passage: Block) -> tuple[Cue, ...]:
+def cues_in(block: Block) -> tuple[Cue, ...]:
     """The decision cues in a block."""
-    return find_cues(passage.text, set_apart=passage.emphasised)
+    return find_cues(block.text, set_apart=block.emphasised)
 
 
-def opening_cue_of(passage: Block) -> Cue | None:
+def opening_cue_of(block: Block) -> Cue | None:
     """The decision cue that a block starts with, or None."""
-    return opening_cue(passage.text, set_apart=passage.emphasised)
+    return opening_cue(block.text, set_apart=block.emphasised)
 
 
-def is_bare_cue(passage: Block) -> bool:
+def is_bare_cue(block: Block) -> bool:
     """Whether a block is only a decision cue, such as "It was APPROVED:", with the decision below it."""
-    return (formula := opening_cue_of(passage)) is not None and not passage.text[formula.end :].strip()
+    return (formula := opening_cue_of(block)) is not None and not block.text[formula.end :].strip()
 
 
-def text_of_blocks(passages: Iterable[Block]) -> str:
+def text_of_blocks(blocks: Iterable[Block]) -> str:
     """The text of several blocks, with their printed labels."""
-    return " ".join(passage.full_text for passage in passages if passage.full_text)
+    return " ".join(block.full_text for block in blocks if block.full_text)

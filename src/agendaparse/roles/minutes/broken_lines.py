@@ -25,7 +25,7 @@ _NEEDS_NAME = regex.compile(  # "... and Councillor", "Ashby District"
     regex.IGNORECASE,
 )
 _NAME_AND_POST = regex.compile(r"(?P<name>\p{Lu}\p{Ll}+(?:\s+\p{Lu}[\p{L}'’\-]*\.?){1,2}),\s+(?P<post>\p{Lu}[^;:()]*)")
-ALIGNED = 4.0  # points two left edges may differ
+EDGE_TOLERANCE = 4.0  # points two left edges may differ
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,9 +38,9 @@ class Margins:
 
     def limit(self, line: Line) -> float:
         """The right margin that applies to a line."""
-        edge = round(line.box.x0 / ALIGNED)
-        reached = max(self.by_edge.get(near, 0.0) for near in (edge - 1, edge, edge + 1))
-        return self.right if line.box.x0 - self.left < ALIGNED else reached
+        edge = round(line.box.x0 / EDGE_TOLERANCE)
+        right_edge = max(self.by_edge.get(near, 0.0) for near in (edge - 1, edge, edge + 1))
+        return self.right if line.box.x0 - self.left < EDGE_TOLERANCE else right_edge
 
 
 def margins_of(blocks: Sequence[Block]) -> Margins:
@@ -48,7 +48,7 @@ def margins_of(blocks: Sequence[Block]) -> Margins:
     boxes = [line.box for block in blocks for line in block.lines]
     by_edge: dict[int, float] = {}
     for box in boxes:
-        edge = round(box.x0 / ALIGNED)
+        edge = round(box.x0 / EDGE_TOLERANCE)
         by_edge[edge] = max(by_edge.get(edge, 0.0), box.x1)
     return Margins(min((b.x0 for b in boxes), default=0.0), max((b.x1 for b in boxes), default=0.0), by_edge)
 
@@ -85,7 +85,11 @@ def _split(block: Block, margins: Margins) -> list[Block]:
     label = attendance_label(block.text)
     if label is not None and label[1] >= len(block.text.rstrip()):  # "ALSO / PRESENT:" in a narrow column
         return [block]
-    breaks = [at + 1 for at, (a, b) in enumerate(pairwise(lines)) if _broken(a, b, margins, centred=block.centred)]
+    breaks = [
+        index + 1
+        for index, (a, b) in enumerate(pairwise(lines))
+        if _is_manual_break(a, b, margins, centred=block.centred)
+    ]
     if not breaks:
         return [block]
     parts = []
@@ -97,7 +101,7 @@ def _split(block: Block, margins: Margins) -> list[Block]:
     return parts
 
 
-def _broken(above: Line, below: Line, margins: Margins, *, centred: bool) -> bool:
+def _is_manual_break(above: Line, below: Line, margins: Margins, *, centred: bool) -> bool:
     """Whether a line break is manual: the next word would have fitted, or the next line is another person."""
     before, after = above.text.rstrip(), below.text.lstrip()
     if not before or not after or above.page != below.page or ends_mid_phrase(before) or _NEEDS_NAME.search(before):
@@ -109,10 +113,10 @@ def _broken(above: Line, below: Line, margins: Margins, *, centred: bool) -> boo
     if is_on_grid(above.segments[-1]):
         return not centred and grid_had_room(above.segments[-1], below.segments[0], margins.limit(above))
     word = after.split(" ", 1)[0]
-    need = (len(word) + 1.5) * below.box.width / max(len(after), 1) * 1.12
+    needed_width = (len(word) + 1.5) * below.box.width / max(len(after), 1) * 1.12
     if centred or _are_centred(above, below):
-        return above.box.width + need < margins.right - margins.left - 1
-    return above.box.x1 + need < margins.limit(above) - 1
+        return above.box.width + needed_width < margins.right - margins.left - 1
+    return above.box.x1 + needed_width < margins.limit(above) - 1
 
 
 def _starts_with_name_and_post(text: str) -> bool:
@@ -124,4 +128,4 @@ def _starts_with_name_and_post(text: str) -> bool:
 def _are_centred(above: Line, below: Line) -> bool:
     """Whether two lines of different length are centred on each other."""
     a, b = above.box, below.box
-    return abs(a.x0 + a.x1 - b.x0 - b.x1) <= 10 and abs(a.x0 - b.x0) > ALIGNED
+    return abs(a.x0 + a.x1 - b.x0 - b.x1) <= 10 and abs(a.x0 - b.x0) > EDGE_TOLERANCE

@@ -143,20 +143,20 @@ def _heads_decision(body: Sequence[Block], index: int) -> bool:
 
 
 def _continue_below(decision: Decision, body: Sequence[Block], starts: Set[int]) -> None:
-    at = decision.start + 1
-    if not decision.head and at < len(body) and _is_vote_note(body[at]):
-        at += 1
-    first = body[at] if at < len(body) and not decision.head else None
+    index = decision.start + 1
+    if not decision.head and index < len(body) and _is_vote_note(body[index]):
+        index += 1
+    first = body[index] if index < len(body) and not decision.head else None
     if first is not None and first.label is None and _repeats_cue(first):
         return
 
     def interrupts(block: Block) -> bool:
         return _interrupts(block) and not (block is first and _completes_cue(block, decision))
 
-    blocks = Continuation(decision.first, decision.head, starts, interrupts).read(body[at:])
+    blocks = Continuation(decision.first, decision.head, starts, interrupts).read(body[index:])
     if blocks:
         decision.members = _without_notes(blocks, decision.head)
-        decision.end = at + len(blocks)
+        decision.end = index + len(blocks)
 
 
 def _repeats_cue(block: Block) -> bool:

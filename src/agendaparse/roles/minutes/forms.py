@@ -157,16 +157,16 @@ def _heading(blocks: Sequence[Block], number: Label | None = None) -> Block:
 
 def _values(blocks: Sequence[Block], label: str | None) -> list[Block]:
     """The value of one field as plain text: marked if it is the decision, otherwise starting with its label."""
-    passages = [working_copy(block) for block in blocks]
+    copies = [working_copy(block) for block in blocks]
     is_decision = label is not None and _DECISION.fullmatch(label) is not None
-    for passage in passages:
-        passage.kind, passage.bold = "paragraph", False
-        if is_decision and not says_nothing(passage.text):
-            passage.set_role(DECIDED)
-    if label and passages and not is_decision:
-        passages[0].text = f"{label} {passages[0].full_text}"
-        passages[0].label = passages[0].number = None
-    return passages
+    for copy in copies:
+        copy.kind, copy.bold = "paragraph", False
+        if is_decision and not says_nothing(copy.text):
+            copy.set_role(DECIDED)
+    if label and copies and not is_decision:
+        copies[0].text = f"{label} {copies[0].full_text}"
+        copies[0].label = copies[0].number = None
+    return copies
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,14 +17,14 @@ from agendaparse.roles.applications.lines import schedule_columns
 from agendaparse.roles.outlines import HeadingNumber, TextStyle, parse_heading_number, step_between, style_of
 from agendaparse.roles.series import running_integers
 
-MINUTES_GRID = 0.4  # share of a paper's words that a ruled table must hold to be the minutes themselves
-MOST_COLUMNS = 4
+MIN_GRID_SHARE = 0.4  # share of a paper's words that a ruled table must hold to be the minutes themselves
+MAX_COLUMNS = 4
 MAX_NUMBER_CHARS = 12
-FEWEST_ITEMS = 3  # rows of standing business that make a table of minutes
+MIN_STANDING_ITEMS = 3  # rows of standing business that make a table of minutes
 MAX_TITLE_CHARS = 80
-FEWEST_WORDS = 3  # beside an item's title; fewer suggest a table of amounts
-FAR_APART = 24.0  # points between the tops of two lines with empty ones between them
-LEVEL = 3.0  # points that the tops of cells of one row may differ
+MIN_TEXT_WORDS = 3  # beside an item's title; fewer suggest a table of amounts
+MIN_OWNER_GAP = 24.0  # points between the tops of two lines with empty ones between them
+ROW_TOLERANCE = 3.0  # points that the tops of cells of one row may differ
 _INITIALS = regex.compile(r"\p{Lu}{2,4}(?:(?:\s*[/,&+]\s*|\s+and\s+|\s+)\p{Lu}{2,4})*")
 _ACTION_HEADER = regex.compile(
     r"actions?(?:\s+(?:by|points?|owner|required|for))?(?:\s+whom)?|by\s+whom|owner|responsib\w+|gweithredu",
@@ -58,19 +58,21 @@ def minutes_grids(tables: Sequence[Table], total: int) -> dict[int, Grid]:
     """
     tables = [table for table in tables if not _lists_others(table)]
     found: dict[int, Grid] = {}
-    for width in {table.width for table in tables if 1 < table.width <= MOST_COLUMNS}:
+    for width in {table.width for table in tables if 1 < table.width <= MAX_COLUMNS}:
         same = [table for table in tables if table.width == width]
-        words = sum(len(table.text) for table in same)
-        if words >= MINUTES_GRID * total and names_items([row for table in same for row in table.rows]):
+        characters = sum(len(table.text) for table in same)
+        if characters >= MIN_GRID_SHARE * total and names_items([row for table in same for row in table.rows]):
             found |= {id(table): Grid(_actions_of(same), titled=True) for table in same}
             continue
         alike = [table for table in tables if table.width == width and _may_hold_minutes(table)]
-        heads = [row[0].text for table in alike for row in table.rows if row and row[0].text]
-        plain = sum(_opens_with_number(head) for head in heads)
-        if sum(len(table.text) for table in alike) < MINUTES_GRID * total:
+        first_cells = [row[0].text for table in alike for row in table.rows if row and row[0].text]
+        plain = sum(_opens_with_number(first_cell) for first_cell in first_cells)
+        if sum(len(table.text) for table in alike) < MIN_GRID_SHARE * total:
             continue
-        counting = running_integers({at: head for at, head in enumerate(heads) if is_minute_number(head)})
-        if max(plain, len(counting), _count_in_sequence(heads)) >= 0.5 * len(heads):
+        counting = running_integers(
+            {index: first_cell for index, first_cell in enumerate(first_cells) if is_minute_number(first_cell)}
+        )
+        if max(plain, len(counting), _count_in_sequence(first_cells)) >= 0.5 * len(first_cells):
             found |= {id(table): Grid(_actions_of(alike)) for table in alike}
     return found
 
@@ -107,7 +109,7 @@ def tables_in_sequence(items: Sequence[Item]) -> set[int]:
         if isinstance(item, Block):
             texts = [item.label or item.text] if item.label or len(item.text) <= MAX_NUMBER_CHARS else []
         else:
-            texts = [row[0].text for row in item.rows if row and item.width <= MOST_COLUMNS]
+            texts = [row[0].text for row in item.rows if row and item.width <= MAX_COLUMNS]
         numbers += [(number, item) for text in texts if (number := _whole_number(text)) and len(number.shape) > 2]
     return {
         id(table)
@@ -144,15 +146,15 @@ def _lists_others(table: Table) -> bool:
 
 def names_items(rows: Sequence[Sequence[Cell]]) -> bool:
     """Whether most rows start with a usual item title and have text beside or under it."""
-    heads = [head for row in rows if row and 0 < len(head := _head_of(row)) <= MAX_TITLE_CHARS]
-    known = sum(STANDING_ITEMS.search(head) is not None for head in heads)
-    return known >= FEWEST_ITEMS and 2 * known >= len(heads) and 2 * len(heads) >= len(rows)
+    first_cells = [first_cell for row in rows if row and 0 < len(first_cell := _title_of(row)) <= MAX_TITLE_CHARS]
+    known = sum(STANDING_ITEMS.search(first_cell) is not None for first_cell in first_cells)
+    return known >= MIN_STANDING_ITEMS and 2 * known >= len(first_cells) and 2 * len(first_cells) >= len(rows)
 
 
-def _head_of(row: Sequence[Cell]) -> str:
+def _title_of(row: Sequence[Cell]) -> str:
     """The title of a row that has text beside or under it; empty otherwise."""
     first = row[0]
-    if first.column == 0 and len(row) > 1 and len(row[1].text.split()) >= FEWEST_WORDS:
+    if first.column == 0 and len(row) > 1 and len(row[1].text.split()) >= MIN_TEXT_WORDS:
         return first.text
     return first.blocks[0].text if first.column == 0 and len(first.blocks) > 1 else ""
 
@@ -165,24 +167,24 @@ def _actions_of(tables: Sequence[Table]) -> int | None:
 def action_column(table: Table) -> int | None:
     """The column headed "Action" or the like, beside the minutes."""
     for cell in table.rows[0] if table.rows else []:
-        if heads_actions(cell):
+        if is_action_header(cell):
             return cell.column
     return None
 
 
-def heads_columns(row: Sequence[Cell]) -> bool:
+def is_header_row(row: Sequence[Cell]) -> bool:
     """Whether a row is the header: all its cells are marked as such, or one says "Action" and all are short."""
     return all(cell.header for cell in row if cell.text) or (
-        any(map(heads_actions, row)) and all(len(cell.blocks) < 2 for cell in row)
+        any(map(is_action_header, row)) and all(len(cell.blocks) < 2 for cell in row)
     )
 
 
-def heads_actions(cell: Cell) -> bool:
+def is_action_header(cell: Cell) -> bool:
     """Whether a cell is the header of the action column."""
     return cell.column > 0 and _ACTION_HEADER.fullmatch(cell.text.strip()) is not None
 
 
-def seen_rows(table: Table) -> list[list[Cell]]:
+def visual_rows(table: Table) -> list[list[Cell]]:
     """The rows as they appear on the page, without repeated headers.
 
     Where the tags put cells of two pages into one row, the rows are rebuilt from the positions of the cells.
@@ -196,11 +198,15 @@ def seen_rows(table: Table) -> list[list[Cell]]:
         rows = []
         for page, top, _, cell in placed:
             first = rows[-1][0] if rows else None
-            if first is None or first.box is None or first.page != page or abs(first.box.top - top) > LEVEL:
+            if first is None or first.box is None or first.page != page or abs(first.box.top - top) > ROW_TOLERANCE:
                 rows.append([])
             rows[-1].append(cell)
-    heads = [cell.text for cell in rows[0]] if rows else []
-    rows = [row for at, row in enumerate(rows) if at == 0 or len(row) < 2 or [cell.text for cell in row] != heads]
+    first_cells = [cell.text for cell in rows[0]] if rows else []
+    rows = [
+        row
+        for index, row in enumerate(rows)
+        if index == 0 or len(row) < 2 or [cell.text for cell in row] != first_cells
+    ]
     return [part for row in rows for part in _split_above_number(row)]
 
 
@@ -209,18 +215,20 @@ def _split_above_number(row: list[Cell]) -> list[list[Cell]]:
     if len(row) < 2 or len(row[0].blocks) != 1 or len(row[1].blocks) < 2 or row[1].blocks[0].emphasised:
         return [row]
     number, text, *others = row
-    start = next((at for at, block in enumerate(text.blocks) if block.bold and number.blocks[0].is_left_of(block)), 0)
+    start = next(
+        (index for index, block in enumerate(text.blocks) if block.bold and number.blocks[0].is_left_of(block)), 0
+    )
     if not start or _whole_number(number.text) is None:
         return [row]
     above = [replace(number, blocks=[]), replace(text, blocks=text.blocks[:start])]
     return [above, [number, replace(text, blocks=text.blocks[start:]), *others]]
 
 
-def owners_at(cell: Cell) -> list[tuple[float, str]]:
+def owners_by_height(cell: Cell) -> list[tuple[float, str]]:
     """The initials in an action cell, each with its height, if they are spaced out to be level with their actions."""
     lines = [line for block in cell.blocks for line in block.lines]
     entries = [(line.box.top, line.text.strip(" ,;/")) for line in lines if line.text.strip()]
-    spaced = any(below - above > FAR_APART for (above, _), (below, _) in pairwise(entries))
+    spaced = any(below - above > MIN_OWNER_GAP for (above, _), (below, _) in pairwise(entries))
     return entries if spaced and all(_INITIALS.fullmatch(owner) for _, owner in entries) else []
 
 
@@ -243,8 +251,11 @@ def separate_lines(cell: Cell) -> str:
 
 def _may_hold_minutes(table: Table) -> bool:
     """Whether a table may be part of numbered minutes: some row starts with a number, or the first column is empty."""
-    heads = [row[0].text for row in table.rows if row and row[0].text]
-    return not heads or any(_whole_number(head) or is_minute_number(head) or _opens_with_number(head) for head in heads)
+    first_cells = [row[0].text for row in table.rows if row and row[0].text]
+    return not first_cells or any(
+        _whole_number(first_cell) or is_minute_number(first_cell) or _opens_with_number(first_cell)
+        for first_cell in first_cells
+    )
 
 
 def _opens_with_number(text: str) -> bool:

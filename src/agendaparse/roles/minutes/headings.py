@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence, Set
 from dataclasses import replace
-from itertools import pairwise
+from itertools import takewhile
 from operator import itemgetter
 
 from agendaparse.document import Block, Role
@@ -21,7 +21,7 @@ from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.roles.minutes.blocks import LABEL
 from agendaparse.roles.minutes.subheadings import blocks_within_items, labels_decision, states_decision
-from agendaparse.roles.minutes.titles import SENTENCE_WORD, SHORT, emphasis_of, title_end
+from agendaparse.roles.minutes.titles import SENTENCE_WORD, SHORT_TITLE_CHARS, emphasis_of, title_end
 from agendaparse.roles.series import (
     INDENT_TOLERANCE,
     MIN_CERTAIN_LENGTH,
@@ -39,9 +39,9 @@ MAX_STANDALONE_CHARS = 160  # characters of a title that is a paragraph of its o
 USUAL_TITLE_CHARS = 80  # at the start of a title, in which the words of a usual title count
 TITLE_BLOCKS = 4  # at the start of minutes, which name the council and the committee
 CENTRED_INDENT = 300.0  # points; centred headings are aligned, although their left edges differ
-COUNTING = ("number", "decimal", "reference")
-LETTERS = ("letter", "roman")
-SECOND = 2.0  # a series that starts higher may have unnumbered items before it
+NUMERIC_KINDS = ("number", "decimal", "reference")
+LETTER_KINDS = ("letter", "roman")
+MAX_FIRST_NUMBER = 2.0  # a series that starts higher may have unnumbered items before it
 
 # The evidence that a block is a heading.
 EMPHASISED, NOT_EMPHASISED = 1.5, -1.0
@@ -50,8 +50,8 @@ USUAL_TITLE = 1.0
 NUMBER_IN_MARGIN = 0.5
 LISTED = -1.0
 BRACKETED = -1.0
-KNOWN = 3.0
-DECIDED = -1.0
+HAS_AGENDA_REFERENCE = 3.0
+IS_DECISION = -1.0
 NOTHING_UNDER, DECISION_UNDER = -1.5, 1.0
 _PART = regex.compile(
     r"part\s+(?:\d|[A-C]|I{1,3}|one|two)\b", regex.IGNORECASE
@@ -63,103 +63,111 @@ _CLOSING_BUSINESS = regex.compile(
 _ENDS_IN_AMOUNT = regex.compile(r"£\s?\d[\d,.]*\s*$")
 
 
-def mark_headings(lines: Sequence[Block], first: int, known: Set[int]) -> None:
+def mark_headings(blocks: Sequence[Block], first: int, known: Set[int]) -> None:
     """Find the item headings and give them their role.
 
     In unnumbered minutes, a number at the start of a title becomes part of it ("3 Mills Way").
 
     Args:
-        lines: The blocks in reading order; those that have a role already are not headings.
+        blocks: The blocks in reading order; those that have a role already are not headings.
         first: The first position at which an unnumbered heading may be, after the title and the attendance label.
         known: The positions of blocks that an agenda reference shows to be headings.
     """
-    free = [i for i, line in enumerate(lines) if line.role is None and line.text]
-    within_items = blocks_within_items(lines)
-    printed = [t for i in free if i not in within_items and (t := _numbered(lines, i, known)) is not None]
-    numbered = without_subdivisions(printed)
-    unnumbered = [t for i in free if i >= first and (t := _unnumbered(lines, i, known)) is not None]
-    lettered = [title for title in numbered if title.pattern in LETTERS]
-    numbered = [title for title in numbered if title.pattern not in LETTERS]
-    ways = [
-        [t for t in titles if bool(t.emphasis) == emphasised]
-        for titles in (numbered, unnumbered)
+    free = [index for index, block in enumerate(blocks) if block.role is None and block.text]
+    within_items = blocks_within_items(blocks)
+    numbered = [one for index in free if index not in within_items and (one := _numbered(blocks, index, known))]
+    unnumbered = [one for index in free if index >= first and (one := _unnumbered(blocks, index, known))]
+    chain = _best_chain(numbered, unnumbered)
+    numeric = [one for one in without_subdivisions(numbered) if one.pattern not in LETTER_KINDS]
+    if chain and not chain[0].pattern:
+        chain = _with_leading_numbers(chain, numeric, blocks)
+    elif chain:
+        chain = with_misprinted(with_gaps_filled(chain, numeric), numeric)
+        others = unnumbered if first else []
+        chain = [*_leading_items(chain[0], others, blocks), *chain, *_trailing_items(chain, numeric, others, blocks)]
+        chain = _with_subdivisions(chain, numbered, blocks)
+    for before, title in zip([None, *chain], chain, strict=False):
+        block = blocks[title.index]
+        block.set_role(Role("item heading", _explanation(title, before), "paragraph"))
+        if not title.value and block.number is not None:
+            block.text, block.label, block.number = block.full_text, None, None
+
+
+def _best_chain(numbered: Sequence[Numbered], unnumbered: Sequence[Numbered]) -> list[Numbered]:
+    """The best series among numbered, unnumbered or lettered candidates, with emphasis or without."""
+    top_level = without_subdivisions(numbered)
+    numeric = [one for one in top_level if one.pattern not in LETTER_KINDS]
+    readings = [
+        [one for one in candidates if bool(one.emphasis) == emphasised]
+        for candidates in (numeric, unnumbered)
         for emphasised in (True, False)
     ]
-    if not any(title.emphasis for title in numbered):  # else lettered business belongs to a numbered item
-        ways += letter_and_roman_readings(lettered)
-    chain, _ = max(map(find_series, ways), key=itemgetter(1))
-    if chain and not chain[0].pattern:
-        chain = _with_leading_numbers(chain, numbered, lines)
-    else:
-        chain = _with_unnumbered(
-            with_misprinted(with_gaps_filled(chain, numbered), numbered), numbered, unnumbered if first else [], lines
-        )
-        chain = _with_parts(chain, printed, lines)
-    for before, title in pairwise([None, *chain]):
-        if title is not None:
-            lines[title.index].set_role(Role("item heading", _why(title, before), "paragraph"))
-            if not title.value and lines[title.index].number is not None:
-                line = lines[title.index]
-                line.text, line.label, line.number = line.full_text, None, None
+    if not any(one.emphasis for one in numeric):  # otherwise lettered business belongs to a numbered item
+        readings += letter_and_roman_readings([one for one in top_level if one.pattern in LETTER_KINDS])
+    return max(map(find_series, readings), key=itemgetter(1))[0]
 
 
-def _with_parts(chain: Sequence[Numbered], printed: Sequence[Numbered], lines: Sequence[Block]) -> list[Numbered]:
+def _with_subdivisions(
+    chain: Sequence[Numbered], printed: Sequence[Numbered], blocks: Sequence[Block]
+) -> list[Numbered]:
     """Add "6.1" under "6" as an item of its own if it is emphasised like the items."""
     items = {title.value: title for title in chain}
     parts = (
         part
         for part in printed
-        if part.weight >= EMPHASISED and part.value not in items and lines[part.index].emphasised
+        if part.weight >= EMPHASISED and part.value not in items and blocks[part.index].emphasised
         if (item := items.get(part.value.partition(".")[0])) is not None
         and item.emphasis - part.emphasis <= {"capitals"}
     )
     return sorted([*chain, *parts], key=lambda title: title.index)
 
 
-def _why(title: Numbered, before: Numbered | None) -> str:
+def _explanation(title: Numbered, before: Numbered | None) -> str:
     """Explain why a block is a heading, for `inspect`."""
-    reasons = [f"set apart ({', '.join(sorted(title.emphasis))})"] if title.emphasis else []
+    reasons = [f"emphasised ({', '.join(sorted(title.emphasis))})"] if title.emphasis else []
     if title.pattern:
         follows = f" after {before.value}" if before is not None and before.pattern else ""
         reasons.append(f"numbered {title.value}{follows}")
     return "; ".join(reasons) or "a short line over running text"
 
 
-def _numbered(lines: Sequence[Block], at: int, known: Set[int]) -> Numbered | None:
+def _numbered(blocks: Sequence[Block], index: int, known: Set[int]) -> Numbered | None:
     """Weigh a numbered block as a heading; None if it cannot be one."""
-    line, label = lines[at], lines[at].number
+    block, label = blocks[index], blocks[index].number
     if label is None:
         return None
-    marks = emphasis_of(line)
-    if not (label.kind in COUNTING or (marks and label.kind in LETTERS)):
+    emphasis = emphasis_of(block)
+    if not (label.kind in NUMERIC_KINDS or (emphasis and label.kind in LETTER_KINDS)):
         return None
-    if label.style == "(" and not (marks and line.text[:1].isupper()):
+    if label.style == "(" and not (emphasis and block.text[:1].isupper()):
         return None  # "(49) APOLOGIES" may head an item, but not "(1) to pay the bill"
-    title = line.text[: title_end(line)].strip() or line.text
-    if (marks and states_decision(title)) or (label.style == "(" and opening_cue(title)):
+    title = block.text[: title_end(block)].strip() or block.text
+    if (emphasis and states_decision(title)) or (label.style == "(" and opening_cue(title)):
         return None
-    weight = _numbered_weight(line, label, title, lines[at + 1 : at + 2], is_emphasised=bool(marks))
-    weight += KNOWN if at in known else 0.0
-    form, count = pattern_and_count(label)
-    beside = line.position.hanging or len(line.lead) > 2
-    return Numbered(at, label.value, form, count, marks, line.indent, line.size, weight, beside)
+    weight = _numbered_weight(block, label, title, blocks[index + 1 : index + 2], is_emphasised=bool(emphasis))
+    weight += HAS_AGENDA_REFERENCE if index in known else 0.0
+    pattern, count = pattern_and_count(label)
+    set_off = block.position.hanging or len(block.lead) > 2
+    return Numbered(index, label.value, pattern, count, emphasis, block.indent, block.size, weight, set_off)
 
 
-def _numbered_weight(line: Block, label: Label, title: str, below: Sequence[Block], *, is_emphasised: bool) -> float:
+def _numbered_weight(block: Block, label: Label, title: str, below: Sequence[Block], *, is_emphasised: bool) -> float:
     """Sum the evidence that a numbered block is a heading; `below` holds the next block, if there is one."""
-    runs_in = len(title) < len(line.text) - 1
-    is_sentence = len(title) > MAX_STANDALONE_CHARS or (not runs_in and _ends_as_sentence(line.text, title))
+    runs_in = len(title) < len(block.text) - 1
+    is_sentence = len(title) > MAX_STANDALONE_CHARS or (not runs_in and _ends_as_sentence(block.text, title))
     weight = EMPHASISED if is_emphasised and not is_sentence else NOT_EMPHASISED
     weight += USUAL_TITLE if not _CLAUSE.match(title) and STANDING_ITEMS.search(title[:USUAL_TITLE_CHARS]) else 0.0
-    weight += NUMBER_IN_MARGIN if line.position.hanging else 0.0
+    weight += NUMBER_IN_MARGIN if block.position.hanging else 0.0
     weight += BRACKETED if label.style == "(" else 0.0
-    if below and not (runs_in or is_sentence or line.position.hanging):
+    if below and not (runs_in or is_sentence or block.position.hanging):
         weight += _weight_from_below(label, below[0], is_emphasised=is_emphasised)
-    return weight + (DECIDED if opening_cue(title) or labels_decision(title) else 0.0)
+    return weight + (IS_DECISION if opening_cue(title) or labels_decision(title) else 0.0)
 
 
 def _ends_as_sentence(text: str, title: str) -> bool:
-    return text[-1] == ";" or (text[-1] == "." and (len(title) > SHORT or SENTENCE_WORD.search(title) is not None))
+    return text[-1] == ";" or (
+        text[-1] == "." and (len(title) > SHORT_TITLE_CHARS or SENTENCE_WORD.search(title) is not None)
+    )
 
 
 def _weight_from_below(label: Label, below: Block, *, is_emphasised: bool) -> float:
@@ -170,25 +178,25 @@ def _weight_from_below(label: Label, below: Block, *, is_emphasised: bool) -> fl
     return NOTHING_UNDER if not is_subdivision and (is_emphasised or below.number.kind == label.kind) else 0.0
 
 
-def _unnumbered(lines: Sequence[Block], at: int, known: Set[int]) -> Numbered | None:
+def _unnumbered(blocks: Sequence[Block], index: int, known: Set[int]) -> Numbered | None:
     """Weigh a block as an unnumbered heading; None if it cannot be one."""
-    line = lines[at]
-    if line.number is not None and at not in known:
+    block = blocks[index]
+    if block.number is not None and index not in known:
         return None
-    marks, length = emphasis_of(line), len(line.text.rstrip(" :"))
-    if not marks and (length > SHORT or line.bullet):
+    emphasis, length = emphasis_of(block), len(block.text.rstrip(" :"))
+    if not emphasis and (length > SHORT_TITLE_CHARS or block.bullet):
         return None
-    title = line.text[: title_end(line)].strip()
+    title = block.text[: title_end(block)].strip()
     is_whole_block = len(title) >= length
-    is_short = is_whole_block and len(title) <= SHORT and not SENTENCE_WORD.search(title)
-    if not (is_short or (marks and not line.bullet)) or not _can_be_unnumbered_title(title, line.text):
+    is_short = is_whole_block and len(title) <= SHORT_TITLE_CHARS and not SENTENCE_WORD.search(title)
+    if not (is_short or (emphasis and not block.bullet)) or not _can_be_unnumbered_title(title, block.text):
         return None
-    if at not in known and _heads_something_else(title, lines):
+    if index not in known and _heads_something_else(title, blocks):
         return None
-    weight = _unnumbered_weight(marks, lines[at + 1 : at + 2], is_whole_block=is_whole_block)
-    weight += (USUAL_TITLE if STANDING_ITEMS.search(title) else 0.0) + (KNOWN if at in known else 0.0)
-    indent = CENTRED_INDENT if line.centred else line.indent
-    return Numbered(at, line.number.value if line.number else "", "", 0.0, marks, indent, line.size, weight)
+    weight = _unnumbered_weight(emphasis, blocks[index + 1 : index + 2], is_whole_block=is_whole_block)
+    weight += (USUAL_TITLE if STANDING_ITEMS.search(title) else 0.0) + (HAS_AGENDA_REFERENCE if index in known else 0.0)
+    indent = CENTRED_INDENT if block.centred else block.indent
+    return Numbered(index, block.number.value if block.number else "", "", 0.0, emphasis, indent, block.size, weight)
 
 
 def _can_be_unnumbered_title(title: str, text: str) -> bool:
@@ -199,91 +207,107 @@ def _can_be_unnumbered_title(title: str, text: str) -> bool:
     return not is_payment and opening_cue(title, set_apart=True) is None
 
 
-def _heads_something_else(title: str, lines: Sequence[Block]) -> bool:
+def _heads_something_else(title: str, blocks: Sequence[Block]) -> bool:
     """Whether a title heads a part of the meeting, a field of a decision, or an application that a parish lists."""
-    is_listed_case = find_reference(title) is not None and not _decides_applications(lines)
+    is_listed_case = find_reference(title) is not None and not _decides_applications(blocks)
     return is_listed_case or _PART.match(title) is not None or labels_decision(title)
 
 
-def _unnumbered_weight(marks: frozenset[str], below: Sequence[Block], *, is_whole_block: bool) -> float:
+def _unnumbered_weight(emphasis: frozenset[str], below: Sequence[Block], *, is_whole_block: bool) -> float:
     """Weigh the style of an unnumbered title against that of the next block, if there is one."""
-    if not marks:
-        is_over_text = any(len(block.text) > SHORT or block.text.endswith(".") for block in below)
+    if not emphasis:
+        is_over_text = any(len(block.text) > SHORT_TITLE_CHARS or block.text.endswith(".") for block in below)
         return SHORT_UNNUMBERED if is_over_text else -SHORT_UNNUMBERED
-    is_listed = is_whole_block and any(marks == emphasis_of(block) for block in below)  # such as letters received
+    is_listed = is_whole_block and any(emphasis == emphasis_of(block) for block in below)  # such as letters received
     return EMPHASISED_UNNUMBERED + (LISTED if is_listed else 0.0)
 
 
-def _decides_applications(lines: Sequence[Block]) -> bool:
+def _decides_applications(blocks: Sequence[Block]) -> bool:
     """Whether these are the minutes of a planning authority's committee, in which each application is an item."""
-    opening = " ".join(line.text for line in lines[:TITLE_BLOCKS])
+    opening = " ".join(block.text for block in blocks[:TITLE_BLOCKS])
     return REGULATORY_BODY.search(opening) is not None and CONSULTEE.search(opening) is None
 
 
-def _with_unnumbered(
-    chain: list[Numbered], numbered: Sequence[Numbered], unnumbered: Sequence[Numbered], lines: Sequence[Block]
-) -> list[Numbered]:
-    """Add unnumbered headings before the first number and after the last, and misprinted numbers at the end.
+def _has_usual_title(one: Numbered) -> bool:
+    return bool(one.emphasis) and one.weight > USUAL_TITLE
 
-    The date of the next meeting and the caption of a table are not headings.
-    """
-    if not chain:
-        return chain
-    first, last = chain[0], chain[-1]
-    known = [t for t in unnumbered if t.emphasis and t.weight > USUAL_TITLE]
-    labelled = max((at for at in range(first.index) if lines[at].has_role(LABEL)), default=-1)
-    # "MINUTES" right over item 1 heads them all.
-    over = first.index if first.index and lines[first.index - 1].lead else first.index - 1
-    ahead = [t for t in known if labelled < t.index < over and t.emphasis >= first.emphasis]
-    ahead = [t for t in ahead if lines[t.index].text.lower().rstrip(":") != "apologies"]  # still the attendance
-    if first.count > SECOND:  # "Staff reports" over "2031-77", or the first numbers are lost
-        above, _ = find_series([t for t in unnumbered if t.index < first.index and t.emphasis])
-        ahead = above if len(above) >= MIN_CERTAIN_LENGTH else ahead
-    misprinted = [t for t in numbered if t.index > last.index and t.emphasis & last.emphasis and t.weight > EMPHASISED]
-    misprinted = [t for t in misprinted if t.pattern in ("#", last.pattern)]  # "SR/080/15" is a site
-    if misprinted:
-        return [*ahead, *chain, *misprinted]
-    subheading = _first_subheading_like(last, first.index, lines)
-    known = [t for t in known if t.index <= subheading or _CLOSING_BUSINESS.search(lines[t.index].text)]
-    end = next(
-        (t.index for t in unnumbered if t.index > last.index and NEXT_MEETING.search(lines[t.index].text)), len(lines)
-    )
-    tables = {at - 1 for at in range(last.index, len(lines)) if lines[at].table is not None}
-    after = (
-        t for t in known if last.index + 1 < t.index < end and t.emphasis >= last.emphasis and t.index not in tables
-    )
+
+def _leading_items(first: Numbered, unnumbered: Sequence[Numbered], blocks: Sequence[Block]) -> list[Numbered]:
+    """The unnumbered items between the attendance and the first numbered item."""
+    if first.count > MAX_FIRST_NUMBER:  # the first numbers may be lost, or only later items have numbers
+        above, _ = find_series([one for one in unnumbered if one.index < first.index and one.emphasis])
+        if len(above) >= MIN_CERTAIN_LENGTH:
+            return above
+    start = max((index for index in range(first.index) if blocks[index].has_role(LABEL)), default=-1)
+    has_own_text = first.index > 0 and bool(blocks[first.index - 1].lead)
+    end = first.index if has_own_text else first.index - 1  # "MINUTES" directly above item 1 is not an item
     return [
-        *ahead,
-        *chain,
-        *(t for t in after if t.indent <= last.indent + INDENT_TOLERANCE and t.size >= last.size - 1),
+        one
+        for one in filter(_has_usual_title, unnumbered)
+        if start < one.index < end and one.emphasis >= first.emphasis
+        if blocks[one.index].text.lower().rstrip(":") != "apologies"  # part of the attendance
     ]
 
 
-def _first_subheading_like(item: Numbered, start: int, lines: Sequence[Block]) -> int:
+def _trailing_items(
+    chain: Sequence[Numbered], numbered: Sequence[Numbered], unnumbered: Sequence[Numbered], blocks: Sequence[Block]
+) -> list[Numbered]:
+    """The items after the last of a series: those with a misprinted number, or else those without one.
+
+    The date of the next meeting, the caption of a table and a subheading of the last item are not items.
+    """
+    last = chain[-1]
+    misprinted = [
+        one
+        for one in numbered
+        if one.index > last.index and one.emphasis & last.emphasis and one.weight > EMPHASISED
+        if one.pattern in ("#", last.pattern)  # "SR/080/15" is the reference of a site
+    ]
+    if misprinted:
+        return misprinted
+    later = [one for one in unnumbered if one.index > last.index]
+    later = list(takewhile(lambda one: not NEXT_MEETING.search(blocks[one.index].text), later))
+    subheading = _first_subheading_like(last, chain[0].index, blocks)
+    return [
+        one
+        for one in filter(_has_usual_title, later)
+        if one.index > last.index + 1 and _is_as_prominent(one, last) and not _is_above_table(one.index, blocks)
+        if one.index <= subheading or _CLOSING_BUSINESS.search(blocks[one.index].text)
+    ]
+
+
+def _is_as_prominent(one: Numbered, item: Numbered) -> bool:
+    return one.emphasis >= item.emphasis and one.indent <= item.indent + INDENT_TOLERANCE and one.size >= item.size - 1
+
+
+def _is_above_table(index: int, blocks: Sequence[Block]) -> bool:
+    return index + 1 < len(blocks) and blocks[index + 1].table is not None
+
+
+def _first_subheading_like(item: Numbered, start: int, blocks: Sequence[Block]) -> int:
     """The index of the first unnumbered block within the items that is set like an item's title; the end if none is."""
     alike = (
-        at
-        for at, line in enumerate(lines[start:], start)
-        if line.emphasised and line.label is None and line.role is None and emphasis_of(line) == item.emphasis
-        if at < item.index or not STANDING_ITEMS.search(line.text)
+        index
+        for index, block in enumerate(blocks[start:], start)
+        if block.emphasised and block.label is None and block.role is None and emphasis_of(block) == item.emphasis
+        if index < item.index or not STANDING_ITEMS.search(block.text)
     )
-    return next(alike, len(lines))
+    return next(alike, len(blocks))
 
 
 def _with_leading_numbers(
-    chain: list[Numbered], numbered: Sequence[Numbered], lines: Sequence[Block]
+    chain: list[Numbered], numbered: Sequence[Numbered], blocks: Sequence[Block]
 ) -> list[Numbered]:
     """Add blocks that start with a number but are set like the unnumbered headings: "3 Mills Way" is not item 3."""
-    looks = {(title.emphasis, round(title.indent / INDENT_TOLERANCE)) for title in chain}
-    alike = [
-        t
-        for t in numbered
-        if (t.emphasis, round(t.indent / INDENT_TOLERANCE)) in looks and t.weight > 0 and t.index > chain[0].index
-    ]
-    worded = [
-        t.index
-        for t in alike
-        if (label := lines[t.index].number) and not label.style and not lines[t.index].position.hanging
-    ]
-    found = [replace(title, value="") if title.index in worded else title for title in alike]
-    return sorted({title.index: title for title in [*found, *chain]}.values(), key=lambda title: title.index)
+    styles = {(one.emphasis, round(one.indent / INDENT_TOLERANCE)) for one in chain}
+    found = {one.index: one for one in chain}
+    for one in numbered:
+        if (
+            (one.emphasis, round(one.indent / INDENT_TOLERANCE)) in styles
+            and one.weight > 0
+            and one.index > chain[0].index
+        ):
+            block = blocks[one.index]
+            is_part_of_title = block.number is not None and not block.number.style and not block.position.hanging
+            found.setdefault(one.index, replace(one, value="") if is_part_of_title else one)
+    return [found[index] for index in sorted(found)]

@@ -20,9 +20,9 @@ from agendaparse.roles.minutes.subheadings import is_label_within_item
 MAX_HEAD_BLOCKS = 5  # blocks at the top of a page that may be its running head
 TITLE_BLOCKS = 8  # at the start of minutes, which give the date of the meeting
 MAX_HEAD_CHARS = 90  # characters of a running head
-LEVEL = 3.0  # points by which the heights of two level lines may differ
-FAR = 36.0  # points; a label is never this far to the right of its text
-_NAME_OPENED = regex.compile(rf"(?:(?:,|\band|&)\s(?:Sir|Dame|Lord|Lady|{ANY_CLLR})|\s(?:{SHORT_TITLE}|Miss)\.?)$")
+HEIGHT_TOLERANCE = 3.0  # points by which the heights of two level lines may differ
+MAX_LABEL_OFFSET = 36.0  # points; a label is never this far to the right of its text
+_ENDS_IN_TITLE = regex.compile(rf"(?:(?:,|\band|&)\s(?:Sir|Dame|Lord|Lady|{ANY_CLLR})|\s(?:{SHORT_TITLE}|Miss)\.?)$")
 _MOVED_BY = r"(?:proposed|moved|seconded|proposer|mover|seconder|prop|sec)\b\.?(?:\s+by\b)?"
 _MOVED = regex.compile(rf"(?:it\s+was\s+|amendment\s+)?{_MOVED_BY}\s*[:–-]?\s*[^.:;]{{3,60}}[,.]?", regex.IGNORECASE)
 _SECONDED = regex.compile(r"(?:and\s+)?(?:(?:seconded|seconder|sec)\b|2nd:)", regex.IGNORECASE)
@@ -36,18 +36,9 @@ def join_split_blocks(blocks: Sequence[Block]) -> list[Block]:
     found: list[Block] = []
     pending: Block | None = None
     for block in _pair_by_height(blocks):
-        if pending is not None:
-            right = block.indent > 0 and pending.indent > block.indent + FAR
-            above_title = (
-                pending.emphasised and block.emphasised and not pending.full_text.isdecimal()
-            )  # no page number
-            if above_title or pending.is_left_of(block):
-                unlabel_title(block)
-            if block.label is None and block.table is None and block.text and not right:
-                _take_number(block, pending)
-            else:
-                found.append(pending)
-            pending = None
+        if pending is not None and not _attach_if_label(pending, block):
+            found.append(pending)
+        pending = None
         before = found[-1] if found else None
         if not block.text and block.table is None:
             pending = block if block.label else None
@@ -60,6 +51,18 @@ def join_split_blocks(blocks: Sequence[Block]) -> list[Block]:
     if pending is not None and not (found and pending.number is not None and pending.number.value.isdecimal()):
         found.append(pending)  # a number that ends the paper is its page number
     return found
+
+
+def _attach_if_label(number: Block, block: Block) -> bool:
+    """Make a standalone number the label of the next block if it can be, and return whether it was."""
+    is_above_title = number.emphasised and block.emphasised and not number.full_text.isdecimal()  # not a page number
+    if is_above_title or number.is_left_of(block):
+        unlabel_title(block)
+    is_far_right = block.indent > 0 and number.indent > block.indent + MAX_LABEL_OFFSET
+    if block.label is not None or block.table is not None or not block.text or is_far_right:
+        return False
+    _take_number(block, number)
+    return True
 
 
 def _take_number(block: Block, number: Block) -> None:
@@ -77,12 +80,14 @@ def _pair_by_height(blocks: Sequence[Block]) -> list[Block]:
     found: list[Block] = []
     for block, below in zip_longest(blocks, blocks[1:]):
         number = block.number is not None and not block.text and block.table is None
-        over = below is not None and bool(below.text) and abs(below.indent - block.indent) <= LEVEL  # over its title
+        over = (
+            below is not None and bool(below.text) and abs(below.indent - block.indent) <= HEIGHT_TOLERANCE
+        )  # over its title
         position = _position(block) if number and not over else None
         beside = None
         if position is not None:
             near = ((position[0], position[1] + shift) for shift in (0, -1, 1))
-            beside = next((text for at in near if (text := texts.get(at)) and text.indent > block.indent), None)
+            beside = next((text for index in near if (text := texts.get(index)) and text.indent > block.indent), None)
         if beside is None:
             found.append(block)
         else:
@@ -91,8 +96,8 @@ def _pair_by_height(blocks: Sequence[Block]) -> list[Block]:
 
 
 def _position(block: Block) -> tuple[int, int] | None:
-    """The page and the height, in steps of `LEVEL`, at which a block starts."""
-    return (block.lines[0].page, round(block.lines[0].box.bottom / LEVEL)) if block.lines else None
+    """The page and the height, in steps of `HEIGHT_TOLERANCE`, at which a block starts."""
+    return (block.lines[0].page, round(block.lines[0].box.bottom / HEIGHT_TOLERANCE)) if block.lines else None
 
 
 def _was_split(before: Block, block: Block) -> bool:
@@ -105,7 +110,7 @@ def _was_split(before: Block, block: Block) -> bool:
     if counted and block.label is None and block.text[:1].islower():  # hangs beside its number
         return continues_sentence(before.text, block.text) and not is_bare_cue(before)
     initial = block.label is None or (block.number is not None and block.number.kind == "letter")
-    return initial and _NAME_OPENED.search(before.text) is not None and block.full_text[:1].isupper()
+    return initial and _ENDS_IN_TITLE.search(before.text) is not None and block.full_text[:1].isupper()
 
 
 def _names_seconder(before: Block, block: Block) -> bool:

@@ -29,12 +29,12 @@ from agendaparse.roles.front.when import MeetingDate, find_meeting_dates, time_o
 if TYPE_CHECKING:
     from agendaparse.roles.minutes.outline import Outline
 
-DRAFTED = ("watermark", "running_head", "running_foot")  # where a page says that it is a draft
+DRAFT_FURNITURE = ("watermark", "running_head", "running_foot")  # where a page says that it is a draft
 
 MAX_NAME_WORDS = 10
 OPENING_PARAGRAPHS = 3  # paragraphs of the first item that may hold the date
 
-_ANOTHER = regex.compile(  # "The minutes of 5 May were approved" is about another meeting
+_OTHER_MEETING = regex.compile(  # "The minutes of 5 May were approved" is about another meeting
     r"\b(?:approved|signed|confirmed|agreed|accepted|adopted|last|previous|next|correct)\b", regex.IGNORECASE
 )
 _APPROVAL = regex.compile(r"\b(?:approval|acceptance|confirmation|adoption|previous|last)\b", regex.IGNORECASE)
@@ -134,10 +134,14 @@ def _as_printed(blocks: Iterable[Block]) -> list[Item]:
 
 def _opening_of(outline: Outline) -> list[Item]:
     """The preamble and the start of what was taken for the first item."""
-    bare = next((at for at, item in enumerate(outline.items) if item.body), 0)  # titles with nothing under them
-    blocks = [*outline.preamble, *(p for item in outline.items[: bare + 1] for p in item.sources)]
-    blocks += [p for item in outline.items[bare : bare + 1] for p in item.body[:OPENING_PARAGRAPHS]]
-    return _as_printed(block for block in blocks if not _ANOTHER.search(block.text))
+    first_with_text = next(
+        (index for index, item in enumerate(outline.items) if item.body), 0
+    )  # titles with nothing under them
+    blocks = [*outline.preamble, *(p for item in outline.items[: first_with_text + 1] for p in item.sources)]
+    blocks += [
+        p for item in outline.items[first_with_text : first_with_text + 1] for p in item.body[:OPENING_PARAGRAPHS]
+    ]
+    return _as_printed(block for block in blocks if not _OTHER_MEETING.search(block.text))
 
 
 def _own_title(properties: Mapping[str, str], moments: Sequence[MeetingDate]) -> PackTitle | None:
@@ -196,7 +200,7 @@ def _times(heading: MinutesHeading, front: Front, moments: Sequence[MeetingDate]
 
 def _is_draft(front: Front) -> bool:
     for page in front.pages:
-        marks = ("".join(one.text for one in page.furniture if one.kind == kind) for kind in DRAFTED)
-        if any("draft" in mark.lower() for mark in marks):  # a watermark may be drawn letter by letter
+        texts = ("".join(one.text for one in page.furniture if one.kind == kind) for kind in DRAFT_FURNITURE)
+        if any("draft" in text.lower() for text in texts):  # a watermark may be drawn letter by letter
             return True
     return any(DRAFT.search(line.text) for line in front.lines[:8])

@@ -47,18 +47,22 @@ def number_by_series(blocks: Sequence[Block]) -> None:
     printed = [_printed_number(block) for block in blocks]
     found: set[str] = set()
     for emphasised in (True, False):
-        values = {at: value for at, (value, so) in enumerate(printed) if value is not None and so == emphasised}
+        values = {
+            index: value
+            for index, (value, is_set_off) in enumerate(printed)
+            if value is not None and is_set_off == emphasised
+        }
         for series in running_series(values):
             if not emphasised and (series.pattern in found or not series.is_even):
                 continue
             if series.pattern == "#.#" and all(
-                (n := blocks[at].number) and n.kind == "decimal" for at in series.counts
+                (n := blocks[index].number) and n.kind == "decimal" for index in series.counts
             ):
                 continue  # "5.1" counts the parts of an item
             found.add(series.pattern)
-            for at, block in enumerate(blocks):
-                counted = _count_like(block, printed[at][0], series)
-                if counted is not None and (at in series.counts or emphasised or block.emphasised):
+            for index, block in enumerate(blocks):
+                counted = _count_like(block, printed[index][0], series)
+                if counted is not None and (index in series.counts or emphasised or block.emphasised):
                     _set_number(block, *counted)
 
 
@@ -144,7 +148,7 @@ def _set_number(block: Block, value: str, count: int) -> None:
     if block.number is not None:
         block.number = replace(block.number, count=count)
     else:
-        matches = (form.match(block.text) for form in (_NUMBER, _MISPRINTED, _STANDALONE) if block.label is None)
+        matches = (pattern.match(block.text) for pattern in (_NUMBER, _MISPRINTED, _STANDALONE) if block.label is None)
         end = next((match.end() for match in matches if match is not None and match["value"] == value), 0)
         _move_to_label(block, value, end, "reference", count)
 

@@ -119,7 +119,7 @@ def _grouped(blocks: Sequence[Block]) -> Outline:
     for block in blocks:
         last = outline.items[-1] if outline.items else None
         if block.has_role("item heading"):
-            outline.items.append(_headed(block, group))
+            outline.items.append(_start_item(block, group))
         elif block.has_role("group note"):
             outline.groups.append(block)
         elif block.has_role("group heading"):
@@ -138,7 +138,7 @@ def _grouped(blocks: Sequence[Block]) -> Outline:
     return outline
 
 
-def _headed(block: Block, group: str | None) -> Heading:
+def _start_item(block: Block, group: str | None) -> Heading:
     """The item that a heading starts; text that runs on after the title becomes the first block of its body."""
     end = title_end(block)
     title = PAGE_REFERENCE.sub("", ITEM_REFERENCE.sub("", block.text[:end]).rstrip())
@@ -197,4 +197,4 @@ def _caption_tables(body: Sequence[Block]) -> None:
         if block.table is not None and short and (above.emphasised or above.text.rstrip().endswith(":")):
             block.attach(CAPTION, above)
             if above.has_role("paragraph"):
-                above.set_role(Role(CAPTION, "stands over a table", "paragraph"))
+                above.set_role(Role(CAPTION, "above a table", "paragraph"))

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar.sentences import continues_sentence
-from agendaparse.roles.minutes.block_roles import MARGIN, OWNER
+from agendaparse.roles.minutes.block_roles import OWNER, RIGHT_MARGIN_START
 from agendaparse.roles.minutes.blocks import ACTION
 
 
@@ -20,9 +20,9 @@ def take_owners(body: Sequence[Block]) -> list[Block]:
             interrupted.sources += block.sources
             continue
         interrupted = None
-        match = OWNER.fullmatch(block.text) if block.has_role(ACTION) and block.indent > MARGIN else None
+        match = OWNER.fullmatch(block.text) if block.has_role(ACTION) and block.indent > RIGHT_MARGIN_START else None
         above = found[-1] if found else None
-        if match is None or above is None or above.table is not None or above.indent > MARGIN:
+        if match is None or above is None or above.table is not None or above.indent > RIGHT_MARGIN_START:
             found.append(block)
         else:
             above.attach(ACTION, Block(text=match["owner"]))

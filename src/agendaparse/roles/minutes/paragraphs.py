@@ -21,12 +21,12 @@ class Paragraph:
     """A top-level paragraph: its number and its blocks."""
 
     label: str | None
-    passages: list[Block] = field(default_factory=list)
+    blocks: list[Block] = field(default_factory=list)
 
     @property
     def text(self) -> str:
         """Its text without its own number."""
-        first, *rest = self.passages
+        first, *rest = self.blocks
         head = first.text if self.label is not None else first.full_text
         return " ".join(part for part in (head, text_of_blocks(rest)) if part)
 
@@ -53,14 +53,14 @@ def group_paragraphs(body: Sequence[Block], number: str | None) -> list[Paragrap
         elif not paragraphs or _starts_unnumbered_paragraph(block, last, above):
             paragraphs.append(Paragraph(None, [block]))
         else:
-            paragraphs[-1].passages.append(block)
+            paragraphs[-1].blocks.append(block)
         above = block
     return paragraphs
 
 
 def paragraph_starts(paragraphs: Sequence[Paragraph]) -> set[int]:
     """Return the ids of the blocks that start a numbered paragraph."""
-    return {id(paragraph.passages[0]) for paragraph in paragraphs if paragraph.label is not None}
+    return {id(paragraph.blocks[0]) for paragraph in paragraphs if paragraph.label is not None}
 
 
 def _has_numbered_paragraphs(body: Sequence[Block], number: str | None) -> bool:
@@ -72,7 +72,7 @@ def _has_numbered_paragraphs(body: Sequence[Block], number: str | None) -> bool:
 
 
 def _is_paragraph_number(label: Label, last: Label | None, above: Block | None, number: str | None) -> bool:
-    """Tell the number of a paragraph from that of a clause, given the last paragraph number and the block above."""
+    """Whether a label numbers a paragraph rather than a clause, given the last such number and the block above."""
     if label.kind not in ("number", "decimal"):
         return False
     if label.kind == "decimal" and number is not None and label.value.startswith(f"{number}."):

@@ -24,17 +24,17 @@ def is_quotation(block: Block) -> bool:
     return opens_quotation(block) and _CLOSING_QUOTE.search(block.text, 1) is not None
 
 
-def quotation_end(body: Sequence[Block], at: int) -> int:
-    """Return the index of the block that closes a quotation left open by the block at `at`.
+def quotation_end(body: Sequence[Block], start: int) -> int:
+    """Return the index of the block that closes a quotation left open by the block at `start`.
 
-    If the closing mark was forgotten, a motion ends where the debate resumes. Otherwise the result is `at` itself.
+    If the closing mark was forgotten, a motion ends where the debate resumes. Otherwise the result is `start` itself.
     """
-    opening = body[at].text
+    opening = body[start].text
     straight = opening.startswith('"') and opening.count('"') % 2 == 1
     if not straight and opening.count("“") <= opening.count("”"):
-        return at
+        return start
     resumes: int | None = None
-    for index in range(at + 1, min(len(body), at + MAX_QUOTATION_BLOCKS)):
+    for index in range(start + 1, min(len(body), start + MAX_QUOTATION_BLOCKS)):
         text = body[index].text
         if resumes is None and find_results(text):
             resumes = index
@@ -42,8 +42,8 @@ def quotation_end(body: Sequence[Block], at: int) -> int:
             return (resumes or index) - 1
         if _closes(text) or (straight and text.count('"') % 2 == 1):
             return index
-    moved = any(mentions_move(block.text) for block in body[max(0, at - 1) : at + 1])
-    return resumes - 1 if resumes is not None and moved else at
+    moved = any(mentions_move(block.text) for block in body[max(0, start - 1) : start + 1])
+    return resumes - 1 if resumes is not None and moved else start
 
 
 def inside_quotations(body: Sequence[Block]) -> set[int]:

@@ -14,19 +14,19 @@ from agendaparse.roles.body_emphasis import clear_body_emphasis
 from agendaparse.roles.minutes.blocks import ACTION, pair, table_block, unlabel_title, working_copy
 from agendaparse.roles.minutes.forms import NoticeColumns, has_forms, read_form
 from agendaparse.roles.minutes.grids import (
-    LEVEL,
     MAX_NUMBER_CHARS,
+    ROW_TOLERANCE,
     Grid,
     action_column,
     heading_boxes,
-    heads_actions,
-    heads_columns,
+    is_action_header,
+    is_header_row,
     minutes_grids,
     names_items,
-    owners_at,
-    seen_rows,
+    owners_by_height,
     separate_lines,
     tables_in_sequence,
+    visual_rows,
 )
 from agendaparse.roles.minutes.joins import join_split_blocks, without_running_heads
 from agendaparse.roles.minutes.numbers import number_by_series, number_titles
@@ -86,12 +86,12 @@ def _is_notice(tables: Sequence[Table], total: int) -> bool:
     return sum(len(table.text) for table in tables if table.width in widths) >= NOTICE_SHARE * total
 
 
-def _mark_titles(passages: Sequence[Block], body_size: int) -> None:
+def _mark_titles(blocks: Sequence[Block], body_size: int) -> None:
     """Note emphasis that layout misses: larger type in a cell or a long title, and a title with a plain reference."""
-    for passage in passages:
-        ignore_reference_style(passage)
-        if passage.position.hanging and passage.size >= HEADING_SIZE_RATIO * body_size > 0 and not passage.lead:
-            passage.kind = "heading"
+    for block in blocks:
+        ignore_reference_style(block)
+        if block.position.hanging and block.size >= HEADING_SIZE_RATIO * body_size > 0 and not block.lead:
+            block.kind = "heading"
 
 
 def blocks_of_table(table: Table, grid: Grid | None = None) -> list[Block]:
@@ -101,58 +101,55 @@ def blocks_of_table(table: Table, grid: Grid | None = None) -> list[Block]:
         table: The table.
         grid: Its layout, if it is part of a larger table.
     """
-    rows = seen_rows(table)
+    rows = visual_rows(table)
     grid = grid or Grid(action_column(table), names_items(rows))
-    actions = grid.actions
-    found: list[Block] = []
-    for row in rows:
-        if actions is not None and heads_columns(row):
-            continue
-        label: Cell | None = None
-        first: Block | None = None
-        first_at = len(found)
-        for cell in row:
-            if not cell.text:
-                continue
-            if actions is not None and cell.column == actions:
-                if first is not None and not heads_actions(cell):
-                    _put_action(found[first_at:], cell)
-                continue
-            if label is None and first is None and len(cell.text) <= MAX_NUMBER_CHARS and _is_number(cell.text):
-                label = cell
-                continue
-            for block in cell.blocks:
-                passage = working_copy(block)
-                if label is not None:
-                    unlabel_title(passage)
-                    passage.label, passage.number, passage.position = label.text, cell_number(label.text), HANGING
-                    passage.sources += tuple(label.blocks)
-                    label = None
-                if first is None:
-                    first = passage
-                    if passage.number is not None and table.width > 1:
-                        passage.position = HANGING
-                found.append(passage)
-        if grid.titled and first is not None and first.number is None and len(found) > first_at + 1:
-            first.kind, first.position, first.label = "heading", HANGING, None
-            for passage in found[first_at + 1 :]:
-                passage.number = None  # it numbers a list within the item
-        elif first is not None and len(found) == first_at + 2 and actions is None:
-            pair(first, found[-1])
-        if label is not None:
-            number = parse_label(f"{label.text} X")
-            found.append(Block(label=label.text, sources=tuple(label.blocks), number=number, position=HANGING))
-    return found
+    has_header = grid.actions is not None
+    return [block for row in rows if not (has_header and is_header_row(row)) for block in _read_row(row, grid, table)]
 
 
-def _put_action(passages: Sequence[Block], cell: Cell) -> None:
+def _read_row(row: Sequence[Cell], grid: Grid, table: Table) -> list[Block]:
+    """The blocks of one row, with its number as the label of the first and its action cell attached to them."""
+    cells = [cell for cell in row if cell.text and cell.column != grid.actions]
+    number = cells.pop(0) if cells and len(cells[0].text) <= MAX_NUMBER_CHARS and _is_number(cells[0].text) else None
+    blocks = [working_copy(block) for cell in cells for block in cell.blocks]
+    if not blocks:
+        return [_standalone_number(number)] if number is not None else []
+    first = blocks[0]
+    if number is not None:
+        unlabel_title(first)
+        first.label, first.number, first.position = number.text, cell_number(number.text), HANGING
+        first.sources += tuple(number.blocks)
+    elif first.number is not None and table.width > 1:
+        first.position = HANGING
+    _attach_actions(row, cells, blocks, grid)
+    if grid.titled and first.number is None and len(blocks) > 1:
+        first.kind, first.position, first.label = "heading", HANGING, None
+        for block in blocks[1:]:
+            block.number = None  # it numbers a list within the item
+    elif len(blocks) == 2 and grid.actions is None:
+        pair(first, blocks[1])
+    return blocks
+
+
+def _standalone_number(cell: Cell) -> Block:
+    return Block(label=cell.text, sources=tuple(cell.blocks), number=parse_label(f"{cell.text} X"), position=HANGING)
+
+
+def _attach_actions(row: Sequence[Cell], cells: Sequence[Cell], blocks: Sequence[Block], grid: Grid) -> None:
+    """Attach the action cell of a row to the blocks of the cells to its left."""
+    for action in (cell for cell in row if cell.text and cell.column == grid.actions and not is_action_header(cell)):
+        if count := sum(len(cell.blocks) for cell in cells if cell.column < action.column):
+            _attach_by_height(blocks[:count], action)
+
+
+def _attach_by_height(blocks: Sequence[Block], cell: Cell) -> None:
     """Attach the contents of an action cell to the blocks beside it, each name to the block level with it."""
-    owners = owners_at(cell) if len(passages) > 1 else []
+    owners = owners_by_height(cell) if len(blocks) > 1 else []
     if not owners:
-        passages[-1].attach(ACTION, Block(text=separate_lines(cell), sources=tuple(cell.blocks)))
-    tops = [(passage.first_line_box.top, passage) for passage in passages if passage.first_line_box is not None]
+        blocks[-1].attach(ACTION, Block(text=separate_lines(cell), sources=tuple(cell.blocks)))
+    tops = [(block.first_line_box.top, block) for block in blocks if block.first_line_box is not None]
     for top, owner in owners:
-        beside = next((p for at, p in reversed(tops) if at <= top + LEVEL), passages[0])
+        beside = next((p for at, p in reversed(tops) if at <= top + ROW_TOLERANCE), blocks[0])
         beside.attach(ACTION, Block(text=owner, sources=tuple(cell.blocks)))
 
 

@@ -9,7 +9,7 @@ from agendaparse.grammar.meetings.minutes_words import ITEM_REFERENCE, PAGE_REFE
 from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.breaks import had_room
 
-SHORT = 60  # characters of a title that has no emphasis
+SHORT_TITLE_CHARS = 60  # characters of a title that has no emphasis
 MAX_PLAIN_TITLE_CHARS = 120  # characters of a title that has no emphasis and no punctuation after it
 
 SENTENCE_WORD: regex.Pattern[str] = regex.compile(
@@ -17,7 +17,7 @@ SENTENCE_WORD: regex.Pattern[str] = regex.compile(
     r"welcomed|thanked|informed|stated|conveyed|explained|confirmed)\b"
 )
 """Verbs that no title has."""
-_STOPPED = regex.compile(
+_PUNCTUATED_TITLE = regex.compile(
     r"(?P<title>\p{Lu}[^.:;…]{2,110}?)(?:\s*[:.…]+[-–—]?\s+|\s+[-–—]\s+)(?=\S)|(?P<title>\p{Lu}[^.:;]{2,110})[:.]?$"
 )
 _COLON_DASH = regex.compile(r":\s?[-–—]\s")  # "Reports:- the hall": a title never continues after it
@@ -51,7 +51,7 @@ def title_end(block: Block) -> int:
     elif is_emphasised:
         end = _lead_end(block) or (0 if block.bold else _upper_case_end(text)) or len(text)
     else:
-        end = _broken_end(block) or _plain_end(text)
+        end = _line_break_end(block) or _plain_end(text)
     colon_dash = _COLON_DASH.search(text, 0, end)
     return end if colon_dash is None else colon_dash.start()
 
@@ -73,38 +73,38 @@ def ignore_reference_style(block: Block) -> None:
         block.bold, block.underlined, block.lead = bool(block.bold_spans), not block.bold_spans, ""
 
 
-def _lead_end(line: Block) -> int:
+def _lead_end(block: Block) -> int:
     """Where the emphasised opening of a paragraph ends; 0 if it is only the start of a sentence."""
-    if len(line.lead) < 3:
+    if len(block.lead) < 3:
         return 0
-    for cue in find_cues(line.text):  # "Finance: RESOLVED", and plain "that ..."
-        if 2 < cue.start < len(line.lead):
-            return len(line.text[: cue.start].rstrip())
-    rest = line.text[len(line.lead) :].lstrip()
+    for cue in find_cues(block.text):  # "Finance: RESOLVED", and plain "that ..."
+        if 2 < cue.start < len(block.lead):
+            return len(block.text[: cue.start].rstrip())
+    rest = block.text[len(block.lead) :].lstrip()
     runs_on = rest[:1].islower() and rest[1:2] not in ".)"  # "MATTERS ARISING", and plain "a) the pond"
-    return 0 if runs_on and line.lead.rstrip()[-1:].isalpha() else len(line.lead)
+    return 0 if runs_on and block.lead.rstrip()[-1:].isalpha() else len(block.lead)
 
 
-def _broken_end(line: Block) -> int:
+def _line_break_end(block: Block) -> int:
     """Where the first line of a numbered paragraph ends, if the author broke it early; otherwise 0."""
-    if line.number is None or len(line.lines) < 2 or line.lines[1].text.lstrip()[:1].islower():
+    if block.number is None or len(block.lines) < 2 or block.lines[1].text.lstrip()[:1].islower():
         return 0
-    title = line.lines[0].text.strip().removeprefix(line.label or "").strip()
-    broken = had_room(line.lines[0], line.lines[1], max(below.box.x1 for below in line.lines[1:]))
-    return len(title) if broken and line.text.startswith(title) and not SENTENCE_WORD.search(title) else 0
+    title = block.lines[0].text.strip().removeprefix(block.label or "").strip()
+    broken = had_room(block.lines[0], block.lines[1], max(below.box.x1 for below in block.lines[1:]))
+    return len(title) if broken and block.text.startswith(title) and not SENTENCE_WORD.search(title) else 0
 
 
 def _plain_end(text: str) -> int:
     """Where a title ends that is in the same style as the text after it."""
-    for match in _NEW_SENTENCE.finditer(text, 3, SHORT):
+    for match in _NEW_SENTENCE.finditer(text, 3, SHORT_TITLE_CHARS):
         if match["member"] and text.startswith("To "):  # "To invite Councillors to declare"
             continue
         if SENTENCE_WORD.search(text, match.end()) and not SENTENCE_WORD.search(text, 0, match.start()):
             return len(text[: match.start()].rstrip(","))
-    stopped = _STOPPED.match(text)
-    if stopped is None or _continues_after_dash(stopped, text):
+    punctuated = _PUNCTUATED_TITLE.match(text)
+    if punctuated is None or _continues_after_dash(punctuated, text):
         return 0 if len(text) > MAX_PLAIN_TITLE_CHARS or SENTENCE_WORD.search(text) else len(text)
-    return 0 if SENTENCE_WORD.search(stopped["title"]) else stopped.end("title")
+    return 0 if SENTENCE_WORD.search(punctuated["title"]) else punctuated.end("title")
 
 
 def _continues_after_dash(title: regex.Match[str], text: str) -> bool:

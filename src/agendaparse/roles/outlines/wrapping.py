@@ -72,13 +72,18 @@ def _continues(title: Block, block: Block, margin: float) -> bool:
     number = parse_heading_number(title.full_text)
     if number is None or _starts_new_entry(title, block):
         return False
+    return not title.text.endswith((":", ":-")) and _wraps_into(title, block, margin)
+
+
+def _wraps_into(title: Block, block: Block, margin: float) -> bool:
+    """Whether a block is aligned under a title, and its first word would not have fitted on the title's last line."""
     left = min(title.left, title.indent)
     if not left - MAX_HANGING_INDENT * title.position.hanging - ALIGNMENT <= block.left <= left + MAX_HANGING_INDENT:
         return False
     unfinished = ends_mid_phrase(title.text) or title.text.count("(") > title.text.count(")")
     same_page = title.lines[-1].page == block.lines[0].page  # otherwise the spacing is no evidence
     slack = (UNFINISHED_SLACK if unfinished else RIGHT_INDENT if same_page else 0.0) * (margin - left)
-    return not title.text.endswith((":", ":-")) and not had_room(title.lines[-1], block.lines[0], margin - slack)
+    return not had_room(title.lines[-1], block.lines[0], margin - slack)
 
 
 def _is_next_line(above: Line, below: Line) -> bool:

@@ -63,7 +63,7 @@ class EventReader:
         self._body = body
         self._attending = attending
         self._starts = paragraph_starts(paragraphs)
-        self._labels = {id(block): paragraph.label for paragraph in paragraphs for block in paragraph.passages}
+        self._labels = {id(block): paragraph.label for paragraph in paragraphs for block in paragraph.blocks}
         self._decision_at = {decision.start: decision for decision in decisions}
         self._decision_before = {decision.end: decision for decision in decisions}
         self._in_decision = {id(block) for decision in decisions for block in decision.members}
