@@ -64,3 +64,10 @@ def test_the_file_may_be_missing(stored):
     stored.unlink()
     assert not is_loaded()
     assert not stored.exists()
+
+
+def test_a_repeated_test_returns_the_same_match() -> None:
+    pattern = lazy_regex.compile(r"\d+")
+    assert pattern.search("item 12") is pattern.search("item 12")
+    assert pattern.search("item 12", 6).group() == "2"
+    assert pattern.search("item") is None

@@ -271,7 +271,7 @@ class Cell:
     def text(self) -> str:
         """Its paragraphs joined by spaces, with the numbers and letters of list items but no bullets."""
         if self._text is None:  # cached: every table rule reads it
-            texts = (f"{b.label} {b.text}" if b.label and not is_bullet(b.label) else b.text for b in self.blocks)
+            texts = [f"{b.label} {b.text}" if b.label and not is_bullet(b.label) else b.text for b in self.blocks]
             self._text = " ".join([text.strip() for text in texts if text])
         return self._text
 

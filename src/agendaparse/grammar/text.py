@@ -115,7 +115,10 @@ def normalise(text: str) -> str:
 
 def contains_any(text: str, words: Iterable[str]) -> bool:
     """Whether a text contains one of some substrings. Use it as a cheap test before a pattern."""
-    return any(map(text.__contains__, words))
+    for word in words:  # noqa: SIM110 (twice as fast as `any`)
+        if word in text:
+            return True
+    return False
 
 
 def join_surrogates(text: str) -> str:

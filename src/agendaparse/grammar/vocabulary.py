@@ -72,13 +72,16 @@ def cached(maxsize: int) -> Callable[[Callable[P, T]], Callable[P, T]]:
     """Like `lru_cache`, with the active vocabulary as part of the key."""
 
     def decorate(function: Callable[P, T]) -> Callable[P, T]:
+        built_in: Callable[..., T] = lru_cache(maxsize=maxsize)(function)
+
         @lru_cache(maxsize=maxsize)
         def by_vocabulary(_: Vocabulary, *args: Any, **kwargs: Any) -> T:
             return function(*args, **kwargs)
 
         @wraps(function)
         def look_up(*args: Any, **kwargs: Any) -> T:
-            return by_vocabulary(active(), *args, **kwargs)
+            vocabulary = active()
+            return built_in(*args, **kwargs) if vocabulary is BUILT_IN else by_vocabulary(vocabulary, *args, **kwargs)
 
         return look_up
 

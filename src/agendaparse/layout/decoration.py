@@ -44,21 +44,22 @@ def decorate(page: Page) -> None:
 
 def _horizontal_rules(shapes: list[Shape]) -> list[Box]:
     """The thin rules from top to bottom. Those that continue each other are joined: Word draws one for each word."""
-    thin = [
-        shape.box for shape in shapes if shape.kind == "rule" and shape.box.bottom - shape.box.top <= MAX_THICKNESS_PT
-    ]
-    heights = {box: (box.top + box.bottom) / 2 for box in thin}
-    rounded = {height: round(height, 1) for height in set(heights.values())}
+    boxes = [shape.box for shape in shapes if shape.kind == "rule"]
+    thin = [((box.top + box.bottom) / 2, box) for box in boxes if box.bottom - box.top <= MAX_THICKNESS_PT]
+    rounded = {height: round(height, 1) for height in {height for height, _ in thin}}
     firsts: list[Box] = []
     ends: list[float] = []
-    for box in sorted(heights, key=lambda box: (rounded[heights[box]], box.x0)):
-        if firsts and box.x0 <= ends[-1] + MAX_BREAK_PT and abs(heights[box] - heights[firsts[-1]]) <= SAME_HEIGHT_PT:
+    first_height = 0.0
+    for height, box in sorted(thin, key=lambda rule: (rounded[rule[0]], rule[1].x0)):
+        if firsts and box.x0 <= ends[-1] + MAX_BREAK_PT and abs(height - first_height) <= SAME_HEIGHT_PT:
             ends[-1] = max(ends[-1], box.x1)
         else:
             firsts.append(box)
             ends.append(box.x1)
-    joined = [Box(x0, top, x1, bottom) for (x0, top, _, bottom), x1 in zip(firsts, ends, strict=True)]
-    return sorted([box for box in joined if box.width > MIN_LENGTH_PT], key=attrgetter("mid_y"))
+            first_height = height
+    extents = zip(firsts, ends, strict=True)
+    joined = [Box(x0, top, x1, bottom) for (x0, top, _, bottom), x1 in extents if x1 - x0 > MIN_LENGTH_PT]
+    return sorted(joined, key=lambda box: box.top + box.bottom)
 
 
 def _decorate_run(run: Run, rules: list[Box], level_runs: list[Run]) -> list[Run]:

@@ -57,7 +57,7 @@ def _validate_time(value: dt.time) -> dt.time:
 
 
 def _validate_box(box: tuple[float, float, float, float]) -> tuple[float, float, float, float]:
-    x0, top, x1, bottom = (round(edge, 2) + 0.0 for edge in box)
+    x0, top, x1, bottom = [round(edge, 2) + 0.0 for edge in box]
     if x0 > x1 or top > bottom:
         raise ValueError("a box must be [x0, top, x1, bottom] with x0 <= x1 and top <= bottom")
     return x0, top, x1, bottom

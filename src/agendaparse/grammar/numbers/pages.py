@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import contains_any
@@ -110,6 +111,7 @@ _CUES = ("page", "pp", "pg", "tud", "follow", "tabled", "ddilyn", "verbal", "ora
 _QUOTES = str.maketrans({"’": "'", "‘": "'"})
 
 
+@lru_cache(maxsize=512)  # the front pages are read before and after the split
 def find_page_range(text: str) -> PageRange | None:
     """Find the page range printed with an agenda item.
 

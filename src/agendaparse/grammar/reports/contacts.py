@@ -37,6 +37,7 @@ _TELEPHONE = regex.compile(
     r")(?![\d\-]|/\d{1,2}(?!\d)|[.,]\d)(?:[ ,]*(?:ext\.?|extension|x)[ :.]*\d{2,6}\b)?",
     regex.IGNORECASE,
 )
+_TWO_DIGITS = regex.compile(r"\d[ \-]*\d")
 _EXTENSION = regex.compile(
     r"\b(?:ext(?:ension|n)?\b\.?)(?:\s+(?:no|number)\b\.?)?\s*[:.]?\s*(?P<number>\d{3,6})\b", regex.IGNORECASE
 )
@@ -60,6 +61,8 @@ _BROKEN = (  # how a line ends in the middle of an address or a number, how the 
 
 def find_telephones(text: str) -> list[ContactDetail]:
     """Find telephone numbers in UK forms, as printed, and extensions ("Ext. 1234" gives "1234")."""
+    if not _TWO_DIGITS.search(text):
+        return []
     found = [
         ContactDetail(m.group().strip(), m.start(), m.start() + len(m.group().strip()))
         for m in _TELEPHONE.finditer(text)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import ctypes
 import struct
 from collections.abc import Iterator
+from functools import partial
 from typing import Any, Literal
 
 import pypdfium2.raw as c
@@ -38,10 +39,11 @@ SHAPE_KINDS: dict[int, Literal["rule", "area", "frame", "drawing"]] = {
     103: "frame",
     104: "drawing",
 }
-_RECORD = struct.Struct("6d2q8i")
+_RECORD = struct.Struct("32x2d2q8i")  # without its box
+_RECORD_BOX = struct.Struct("4d64x")
 _CONTAINER = struct.Struct("6dq")
 _CORNER = struct.Struct("2d")
-_new_tuple = tuple.__new__  # makes a `Box` in half the time of its constructor
+_make_box = partial(tuple.__new__, Box)  # half the time of the constructor
 
 
 class _List(ctypes.Structure):
@@ -80,11 +82,12 @@ class CompiledScanner(PageScanner):
         texts: list[DrawnText] = []
         evenly_spaced: list[int] = []  # indices in `texts`
         styles: dict[tuple[int, float, int, int], Style] = {}
-        for record in _unpack(_RECORD, result.records):
-            _, _, _, _, baseline, size, handle, font, kind, container, start, end, fill, stroke, mcid, flags = record
+        boxes = map(_make_box, _unpack(_RECORD_BOX, result.records))
+        for box, record in zip(boxes, _unpack(_RECORD, result.records), strict=True):
+            baseline, size, handle, font, kind, container, start, end, fill, stroke, mcid, flags = record
             if flags & AFTER_SPACE:
                 page.characters.after_space.add(start)
-            box, mcid = _new_tuple(Box, record[:4]), mcid if mcid >= 0 else None
+            mcid = mcid if mcid >= 0 else None
             if kind in SHAPE_KINDS:
                 fill, stroke = fill if fill >= 0 else None, stroke if stroke >= 0 else None
                 shapes.append(Shape(SHAPE_KINDS[kind], box, fill, stroke, corners[start:end], mcid))

@@ -8,6 +8,8 @@ import struct
 from array import array
 from collections.abc import Iterator, Sequence
 from ctypes import byref, c_int64, c_void_p
+from itertools import chain
+from operator import add
 from typing import NamedTuple
 
 import pikepdf
@@ -85,12 +87,12 @@ def walk_tree(
         library: The C library.
         root: The dictionary at the root of the tree, in PDF syntax.
         streams: The file and its object streams.
-        xref: For the number and generation of each object, its object stream (or 0) and its offset in the file.
+        xref: For the number and generation of each object, in order, its object stream (or 0) and its file offset.
         pages: The number and generation of each page.
         max_elements: More elements than this are left to Python.
     """
-    objects = sorted(xref)
-    entries = array("q", [number for name in objects for number in name + xref[name]])
+    objects = list(xref)
+    entries = array("q", list(chain.from_iterable(map(add, xref, xref.values()))))
     page_numbers = array("q", [number for name in pages for number in name])
     c_streams = (_Stream * len(streams))(*[_Stream(_text(data), number, first) for data, number, first in streams])
     tree = _Tree()

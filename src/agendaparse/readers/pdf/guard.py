@@ -10,6 +10,7 @@ from __future__ import annotations
 import zlib
 from collections.abc import Iterable, Iterator
 from collections.abc import Set as AbstractSet
+from contextlib import suppress
 from itertools import chain
 
 import pikepdf
@@ -19,6 +20,7 @@ from agendaparse.limits import MAX_STREAM_BYTES
 _MAX_RATIO = 1032  # the best that deflate can do, so shorter streams need no check
 _MIN_SUSPECT_BYTES = MAX_STREAM_BYTES // _MAX_RATIO
 _CHUNK_BYTES = 1 << 20
+_INPUT_CHUNK_BYTES = 1 << 12  # expands to at most 4 MB
 _MAX_STREAMS = 5_000  # of one page's resources
 _MAX_DEPTH = 12
 
@@ -48,7 +50,7 @@ class Guard:
     def __init__(self, pdf: pikepdf.Pdf) -> None:
         """The caller closes the file."""
         self._pages = pdf.pages
-        self._problems: dict[tuple[int, int], str | None] = {}
+        self._problems: dict[tuple[ObjectId, bool], str | None] = {}
         self._harmless: set[ObjectId] = set()  # fonts and forms that pages share
 
     def check(self, index: int) -> tuple[str | None, bool]:
@@ -69,7 +71,7 @@ class Guard:
         checked: set[ObjectId] = set()
         for forms, fonts in _resources(page, self._harmless, checked):
             for stream in (*forms, *chain.from_iterable(map(_font_streams, fonts))):
-                if self._length(stream) >= _MIN_SUSPECT_BYTES and self._inflate(stream) is TOO_LARGE:
+                if self._length(stream) >= _MIN_SUSPECT_BYTES and self._inflate(stream, size_only=True) is TOO_LARGE:
                     return True
         self._harmless |= checked - {(0, 0)}  # all direct objects have this id
         return False
@@ -79,14 +81,17 @@ class Guard:
         length = stream.get("/Length")
         return length if isinstance(length, int) else _MIN_SUSPECT_BYTES
 
-    def _inflate(self, stream: pikepdf.Object) -> str | None:
-        """Inflate a stream, and return what is wrong with it."""
-        key = stream.objgen
+    def _inflate(self, stream: pikepdf.Object, *, size_only: bool = False) -> str | None:
+        """Inflate a stream, and return what is wrong with it. With `size_only`, damage may go unnoticed."""
+        key = stream.objgen, size_only
         if key not in self._problems:
             filters = stream.get("/Filter")
             names = [str(name) for name in filters] if isinstance(filters, pikepdf.Array) else [str(filters)]
             deflated = names[0] in ("/FlateDecode", "/Fl")
-            self._problems[key] = _inflation_problem(stream.get_raw_stream_buffer(), len(names)) if deflated else None
+            raw = memoryview(stream.get_raw_stream_buffer() if deflated else b"")
+            # With chained filters, the output of the first may be expanded again.
+            limit = MAX_STREAM_BYTES if len(names) == 1 else MAX_STREAM_BYTES // 16
+            self._problems[key] = (_size_problem if size_only else _inflation_problem)(raw, limit)
         return self._problems[key]
 
 
@@ -94,13 +99,21 @@ TOO_LARGE = f"A stream of the page holds more than {MAX_STREAM_BYTES >> 20} MB; 
 _DAMAGED = "The content of the page is damaged; part of it is missing."
 
 
-def _inflation_problem(raw: pikepdf.Buffer, filter_count: int) -> str | None:
-    """What is wrong with a stream whose first filter is deflate, or None."""
+def _size_problem(raw: memoryview, limit: int) -> str | None:
+    """`TOO_LARGE` if deflated bytes expand beyond a limit. It stops once the rest is too short to get there."""
+    inflater, size = zlib.decompressobj(), 0
+    with suppress(zlib.error):
+        while raw and not inflater.eof and size <= limit < size + _MAX_RATIO * (len(raw) + 1):
+            size += len(inflater.decompress(raw[:_INPUT_CHUNK_BYTES]))
+            raw = raw[_INPUT_CHUNK_BYTES:]
+    return TOO_LARGE if size > limit else None
+
+
+def _inflation_problem(raw: memoryview, limit: int) -> str | None:
+    """What is wrong with deflated bytes, or None."""
     inflater = zlib.decompressobj()
-    data: bytes | memoryview = memoryview(raw)
+    data: bytes | memoryview = raw
     size = 0
-    # With chained filters, the output of the first may be expanded again.
-    limit = MAX_STREAM_BYTES if filter_count == 1 else MAX_STREAM_BYTES // 16
     try:
         while data and not inflater.eof:
             size += len(inflater.decompress(data, _CHUNK_BYTES))
