@@ -10,7 +10,7 @@ def codes(minutes):
     return [d.code for d in check_minutes([minutes])]
 
 
-def test_numbers_that_run_on():
+def test_consecutive_numbers():
     assert codes(numbered("13", "14", "15")) == []
     assert codes(numbered(None, "283", "284")) == []
     assert codes(numbered("F/193/26", "F/194/26")) == []
@@ -18,7 +18,7 @@ def test_numbers_that_run_on():
     assert codes(numbered("7", "8", "1", "2")) == []
 
 
-def test_gaps_and_slips():
+def test_gaps_and_misprints():
     (gap,) = check_minutes([numbered("OS/22", "OS/24")])
     assert gap.code == "minute-number-gap"
     assert "23" in gap.message

@@ -39,7 +39,7 @@ def test_item_headings_give_their_reason(roles: Roles) -> None:
     text = roles.text(3)
     assert text.startswith("PDF pages 3 to 4: minutes, probability ")
     assert (
-        "item heading     6. Declarations of Interest\n      why   set apart (underlined); numbered 6 after 5" in text
+        "item heading     6. Declarations of Interest\n      why   emphasised (underlined); numbered 6 after 5" in text
     )
 
 

@@ -73,7 +73,7 @@ NO_OPENINGS = [
 
 
 @pytest.mark.parametrize(("text", "decision"), OPENINGS)
-def test_a_cue_opens_a_decision(text, decision):
+def test_a_cue_starts_a_decision(text, decision):
     cues = find_cues(text)
     assert len(cues) == 1
     assert cues[0].opens
@@ -81,7 +81,7 @@ def test_a_cue_opens_a_decision(text, decision):
 
 
 @pytest.mark.parametrize("text", NO_OPENINGS)
-def test_a_story_opens_none(text):
+def test_narrative_has_no_cue(text):
     assert not find_cues(text)
 
 
@@ -118,7 +118,7 @@ def test_a_formal_cue_within_a_paragraph(text, decision):
     assert text[cue.end : decision_end(text, cue)] == decision
 
 
-def test_who_moved_it_is_no_part_of_a_decision():
+def test_movers_are_not_part_of_a_decision():
     text = "RESOLVED that payments of £12.40 be approved. Proposed by Cllr Ash, seconded by Cllr Elm and carried."
     (cue,) = find_cues(text)
     assert text[cue.end : decision_end(text, cue)] == "that payments of £12.40 be approved."

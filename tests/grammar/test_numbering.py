@@ -139,7 +139,7 @@ def test_does_not_follow(a: str, b: str) -> None:
     assert not follows(first, second)
 
 
-def test_series_settles_letter_or_roman() -> None:
+def test_the_previous_label_decides_letter_or_roman() -> None:
     first = parse_label("(h) x")
     label = parse_label("(i) x")
     assert label is not None
@@ -181,5 +181,5 @@ def test_any_line_is_read_without_error(line: str) -> None:
     [("a)", "b)", True), ("(h)", "(i)", True), ("9", "10", True), ("2.1", "2.2", True), ("a)", "b.", False),
      ("1.", "3.", False), ("1.", None, False)],
 )  # fmt: skip
-def test_a_printed_label_counts_on_in_its_own_style(before: str, after: str | None, want: bool) -> None:
+def test_the_next_label_has_the_same_punctuation(before: str, after: str | None, want: bool) -> None:
     assert is_next_label(before, after) is want

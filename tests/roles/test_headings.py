@@ -1,4 +1,4 @@
-"""Headings of items in the ways that clerks set and number them."""
+"""Item headings in the styles and numbering of many councils."""
 
 from __future__ import annotations
 
@@ -63,30 +63,30 @@ def test_a_list_of_sentences_keeps_every_number() -> None:
     assert [item.number for item in minutes_of(HEAD + "\n".join(lines)).items] == list("123456")
 
 
-def test_a_list_under_a_heading_without_number_is_no_item() -> None:
+def test_a_list_under_an_unnumbered_heading_is_not_an_outline() -> None:
     lines = [f"**{title}**\n{text}" for title, text in ITEMS.items()]
     lines[3] += "\n1. Two ducks were seen.\n2. A swan came by.\n3. The heron left."
     assert [item.title for item in minutes_of(HEAD + "\n".join(lines)).items] == list(ITEMS)
 
 
-def test_a_label_before_many_paragraphs_is_no_item() -> None:
+def test_a_recurring_label_is_not_an_item() -> None:
     lines = [f"**{title}**\n{text}\n**ACTION: Clerk to see to it {title}**" for title, text in ITEMS.items()]
     assert [item.title for item in minutes_of(HEAD + "\n".join(lines)).items] == list(ITEMS)
 
 
-def test_a_title_that_opens_with_a_figure() -> None:
+def test_a_title_that_starts_with_a_number() -> None:
     lines = [f"**{title}**\n{text}" for title, text in ITEMS.items()]
     lines.insert(4, "**3 Mills Way**\nThe path was wet.")
     assert [item.title for item in minutes_of(HEAD + "\n".join(lines)).items][4] == "3 Mills Way"
 
 
-def test_bold_sets_nothing_apart_where_all_is_bold() -> None:
+def test_bold_is_not_emphasis_if_all_text_is_bold() -> None:
     long = "It was a long and careful debate, which took an hour of the evening, as all agreed."
     lines = [f"**{n}. {title}**\n**{text} {long}**" for n, (title, text) in enumerate(ITEMS.items(), 1)]
     assert [item.title for item in minutes_of(HEAD + "\n".join(lines)).items] == list(ITEMS)
 
 
-def test_sentences_before_the_first_set_apart_heading_keep_their_numbers() -> None:
+def test_sentences_before_the_first_emphasised_heading_keep_their_numbers() -> None:
     rows = [["1.", "The chair welcomed everyone to the meeting"], ["2.", "There was no police report available"]]
     rows += [[f"{n}.", f"**{title}**\n{text}"] for n, (title, text) in enumerate(ITEMS.items(), 3)]
     found = minutes_of(HEAD, table(*rows, ruled=False)).items
@@ -136,7 +136,7 @@ def test_a_number_of_the_margin_printed_twice() -> None:
     assert [item.number for item in minutes_of(HEAD, table(*rows, ruled=False)).items] == numbers
 
 
-def test_letters_and_payments_set_like_headings_are_no_items() -> None:
+def test_letters_and_payments_styled_like_headings_are_not_items() -> None:
     titles = ["Apologies", "Pond", "Letters received", "County Council", "Ann Yew", "Payments", "Next meeting"]
     text = {"Apologies": "None.", "Pond": "It was full.", "Next meeting": "In May.", "Payments": "**J Oak £20**"}
     lines = [f"**{title}**\n{text.get(title, '')}" for title in titles]
@@ -163,7 +163,7 @@ def test_headings_with_bullets_for_numbers() -> None:
     assert [item.title for item in read_minutes(page, Context()).items] == list(ITEMS)
 
 
-def test_headings_that_are_not_set_apart_where_the_others_are() -> None:
+def test_plain_headings_among_emphasised_ones() -> None:
     lines = [f"**{n}. {title}**\n{text}" for n, (title, text) in enumerate(ITEMS.items(), 1)]
     for at in (0, 3, 5):
         lines[at] = lines[at].replace("**", "")
@@ -184,7 +184,7 @@ def test_capitals_head_items_though_their_sentence_runs_on() -> None:
     assert [item.title for item in minutes_of(HEAD + told).items] == ["APOLOGIES FOR ABSENCE", "THE MINUTES", "FINANCE"]
 
 
-def test_reports_of_councillors_are_no_person() -> None:
+def test_councillors_reports_is_a_title_and_not_a_person() -> None:
     told = "**MATTERS ARISING**\nNone.\n**COUNCILLOR REPORT**\nNone was given.\n**PLANNING**\nThe barn was refused."
     assert [item.title for item in minutes_of(HEAD + told).items][1] == "COUNCILLOR REPORT"
 

@@ -57,18 +57,18 @@ def test_a_series_is_found_among_other_numbers(printed: str, expected: str) -> N
     assert [line.value for line in series(printed)[1]] == expected.split()
 
 
-def test_numbers_printed_twice_misprinted_or_out_of_turn_are_taken_in() -> None:
+def test_repeated_misprinted_and_displaced_numbers_are_included() -> None:
     for printed in ("*1 *2 *3 *3 *4", "*54 *55 *6 *57 *58", "*3 *1 *2 *4 *5", "*1 *2 *6 *3 *4 *5 *7 *8"):
         lines, found = series(printed)
         assert [line.value for line in with_gaps_filled(found, lines)] == printed.replace("*", "").split()
 
 
-def test_a_series_ends_where_it_would_go_on_in_another_list() -> None:
+def test_a_series_ends_before_it_runs_into_another_list() -> None:
     lines, found = series("1 2 3 4 1 2 3 4 5 6")
     assert end_of(found, lines) == 4
 
 
-def test_numbers_left_out() -> None:
+def test_missing_numbers() -> None:
     _, found = series("13 14 17 18")
     assert missing_between(found[1], found[2]) == ["15", "16"]
     assert missing_between(found[0], found[1]) == []

@@ -1,4 +1,4 @@
-"""Minutes built from a few lines of text, without a PDF: what an extractor sees of a document without geometry."""
+"""Build minutes from a few lines of text, as a document without geometry."""
 
 from __future__ import annotations
 
@@ -15,8 +15,9 @@ from agendaparse.split.paper import Paper
 def minutes_of(*texts: str | Table, agenda_item: str | None = None, draft: bool = False) -> Minutes:
     """Extract minutes from lines of text and tables.
 
-    In a text each line is a block: "# heading", "**bold**", "__underlined__", "- bullet"; a number or letter at its
-    head becomes its label, inside the marks too. Empty lines are passed over.
+    Each line of a text is a block: "# heading", "**bold**", "__underlined__", "- bullet". A number or letter at its
+    start
+    becomes its label. Empty lines are ignored.
     """
     return read_minutes(paper_of(*texts, agenda_item=agenda_item, draft=draft), Context())
 
@@ -27,7 +28,7 @@ def read_minutes(paper: Paper, ctx: Context) -> Minutes:
 
 
 def paper_of(*texts: str | Table, agenda_item: str | None = None, draft: bool = False) -> Paper:
-    """The paper of such minutes."""
+    """The paper that `minutes_of` reads."""
     items: list[Item] = []
     for text in texts:
         if isinstance(text, Table):
@@ -40,7 +41,7 @@ def paper_of(*texts: str | Table, agenda_item: str | None = None, draft: bool = 
 
 
 def block(line: str) -> Block:
-    """One block of such a text."""
+    """Parse one line into a block."""
     text = line.strip()
     heading = text.startswith("# ")
     bold = text.startswith("**") and text.endswith("**")

@@ -1,4 +1,4 @@
-"""Titles that stand on a line of their own in the paragraph of their text."""
+"""Titles on the first line of the paragraph that holds their text."""
 
 from __future__ import annotations
 

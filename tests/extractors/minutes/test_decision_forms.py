@@ -31,7 +31,7 @@ def test_a_form_for_each_item() -> None:
     ]
 
 
-def test_what_a_vote_carried_is_listed_under_the_body() -> None:
+def test_a_list_under_the_name_of_the_body_is_a_decision() -> None:
     minutes = minutes_of(
         "**1. Weir**",
         "The recommendations were CARRIED.",
@@ -44,7 +44,7 @@ def test_what_a_vote_carried_is_listed_under_the_body() -> None:
     ]
 
 
-def test_what_the_story_noted_and_agreed_is_no_decision_beside_a_formal_one() -> None:
+def test_narrative_beside_a_formal_decision_is_not_a_decision() -> None:
     minutes = minutes_of(
         "**1. Weir**",
         "The Council noted the report of the warden.",

@@ -1,4 +1,4 @@
-"""Tables that hold the minutes: their rows as they are seen."""
+"""Minutes that are laid out in a table."""
 
 from __future__ import annotations
 
@@ -52,20 +52,20 @@ def test_a_table_of_items_without_numbers(head: list[str] | None) -> None:
     assert [len(item.actions) for item in items] == [1 if head else 0] * len(ROWS)
 
 
-def test_a_table_of_sums_by_committee_is_none() -> None:
+def test_a_table_of_amounts_is_not_the_minutes() -> None:
     rows = [["Planning", "£200"], ["Finance", "£300"], ["Correspondence", "£10"], ["Highways", "£90"]]
     items = minutes_of("**PRESENT: Cllrs Ash and Elm**\n**1. Budget**", table(["Committee", "Budget"], *rows)).items
     assert [(item.title, len(item.tables)) for item in items] == [("Budget", 1)]
 
 
 @pytest.mark.parametrize(("head", "tables"), [("Site reference", 1), ("Minute reference", 0)])
-def test_the_heading_over_references_tells_whether_they_number_minutes(head: str, tables: int) -> None:
+def test_the_column_header_shows_whether_references_number_minutes(head: str, tables: int) -> None:
     rows = [[f"OV/14{n}", "Mill Lane", "The lane is narrow and floods each winter."] for n in range(1, 7)]
     items = minutes_of("**PRESENT: Cllrs Ash and Elm**\n**1. Sites**", table([head, "Place", "Remarks"], *rows)).items
     assert sum(len(item.tables) for item in items) == tables
 
 
-def test_rows_that_open_with_the_standing_business_are_items() -> None:
+def test_rows_that_start_with_standing_business_are_items() -> None:
     grid = table(
         ["Apologies:\nAnn Lee (Treasurer), Tom Frost", "Action Points"],
         ["Police:\nA shed was broken into.", ""],
@@ -80,7 +80,7 @@ def test_rows_that_open_with_the_standing_business_are_items() -> None:
     assert [a.person.name for a in minutes.attendance if a.status == "apologies"] == ["Ann Lee", "Tom Frost"]
 
 
-def test_initials_stand_beside_what_each_has_to_do() -> None:
+def test_initials_belong_to_the_action_level_with_them() -> None:
     def block(text: str, x: float, top: float) -> Block:
         return blocks_of([run(text, x=x, y=top)], 1)[0]
 

@@ -1,5 +1,5 @@
 # ruff: noqa: E501  (one printed form a row)
-"""Habits of clerks, each in its smallest form."""
+"""Conventions of individual clerks, each in a minimal example."""
 
 import pytest
 
@@ -57,7 +57,7 @@ def test_attendance(body, people):
     assert attended(minutes_of(HEAD + body + "\n**1. Minutes**\nRESOLVED: That they be signed.")) == people
 
 
-def test_what_stands_beside_the_members():
+def test_text_beside_the_names_of_members():
     cabinet = table(
         ["Members", "Portfolio"], ["Cllr Ann Ash (Leader)", "Housing"], ["Cllr Tim Elm (via Zoom)", "Roads"]
     )
@@ -89,7 +89,7 @@ def test_a_register_and_the_key_to_its_marks():
         ("P = Present, A = Apologies", []),  # neither here nor away
     ],
 )
-def test_a_member_without_mark_has_not_that_of_the_member_above(key, others):
+def test_a_member_without_a_mark_does_not_inherit_the_one_above(key, others):
     marks = table(["P" if "P" in key else "", "Ann Ash"], ["A", "Tim Elm"], ["", "Sue Fir"], ruled=False)
     minutes = minutes_of(HEAD + "**Councillors:**", marks, key + "\n**1. Minutes**\nThey were signed.")
     assert attended(minutes) == [("Ann Ash", "present"), ("Tim Elm", "apologies"), *others]
@@ -101,7 +101,7 @@ def test_a_star_that_refers_to_a_note_leaves_nobody_out(note):
     assert attended(minutes) == [("Ann Ash", "present"), ("Tim Elm", "present"), ("Sue Fir", "present")]
 
 
-def test_apologies_and_stand_ins_of_another_day():
+def test_apologies_and_substitutes_of_another_meeting():
     minutes = minutes_of(
         HEAD
         + "Present: Councillors Ash, Elm and Fir\n**1. Minutes**\nThey were amended to show apologies from Councillor Elm.\n"
@@ -112,7 +112,7 @@ def test_apologies_and_stand_ins_of_another_day():
     ]
 
 
-def test_a_substitute_behind_the_absent_member():
+def test_a_substitute_after_the_absent_member():
     minutes = minutes_of(
         HEAD
         + "Present: Councillors Ash and Elm\n**1. Apologies**\nApologies were received from Councillor Fir (substitute: Councillor Elm)."
@@ -122,7 +122,7 @@ def test_a_substitute_behind_the_absent_member():
     ][1:] == [("Elm", "present", "Fir"), ("Fir", "apologies", None)]
 
 
-def test_a_substitute_told_in_an_item_on_procedure():
+def test_a_substitute_named_in_a_procedural_item():
     minutes = minutes_of(
         HEAD
         + "Present: Councillors Ash and Elm\n**1. Procedural business**\nCouncillor Elm was present as substitute for Councillor Fir.\n**2. Trees**\nNoted."
@@ -203,7 +203,7 @@ def test_a_form_in_which_no_mover_is_named_leaves_the_next_heading_whole():
         ),
     ],
 )
-def test_what_stands_under_the_heading_of_a_decision(body, kind, text):
+def test_the_text_under_a_decision_heading(body, kind, text):
     minutes = minutes_of(HEAD + "**CC/31/4 Minutes**\nSigned.\n**CC/31/5 Climate**\nMembers spoke.\n" + body)
     assert [(one.kind, one.text) for one in minutes.items[1].resolutions] == [(kind, text)]
 
@@ -251,7 +251,7 @@ def test_a_reference_in_the_margin():
     assert [(one.number, one.agenda_item) for one in minutes.items] == [("450", None), ("451", "5")]
 
 
-def test_a_resolution_goes_on_in_numbered_paragraphs():
+def test_a_resolution_continues_in_numbered_paragraphs():
     minutes = minutes_of(
         HEAD
         + "**6. Budget**\nUNANIMOUSLY RESOLVED TO RECOMMEND TO COUNCIL:\n6.1 that rents be raised;\n6.2 that the policy be applied."
@@ -292,14 +292,14 @@ def test_the_outcome_beside_the_movers(said, outcome):
     assert found[1:] == ("Ash", "Elm", outcome)
 
 
-def test_a_last_item_on_how_long_the_meeting_was():
+def test_a_last_item_on_the_duration_of_the_meeting():
     minutes = minutes_of(
         "Oakham Committee\n4 May 2031\nPresent: Cllrs Ash and Elm\n__8. Trees__\nNoted.\n__9. Duration of Meeting__\n6.30 p.m. to 7.45 p.m."
     )
     assert (str(minutes.commenced), str(minutes.concluded)) == ("18:30:00", "19:45:00")
 
 
-def test_a_time_alone_over_the_signature():
+def test_a_time_above_the_signature():
     minutes = minutes_of(HEAD + "Present: Cllrs Ash and Elm\n__8. Trees__\nNoted.\n9.05 pm\nChairman")
     assert str(minutes.concluded) == "21:05:00"
 
@@ -311,7 +311,7 @@ def test_dates_of_future_meetings():
     assert str(minutes.next_meeting) == "2031-06-02"
 
 
-def test_a_sub_committee_in_small_letters():
+def test_a_sub_committee_in_lower_case():
     minutes = minutes_of(
         "Ashby Parish Council\nMinutes of a meeting of Allotments sub-committee held on 4 May 2031\nPresent: Cllrs Ash and Elm\n__1. Rent__\nNoted."
     )
@@ -333,7 +333,7 @@ def test_a_council_that_met():
     assert str(minutes.commenced) == "19:30:00"
 
 
-def test_who_was_there_is_told_in_the_first_item():
+def test_attendance_in_the_first_item():
     minutes = minutes_of(
         HEAD.partition(" at ")[0]
         + "\n**1. Welcome**\nThe meeting commenced at 7.40pm. The Chairman, Councillor Ash welcomed all. "
@@ -359,7 +359,7 @@ def test_start_and_end_in_the_title_block():
         ("Date of next meetings:\n5th June, 3rd July 2131", "2031-06-05"),
     ],
 )
-def test_the_next_meeting_is_no_deadline_and_no_lifetime_away(closing: str, day: str):
+def test_the_next_meeting_is_not_a_deadline_or_years_away(closing: str, day: str):
     minutes = minutes_of(HEAD + f"Present: Cllrs Ash and Elm\n__8. Trees__\nNoted.\n__9. Finance__\nNoted.\n{closing}")
     assert str(minutes.next_meeting) == day
 
@@ -374,6 +374,6 @@ def test_minutes_in_welsh_say_where_and_when():
     )  # fmt: skip
 
 
-def test_what_is_up_for_decision_is_none():
+def test_a_matter_for_decision_is_not_a_decision():
     told = "**Decisions:**\nRisk assessment for approval.\n**Discussions:**\nThe pond."
     assert minutes_of(HEAD + "**1. Minutes**\nSigned.\n**2. Business**\n" + told).items[1].resolutions == ()

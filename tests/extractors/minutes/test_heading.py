@@ -1,4 +1,4 @@
-"""The heading of minutes, in the orders and ways in which clerks set it."""
+"""The title block of minutes, with its lines in any order."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ AMBRY = "Ambry Community Council"
         ("Minutes of the meeting at 7pm on 3 July 2023\nThe meeting opened at 7.05pm", "2023-07-03", "19:05", None),
     ],
 )  # fmt: skip
-def test_day_hour_and_place(head: str, date: str, commenced: str | None, venue: str | None) -> None:
+def test_date_time_and_venue(head: str, date: str, commenced: str | None, venue: str | None) -> None:
     minutes = minutes_of(head + BELOW)
     time = minutes.commenced.strftime("%H:%M") if minutes.commenced else None
     assert (str(minutes.date), time, minutes.venue) == (date, commenced, venue)
@@ -43,7 +43,7 @@ def test_day_hour_and_place(head: str, date: str, commenced: str | None, venue: 
         ("Leisure and Community Services\n3 July 2023", None, "Leisure and Community Services"),
     ],
 )  # fmt: skip
-def test_who_met(head: str, council: str | None, committee: str) -> None:
+def test_council_and_committee(head: str, council: str | None, committee: str) -> None:
     minutes = minutes_of(head + BELOW)
     assert (minutes.council, minutes.committee) == (council, committee)
 
@@ -56,11 +56,11 @@ def test_who_met(head: str, council: str | None, committee: str) -> None:
         "Ambry PC, July 2023\nMonday 3rd July, 7.30 pm" + BELOW,
     ],
 )
-def test_the_day_below_those_present_or_in_the_year_of_its_month(text: str) -> None:
+def test_a_date_below_the_attendance_or_without_its_year(text: str) -> None:
     assert str(minutes_of(text).date) == "2023-07-03"
 
 
-def test_the_hour_right_behind_the_year() -> None:
+def test_a_time_directly_after_the_year() -> None:
     assert str(minutes_of(f"Ambry Community Council\n3rd July 2023 19.00\n{BELOW}").commenced) == "19:00:00"
 
 

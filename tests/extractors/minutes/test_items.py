@@ -56,14 +56,14 @@ def test_a_misprinted_number_is_kept():
     assert [item.number for item in found] == ["53", "54", "55", "6", "57", "58"]
 
 
-def test_a_number_in_the_body_is_no_item():
+def test_a_number_in_the_body_is_not_an_item():
     (first, second) = items(
         "**1. Minutes**\nUnder section\n137 of the Act\n1,204 invoices were unpaid.\n2030 was a bad year.\n**2. Trees**\nNone.\n"
     )
     assert (first.number, second.number) == ("1", "2")
 
 
-def test_a_list_of_numbered_names_is_no_item():
+def test_a_list_of_numbered_names_is_not_an_outline():
     found = items(
         "**1. Apologies**\nNone.\n**2. Public Forum**\nStatements were received:\n01 Ann Birch\n02 Ben Cedar\n03 Cy Dogwood\n"
         "04 Di Elder\n**3. Trees**\nNone.\n"
@@ -120,7 +120,7 @@ def test_a_decision_runs_through_its_list_and_captions():
     assert (decision.kind, decision.to, [c.label for c in decision.clauses]) == ("recommended", "Cabinet", ["a", "b"])
 
 
-def test_a_formula_alone_takes_what_stands_below():
+def test_a_bare_cue_takes_the_text_below():
     (first, _) = items(
         "**1. Cable**\nA report was heard.\nRESOLVED:\n- That the owner be told\n- That advice be sought\n**2. Trees**\nNone.\n"
     )
@@ -156,7 +156,7 @@ def test_an_amended_motion_is_two():
     assert len(first.resolutions) == 1
 
 
-def test_struck_words_stand_apart():
+def test_struck_words_are_kept_separately():
     paper = paper_of(
         HEAD
         + "**1. Boat**\nMr Ash proposed and Mr Elm seconded the following amendment:\n“Council is asked to buy a boat”\n"
@@ -170,7 +170,7 @@ def test_struck_words_stand_apart():
     assert [(d.code, "“red”" in d.message) for d in ctx.diagnostics] == [("struck-text-removed", True)]
 
 
-def test_a_note_under_a_group_is_no_paragraph():
+def test_a_note_under_a_group_heading_is_not_a_paragraph():
     (_, second) = items("**1. Trees**\nNone.\n**EXEMPT ITEMS**\n(Open access to minutes)\n**2. Land**\nBought.\n")
     assert (second.group, [p.text for p in second.paragraphs]) == ("EXEMPT ITEMS", ["Bought."])
 
@@ -191,7 +191,7 @@ def test_a_body_in_capitals_is_recommended_to_by_name():
     assert [(r.kind, r.to) for r in first.resolutions] == [("recommended", "Cabinet")]
 
 
-def test_what_an_action_column_says_is_cited_there():
+def test_actions_are_cited_in_their_column():
     grid = table(["No.", "Minute", "Action"], ["1.", "Clock\nIt has stopped.", "Order a clock: Clerk"], ruled=False)
     for cell in grid.cells:
         cell.blocks = [replace(b, pages=(cell.column + 1,)) for b in cell.blocks]
@@ -295,7 +295,7 @@ def test_two_decisions_of_one_sentence() -> None:
     assert first.resolutions[0].text == "to note the fees"
 
 
-def test_names_go_on_behind_a_title_cut_off_by_a_page_end():
+def test_names_continue_after_a_title_at_the_end_of_a_page():
     (item,) = items(
         "**13. Trees**\nMr Ash proposed, and Mr Elm seconded that the oak be felled.\nFor (1)\nMr Ash\n"
         "Against (3)\nMrs Oak, Mr\nElm, Mr Pine\nMotion lost.\n**14. Minutes**\nSigned.\n"
@@ -316,7 +316,7 @@ def test_names_go_on_behind_a_title_cut_off_by_a_page_end():
         ("Members spoke. Agreed: That it be let (6 in favour, 1 against).", "That it be let"),
     ],
 )
-def test_who_moved_and_how_they_voted_is_no_part_of_a_decision(told, text):
+def test_movers_and_votes_are_not_part_of_a_decision(told, text):
     head = "Present: Cllrs Ash and Elm\n**1. Apologies**\nNone.\n**2. Planning**\n"
     assert [r.text for r in minutes_of(head + told).items[1].resolutions] == [text]
 
@@ -335,21 +335,21 @@ def test_a_body_whose_name_begins_as_an_article_keeps_its_letter():
     assert minutes.committee.lower() == "argath integration joint board"
 
 
-def test_the_place_is_not_the_meeting():
+def test_the_venue_is_not_the_committee():
     minutes = minutes_of(
         "**At the Meeting of the COUNCIL held at the Town Hall, Hazelmoor on 3 March 2031**\nPresent: Cllrs Ash and Elm\n**1. Apologies**\nNone."
     )
     assert minutes.venue == "Town Hall, Hazelmoor"
 
 
-def test_what_a_body_did_is_told_in_a_list_under_its_name():
+def test_decisions_listed_under_the_name_of_the_body():
     text = "Present: Cllrs Ash and Elm\n**1. Budget**\nA report was considered.\n**Decision**\nThe Joint Board \u2013\n1. noted the forecast; and\n2. approved the plan.\n**2. Close**\nAt 9 pm."
     (decision,) = minutes_of(text).items[0].resolutions
     assert [clause.text for clause in decision.clauses] == ["noted the forecast; and", "approved the plan."]
 
 
 @pytest.mark.parametrize("glue", ["\n", " "])
-def test_a_recorded_vote_announced_by_a_colon_is_no_motion(glue):
+def test_a_recorded_vote_after_a_colon_is_not_a_motion(glue):
     votes = glue.join(["For: Cllrs Ash, Oak and Yew (3)", "Against: Cllr Elm (1)", "Abstentions: None"])
     moved = "Cllr Ash proposed and Cllr Oak seconded the recommendations. On a recorded vote:"
     text = f"Present: Cllrs Ash, Elm, Oak and Yew\n**1. Budget**\n{moved}\n{votes}\n**RESOLVED:**\nThat it be approved."
@@ -358,7 +358,7 @@ def test_a_recorded_vote_announced_by_a_colon_is_no_motion(glue):
     assert [(side.count, len(side.people)) for side in (motion.vote.ayes, motion.vote.noes)] == [(3, 3), (1, 1)]
 
 
-def test_a_report_received_is_the_story_of_an_item_that_decides_more():
+def test_receiving_a_report_is_narrative_if_the_item_decides_more():
     head = "Present: Cllrs Ash and Elm\n**1. Roads**\nCabinet received the report setting out the programme.\n"
     decided = minutes_of(f"{head}Cabinet RESOLVED to approve it.").items[0].resolutions
     assert [(one.kind, one.text) for one in decided] == [("resolved", "to approve it.")]
@@ -366,14 +366,14 @@ def test_a_report_received_is_the_story_of_an_item_that_decides_more():
 
 
 @pytest.mark.parametrize(("order", "kinds"), [((0, 1), ["resolved"]), ((1, 0), ["resolved", "noted"])])
-def test_a_report_received_before_the_decision_on_it_is_no_decision_of_its_own(order, kinds):
+def test_receiving_a_report_before_deciding_on_it_is_not_a_decision(order, kinds):
     told = ("Cabinet received the report.", "RESOLVED: That it be paid.")
     text = "\n".join(told[at] for at in order)
     minutes = minutes_of(f"Present: Cllrs Ash and Elm\n**1. Apologies**\nNone.\n**2. Grants**\n{text}")
     assert [resolution.kind for resolution in minutes.items[1].resolutions] == kinds
 
 
-def test_a_name_in_bold_below_a_title_is_no_part_of_it():
+def test_a_bold_name_below_a_title_is_not_part_of_it():
     def line(*pieces: tuple[str, float, bool]) -> Line:
         runs = [run(text, bold=bold) for text, _, bold in pieces]
         return Line(
@@ -385,7 +385,7 @@ def test_a_name_in_bold_below_a_title_is_no_part_of_it():
     assert block.lead == "Report of the councillor"
 
 
-def test_parts_set_apart_as_items_are() -> None:
+def test_subdivisions_styled_like_items_are_items() -> None:
     told = "Moved by Cllr Ash, seconded by Cllr Elm and agreed that\nit be {}.\n"
     found = minutes_of(
         "**Present**\nCllr Ash\nCllr Elm\n**1. APOLOGIES**\nNone.\n**2. ITEMS FOR DECISION**\n**2.1 MILL**\n"

@@ -99,7 +99,7 @@ def test_a_quotation_over_many_paragraphs_is_moved_and_decides_nothing() -> None
     ]
 
 
-def test_a_vote_on_what_nobody_is_told_to_have_moved() -> None:
+def test_a_vote_without_named_movers() -> None:
     minutes = minutes_of(
         f"{HEAD}Councillor Ash proposed that the meeting go on and it was agreed unanimously.\n"
         "The recommendation was put.\nFor (1): Councillor Ash\nAgainst (3): Councillors Elm, Fir and Oak\n"
@@ -160,7 +160,7 @@ def test_names_of_those_for_the_motion_and_for_the_amendment() -> None:
     assert [len(side.people) for side in (motion.vote.ayes, motion.vote.noes)] == [2, 1]
 
 
-def test_a_show_of_hands_is_no_vote() -> None:
+def test_a_show_of_hands_is_not_a_vote() -> None:
     text = "Cllr Ash moved that it be let, seconded by Cllr Elm.\nCllr Fir, seconded by Cllr Oak, moved an amendment.\n"
     text += "On a show of hands, 9 Members voted for the Motion and 5 voted for the Amendment."
     assert [outcome for *_, outcome in told(text)] == ["carried", "lost"]

@@ -1,4 +1,4 @@
-"""Who has to act, where names stand at the right margin without a table."""
+"""The owners of actions, printed at the right margin without a table."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Numbers of minutes in house styles that only their series tells apart from dates, sums and references."""
+"""Minute numbers that only their series distinguishes from dates, amounts and references."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def test_a_number_on_a_line_of_its_own() -> None:
     assert [item.number for item in minutes.items] == ["P24/030", "P24/031", "P24/032", "P24/033"]
 
 
-def test_planning_references_are_no_series() -> None:
+def test_planning_references_are_not_a_series() -> None:
     lines = "\n".join(
         f"**{n} {title}**\nNone.\n**24/0{417 + 31 * n}/FUL 3 Mill Lane**" for n, title in enumerate(TITLES, 7)
     )
@@ -69,7 +69,7 @@ def test_numbers_that_look_like_dates_count_up() -> None:
     ]
 
 
-def test_a_plain_line_with_the_number_that_lacks() -> None:
+def test_a_plain_line_with_the_missing_number() -> None:
     minutes = minutes_of(
         "**PRESENT: Cllrs Ash and Elm**\n**21.07.8 Roads**\nNone.\n**21.07.9 Finance**\nBills were paid.\n"
         "21.07.10 Left out\n**21.07.11 Trees**\nNone.\n**21.07.12 Date of next meeting**\nIn May."
@@ -106,7 +106,7 @@ def test_a_number_without_a_gap_before_its_title() -> None:
     assert [item.title for item in minutes.items] == list(TITLES)
 
 
-def test_names_in_bold_above_the_first_number_are_no_items() -> None:
+def test_bold_names_above_the_first_number_are_not_items() -> None:
     lines = "\n".join(f"**{n} {title}**\nNone." for n, title in enumerate(TITLES, 1))
     minutes = minutes_of(f"**PRESENT:**\n**Ann Ash (AA) CHAIR**\n**Ben Elm (BE) CLERK**\n{lines}")
     assert [item.title for item in minutes.items] == list(TITLES)
@@ -141,20 +141,20 @@ def test_titles_above_numbers_that_begin_late_head_items_too() -> None:
     assert [item.title for item in minutes.items] == [*titles, "Hall", "Pond", "Lamp"]
 
 
-def test_business_before_minutes_that_count_on_from_other_meetings() -> None:
+def test_unnumbered_business_before_numbers_continued_from_other_meetings() -> None:
     told = "Present: Cllr Ann Ash\n**Committee Reports:**\nCllr Ann Ash: Mill Board.\n"
     told += "\n".join(f"**2031-{at}. Roads**\nIt was mended." for at in range(116, 120))
     assert [item.title for item in minutes_of(told).items] == ["Committee Reports", *["Roads"] * 4]
 
 
-def test_what_heads_the_list_of_items_is_none() -> None:
+def test_the_heading_above_all_items_is_not_an_item() -> None:
     told = "Present: Cllr Ann Ash\n**MINUTES**\n" + "\n".join(
         f"**{n}. {title}**\nNone." for n, title in enumerate(TITLES, 1)
     )
     assert [item.title for item in minutes_of(told).items] == [*TITLES]
 
 
-def test_numbers_broken_over_two_lines_and_parts_set_as_items_are() -> None:
+def test_wrapped_numbers_and_subdivisions_styled_like_items() -> None:
     minutes = minutes_of(
         "P\n41/00 MINUTES\nAgreed.\nP\n42/00 TREES\nNone.\nP\n43/00 ROADS\nNone.\nP\n44/00 PONDS\nNone."
     )

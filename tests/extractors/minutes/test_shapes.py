@@ -30,7 +30,7 @@ def test_numbers_in_brackets_before_headings():
     ]
 
 
-def test_bracketed_clauses_in_bold_are_no_items():
+def test_bold_bracketed_clauses_are_not_items():
     minutes = minutes_of(HEAD, PRESENT, "**1. APOLOGIES**\nThere were none.\n**2. FINANCE**\nRESOLVED\n",
                          "**(1) That the accounts be paid**\n**(2) That the budget be approved**")  # fmt: skip
     assert items(minutes) == [("1", "APOLOGIES"), ("2", "FINANCE")]
@@ -43,7 +43,7 @@ def test_a_number_on_a_line_of_its_own(numbers):
     assert items(minutes_of(HEAD, PRESENT, lines)) == list(zip(numbers, titles, strict=True))
 
 
-def test_years_on_lines_of_their_own_are_no_numbers():
+def test_years_on_their_own_lines_are_not_minute_numbers():
     minutes = minutes_of(HEAD, PRESENT, "**Apologies**\nNone.\n**Finance**\nThe accounts of\n2017\nand of\n2018\n",
                          "were noted.\n**Highways**\nNothing was reported.")  # fmt: skip
     assert items(minutes) == [(None, "Apologies"), (None, "Finance"), (None, "Highways")]
@@ -74,7 +74,7 @@ def test_a_motion_moved_in_its_heading():
     assert (motion.vote.ayes.count, motion.vote.noes.count, motion.vote.abstentions.count) == (11, 2, 1)
 
 
-def test_what_was_agreed_names_its_movers_again():
+def test_a_decision_that_repeats_its_movers():
     minutes = minutes_of(HEAD, PRESENT, "**1. CAR PARK**\nCouncillor Elm proposed to defer the matter. Councillor Oak "
                          "seconded the proposal.\nThe proposal was declared CARRIED.\n**AGREED:**\nOn the proposal of "
                          "Councillor Elm, seconded by Councillor Oak, it was agreed to defer the car park.\n"
@@ -128,7 +128,7 @@ def test_local_members_and_others_in_attendance():
     ]
 
 
-def test_a_name_alone_behind_the_title_declares():
+def test_a_name_after_the_title_is_a_declaration():
     minutes = minutes_of(
         HEAD, "PRESENT: Cllr Elm\n1. Declarations of interest: Cllr Elm.\n2. Finance: None.\n3. Trees: None."
     )
@@ -145,7 +145,7 @@ def test_guests_whom_no_list_names():
     ]  # fmt: skip
 
 
-def test_a_post_that_heads_its_holder():
+def test_a_job_title_above_its_holder():
     minutes = minutes_of(HEAD, "**Present**\nCouncillors A Ash, B Elm and C Fir.\n**Clerk**\nIda Yew, Head of Legal Services.\n"
                          "**Observing**\nOlu Moss, Press Officer (for Items 1 to 5).\n**Chair**\nCouncillor A Ash, Convener.\n"
                          "**1. FINANCE**\nNothing.")  # fmt: skip
@@ -158,7 +158,7 @@ def test_a_post_that_heads_its_holder():
     ]
 
 
-def test_a_star_that_is_said_to_mean_attendance():
+def test_a_star_that_the_key_defines_as_attendance():
     minutes = minutes_of(HEAD, "Borough Members:\n* Mrs A Ash (Chairman)\nMr B Elm\n* Cllr C Fir\n* In attendance\n"
                          "**1. APOLOGIES**\nThese were received from Mr B Elm.\n**2. FINANCE**\nNothing.")  # fmt: skip
     assert attended(minutes) == [
@@ -168,7 +168,7 @@ def test_a_star_that_is_said_to_mean_attendance():
     ]
 
 
-def test_an_apology_for_lateness_is_none_for_absence():
+def test_apologies_for_lateness_are_not_absence():
     minutes = minutes_of(HEAD, "PRESENT: Councillors Ash and Elm\n**1. APOLOGIES**\nApologies for absence were received on behalf of "
                          "Councillor Fir, and for lateness from Councillor Elm.\n**2. FINANCE**\nNothing.")  # fmt: skip
     assert [one[:2] for one in attended(minutes)] == [("Ash", "present"), ("Elm", "present"), ("Fir", "apologies")]
@@ -199,7 +199,7 @@ def test_colons_in_a_column_of_their_own_end_labels():
         table(["Member", "Interest"], ["Cllr Elm", "None"], ["Nil", "Nil"], ["Cllr Oak", "N/A"]),
     ],
 )
-def test_who_has_nothing_to_declare_declares_nothing(told):
+def test_a_nil_declaration_is_not_a_declaration(told):
     minutes = minutes_of(HEAD, "PRESENT: Cllr Elm\n**1. DECLARATIONS OF INTEREST**\n", told, "**2. FINANCE**\nNothing.")
     assert not [one for item in minutes.items for one in item.declarations]
 
@@ -231,7 +231,7 @@ def test_declarations_listed_by_member(told):
     assert all(d.interest for d in minutes.items[1].declarations)
 
 
-def test_numbers_beside_the_words_count_the_headings():
+def test_paragraph_numbers_become_the_numbers_of_their_headings():
     minutes = minutes_of(HEAD, PRESENT, "**MINUTE**\n1. The Council had before it the minute.\n**BUDGET**\n2. The Council had before it a "
                          "report.\nResolved: to approve it.\n**HARBOUR**\n3. Nothing was reported.")  # fmt: skip
     assert items(minutes) == [("1", "MINUTE"), ("2", "BUDGET"), ("3", "HARBOUR")]
@@ -301,7 +301,7 @@ def test_a_list_of_decisions_under_the_body():
     assert not minutes.items[1].resolutions
 
 
-def test_wards_over_names_are_no_items():
+def test_wards_above_names_are_not_items():
     minutes = minutes_of(HEAD, "PRESENT:\nThe Lord Mayor (Councillor M Iqbal) in the Chair\n**WARD**\n**Abbey**\nClive Fox\n**77 Announcements**\n",
                          "None were made.\n**78 Minutes**\nThey were approved.")  # fmt: skip
     assert items(minutes) == [("77", "Announcements"), ("78", "Minutes")]
@@ -383,7 +383,7 @@ def test_one_councillor_before_an_officer():
     assert [one.person.office for one in minutes.attendance if one.person.name != "Ash"] == [None]
 
 
-def test_reserves_are_told_by_sentences():
+def test_substitutes_named_in_sentences():
     minutes = minutes_of(
         HEAD, PRESENT, "**1. Attendance by Reserve Members**\nOrdinary Member\nCouncillor Fir\n**2. ROADS**\nNothing."
     )
@@ -410,7 +410,7 @@ def test_a_roll_that_marks_those_present():
     assert [status for _, status, _ in attended(minutes)] == ["present", "present", "absent", "present"]
 
 
-def test_the_public_behind_the_names():
+def test_the_public_after_the_names():
     minutes = minutes_of(HEAD, PRESENT, "Other Attendees: Alan Moffet, Lynn Duke (Corrie Herald) plus three members of the public\n",
                          "**1. FINANCE**\nNothing.\n**2. ROADS**\nNothing.")  # fmt: skip
     assert [(name, status) for name, status, _ in attended(minutes)][-2:] == [
@@ -459,7 +459,7 @@ def test_a_number_beside_text_that_hangs_and_an_item_that_somebody_declares() ->
     assert [one.text for one in third.paragraphs] == ["None."]
 
 
-def test_what_is_to_be_done_stands_before_who_does_it() -> None:
+def test_the_task_may_precede_its_owner() -> None:
     minutes = minutes_of(
         "**1. Clock**\nThe clock had stopped. Action: Town Clerk\n**2. Hall**\nAll was well. Action: None."
     )
