@@ -134,8 +134,8 @@ def _items_by_geometry(page: Page, runs: list[Run], tagged_tables: Sequence[Box]
     if not runs:
         return []
     ruled = find_ruled_tables(page, runs, tagged_tables, grids)
-    partly_ruled = any(table.open for table in ruled)
-    rest = without(runs, [table for table in ruled if not table.open])
+    partly_ruled = any(table.is_partly_ruled for table in ruled)
+    rest = without(runs, [table for table in ruled if not table.is_partly_ruled])
     lines = lines_of(rest, page.number)
     columns = find_columns(lines)
     figures = find_figure_tables(lines) if len(columns) == 1 and not columns[0].right else []

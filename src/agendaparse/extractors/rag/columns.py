@@ -76,6 +76,11 @@ class Column:
         """How many cells hold a figure, perhaps with a unit or a status."""
         return sum(map(_is_figure, self.texts))
 
+    @property
+    def is_numeric(self) -> bool:
+        """Whether most of its cells hold figures."""
+        return 2 * self.figures > len(self.cells)
+
     @cached_property
     def is_text(self) -> bool:
         """Whether most of its cells hold words rather than figures or symbols."""
@@ -114,18 +119,31 @@ def latest(columns: Sequence[Column]) -> tuple[Column, Column | None]:
 
 def _in_time_order(columns: Sequence[Column]) -> list[Column]:
     """One column for each period, oldest first. Periods without a year are recent; no period means the present."""
+    printed = _one_for_each_period(columns)
+    timed = [(c.period, c) for c in printed if c.period is not None]
+    dated = _by_date([(period, c) for period, c in timed if period.year])
+    undated = _by_month([(period, c) for period, c in timed if not period.year])
+    return [*dated, *undated, *(c for c in printed if c.period is None)]
+
+
+def _one_for_each_period(columns: Sequence[Column]) -> list[Column]:
+    """The first column of each period that is not cumulative, in printed order."""
     by_period: dict[object, Column] = {}
     for column in sorted(columns, key=lambda c: _CUMULATIVE.search(c.header) is not None):
         first = by_period.setdefault(column.period and column.period.key, column)
         if column.period is None and column.header == first.header:  # the periods above them were lost
             by_period[None] = column
-    printed = sorted(by_period.values(), key=lambda c: c.index)
-    timed = [(c.period, c) for c in printed if c.period is not None]
-    dated = sorted(((p, c) for p, c in timed if p.year), key=lambda pair: pair[0].key)
-    parts = [p for p, _ in dated if not p.whole_year]
-    # The total of the year in progress ends after its latest quarter, but is not a later result.
-    dated = [(p, c) for p, c in dated if not (p.whole_year and parts and p.key > parts[-1].key)]
-    undated = [(p, c) for p, c in timed if not p.year]
-    if all(0 < (a.month - b.month) % 12 < 6 for (a, _), (b, _) in pairwise(undated)):
-        undated.reverse()  # "Q3, Q2, Q1"
-    return [*(c for _, c in dated), *(c for _, c in undated), *(c for c in printed if c.period is None)]
+    return sorted(by_period.values(), key=lambda c: c.index)
+
+
+def _by_date(columns: Sequence[tuple[Period, Column]]) -> list[Column]:
+    """Sort periods that have a year. The year in progress ends after its latest quarter, but is not a later result."""
+    last_part = max((period.key for period, _ in columns if not period.whole_year), default=None)
+    ended = [(period, c) for period, c in columns if last_part is None or period.key <= last_part]
+    return [c for _, c in sorted(ended, key=lambda pair: pair[0].key)]
+
+
+def _by_month(columns: Sequence[tuple[Period, Column]]) -> list[Column]:
+    """Periods without a year are in printed order, unless they count down: "Q3, Q2, Q1"."""
+    counts_down = all(0 < (a.month - b.month) % 12 < 6 for (a, _), (b, _) in pairwise(columns))
+    return [c for _, c in (columns[::-1] if counts_down else columns)]

@@ -68,24 +68,34 @@ def assign_fields(columns: Sequence[Column], ratings: Sequence[Column], rows: in
 
 def _role_by_content(column: Column, rates: bool) -> Role | None:
     """The header's role, unless the cells contradict it."""
-    role = column.role
-    if rates and role != "ref":
-        return "actual" if role in ("actual", "period") and column.figures else "status"
+    if rates and column.role != "ref":
+        return "actual" if column.role in ("actual", "period") and column.figures else "status"
     if column.texts and all(read_direction(text) is not None for text in column.texts):
         return "direction"
-    if role in ("period", "actual"):  # "Quarter 2" heads figures or commentary
-        return "actual" if column.figures and not column.is_prose else "commentary" if column.is_prose else "other"
-    if role == "status" and column.figures:  # "Score"
+    return _naming_role(column) if column.role in ("title", "group", "ref", None) else _value_role(column)
+
+
+def _value_role(column: Column) -> Role | None:
+    """Correct the role of a column that is headed as a period, a result, a status or a direction."""
+    if column.role in ("period", "actual"):  # "Quarter 2" heads figures or commentary
+        return "commentary" if column.is_prose else "actual" if column.figures else "other"
+    if column.role == "status" and column.figures:  # "Score"
         return "other" if UNCONTROLLED.search(column.header) or _PART_SCORE.search(column.header) else "actual"
-    if role == "direction" and 2 * column.figures > len(column.cells) and not any(map(arrow_in, column.cells)):
+    if column.role == "direction" and column.is_numeric and not any(map(arrow_in, column.cells)):
         return "previous" if column.period else "other"  # the figure beside the arrow, under "DoT against Q1"
-    if role == "group" and all(map(RANK.fullmatch, column.texts)):
+    return column.role
+
+
+def _naming_role(column: Column) -> Role | None:
+    """Correct the role of a column that may hold references, groups or titles."""
+    if column.role == "group" and all(map(RANK.fullmatch, column.texts)):
         return "other"  # "Priority": "High"
-    if role in ("title", "group", None) and column.index < 3 and _holds_references(column):
-        return "ref"  # "KPI": "CS1"
-    if role == "ref" and column.is_text and not _holds_references(column):
-        return "title" if column.is_prose or not any(map(str.isdecimal, "".join(column.texts))) else role
-    return role
+    if column.role != "ref":
+        return "ref" if column.index < 3 and _holds_references(column) else column.role  # "KPI": "CS1"
+    has_digits = any(map(str.isdecimal, "".join(column.texts)))
+    return (
+        "title" if column.is_text and not _holds_references(column) and (column.is_prose or not has_digits) else "ref"
+    )
 
 
 def _infer_figure_roles(columns: Sequence[Column]) -> None:
@@ -95,7 +105,7 @@ def _infer_figure_roles(columns: Sequence[Column]) -> None:
     the result, unless its header says that it is something else.
     """
     roles = {column.role for column in columns}
-    figures = [column for column in columns if 2 * column.figures > len(column.cells) and column.header]
+    figures = [column for column in columns if column.is_numeric and column.header]
     if "actual" in roles and "target" not in roles:
         for column in figures:
             column.role = "target" if _TARGET_SYNONYM.fullmatch(column.header) else column.role
@@ -127,25 +137,36 @@ def _figure_fields(columns: Sequence[Column], status: Column) -> Fields:
     for role in ("target", "tolerance"):
         candidates = (c for c in columns if c.role == role and c.texts)
         chosen[role] = min(candidates, key=lambda c: _target_rank(c, period and period.key), default=None)
-    return {role: column.index for role, column in chosen.items() if column is not None}
+    return _indexes(chosen)
 
 
 def _result_columns(columns: Sequence[Column], status: Column) -> tuple[Column | None, Column | None]:
     """The column with the result that the status rates, and that with the result before it."""
+    results = _reported_results(columns, status)
+    actual, before = _rated_result(results, status)
+    headed = min((c for c in columns if c.role == "previous" and c.texts), key=lambda c: c.is_year_ago, default=None)
+    if headed is not None and not (headed.period or headed.is_year_ago):
+        return actual, headed  # "Previous"
+    return actual, before or headed or next((c for c in results if c.is_earlier), None)
+
+
+def _reported_results(columns: Sequence[Column], status: Column) -> list[Column]:
+    """The columns of results, without the nearly empty ones of periods that have not ended."""
     results = [c for c in columns if c.role == "actual"]
     fullest = max((c.figures for c in results), default=0)
-    results = [c for c in results if c.figures >= WITH_DATA * fullest or c is status]
-    headed = min((c for c in columns if c.role == "previous" and c.texts), key=lambda c: c.is_year_ago, default=None)
-    earlier = next((c for c in results if c.is_earlier), None)
+    return [c for c in results if c.figures >= WITH_DATA * fullest or c is status]
+
+
+def _rated_result(results: Sequence[Column], status: Column) -> tuple[Column | None, Column | None]:
+    """The result of the status's period, or else the latest; and the one before it."""
     current = [c for c in results if not c.is_earlier]
     if not current:
-        return None, headed or earlier
+        return None, None
     actual, before = latest(results)
     rated = [status] if status in current else [c for c in current if _same_period(c, status)]
     if rated and actual not in rated:
-        actual, before = rated[0], latest([c for c in results if c.index <= rated[0].index])[1]
-    is_previous_period = headed is not None and not (headed.period or headed.is_year_ago)
-    return actual, headed if is_previous_period else before or headed or earlier
+        return rated[0], latest([c for c in results if c.index <= rated[0].index])[1]
+    return actual, before
 
 
 def _same_period(one: Column, other: Column) -> bool:
@@ -170,21 +191,30 @@ def _target_rank(target: Column, period: tuple[int, int, bool] | None) -> tuple[
 def _naming_fields(columns: Sequence[Column], rows: int) -> Fields:
     """The title, reference and group columns."""
     texts = [c for c in columns if c.is_text and c.role != "ref"]
+    refs = [c for c in columns if c.role == "ref" and c.texts]
+    title = _title_column(texts, rows) or next((c for c in refs if c.is_text), None)  # "Phase 1"
+    if title is None:
+        return {}
+    ref = max((c for c in refs if c is not title), key=lambda c: len({*c.texts}), default=None)
+    return _indexes({"title": title, "ref": ref, "group": _group_column(texts, title, rows)})
+
+
+def _title_column(texts: Sequence[Column], rows: int) -> Column | None:
     title = min(texts, key=lambda c: _title_rank(c, rows), default=None)
     if title is not None and _describes(title, texts[0], texts) and not _repeats(texts[0], rows):
         title = texts[0]
-    refs = [c for c in columns if c.role == "ref" and c.texts]
-    if title is None or _title_rank(title, rows)[0] >= UNSUITABLE:
-        title = next((c for c in refs if c.is_text), None)  # "Phase 1"
-        if title is None:
-            return {}
-    fields: Fields = {"title": title.index}
-    if refs := [c for c in refs if c is not title]:
-        fields["ref"] = max(refs, key=lambda c: len({*c.texts})).index
-    before = [c for c in texts if c.index < title.index and c.role in ("title", None) and _repeats(c, rows)]
-    if groups := [c for c in texts if c.role == "group" and c is not title] or before:
-        fields["group"] = groups[0].index
-    return fields
+    return title if title is not None and _title_rank(title, rows)[0] < UNSUITABLE else None
+
+
+def _group_column(texts: Sequence[Column], title: Column, rows: int) -> Column | None:
+    """A column that is headed as a group, or else one before the title whose values repeat."""
+    headed = (c for c in texts if c.role == "group" and c is not title)
+    repeating = (c for c in texts if c.index < title.index and c.role in ("title", None) and _repeats(c, rows))
+    return next(headed, None) or next(repeating, None)
+
+
+def _indexes(columns: dict[Role, Column | None]) -> Fields:
+    return {role: column.index for role, column in columns.items() if column is not None}
 
 
 def _describes(column: Column, first: Column, texts: Sequence[Column]) -> bool:
@@ -224,20 +254,27 @@ def _repeats(column: Column, rows: int) -> bool:
 
 def _other_fields(columns: Sequence[Column]) -> Fields:
     """The direction, due date, lead, partners and commentary columns."""
-    fields: Fields = {}
+    chosen: dict[Role, Column | None] = {}
     for role in ("due", "lead", "partners"):
         if found := [c for c in columns if c.role == role and c.texts]:
-            fields[role] = found[-1 if role == "due" else 0].index  # "Original date", "Revised date"
-    if found := [c for c in columns if c.role == "direction" and c.cells]:
-        short_term = [c for c in found if not _LONG_TERM.search(c.header)] or found
-        fields["direction"] = latest(short_term)[0].index
+            chosen[role] = found[-1 if role == "due" else 0]  # "Original date", "Revised date"
+    return _indexes(chosen | {"direction": _direction_column(columns), "commentary": _commentary_column(columns)})
+
+
+def _direction_column(columns: Sequence[Column]) -> Column | None:
+    """The latest direction of travel; the short-term one if there are two."""
+    found = [c for c in columns if c.role == "direction" and c.cells]
+    short_term = [c for c in found if not _LONG_TERM.search(c.header)]
+    return latest(short_term or found)[0] if found else None
+
+
+def _commentary_column(columns: Sequence[Column]) -> Column | None:
+    """The commentary of the latest period, or else the longest."""
     texts = [c for c in columns if c.is_text]
     remarks = [c for c in texts if c.role == "commentary"] or [c for c in texts if c.role is None and c.is_prose]
     if dated := [c for c in remarks if c.period]:
-        fields["commentary"] = latest(dated)[0].index
-    elif remarks:
-        fields["commentary"] = max(remarks, key=lambda c: (not c.is_earlier, sum(map(len, c.texts)))).index
-    return fields
+        return latest(dated)[0]
+    return max(remarks, key=lambda c: (not c.is_earlier, sum(map(len, c.texts))), default=None)
 
 
 def _arrows_beside_values(columns: Sequence[Column], fields: Fields) -> int | None:

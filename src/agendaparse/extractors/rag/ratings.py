@@ -47,18 +47,25 @@ UNHEADED = 0.8  # in any other column
 
 def status_columns(columns: Sequence[Column], rows: Sequence[Row]) -> list[Column]:
     """The columns that rate the rows, one for each period; empty if the table is not a RAG table."""
-    headed = [c for c in columns if c.role in ("status", "previous_status") and _is_headed_rating(c, len(rows))]
-    current = _preferred([c for c in headed if c.role == "status"])
-    previous = [c for c in headed if c.role == "previous_status"]
-    previous = previous or [c for c in columns if c.role == "previous" and not c.texts and c.grades]  # only fills
-    if current and _is_key(columns, current[0]):
+    headed = _preferred([c for c in columns if c.role == "status" and _is_headed_rating(c, len(rows))])
+    if headed and _is_key(columns, headed[0]):
         return []
-    if current and not all(c.period for c in current):
-        return [*current, *previous]
-    rated_periods = {c.period.key for c in current if c.period}
-    results = [c for c in _coloured_results(columns, len(rows)) if not current or _is_after(c, rated_periods)]
-    found = [*current, *results] or _unheaded_ratings(columns, rows)
-    return [*found, *previous] if found else []
+    current = _with_coloured_results(headed, columns, len(rows)) or _unheaded_ratings(columns, rows)
+    return [*current, *_previous_ratings(columns, len(rows))] if current else []
+
+
+def _with_coloured_results(headed: list[Column], columns: Sequence[Column], rows: int) -> list[Column]:
+    """The headed status columns, and the coloured results of any later period."""
+    if not all(c.period for c in headed):
+        return headed
+    periods = {c.period.key for c in headed if c.period}
+    return [*headed, *(c for c in _coloured_results(columns, rows) if not headed or _is_after(c, periods))]
+
+
+def _previous_ratings(columns: Sequence[Column], rows: int) -> list[Column]:
+    """The columns headed "Previous RAG", or else those headed "Previous" that have only fills."""
+    headed = [c for c in columns if c.role == "previous_status" and _is_headed_rating(c, rows)]
+    return headed or [c for c in columns if c.role == "previous" and not c.texts and c.grades]
 
 
 def _is_headed_rating(column: Column, rows: int) -> bool:
@@ -96,12 +103,21 @@ def _is_key(columns: Sequence[Column], status: Column) -> bool:
 def _coloured_results(columns: Sequence[Column], rows: int) -> list[Column]:
     """Columns of results or periods whose cells also show the status."""
     results = [c for c in columns if c.role in ("actual", "period") and c.grades]
-    named = [c for c in results if _states_ratings(c) and len(c.readings) >= HEADED * rows]
-    if named:
+    if any(_states_ratings(c) and len(c.readings) >= HEADED * rows for c in results):
         return [c for c in results if _states_ratings(c) or c.variety > 1]
     coloured = [c for c in results if not c.is_text and len(c.grades) >= HEADED * rows]
+    return _coloured_against_target(coloured, columns) or _blank_ratings(coloured, columns, rows)
+
+
+def _coloured_against_target(coloured: Sequence[Column], columns: Sequence[Column]) -> list[Column]:
+    """Coloured figures are ratings beside a target, unless the colour only makes a column stand out."""
     if any(c.role == "target" for c in columns) and any(c.variety > 1 or _is_strong_green(c) for c in coloured):
         return [c for c in coloured if c.variety > 1 or not all(map(_is_shaded, c.cells))]
+    return []
+
+
+def _blank_ratings(coloured: Sequence[Column], columns: Sequence[Column], rows: int) -> list[Column]:
+    """Periods whose cells have only a fill, unless they are a timetable."""
     blank = [c for c in coloured if not c.texts and len(c.grades) >= UNHEADED * rows]
     return blank if any(c.variety > 1 for c in blank) and not _is_timetable(columns, blank) else []
 
@@ -133,23 +149,28 @@ def _is_timetable(columns: Sequence[Column], filled: Sequence[Column]) -> bool:
 
 def _unheaded_ratings(columns: Sequence[Column], rows: Sequence[Row]) -> list[Column]:
     """The one column whose values are ratings although its header does not say so; several compare options."""
-    scorecard = {"target"} < {c.role for c in columns} & {"target", "actual", "period"}
+    roles = {c.role for c in columns}
+    scorecard = "target" in roles and not roles.isdisjoint(("actual", "period"))
     candidates = [c for c in columns if _shows_statuses(c, UNHEADED * len(rows)) and _may_rate(c, scorecard=scorecard)]
-    if len(candidates) != 1 or not candidates[0].grades:
+    if len(candidates) != 1:
         return []
     (column,) = candidates
-    if _is_key(columns, column):
+    if not column.grades or _is_key(columns, column) or _follows_a_category(column, columns, rows):
         return []
+    return candidates if _is_rating(column, scorecard=scorecard, is_last=column is columns[-1]) else []
+
+
+def _is_rating(column: Column, *, scorecard: bool, is_last: bool) -> bool:
+    """Weigh a column's values against its context. Phrases such as "On track" need less support than colours."""
     assessed = scorecard or _ASSESSMENT.search(column.header) is not None
-    if not _has_rating_values(column, assessed=assessed) or _follows_a_category(column, columns, rows):
-        return []
-    if column.variety > 1:
-        last_and_blank = column is columns[-1] and not column.texts
-        is_stated = all(reading.source != "colour" for reading in column.grades)
-        if column.variety < len(column.grades) or last_and_blank or scorecard or (assessed and is_stated):
-            return candidates
+    if not _has_rating_values(column, assessed=assessed):
+        return False
     phrases = all(reading.named and not _names_colour(reading.raw) for reading in column.grades)
-    return candidates if phrases and (assessed or column.variety > 1) else []
+    if column.variety == 1:
+        return phrases and assessed
+    is_stated = all(reading.source != "colour" for reading in column.grades)
+    repeats = column.variety < len(column.grades)
+    return phrases or scorecard or repeats or (assessed and is_stated) or (is_last and not column.texts)
 
 
 def _may_rate(column: Column, *, scorecard: bool) -> bool:

@@ -146,15 +146,18 @@ def _pivot_figure_rows(heading: Heading, rows: list[Row]) -> Body | None:
     if not all({_label_role(row, label) for row in pair} == {"target", "actual"} for pair in pairs):
         return None
     width = len(heading.columns)
-    joined = []
-    for upper, lower in pairs:
-        target, actual = (upper, lower) if _label_role(upper, label) == "target" else (lower, upper)
-        cells = lower.cells | {n: cell for n, cell in upper.cells.items() if cell.text or cell.drawings}
-        cells = {n: cell for n, cell in (upper.cells | cells).items() if n != label and n not in periods}
-        cells |= {n: actual.cells[n] for n in periods if n in actual.cells}
-        cells |= {width + offset: target.cells[n] for offset, n in enumerate(periods) if n in target.cells}
-        joined.append(Row(cells, [*upper.own, *lower.own], upper.group))
+    joined = [_join_pair(upper, lower, label, periods, width) for upper, lower in pairs]
     return heading._replace(columns=(*heading.columns, *(f"{heading.columns[n]} Target" for n in periods))), joined
+
+
+def _join_pair(upper: Row, lower: Row, label: int, periods: Sequence[int], width: int) -> Row:
+    """One row with the results in the period columns, and the targets in new columns from `width` on."""
+    target, actual = (upper, lower) if _label_role(upper, label) == "target" else (lower, upper)
+    shared = upper.cells | lower.cells | {n: cell for n, cell in upper.cells.items() if cell.text or cell.drawings}
+    cells = {n: cell for n, cell in shared.items() if n != label and n not in periods}
+    cells |= {n: actual.cells[n] for n in periods if n in actual.cells}
+    cells |= {width + offset: target.cells[n] for offset, n in enumerate(periods) if n in target.cells}
+    return Row(cells, [*upper.own, *lower.own], upper.group)
 
 
 def _label_role(row: Row, column: int) -> str | None:

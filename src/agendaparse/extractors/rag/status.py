@@ -154,19 +154,25 @@ def _icon_status(cell: Cell, key: Key, colour: Status | None) -> Status | None:
     symbol = symbol_in(cell)
     if symbol is not None and symbol in key.symbols:
         return colour if colour in GRADES else key.symbols[symbol]
+    found = _typed_statuses(cell, symbol) or _drawn_statuses(cell, key)
+    return found.pop() if len(found) == 1 else None
+
+
+def _typed_statuses(cell: Cell, symbol: str | None) -> set[Status]:
+    """The usual meanings of the symbols in a cell that has no words. An amber tick is amber."""
     text = visible_text(cell)
     if symbol and symbol <= "ÿ" and font_of(cell).casefold() in ("wingdings", "wingdings-regular"):
         text = chr(WINGDINGS_OFFSET + ord(symbol))
-    typed = (
-        {STATUS_SYMBOLS.get(char) for char in text} if len(text) <= MAX_SYMBOL_TEXT and not has_words(text) else set()
-    )
-    if ink_status(cell) and typed - {None}:
-        typed = {ink_status(cell)}  # an amber tick is amber
-    drawn = icon_colour(cell) if cell.drawings else None
-    described = {status_described(shape.alt) for shape in cell.drawings if shape.alt}
-    candidates = (typed, {key.colours.get(drawn or "") or drawn}, described)
-    found = next((statuses for each in candidates if (statuses := each - {None})), set())
-    return found.pop() if len(found) == 1 else None
+    if len(text) > MAX_SYMBOL_TEXT or has_words(text):
+        return set()
+    return {ink_status(cell) or STATUS_SYMBOLS[char] for char in text if char in STATUS_SYMBOLS}
+
+
+def _drawn_statuses(cell: Cell, key: Key) -> set[Status]:
+    """The status of the colour of a cell's icons, or else those in their alternative texts."""
+    if colour := icon_colour(cell):
+        return {key.colours.get(colour, colour)}
+    return {status for shape in cell.drawings if shape.alt and (status := status_described(shape.alt))}
 
 
 def directions(cell: Cell, key: Key = NO_KEY, *, of_risk: bool = False) -> dict[str, Direction]:

@@ -14,7 +14,7 @@ from agendaparse.extractors.workplans.rows import PlanRow
 from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.tables.plan_columns import find_as_at
 from agendaparse.grammar.tables.plan_dates import infer_dates
-from agendaparse.models.workplan import RegisterEntry, WorkPlan
+from agendaparse.models.workplan import RegisterEntry, WorkPlan, WorkPlanEntry
 from agendaparse.split.paper import Paper
 
 __all__ = ["extract_work_plans", "has_work_plan"]
@@ -42,21 +42,27 @@ def build_plan(plan: Plan, paper: Paper, front_sheet: Paper | None, ctx: Context
     as_at = next(filter(None, map(find_as_at, (title or "", *_opening(paper)))), None)
     register = [register_entry(row, ctx) for row in plan.rows]
     if any(entry.date is None and entry.date_raw for entry in register):
-        titles = [text for text in (title, paper.title, paper.parent and paper.parent.title) if text]
-        report = paper if paper.kind == "report" else paper.parent
-        written = as_at or _date_of(front_sheet) or _date_of(report)
-        register = _with_years(register, titles, written, plan, ctx)
+        written = as_at or _date_of(front_sheet) or _date_of(paper if paper.kind == "report" else paper.parent)
+        register = _with_years(register, _titles(title, paper), written, plan, ctx)
     is_register = any(map(_is_register_row, plan.rows))
     entries = entries_by_date(plan.rows, register, ctx)
-    if is_register:  # items that have no meeting yet are in the register only
-        entries = [entry for entry in entries if entry.date or entry.date_raw] or entries
     return WorkPlan(
         title=tidy_title(title) if title else None,
         as_at=as_at,
-        entries=tuple(entries),
+        entries=tuple(_scheduled(entries) if is_register else entries),
         register=tuple(entry for entry in register if entry.title) if is_register else (),
         where=ctx.where(plan.heading or (), plan.sources),
     )
+
+
+def _titles(title: str | None, paper: Paper) -> list[str]:
+    """The titles that may name a plan's year, nearest first."""
+    return [text for text in (title, paper.title, paper.parent and paper.parent.title) if text]
+
+
+def _scheduled(entries: list[WorkPlanEntry]) -> list[WorkPlanEntry]:
+    """Leave the items that have no meeting yet to the register, unless none has one."""
+    return [entry for entry in entries if entry.date or entry.date_raw] or entries
 
 
 def _with_years(

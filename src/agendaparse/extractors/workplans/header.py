@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import islice
 from typing import NamedTuple
 
 from agendaparse.document import Cell, Table
@@ -166,15 +167,13 @@ def header_by_content(table: Table) -> Header | None:
 
     The first column with words must be mostly dates, and the wordiest column after it holds the titles.
     """
-    rows = [(number, row) for number, row in enumerate(table.rows) if any(cell.text for cell in row)]
-    dated = (n for n, (_, row) in enumerate(rows[:HEADER_ROWS]) if any(is_planned_date(cell.text) for cell in row))
-    start = next(dated, None)
-    if table.width < 2 or start is None:
+    top = _row_above_first_date(table) if table.width > 1 else None
+    if top is None:
         return None
-    top, above = rows[start - 1] if start else (-1, [])
+    above = table.rows[top] if top >= 0 else []
     names = {cell.column: cell.text for cell in above if cell.text and cell.colspan < table.width}
     columns: dict[int, list[str]] = {column: [] for column in range(table.width)}
-    for cell in (cell for _, row in rows[start:] for cell in row if cell.text):
+    for cell in (cell for row in table.rows[top + 1 :] for cell in row if cell.text):
         columns[cell.column].append(cell.text)
     date = 1 if all(map(MEETING_NUMBER.fullmatch, columns[0])) else 0
     if not _holds_dates(columns[date], len(table.rows)) or plan_role(names.get(date, "")) not in ("date", None):
@@ -183,6 +182,17 @@ def header_by_content(table: Table) -> Header | None:
     if title is None:
         return None
     return _with_extra_columns(Header(top, table.width, {date: "date", title: "title"}, names))
+
+
+def _row_above_first_date(table: Table) -> int | None:
+    """The last row with text above the first date; -1 if there is none, and None if no date is near the top."""
+    above = -1
+    filled = ((number, row) for number, row in enumerate(table.rows) if any(cell.text for cell in row))
+    for number, row in islice(filled, HEADER_ROWS):
+        if any(is_planned_date(cell.text) for cell in row):
+            return above
+        above = number
+    return None
 
 
 def _holds_dates(texts: Sequence[str], rows: int) -> bool:

@@ -35,18 +35,21 @@ def rows_under_columns(table: Table) -> list[PlanRow]:
     rows: list[PlanRow] = []
     dates: dict[int, Cell] = {}
     for own in table.rows:
-        filled = [cell for cell in own if cell.text]
-        dated = [
-            cell for cell in filled if is_planned_time(cell.text) or (cell.column and _heads_unscheduled(cell, filled))
-        ]
-        if len(dated) >= max(1, len(filled) - 1) and (len(dated) > 1 or table.width == 1):
-            dates = {cell.column: cell for cell in dated}
-            rows.extend(PlanRow({"date": cell}) for cell in dated)
+        if headers := _date_headers(own, table.width):
+            dates = {cell.column: cell for cell in headers}
+            rows.extend(PlanRow({"date": cell}) for cell in headers)
         elif len(own) > 1 or table.width == 1:  # a row across the table is a heading
             for cell in (cell for cell in own if cell.column in dates):
                 date = dates[cell.column].text
                 rows.extend(PlanRow({"title": title}, group=date) for title in item_titles(cell_parts(cell)))
     return rows if any("title" in row.cells or is_planned_date(row.date) for row in rows) else []
+
+
+def _date_headers(row: Sequence[Cell], width: int) -> list[Cell]:
+    """The cells of a row that head a meeting's column, if all but one of its texts do; else empty."""
+    filled = [cell for cell in row if cell.text]
+    dated = [cell for cell in filled if is_planned_time(cell.text) or _heads_unscheduled(cell, filled)]
+    return dated if len(dated) >= len(filled) - 1 and (len(dated) > 1 or width == 1) else []
 
 
 def _heads_unscheduled(cell: Cell, row: Sequence[Cell]) -> bool:
@@ -64,8 +67,7 @@ def ticked_rows(table: Table) -> list[PlanRow]:
 
 def _ticked_items(header: Sequence[Cell], dates: dict[int, Cell], body: Sequence[dict[int, Cell]]) -> list[PlanRow]:
     named = [cell.column for cell in header if cell.column < min(dates) and plan_role(cell.text) == "title"]
-    wordy = [n for n in range(min(dates)) if sum(has_words(row[n].text) for row in body if n in row) > 1]
-    title = next((n for n in (*named, *wordy) if n in wordy), next(iter(named), None))
+    title = _title_column(named, range(min(dates)), body)
     if title is None:
         return []
     body = [row for row in body if title in row and row[title].text and row[title].colspan == 1]
@@ -77,6 +79,12 @@ def _ticked_items(header: Sequence[Cell], dates: dict[int, Cell], body: Sequence
         for item in _ticked_titles([(row[title], row[column]) for row in body if column in row])
     ]
     return [*(PlanRow({"date": cell}) for cell in dates.values()), *items] if len(items) > 1 else []
+
+
+def _title_column(named: Sequence[int], columns: range, body: Sequence[dict[int, Cell]]) -> int | None:
+    """The first column with words, preferring one that is headed as a title."""
+    wordy = [n for n in columns if sum(has_words(row[n].text) for row in body if n in row) > 1]
+    return next((n for n in (*named, *wordy) if n in wordy), next(iter(named), None))
 
 
 def _ticked_titles(pairs: Sequence[tuple[Cell, Cell]]) -> list[Cell]:

@@ -212,15 +212,16 @@ def item_titles(parts: Sequence[Cell]) -> Sequence[Cell]:
     parts = [part for part in parts if not part.text.endswith(":")] or parts
     listed = [part for part in parts if part.blocks[0].kind == "list_item"]
     bold = [part for part in parts if part.bold]
-    if parts and parts[0].bold and (not listed or parts[0].blocks[0].kind == "list_item" or len(bold) > 1):
+    if parts and parts[0].bold and (not listed or listed[0] is parts[0] or len(bold) > 1):
         is_label = len(bold) == 1 and not any(part.text.endswith(".") for part in parts)
         return parts if is_label else bold
-    if listed:
-        outermost = min(part.blocks[0].level for part in listed)
-        return [
-            part for part in parts if part.blocks[0].level <= outermost and (part in listed or not _is_sentence(part))
-        ]
-    return parts
+    return _outermost_items(parts, listed) if listed else parts
+
+
+def _outermost_items(parts: Sequence[Cell], listed: Sequence[Cell]) -> list[Cell]:
+    """The outermost list items, and any other paragraph that is not a description or a label."""
+    level = min(part.blocks[0].level for part in listed)
+    return [part for part in parts if part.blocks[0].level <= level and (part in listed or not _is_sentence(part))]
 
 
 def _is_sentence(part: Cell) -> bool:

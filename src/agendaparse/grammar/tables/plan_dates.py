@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import datetime
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -93,34 +93,47 @@ def infer_dates(texts: Sequence[str], titles: Sequence[str], written: datetime.d
         The date of each text that lacked a year and could be given one.
     """
     full = {text: date for text in texts if (date := printed_date(text))}
-    known = {
-        text: _MonthDay(full[text].month, full[text].day, None) if text in full else _month_day(text) for text in texts
-    }
-    dates = {text: one for text, one in known.items() if one is not None}
-    if len(dates) == len(full):
-        return {}
-    offsets = dict(zip(dates, _year_offsets(list(dates.values())), strict=True))
-    period = next((found for title in titles if (found := find_period(title)) and found.whole_year), None)
+    dates = _month_days(texts, full)
     inferred: dict[str, datetime.date] = {}
-    wrong_weekday: dict[str, datetime.date] = {}
+    mistyped: list[str] = []
+    for text, candidates in _candidate_dates(texts, dates, full, titles, written):
+        agreeing = [date for date in candidates if dates[text].weekday in (None, date.weekday())]
+        inferred[text] = (agreeing or candidates)[0]
+        if not agreeing:
+            mistyped.append(text)
+    confirmed = len(full) + sum(dates[text].weekday is not None for text in inferred) - len(mistyped)
+    return {text: date for text, date in inferred.items() if confirmed > 2 * len(mistyped) or text not in mistyped}
+
+
+def _month_days(texts: Sequence[str], full: Mapping[str, datetime.date]) -> dict[str, _MonthDay]:
+    """The month and day of each text that is one definite date, with or without a year."""
+    parsed = (_MonthDay(full[text].month, full[text].day, None) if text in full else _month_day(text) for text in texts)
+    return {text: one for text, one in zip(texts, parsed, strict=True) if one is not None}
+
+
+def _candidate_dates(
+    texts: Sequence[str],
+    dates: Mapping[str, _MonthDay],
+    full: Mapping[str, datetime.date],
+    titles: Sequence[str],
+    written: datetime.date | None,
+) -> Iterator[tuple[str, list[datetime.date]]]:
+    """Each text that lacks a year with its possible dates, from the most reliable source to the least."""
+    if len(dates) == len(full):
+        return
+    in_order = list(dates.values())
+    offsets = dict(zip(dates, _year_offsets(in_order), strict=True))
+    period = next((found for title in titles if (found := find_period(title)) and found.whole_year), None)
     for text, one in dates.items():
-        if text in full:
-            continue
         neighbour = min(full, key=lambda other: abs(texts.index(other) - texts.index(text)), default=None)
         years = [
-            _year_in_period(one, offsets[text], period, list(dates.values())) if period else None,
+            _year_in_period(one, offsets[text], period, in_order) if period else None,
             full[neighbour].year + offsets[text] - offsets[neighbour] if neighbour else None,
-            _first_year(list(dates.values()), max(offsets.values()), written) + offsets[text] if written else None,
+            _first_year(in_order, max(offsets.values()), written) + offsets[text] if written else None,
         ]
         candidates = [date for year in years if year and (date := make_date(year, one.month, one.day))]
-        if date := next((date for date in candidates if one.weekday in (None, date.weekday())), None):
-            inferred[text] = date
-        elif candidates:
-            wrong_weekday[text] = candidates[0]
-    confirmed = len(full) + sum(dates[text].weekday is not None for text in inferred)
-    if confirmed > 2 * len(wrong_weekday):
-        inferred |= wrong_weekday
-    return {text: inferred[text] for text in dates if text in inferred}
+        if candidates and text not in full:
+            yield text, candidates
 
 
 def _month_day(text: str) -> _MonthDay | None:

@@ -9,7 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.layout.aligned_tables.chunks import Chunk, Row
 from agendaparse.layout.aligned_tables.columns import Columns, spanned_headers
 from agendaparse.layout.aligned_tables.header_lines import is_date
-from agendaparse.layout.aligned_tables.rows import UNFINISHED, LineRange, TextLine, group_into_rows
+from agendaparse.layout.aligned_tables.rows import LineRange, TextLine, breaks_off, group_into_rows
 from agendaparse.layout.aligned_tables.tolerances import LINE_HEIGHT_POINTS, NARROW_COLUMN_CHARS
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.blocks import blocks_from_lines
@@ -167,4 +167,4 @@ def _starts_paragraph(text: str, above: str, step: float) -> bool:
     """Whether a line follows a blank one, or starts a sentence after a title."""
     if step > 1 and not text[0].islower():
         return True
-    return _SENTENCE_START.match(text) is not None and above[-1:].isalnum() and UNFINISHED.search(above) is None
+    return _SENTENCE_START.match(text) is not None and above[-1:].isalnum() and not breaks_off(above)

@@ -89,7 +89,7 @@ def choose_more_complete(
     """Where a partly ruled table and tables of figures share text, keep whichever covers more of it."""
     kept_ruled, kept_figures = [], list(figures)
     for table in ruled:
-        runs = set(map(id, table.runs)) if table.open else set()
+        runs = set(map(id, table.runs)) if table.is_partly_ruled else set()
         rivals = [other for other in kept_figures if not runs.isdisjoint(map(id, other.runs))]
         if not rivals or sum(len(other.runs) for other in rivals) < len(runs) or _has_meaningful_colours(table):
             kept_ruled.append(table)

@@ -14,8 +14,8 @@ from math import inf
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
+from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.grammar.tables.status import read_status
-from agendaparse.grammar.text import JOINING_WORDS
 from agendaparse.layout.aligned_tables.tolerances import BLANK_LINE_LINES
 from agendaparse.layout.tables.columns import is_figure
 
@@ -37,8 +37,6 @@ MISSING_COST = 0.5  # for each missing status or date
 MIN_COLUMN_WEIGHT = 0.15  # of a column that is nearly always empty
 MIN_IMPROVEMENT = 0.01  # by which centred cells must score better than cells at the top
 
-UNFINISHED = regex.compile(rf"(?:[,\-–—/&]|\b(?:{JOINING_WORDS}|is|be|which))$")
-"""The end of a line whose sentence must continue."""
 _CONTINUATION = regex.compile(r"[\p{Ll}&(),;]")
 _DATE_START = regex.compile(r"\p{L}+day,?(?: \d{1,2}(?:st|nd|rd|th)?(?: \p{L}+)?)?|\d{1,2}(?:st|nd|rd|th)? \p{L}+")
 _PART_OF_DATE = regex.compile(r"\p{L}+day \d\d?|\p{Lu}\p{Ll}+ 20\d\d|[\d.]+ ?[ap]m")
@@ -84,7 +82,7 @@ class _Candidate:
                 self.repeats += column in single_valued and column in self.spans
                 self.references += column == 0 and _is_reference(text)
                 self.spans[column] = self.spans.get(column, (line.y, 0))[0], line.y
-                (self.unfinished.add if _is_unfinished(text) else self.unfinished.discard)(column)
+                (self.unfinished.add if breaks_off(text) else self.unfinished.discard)(column)
 
 
 class _RowScorer:
@@ -187,8 +185,9 @@ def _is_reference(text: str) -> bool:
 
 
 @lru_cache(maxsize=2048)
-def _is_unfinished(text: str) -> bool:
-    return UNFINISHED.search(text) is not None
+def breaks_off(text: str) -> bool:
+    """Whether a line ends where its sentence cannot."""
+    return ends_mid_phrase(text) or text.rpartition(" ")[2] in ("is", "be", "which")
 
 
 def _is_single_value(text: str) -> bool:

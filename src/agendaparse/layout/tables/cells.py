@@ -26,12 +26,12 @@ class FoundTable:
     Attributes:
         table: The table.
         runs: The runs in its cells, which the caller removes from the page's text.
-        open: Whether some of its columns are not separated by rules, so that another finder may read it better.
+        is_partly_ruled: Whether some of its columns have no rules, so that another finder may read it better.
     """
 
     table: Table
     runs: list[Run]
-    open: bool = False
+    is_partly_ruled: bool = False
 
     @property
     def has_undrawn_columns(self) -> bool:

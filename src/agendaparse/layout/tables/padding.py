@@ -23,8 +23,11 @@ def without_padding_columns(table: Table) -> Table:
             filled[cell.column].add(cell.row)
     top = min((min(rows) for rows in filled if rows), default=0)
     middles = {n for n in range(1, table.width - 1) if _is_padded(filled[n - 1], filled[n], filled[n + 1], top)}
-    if not middles:
-        return table
+    return _merge_padded(table, middles, filled) if middles else table
+
+
+def _merge_padded(table: Table, middles: set[int], filled: list[set[int]]) -> Table:
+    """Move the text of each middle column to the column on its left, and drop the middle and right columns."""
     kept = [n for n in range(table.width) if n not in middles and n - 1 not in middles]
     cells = []
     for cell in table.cells:

@@ -35,7 +35,9 @@ def find_ruled_tables(
     strips = [grid for grid in grids if _is_strip(grid)]
     closed = (grid for grid in grids if not _is_strip(grid) and could_be_table(grid))
     tables = (fill_grid(subdivided(grid, runs), runs, page.number) for grid in closed)
-    found = [_upright(replace(table, open=table.has_undrawn_columns)) for table in tables if _is_table(table)]
+    found = [
+        _upright(replace(table, is_partly_ruled=table.has_undrawn_columns)) for table in tables if _is_table(table)
+    ]
     if rules or strips:
         found += find_horizontally_ruled_tables(page, without(list(runs), found), rules, strips)
         found.sort(key=lambda one: (one.table.box.top, one.table.box.x0) if one.table.box else (0.0, 0.0))

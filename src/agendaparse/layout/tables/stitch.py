@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.grammar.sentences import ENDING_CHARS, ends_mid_phrase
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.tables.header_rows import count_header_rows, count_repeated_rows
 from agendaparse.layout.tables.padding import without_padding_columns
@@ -17,8 +18,6 @@ MAX_HIDDEN_COLUMNS = 2  # that a header alone at the foot of a page does not sho
 MIN_SHARED_LABELS = 3  # in two copies of one form
 FULL_LINE = 0.92  # share of its paragraph's width
 _SENTENCE_END = re.compile(r"[.!?:;][\"'”’)\]]*$")
-_UNFINISHED = re.compile(r"(?:,|\b(?:and|or|of|the|to|a|an|in|for|with|by|that|which|from|on|at|as))$", re.IGNORECASE)
-_LONGEST_ENDING = 16  # characters that the two patterns above need to see
 
 
 def stitch(items: Sequence[Item]) -> list[Item]:
@@ -161,10 +160,9 @@ def continues_paragraph(above: Block, below: Block) -> bool:
     """Whether `below` is on a later page and continues the sentence that `above` leaves unfinished."""
     if not _on_later_page(above.pages, below.pages) or not _could_be_one_paragraph(above, below):
         return False
-    ending = max(len(above.text) - _LONGEST_ENDING, 0)
-    if _SENTENCE_END.search(above.text, ending):
+    if _SENTENCE_END.search(above.text[-ENDING_CHARS:]):
         return False
-    if below.text[0].islower() or _UNFINISHED.search(above.text, ending):
+    if below.text[0].islower() or ends_mid_phrase(above.text) or above.text.endswith(" which"):
         return True
     return above.bold == below.bold and abs(above.indent - below.indent) <= EDGE_TOLERANCE and _last_line_is_full(above)
 

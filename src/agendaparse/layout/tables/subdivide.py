@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 
-from agendaparse.document import Run
+from agendaparse.document import Box, Run
 from agendaparse.layout.tables.cells import runs_in_cells
 from agendaparse.layout.tables.columns import extent, find_gaps, is_figure, overlapping, runs_by_line, vertical_edges
 from agendaparse.layout.tables.edges import Edge
@@ -28,8 +28,7 @@ def subdivided(grid: Grid, runs: Sequence[Run]) -> Grid:
     top = grid.ys[min(stacked)]
     inside = [run for cells in rows.values() for cell in cells.values() for run in cell]
     lines = runs_by_line(run for run in inside if run.box.mid_y > top)
-    middles = [(min(run.box.top for run in line) + max(run.box.bottom for run in line)) / 2 for line in lines]
-    new_ys = [(above + below) / 2 for above, below in pairwise(middles)]
+    new_ys = _between_lines(lines)
     new_xs = list(_undrawn_columns(grid, [run for line in lines for run in line]))
     xs = sorted([*grid.xs, *new_xs])
     ys = [*(y for y in grid.ys if y <= top), *new_ys, grid.ys[-1]]
@@ -37,6 +36,12 @@ def subdivided(grid: Grid, runs: Sequence[Run]) -> Grid:
     horizontal += [Edge(y, grid.xs[0], grid.xs[-1], False) for y in new_ys]
     vertical = sorted([*grid.vertical, *vertical_edges(inside, new_xs, ys)])
     return Grid(grid.shapes, xs, ys, horizontal, vertical, grid.open_left, grid.open_right, grid.ruled)
+
+
+def _between_lines(lines: Sequence[Sequence[Run]]) -> list[float]:
+    """The heights halfway between the middles of consecutive lines."""
+    middles = [Box.around([run.box for run in line]).mid_y for line in lines]
+    return [(above + below) / 2 for above, below in pairwise(middles)]
 
 
 def _holds_several_rows(cells: Sequence[Sequence[Run]]) -> bool:
