@@ -8,6 +8,7 @@ import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from threading import Barrier
+from types import FunctionType
 
 import agendaparse
 from agendaparse.api import assemble
@@ -67,7 +68,10 @@ def test_no_plain_cache_holds_a_result_that_depends_on_the_profile():
     documents = [read(open_source(path), ocr=False) for path in papers]
     assemble(documents[0])  # imports every stage
     caches = [one for one in gc.get_objects() if type(one) is type(functools.lru_cache(len))]
-    plain = [one for one in caches if one.__module__.startswith("agendaparse") and one.__name__ != "by_vocabulary"]
+    ours = [one for one in caches if (one.__module__ or "").startswith("agendaparse")]
+    look_up = vocabulary.cached(1)(len).__code__
+    aware = {one.__wrapped__ for one in gc.get_objects() if type(one) is FunctionType and one.__code__ is look_up}
+    plain = [one for one in ours if one.__name__ != "by_vocabulary" and one.__wrapped__ not in aware]
     names = {one.__wrapped__.__code__: f"{one.__module__}.{one.__name__}" for one in plain}
     by_id = {id(code): name for code, name in names.items()}
     leaks = set()
