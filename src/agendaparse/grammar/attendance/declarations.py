@@ -299,7 +299,7 @@ def _in_list(sentence: str, strict: bool, names: Sequence[PersonText]) -> list[D
 def _with_interests_in_brackets(sentence: str) -> list[DeclarationText]:
     """Read "Cllr Ash (item 7) and Cllr Elm (item 8)"."""
     people = only_people(sentence) if sentence.rstrip(".").endswith(")") else []
-    if not all(one.raw.endswith(f"{one.name} ({''.join(one.notes)})") for one in people):
+    if not all(one.raw.rstrip(".").endswith(f"{one.name} ({''.join(one.notes)})") for one in people):
         return []
     return [DeclarationText(one, one.raw, one.notes[0]) for one in people if _INTEREST_WORD.search("".join(one.notes))]
 
