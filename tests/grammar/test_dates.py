@@ -179,7 +179,7 @@ DATES = st.dates(datetime.date(1970, 1, 1), datetime.date(2069, 12, 31))
     DATES,
     st.sampled_from(["%d %B %Y", "%A, %d %B, %Y", "%d/%m/%Y", "%d.%m.%y", "%Y-%m-%d", "%B %d, %Y", "%d-%b-%y"]),
 )
-def test_a_date_printed_and_read_is_the_same(date: datetime.date, form: str) -> None:
+def test_dates_round_trip(date: datetime.date, form: str) -> None:
     text = f"held on {date.strftime(form)} in the hall"
     if form == "%d-%b-%y":
         text = f"held on {date.strftime(form)}"
@@ -190,7 +190,7 @@ def test_a_date_printed_and_read_is_the_same(date: datetime.date, form: str) -> 
 
 
 @given(st.times(), st.sampled_from(["%H:%M", "%I.%M %p", "%I:%M%p", "%H%M hours"]))
-def test_a_time_printed_and_read_is_the_same(time: datetime.time, form: str) -> None:
+def test_times_round_trip(time: datetime.time, form: str) -> None:
     time = time.replace(second=0, microsecond=0)
     assert parse_time(f"at {time.strftime(form)}, in the hall") == time
 

@@ -1,4 +1,4 @@
-"""Text: one form, and lines joined."""
+"""Normalising text and joining lines."""
 
 from __future__ import annotations
 

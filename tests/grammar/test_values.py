@@ -1,4 +1,4 @@
-"""Text that Python's own conversions stumble over has a value or none, and raises nothing."""
+"""Conversions return None for text on which Python's own would raise."""
 
 from __future__ import annotations
 
@@ -29,17 +29,17 @@ def test_whole_numbers(text: str | None, value: int | None) -> None:
     ("text", "value"),
     [("12", 12.0), ("-0.5", -0.5), ("inf", None), ("-inf", None), ("nan", None), ("1e999", None), ("", None)],
 )  # fmt: skip
-def test_measures_have_an_end(text: str, value: float | None) -> None:
+def test_floats_are_finite(text: str, value: float | None) -> None:
     assert parse_float(text) == value
 
 
 @pytest.mark.parametrize("word", ["August", "AUGUST", "Auguſt", "auguſt"])
-def test_words_are_found_in_any_letters(word: str) -> None:
+def test_look_up_ignores_unusual_case_variants(word: str) -> None:
     assert look_up(MONTHS, word) == 8
     assert parse_date(f"12 {word} 2024") == datetime.date(2024, 8, 12)
 
 
-def test_what_no_calendar_and_no_clock_shows_is_none() -> None:
+def test_impossible_dates_and_times_are_none() -> None:
     assert make_date(2024, 2, 30) is None
     assert make_date(None, 2, 3) is None
     assert make_time(24, 0) is None
@@ -48,7 +48,7 @@ def test_what_no_calendar_and_no_clock_shows_is_none() -> None:
     assert parse_time("7.30 pm") == datetime.time(19, 30)
 
 
-def test_labels_of_odd_letters() -> None:
+def test_labels_with_unusual_characters() -> None:
     assert roman_value("İ") == 1
     assert parse_label("² See the note") is None
     assert parse_label("İ. Yilmaz") is None  # an initial
@@ -66,7 +66,7 @@ def converts(node: ast.AST) -> bool:
     return any(isinstance(p, ast.Subscript) or (isinstance(p, ast.Attribute) and p.attr in texts) for p in parts)
 
 
-def test_text_becomes_a_number_in_one_place() -> None:
+def test_text_is_converted_to_numbers_in_one_module() -> None:
     found = [
         f"{path}:{node.lineno}"
         for path, tree in source_trees().items()

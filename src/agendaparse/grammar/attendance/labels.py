@@ -80,7 +80,8 @@ _OF_OTHERS = regex.compile(  # "District & County Councillors", "Other members"
 )
 _WORD = regex.compile(r"(?:[\s&/]*|-)(?P<word>\p{L}+)(?:\([sS]\))?")
 _LABEL_END = regex.compile(
-    r"(?:\s*\((?P<note>[^()]{1,40})\)(?=\s*(?:[:;–—-]|$)))?\s*(?P<mark>[:;]\s*[-–—]*|[-–—]+(?=\s|$)|\d{1,3}$|\.?$|)\s*"
+    r"""(?x) (?: \s* \( (?P<note>[^()]{1,40}) \) (?=\s*(?:[:;–—-]|$)) )?     # "Present (remotely):"
+    \s* (?P<mark> [:;]\s*[-–—]* | [-–—]+(?=\s|$) | \d{1,3}$ | \.?$ | ) \s*"""
 )
 _FORMS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
     ("also_present", regex.compile(r"under\s+standing\s+orders?[\s\d.]*(?::[-–—]*|$)", regex.IGNORECASE)),

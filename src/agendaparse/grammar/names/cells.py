@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.attendees import ROLE_BEFORE_NAME, people_listed
+from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.job_titles import names_organisation, separate_post
 from agendaparse.grammar.names.parse import PersonText, is_job_title, opens_with_person, parse_people
 from agendaparse.grammar.names.person import (
@@ -13,11 +13,12 @@ from agendaparse.grammar.names.person import (
     MEMBERS,
     OFFICE,
     PARTICLE,
-    STRONG,
+    TITLED_NAME,
     build_person,
     is_post_nominal,
     name_shaped,
 )
+from agendaparse.grammar.names.rewrites import ROLE_BEFORE_NAME
 from agendaparse.grammar.names.run_ons import separate_run_ons
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.names.words import CHAIR, JOB_WORDS, NEVER_NAMES, PARTIES, RARE_SURNAMES, SURNAMES_TOO
@@ -28,8 +29,10 @@ MAX_NAME_WORDS = 5
 MAX_PARTICLES = 2  # lower-case words in a name: "van der"
 _BRACKETS = regex.compile(r"\s*\([^()]*\)")
 _SURNAME_FIRST = regex.compile(  # "Ash, A.B.", "DE WITT, P.", "Elm, Mrs D. (Chair)"
-    rf"(?:(?P<office>{OFFICE})\s+)?(?P<surname>{PARTICLE}*\p{{Lu}}[\p{{L}}'’\-]+(?:\s\p{{Lu}}[\p{{L}}'’\-]+)?)\s?,\s*"
-    rf"(?P<initials>(?:{HONORIFIC}\s)?\p{{Lu}}(?:\.?\s?\p{{Lu}}){{0,2}}\.?)(?P<rest>(?:\s*[(\t].*|\s[-–].*|,\s.*)?)"
+    rf"""(?x) (?:(?P<office>{OFFICE})\s+)?
+    (?P<surname> {PARTICLE}* \p{{Lu}}[\p{{L}}'’\-]+ (?:\s\p{{Lu}}[\p{{L}}'’\-]+)? ) \s?,\s*
+    (?P<initials> (?:{HONORIFIC}\s)? \p{{Lu}} (?:\.?\s?\p{{Lu}}){{0,2}} \.? )
+    (?P<rest> (?: \s*[(\t].* | \s[-–].* | ,\s.* )? )"""
 )
 _NAME_END = regex.compile(r"\s*[(,;:\t]|\s[-–—]|[–—]|-\s|\s(?:and|&|in\s+the)\s")
 _OPEN_END = regex.compile(
@@ -65,7 +68,7 @@ def is_titled(text: str) -> bool:
     """Whether a text starts with an office or honorific and a name, and is not a post: "Mayor of Hazelmoor"."""
     if text.startswith("Deputy "):
         return any(person.office and text.startswith(person.raw) for person in people_listed(text))
-    titled = STRONG.match(text)
+    titled = TITLED_NAME.match(text)
     return titled is not None and build_person(titled, 0, strong=True) is not None
 
 

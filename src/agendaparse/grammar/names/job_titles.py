@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.person import (
     COUNCIL_LETTERS,
-    STRONG,
+    TITLED_NAME,
     is_job_title,
     is_post_nominal,
     name_shaped,
@@ -19,9 +19,9 @@ ARTICLE: regex.Pattern[str] = regex.compile(r"(?:the|y)\s+", regex.IGNORECASE)
 """The article before a job title or a role."""
 
 ATTENDING: regex.Pattern[str] = regex.compile(
-    r"(?:via|by\s+(?:zoom|teams|video|telephone)|remote(?:ly)?|virtual(?:ly)?|online|until|from|left|arrived|joined|part|"
-    r"(?:for\s+)?items?|apolog\w+|absent|present|observ\w+)\b.*",
-    regex.IGNORECASE | regex.DOTALL,
+    r"""(?isx) (?: via | by\s+(?:zoom|teams|video|telephone) | remote(?:ly)? | virtual(?:ly)? | online
+    | until | from | left | arrived | joined | part | (?:for\s+)?items?
+    | apolog\w+ | absent | present | observ\w+ ) \b .*"""
 )
 """A note on how or how long somebody attended: "via Teams", "until item 6"."""
 _KEY_AND_POST = regex.compile(  # "(AA) Clerk"
@@ -54,7 +54,7 @@ def separate_post(line: str) -> str:
     For example "Adam Birch Secretary" and "Olu Moss Member of the Public". Use it only under an attendance label.
     """
     name, colon, post = line.partition(":")
-    if colon and STRONG.fullmatch(name.strip()) and " " in name.strip():  # "Councillor Ann Ash: Hazelmoor Trust"
+    if colon and TITLED_NAME.fullmatch(name.strip()) and " " in name.strip():  # "Councillor Ann Ash: Hazelmoor Trust"
         return f"{name.strip()}\t{post.strip()}"
     words = line.split() if _ONE_POST.search(line) is None else []
     for at in range(2, min(5, len(words))):

@@ -9,7 +9,7 @@ from dataclasses import dataclass, field, replace
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import ARTICLE, bare_title, names_organisation
 from agendaparse.grammar.names.person import (
-    CORE,
+    ANY_NAME,
     PersonText,
     build_person,
     is_job_title,
@@ -27,8 +27,9 @@ _SENTENCE_END = regex.compile(r"\p{Ll}\.\s")
 _ELECTED_POST = regex.compile(r"\b(?:spokes\w+|leader|mayor|portfolio|cabinet\s+member|whip)\b", regex.IGNORECASE)
 _CIVIC_OFFICE = regex.compile(r"mayor|provost", regex.IGNORECASE)
 _PAID = regex.compile(r"\b(?:clerk|clerc|officer|solicitor)\b", regex.IGNORECASE)
-_DESCRIPTION_BEFORE = regex.compile(  # a description before the name: "local resident Ann Ash"
-    r"(?:\p{L}[\p{L}&]*\s+){0,3}\p{Ll}{4,}(?<!\b(?:from|with|that|were|representing))\s+(?=(?:\p{Lu}[\p{L}.'’-]*\s*){2,4}\.?$)"
+_DESCRIPTION_BEFORE = regex.compile(  # "local resident Ann Ash"
+    r"""(?x) (?:\p{L}[\p{L}&]*\s+){0,3} \p{Ll}{4,} (?<!\b(?:from|with|that|were|representing)) \s+
+    (?= (?:\p{Lu}[\p{L}.'’-]*\s*){2,4} \.? $ )"""
 )
 _SURNAME_AND_POST = regex.compile(r"\p{Lu}\p{Ll}[\p{L}'’\-]+ \([^()]+\)")
 _LOWER_CASE_NEXT = regex.compile(r"\s+\p{Ll}")
@@ -326,7 +327,7 @@ def _clauses(segments: Sequence[Segment]) -> list[list[Segment]]:
 
 def _surname(text: str, segment: Segment) -> PersonText | None:
     """Read a part as a surname alone, which is valid under an office."""
-    match = CORE.match(text, segment.start, segment.end)
+    match = ANY_NAME.match(text, segment.start, segment.end)
     built = build_person(match, segment.start, strong=True) if match is not None else None
     if built is None:
         return None

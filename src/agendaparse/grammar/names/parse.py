@@ -9,7 +9,7 @@ from __future__ import annotations
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.lists import assemble
 from agendaparse.grammar.names.person import (
-    STRONG,
+    TITLED_NAME,
     PersonText,
     find_people,
     is_job_title,
@@ -53,7 +53,7 @@ def names_somebody(text: str) -> bool:
 
 def opens_with_person(text: str) -> bool:
     """Whether a text starts with an office or an honorific and a name, as "Cllr Ash" does."""
-    return STRONG.match(text) is not None
+    return TITLED_NAME.match(text) is not None
 
 
 def parse_person(text: str) -> PersonText | None:

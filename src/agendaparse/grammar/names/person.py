@@ -27,19 +27,17 @@ from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import has_digits
 from agendaparse.grammar.vocabulary import WordList, cached
 
+_CHAIR = r"(?:chairman|chairwoman|chairperson){e<=2}|chair|conven[eo]r"
 ROLES: tuple[tuple[str, str], ...] = (
     ("chair", r"(?:vice|deputy)[\s\-]*chair\w*\s+in\s+the\s+chair|(?:co|joint)[\s\-]chair(?:man|person)?"),
-    (
-        "vice_chair",
-        r"(?:vice|v[./]?|deputy|depute|is|dirprwy)[\s\-]*(?:(?:chairman|chairwoman|chairperson){e<=2}|chair|conven[eo]r|[gc]adeirydd)",
-    ),
-    ("chair", r"(?:(?:in|yn)[\s\-]+(?:the|y)[\s\-]+(?:chair|gadair)|presid(?:ed|ing(?:\s+(?:officer|member))?))"),
-    ("chair", r"(?:(?:chairman|chairwoman|chairperson){e<=2}|chair|conven[eo]r|cadeirydd)"),
+    ("vice_chair", rf"(?:vice|v[./]?|deputy|depute|is|dirprwy)[\s\-]*(?:{_CHAIR}|[gc]adeirydd)"),
+    ("chair", r"(?:in|yn)[\s\-]+(?:the|y)[\s\-]+(?:chair|gadair)|presid(?:ed|ing(?:\s+(?:officer|member))?)"),
+    ("chair", rf"{_CHAIR}|cadeirydd"),
     ("substitute", r"(?:as\s+)?(?:a\s+)?(?:named\s+)?(?:substitute|sub\.?|reserve|eilydd)(?:\s+member)?"),
     ("co_opted", r"(?:co-?\s?opted|co-?\s?optee)(?:\s+(?:non-voting\s+)?member)?"),
     ("ex_officio", r"ex[\s\-]officio(?:\s+member)?"),
     ("member", r"(?:committee\s+)?member|non[\s-]?voting(?:\s+member)?"),
-)  # fmt: skip
+)
 """Roles of the data model and how they are printed; chair marks may be misspelt by two letters."""
 
 
@@ -100,22 +98,20 @@ PARTICLE = rf"(?:(?:{'|'.join(_SMALL)})\s+)"
 """A lower-case part of a surname, with the space after it."""
 _NICKNAME = r"(?:\s+[\"“‘]\p{Lu}[\p{L}]+[\"”’])?"
 _NAME = rf"{PARTICLE}{{0,2}}{_TOKEN}(?:\s+{PARTICLE}{{0,2}}{_TOKEN}{_NICKNAME}){{0,9}}"
-CORE = regex.compile(
-    rf"(?:(?:[Yy]\s+)?(?P<office>{OFFICE})\s*[:\-–]?\s*)?(?P<name>(?P<honorific>(?:{HONORIFIC}\s+){{0,3}}){_NAME})"
+_FULL_NAME = rf"(?P<name>(?P<honorific>(?:{HONORIFIC}\s+){{0,3}}){_NAME})"
+ANY_NAME = regex.compile(rf"(?:(?:[Yy]\s+)?(?P<office>{OFFICE})\s*[:\-–]?\s*)?{_FULL_NAME}")
+"""Capitalised words that may be a name, with any office and honorifics before them."""
+TITLED_NAME = regex.compile(
+    rf"""(?x) (?<![\p{{L}}\-'’])
+    (?: (?:[Yy]r?\s+)? (?P<office>{OFFICE}) \s+ {_FULL_NAME}                 # "Cllr Mrs Ann Ash", "y Cynghorydd Onnen"
+      | (?P<name> (?P<honorific>(?:{HONORIFIC}\s+){{1,3}}) {_NAME} )         # "Dr Bo Elm"
+    )"""
 )
-STRONG = regex.compile(
-    rf"(?<![\p{{L}}\-'’])(?:(?:[Yy]r?\s+)?(?P<office>{OFFICE})\s+(?P<name>(?P<honorific>(?:{HONORIFIC}\s+){{0,3}}){_NAME})"
-    rf"|(?P<name>(?P<honorific>(?:{HONORIFIC}\s+){{1,3}}){_NAME}))"
-)
+"""A name that an office or an honorific shows to be one."""
 OFFICE_ALONE = regex.compile(rf"(?:the\s+|y\s+)?(?P<office>{OFFICE})\s*[:\-–]*", regex.IGNORECASE)
+_OF_BODY = r"(?:\s+(?:of|for)\s+(?:the\s+|this\s+)?(?:meeting|committee|panel|council))?"
 _ROLE_PATTERNS = tuple(
-    (
-        role,
-        regex.compile(
-            rf"(?:the\s+|y\s+)?(?:acting\s+)?(?:{form})(?:\s+(?:of|for)\s+(?:the\s+|this\s+)?(?:meeting|committee|panel|council))?",
-            regex.IGNORECASE,
-        ),
-    )
+    (role, regex.compile(rf"(?:the\s+|y\s+)?(?:acting\s+)?(?:{form}){_OF_BODY}", regex.IGNORECASE))
     for role, form in ROLES
 )
 _POST = {letters.upper() for letters in POST_NOMINALS}
@@ -128,21 +124,7 @@ _JOB_PARTS = regex.compile(r"[/,]|(?<=\p{Ll})-(?=\p{Lu})")
 _APOSTROPHES = ("'", "’")
 _TITLES_ALONE = frozenset((*CIVIL_HONORIFICS, "dr", "sir", "dame", "rev"))
 # A role contains one of these even if it is misspelt. Most texts contain none and skip the patterns.
-_ROLE_STEMS = (
-    "ch",
-    "hair",
-    "conven",
-    "gad",
-    "adeir",
-    "presid",
-    "sub",
-    "reserve",
-    "eilydd",
-    "opt",
-    "officio",
-    "member",
-    "voting",
-)
+_ROLE_STEMS = "ch hair conven gad adeir presid sub reserve eilydd opt officio member voting".split()
 _POSSESSIVE = regex.compile(r"(\p{Lu}.*)['’]s")
 _INITIALS_CLOSED = regex.compile(r"(?:\p{Lu}\.)+")
 _COUNCILS = ("county", "district", "borough", "city")  # preceded by the council's name
@@ -186,7 +168,7 @@ def find_people(text: str) -> list[PersonText]:
 def _people_in(text: str) -> tuple[PersonText, ...]:
     found: list[PersonText] = []
     at = 0
-    while (match := STRONG.search(text, at)) is not None:
+    while (match := TITLED_NAME.search(text, at)) is not None:
         built = build_person(match, match.start(), strong=True)
         at = match.end()
         if built is not None:
@@ -215,7 +197,7 @@ def is_post_nominal(token: str) -> bool:
 
 
 def build_person(match: regex.Match[str], start: int, *, strong: bool) -> tuple[PersonText, int] | None:
-    """Build a person from a match of `CORE` or `STRONG`. Also return how many characters belong to the name."""
+    """Build a person from a match of `ANY_NAME` or `TITLED_NAME`. Also return how many characters belong to the name."""
     titles = match["honorific"].strip()
     tokens = list(_NAME_TOKEN.finditer(match["name"], len(match["honorific"])))
     words = [token.group() for token in tokens]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import name_after_title
-from agendaparse.grammar.names.person import OFFICE_ALONE, STRONG, is_job_title, name_shaped, parse_role
+from agendaparse.grammar.names.person import OFFICE_ALONE, TITLED_NAME, is_job_title, name_shaped, parse_role
 
 MIN_PAIRED_WORDS = 6  # words in a line from which it cannot be one name
 MIN_WORDS_AFTER_NAME = 4  # the same after another name in the line
@@ -32,14 +32,14 @@ def separate_run_ons(line: str) -> str:
 
 
 def _is_name(text: str) -> bool:
-    return name_shaped(text) or STRONG.fullmatch(text) is not None
+    return name_shaped(text) or TITLED_NAME.fullmatch(text) is not None
 
 
 def _name_after_post(text: str) -> int:
     """The index of the name at the end of a post or role; 0 if there is none."""
     if text.count(" ") < 2 or "(" in text.rpartition(")")[2]:
         return 0
-    titled = (match.start() for match in STRONG.finditer(text, 1, overlapped=True) if match.end() == len(text))
+    titled = (match.start() for match in TITLED_NAME.finditer(text, 1, overlapped=True) if match.end() == len(text))
     start = next(titled, 0) or name_after_title(text)
     start = start or len(text.rsplit(" ", 2)[0]) + 1
     post, name = text[:start].strip(), text[start:]
@@ -53,4 +53,4 @@ def _in_pairs(line: str, min_words: int) -> str:
     if len(words) < min_words or len(words) % 2 or not all(map(_PLAIN_WORD.fullmatch, words)):
         return line
     names = [" ".join(words[at : at + 2]) for at in range(0, len(words), 2)]
-    return ", ".join(names) if all(name_shaped(name) and not STRONG.match(name) for name in names) else line
+    return ", ".join(names) if all(name_shaped(name) and not TITLED_NAME.match(name) for name in names) else line

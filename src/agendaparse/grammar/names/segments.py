@@ -14,11 +14,11 @@ from agendaparse.grammar.names.job_titles import (
     without_note,
 )
 from agendaparse.grammar.names.person import (
-    CORE,
+    ANY_NAME,
     COUNCIL_LETTERS,
     MEMBERS,
     OFFICE_ALONE,
-    STRONG,
+    TITLED_NAME,
     PersonText,
     build_person,
     is_job_title,
@@ -130,7 +130,7 @@ def _read_qualifier(unclassified: Segment) -> Segment | None:
         return replace(unclassified, kind="office", value=match["office"])
     if role := parse_role(bare):
         return replace(unclassified, kind="role", value=role)
-    if _CHAIR_OF.match(bare) and not STRONG.match(bare.partition("(")[2]):
+    if _CHAIR_OF.match(bare) and not TITLED_NAME.match(bare.partition("(")[2]):
         return replace(unclassified, kind="job", value=bare)
     letters = bare.partition("(")[0].split()
     if (letters and all(map(is_post_nominal, letters))) or _SUBSTITUTION.fullmatch(bare):
@@ -148,9 +148,9 @@ def _read_labelled(text: str, unclassified: Segment) -> Segment | None:
     role = parse_role(name)
     marked = label.group().rstrip(" -–").endswith(":")
     marked = marked or (
-        STRONG.match(unclassified.value, label.end()) is not None and STRONG.match(name) is None
+        TITLED_NAME.match(unclassified.value, label.end()) is not None and TITLED_NAME.match(name) is None
     )  # "Hazelmoor - Mr Ash"
-    is_post = is_job_title(name) and STRONG.fullmatch(name) is None
+    is_post = is_job_title(name) and TITLED_NAME.fullmatch(name) is None
     if not (office or role or marked or is_post):
         return None
     alone = not unclassified.value[label.end() :].strip()
@@ -182,9 +182,9 @@ def _read_labelled(text: str, unclassified: Segment) -> Segment | None:
 def _titled_name(part: str) -> tuple[regex.Match[str] | None, str | None, str | None]:
     """Find a name with an office or honorific, and any role or post printed before it."""
     bracket = part.find("(")
-    strong = STRONG.search(part, 0, bracket if bracket > 0 else len(part))
+    strong = TITLED_NAME.search(part, 0, bracket if bracket > 0 else len(part))
     if strong is None and bracket > 0 and (parse_role(part[:bracket]) or is_job_title(part[:bracket])):
-        strong = STRONG.search(part)
+        strong = TITLED_NAME.search(part)
     if strong is None or strong.start() == 0:
         return strong, None, None
     before = part[: strong.start()].strip(" -–:(")
@@ -208,7 +208,7 @@ def _read_name(text: str, unclassified: Segment) -> Segment:
     if named:
         role = parse_role(part[:named])
         position = None if role else bare_title(part[:named].rstrip(" ("))
-    match = strong if strong is not None else CORE.match(part, named)
+    match = strong if strong is not None else ANY_NAME.match(part, named)
     built = build_person(match, start + match.start(), strong=strong is not None) if match is not None else None
     if match is None or built is None:
         return job or unclassified
@@ -310,7 +310,7 @@ def apply_qualifier(person: PersonText, qualifier: str, *, post: bool = False) -
     if match := _SUBSTITUTION.match(words):
         return note_substitution(person, match["who"]), True
     if words.startswith("for ") and (
-        STRONG.match(who := words.removeprefix("for ")) or name_shaped(who)
+        TITLED_NAME.match(who := words.removeprefix("for ")) or name_shaped(who)
     ):  # "Cllr Ash (for Cllr Elm)"
         return note_substitution(person, who), True
     if role := "vice_chair" if words == "VC" and not keyed else parse_role(words):  # not the Victoria Cross
@@ -381,7 +381,7 @@ def note_substitution(person: PersonText, who: str) -> PersonText:
     words = who.strip(" .)")
     absent = read_segment(words, 0, len(words), "").person
     if absent is None:
-        core = CORE.fullmatch(who.strip(" .)"))
+        core = ANY_NAME.fullmatch(who.strip(" .)"))
         built = build_person(core, 0, strong=True) if core is not None else None
         absent = built[0] if built is not None else None
     return replace(person, role="substitute", substituting_for=absent)

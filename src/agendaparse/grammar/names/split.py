@@ -10,7 +10,7 @@ from agendaparse.grammar.names.person import (
     HONORIFIC,
     OFFICE,
     OFFICE_ALONE,
-    STRONG,
+    TITLED_NAME,
     is_job_title,
     is_post_nominal,
     name_shaped,
@@ -20,7 +20,9 @@ from agendaparse.grammar.names.titles import ANY_TITLE, CLLR, CLLRS
 from agendaparse.grammar.names.words import CHAIR, NEVER_NAMES, PLURAL_OFFICES
 
 LABEL: regex.Pattern[str] = regex.compile(
-    r"(?P<label>[^:()\n]{2,60}?)\s*(?:\(\d{1,3}\)\s*)?(?::\s*[-–]?|\s[-–—])\s+(?=\S)|(?P<label>[^:()\n]{2,60}?):[-–]?"
+    r"""(?x) (?P<label>[^:()\n]{2,60}?) \s* (?:\(\d{1,3}\)\s*)? (?::\s*[-–]?|\s[-–—]) \s+ (?=\S)   # "Labour (3): Ash"
+    | (?P<label>[^:()\n]{2,60}?) :[-–]?                                                            # "Clerk:-"
+    """
 )
 _NEXT_CELL = regex.compile(r"[^\n]\t[^\n]*")
 BRACKETS: regex.Pattern[str] = regex.compile(r"\((?:[^()]|\([^()]*\)){0,300}\)|\[[^\[\]]{0,200}\]")
@@ -119,7 +121,7 @@ def _is_inside_post(text: str, start: int, end: int, resume: int) -> bool:
         return False
     following = _SEPARATOR.split(text[resume : resume + _NEAR], maxsplit=1)[0].split("(")[0].strip()
     whole = f"{last} and {following}"
-    return STRONG.search(following) is None and (is_job_title(whole) or names_organisation(whole))
+    return TITLED_NAME.search(following) is None and (is_job_title(whole) or names_organisation(whole))
 
 
 def _line_separates(text: str, start: int, end: int, resume: int) -> bool:
@@ -129,12 +131,12 @@ def _line_separates(text: str, start: int, end: int, resume: int) -> bool:
         return True
     if not before or not after:
         return False
-    if _LINE_ENDS_OPEN.search(before) or after[0] in "([" or (after[0].islower() and not STRONG.match(after)):
+    if _LINE_ENDS_OPEN.search(before) or after[0] in "([" or (after[0].islower() and not TITLED_NAME.match(after)):
         return False
     last = before.split()[-1]
     if (title := _HONORIFIC.match(f"{last} {after}")) is not None and title.end() > len(last) + 1:
         return False  # "Flt" / "Sgt Ash"
-    if STRONG.match(after) or before[-1] in ")]:." or OFFICE_ALONE.fullmatch(before):
+    if TITLED_NAME.match(after) or before[-1] in ")]:." or OFFICE_ALONE.fullmatch(before):
         return True
     if all(map(DASH.search, (before.rpartition("\n")[2], after.partition("\n")[0]))):
         return True  # "Chief Executive - J Ash" / "Head of Parks - B Elm"

@@ -21,7 +21,7 @@ from agendaparse.grammar.names.cells import (
     may_be_ward,
 )
 from agendaparse.grammar.names.job_titles import name_after_title
-from agendaparse.grammar.names.person import STRONG
+from agendaparse.grammar.names.person import TITLED_NAME
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
 from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, Row, Span
 from agendaparse.roles.minutes.attendance.statements import is_unknown_label
@@ -110,7 +110,7 @@ def _with_offices(rows: Sequence[Row]) -> list[Row]:
                 if spans and not is_name_cell(span.text):  # "Ann Ash-" before her post
                     spans[-1] = replace(spans[-1], text=spans[-1].text.rstrip(" -–"))
                 spans.append(replace(span, text=office or "Councillor") if span.text in _DITTOS else span)
-            titled = STRONG.match(spans[-1].text)
+            titled = TITLED_NAME.match(spans[-1].text)
             office = titled["office"] if titled is not None and titled["office"] else office
         found.append(Row(spans, row.spaced))
     return found
@@ -225,7 +225,7 @@ def _uses_full_names(rows: Sequence[Row]) -> bool:
 
 
 def _without_office(text: str) -> str:
-    titled = STRONG.match(text)
+    titled = TITLED_NAME.match(text)
     return titled["name"] if titled is not None else text.partition(" (")[0]
 
 

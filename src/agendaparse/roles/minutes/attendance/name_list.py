@@ -10,7 +10,7 @@ from agendaparse.grammar.attendance.labels import AttendanceKind
 from agendaparse.grammar.names.attendees import MIN_FULL_NAMES, people_listed, split_long_name
 from agendaparse.grammar.names.cells import MAX_NAME_WORDS, read_entry
 from agendaparse.grammar.names.parse import PersonText, is_job_title
-from agendaparse.grammar.names.person import STRONG, is_plural_office, singular_office
+from agendaparse.grammar.names.person import TITLED_NAME, is_plural_office, singular_office
 from agendaparse.models import AttendanceStatus
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.sentences import read_substitute_note
@@ -100,7 +100,7 @@ def _people_in(names: NameList) -> Iterator[Listed]:
             yield from ((person, lines) for person in people_listed(_running_text(names.office, lines)))
             continue
         text = "\t".join(line.text for line in lines)
-        titled = STRONG.match(text)
+        titled = TITLED_NAME.match(text)
         if titled is not None and titled["office"] and is_plural_office(titled["office"]):
             names.office = titled["office"]
         for person in read_entry(text):

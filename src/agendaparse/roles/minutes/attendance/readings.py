@@ -37,9 +37,11 @@ from agendaparse.roles.minutes.attendance.statements import Statement, classify_
 MAX_PASSAGES = 250  # a longer block is running text whose headings were not found; only its paragraphs are read
 _TITLE_WORD = regex.compile(r"\b(?:council|committee|minutes?|meeting|held|\d{4})\b", regex.IGNORECASE)
 _ATTENDANCE_WORD = regex.compile(rf"pres[ie]|attend|apolog|absen|chair|{ANY_CLLR}|member|mayor|clerk|:\s", regex.I)
-_RUN_ON = regex.compile(  # "* Cllr Ann Ash Cllr Bo Elm"
-    rf"(?<=[\p{{Ll}})][*†‡]?)\s+(?=(?:[*†‡+#^]\s*)?{CLLR}\.?\s)(?<={CLLR}\b.{{4,80}})(?<!\b(?:for|by|County|District)\s+)"
-    r"|(?<=^[*†‡].+[\p{Ll})])\s+(?=[*†‡]\s?\p{Lu})"  # "* Ann Ash * Bo Elm"
+_RUN_ON = regex.compile(
+    rf"""(?x: (?<=[\p{{Ll}})][*†‡]?) \s+ (?=(?:[*†‡+\#^]\s*)?{CLLR}\.?\s)
+      (?<={CLLR}\b.{{4,80}}) (?<!\b(?:for|by|County|District)\s+)        # "* Cllr Ann Ash Cllr Bo Elm"
+    | (?<=^[*†‡].+[\p{{Ll}})]) \s+ (?=[*†‡]\s?\p{{Lu}})                  # "* Ann Ash * Bo Elm"
+    )"""
 )
 _BETWEEN_NAMES = regex.compile(rf"(?:[,;]\s*(?:and\s+)?|\s+(?:and|&)\s+|{_RUN_ON.pattern})(?![^()]*\))")
 

@@ -134,7 +134,7 @@ def _is_numbered(passage: Block) -> bool:
 
 
 def _page_blocks(passages: Sequence[Block]) -> Iterator[Block]:
-    """The blocks of the page behind some passages, including those in data tables."""
+    """The blocks of the page that some passages were made from, including those in data tables."""
     for passage in passages:
         yield from blocks_in([passage.table]) if passage.table is not None else sources_of([passage]) or [passage]
 

@@ -51,7 +51,7 @@ def test_several_in_one_list():
     ]
 
 
-def test_who_has_an_interest_re_what():
+def test_a_name_with_re_and_a_subject():
     found = find_declarations("Cllr Ash re No 8 and Cllr Elm re No 9; Cllrs Fir & Oak re the Hall")
     assert [(d.person.name, d.interest) for d in found] == [
         ("Ash", "No 8"),
@@ -89,6 +89,6 @@ def test_outside_its_item_only_a_formal_declaration_counts():
         ("A declaration of interest was received from Cllrs Ash and Elm in item 5.", [("Ash", "item 5"), ("Elm", "item 5")]),
     ],
 )  # fmt: skip
-def test_declared_by_those_named_behind_and_by_the_chair(text: str, told: list[tuple[str, str]]) -> None:
+def test_passive_declarations_and_the_chair_as_subject(text: str, told: list[tuple[str, str]]) -> None:
     found = find_declarations(text, names=[PersonText("Fir", role="chair"), PersonText("Oak")])
     assert [(one.person and one.person.name, one.interest) for one in found] == told

@@ -247,7 +247,7 @@ def test_job_titles() -> None:
         ("The PC Clerk and the PC Monitors wrote to Lowick PC Chairman.", []),
     ],
 )
-def test_a_constable_is_somebody_and_a_parish_council_is_not(text: str, want: list[str]) -> None:
+def test_pc_is_a_constable_before_a_name_and_a_parish_council_after_one(text: str, want: list[str]) -> None:
     assert [person.name for person in find_people(text)] == want
 
 
@@ -329,13 +329,13 @@ def test_lines_of_people_and_the_bodies_they_come_from() -> None:
     ]  # fmt: skip
 
 
-def test_a_post_on_a_new_line_is_that_of_the_name_behind_it() -> None:
+def test_a_post_on_a_new_line_belongs_to_the_next_name() -> None:
     found = parse_people("The Mayor, Councillor K Ash\nDeputy Mayor, Councillor R Elm\nChief Executive, Mr T Oak")
     assert [(p.name, p.position) for p in found if p.position != "Mayor"][-1] == ("Mr T Oak", "Chief Executive")
     assert found[0].position != "Deputy Mayor"
 
 
-def test_a_name_of_no_known_kind_opens_its_line_and_a_post_stands_behind_it() -> None:
+def test_an_unfamiliar_name_at_the_start_of_a_line_with_a_post() -> None:
     found = parse_people("Tom Ash, Chief Executive\nKatlin Huwe, Director of Law\nJane Elm, Clerk")
     assert [(p.name, p.position) for p in found] == [
         ("Tom Ash", "Chief Executive"), ("Katlin Huwe", "Director of Law"), ("Jane Elm", "Clerk"),
@@ -343,7 +343,7 @@ def test_a_name_of_no_known_kind_opens_its_line_and_a_post_stands_behind_it() ->
 
 
 @pytest.mark.parametrize("label", ["Clerk: ", "against: ", "a:", "Chair - "])
-def test_labels_within_labels_without_end_are_read_without_error(label: str) -> None:
+def test_deeply_nested_labels_are_parsed_without_error(label: str) -> None:
     assert parse_people(label * 3000) == []
 
 

@@ -1,4 +1,4 @@
-"""People named bare or by initials."""
+"""People named without a title, or by their initials."""
 
 from __future__ import annotations
 

@@ -15,7 +15,7 @@ TITLE = "Minutes of the meeting of Hazelmoor Community Council held on 4 May 203
 
 
 def attended(*rows: str) -> list[Attendance]:
-    """Who attended by rows under a title; "|" begins the next column, and spaces set a name in."""
+    """The attendance of rows under a title. "|" starts the next column, and spaces indent a name."""
     runs: list[Run] = lines(TITLE, y=80)
     for at, row in enumerate(rows):
         for column, text in enumerate(row.split("|")):
@@ -99,7 +99,7 @@ def test_a_label_beside_names_heads_a_list_of_its_own() -> None:
     ]
 
 
-def test_who_stands_beside_the_first_label_owns_nobody_below() -> None:
+def test_a_name_beside_the_first_label_does_not_absorb_the_lines_below() -> None:
     found = attended("Present:|Clerk: Ida Yew", "Cllr Ash - Chairman|Members of the Public 9", "Cllr Elm", "Cllr Fir")
     assert [(one.person.name, one.status, one.role) for one in found] == [
         ("Ida Yew", "officer", None),
@@ -109,13 +109,13 @@ def test_who_stands_beside_the_first_label_owns_nobody_below() -> None:
     ]
 
 
-def test_a_list_goes_on_below_the_name_beside_its_label() -> None:
+def test_a_list_continues_below_the_name_beside_its_label() -> None:
     found = attended("Present:|Apologies: Cllr Oak", "Cllr Ash|Cllr Lime", "Cllr Elm", "Cllr Fir")
     told = {one.person.name: one.status for one in found}
     assert told == {"Ash": "present", "Elm": "present", "Fir": "present", "Oak": "apologies", "Lime": "apologies"}
 
 
-def test_keys_beside_names_are_no_posts() -> None:
+def test_initials_beside_names_are_not_posts() -> None:
     found = attended(
         "PRESE/T|Olu Ash|OA", "|Wei Fir|WFi", "|Zofia Elm|ZE", "|Bo Pine|BP", "", "The meeting was chaired by Bo Pine."
     )
@@ -136,12 +136,12 @@ def test_dashes_between_names_and_posts() -> None:
     ]
 
 
-def test_a_label_that_only_its_names_tell_stands_beside_them() -> None:
+def test_a_label_without_a_colon_beside_its_names() -> None:
     found = attended("Present Ann Ash|AA|Bo Elm|BE", "        Cy Fir|CF|Di Oak|DO")
     assert [one.person.name for one in found] == ["Ann Ash", "Bo Elm", "Cy Fir", "Di Oak"]
 
 
-def test_guests_with_long_posts_stand_further_in() -> None:
+def test_indented_guests_with_long_posts() -> None:
     found = attended(
         "Present|Ann Ash||Bo Elm",
         "|Cy Fir||Di Oak",
@@ -155,7 +155,7 @@ def test_guests_with_long_posts_stand_further_in() -> None:
     ]
 
 
-def test_councillors_beside_the_label_that_says_where_they_were() -> None:
+def test_councillors_beside_a_label_of_presence() -> None:
     found = attended("Present:|Councillors: Ash, Elm and Fir", "Apologies:|Councillors: Oak and Yew")
     assert [(one.person.name, one.status) for one in found] == [
         ("Ash", "present"),
@@ -166,7 +166,7 @@ def test_councillors_beside_the_label_that_says_where_they_were() -> None:
     ]
 
 
-def test_posts_before_names_are_no_items() -> None:
+def test_posts_before_names_are_not_items() -> None:
     found = attended("Present: Councillors Ash, Elm and Fir", "Officers:", "Town Planner: Zofia Oak", "Clerk: Olu Yew")
     assert [(one.person.name, one.status, one.position) for one in found[3:]] == [
         ("Zofia Oak", "officer", "Town Planner"),

@@ -1,4 +1,4 @@
-"""Names set in capitals."""
+"""Names printed in upper case."""
 
 import pytest
 
@@ -22,7 +22,7 @@ from agendaparse.grammar.capitals import name_case
         ("", ""),
     ],
 )
-def test_capitals_become_a_name(printed: str, name: str) -> None:
+def test_upper_case_becomes_title_case(printed: str, name: str) -> None:
     assert name_case(printed) == name
 
 

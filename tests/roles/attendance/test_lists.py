@@ -61,18 +61,18 @@ def test_a_clerk_among_the_members_is_an_officer():
     ]  # fmt: skip
 
 
-def test_parts_of_the_membership_under_apologies_are_no_list_of_those_present():
+def test_sublabels_under_apologies_are_not_present():
     found = attendance("Present: Cllrs Ash and Elm\nApologies:\nSchool members: Jane Fir and Tom Oak")
     assert ("Jane Fir", "apologies", None) in found
     assert all(status != "present" for name, status, _ in found if name in ("Jane Fir", "Tom Oak"))
 
 
-def test_members_in_attendance_are_present_where_nobody_else_is_said_to_be():
+def test_in_attendance_means_present_if_there_is_no_other_list():
     found = attendance("Councillors Ash, Elm and Fir were in attendance.\nMr Reed, Clerk, was in attendance.")
     assert [status for _, status, _ in found] == ["present", "present", "present", "officer"]
 
 
-def test_whom_to_contact_does_not_attend():
+def test_a_contact_is_not_an_attendee():
     found = attendance("Present: Cllrs Ash and Elm\nContact the Clerk: Jane Roe, 01234 567890")
     assert [name for name, _, _ in found] == ["Ash", "Elm"]
 
@@ -86,7 +86,7 @@ def test_whom_to_contact_does_not_attend():
         "Apologies: Cllr Yew (ill)",
     ],
 )
-def test_apologies_told_in_an_item(told):
+def test_apologies_in_an_item(told):
     assert ("Yew", "apologies", None) in attendance("Present: Cllrs Ash and Elm", told)
 
 
@@ -120,7 +120,7 @@ def test_apologies_and_remote_attendance():
     assert len(found) == 3
 
 
-def test_contradictory_statements_stay_two():
+def test_contradictory_statements_are_both_kept():
     found = attendance("Present: Cllrs Ash and Elm", "Apologies were received from Cllr Elm.")
     assert [status for name, status, _ in found if name == "Elm"] == ["present", "apologies"]
 
@@ -138,12 +138,12 @@ def test_people_only_mentioned_do_not_attend():
     assert [name for name, _, _ in found] == ["Ash", "Elm"]
 
 
-def test_initials_and_a_surname_on_a_line_are_somebody_and_an_organisation_is_nobody():
+def test_initials_and_a_surname_are_a_person_and_an_organisation_is_not():
     found = attendance("Present:\nD Bevan\nJ.R. Ash\nBBC Wales")
     assert [(name, status) for name, status, _ in found] == [("D Bevan", "present"), ("J.R. Ash", "present")]
 
 
-def test_who_is_of_another_organisation_is_no_officer() -> None:
+def test_staff_of_other_organisations_are_not_officers() -> None:
     found = attendance(
         "Present: Cllrs Ash and Elm\nIn attendance: Jane Roe, Age UK; PC Dole (Police); Jo Oak, Head of Parks; "
         "Tom Fir (Yewbury District Council)"
@@ -169,7 +169,7 @@ def test_one_post_in_the_plural_and_its_holders():
     assert found[2:] == [("Mr J Oak", "officer", "Planning Officer"), ("Mrs S Yew", "officer", "Planning Officer")]
 
 
-def test_rows_that_say_whom_members_sit_for():
+def test_rows_with_the_body_that_each_member_represents():
     rows = ["**Primary schools**", "Jane Ash (Chair), Tom Elm"], ["**Special schools**", "Fay Ibbotson"]
     minutes = minutes_of(HEAD, "**Present:**", table(*rows, ruled=False), ITEMS.format(apologies="There were none."))
     found = [(e.person.name, e.role) for e in minutes.attendance]
@@ -177,7 +177,7 @@ def test_rows_that_say_whom_members_sit_for():
     assert [item.number for item in minutes.items] == ["1", "2"]
 
 
-def test_the_clerk_of_a_letterhead_attends_nothing():
+def test_a_clerk_in_the_letterhead_is_not_an_attendee():
     letterhead = "# Hazelmoor Parish Council\nClerk: Mrs J Oak, 4 The Street, Hazelmoor\n"
     told = "# Minutes of the meeting held on 3 March 2031\nPresent: Cllrs Ash and Elm\n"
     minutes = minutes_of(letterhead + told + ITEMS.format(apologies="There were none."))
@@ -192,7 +192,7 @@ def test_a_post_belongs_to_the_name_on_its_own_line():
     assert found["K Ash"] != "Deputy Mayor"
 
 
-def test_lines_that_open_with_a_name_and_its_post_stand_for_themselves():
+def test_lines_with_a_name_and_a_post_are_separate_entries():
     printed = ["Tom Ash, Chief Executive", "Katlin Huwe, Director of Legal Services", "Jane Elm, Clerk"]
     passage = working_copy(make_block(lines_of(lines(*printed), 1)))
     assert [part.text for part in split_lines([passage], margins_of([passage]))] == printed
@@ -206,12 +206,12 @@ def test_lines_that_open_with_a_name_and_its_post_stand_for_themselves():
         ("Mrs A Ash Parish Clerk", "Mrs A Ash", "Parish Clerk"),
     ],
 )
-def test_a_post_right_behind_the_name(line: str, name: str, position: str) -> None:
+def test_a_post_directly_after_the_name(line: str, name: str, position: str) -> None:
     (one,) = minutes_of(HEAD, f"Present:\n{line}\n{ITEMS}").attendance
     assert (one.person.name, one.position) == (name, position)
 
 
-def test_namesakes_told_apart_by_initials_behind_a_comma() -> None:
+def test_namesakes_with_initials_after_a_comma() -> None:
     found = attendance("Present: Councillors Ash, Brown, G, Brown, L and Elm", "From Councillor Fir, K.")
     assert [name for name, _, _ in found] == ["Ash", "Brown, G", "Brown, L", "Elm", "Fir, K"]
 
@@ -226,13 +226,13 @@ def test_the_chair_elected_by_a_bare_name() -> None:
     ]
 
 
-def test_who_only_leaves_early_was_there() -> None:
+def test_leaving_early_is_not_absence() -> None:
     found = attendance("Present: Cllrs Ash and Elm", "Apologies were received from Cllr Elm who had to leave early.")
     assert found == [("Ash", "present", None), ("Elm", "present", None)]
 
 
 def listed(told: str) -> dict[str, list[str]]:
-    """Names by status, of the lines between a title and the first item."""
+    """The names by status in the lines between the title and the first item."""
     found: dict[str, list[str]] = {}
     for name, status, _ in attendance(told):
         found.setdefault(status, []).append(name)
@@ -390,7 +390,7 @@ def listed(told: str) -> dict[str, list[str]]:
         ),
     ],
 )  # fmt: skip
-def test_how_clerks_tell_who_was_there(told: str, names: dict[str, list[str]]) -> None:
+def test_wordings_of_attendance(told: str, names: dict[str, list[str]]) -> None:
     assert listed(told) == names
 
 
@@ -407,7 +407,7 @@ def test_how_clerks_tell_who_was_there(told: str, names: dict[str, list[str]]) -
         ("Election of Chairman", "Proposed by Cllr Ash, seconded by Cllr Elm and duly elected.", [None, None, None]),
     ],
 )  # fmt: skip
-def test_who_was_elected_and_not_who_moved_it(heading: str, told: str, roles: list[str | None]) -> None:
+def test_the_person_elected_is_chair_and_not_the_mover(heading: str, told: str, roles: list[str | None]) -> None:
     minutes = minutes_of(f"{HEAD}Present: Cllrs Ash, Elm and Fir\n**1. {heading}**\n{told}\n")
     assert [entry.role for entry in minutes.attendance] == roles
 
@@ -430,7 +430,7 @@ def test_bare_names_in_sentences_on_attendance() -> None:
         "Present:\n1. Olu Ash (chair)\n2. Zofia Elm\n3. Wei Fir",
     ],
 )
-def test_who_was_there_stands_in_what_is_numbered(told: str) -> None:
+def test_attendance_in_a_numbered_paragraph(told: str) -> None:
     items = "2. Minutes of the last meeting\nThey were approved.\n3. Planning\nThere were no applications.\n"
     found = minutes_of(f"{HEAD}{told}\n{items}").attendance
     assert [(one.person.name, one.role) for one in found] == [
@@ -482,7 +482,7 @@ def test_the_chair_of_another_body_is_not_in_the_chair() -> None:
         "Cllr Ash said that she would be unable to attend the next meeting.",
     ],
 )
-def test_who_is_named_under_apologies_need_not_be_away(told: str) -> None:
+def test_not_everyone_named_under_apologies_is_absent(told: str) -> None:
     minutes = minutes_of(
         "Minutes of Alder Parish Council held on 5 March 2018\nPRESENT: Councillors Gwen Ash, Bo Beech and Al Elm\n"
         f"**1. Welcome and apologies**\n{told}\n**2. Finance**\nThe accounts were noted."
