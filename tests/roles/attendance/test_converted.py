@@ -40,10 +40,19 @@ def parse(block):
         (PRESENT + "OFFICER Ida Moss, Senior Lawyer SUPPORT: Hal Box, Head of Culture Eve Yew, Governance Team", THREE + " | officer: Ida Moss / Hal Box / Eve Yew"),
         (PRESENT + "OTHER Councillor Di Oak MEMBERS Councillor Eve Yew PRESENT:", THREE + " | also_present: Di Oak / Eve Yew"),
         (PRESENT + "Apologies: Mr Di Oak- Yew, Mr Hal Box", THREE + " | apologies: Mr Di Oak-Yew / Mr Hal Box"),
+        ("Members:\nAnn Ash (Chairman) Deputy Bo Elm (Deputy Chairman) Cy Fir Alderman Di Oak Eve Yew", "present: Ann Ash* / Bo Elm+ / Cy Fir / Di Oak / Eve Yew"),
+        (PRESENT + "Officers:\nIda Moss - Town Clerk's Department Hal Box - Finance Department Eve Yew - Legal Services", THREE + " | officer: Ida Moss / Hal Box / Eve Yew"),
+        ("PRESENT:\nOFFICER SUPPORT:\nCouncillor Ann Ash (Chair) Councillor Bo Elm\nIda Moss (Solicitor)", "present: Ann Ash* / Bo Elm | officer: Ida Moss"),
     ],
 )  # fmt: skip
 def test_lines_run_together(block, people):
     assert summary(parse(block).minutes[0]) == expected(people)
+
+
+def test_names_in_the_header_row_of_a_table():
+    table = "Councillors:\n\n| Box | Elm | Fir |\n|---|---|---|\n| Moss | Oak | Yew |"
+    pack = agendaparse.parse((HEAD + table + ITEMS).encode(), form="markdown")
+    assert summary(pack.minutes[0]) == expected("present: Box / Elm / Fir / Moss / Oak / Yew")
 
 
 def test_a_defect_in_the_attendance_loses_nothing_else(monkeypatch):

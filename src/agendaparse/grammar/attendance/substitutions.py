@@ -38,6 +38,7 @@ _ACTED = regex.compile(
     rf"""(?ix) [\s,(]* (?:\p{{Ll}}+\s+){{0,6}}?
     (?: substitut(?:ed|ing) | deputi[sz](?:ed|ing) | st(?:oo|an)d(?:ing)?\s+in      # "with Cllr Elm substituting"
       | as \s+ (?:(?:a|the|his|her|their)\s+)? (?:\p{{Ll}}+\s+)? {_SUBSTITUTE}       # "Cllr Elm attended as substitute"
+        (?! (?<=representative) \s+ of \b )
       | (?:was|were) \s+ (?:(?:a|the|his|her|their)\s+) {_SUBSTITUTE}
       | in \s+ (?:his|her|their) \s+ place
     ) \b"""

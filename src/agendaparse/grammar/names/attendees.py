@@ -39,9 +39,8 @@ def people_listed(text: str) -> list[PersonText]:
 
 @cached(maxsize=1024)  # competing readings share most of their lines
 def _people_listed(text: str) -> list[PersonText]:
-    text = regularise(text)
-    lines = (line for printed in text.split("\n") for line in separate_run_ons(printed).split("\n"))
-    people = parse_people("\n".join(map(separate_post, lines)), listed=True)
+    text = "\n".join(map(separate_run_ons, regularise(text).split("\n")))
+    people = parse_people("\n".join(map(separate_post, text.split("\n"))), listed=True)
     if "Deputy " in text:
         people = _with_deputies(text, people)
     if sum(len(person.name.split()) == 2 for person in people) >= MIN_FULL_NAMES:

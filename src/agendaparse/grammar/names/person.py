@@ -197,7 +197,7 @@ def is_post_nominal(token: str) -> bool:
 
 
 def build_person(match: regex.Match[str], start: int, *, strong: bool) -> tuple[PersonText, int] | None:
-    """Build a person from a match of `ANY_NAME` or `TITLED_NAME`. Also return how many characters belong to the name."""
+    """Build a person from a match of `ANY_NAME` or `TITLED_NAME`. Also return the length of the name."""
     titles = match["honorific"].strip()
     tokens = list(_NAME_TOKEN.finditer(match["name"], len(match["honorific"])))
     words = [token.group() for token in tokens]

@@ -5,24 +5,27 @@ from __future__ import annotations
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import name_after_title
 from agendaparse.grammar.names.person import OFFICE_ALONE, TITLED_NAME, is_job_title, name_shaped, parse_role
+from agendaparse.grammar.names.titles import ANY_TITLE
 
-MIN_PAIRED_WORDS = 6  # words in a line from which it cannot be one name
-MIN_WORDS_AFTER_NAME = 4  # the same after another name in the line
+MIN_NAMES = 3  # without commas; two may be one long name
 _BEFORE_POST = regex.compile(r"(\s[-–—]\s|,\s)(?![^()]*\))")
-_PLAIN_WORD = regex.compile(r"\p{Lu}\p{Ll}[\p{L}'’\-]*")
+_ENTRY = regex.compile(  # "Ann Ash", "Alderman Bo Elm OBE (Chair)"
+    rf"""(?x) (?P<title> (?:{ANY_TITLE}|Deputy) \.?[ ] )?+
+    (?P<name> \p{{Lu}}\p{{Ll}}[\p{{L}}'’\-]*+ [ ] \p{{Lu}}['’]?\p{{Lu}}?\p{{Ll}}[\p{{L}}'’\-]*+ )
+    (?:[ ][OMC]BE)? (?:[ ]\([^()]{{1,60}}\))? (?:[ ]|$)"""
+)
+_DEPARTMENT = regex.compile(r"\p{Lu}.{2,60}\s(?:Services|Team|Department|Support|Office|Unit)")
 _OPEN_POST = regex.compile(r"(?:\b(?:and|for|of|the|to|by|with|on|in)|[&/])$", regex.IGNORECASE)
 
 
 def separate_run_ons(line: str) -> str:
-    """Insert a line break before each name that follows the last person's post or name without punctuation.
+    """Insert a separator before each name that follows the last person's post or name without punctuation.
 
-    "Ann Ash – Solicitor Bo Elm – Director" and "Ann Ash Bo Elm Cy Fir" get a line for each person.
+    "Ann Ash – Solicitor Bo Elm – Director" and "Ann Ash Bo Elm Cy Fir" are two and three people.
     """
     parts = _BEFORE_POST.split(line)  # name, separator, post and name, separator, ..., post
     if len(parts) == 1:
-        first, bracket, rest = line.rpartition(") ")  # "Ann Ash (Chair) Bo Elm Cy Fir"
-        names = _in_pairs(rest, MIN_WORDS_AFTER_NAME if bracket else MIN_PAIRED_WORDS)
-        return f"{first}), {names}" if bracket and names != rest else f"{first}{bracket}{names}"
+        return _with_commas(line)
     for at in range(2, len(parts) - 2, 2):
         follows_name = parts[at - 1] != ", " or _is_name(parts[at - 2].rpartition("\n")[2])
         precedes_post = parts[at + 1] != ", " or "\n" in parts[at - 2] or is_job_title(parts[at + 2])
@@ -43,14 +46,17 @@ def _name_after_post(text: str) -> int:
     start = next(titled, 0) or name_after_title(text)
     start = start or len(text.rsplit(" ", 2)[0]) + 1
     post, name = text[:start].strip(), text[start:]
-    is_post = (is_job_title(post) or parse_role(post) is not None) and not _OPEN_POST.search(post)
+    is_post = (is_job_title(post) or parse_role(post) or _DEPARTMENT.fullmatch(post)) and not _OPEN_POST.search(post)
     return start if is_post and _is_name(name) and not OFFICE_ALONE.fullmatch(name) else 0
 
 
-def _in_pairs(line: str, min_words: int) -> str:
-    """Split a long line of nothing but first names and surnames."""
-    words = line.split(" ")
-    if len(words) < min_words or len(words) % 2 or not all(map(_PLAIN_WORD.fullmatch, words)):
+def _with_commas(line: str) -> str:
+    """Separate the people in a line of nothing but first names and surnames, each with any title and role."""
+    if line.count(" ") < 2 * MIN_NAMES - 1:
         return line
-    names = [" ".join(words[at : at + 2]) for at in range(0, len(words), 2)]
-    return ", ".join(names) if all(name_shaped(name) and not TITLED_NAME.match(name) for name in names) else line
+    entries: list[regex.Match[str]] = []
+    while (entry := _ENTRY.match(line, entries[-1].end() if entries else 0)) and name_shaped(entry["name"]):
+        entries.append(entry)
+    if len(entries) < MIN_NAMES or entries[-1].end() < len(line) or all(one["title"] for one in entries):
+        return line
+    return "; ".join(one.group().strip() for one in entries)

@@ -30,7 +30,12 @@ _MEANING = r"""
       | (?P<present> present | attended | (?:in\s+)?attendance | substitute ) (?:\s+in\s+person)?
     ) (?:\s+(?:at|from)\s+(?:the|this)\s+meeting)?
 """
-_STATUS_CELL = regex.compile(rf"(?ix) {_MEANING} (?:\s*,?\s+as\s+(?:expected|substitute))?")
+_STATUS_CELL = regex.compile(
+    rf"""(?ix) {_MEANING}
+    (?: \s*,?\s+ as\s+(?:expected|substitute) | (?(apologies),\s+sent\s+\w+|(?!)) )?  # "Apologies, sent representative"
+    (?: ,\s+ (?P<virtual>virtual) )?                                                     # "Present, virtual"
+    | (?P<unknown> expected | not\s+required )"""
+)
 _KEY_ENTRY = regex.compile(
     rf"""(?ix) (?:^|(?<=[\s,;(]))
     \(? (?P<mark> {_SYMBOL}                 # "* Absent"
@@ -171,9 +176,15 @@ def split_mark(span: Span, key: Key) -> Span:
 def marked_status(mark: str, key: Key) -> AttendanceKind | None:
     """The status that a mark stands for; None if the key does not explain it."""
     worded = _STATUS_CELL.fullmatch(mark)
-    if worded is not None:
-        return _meaning(worded)
+    if worded is not None and worded["unknown"] is None:
+        return "attending" if mark.lower() == "in attendance" else _meaning(worded)
     return None if key.get(mark) == "virtual" else key.get(mark)  # who is listed as present stays so
+
+
+def is_unrecorded(mark: str) -> bool:
+    """Whether a mark, such as "Expected", says that the register does not record whether somebody came."""
+    worded = _STATUS_CELL.fullmatch(mark)
+    return worded is not None and worded["unknown"] is not None
 
 
 def has_symbol(text: str, key: Key) -> bool:

@@ -70,13 +70,17 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
     found = _without_stray_words(_with_run_ons_split(list(_people_in(names))))
     people = [person for person, _ in found]
     kind = _resolve_attending(people, roster, has_present_label) if names.kind == "attending" else names.kind
+    if kind == "officer" and has_present_label and _is_membership(people, roster):
+        found = [
+            (one, [replace(lines[0], status="present"), *lines[1:]] if one.office else lines) for one, lines in found
+        ]
     clerk = _CLERK_LABEL.match(names.label) if len(people) == 1 and kind == "officer" else None
     list_start = len(roster.entries)
     for (person, lines), status in zip(found, _statuses(found, kind, all_members=names.all_members), strict=True):
         if status is None:
             continue
         role = person.role if person.role in ("chair", "vice_chair") else None
-        if person.position and kind in ("officer", "also_present"):
+        if person.position and status != "present" and kind in ("officer", "also_present"):
             role = None  # the chair of another body
         own = [line for line in lines if person.raw in line.text]
         sources = [source for line in own or lines for source in line.block.sources]
@@ -155,6 +159,11 @@ def _running_text(office: str | None, lines: Sequence[Statement]) -> str:
         is_open = text.endswith(":") or _ENDS_WITH_SEPARATOR.search(text[-6:])
         text += (" " if is_open else "\n" if text else "") + line.text
     return text
+
+
+def _is_membership(people: Sequence[PersonText], roster: Roster) -> bool:
+    """Whether a list starts with the councillors who met. A converter may put all labels before all names."""
+    return not roster.entries and bool(people) and people[0].office is not None and people[0].role == "chair"
 
 
 def _resolve_attending(people: Sequence[PersonText], roster: Roster, has_present_label: bool) -> AttendanceKind:

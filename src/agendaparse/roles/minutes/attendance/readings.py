@@ -23,6 +23,7 @@ from agendaparse.roles.minutes.attendance.marks import (
     Key,
     attach_marks,
     has_symbol,
+    is_unrecorded,
     marked_status,
     split_mark,
     take_key,
@@ -187,6 +188,8 @@ def _section_lines(cells: Sequence[GridCell], key: Key) -> Iterator[Statement]:
     marks = {cell.span.mark for cell in cells if key.get(cell.span.mark) == "present"}
     for cell in cells:
         span = cell.span
+        if is_unrecorded(span.mark):
+            continue
         is_entry = is_one_person(span.text)
         status = marked_status(span.mark, key) if span.mark else None
         if is_entry and marks and not span.mark:

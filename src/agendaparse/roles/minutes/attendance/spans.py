@@ -144,6 +144,8 @@ def _rows_in_cells(cells: Sequence[Cell], wanted: set[int]) -> Iterator[Row]:
         [_paragraph_span(block, cell.column) for block in cell.blocks if block.text and id(block) in wanted]
         for cell in cells
     ]
+    if all(cell.header for cell in cells):  # a converter makes any first row the header, so its bold means nothing
+        columns = [[replace(span, bold=False) for span in column] for column in columns]
     for index in range(max(map(len, columns), default=0)):
         yield Row([column[index] for column in columns if index < len(column)], spaced=index == 0)
 
