@@ -26,15 +26,15 @@ def test_shift(stamps: list[int | None], shift: int | None) -> None:
 
 def test_physical() -> None:
     paging = read_paging([page(n, stamp=n - 2 if n > 2 and n != 4 else None) for n in range(1, 7)])
-    assert paging.physical(1) == 3
-    assert paging.physical(2) == 4  # a blank verso carries no stamp but counts
-    assert paging.physical(4) == 6
-    assert paging.physical(5) is None
-    assert paging.physical(-2) is None
+    assert paging.pdf_page(1) == 3
+    assert paging.pdf_page(2) == 4  # a blank verso carries no stamp but counts
+    assert paging.pdf_page(4) == 6
+    assert paging.pdf_page(5) is None
+    assert paging.pdf_page(-2) is None
 
 
 def test_roman_stamps_are_labels_only() -> None:
     made = page(1)
     made.printed_number = "iv"
     paging = read_paging([made])
-    assert (paging.shift, paging.physical(1)) == (None, None)
+    assert (paging.shift, paging.pdf_page(1)) == (None, None)

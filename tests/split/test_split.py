@@ -242,10 +242,10 @@ class TestReconciling:
             pytest.param({"1": (1, 2), "5": (3, 6)}, [], id="agree"),
             pytest.param({"1": (1, 2), "5": (3, 5)}, [], id="a blank verso counts or not"),
             pytest.param({"1": (1, 1), "5": (3, 3)}, [], id="only start pages are printed"),
-            pytest.param({"1": (1, 2), "5": (3, 9)}, ["ends before page 9"], id="beyond the document"),
-            pytest.param({"1": (1, 2), "5": (4, 6)}, ["its papers stand on pages 3 to"], id="begins later"),
-            pytest.param({"1": (1, 2)}, ["item 5 has papers here"], id="an item without pages"),
-            pytest.param({"1": (1, 2), "4": (3, 6)}, ["under item 4", "item 5 has papers"], id="another item"),
+            pytest.param({"1": (1, 2), "5": (3, 9)}, ["ends before printed page 9"], id="beyond the document"),
+            pytest.param({"1": (1, 2), "5": (4, 6)}, ["its papers are on printed pages 3 to"], id="begins later"),
+            pytest.param({"1": (1, 2)}, ["Item 5 has papers here"], id="an item without pages"),
+            pytest.param({"1": (1, 2), "4": (3, 6)}, ["for item 4", "Item 5 has papers"], id="another item"),
         ],
     )
     def test_notes(self, ranges: Ranges, said: list[str]) -> None:
@@ -263,7 +263,7 @@ class TestReconciling:
     def test_an_item_is_said_once(self) -> None:
         pages = [page(n, *TEXT, stamp=n, item="5" if n % 2 else "6") for n in range(1, 9)]
         messages = [note.message for note in split(document(*pages), {"6": (2, 8)}).notes]
-        assert sum(message.startswith("item 5 ") for message in messages) == 1
+        assert sum(message.startswith("Item 5 ") for message in messages) == 1
 
     def test_without_stamps_nothing_can_be_said(self) -> None:
         assert split(document(page(1, *AGENDA)), {"5": (200, 100)}).notes == []

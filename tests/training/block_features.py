@@ -13,7 +13,7 @@ from agendaparse.document import Block
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.decisions import find_cues, opening_cue
 from agendaparse.grammar.meetings.minutes_words import STANDING_ITEMS
-from agendaparse.grammar.meetings.paper_words import signs_in
+from agendaparse.grammar.meetings.paper_words import cues_in
 from agendaparse.grammar.names.parse import opens_with_person
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.pages import find_page_range
@@ -76,7 +76,7 @@ def _own(block: Block, size: float, left: float) -> Features:
         "opens a decision": opening_cue(text, set_apart=block.emphasised) is not None,
         "holds a decision": bool(find_cues(text, set_apart=block.emphasised)),
     }
-    holds |= {f"up to {most} words": block.word_count <= most for most in LENGTHS} | dict.fromkeys(signs_in(text), True)
+    holds |= {f"up to {most} words": block.word_count <= most for most in LENGTHS} | dict.fromkeys(cues_in(text), True)
     return {name: 1.0 for name, so in holds.items() if so}
 
 

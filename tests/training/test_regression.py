@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from agendaparse.grammar.meetings.paper_words import SIGNS
+from agendaparse.grammar.meetings.paper_words import CUES
 from agendaparse.roles.papers.features import features
 from agendaparse.roles.papers.kinds import ranked, weights
 from tests.training.labelled import sketches
 from tests.training.regression import even_shares, fit
 
-SIGN_FORMS = ("often", "told", "at head", "outlined")
+CUE_FORMS = ("at top", "rate", "count", "in bookmark")
 
 
 def test_fitting_is_deterministic_and_separates_the_kinds() -> None:
@@ -23,5 +23,5 @@ def test_fitting_is_deterministic_and_separates_the_kinds() -> None:
 
 def test_every_weighted_feature_is_in_the_vocabulary() -> None:
     weighed = {name for by in weights().values() for name in by}
-    signs = {name.removesuffix(f" {form}") for name in weighed for form in SIGN_FORMS if name.endswith(f" {form}")}
-    assert signs - {"case", "day", "hour"} <= set(SIGNS)
+    cues = {name.removesuffix(f" {form}") for name in weighed for form in CUE_FORMS if name.endswith(f" {form}")}
+    assert cues - {"case", "date", "time"} <= set(CUES)

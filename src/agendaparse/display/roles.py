@@ -18,11 +18,11 @@ from agendaparse.extractors.rag import cell_roles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.decisions import opening_cue
-from agendaparse.grammar.meetings.paper_words import signs_in
+from agendaparse.grammar.meetings.paper_words import cues_in
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.layout.tables import stitch
 from agendaparse.models import Section
-from agendaparse.roles.papers.kinds import kinds_of, told_by
+from agendaparse.roles.papers.kinds import feature_contributions, kinds_of
 
 LINE_WIDTH = 110  # characters
 MAX_FEATURES = 5  # shown for a paper's kind, and as many against it
@@ -171,7 +171,7 @@ class Roles:
             alone = f"its text alone suggests {likeliest.replace('_', ' ')} ({share:.0%})"
             return f"{where}{name}, from its title or position; {alone}"
         other = ranked[1][0] if len(ranked) > 1 else likeliest
-        weights = told_by(section.kind, other, pages, first=first, title=title)
+        weights = feature_contributions(section.kind, other, pages, first=first, title=title)
         features = [
             ", ".join([feature for feature, weight in weights if weight * side > MIN_WEIGHT][:MAX_FEATURES])
             for side in (1, -1)
@@ -244,5 +244,5 @@ def _vocabulary_matches(block: Block) -> Iterator[str]:
         yield f"decision cue ({block.text[: cue.end].strip()!r})"
     if (heading := read_heading(block.text.partition(":")[0])) is not None:
         yield f"report heading ({heading.kind.replace('_', ' ')})"
-    if features := dict.fromkeys(signs_in(block.text)):
+    if features := dict.fromkeys(cues_in(block.text)):
         yield f"features of a kind of paper: {', '.join(features)}"

@@ -23,6 +23,7 @@ class PageLayout:
         blank: Whether it has no text except furniture.
         images: Its pictures, with alternative text if known.
         opening: The cached result of `opening_texts`.
+        features: What the split has found out about the page, cached.
         starts_paper: For a source without pages, whether the page was made because a paper starts here; otherwise None.
     """
 
@@ -36,6 +37,7 @@ class PageLayout:
     blank: bool = False
     images: list[Image] = field(default_factory=list)
     opening: list[str] | None = field(default=None, init=False, repr=False, compare=False)
+    features: dict[object, object] = field(default_factory=dict, init=False, repr=False, compare=False)
     starts_paper: bool | None = field(default=None, init=False, repr=False, compare=False)
 
     @property

@@ -16,7 +16,7 @@ from agendaparse.extractors.context import Context
 from agendaparse.extractors.rag import has_rag_table
 from agendaparse.extractors.workplans import has_work_plan
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.meetings.paper_words import says
+from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.agenda import ITEM, SUB_ITEM
@@ -171,7 +171,7 @@ def _is_unrecognised_report(paper: Paper, evidence: KindEvidence) -> bool:
         return False
     if is_distribution_list(paper.pages[0], paper.title) or is_slide_deck(paper.pages):
         return False
-    return not any(says(text, "motion form") for text in opening_texts(paper.pages[0])) and evidence.is_report
+    return not any(has_cue(text, "motion form") for text in opening_texts(paper.pages[0])) and evidence.is_report
 
 
 def _standalone_kind(kind: SectionKind, evidence: KindEvidence, *, has_agenda: bool) -> SectionKind:

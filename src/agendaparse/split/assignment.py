@@ -1,4 +1,4 @@
-"""Which agenda item each paper is filed under, where no stamp on it says so."""
+"""Assign each paper that has no stamp to an agenda item."""
 
 from __future__ import annotations
 
@@ -12,51 +12,61 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.text import fold
 from agendaparse.roles.papers.first_pages import is_distribution_list
-from agendaparse.roles.papers.last_pages import stands_for_a_paper
+from agendaparse.roles.papers.last_pages import is_placeholder
 from agendaparse.split.paging import Paging
 from agendaparse.split.paper import Paper, revise_papers
 
-HEAD_TEXTS = 16  # blocks at a paper's head among which its title stands
-SHORT_TITLE = 10  # letters of a title ("Minutes", "Finance") that other papers' headings hold too
-MINUTES_HEAD = 6  # leading blocks of minutes that give their date
+TITLE_BLOCKS = 16  # leading blocks of a paper that may hold its title
+MINUTES_DATE_BLOCKS = 6  # leading blocks of minutes that give their date
+SHORT_TITLE_CHARS = 10  # a title this short ("Minutes", "Finance") is also a heading in other papers
+MIN_PREFIX_CHARS, MIN_SUBSTRING_CHARS = 5, 7  # of an item's title that is matched with part of a paper's
+
 _MINUTES = regex.compile(r"\b(?:minutes?|cofnodion)\b", regex.IGNORECASE)
 _MINUTES_OR_NOTES = regex.compile(r"\b(?:minutes?|notes|cofnodion)\b", regex.IGNORECASE)
 
 
-def file_papers(
+def assign_items(
     papers: Sequence[Paper], paging: Paging, ranges: Mapping[str, tuple[int, int]], titles: Mapping[str, str]
 ) -> None:
-    """File papers under the items of the agenda: by the pages it announces, by its titles, by the paper before.
+    """Set each paper's agenda item from the agenda's page ranges, else its titles, else the previous paper.
 
-    Where nothing but its own words tells of a paper, only what hangs on another belongs with the one before.
+    In a pack without stamps or bookmarks, only an enclosure takes the item of the previous paper.
 
     Args:
-        papers: In physical order; the first is the agenda's own, or the only one.
-        paging: Printed pages against physical ones.
-        ranges: Printed page range of each item.
-        titles: Title of each item.
+        papers: The papers in order. The first is the front sheet or the only paper.
+        paging: The mapping from printed pages to PDF pages.
+        ranges: The printed page range of each item.
+        titles: The title of each item.
     """
-    told = paging.shift is not None or any(page.stamped_item for paper in papers for page in paper.pages)
-    known = {fold(title): item for item, title in titles.items()}
-    cases = {case: item for item, title in titles.items() if (case := find_reference(title))}
-    last: str | None = None
-    kind: str | None = None
-    for place, paper in enumerate(papers):
-        if paper.kind == "blank":
-            continue
-        if paper.agenda_item is None and place and not is_distribution_list(paper.pages[0], paper.title):
-            after = paper.kind == "other" and kind in ("report", "appendix") and not stands_for_a_paper(paper.pages[0])
-            hangs = told or paper.bookmarked or after or paper.kind == "appendix"
-            found = _announced(paper, paging, ranges) or _titled(paper, known, cases)
-            paper.agenda_item = found or (last if hangs else None)
-        last, kind = paper.agenda_item, paper.kind
-    first = [paper for paper in papers if paper.kind != "blank"][:2]
-    if [paper.kind for paper in first] in (["report", "other"], ["report", "appendix"]):  # the second alone is stamped
-        first[0].agenda_item = first[0].agenda_item or first[1].agenda_item
+    is_stamped = paging.shift is not None or any(page.stamped_item for paper in papers for page in paper.pages)
+    by_title = {fold(title): item for item, title in titles.items()}
+    by_case = {case: item for item, title in titles.items() if (case := find_reference(title))}
+    printed = [paper for paper in papers if paper.kind != "blank"]
+    for previous, paper in zip([None, *printed], printed, strict=False):
+        if (
+            paper.agenda_item is None
+            and paper is not papers[0]
+            and not is_distribution_list(paper.pages[0], paper.title)
+        ):
+            paper.agenda_item = _item_by_range(paper, paging, ranges) or _item_by_title(paper, by_title, by_case)
+            if paper.agenda_item is None and previous is not None and _shares_item(paper, previous, is_stamped):
+                paper.agenda_item = previous.agenda_item
+    if [paper.kind for paper in printed[:2]] in (["report", "other"], ["report", "appendix"]):
+        printed[0].agenda_item = printed[0].agenda_item or printed[1].agenda_item  # only the enclosure is stamped
+
+
+def _shares_item(paper: Paper, previous: Paper, is_stamped: bool) -> bool:
+    """Whether a paper with no sign of an item of its own belongs to that of the previous paper."""
+    if paper.bookmarked and fold(paper.title or "") in ("blank", "blank page") and not paper.pages[0].items:
+        return False  # a filler that was bound in like a paper
+    is_enclosure = (
+        paper.kind == "other" and previous.kind in ("report", "appendix") and not is_placeholder(paper.pages[0])
+    )
+    return is_stamped or paper.bookmarked or is_enclosure or paper.kind == "appendix"
 
 
 def file_minutes(papers: Sequence[Paper], titles: Mapping[str, str], texts: Mapping[str, str]) -> list[Paper]:
-    """File minutes that have no item yet: a single set under the single item on minutes, others by their date.
+    """Assign minutes that have no item yet: a single set to the single item on minutes, others by their date.
 
     Args:
         papers: The papers of the pack.
@@ -67,57 +77,59 @@ def file_minutes(papers: Sequence[Paper], titles: Mapping[str, str], texts: Mapp
     single = len(on_minutes) == sum(paper.kind == "minutes" for paper in papers) == 1
     dates = {number: _dates(text) for number, text in texts.items() if _MINUTES_OR_NOTES.search(text)}
 
-    def filed(paper: Paper) -> Paper:
+    def assign(paper: Paper) -> Paper:
         if paper.kind != "minutes" or paper.agenda_item is not None:
             return paper
-        own = _dates(" ".join(opening_texts(paper.pages[0])[:MINUTES_HEAD]))
+        own = _dates(" ".join(opening_texts(paper.pages[0])[:MINUTES_DATE_BLOCKS]))
         numbers = on_minutes if single else [number for number, named in dates.items() if own & named]
         return replace(paper, agenda_item=numbers[0]) if len(numbers) == 1 else paper
 
-    return revise_papers(papers, filed)
+    return revise_papers(papers, assign)
 
 
 def _dates(text: str) -> set[date]:
     return {found.date for found in find_dates(text)}
 
 
-def _announced(paper: Paper, paging: Paging, ranges: Mapping[str, tuple[int, int]]) -> str | None:
+def _item_by_range(paper: Paper, paging: Paging, ranges: Mapping[str, tuple[int, int]]) -> str | None:
     for item, (low, high) in ranges.items():
-        first, last = paging.physical(low), paging.physical(high)
+        first, last = paging.pdf_page(low), paging.pdf_page(high)
         if first is not None and first <= paper.first_page <= (last or first):
             return item
     return None
 
 
-def _titled(paper: Paper, known: Mapping[str, str], cases: Mapping[str, str]) -> str | None:
-    """The item whose title or case a paper bears: as a line at its head, or as the beginning of its heading.
-
-    Minutes have items of their own, which bear the titles that every agenda has.
-    """
+def _item_by_title(paper: Paper, by_title: Mapping[str, str], by_case: Mapping[str, str]) -> str | None:
+    """The item whose title or application number is printed at the top of a paper."""
     if paper.kind == "minutes":
-        return None
-    heads = list(_heads(paper))
-    for text in map(fold, heads):
-        if text in known and (len(text) > SHORT_TITLE or text == fold(paper.title or "")):
-            return known[text]
+        return None  # their own items have the titles that every agenda has
+    lines = list(_top_lines(paper))
+    for text in map(fold, lines):
+        if text in by_title and (len(text) > SHORT_TITLE_CHARS or text == fold(paper.title or "")):
+            return by_title[text]
     if paper.kind == "appendix":
         return None
-    named = {cases[case] for text in heads if cases and (case := find_reference(text)) and case in cases}
-    if len(named) == 1:
-        return named.pop()
+    cases = {by_case[case] for case in map(find_reference, lines if by_case else ()) if case and case in by_case}
+    return cases.pop() if len(cases) == 1 else _item_by_part_of_title(paper, by_title)
+
+
+def _item_by_part_of_title(paper: Paper, by_title: Mapping[str, str]) -> str | None:
+    """The only item whose title starts the paper's. For a plan or an enclosure it may be anywhere in the title."""
     own = f" {fold(paper.title or '')} "
-    begun = [item for title, item in known.items() if len(title) > 4 and own.startswith(f" {title} ")]
-    held = [item for title, item in known.items() if len(title) > 6 and f" {title} " in own]
-    found = begun or (held if paper.kind in ("other", "work_plan") else [])
-    return found[0] if len(found) == 1 else None
+    items = [
+        item for title, item in by_title.items() if len(title) >= MIN_PREFIX_CHARS and own.startswith(f" {title} ")
+    ]
+    if not items and paper.kind in ("other", "work_plan"):
+        items = [item for title, item in by_title.items() if len(title) >= MIN_SUBSTRING_CHARS and f" {title} " in own]
+    return items[0] if len(items) == 1 else None
 
 
-def _heads(paper: Paper) -> Iterator[str]:
-    """The lines at a paper's head, and what stands behind a label in them; a plan lists the titles of many papers."""
+def _top_lines(paper: Paper) -> Iterator[str]:
+    """The title and first lines of a paper, each also without its label. A work plan lists other papers' titles."""
     yield paper.title or ""
     if paper.kind == "work_plan":
         return
     page = next((page for page in paper.pages if page.items), paper.pages[0])
-    for text in opening_texts(page)[:HEAD_TEXTS]:
+    for text in opening_texts(page)[:TITLE_BLOCKS]:
         yield text
         yield text.partition(":")[2]

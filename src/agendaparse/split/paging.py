@@ -1,4 +1,4 @@
-"""Printed page numbers and physical pages: the stamps tell how one maps to the other."""
+"""Map printed pages to PDF pages by the pack's stamps."""
 
 from __future__ import annotations
 
@@ -13,18 +13,18 @@ from agendaparse.roles.papers.continuity import own_number
 
 @dataclass(frozen=True, slots=True)
 class Paging:
-    """The pack's printed numbers.
+    """The printed page numbers of a pack.
 
     Attributes:
-        shift: Physical page less printed number, the same all through a pack; None without stamps.
-        pages: Number of physical pages at hand.
+        shift: PDF page minus printed page, which is constant in a pack; None without stamps.
+        pages: The last PDF page that was read.
     """
 
     shift: int | None
     pages: int
 
-    def physical(self, printed: int) -> int | None:
-        """The physical page a printed number stands for, whether it was stamped or not (blank versos are not)."""
+    def pdf_page(self, printed: int) -> int | None:
+        """The PDF page of a printed page, even if it has no stamp; None if it is not in the file."""
         if self.shift is None:
             return None
         page = printed + self.shift
@@ -32,7 +32,7 @@ class Paging:
 
 
 def label_pages(pages: Sequence[PageLayout]) -> None:
-    """Take numbers that run on from behind a front sheet for those of the pack, where no stamp gives it any."""
+    """In a pack without stamps, use as printed pages the page numbers that run from the end of the front sheet."""
     own = {page.number: number for page in pages if (number := own_number(page)) is not None}
     shifts = {page - number for page, number in own.items()}
     if len(own) > 1 and len(shifts) == 1 and min(shifts) > 0 and not any(page.printed_number for page in pages):

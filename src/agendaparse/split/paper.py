@@ -1,4 +1,4 @@
-"""One document of a pack, cut out by the split."""
+"""One paper of a pack, as the split returns it."""
 
 from __future__ import annotations
 
@@ -15,14 +15,14 @@ class Paper:
     """A run of pages that is one paper: the front sheet, a report, an appendix or a set of minutes.
 
     Attributes:
-        kind: What it is.
-        title: The outline's title without item number, else the printed heading, or None.
-        agenda_item: Number of the agenda item it is filed under, or None.
-        pages: Its pages after layout, in physical order; one page without number for sources without pages.
+        kind: Its section kind.
+        title: Its bookmark without the item number, else the printed heading, or None.
+        agenda_item: The number of its agenda item, or None.
+        pages: Its pages after layout, in order.
         items: Blocks and tables of all its pages in reading order, paragraphs and tables joined over page ends.
         parent: The report an appendix belongs to, or None.
-        bookmarked: Whether `title` is the outline's.
-        likely: Each kind it may well be, with its share of the evidence; more than one where the signs leave it open.
+        bookmarked: Whether `title` is from a bookmark.
+        kind_probabilities: The classifier's probability of its kind, and of a close runner-up.
     """
 
     kind: SectionKind
@@ -36,12 +36,12 @@ class Paper:
 
     @property
     def first_page(self) -> int:
-        """First physical page."""
+        """The first PDF page."""
         return self.pages[0].number
 
     @property
     def last_page(self) -> int:
-        """Last physical page."""
+        """The last PDF page."""
         return self.pages[-1].number
 
     @property

@@ -45,9 +45,9 @@ class Start:
 
 
 def outline_starts(laid: DocumentLayout, titles: Mapping[str, str] | None = None) -> Iterator[Start]:
-    """Starts from the bookmarks, where they are a pack's: "Agenda" first, then one for each item or file.
+    """Starts from the bookmarks, if they are those of a pack: "Agenda" first, then one for each item or file.
 
-    In packs of other publishers bookmarks hold headings inside papers, which begin nothing.
+    In packs of other publishers bookmarks are headings inside papers, which start nothing.
 
     Args:
         laid: The document after layout.
@@ -75,7 +75,7 @@ def outline_starts(laid: DocumentLayout, titles: Mapping[str, str] | None = None
 
 
 def _as_printed(number: str | None) -> str | None:
-    """A number without the zeros that keep files in order; nought is the agenda itself."""
+    """A number without the zeros that keep files in order; zero is the agenda itself."""
     return None if number is None else number.lstrip("0") or None
 
 
@@ -91,21 +91,21 @@ def _is_pack_outline(top: Sequence[OutlineEntry], laid: DocumentLayout, known: C
         return True
     if 2 * len({entry.page for entry in top}) <= len(top):
         return False  # several to a page, so they are the headings of one paper
-    filed = len(top) > 2 and len(titles[0].split()) < 9 and _OPENING_FILE.match(titles[0]) is not None
+    lists_files = len(top) > 2 and len(titles[0].split()) < 9 and _OPENING_FILE.match(titles[0]) is not None
     numbered = sum(bool(_ITEM_TITLE.match(title)) for title in titles)
     named = sum(fold(title) in known for title in titles)
     packed = bool(_PACK_TITLE.search(laid.source.properties.get("Title", "")))
     stamped = any(page.stamped_item for page in laid.pages)
-    return filed or ((packed or stamped) and numbered * 2 >= len(top)) or (named > 1 and named * 2 >= len(top))
+    return lists_files or ((packed or stamped) and numbered * 2 >= len(top)) or (named > 1 and named * 2 >= len(top))
 
 
 def stamp_starts(pages: Sequence[PageLayout], *, headed: bool = False) -> Iterator[Start]:
-    """A new paper where the stamped item changes, and after each blank verso.
+    """Starts where the stamped item changes.
 
     Args:
         pages: The pages in order.
-        headed: Whether only a heading opens one: a conversion may have lost the first stamp of an item, so that one in
-            the middle of text opens nothing.
+        headed: Whether a start needs a heading. A conversion may lose the first stamp of an item, and the next
+            one is then in the middle of its text.
     """
     last: str | None = None
     for page in pages:
@@ -119,6 +119,6 @@ def stamp_starts(pages: Sequence[PageLayout], *, headed: bool = False) -> Iterat
 def range_starts(ranges: Mapping[str, tuple[int, int]], paging: Paging) -> Iterator[Start]:
     """Starts where the agenda says an item's papers begin."""
     for item, (first, _) in ranges.items():
-        page = paging.physical(first)
+        page = paging.pdf_page(first)
         if page is not None:
             yield Start(page, "agenda", item)

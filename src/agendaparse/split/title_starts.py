@@ -8,11 +8,11 @@ from functools import cached_property
 
 from agendaparse.document import PageLayout
 from agendaparse.document.texts import blocks_in, opening_texts
+from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.grammar.text import fold
-from agendaparse.roles.papers.boundaries import opens_document
-from agendaparse.roles.papers.cases import HEAD as CASE_HEAD
-from agendaparse.roles.papers.cases import case_of
+from agendaparse.roles.papers.boundaries import opens_document, page_kind
+from agendaparse.roles.papers.cases import CASE_BLOCKS, case_of
 from agendaparse.roles.papers.continuity import own_number, page_number_continues, running_text
 from agendaparse.roles.papers.first_pages import (
     appendix_names,
@@ -23,17 +23,16 @@ from agendaparse.roles.papers.first_pages import (
     is_distribution_list,
     looks_like_minutes,
 )
-from agendaparse.roles.papers.kinds import kind_of
 from agendaparse.roles.papers.last_pages import (
     closes_minutes,
-    is_left_over,
-    is_sheet,
+    is_overflow,
+    is_placeholder,
     is_signature,
+    is_table_sheet,
     listed_appendices,
-    stands_for_a_paper,
 )
 from agendaparse.roles.papers.openings import is_title_block_only
-from agendaparse.split.assignment import SHORT_TITLE
+from agendaparse.split.assignment import SHORT_TITLE_CHARS
 from agendaparse.split.starts import Start
 
 COVER_WORDS = 60  # a first page with no more words than this is a cover
@@ -50,7 +49,7 @@ class _OpenPaper:
 
     @cached_property
     def is_minutes(self) -> bool:
-        return kind_of(self.pages[:1], first=False) == "minutes"
+        return page_kind(self.pages[0]) == "minutes"
 
     @property
     def is_cover(self) -> bool:
@@ -84,7 +83,7 @@ class _Scan:
         page, before = self.pages[index], self.pages[index - 1] if index else None
         case = case_of(page)
         item = heads_item(page, self.items or {}) if case is None or _names_agenda(page) else None
-        own = self._has_own_head(index, case)
+        own = self._has_own_heading(index, case)
         starts = own or (before is not None and self._follows_from_agenda(page, before, item))
         if starts or self.paper is None:
             previous_item = self.paper.item if self.paper else None
@@ -96,7 +95,7 @@ class _Scan:
             self.listed |= listed_appendices(page)
         return Start(page.number, "title", item, headed=not own) if starts else None
 
-    def _has_own_head(self, index: int, case: str | None) -> bool:
+    def _has_own_heading(self, index: int, case: str | None) -> bool:
         page, paper = self.pages[index], self.paper
         if page.starts_paper:  # a source without pages was cut where its papers start
             return True
@@ -128,7 +127,7 @@ class _Scan:
         return following == 1 and "display title" in head_features(page) and not is_signature(page)
 
     def _follows_from_agenda(self, page: PageLayout, before: PageLayout, item: str | None) -> bool:
-        """Whether a page without a head of its own starts a paper: it names another item, or follows an end."""
+        """Whether a page without a heading of its own starts a paper: it names another item, or follows an end."""
         current = self.paper.item if self.paper else None
         if page_number_continues(before, page):
             return False
@@ -136,11 +135,11 @@ class _Scan:
             return True
         if self.items is None:
             return False
-        if stands_for_a_paper(page) or (closes_minutes(before) and not is_left_over(page)):
+        if is_placeholder(page) or (closes_minutes(before) and not is_overflow(page)):
             return True
         if self.listed and any(fold(text) in self.listed for text in opening_texts(page)[:2]):
             return True
-        return not (self.paper and self.paper.appended) and is_sheet(before) and is_sheet(page)
+        return not (self.paper and self.paper.appended) and is_table_sheet(before) and is_table_sheet(page)
 
 
 def title_starts(pages: Sequence[PageLayout], titles: Mapping[str, str] | None = None) -> Iterator[Start]:
@@ -150,7 +149,7 @@ def title_starts(pages: Sequence[PageLayout], titles: Mapping[str, str] | None =
         pages: The pages in order.
         titles: The title of each agenda item, if the agenda has been read.
     """
-    items = {fold(title): item for item, title in titles.items() if len(title) > SHORT_TITLE} if titles else None
+    items = {fold(title): item for item, title in titles.items() if len(title) > SHORT_TITLE_CHARS} if titles else None
     scan = _Scan(pages, items)
     for index, page in enumerate(pages):
         if page.items and (start := scan.start_at(index)) is not None:
@@ -158,9 +157,12 @@ def title_starts(pages: Sequence[PageLayout], titles: Mapping[str, str] | None =
 
 
 def _continues(paper: _OpenPaper, page: PageLayout) -> bool:
-    """Whether a page that looks like a start only repeats its appendix's label, or follows the paper's cover."""
+    """Whether a page that looks like a start only repeats its paper's heading, or follows its cover."""
     if has_report_title_block(page) or looks_like_minutes(page):
         return False
+    top = opening_texts(page)[:1]
+    if top == opening_texts(paper.pages[0])[:1] and any(map(find_dates, top)):
+        return True  # a running head that layout left in the text
     names, own_names = appendix_names(page), appendix_names(paper.pages[0])
     if names and own_names:
         return names <= own_names and is_appendix(paper.pages, None)
@@ -170,4 +172,4 @@ def _continues(paper: _OpenPaper, page: PageLayout) -> bool:
 
 def _names_agenda(page: PageLayout) -> bool:
     """Whether the head of a page mentions the agenda. "Item 1" alone is the first entry of a schedule."""
-    return any("agenda" in text.casefold() for text in opening_texts(page)[:CASE_HEAD])
+    return any("agenda" in text.casefold() for text in opening_texts(page)[:CASE_BLOCKS])

@@ -1,26 +1,26 @@
-"""Words that tell what a paper is: agenda, minutes, report, plan, letter or none of these, English and Welsh.
+"""Cue phrases for the kind of a paper (agenda, minutes, report, plan, letter), in English and Welsh.
 
-No word decides: weights do, which are fitted on real papers (`agendaparse.roles`). In a phrase `a/b` stands for either
-word, `^` for the beginning of a block, `$` for its end and `#` for a number.
+No phrase decides by itself: the cues are features of the classifier in `agendaparse.roles.papers`. In a phrase, `a/b`
+means either word, `^` the start of a block, `$` its end and `#` a number.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
-from functools import lru_cache
+from collections.abc import Iterator, Sequence
+from functools import cache, lru_cache
 from itertools import product
 from typing import TypeAlias
 
-Tree: TypeAlias = "dict[str, Tree]"
-"""Phrases by their first word, then their second; what stands behind "" are the signs of a phrase that ends there."""
+Trie: TypeAlias = "dict[str, Trie]"
+"""Phrases by their first word, then their second, and so on. The key "" holds the cues of a phrase that ends there."""
 
-LONGEST = 8  # words of a phrase, its marks included
+MAX_PHRASE_TOKENS = 8
 _WORDS = re.compile(r"[^\W\d_]+(?:'[^\W\d_]+)?|\d[\d.,:/]*|[-:.£%]")
-_LEADING = frozenset({"#", ".", ":", "-"})  # the number or bullet of a block
+_LABEL_TOKENS = frozenset({"#", ".", ":", "-"})  # the number or bullet of a block
 
-SIGNS: dict[str, str] = {
-    # what minutes are headed with, and what calls a meeting still to come
+CUES: dict[str, str] = {
+    # headings of minutes, and notices of a future meeting
     "minutes title": """
         ^ minutes/minute of; ^ minutes/cofnodion $;
         ^ draft/final/public/open/unconfirmed/unapproved/approved/confirmed minutes; ^ notes/record/proceedings of;
@@ -55,7 +55,7 @@ SIGNS: dict[str, str] = {
         you are invited/requested/asked/required/cordially/hereby; are invited/requested/required to attend/meet;
         your attendance; gwysio; hysbysiad; all members of the; to all members/councillors; to members/councillors of
         """,
-    # what stands over and under an agenda
+    # the text around an agenda
     "arrangements": """
         information for members; right to attend; assembly point; evacuation procedure/procedures;
         public are/is welcome/invited/entitled/able/encouraged/reminded; public and press are/may;
@@ -66,19 +66,19 @@ SIGNS: dict[str, str] = {
         three clear days; please contact; please note; wish/wishes to speak; register to speak; open to the public;
         further enquiries; contact for; contact officer :; ^ co-opted/substitute/substitutes/deputies
         """,
-    "pages told": """
+    "page references": """
         pages/page/tudalennau/pp/p # -; pages/tudalennau #; to follow; attached $; verbal report/update; enclosed $
         """,
     "when and where": """
         ^ time/amser/venue/lleoliad/place/location/where/when $; ^ time/venue/place/location/where/when :;
         ^ date and time; time/venue/place/location :; date :
         """,
-    "to do": """
+    "agenda verbs": """
         ^ to receive/consider/approve/note/confirm/agree/discuss/elect/appoint/sign/review/adopt/resolve/decide
         /accept/record/authorise/hear/determine/ratify/report/identify/answer/ask/take/make/set/fix/declare/deal
         /give/welcome; ^ i dderbyn/ystyried/gadarnhau; ^ consider/approval/consideration/confirmation
         """,
-    # what minutes tell
+    # the text of minutes
     "present": """
         ^ present; ^ p r e s e n t; ^ attending/sederunt/presennol/attendance/attendees/attended; ^ in attendance;
         present :; in the chair; ^ members/councillors/cllrs/also/those/committee/council present; were/was present;
@@ -86,7 +86,7 @@ SIGNS: dict[str, str] = {
         """,
     "members listed": "^ members/councillors/aelodau/membership :; ^ members of the committee/council/panel/board :",
     "apologies": "apologies; apology; ymddiheuriadau",
-    "apologies told": """
+    "apologies recorded": """
         apologies were/received/from/given/had/have/of/had/accepted/noted; ^ apologies :;
         for absence were/was/had/from/received; absence received; apologies for absence :;
         sent/gave/tendered apologies; sent their/his/her; no apologies; apology was
@@ -102,7 +102,7 @@ SIGNS: dict[str, str] = {
         proposed/proposer/seconded/seconder/moved by; proposed and seconded; proposed/seconded/moved/prop/sec :;
         seconded; proposed cllr/councillor; on the proposal/motion; cynigiwyd; eiliwyd; duly
         """,
-    "told": """
+    "narrative": """
         reported/advised/informed/explained/stated/thanked/welcomed/raised/expressed/commented/queried/suggested
         /mentioned/asked/updated/confirmed/opened/volunteered/declared/agreed/said/noted/felt/responded/attended;
         pointed out; gave an; gave a; dywedodd; adroddodd; croesawodd; diolchodd; derbyniwyd
@@ -123,13 +123,13 @@ SIGNS: dict[str, str] = {
         public participation/forum/session/questions/question; correspondence; previous/last minutes/meeting;
         police report; planning applications; minutes of the previous/last
         """,
-    # what reports are made of
+    # the parts of reports
     "report title": """
         ^ report of/by/from/to/for/on/title/author;
         ^ joint/public/officer/open/written/annual/monthly/committee/cabinet report; report $; ^ adroddiad;
         report to the/cabinet/council/committee/planning/executive/parish; ^ report
         """,
-    "spoken report": """
+    "member report": """
         councillor's/councillors/councillor/cllr/ward/clerk's/clerks/clerk/mayor's/chairman's/chair's/police/warden
         /warden's/member's/division report/update; report for/to parish; my report; i have/attended/am/reported/will;
         newsletter/bulletin
@@ -151,7 +151,7 @@ SIGNS: dict[str, str] = {
         reasons for refusal; application site; grant permission; subject to conditions; development control/plan;
         neighbours consulted; floorspace; listed building
         """,
-    "taken alone": """
+    "individual decision": """
         decision/decisions taken/made by;
         delegated/officer/executive/individual/member decision/decisions/powers/authority;
         decision maker/taker/made/taken/record; record of; call in; options considered/rejected; alternative options;
@@ -161,7 +161,7 @@ SIGNS: dict[str, str] = {
         receipts; income; expenditure; payments; payment; balance; balances; bank; budget; precept; total; totals;
         net; revenue; reserves; vat; invoice; payee; actual; variance; forecast; cheque; bacs; year ended; accounts
         """,
-    # plans, forms, letters, and what others write
+    # plans, forms, letters, and papers by outsiders
     "plan title": """
         work/forward/working/business/committee plan/programme; business/work planner; forward work;
         notice/schedule/list/register of key/forthcoming/executive/decisions; forthcoming key/decisions;
@@ -180,13 +180,13 @@ SIGNS: dict[str, str] = {
         ^ dear; yours sincerely/faithfully/truly; kind/best/warm regards; ^ our/your ref; i am writing;
         we are writing; sir or; thank you
         """,
-    "outsider": """
+    "outside author": """
         press release; notes to editors; immediate release; media enquiries; ^ ends $;
         we/i object/urge/demand/believe/submit/respond/support/strongly/ask; objection; objections; objectors;
         consultation response; response to; campaign; petition; brochure; developer; developers; viability; evidence
         """,
-    "writer speaks": "we; our; us; i; my; me",
-    "reader addressed": "you; your",
+    "first person": "we; our; us; i; my; me",
+    "second person": "you; your",
     "appendix title": """
         ^ appendix/annex/annexe/atodiad/enclosure/attachment; ^ schedule #; ^ the schedule; - annex/appendix
         """,
@@ -195,59 +195,56 @@ SIGNS: dict[str, str] = {
         """,
     "figures": "£ #; # %; #",
 }
-"""Phrases by the sign they give, parted by semicolons."""
+"""The phrases of each cue, separated by semicolons."""
 
 
-def _phrases(text: str) -> list[tuple[str, ...]]:
-    """Every wording that phrases stand for, as words."""
-    found: list[tuple[str, ...]] = []
-    for phrase in text.replace("\n", " ").replace(" /", "/").split(";"):
-        found.extend(product(*(word.split("/") for word in " ".join(phrase.split()).replace(" /", "/").split())))
-    return [phrase for phrase in found if phrase]
+def _phrases(text: str) -> Iterator[tuple[str, ...]]:
+    """Expand the alternatives in a cue's phrases."""
+    for phrase in text.split(";"):
+        words = " ".join(phrase.split()).replace(" /", "/").split()
+        yield from product(*(word.split("/") for word in words)) if words else ()
 
 
-def _tree() -> Tree:
-    tree: Tree = {}
-    for sign, text in SIGNS.items():
+@cache
+def _trie() -> Trie:
+    trie: Trie = {}
+    for cue, text in CUES.items():
         for phrase in _phrases(text):
-            branch = tree
+            node = trie
             for word in phrase:
-                branch = branch.setdefault(word, {})
-            branch.setdefault("", {})[sign] = {}
-    return tree
+                node = node.setdefault(word, {})
+            node.setdefault("", {})[cue] = {}
+    return trie
 
 
-_TREE = _tree()
-
-
-@lru_cache(maxsize=256)  # the front pages are judged before and after the split
-def signs_in(text: str) -> tuple[str, ...]:
-    """The signs that a block of text gives, one for each place where a phrase begins."""
+@lru_cache(maxsize=1024)  # several tests read the top of each page
+def cues_in(text: str) -> tuple[str, ...]:
+    """The cues in the text of a block, once for each word at which one of their phrases starts."""
     words = ["#" if word[0].isdecimal() else word for word in _WORDS.findall(text.lower().replace("’", "'"))]
     start = 0
-    while start < len(words) and (words[start] in _LEADING or _is_letter(words, start)):
+    while start < len(words) and (words[start] in _LABEL_TOKENS or _is_list_letter(words, start)):
         start += 1
-    words = ["^", *words[start:], "$"]
+    words, trie = ["^", *words[start:], "$"], _trie()
     found: list[str] = []
-    for place, word in enumerate(words):
-        branch = _TREE.get(word)
-        if branch is None:
+    for index, word in enumerate(words):
+        node = trie.get(word)
+        if node is None:
             continue
-        here = set(branch.get("", ()))
-        for following in words[place + 1 : place + LONGEST]:
-            branch = branch.get(following)
-            if branch is None:
+        cues = set(node.get("", ()))
+        for following in words[index + 1 : index + MAX_PHRASE_TOKENS]:
+            node = node.get(following)
+            if node is None:
                 break
-            here.update(branch.get("", ()))
-        found.extend(here)
+            cues.update(node.get("", ()))
+        found.extend(cues)
     return tuple(found)
 
 
-def says(text: str, sign: str) -> bool:
-    """Whether a text gives a sign."""
-    return sign in signs_in(text)
+def has_cue(text: str, cue: str) -> bool:
+    """Whether a text has a phrase of a cue."""
+    return cue in cues_in(text)
 
 
-def _is_letter(words: Sequence[str], place: int) -> bool:
-    """Whether a word is the letter of a list, "(a)", and not the first of a heading that is spaced out."""
-    return len(words[place]) == 1 and words[place] != "i" and len("".join(words[place + 1 : place + 2])) > 1
+def _is_list_letter(words: Sequence[str], index: int) -> bool:
+    """Whether a word is the letter of a list item, "(a)", and not the first letter of a spaced-out heading."""
+    return len(words[index]) == 1 and words[index] != "i" and len("".join(words[index + 1 : index + 2])) > 1

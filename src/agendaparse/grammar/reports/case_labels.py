@@ -8,8 +8,7 @@ CASE_NUMBER = regex.either(
     r"^(?:(?:planning|licensing|listed building) )?(?:application|app\.?|case|reference|ref\.?)"
     r"(?: (?:no|number|ref|reference))?\b"
 )
-# Those that may be printed above the number come first.
-FACTS_OF_A_CASE = tuple(
+CASE_DETAILS = tuple(
     regex.either(form)
     for form in (
         r"^(?:application )?(?:site|location|address)\b(?! (?:description|visit|and))",
@@ -21,7 +20,9 @@ FACTS_OF_A_CASE = tuple(
         r"^(?:date (?:valid|received|registered)|valid date|expiry date|target date|date of (?:receipt|validation))\b",
     )
 )
-CASE_OVER = regex.either(
+LEADING_CASE_DETAILS = CASE_DETAILS[:4]
+"""The labels that may be printed above the number, and that never end a report."""
+DECIDED_CASE = regex.either(
     r"^appeals?\b|^appellant\b|^inspector\b",
     r"^(?:date of decision|decision (?:date|issued|made))\b",
     r"^decision ?(?:[:–-] ?)?(?:$|(?:conditional(?:ly)? )?"

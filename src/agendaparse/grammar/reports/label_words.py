@@ -121,7 +121,8 @@ LABELS: dict[Field, tuple[str, ...]] = {
         "site address", "address", "application type",
         "local government act", "exempt paragraph", "open report", "sponsor",
         "senior responsible owner", "chief officer", "report authorised by", "authorised by", "contributors",
-        "reporting to", "public report", "exemption reason", "responsible head of service",
+        "reporting to", "public report", "exemption reason", "responsible head of service", "case file",
+        "papers held at",
         "reason for lateness", "open or part/fully exempt", "fax", "fax no",
     ),
 }  # fmt: skip

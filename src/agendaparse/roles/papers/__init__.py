@@ -1,5 +1,6 @@
-"""What a page and a paper are.
+"""Classify pages and papers.
 
-`kinds` weighs the `features` of a run of pages. `first_pages` and `last_pages` say whether a page opens or closes a
-paper, `openings` the same of blocks where a source has no pages, and `titles` what a paper is called.
+`kinds` is a logistic regression over the `features` of a run of pages. `boundaries` decides whether a paper starts on
+a page, from `first_pages`, `last_pages` and `continuity`. `openings` does the same for a source without pages, and
+`titles` finds the heading that names a paper.
 """

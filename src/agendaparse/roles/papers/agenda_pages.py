@@ -19,9 +19,9 @@ from agendaparse.grammar.meetings.agenda_words import (
     is_standing_title,
     is_supplement_heading,
 )
-from agendaparse.grammar.meetings.paper_words import says
+from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.numbers.pages import find_page_range
-from agendaparse.roles.papers.first_pages import has_report_title_block, looks_like_minutes
+from agendaparse.roles.papers.first_pages import has_report_title_block, head_features, looks_like_minutes
 
 MAX_PAGES_BEFORE_LIST = 8
 MIN_STANDING_TITLES = 2  # that show a list without page ranges
@@ -38,9 +38,11 @@ def last_agenda_page(pages: Sequence[PageLayout]) -> int | None:
         return None
     announced = False
     for page in islice(printed, MAX_PAGES_BEFORE_LIST):
-        if page.stamped_item or looks_like_minutes(page):
+        if page.stamped_item or looks_like_minutes(page) or (page is not cover and "attendance" in head_features(page)):
             return None
-        announced = announced or any(is_agenda_heading(text) or says(text, "summons") for text in opening_texts(page))
+        announced = announced or any(
+            is_agenda_heading(text) or has_cue(text, "summons") for text in opening_texts(page)
+        )
         if _starts_list(page, announced=announced, supplement=_is_supplement(cover)):
             return _end_of_list(page, printed)
         if page is not cover and has_report_title_block(page):
@@ -52,7 +54,7 @@ def _is_cover(page: PageLayout) -> bool:
     """Whether a first page can be that of a front sheet: it has a date and does not call itself minutes."""
     texts = opening_texts(page)
     head = takewhile(lambda text: not _NUMBER.match(text) or find_dates(text), texts[:COVER_HEAD])
-    if any(says(text, "minutes title") or says(text, "decisions title") for text in head):
+    if any(has_cue(text, "minutes title") or has_cue(text, "decisions title") for text in head):
         return False
     return any(map(find_dates, texts))
 

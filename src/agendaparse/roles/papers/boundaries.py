@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from agendaparse.document import PageLayout
+from agendaparse.models.section import SectionKind
 from agendaparse.roles.papers import continuity
 from agendaparse.roles.papers.first_pages import (
     appendix_names,
@@ -25,6 +26,7 @@ from agendaparse.roles.papers.first_pages import (
 )
 from agendaparse.roles.papers.kinds import kind_of
 from agendaparse.roles.papers.last_pages import ends_paper
+from agendaparse.roles.papers.page_cache import cached_on_page
 
 THRESHOLD = 4.0
 DECISIVE = 100.0
@@ -115,10 +117,16 @@ def _has_title_block(page: PageLayout, before: PageLayout | None) -> bool:
     appended = is_appendix([page], None)
     if not (appended or any(heads.values())):
         return False  # most pages, which are spared the classifier
-    kind = kind_of([page], first=False)
+    kind = page_kind(page)
     if kind == "work_plan" and not heads[kind]:  # without a plan's title, the labels of a report are a report's
         return heads["report"] and not (before is not None and continuity.repeats_form(before, page))
     return heads[kind] if kind in heads else appended and _is_new_appendix(page, before)
+
+
+@cached_on_page
+def page_kind(page: PageLayout) -> SectionKind:
+    """The likeliest kind of a paper that starts on a page inside a pack, judged by that page alone."""
+    return kind_of([page], first=False)
 
 
 def _is_new_appendix(page: PageLayout, before: PageLayout | None) -> bool:

@@ -1,4 +1,4 @@
-"""The head of a report on an application: its number, and the facts of the case."""
+"""Recognise the top of a report on an application: its number and its details."""
 
 from __future__ import annotations
 
@@ -8,28 +8,26 @@ from itertools import pairwise
 from agendaparse.document import PageLayout
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.grammar.reports.case_labels import CASE_NUMBER, CASE_OVER, FACTS_OF_A_CASE
+from agendaparse.grammar.reports.case_labels import CASE_DETAILS, CASE_NUMBER, DECIDED_CASE
+from agendaparse.roles.papers.page_cache import cached_on_page
 
-HEAD = 20  # blocks at the head of a page among which the facts of a case stand
-FACTS = 3  # facts besides the number that make the head of a case
+CASE_BLOCKS = 20  # leading blocks that may hold the details of an application
+MIN_DETAILS = 3  # besides its number
 
 
+@cached_on_page
 def case_of(page: PageLayout) -> str | None:
-    """Give the number of the application whose report begins at the head of a page; None where none does."""
-    return case_number(opening_texts(page)[:HEAD])
+    """The number of the application whose report starts at the top of a page, or None."""
+    return case_number(opening_texts(page)[:CASE_BLOCKS])
 
 
 def case_number(texts: Sequence[str]) -> str | None:
-    """The number of the application whose facts some texts tell; None where they tell of none, or of one decided."""
+    """The number of the application whose details these texts are; None if there is none or it has been decided."""
+    labelled = ((text, following) for text, following in pairwise([*texts, ""]) if CASE_NUMBER.match(text))
     number = next(
-        (
-            found
-            for text, following in pairwise([*texts, ""])
-            if CASE_NUMBER.match(text) and (found := find_reference(text) or find_reference(following))
-        ),
-        None,
+        filter(None, (find_reference(text) or find_reference(following) for text, following in labelled)), None
     )
-    if number is None or any(CASE_OVER.match(text) for text in texts):
+    if number is None or any(map(DECIDED_CASE.match, texts)):
         return None
-    told = sum(any(pattern.match(text) for text in texts) for pattern in FACTS_OF_A_CASE)
-    return number if told >= FACTS else None
+    details = sum(any(map(label.match, texts)) for label in CASE_DETAILS)
+    return number if details >= MIN_DETAILS else None

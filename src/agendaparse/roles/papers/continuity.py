@@ -9,6 +9,7 @@ from agendaparse.document import Block, PageLayout, Table
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
+from agendaparse.roles.papers.page_cache import cached_on_page
 
 REPEATED_HEAD_BLOCKS = 5  # leading blocks that are equal when a title block is printed again
 STYLE_SAMPLE_BLOCKS = 40  # blocks of a page that its typefaces are counted over
@@ -69,6 +70,7 @@ def repeats_form(before: PageLayout, page: PageLayout) -> bool:
     return any(len(labels) > 1 for labels in _row_labels(before) & _row_labels(page))
 
 
+@cached_on_page
 def running_text(page: PageLayout) -> set[str]:
     """The page's running heads and feet without their digits."""
     texts = (f.text for f in page.furniture if f.kind in ("running_head", "running_foot"))
@@ -81,6 +83,7 @@ def paper_size_changes(before: PageLayout, page: PageLayout) -> bool:
     return any(abs(one - other) > PAPER_SIZE_POINTS for one, other in sides)
 
 
+@cached_on_page
 def body_type(page: PageLayout) -> tuple[str, int] | None:
     """The font family and size of most of the page's text; None for a source without styles."""
     characters: Counter[tuple[str, int]] = Counter()
@@ -93,6 +96,7 @@ def body_type(page: PageLayout) -> tuple[str, int] | None:
     return families.most_common(1)[0][0] if families else None
 
 
+@cached_on_page
 def _decimal_numbers(page: PageLayout) -> list[list[str]]:
     labels = (block.label or "" for block in blocks_in(page.items))
     return [label.strip("().:").split(".") for label in labels if _DECIMAL_NUMBER.fullmatch(label)]

@@ -1,4 +1,4 @@
-"""What speaks for one kind of paper or another, as numbers: signs by their words, and how the text is set."""
+"""The features from which the kind of a paper is predicted: its cue phrases and the shape of its text."""
 
 from __future__ import annotations
 
@@ -10,69 +10,86 @@ from agendaparse.document import PageLayout, Table
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates, find_times
-from agendaparse.grammar.meetings.paper_words import signs_in
+from agendaparse.grammar.meetings.paper_words import cues_in
 from agendaparse.grammar.reports.label_features import label_count
 from agendaparse.roles.papers.cases import case_of
+from agendaparse.roles.papers.page_cache import cached_on_page
 
-HEAD = 12  # blocks at the head of a paper, where it says what it is
-MOST = 400  # letters of a block at the head that are read: a title is short
-LEAST = 40  # words that a shorter paper counts as
-ENTRY = 90  # most letters of an entry in a list
-PAGES = 4  # pages read for the body, and the last one
+TOP_BLOCKS = 12  # in which a paper says what it is
+MAX_TITLE_CHARS = 400  # of a block at the top; the rest of it is not searched
+MIN_WORDS = 40  # a shorter paper counts as this long
+MAX_LIST_ENTRY_CHARS = 90
+SHORT_LINE_CHARS, LONG_PARAGRAPH_CHARS = 60, 300
+SAMPLE_PAGES = 4  # the first pages, which are read together with the last
 
 _NUMBERED = regex.compile(r"\(?(?:\d{1,3}|[a-z])[.):]?\s+\S", regex.IGNORECASE)
 
 
 def features(pages: Sequence[PageLayout], *, first: bool, title: str | None = None) -> dict[str, float]:
-    """What speaks for one kind or another, each as a number from 0 to about 1.
+    """The features of a paper, each from 0 to about 1. Changing them requires fitting the weights again.
 
     Args:
-        pages: The pages of a paper in order.
-        first: Whether it opens the document.
-        title: Its title in the outline, or None.
+        pages: The pages of the paper in order.
+        first: Whether it starts the document.
+        title: Its bookmark, or None.
     """
-    read = [page for page in pages if page.items]
-    if not read:
+    printed = [page for page in pages if page.items]
+    if not printed:
         return {}
-    texts = opening_texts(read[0])
-    more = [text for page in (*read[1:PAGES], *read[PAGES:][-1:]) for text in opening_texts(page)]
-    head = Counter(sign for text in texts[:HEAD] for sign in signs_in(text[:MOST]))
-    body = head + Counter(sign for text in (*texts[HEAD:], *more) for sign in signs_in(text))
-    words = max(LEAST, sum(text.count(" ") + 1 for text in (*texts, *more)))
-    found = {"always": 1.0, "first": float(first), "labels": _part(label_count(texts), 3)}
-    if case_of(read[0]) is not None:
-        found["case at head"] = 1.0
-    short = [text for text in texts[:HEAD] if len(text) < MOST]
-    found["day at head"] = float(any(find_dates(text, default_year=LEAP_YEAR) for text in short))
-    found["hour at head"] = float(any(time.raw[0].isdecimal() for text in short for time in find_times(text)))
-    found["numbered"] = sum(map(_is_entry, texts)) / len(texts)
-    for sign, told in body.items():
-        found[f"{sign} often"] = _part(100 * told / words, 1)
-        found[f"{sign} told"] = _part(told, 1)
-    found |= {f"{sign} at head": 1.0 for sign in head}
-    found |= {f"{sign} outlined": 1.0 for sign in signs_in(title or "")}
-    return found | _looks(read, [*texts, *more])
+    later = (*printed[1:SAMPLE_PAGES], *printed[SAMPLE_PAGES:][-1:])
+    texts = [text for page in (printed[0], *later) for text in opening_texts(page)]
+    top_features, cues = _first_page(printed[0])
+    cues = cues + Counter(cue for page in later for cue in _page_cues(page))
+    words = max(MIN_WORDS, sum(text.count(" ") + 1 for text in texts))
+    found = {"always": 1.0, "first": float(first)} | top_features
+    for cue, count in cues.items():
+        found[f"{cue} rate"] = _saturate(100 * count / words, 1)
+        found[f"{cue} count"] = _saturate(count, 1)
+    found |= {f"{cue} in bookmark": 1.0 for cue in cues_in(title or "")}
+    return found | _shape(printed, texts)
 
 
-def _looks(pages: Sequence[PageLayout], texts: Sequence[str]) -> dict[str, float]:
-    """How the text is set: its length, short lines, tables and figures."""
+@cached_on_page
+def _first_page(page: PageLayout) -> tuple[dict[str, float], Counter[str]]:
+    """The features of the top of a paper's first page, and the cues on all of that page."""
+    texts = opening_texts(page)
+    top_cues = Counter(cue for text in texts[:TOP_BLOCKS] for cue in cues_in(text[:MAX_TITLE_CHARS]))
+    short = [text for text in texts[:TOP_BLOCKS] if len(text) < MAX_TITLE_CHARS]
+    found = {
+        "labels": _saturate(label_count(texts), 3),
+        "date at top": float(any(find_dates(text, default_year=LEAP_YEAR) for text in short)),
+        "time at top": float(any(time.raw[0].isdecimal() for text in short for time in find_times(text))),
+        "numbered": sum(map(_is_list_entry, texts)) / len(texts),
+    }
+    found |= {"case at top": 1.0} if case_of(page) is not None else {}
+    found |= {f"{cue} at top": 1.0 for cue in top_cues}
+    return found, top_cues + Counter(cue for text in texts[TOP_BLOCKS:] for cue in cues_in(text))
+
+
+@cached_on_page
+def _page_cues(page: PageLayout) -> list[str]:
+    return [cue for text in opening_texts(page) for cue in cues_in(text)]
+
+
+def _shape(pages: Sequence[PageLayout], texts: Sequence[str]) -> dict[str, float]:
+    """The length of a paper and its shares of short lines, long paragraphs, tables and digits."""
     body = "".join(texts)
-    tables = sum(1 for page in pages[:PAGES] for item in page.items if isinstance(item, Table))
+    tables = sum(isinstance(item, Table) for page in pages[:SAMPLE_PAGES] for item in page.items)
     return {
         "pages": log1p(len(pages)) / 4,
-        "short lines": sum(len(text) < 60 for text in texts) / len(texts),
-        "long paragraphs": sum(len(text) > 300 for text in texts) / len(texts),
-        "tables": _part(tables, 1),
-        "figures": min(1.0, 5 * sum(map(str.isdigit, body)) / (len(body) + 1)),
+        "short lines": sum(len(text) < SHORT_LINE_CHARS for text in texts) / len(texts),
+        "long paragraphs": sum(len(text) > LONG_PARAGRAPH_CHARS for text in texts) / len(texts),
+        "tables": _saturate(tables, 1),
+        "figures": min(1.0, 5 * sum(map(body.count, "0123456789")) / (len(body) + 1)),
         "little text": 1.0 / (1 + len(body) / 400),
     }
 
 
-def _is_entry(text: str) -> bool:
-    """Whether a block is a numbered line of a list, as the items of an agenda are."""
-    return len(text) < ENTRY and _NUMBERED.match(text) is not None
+def _is_list_entry(text: str) -> bool:
+    """Whether a block is a short numbered line, as the items of an agenda are."""
+    return len(text) < MAX_LIST_ENTRY_CHARS and _NUMBERED.match(text) is not None
 
 
-def _part(count: float, half: float) -> float:
-    """A count as a number below 1; `half` of it counts as a half."""
+def _saturate(count: float, half: float) -> float:
+    """Map a count to a number below 1, which is 0.5 for a count of `half`."""
     return count / (count + half)

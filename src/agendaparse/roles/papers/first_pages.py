@@ -12,14 +12,16 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import tells_present
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
-from agendaparse.grammar.meetings.paper_words import says, signs_in
+from agendaparse.grammar.meetings.paper_words import cues_in, has_cue
 from agendaparse.grammar.numbers.item_numbers import named_item
 from agendaparse.grammar.reports.appendices import heads_appendix, lists_appendices, names_appendix, read_appendix
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.reports.label_features import ANY_REPORT_LABEL, END_LABELS, REPORT_OF, label_count
 from agendaparse.grammar.reports.labels import is_generic_title
+from agendaparse.grammar.reports.title_lines import meeting_in_title
 from agendaparse.grammar.tables.plan_columns import is_meeting_date, names_plan
 from agendaparse.grammar.text import fold
+from agendaparse.roles.papers.page_cache import cached_on_page
 
 FEW_LABELS = 2  # labels that show a report when something else already suggests one
 TITLE_BLOCK_LABELS = 3  # labels that make a title block by themselves
@@ -32,10 +34,13 @@ ATTENDANCE_BLOCKS = 25  # leading blocks within which minutes list those present
 SHORT_WORDS = 12  # words of a line in a title block
 TITLE_WORDS = 25  # words of a title that includes the body, date and venue
 APPENDIX_HEADING_CHARACTERS = 120
+MIN_SLIDES = 3
 MAX_SLIDE_WORDS = 90  # on an average page of a presentation
 MIN_PROSE_WORDS = 30  # of a paragraph that shows running text
 
-_KIND_SIGNS = frozenset({"minutes title", "decisions title", "report title", "agenda title", "taken alone", "held"})
+_KIND_CUES = frozenset(
+    {"minutes title", "decisions title", "report title", "agenda title", "individual decision", "held"}
+)
 _FURTHER_PAGE = regex.compile(r"\bpage (?!1\b)\d+", regex.IGNORECASE)
 _ASKS = regex.either(r"^(?:\d+\W*)?(?:officer )?recommend(?:ation|ed)s?\b", REPORT_OF.pattern)
 _NUMBER = regex.compile(r"^\d{1,2}(?:\.\d{0,2})?[.)]?\s+")
@@ -68,28 +73,32 @@ _END_MATTER = regex.compile(
 
 def heads_minutes(text: str) -> bool:
     """Whether a text is the heading of minutes, or the sentence that opens them."""
-    return says(" ".join(text.split()[:OPENING_WORDS]), "minutes title")
+    return has_cue(" ".join(text.split()[:OPENING_WORDS]), "minutes title")
 
 
+@cached_on_page
 def heads_further_minutes(page: PageLayout) -> bool:
     """Whether a minutes heading is at the very top of the page, with those present just below it."""
     texts = opening_texts(page)[:HEAD_BLOCKS]
-    heading = next((at for at, text in enumerate(texts[:TITLE_BLOCKS]) if says(text, "minutes title")), None)
+    heading = next((at for at, text in enumerate(texts[:TITLE_BLOCKS]) if has_cue(text, "minutes title")), None)
     return heading is not None and any(map(tells_present, texts[heading + 1 :]))
 
 
+@cached_on_page
 def looks_like_minutes(page: PageLayout) -> bool:
     """Whether the page is headed as minutes, or with a body and a date, and lists those present."""
     texts = opening_texts(page)
-    headed = any(says(text, "minutes title") for text in texts[: TITLE_BLOCKS + 1]) or _names_meeting(texts)
+    headed = any(has_cue(text, "minutes title") for text in texts[: TITLE_BLOCKS + 1]) or _names_meeting(texts)
     return headed and any(map(tells_present, texts[:ATTENDANCE_BLOCKS]))
 
 
+@cached_on_page
 def has_report_title_block(page: PageLayout) -> bool:
     """Whether the page starts with the labels of a report, or with a body, a date and a report's first heading."""
     return _title_labels(page) >= TITLE_BLOCK_LABELS or _is_headed_as_report(opening_texts(page))
 
 
+@cached_on_page
 def has_plan_title(page: PageLayout) -> bool:
     """Whether the page is titled as a work plan and lists business, in a table or under meeting dates."""
     if not any(map(names_plan, opening_texts(page)[:2])):
@@ -98,6 +107,7 @@ def has_plan_title(page: PageLayout) -> bool:
     return len(dated) > 1 or any(isinstance(item, Table) for item in page.items[:4])
 
 
+@cached_on_page
 def ends_report(page: PageLayout) -> bool:
     """Whether the page's labels belong to a report's end matter, such as an audit trail.
 
@@ -119,7 +129,7 @@ def head_features(page: PageLayout) -> Iterator[str]:
     lines = [block.text for block in blocks if block.label is None and block.word_count <= TITLE_WORDS]
     if not blocks or not lines or blocks[0].word_count > 2 * TITLE_WORDS:
         return
-    if any(not _KIND_SIGNS.isdisjoint(signs_in(line)) for line in lines):
+    if any(not _KIND_CUES.isdisjoint(cues_in(line)) for line in lines):
         yield "kind of paper named"
     if isinstance(page.items[0], Block) and _is_display_title(blocks[0]):
         yield "display title"
@@ -153,7 +163,7 @@ def is_distribution_list(page: PageLayout, title: str | None = None) -> bool:
 def is_slide_deck(pages: Sequence[PageLayout]) -> bool:
     """Whether the pages are a presentation: all landscape, with little text and no title block."""
     printed = [page for page in pages if page.items]
-    if len(printed) < TITLE_BLOCK_LABELS or not all(page.landscape for page in printed):
+    if len(printed) < MIN_SLIDES or not all(page.landscape for page in printed):
         return False
     words = sum(block.word_count for page in printed for block in blocks_in(page.items))
     return words <= MAX_SLIDE_WORDS * len(printed) and not has_report_title_block(printed[0])
@@ -176,6 +186,7 @@ def names_report(page: PageLayout) -> bool:
     return any(map(_REPORT_IDENTITY.match, opening_texts(page)[:LABEL_BLOCKS]))
 
 
+@cached_on_page
 def appendix_names(page: PageLayout) -> set[str]:
     """The appendices that the head of a page or its running head names, folded: "appendix a"."""
     texts = [*opening_texts(page)[:3], *running_heads([page])]
@@ -195,11 +206,18 @@ def asks_as_report(pages: Sequence[PageLayout]) -> bool:
 
 
 def is_briefing(pages: Sequence[PageLayout]) -> bool:
-    """Whether a paper was written for a meeting without the council's form: a committee, a date and then prose."""
+    """Whether a paper without the council's form is addressed to a meeting, in its title or in lines above its text."""
     first = next((page for page in pages if page.items), None)
-    if first is None or not _names_meeting(opening_texts(first)) or looks_like_minutes(first):
+    if first is None or looks_like_minutes(first):
         return False
-    return any(isinstance(item, Block) and item.word_count >= MIN_PROSE_WORDS for item in first.items)
+    texts = opening_texts(first)
+    in_title = meeting_in_title(texts[0]) if texts else None
+    return (in_title is not None and in_title[0] is not None) or (_names_meeting(texts) and has_prose(first))
+
+
+def has_prose(page: PageLayout) -> bool:
+    """Whether a page has a long paragraph outside its tables."""
+    return any(isinstance(item, Block) and item.word_count >= MIN_PROSE_WORDS for item in page.items)
 
 
 def heads_item(page: PageLayout, known: Mapping[str, str]) -> str | None:
@@ -224,6 +242,7 @@ def _is_display_title(block: Block) -> bool:
     return block.label is None and (block.emphasised or block.centred) and read_heading(block.text) is None
 
 
+@cached_on_page
 def _title_labels(page: PageLayout) -> int:
     """Count the labels at the head of a page, except those that are as common at the end of a report."""
     return label_count(_texts_for_labels(page)[:LABEL_BLOCKS], besides=END_LABELS)

@@ -1,4 +1,4 @@
-"""What a paper is, from all that speaks for each kind, weighed."""
+"""Predict the kind of a paper by multinomial logistic regression over its features."""
 
 from __future__ import annotations
 
@@ -15,70 +15,69 @@ from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.papers.features import features
 
-CLOSE = 0.3  # share of the evidence for a kind that leaves open which of two a paper is
-UNCLEAR = 0.4  # share of the evidence that does not make a paper of a kind which may as well be none
-COVER = "supplement_letter"  # a letter inside a pack covers nothing
+MIN_RUNNER_UP = 0.3  # probability from which the second kind stays a candidate
+MIN_OVER_OTHER = 0.4  # probability that a kind needs if the runner-up is `other`
+FIRST_ONLY_KIND = "supplement_letter"  # a letter inside a pack is not its covering letter
 
 
 def kinds_of(pages: Sequence[PageLayout], *, first: bool, title: str | None = None) -> list[tuple[SectionKind, float]]:
-    """The kinds a run of pages may be, each with its share of the evidence, likeliest first.
+    """Every kind with its probability for a run of pages, the likeliest first.
 
     Args:
-        pages: Its pages in order.
-        first: Whether it opens the document.
-        title: Its title in the outline, or None.
+        pages: The pages in order.
+        first: Whether they start the document.
+        title: Their bookmark, or None.
     """
     found = features(pages, first=first, title=title)
     if not found:
         return [("other", 1.0)]
-    return ranked(found, {kind: by for kind, by in weights().items() if first or kind != COVER})
+    return ranked(found, {kind: row for kind, row in weights().items() if first or kind != FIRST_ONLY_KIND})
 
 
-def told_by(
+def feature_contributions(
     kind: SectionKind, other: SectionKind, pages: Sequence[PageLayout], *, first: bool, title: str | None = None
 ) -> list[tuple[str, float]]:
-    """What speaks for one kind rather than another, each with its weight, the strongest first; below 0 against it."""
-    found, by = features(pages, first=first, title=title), weights()
-    mine, others = by.get(kind, {}), by.get(other, {})
-    told = ((name, value * (mine.get(name, 0.0) - others.get(name, 0.0))) for name, value in found.items())
-    return sorted((one for one in told if one[0] != "always"), key=lambda one: -abs(one[1]))
+    """How much each feature favours one kind over another, the strongest first. A negative value favours `other`."""
+    own, others = weights().get(kind, {}), weights().get(other, {})
+    found = features(pages, first=first, title=title)
+    terms = ((name, value * (own.get(name, 0.0) - others.get(name, 0.0))) for name, value in found.items())
+    return sorted((term for term in terms if term[0] != "always"), key=lambda term: -abs(term[1]))
 
 
-def ranked(found: Mapping[str, float], weighed: Mapping[str, Mapping[str, float]]) -> list[tuple[SectionKind, float]]:
-    """Kinds by their share of the evidence, given features and weights."""
-    sums = {kind: sum(value * by.get(name, 0.0) for name, value in found.items()) for kind, by in weighed.items()}
-    most = max(sums.values())
-    shares = {kind: exp(one - most) for kind, one in sums.items()}
-    whole = sum(shares.values())
-    order = sorted(shares, key=lambda kind: -shares[kind])
-    return [(cast("SectionKind", kind), shares[kind] / whole) for kind in order]
+def ranked(values: Mapping[str, float], model: Mapping[str, Mapping[str, float]]) -> list[tuple[SectionKind, float]]:
+    """Apply a model's weights and the softmax to feature values, and sort the kinds by probability."""
+    scores = {kind: sum(value * row.get(name, 0.0) for name, value in values.items()) for kind, row in model.items()}
+    highest = max(scores.values())
+    odds = {kind: exp(score - highest) for kind, score in scores.items()}
+    total = sum(odds.values())
+    return [(cast("SectionKind", kind), odds[kind] / total) for kind in sorted(odds, key=lambda kind: -odds[kind])]
 
 
 @cache
 def weights() -> dict[str, dict[str, float]]:
-    """The fitted weights: kind → feature → weight. `python -m tests.training fit` writes them."""
-    found: dict[str, dict[str, float]] = json.loads(files(__package__).joinpath("kinds.json").read_text("utf8"))
-    return found
+    """The fitted weight of each feature for each kind. `python -m tests.training fit` writes them."""
+    model: dict[str, dict[str, float]] = json.loads(files(__package__).joinpath("kinds.json").read_text("utf8"))
+    return model
 
 
 def kind_of(pages: Sequence[PageLayout], *, first: bool, title: str | None = None) -> SectionKind:
-    """The likeliest kind of a run of pages; see `likely_kinds`."""
+    """The likeliest kind of a run of pages."""
     return kinds_of(pages, first=first, title=title)[0][0]
 
 
 def likely_kinds(pages: Sequence[PageLayout], *, first: bool, title: str | None = None) -> dict[SectionKind, float]:
-    """The kind of a run of pages with its share of the evidence, and the next one where they are close.
+    """The likeliest kind of a run of pages with its probability, and the runner-up if it is close.
 
     Args:
-        pages: Its pages in order.
-        first: Whether it opens the document.
-        title: Its title in the outline, or None.
+        pages: The pages in order.
+        first: Whether they start the document.
+        title: Their bookmark, or None.
     """
-    found = kinds_of(pages, first=first, title=title)[:2]
-    if first and found[0][0] == "other":  # a cover and what the public may know stand before the agenda
-        headed = next((at for at, page in enumerate(pages) if any(map(is_agenda_heading, opening_texts(page)))), 0)
-        agenda = kinds_of(pages[headed:], first=first, title=title)[:2] if headed else found
-        found = agenda if agenda[0][0] == "front_sheet" else found
-    if found[0][1] < UNCLEAR and found[-1][0] == "other":
-        found = found[1:]  # what is hardly likelier than no paper of a meeting is none
-    return dict(found if found[-1][1] >= CLOSE else found[:1])
+    best = kinds_of(pages, first=first, title=title)[:2]
+    if first and best[0][0] == "other":  # a cover and guidance for the public may come before the agenda
+        start = next((i for i, page in enumerate(pages) if any(map(is_agenda_heading, opening_texts(page)))), 0)
+        from_agenda = kinds_of(pages[start:], first=first, title=title)[:2] if start else best
+        best = from_agenda if from_agenda[0][0] == "front_sheet" else best
+    if best[0][1] < MIN_OVER_OTHER and best[-1][0] == "other":
+        best = best[1:]
+    return dict(best if best[-1][1] >= MIN_RUNNER_UP else best[:1])

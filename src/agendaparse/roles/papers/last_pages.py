@@ -1,74 +1,81 @@
-"""What the end of one paper says of the next page: minutes closed, appendices listed, papers held back, sheets."""
+"""Recognise the end of a paper, and the short pages that may follow it."""
 
 from __future__ import annotations
 
 from agendaparse.document import Block, PageLayout, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.paper_words import says
+from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.names.words import CHAIR
 from agendaparse.grammar.reports.appendices import APPENDIX, read_appendix
 from agendaparse.grammar.reports.label_features import END_LABELS
 from agendaparse.grammar.text import fold
+from agendaparse.roles.papers.page_cache import cached_on_page
 
-LAST = 6  # blocks at the end of minutes among which they close
-LEFT_OVER = 15  # most words of a signature left over on a page
-BESIDES = 2  # paragraphs that may stand on a sheet beside its table
-LEAST, MOST = 6, 112  # letters of the title of an appendix in a list
-NOTICE_WORDS = 60  # most words of a sheet in place of a paper that is held back
+CLOSING_BLOCKS = 6  # at the foot of a page, among which a paper ends
+MAX_OVERFLOW_WORDS = 15  # of a signature that ran over to a page of its own
+MAX_SHEET_PARAGRAPHS = 2  # beside the table of a one-page schedule
+MAX_PLACEHOLDER_WORDS = 60
+APPENDIX_TITLE_CHARS = range(7, 112)
 
-_SIGNED_BY = regex.compile(rf"(?:{CHAIR}|signed)\b.{{0,30}}[.…_]{{4,}}", regex.IGNORECASE)
-_SIGNED = regex.compile(rf"^(?:{CHAIR}|mayor|signed|dated?)\b|[.…_]{{4,}}", regex.IGNORECASE)
-_BACKGROUND = regex.compile(r"(?:list of )?background (?:papers|documents)\b|report author\b", regex.IGNORECASE)
-_HELD_BACK = regex.compile(
+_SIGNATURE_LINE = regex.compile(rf"(?:{CHAIR}|signed)\b.{{0,30}}[.…_]{{4,}}", regex.IGNORECASE)
+_SIGNATURE_WORD = regex.compile(rf"^(?:{CHAIR}|mayor|signed|dated?)\b|[.…_]{{4,}}", regex.IGNORECASE)
+_END_HEADING = regex.compile(r"(?:list of )?background (?:papers|documents)\b|report author\b", regex.IGNORECASE)
+_WITHHELD = regex.compile(
     r"\bdocument is restricted\b|^by virtue of paragraph|\bnot for publication\b"
     rf"|\bexempt (?:report|{APPENDIX}|paper)\b",
     regex.IGNORECASE,
 )
 
 
+@cached_on_page
+def _texts(page: PageLayout) -> list[str]:
+    return [block.text for block in blocks_in(page.items)]
+
+
+def _has_at_most(page: PageLayout, words: int) -> bool:
+    texts = _texts(page)
+    return sum(len(text.split()) for text in texts[: words + 1]) <= words
+
+
 def closes_minutes(page: PageLayout) -> bool:
-    """Whether minutes close at the end of a page."""
-    texts = [block.text for block in blocks_in(page.items)]
-    return any(says(text, "closed") or _SIGNED_BY.match(text) for text in texts[-LAST:])
+    """Whether minutes end at the foot of a page."""
+    return any(has_cue(text, "closed") or _SIGNATURE_LINE.match(text) for text in _texts(page)[-CLOSING_BLOCKS:])
 
 
 def ends_paper(page: PageLayout) -> bool:
     """Whether a page ends as minutes or a report do: the close of the meeting, background papers or a contact."""
-    texts = [block.text for block in blocks_in(page.items)][-LAST:]
-    return closes_minutes(page) or any(label.match(text) for text in texts for label in (*END_LABELS, _BACKGROUND))
+    texts = _texts(page)[-CLOSING_BLOCKS:]
+    return closes_minutes(page) or any(label.match(text) for text in texts for label in (*END_LABELS, _END_HEADING))
 
 
-def is_left_over(page: PageLayout) -> bool:
-    """Whether there is no more on a page than the last words of the paper before it: a signature, no heading."""
-    blocks = list(blocks_in(page.items))
-    few = sum(len(block.text.split()) for block in blocks) <= LEFT_OVER
-    return few and (
-        any(_SIGNED.search(block.text) for block in blocks) or not any(block.kind == "heading" for block in blocks)
-    )
+def is_overflow(page: PageLayout) -> bool:
+    """Whether a page holds only the last words of the previous paper: a signature, or a few words without a heading."""
+    if not _has_at_most(page, MAX_OVERFLOW_WORDS):
+        return False
+    return is_signature(page) or not any(block.kind == "heading" for block in blocks_in(page.items))
 
 
 def is_signature(page: PageLayout) -> bool:
-    """Whether a page holds only the signature of the paper before it."""
-    return is_left_over(page) and any(_SIGNED.search(block.text) for block in blocks_in(page.items))
+    """Whether a page holds only the signature of the previous paper."""
+    return _has_at_most(page, MAX_OVERFLOW_WORDS) and any(map(_SIGNATURE_WORD.search, _texts(page)))
 
 
 def listed_appendices(page: PageLayout) -> set[str]:
-    """Titles of the appendices that a page lists: "Appendix 1 - Corporate Risk Register"."""
+    """The folded titles of the appendices that a page lists: "Appendix 1 - Corporate Risk Register"."""
     found = (read_appendix(block.full_text) for block in blocks_in(page.items))
-    return {fold(one.title) for one in found if one is not None and LEAST < len(one.title) < MOST}
+    return {fold(one.title) for one in found if one is not None and len(one.title) in APPENDIX_TITLE_CHARS}
 
 
-def is_sheet(page: PageLayout) -> bool:
-    """Whether a page is a sheet of its own: a heading, a table, and next to nothing besides."""
+def is_table_sheet(page: PageLayout) -> bool:
+    """Whether a page is a one-page schedule: a heading, a table, and little else."""
     first = page.items[0] if page.items else None
-    loose = [item for item in page.items if isinstance(item, Block) and item.kind != "heading"]
-    headed = isinstance(first, Block) and first.kind == "heading" and first.label is None
-    return headed and len(loose) <= BESIDES and any(isinstance(item, Table) for item in page.items)
+    if not (isinstance(first, Block) and first.kind == "heading" and first.label is None):
+        return False
+    paragraphs = sum(isinstance(item, Block) and item.kind != "heading" for item in page.items)
+    return paragraphs <= MAX_SHEET_PARAGRAPHS and any(isinstance(item, Table) for item in page.items)
 
 
-def stands_for_a_paper(page: PageLayout) -> bool:
-    """Whether a page says no more than that a paper is not published."""
-    texts = [block.text for block in blocks_in(page.items)]
-    few = sum(len(text.split()) for text in texts) <= NOTICE_WORDS
-    return few and any(_HELD_BACK.search(text) for text in texts)
+def is_placeholder(page: PageLayout) -> bool:
+    """Whether a page only says that a paper is not published."""
+    return _has_at_most(page, MAX_PLACEHOLDER_WORDS) and any(map(_WITHHELD.search, _texts(page)))

@@ -1,8 +1,8 @@
-"""Where papers begin in a source without pages: the witness of title blocks, asked at every block."""
+"""Find where papers start in a source without pages, by testing every block for the start of a title block."""
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import takewhile
 
 from agendaparse.document import Block, Item, PageLayout, Table
@@ -22,56 +22,79 @@ from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.roles.papers.first_pages import heads_minutes
 
-REACH = 9  # blocks of a title block in which its labels stand
+LABEL_ITEMS = 9  # within which the labels of a title block are printed
 MIN_LABELS = 3
-MAX_TITLE = 4  # blocks of a title over the labels
-PRESENT_WITHIN = 14  # blocks from the heading of minutes to those present
-LISTED = 3  # items within which two headings of appendices are entries of a list
-HEAD_LINES = 8  # lines of a head over its title block
-MAX_HEADING = 32  # words
-MAX_CARRIER = 16  # words of the line that names committee and date
+MAX_TITLE_ITEMS = 4  # above the labels
+ATTENDANCE_ITEMS = 14  # from the heading of minutes to the list of those present
+LIST_DISTANCE = 3  # items within which two appendix headings are entries of a list
+MAX_LETTERHEAD_LINES = 8
+MAX_LINE_WORDS = 16  # of a line that names the committee and the date
+MAX_HEADING_WORDS = 32
+MAX_OPENING_SENTENCE_WORDS = 60
 
-_SIGNED = regex.compile(rf"^(?:{CHAIR}|signed|dated?|the meeting|{NOTHING})\b", regex.IGNORECASE)
+_CLOSING_LINE = regex.compile(rf"^(?:{CHAIR}|signed|dated?|the meeting|{NOTHING})\b", regex.IGNORECASE)
 
 
 def openings_in(items: Sequence[Item]) -> Iterator[int]:
-    """Places where a paper opens, in order."""
-    floor = 0
-    for at in range(len(items)):
-        if at >= floor and _opens(items, at):
-            place = _title_over(items, at, floor)
-            if floor or not _is_own_head(items[:place]):
-                yield place
-            floor = _head_end(items, at)
+    """The indices at which a paper starts, in order."""
+    previous_end = 0
+    for index in range(len(items)):
+        if index >= previous_end and _starts_paper(items, index):
+            start = _title_start(items, index, previous_end)
+            if previous_end or not _is_letterhead(items[:start]):
+                yield start
+            previous_end = _title_block_end(items, index)
 
 
 def is_title_block_only(pages: Sequence[PageLayout]) -> bool:
     """Whether pages hold only the first lines of a title block, such as a committee and a date, without any title."""
     items = [item for page in pages for item in page.items]
-    return _is_own_head(items) and all(
-        title_label(text) is not None or line_kind(text) != "subject" for text in _texts(items)
-    )
+    titles = (text for text in _texts(items) if title_label(text) is None and line_kind(text) == "subject")
+    return _is_letterhead(items) and not any(titles)
 
 
-def _is_own_head(items: Sequence[Item]) -> bool:
-    """Whether all that stands over the first title block are lines of the same head: the body, the day, the item."""
-    lines = list(_texts(items))
-    return len(lines) <= HEAD_LINES and all(
-        len(line.split()) <= MAX_CARRIER and read_heading(line) is None for line in lines
-    )
+def _is_letterhead(items: Sequence[Item]) -> bool:
+    """Whether the items above the first title block belong to it: a few short lines and no section heading."""
+    if len(items) > MAX_LETTERHEAD_LINES or len(lines := list(_texts(items))) > MAX_LETTERHEAD_LINES:
+        return False
+    return all(len(line.split()) <= MAX_LINE_WORDS and read_heading(line) is None for line in lines)
 
 
-def _head_end(items: Sequence[Item], at: int) -> int:
-    """Where a title block ends that begins at a place: behind its last label, or where those present are told."""
-    last, minutes = at, heads_minutes(_text(items[at]))
-    for place in range(at + 1, len(items)):
-        if place - last > REACH:
+def _title_block_end(items: Sequence[Item], start: int) -> int:
+    """The index after the last label of a title block, or that of the attendance under a heading of minutes."""
+    last, is_minutes = start, heads_minutes(_text(items[start]))
+    for index in range(start + 1, len(items)):
+        if index - last > LABEL_ITEMS:
             break
-        if minutes and any(map(tells_present, _texts([items[place]]))):
-            return place
-        if _is_label(items[place]):
-            last = place
+        if is_minutes and any(map(tells_present, _texts([items[index]]))):
+            return index
+        if _is_label(items[index]):
+            last = index
     return last + 1
+
+
+def _starts_paper(items: Sequence[Item], index: int) -> bool:
+    """Whether an item starts the labels of a report, or is the heading of minutes, an appendix or a work plan."""
+    item = items[index]
+    if _starts_labels(items, index):
+        return True
+    if not isinstance(item, Block) or item.label is not None:
+        return False
+    if 1 < item.word_count < MAX_OPENING_SENTENCE_WORDS and heads_minutes(item.text):
+        return any(map(tells_present, _texts(items[index + 1 : index + ATTENDANCE_ITEMS])))
+    if not _is_emphasised(item):
+        return False
+    if heads_appendix(item.text):
+        around = (*items[max(0, index - LIST_DISTANCE) : index], *items[index + 1 : index + 1 + LIST_DISTANCE])
+        return index + 1 < len(items) and not any(heads_appendix(_text(other).lstrip("• ")) for other in around)
+    return names_plan(item.text) and any(isinstance(other, Table) for other in items[index + 1 : index + 3])
+
+
+def _starts_labels(items: Sequence[Item], index: int) -> bool:
+    if not _is_label(items[index]) or (index > 0 and _is_label(items[index - 1])):
+        return False
+    unnumbered = takewhile(lambda item: not _is_numbered_item(item), items[index : index + LABEL_ITEMS])
+    return len(set(map(title_label, _texts(unnumbered))) - {None}) >= MIN_LABELS
 
 
 def _is_numbered_item(item: Item) -> bool:
@@ -82,64 +105,41 @@ def _is_label(item: Item) -> bool:
     return title_label(_text(item)) is not None
 
 
-def _opens(items: Sequence[Item], at: int) -> bool:
-    """Whether a paper's own words begin here: minutes, the labels of a report, an appendix or work plan."""
-    item = items[at]
-    text = _text(item)
-    if _is_label(item) and (at == 0 or not _is_label(items[at - 1])):
-        unnumbered = takewhile(lambda one: not _is_numbered_item(one), items[at : at + REACH])
-        labels = [label for text in _texts(list(unnumbered)) if (label := title_label(text)) is not None]
-        if len(set(labels)) >= MIN_LABELS:
-            return True
-    if not isinstance(item, Block):
-        return False
-    if item.label is None and 1 < len(text.split()) < 60 and heads_minutes(text):
-        return any(map(tells_present, _texts(items[at + 1 : at + PRESENT_WITHIN])))
-    if item.label is not None or not _stands_out(item):
-        return False
-    if heads_appendix(text):
-        around = (*items[max(0, at - LISTED) : at], *items[at + 1 : at + 1 + LISTED])
-        return at + 1 < len(items) and not any(heads_appendix(_text(other).lstrip("• ")) for other in around)
-    return names_plan(text) and any(isinstance(item, Table) for item in items[at + 1 : at + 3])
+def _title_start(items: Sequence[Item], below: int, limit: int) -> int:
+    """The index of the first of the emphasised lines above an item, after the end of the previous paper.
 
-
-def _title_over(items: Sequence[Item], at: int, floor: int) -> int:
-    """The first block of the title that stands over a place: lines set apart, down from what closes the paper before.
-
-    The line that names committee and date may be set as text between them.
+    A plain line that names the committee or the date may be among them.
     """
-    first = at
-    titled = REPORT_OF.match(_text(items[at])) is not None  # then the line above is the title, and no name
-    for place in range(at - 1, max(floor, at - MAX_TITLE) - 1, -1):
-        item = items[place]
+    first = below
+    has_title_above = REPORT_OF.match(_text(items[below])) is not None  # even if that title looks like a name
+    for index in range(below - 1, max(limit, below - MAX_TITLE_ITEMS) - 1, -1):
+        item = items[index]
         if not isinstance(item, Block) or item.label is not None:
             break
-        if _closes(items, place) and not (titled and place == at - 1):
+        if _is_signature(items, index) and not (has_title_above and index == below - 1):
             break
-        if _stands_out(item):
-            first = place
-        elif len(item.text.split()) > MAX_CARRIER or not (find_dates(item.text) or is_committee(item.text)):
+        if _is_emphasised(item):
+            first = index
+        elif item.word_count > MAX_LINE_WORDS or not (find_dates(item.text) or is_committee(item.text)):
             break
     return first
 
 
-def _closes(items: Sequence[Item], at: int) -> bool:
-    """Whether a line set apart is a signature: who signed, or the office under the name."""
-    text = _text(items[at])
-    if _SIGNED.match(text) or is_person_name(text):
+def _is_signature(items: Sequence[Item], index: int) -> bool:
+    """Whether a line closes a paper: who signed it, or the job title under that name."""
+    text = _text(items[index])
+    if _CLOSING_LINE.match(text) or is_person_name(text):
         return True
-    return at > 0 and is_job_title(text) and is_person_name(_text(items[at - 1]))
+    return index > 0 and is_job_title(text) and is_person_name(_text(items[index - 1]))
 
 
-def _stands_out(block: Block) -> bool:
-    heavy = block.kind == "heading" or block.bold or block.capitals
-    return heavy and len(block.text.split()) <= MAX_HEADING
+def _is_emphasised(block: Block) -> bool:
+    return (block.kind == "heading" or block.bold or block.capitals) and block.word_count <= MAX_HEADING_WORDS
 
 
 def _text(item: Item) -> str:
     return next(_texts([item]), "")
 
 
-def _texts(items: Sequence[Item]) -> Iterator[str]:
-    for block in blocks_in(list(items)):
-        yield f"{block.label} {block.text}" if block.label else block.text
+def _texts(items: Iterable[Item]) -> Iterator[str]:
+    return (f"{block.label} {block.text}" if block.label else block.text for block in blocks_in(list(items)))

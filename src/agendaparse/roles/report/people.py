@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.posts import is_name, named
+from agendaparse.grammar.names.posts import GROUP, is_name, named
 from agendaparse.grammar.reports.contact_labels import names_other_people
 from agendaparse.grammar.reports.contact_lines import ContactLine, name_with_role
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
@@ -152,7 +152,8 @@ def _without_label(row: Sequence[Block]) -> Sequence[Block]:
         return () if label and label.marked and label.value and label.field not in _CONTACT_FIELDS else row
     if not (row[0].text.endswith(":") or label_field(row[0].text)):
         return row
-    return row[1:] if label_field(row[0].text) in _CONTACT_FIELDS else ()
+    heads_column = GROUP.fullmatch(row[0].text) and not row[0].text.endswith(":") and row[0].position.grid is None
+    return row[1:] if heads_column or label_field(row[0].text) in _CONTACT_FIELDS else ()
 
 
 def _is_one_person(row: Sequence[Block]) -> bool:
