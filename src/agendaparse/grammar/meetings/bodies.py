@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import datetime
 from dataclasses import dataclass
+from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, parse_date, parse_time
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.text import contains_any
-from agendaparse.grammar.vocabulary import cached
 
 COMMITTEE_HEADS: tuple[str, ...] = (
     "committee", "sub-committee", "subcommittee", "sub committee", "cabinet", "council", "panel", "board",
@@ -170,7 +170,7 @@ def _page_title(text: str) -> PackTitle | None:
     return PackTitle(match["document"], committee, date, parse_time(match["when"]), False, None, web_page=True)
 
 
-@cached(512)
+@lru_cache(maxsize=512)
 def find_council_name(text: str) -> str | None:
     """Find the name of a council in a text, as printed.
 
@@ -240,7 +240,7 @@ _SENTENCE_CASE = regex.compile(  # "Planning applications committee"
 _THIS_ONE = regex.compile(r"(?:the|this|that|our|your|each|any|every)\s+\S+$", regex.IGNORECASE)
 
 
-@cached(512)
+@lru_cache(maxsize=512)
 def is_committee(text: str) -> bool:
     """Say whether the whole text is the name of a committee, a council or another body that meets."""
     tidy = " ".join(text.split())
