@@ -27,7 +27,8 @@ _STATUS_GROUP = regex.compile(
 _BOTH_FIGURES = regex.compile(
     r"(?P<first>.*\b(?:actual|result|target))\ ?(?:/|\(|v[s.]*\ )\ ?(?P<second>actual|result|target)\)?", regex.I
 )
-_TWO_VALUES = regex.compile(r"(?P<first>[^/()]*\d[^/()]*?) ?(?:/|\(|v[s.]* ) ?(?P<second>[^/()]*\d[^/()]*)\)?")
+_VALUE = r"[^/()\d]{0,10}\d[^/()]{0,30}?"
+_TWO_VALUES = regex.compile(rf"(?P<first>{_VALUE}) ?(?:/|\(|v[s.]{{0,2}} ) ?(?P<second>{_VALUE})\)?")  # 91% (95%)
 
 Body = tuple[Heading, list[Row]]
 
