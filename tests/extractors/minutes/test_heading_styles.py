@@ -239,3 +239,16 @@ def test_a_bold_sentence_under_a_bare_cue_is_the_decision_although_it_names_move
 def test_the_next_label_of_a_form_ends_the_decision():
     (item,) = minutes_of(PRESENT, "**1. Mill**\n**Decision:**\nGrant\n**Informatives:**\nThat bats be spared.").items
     assert [one.text for one in item.resolutions] == ["Grant"]
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "numbers"),
+    [
+        (f"(Agenda No. 1)\nC/41 {TEXT}", f"(Agenda No. 2)\nC/42 {TEXT}", ["C/41", "C/42"]),
+        (f"141 {TEXT}", f"{TEXT}\n142 RESOLVED that it be noted.", ["141", "142"]),
+        (f"{TEXT}\n1. RESOLVED that it be signed.", f"{TEXT}\n2. RESOLVED that it be noted.", [None, None]),
+        (f"1. {TEXT}\n2. {TEXT}", f"1. {TEXT}\n2. {TEXT}", [None, None]),
+    ],
+)
+def test_minute_numbers_printed_further_down_the_item(first, second, numbers):
+    assert [number for number, _ in headings(f"**MINUTES**\n{first}\n**BUDGET**\n{second}")] == numbers

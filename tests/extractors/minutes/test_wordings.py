@@ -112,6 +112,8 @@ def test_debates(text, motions):
         "Decision of the Executive Councillor for Housing |",
         "Decision(s) Taken:",
         "RECOMMEND",
+        "The Executive Cabinet Member APPROVED - |",
+        "The Committee resolved, in terms of delegated powers: |",
         "To RECOMMEND to Council: |",
         "The Committee NOTED:- |",
         "RESOLVED TO RECOMMEND TO COUNCIL:",
@@ -129,6 +131,15 @@ def test_cues(cue):
 @pytest.mark.parametrize(
     ("text", "decision"),
     [
+        ("**Recommended** | that it be let.", "that it be let."),
+        (
+            "The Committee: | - NOTED it; and | - RECOMMENDED that it be let.",
+            "NOTED it; and RECOMMENDED that it be let.",
+        ),
+        (
+            "RECOMMENDED that it be let. | AGREED that the recommendation be adopted.",
+            "that the recommendation be adopted.",
+        ),
         ("RESOLVED (1) that it be let; | (2) that it be sold.", "(1) that it be let; (2) that it be sold."),
         ("RESOLVED that it be let. NB Councillor Elm was absent.", "that it be let."),
         ("RESOLVED that it be let. (6.45pm - 7.02pm)", "that it be let."),

@@ -34,7 +34,8 @@ _SIDE = r"(?:votes?\s+)?(?:for|in\s+favou?r|against|abst\w+)"
 _MAJORITY = rf"""
     (?: (?: unanimously | yn\s+unfrydol | nem\.?\s*con\.? | in\s+principle
           | (?:on|following)\s+a\s+(?:(?:named|recorded)\s+)?(?:vote|show\s+of\s+hands)
-          | under\s+delegated\s+(?:powers|authority) | further(?=\s*(?::|that\b|to\s+(?!the\b)))
+          | (?:under|in\s+terms\s+of)\s+delegated\s+(?:powers|authority)
+          | further(?=\s*(?::|that\b|to\s+(?!the\b)))
           | with\s[^:;.]{{3,90}}?\s(?:abstaining|dissenting|voting\s+against)(?=,?\s+(?:that|to)\b|\s*:)
           | by\s+(?:a\s+)?(?:\w+\s+)?(?:majority|unanimous)(?:\s+(?:vote|decision))? | by\s+all(?:\s+present)?\b
           | by\s+(?:assent|affirmation|consensus)
@@ -79,8 +80,9 @@ WITH_SUBJECT: regex.Pattern[str] = regex.compile(
     (?P<that>That\s+(?=the\s))? (?!That\b)
     (?P<subject> (?i:{INTRODUCTION}) (?:[Tt]he\s+|[Tt]his\s+)?
         (?: {BODY_FOR}(?:\s+and\s+\p{{Ll}}+(?=\s+noted))? | Members | Councillors | Meeting | MEETING | MEMBERS
-          | (?P<individual> Leader(?:\s+of\s+the\s+Council)? | Mayor
-              | (?:Cabinet|Executive|Lead|Portfolio)\s+(?:Member|Holder)(?:\s+for\s+[\p{{L}},\ &]{{3,80}}?)? )
+          | (?P<individual> (?:Deputy\s+)?(?:Leader(?:\s+of\s+the\s+Council)?|Mayor)
+              | (?:Executive\s+)?(?:Cabinet|Executive|Lead|Portfolio)\s+(?:Member|Holder|Councillor)
+                (?:\s+for\s+[\p{{L}},\ &]{{3,80}}?)? )
           | (?<=[Tt]he\s)(?:sub-)?(?:council|committee|board|panel|cabinet|forum|meeting) ) )
     :?\s+ (?:(?P<perfect>has|have|had)\s+)?
     (?i:{_QUALIFIERS}(?P<verb>{_VERB})\b{_AFTER})""",

@@ -40,7 +40,7 @@ STANDING_ITEMS: regex.Pattern[str] = regex.compile(
     | reports?\b | update | clerk['’]?s | correspondence | letters\s+received | planning | highways
     | finance | financial | payments? | accounts? | budget | precept | work\s+(?:plan|programme)
     # Closing business
-    | urgent | (?:any\s+)?other\s+business | \bA\.?O\.?(?:\w\.?){0,2}B\b | next\s+meeting | exclusion\s+of
+    | urgent | (?:any\s+)?other\s+business | \bA\.?O\.?(?:\w\.?){0,2}B\b | next\s+meeting | exclusion\s+of | re-?admi
     # Welsh: apologies, declarations, minutes, finance, planning, correspondence, matters
     | ymddiheuriadau | datgan | cofnodion | cyllid | cynllunio | gohebiaeth | materion
     """,

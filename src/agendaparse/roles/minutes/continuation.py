@@ -100,7 +100,7 @@ class Continuation:
             return self._judge_afterword(block)
         if block.number is not None:
             return self._judge_numbered(block, block.number)
-        if self._is_parallel(block):
+        if self._is_parallel(block) or self._is_next_bullet(block):
             return _Verdict.INCLUDE
         if self.interrupts(block) and not (self._expects_more and is_operative(block.text)):
             return _Verdict.STOP
@@ -209,6 +209,11 @@ class Continuation:
         if subject is None or self._labels or not block.text.startswith(subject.group()):
             return False
         return _DECIDING_VERB.match(block.text, subject.end()) is not None
+
+    def _is_next_bullet(self, block: Block) -> bool:
+        """Whether a bullet continues an unfinished list, although it may start with a cue: "RECOMMENDED that"."""
+        in_list = block.bullet and bool(self._blocks) and self._blocks[-1].bullet
+        return in_list and self._expects_more and not block.text.lower().startswith("resolved")
 
     def _reads_on(self, block: Block) -> bool:
         """Whether a block is one more sentence in the style of the last, with nothing to set it apart."""

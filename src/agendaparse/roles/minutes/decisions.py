@@ -9,7 +9,7 @@ from itertools import takewhile, zip_longest
 from agendaparse.document import Block, Role
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decision_cues import INTRODUCTION, VOTE_NOTE
+from agendaparse.grammar.debates.decision_cues import INTRODUCTION, VOTE_NOTE, Verb
 from agendaparse.grammar.debates.decisions import Cue, decision_end, opening_cue, trailer_start
 from agendaparse.grammar.debates.motions import find_moves, mentions_move
 from agendaparse.grammar.debates.narrative import is_action, is_narrative, is_operative, is_reason
@@ -45,11 +45,14 @@ _LINK_TO_NEXT_CUE = regex.compile(  # "... be paid and it was" before another "R
 _STARTS_WITH_MOVER = regex.compile(r"\W*(?:it\s+was\s+)?(?:proposed|moved)\b", regex.IGNORECASE)
 _DECISION_CAPTION = regex.compile(
     r"""
-    (?: resolved | agreed | decided                                         # without emphasis or a colon
+    (?: resolved | agreed | decided | (?P<advice>recommended)                           # without emphasis or a colon
       | (?:cabinet\ |committee(?:['’]s)?\ |executive\ )?decisions?          # Decisions, Cabinet Decision
       | (?:decision|resolution)s?\ of\ (?!.*\b(?:district|county|borough)\b).+  # Decision of the Leader
     ) [\s:–-]*""",
     regex.IGNORECASE | regex.VERBOSE,
+)
+_ADOPTS_ADVICE = regex.compile(
+    r"that\s+the\s+recommendations?\s+be\s+(?:adopted|approved|agreed)\W*$", regex.IGNORECASE
 )
 _HAS_OWN_REASONS = regex.compile(r"reason|condition|refus|permission", regex.IGNORECASE)
 MAX_CAPTION_CHARS = 100
@@ -98,7 +101,7 @@ def find_decisions(body: Sequence[Block], paragraphs: Sequence[Paragraph]) -> li
         here = [] if index in quoted else _decisions_at(body, index, starts)
         found += [decision for decision in here if not _LEAD_IN_ALONE.fullmatch(decision.text)]
         index = here[-1].end if here else index + 1
-    found = _without_narrative(found, body)
+    found = _without_advice(_without_narrative(found, body))
     for decision in found:
         decision.clauses = find_clauses(decision.text, decision.first, decision.members)
     _set_roles(body, found)
@@ -117,7 +120,8 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
         return [listed]
     cues = [cue for cue in cues_in(block) if not (cue.present_tense and _is_motion_text(body, index))]
     if not cues and _heads_decision(body, index):
-        cues = [Cue("resolved", 0, len(block.text), punctuated=True)]
+        verb: Verb = "recommended" if block.text.lower().startswith("recommended") else "resolved"
+        cues = [Cue(verb, 0, len(block.text), punctuated=True)]
     found = []
     for cue, following in zip_longest(cues, cues[1:]):
         stop = decision_end(block.text, cue, following)
@@ -139,6 +143,8 @@ def _heads_decision(body: Sequence[Block], index: int) -> bool:
     if caption is None or index + 1 == len(body):
         return False
     below = body[index + 1]
+    if caption["advice"]:  # as a heading it may introduce the officers' advice
+        return below.text.startswith(("that ", "to "))
     return is_operative(below.text) or (starts_list(below) and _DECIDED_CLAUSE.match(below.text) is not None)
 
 
@@ -207,7 +213,11 @@ def _interrupts(block: Block) -> bool:
 def _listed_under_body(body: Sequence[Block], index: int, starts: Set[int]) -> Decision | None:
     """Read a list under "The Council:-" whose entries start with a verb: "i. NOTED ...", "ii. AGREED ..."."""
     block = body[index]
-    if index + 1 == len(body) or not starts_list(body[index + 1]) or is_finished(block.text):
+    if (
+        index + 1 == len(body)
+        or not (starts_list(body[index + 1]) or body[index + 1].bullet)
+        or is_finished(block.text)
+    ):
         return None
     lead = _BODY_BEFORE_LIST.fullmatch(block.text)
     if lead is None or not _DECIDED_CLAUSE.match(body[index + 1].text):
@@ -261,6 +271,16 @@ def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list
         return one.first.label is not None or one.start < formal[-1].start
 
     return [one for one in decisions if not is_narrative(one)]
+
+
+def _without_advice(decisions: Sequence[Decision]) -> list[Decision]:
+    """Drop the officers' "RECOMMENDED that ..." where the next decision is "that the recommendation be adopted"."""
+    return [
+        one
+        for one, following in zip_longest(decisions, decisions[1:])
+        if not (one.cue.verb == "recommended" and following and _ADOPTS_ADVICE.match(following.text))
+        or _ADOPTS_ADVICE.match(one.text)
+    ]
 
 
 def _is_conspicuous(decision: Decision) -> bool:

@@ -58,7 +58,7 @@ _PART = regex.compile(
 )  # "PART II - MINUTES" is a group heading
 _CLAUSE = regex.compile(r"\p{Ll}{2}")  # "1) the report be noted", but not "2. a) Minutes"
 _CLOSING_BUSINESS = regex.compile(
-    r"other\s+business|urgent|exclusion|correspondence|\bA\.?O\.?C?\.?B\b", regex.IGNORECASE
+    r"other\s+business|urgent|exclusion|re-?admi|correspondence|\bA\.?O\.?C?\.?B\b", regex.IGNORECASE
 )
 _ENDS_IN_AMOUNT = regex.compile(r"£\s?\d[\d,.]*\s*$")
 

@@ -91,6 +91,37 @@ def number_titles(blocks: Sequence[Block]) -> None:
                 _move_number_up(blocks[one.index], blocks[one.index + 1], one.number)
 
 
+def number_items_from_text(blocks: Sequence[Block]) -> None:
+    """Give unnumbered items the numbers that are printed further down, beside their text or their resolution.
+
+    Nearly every item must have such a number, and the numbers must count up one by one. If only resolutions have them,
+    they number the resolutions.
+
+    Args:
+        blocks: The blocks of minutes, with their item headings marked.
+    """
+    starts = [index for index, block in enumerate(blocks) if block.has_role("item heading")]
+    if any(blocks[index].number is not None for index in starts):
+        return
+    found = [
+        (blocks[start], *first)
+        for start, end in pairwise([*starts, len(blocks)])
+        if (first := _first_numbered(blocks[start + 1 : end])) is not None
+    ]
+    steps = [continuity(before[2], after[2]) for before, after in pairwise(found)]
+    if not steps or len(found) < MIN_CONSECUTIVE * len(starts) or steps.count(1) < MIN_CONSECUTIVE * len(steps):
+        return
+    if not all(states_decision(paragraph.text) for _, paragraph, _ in found):
+        for title, paragraph, number in found:
+            _move_number_up(title, paragraph, number)
+
+
+def _first_numbered(body: Sequence[Block]) -> tuple[Block, HeadingNumber] | None:
+    """The first block whose label may be a minute number, with that number."""
+    labelled = (block for block in body if block.label and not block.bullet and not _is_subdivision(block))
+    return next(((block, number) for block in labelled if (number := parse_heading_number(block.full_text))), None)
+
+
 def _is_subdivision(block: Block) -> bool:
     return block.number is not None and block.number.kind not in ("number", "reference")
 

@@ -21,6 +21,7 @@ from agendaparse.roles.minutes.debate import Question
 from agendaparse.roles.minutes.decisions import Decision
 from agendaparse.roles.minutes.declarations import DeclaredInterest
 from agendaparse.roles.minutes.meeting import MinutesHeading
+from agendaparse.roles.minutes.numbers import number_items_from_text
 from agendaparse.roles.minutes.owners import take_owners
 from agendaparse.roles.minutes.paragraphs import Paragraph
 from agendaparse.roles.minutes.reading import flatten_minutes
@@ -93,6 +94,7 @@ class Outline:
 def find_outline(items: Sequence[Item]) -> Outline:
     """Give each block of minutes a role, and group the blocks into preamble, items and closing words."""
     blocks, choice = choose_reading(flatten_minutes(items), _label_blocks)
+    number_items_from_text(blocks)
     outline = _grouped(blocks)
     outline.choice = choice
     if not outline.items:

@@ -19,6 +19,7 @@ _DECISION_LABEL = regex.compile(
     | decisions?(?:\s+(?:taken|made))?                          # Decision
     | decisions?\W+s?\W*and\s+reasons?\W*s?\W*                  # Decision(s) and Reason(s)
     | record\s+of\s+(?:\w+\s+)?decisions?                       # Record of Cabinet Decision
+    | decisions?\s+of\s+(?:the\s+)?(?:executive|cabinet|leader)\b.*  # Decision of the Executive Councillor
     | matters?\s+for\s+decision
     | (?:(?:further|second)\s+)?amendment(?:\s+\w)? | voting | (?:recorded\s+)?vote    # within a debate
     | conditions?\s*(?:/|and|&)\s*reasons?

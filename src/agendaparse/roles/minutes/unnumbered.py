@@ -20,6 +20,7 @@ _PROCEDURAL_TITLE = regex.compile(
       (?P<exclusion>
         (?:(?:motion|resolution)\s+(?:to|for)\s+(?:the\s+)?)?
         exclu(?:sion\s+of|de)\s+(?:the\s+)?(?:members\s+of\s+the\s+)?(?:press|public) )  # Exclusion of the public
+    | (?P<readmission>re-?admi(?:ttance|ssion)\s+of\s+(?:the\s+)?(?:press|public))       # Readmission of the public
     | (?P<interests>(?:declarations?|disclosures?)\s+of\s+(?:[\w'’]+\s+){0,3}interests?) # Declarations of interest
     | (?P<announcements>(?:[\w'’]+\s+){0,3}announcements$)                               # Mayor's announcements
     | (?P<urgent>(?:any\s+other\s+)?urgent\s+(?:items?|business)$)                       # Urgent items
