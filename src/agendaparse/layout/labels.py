@@ -10,6 +10,7 @@ from agendaparse.grammar.values import parse_int
 from agendaparse.grammar.vocabulary import cached
 
 MAX_NUMBER_CHARS = 12
+SHORT_TEXT_CHARS = 8  # a text this short may be only a label: "xviii."
 
 _LAST_NUMBER = re.compile(r"(?<!\d)\d{1,4}$")
 _FIRST_NUMBER = re.compile(r"\d{1,4}\b")
@@ -28,20 +29,20 @@ def split_label(text: str) -> tuple[str | None, str]:
 def _split(text: str) -> tuple[str | None, str]:
     if (example := match_unusual_number(text)) is not None:
         return example.group().strip(), text[example.end() :]
-    if not text or (
-        text[0].isalpha()
-        and len(text) > 8
-        and text[1].isalpha()
-        and text[2].isalpha()
-        and text[3].isalpha()
-        and text[4].isalpha()
-        and text[:7].lower() != "agenda "
-    ):
+    if not text or _starts_with_ordinary_word(text):
         return None, text
     label = parse_label(text[:40])
     if label is None:
         return None, text
     return label.raw.strip(), text[label.end :].lstrip()
+
+
+def _starts_with_ordinary_word(text: str) -> bool:
+    """A cheap test for most paragraphs: a label of letters has a stop, bracket or slash, unless it is "Item 5"."""
+    word = text[:MAX_NUMBER_CHARS].partition(" ")[0].lower()
+    if len(text) <= SHORT_TEXT_CHARS or word in ("agenda", "item"):
+        return False
+    return len(word) > 1 and word[:5].isalpha()
 
 
 def is_label(text: str) -> bool:

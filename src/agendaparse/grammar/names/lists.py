@@ -133,7 +133,7 @@ class _ListParser:
         if mark is None or role is None or " " not in segment.value[: mark.start()]:
             return segment  # a word alone may be the next person's surname: "Cllr Ash, Elm (Chair)"
         self.found[-1] = replace(self.found[-1], role=self.found[-1].role or role)
-        return replace(segment, value=segment.value[: mark.start()].rstrip())
+        return segment._replace(value=segment.value[: mark.start()].rstrip())
 
     def _has_next(self, index: int) -> bool:
         return index + 1 < len(self.segments)
@@ -213,7 +213,7 @@ class _ListParser:
             evident = person is not None and not segment.stop
         if person is None and self.listed and (following := _DESCRIPTION_BEFORE.match(segment.value)) is not None:
             person = _surname(
-                self.text, replace(segment, start=segment.start + following.end())
+                self.text, segment._replace(start=segment.start + following.end())
             )  # "local resident Ann Ash"
             person = person if person is not None and name_shaped(person.name) else None
         if person is None:
@@ -221,7 +221,7 @@ class _ListParser:
         elif self.sentence and segment.weak:
             return
         elif segment.weak and not segment.evident and self._continues_portfolio(segment):
-            self._process_words(replace(segment, kind="other", value=self.text[segment.start : segment.end]))
+            self._process_words(segment._replace(kind="other", value=self.text[segment.start : segment.end]))
         elif segment.weak and not evident and self._is_organisation_of_last(segment):
             self._extend_last(segment, self.found[-1])
         else:
@@ -345,7 +345,7 @@ def _as_person(text: str, segment: Segment) -> Segment:
     person = _surname(text, segment)
     if person is None or person.position is None or is_job_title(person.name):
         return segment
-    return replace(segment, kind="person", person=person, evident=True)
+    return segment._replace(kind="person", person=person, evident=True)
 
 
 def _continues_post(last: PersonText, segment: Segment) -> bool:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import replace
+from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import (
@@ -44,8 +45,7 @@ LEAD_WORDS: frozenset[str] = frozenset({"present", "from", "apologies", "absent"
 """Words that may come before the first person of a list."""
 
 
-@dataclass(frozen=True, slots=True)
-class Segment:
+class Segment(NamedTuple):
     """The text between two separators of a list.
 
     Attributes:
@@ -112,13 +112,13 @@ def read_segment(text: str, start: int, end: int, separator: str) -> Segment:
     start += len(text[start:end]) - len(text[start:end].lstrip())
     part, tab, cell = text[start:end].rstrip().partition("\t")
     if tab:
-        return replace(read_segment(text, start, start + len(part), separator), cell=cell)
+        return read_segment(text, start, start + len(part), separator)._replace(cell=cell)
     if part.startswith("(") and BRACKETS.fullmatch(part):  # "Cllrs Ash and (Bo Elm - replaced Cy Fir)"
         return read_segment(text, start + 1, start + len(part) - 1, separator)
     key = _KEY_IN_BRACKETS.search(part)
     post = part[: key.start()].strip() if key is not None and key.end() == len(part) else ""
     if key is not None and (parse_role(post) or is_job_title(post)):  # "Ann Ash, Chair (AA)"
-        return replace(read_segment(text, start, start + len(post), separator), end=start + len(part), key=key["key"])
+        return read_segment(text, start, start + len(post), separator)._replace(end=start + len(part), key=key["key"])
     unclassified = Segment("other", start, start + len(part), separator, part)
     return _read_qualifier(unclassified) or _read_labelled(text, unclassified) or _read_name(text, unclassified)
 
@@ -127,14 +127,14 @@ def _read_qualifier(unclassified: Segment) -> Segment | None:
     """Read a part that is no name: an office, a role, post-nominal letters or a substitution."""
     bare = unclassified.value.strip(" .")
     if match := OFFICE_ALONE.fullmatch(unclassified.value):
-        return replace(unclassified, kind="office", value=match["office"])
+        return unclassified._replace(kind="office", value=match["office"])
     if role := parse_role(bare):
-        return replace(unclassified, kind="role", value=role)
+        return unclassified._replace(kind="role", value=role)
     if _CHAIR_OF.match(bare) and not TITLED_NAME.match(bare.partition("(")[2]):
-        return replace(unclassified, kind="job", value=bare)
+        return unclassified._replace(kind="job", value=bare)
     letters = bare.partition("(")[0].split()
     if (letters and all(map(is_post_nominal, letters))) or _SUBSTITUTION.fullmatch(bare):
-        return replace(unclassified, kind="qualifier", value=bare)
+        return unclassified._replace(kind="qualifier", value=bare)
     return None
 
 
@@ -162,20 +162,20 @@ def _read_labelled(text: str, unclassified: Segment) -> Segment | None:
     if office:
         plural = office["office"]
         return (
-            replace(unclassified, kind="office", value=plural)
+            unclassified._replace(kind="office", value=plural)
             if alone
-            else replace(inner, plural=inner.plural or plural)
+            else inner._replace(plural=inner.plural or plural)
         )
     if inner.person is None and not marked:
         return unclassified
     if is_post and inner.kind == "other":  # "Assistant Director: Community Planning"
-        return replace(unclassified, kind="job", value=unclassified.value.strip(" ."))
+        return unclassified._replace(kind="job", value=unclassified.value.strip(" ."))
     position = bare_title(name) if role is None and is_job_title(name) else None
-    inner = replace(inner, role=role or inner.role, position=position or inner.position)
+    inner = inner._replace(role=role or inner.role, position=position or inner.position)
     if position is not None and marked:
-        return replace(inner, evident=True)  # "Clerk: Zofia Nowak"
+        return inner._replace(evident=True)  # "Clerk: Zofia Nowak"
     if position is not None and inner.person is not None:  # "Chief Executive - J Ash"
-        return replace(inner, person=_with_raw(inner.person, text, unclassified.start, inner.person.end))
+        return inner._replace(person=_with_raw(inner.person, text, unclassified.start, inner.person.end))
     return inner
 
 
@@ -202,7 +202,7 @@ def _read_name(text: str, unclassified: Segment) -> Segment:
     """Read a part as a person and their qualifiers; failing that as a job title or as other words."""
     part, start = unclassified.value, unclassified.start
     bare = without_note(part.strip(" ."))
-    job = replace(unclassified, kind="job", value=bare) if is_job_title(bare) else None
+    job = unclassified._replace(kind="job", value=bare) if is_job_title(bare) else None
     strong, role, position = _titled_name(part)
     named = name_after_title(part) if strong is None else 0
     if named:
@@ -227,8 +227,8 @@ def _read_name(text: str, unclassified: Segment) -> Segment:
     printed = match["office"]
     plural = printed if printed and is_plural_office(printed) else None
     evident = strong is not None or (named > 0 and " " in person.name) or MEMBERS.is_added(person.name)
-    return replace(
-        unclassified, kind="person", value="", person=person, plural=plural, role=role, position=position,
+    return unclassified._replace(
+        kind="person", value="", person=person, plural=plural, role=role, position=position,
         evident=evident or confirmed, weak=strong is None, stop=stop,
     )  # fmt: skip
 
