@@ -14,7 +14,7 @@ from agendaparse.grammar.tables.plan_columns import is_meeting_date, is_month, s
 from agendaparse.grammar.values import look_up, make_date, parse_int
 
 _ASIDE = regex.compile(
-    r"""(?<=\d.*) [\s,;(–-]+ (?:
+    r"""(?<=\d.{0,80}) [\s,;(–-]{1,6} (?:
           (?:(?:reports?|papers?|agenda|final|draft)\ ){0,2}
           (?:deadline|due|publi\w+|de?i?spatch\w*)\b                # 12 June (papers due 28 May)
         | (?:was|previously|moved\ from|rescheduled\ from)\b        # 12 June (was 5 June)
