@@ -107,7 +107,7 @@ INSIDE: regex.Pattern[str] = regex.compile(
         (?<=[.;]\s) (?P<verb>Resolved\b(?=:|\s+(?:to|that)\b|\s*[-–—]\s)|Agreed(?=:))
       | # capitals after punctuation or a subject: "... and the Council RESOLVED"
         (?<=[.;,)–—]\s|\band\s|\b[Ii]t\swas:?\s|\b{_MEETING}\s{_ADVERB})
-        (?i:{_MAJORITY})? (?P<verb>RESOLVED|AGREED|APPROVED|RECOMMENDED|PENDERFYNWYD)\b
+        (?i:{_MAJORITY})? (?P<verb>RESOLVED|AGREED|APPROVED|RECOMMENDED|ORDERED|DECIDED|PENDERFYNWYD)\b
       | # after the seconder: "seconded by Cllr Elm and agreed that"
         (?<=(?i:second)\w{{2,5}}\b[^.]{{0,90}}(?:{_TITLE_STOP}[^.]{{0,60}}){{0,3}}(?:\band\s|,\s)\(?)
         (?:it\s+was\s+)? (?:{_MAJORITY}\)?\s*|all\s+)? (?P<verb>agreed|approved|AGREED)\b(?=,?\s+(?:that|to)\b)
@@ -157,7 +157,8 @@ _RESULTS = r"""
     (?: Carried(?!\s+forward) | CARRIED | All\s+in\s+favour | All\s+agreed | Agreed\s+unanimously
       | Unanimous | UNANIMOUS
       | Vot(?:e|es|ing)\s*(?:[:–(-]|\d) | (?:For|In\s+favour)\s*[:–-]?\s*\d+\W+(?:\w+\W+)?[Aa]gainst
-      | (?:On|Upon)\s+being\s+put | Actions?(?:\s+[Bb]y)?\s*: | ACTIONS?\b | Reasons?\s*:
+      | (?:On|Upon)\s+being\s+put | Actions?(?:\s+[Bb]y)?\s*: | ACTIONS?\b
+      | Reasons?\s*: | REASONS?\b
       | (?:Reasons?|REASONS?)\s+(?i:for\s+(?:the\s+)?decisions?\s*[:–-])
       | N\.?B\b | (?:Note|NOTE)\s*: | \d\d?[.:]\d\d\s?(?:[ap]m)?\s?[-–]\s?\d\d?[.:]\d\d\s?[ap]m\)
       | (?:Alternative|Other)\s+(?i:options\s+considered) )"""

@@ -26,7 +26,7 @@ _STEMS = (
     "resol", "agree", "approve", "note", "recommend", "deci", "ordered", "determined", "received", "penderfyn",
     "cytunwyd", "argymhellwyd", "nodwyd", "r e s o l",
 )  # fmt: skip
-_FORMAL_WORDS = ("resolved", "agreed", "decided", "approved", "recommended", "penderfynwyd")
+_FORMAL_WORDS = ("resolved", "agreed", "decided", "approved", "recommended", "ordered", "penderfynwyd")
 _PUNCTUATION = regex.compile(r"[:;–—-]|(?i:as\s+follows)")
 _BODY_ALONE = regex.compile(rf"(?:[Tt]he\s+)?{BODY}\s*(?::\s*[-–—]*|[-–—]+)\s*")
 _DECISION_START = regex.compile(

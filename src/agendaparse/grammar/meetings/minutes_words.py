@@ -138,6 +138,7 @@ SIGNATURE: regex.Pattern[str] = regex.compile(
       | $                                                               # only a dotted line
       | [-–—]?\s*councillor\s[\p{L}.'’\-\ ]{3,50},\s*
         (?:vice[\s-]*)?(?:conven[eo]r|chair\w*|provost)\.?              # Councillor Ann Ash, Convener
+      | (?-i:\p{Lu}[\p{Lu}.'’\-\ ]{3,40}),\s*(?:lord\s+)?(?:conven[eo]r|provost)\.?   # ANN ASH, Lord Provost
       | chair(?:man|person)?\s*:.{0,50} | date\s*:.{0,40}               # Chair: A. Ash
       | \(?(?:duration|minutes\s+signed|signature)\b.*                  # (Duration 2 hours)
     )""",

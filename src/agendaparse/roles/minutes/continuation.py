@@ -25,6 +25,7 @@ MIN_SENTENCE_WORDS = 6
 INDENT_TOLERANCE = 6.0  # points
 _SUBJECT_ALONE = regex.compile(rf"(?:[Tt]hat\s+)?(?:[Tt]he\s+)?{BODY}")  # "The Committee" above "1. notes ..."
 _DECIDING_VERB = regex.compile(r"\s+(?:also\s+|further\s+)?(?:agreed|approved|noted|endorsed|requested|recommended)\b")
+_AUXILIARY = regex.compile(r"\b(?:be|is|are|was|were|will|would|should)\b")
 _REFERS_BELOW = regex.compile(r"\b(?:below|following|as\s+follows)\b", regex.IGNORECASE)
 
 
@@ -228,6 +229,9 @@ class Continuation:
             return False
         if block.bold and self._blocks and not self._blocks[-1].bold:
             return False
+        lacks_verb = not self._blocks and self.head.lower().startswith("that") and not _AUXILIARY.search(self.head)
+        if lacks_verb and is_operative(block.text):  # "That, under the Town and" above "Country Act, it be let."
+            return True
         hanging = bool(self._blocks) and self._blocks[-1].label is not None
         return block.text[0].islower() or (hanging and block.left > self._blocks[-1].left + INDENT_TOLERANCE)
 

@@ -184,7 +184,8 @@ def _without_notes(blocks: Sequence[Block], head: str) -> list[Block]:
 
 def _completes_cue(block: Block, decision: Decision) -> bool:
     """Return whether the block under a bare cue is its text, although it reads like a result or another decision."""
-    is_field_value = block.position.follows_in_row or (block.bold and decision.first.bold)
+    says_what_was_agreed = decision.cue.verb == "agreed" and block.text.startswith("The ")
+    is_field_value = block.position.follows_in_row or (block.bold and decision.first.bold) or says_what_was_agreed
     if is_field_value and is_finished(block.text) and not _STARTS_WITH_MOVER.match(block.text):
         return opening_cue_of(block) is None
     if block.table is not None or mentions_move(block.text) or parse_side(block.text) is not None:

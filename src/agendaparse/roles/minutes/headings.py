@@ -236,7 +236,9 @@ def _leading_items(first: Numbered, unnumbered: Sequence[Numbered], blocks: Sequ
     """The unnumbered items between the attendance and the first numbered item."""
     if first.count > MAX_FIRST_NUMBER:  # the first numbers may be lost, or only later items have numbers
         above, _ = find_series([one for one in unnumbered if one.index < first.index and one.emphasis])
-        if len(above) >= MIN_CERTAIN_LENGTH:
+        under = blocks[above[0].index : first.index] if above else ()
+        has_text = any(SENTENCE_WORD.search(block.text) for block in under)  # wards above names have none
+        if len(above) >= MIN_CERTAIN_LENGTH and has_text:
             return above
     start = max((index for index in range(first.index) if blocks[index].has_role(LABEL)), default=-1)
     has_own_text = first.index > 0 and bool(blocks[first.index - 1].lead)
