@@ -112,6 +112,7 @@ def assert_reported(pack, code, words):
     [
         ("date", None, "field-missing", "date"),
         ("committee", "Present", "value-implausible", "committee"),
+        ("committee", "Council/Committee", "value-implausible", "committee"),
         ("committee", "Town Hall", "value-implausible", "committee"),
         ("attendance", [], "field-missing", "members present"),
         ("attendance.0.role", None, "field-missing", "chair"),

@@ -66,7 +66,7 @@ ENTRIES = (
     CatalogueEntry(
         "status-missing",
         "warning",
-        "More than a quarter of the rows of a RAG table have no status.",
+        "More than 15 % of the rows of a RAG table have no status.",
         "Look at the table on the page. It may use symbols that were not recognised.",
     ),
     CatalogueEntry(

@@ -18,7 +18,7 @@ MAX_PREAMBLE_BLOCKS = 60
 OFFICER_LIST_CHARS = 80  # searched for a name after the label
 NAMES_SHOWN = 6
 
-_CHAIR = regex.compile(r"\b(?:chair|convener|mayor|provost)", regex.IGNORECASE)
+_CHAIR = regex.compile(r"\b(?:chair|convener|mayor|provost|cadeirydd|cathaoirleach)", regex.IGNORECASE)
 _VICE_CHAIR = regex.compile(r"\((?:vice|deputy|depute)[ -]?(?:chair|chairman|chairperson|convener)\)", regex.IGNORECASE)
 _OFFICERS = regex.compile(r"^(?:officers?|also present|(?:also )?in attendance)\b", regex.IGNORECASE | regex.MULTILINE)
 _FULL_NAME = regex.compile(

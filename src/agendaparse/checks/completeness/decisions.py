@@ -13,6 +13,7 @@ from agendaparse.models import Diagnostic, MinuteItem, Minutes
 
 MIN_NARRATED_DECISIONS = 2
 MIN_HEADING_CHARS = 8  # a shorter one may occur in a sentence by chance
+REFERENCE_CHARS = 90  # searched for a planning reference at the start of a title
 COMPARED_CHARS = 40  # at the start of a clause
 
 _DECISION_CUE = regex.compile(
@@ -125,7 +126,7 @@ def _check_declarations(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diag
 
 def _check_applications(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
     decided = any(_APPLICATION_OUTCOME.search(resolution.text) for resolution in item.resolutions)
-    if decided and not item.applications and item.title and find_references(item.title):
+    if decided and not item.applications and find_references((item.title or "")[:REFERENCE_CHARS]):
         yield unclaimed("application-unclaimed", item, "a planning application", 1, 0)
     elif decided and any(one.outcome is None for one in item.applications):
         found = sum(one.outcome is not None for one in item.applications)

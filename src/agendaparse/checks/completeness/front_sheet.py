@@ -12,6 +12,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import AgendaPack, Diagnostic
 
 _CHAIR = regex.compile(r"\((?:chair|chairman|chairperson|convener)\)", regex.IGNORECASE)
+_VICE_CHAIR = regex.compile(r"\((?:vice|deputy|depute)[ -]?(?:chair|convener)\w*\)", regex.IGNORECASE)
 _PAGE_RANGE = regex.compile(
     r"""
       \bpages?\ \d{1,4}\ ?(?:[-–]|to)\ ?\d{1,4}\b       # (Pages 5 - 12)
@@ -41,6 +42,7 @@ def check_front_sheet(pack: AgendaPack) -> Iterator[Diagnostic]:
         "committee": meeting and meeting.committee,
         "items": pack.agenda,
         "chair": any(member.role == "chair" for member in pack.membership) or not _CHAIR.search(text),
+        "vice-chair": any(member.role == "vice_chair" for member in pack.membership) or not _VICE_CHAIR.search(text),
         "page ranges": len(_PAGE_RANGE.findall(text)) <= ranges,
     }
     yield from missing_fields("front sheet", values, sheet.where)

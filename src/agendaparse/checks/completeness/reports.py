@@ -52,7 +52,7 @@ _TELEPHONE = regex.compile(r"\btel(?:ephone)?\b.{0,12}\d{3}", regex.IGNORECASE)
 _LEAD_IN = regex.compile(
     r".{0,90}\b(?:recommends|(?:is|are) (?:recommended|asked|requested|invited)) (?:to|that)\b.{0,30}:"
 )
-_NOT_TITLE_LINE = regex.compile(r"(?i:report|.*recommend)|\p{Ll}|.*:")
+_NOT_TITLE_LINE = regex.compile(r"(?i:report|part \w{1,3}\b|.*recommend)|\p{Ll}|.*:")
 _DATE = regex.compile(r"\b\d{1,2}(?:st|nd|rd|th)?\ \p{Lu}\p{L}{2,8},?\ (?:19|20)\d\d\b|\b\d\d?/\d\d?/(?:20)?\d\d\b")
 _COMMITTEE = regex.compile(r"\b(?:committee|cabinet|panel|board|executive|report\ to)\b", regex.IGNORECASE)
 _NOT_A_TITLE = regex.compile(

@@ -8,7 +8,7 @@ from agendaparse.checks.completeness.findings import implausible, missing_fields
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import AgendaPack, Diagnostic, RagTable, Section, Table, WorkPlan
 
-UNRATED_ROW_SHARE = 0.25  # of the rows of a RAG table
+UNRATED_ROW_SHARE = 0.15  # of the rows of a RAG table
 MIN_STATUS_CELLS = 3
 MAX_STATUS_CHARS = 20
 MAX_FIGURE_WORDS = 8

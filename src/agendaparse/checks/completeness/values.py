@@ -16,6 +16,7 @@ _NOT_IN_BODY_NAME = regex.compile(
     r"""
       [:@]|\d[./]\d|\b\d{1,2}(?:st|nd|rd|th)\b                # a label, an address, a time or a date
     | \b(?:minutes|agenda|present|report|held|meeting\ of|chief\ executive|director|officer|councillors?)\b
+    | ^(?:council/)?committee(?:$|\ of\b)                     # a label, or the end of a longer name
     | \b(?:mon|tues|wednes|thurs|fri|satur|sun)day\b
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -24,7 +25,7 @@ _BODY_WORD = regex.compile(
     r"""
       c[oy]mmitt|council|cabinet|executive|board|panel|commission|forum|group|party|authority|meeting|assembly
     | scrutiny|partnership|trust|member|leader|mayor|holder|decision|court|conference|body|hearing|association
-    | pwyllgor|cyngor|bwrdd|comhairle|consortium|fund
+    | district|area|pwyllgor|coiste|cyngor|bwrdd|comhairle|consortium|fund
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -36,11 +37,11 @@ _NOT_COUNTED_IN_NAMES = frozenset(
 )
 _NOT_IN_NAMES = frozenset(
     """
-    absence absent against agenda also and apologies attendance board business cabinet chair chairman chairperson
-    chief clerk cllr cllrs committee conservative convener council councillor councillors democratic department deputy
-    development director enquiries executive finance for from governance group head independent item labour leader
-    legal liberal manager mayor meeting member members minutes monitoring officer officers planning present provost
-    public report services solicitor substitute substitutes team vacancy vice with
+    absence absent against agenda also and apologies attendance board business cabinet cathaoirleach chair chairman
+    chairperson chief clerk cllr cllrs committee conservative convener council councillor councillors democratic
+    department deputy development director enquiries executive finance for from governance group head independent item
+    labour leader legal liberal manager mayor meeting member members minutes monitoring officer officers planning
+    present provost public report services solicitor substitute substitutes team vacancy vice with
     """.split()
 )
 
