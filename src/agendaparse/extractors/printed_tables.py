@@ -16,6 +16,7 @@ from agendaparse.grammar.tables.periods import is_period
 _YEAR = regex.compile(
     r"(?:(?:19|20)\d\d)(?:\s*[-/–]\s*(?:(?:19|20)?\d\d))?|q[1-4].*|\d{1,2}/\d{1,2}/\d{2,4}", regex.IGNORECASE
 )
+_FINANCIAL_YEAR = regex.compile(r"20\d\d ?[-/–] ?(?:20)?\d\d")
 _DATE = regex.compile(r"\d{1,2}/\d{1,2}/\d{2,4}")
 _BREAK_IN_WORD = regex.compile(r"(?<=\p{L}{4}) (?=(?:[b-hj-z]|[bcdfghjklmnpqrstvwxz]{2})(?:\s|$))")
 MAX_HEADER_ROWS = 3
@@ -135,13 +136,15 @@ def _count_header_rows(rows: Sequence[Sequence[Cell]]) -> int:
 
 
 def _count_marked_rows(rows: Sequence[Sequence[Cell]]) -> int:
-    """How many rows at the top are tagged as headers, or are emphasised and have no figures."""
+    """How many rows at the top are tagged as headers, name years or units, or are emphasised and have no figures."""
     top = rows[: min(MAX_HEADER_ROWS, len(rows) - 1)]
     for count, row in enumerate(top):
         filled = [cell for cell in row if cell.text]
         if not filled:
             return count
-        if not all(cell.header for cell in filled) and (any(map(_is_figure, filled)) or not _stands_out(filled, rows)):
+        if all(cell.header for cell in filled) or _names_years_or_units(filled):
+            continue
+        if any(map(_is_figure, filled)) or not _stands_out(filled, rows):
             return count
     return len(top)
 
@@ -157,6 +160,14 @@ def is_heading_row(row: Sequence[Cell]) -> bool:
 def _spans_table(row: Sequence[Cell]) -> bool:
     """Whether one text takes most of the row's columns."""
     return 2 * max(cell.colspan for cell in row if cell.text) > max(2, sum(cell.colspan for cell in row))
+
+
+def _names_years_or_units(row: Sequence[Cell]) -> bool:
+    """Whether a row has only years or units, to the right of an empty first cell: "2031/32", "£m"."""
+    texts = [cell.text for cell in row]
+    return (
+        len(row) > 1 and row[0].column > 0 and all(_FINANCIAL_YEAR.fullmatch(one) or names_unit(one) for one in texts)
+    )
 
 
 def _count_rows_above_figures(rows: Sequence[Sequence[Cell]]) -> int:

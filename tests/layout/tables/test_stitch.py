@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from agendaparse.document import Block, Table
+import pytest
+
+from agendaparse.document import Block, Box, Cell, Table
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.tables import find_ruled_tables, join_cut_rows, stitch
 from agendaparse.layout.tables.header_rows import count_header_rows
@@ -176,3 +178,13 @@ def test_a_form_table_without_boxes_is_never_joined_by_chance():
     first = replace(part(1, ROWS), method="tagged", ruled=False)
     second = replace(part(2, [["1.3", "Bins", "Amber"]]), method="tagged", ruled=False)
     assert len(stitch([first, second])) == 2
+
+
+@pytest.mark.parametrize(("texts", "count"), [(["Parks", "1,200", "900"], 1), (["4", "Parks", "Noted"], 2)])
+def test_tagged_tables_without_rules_are_joined_only_if_they_hold_figures(texts, count):
+    def part(page):
+        boxes = [Box(x, 50, x + 90, 70) for x in (50, 150, 250)]
+        cells = [Cell(0, n, [Block(text=text * page)], page=page, box=boxes[n]) for n, text in enumerate(texts)]
+        return Table(cells, "tagged", False, (page,), Box.around(boxes))
+
+    assert len(stitch([part(1), part(2)])) == count
