@@ -196,7 +196,7 @@ static int measure_gaps(const Record *record, int first, int last) {
     return widest_generated > lesser(word_space + MIN_EXTRA_GAP * size, COLUMN_GAP * size) ? MAY_SPLIT : EVEN_GAPS;
 }
 
-/* Whether a digit that could be a footnote mcid is raised: `superscripts.py` then decides. */
+/* Whether a digit that could be a footnote mark is raised: `superscripts.py` then decides. */
 static int may_be_raised(const Record *record, int start, int end) {
     for (int i = start; i < end; i++) {
         uint32_t before = i > start ? page.letters[i - 1] : 0;
@@ -228,7 +228,7 @@ static int is_clipped_away(Handle object, const Box *box, const Matrix *containe
     int paths = clip ? pdfium.count_clip_paths(clip) : 0;
     for (int i = 0; i < paths; i++) {
         int count = pdfium.count_clip_segments(clip, i);
-        if (count == 0) return 1;             /* an empty path clips everything offset */
+        if (count == 0) return 1;             /* an empty path clips everything away */
         if (count < 4 || count > 6) continue; /* only rectangles are used to hide text */
         float x0, y0, x1, y1;
         pdfium.get_point(pdfium.clip_segment(clip, i, 0), &x0, &y0);
