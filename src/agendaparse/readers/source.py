@@ -64,6 +64,9 @@ _MARKDOWN = (
     regex.compile(r"!?\[[^\]\n]*\]\([^)\s]+\)"),
     regex.compile(r"^[^\t\n]*\t.*</?(?:b|i|p|sup|br)>", regex.MULTILINE),
     regex.compile(r"\n\n<table\b"),
+    regex.compile(
+        r"\|\r?\n\|(?: ?:?-{3,}:? ?\|)+\r?\n\|"
+    ),  # a rule between two rows counts again, so one table is enough
 )
 
 

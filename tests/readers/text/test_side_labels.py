@@ -8,6 +8,7 @@ import agendaparse
 from agendaparse.document import Block
 from agendaparse.layout import lay_out
 from agendaparse.readers.text.reader import read_text
+from agendaparse.readers.text.side_labels import with_side_labels
 
 MINUTES = """Marlbeck Town Council
 Minutes of the Parks Committee held on 4 May 2032 at 7.00 pm
@@ -65,6 +66,11 @@ def test_a_sentence_continues_over_an_empty_line() -> None:
 )
 def test_text_whose_label_is_unclear_stays_separate(text: str, expected: str) -> None:
     assert (None, expected) in texts(text)
+
+
+def test_the_day_of_a_date_is_not_a_paragraph_number() -> None:
+    text = with_side_labels("Date:\n\n4 May 2031\n\nTitle:\n\nLamps\n\nThe lamps are lit.\n")
+    assert "Date:    4 May 2031" in text.split("\n")
 
 
 def test_text_that_kept_its_columns_is_left_alone() -> None:

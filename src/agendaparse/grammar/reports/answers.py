@@ -42,6 +42,8 @@ _KEY_LINE = regex.compile(
 _KEY_NUMBER = regex.compile(  # "Key Decision No. REG/04/31", "Key Decision Number: KD 5712"
     r"key\s+decision\s+(?:no|number|ref|reference)\b\W*(?:(?-i:[A-Z]{2,4})\s)?[\p{L}/.-]*\d", regex.IGNORECASE
 )
+_DECISION_NUMBER = regex.compile(r"(?:[A-Z]{2,4}[ /-]?\d{3,6}|\d\d/\d{4,6})\.?")  # "KD 5712", "31/00012"
+_KEY_AND_REASON = regex.compile(r"key\s+decision\s+(?:&|and)\s+reason\W*", regex.IGNORECASE)
 _KEY_TYPE = regex.compile(
     r"\b(?P<non>non[-–\s]*|not\s+(?:an?\s+)?)?key\b(?!\s+(?!decision|executive|urgent|non)\w)", regex.IGNORECASE
 )
@@ -100,7 +102,10 @@ def read_key_decision(label: str, value: str) -> bool | None:
     Besides a yes or no, this reads a type of decision ("Non-key") and a key decision's number, with or without a label.
     """
     field = label_field(label) or opening_field(label)
-    if field == "key_decision" and (answer := parse_yes_no(value.rpartition("?")[2])) is not None:
+    if field == "key_decision" and _DECISION_NUMBER.fullmatch(value):
+        return True
+    has_reason = _KEY_AND_REASON.fullmatch(label) is not None
+    if (field == "key_decision" or has_reason) and (answer := parse_yes_no(value.rpartition("?")[2])) is not None:
         return answer
     if "key" not in f"{label} {value}".casefold():
         return None

@@ -288,6 +288,19 @@ class _Reader(Generic[T]):
         setattr(last, name, value)
         last.cite(line.sources)
         self.distance, self.role_separator = 0, ""
+        if name == "email" and len(self.found) > 1 and _is_address_of(last, self.found[-2]):
+            person = self.found[-2]
+            person.telephone, person.email = last.telephone, last.email
+            person.cite(self.found.pop().sources)
+
+
+def _is_address_of(contact: ContactFields[T], person: ContactFields[T]) -> bool:
+    """Whether a contact is only the office of the person above it, whose surname is in its e-mail address."""
+    if person.reachable or not (person.name and contact.name) or has_job(contact.role or ""):
+        return False
+    mailbox = (contact.email or "").casefold().partition("@")[0]
+    is_own = any(word in mailbox for word in contact.name.casefold().split() if len(word) > 2)
+    return person.name.split()[-1].casefold() in mailbox and not is_own and contact.role is not None
 
 
 def _field_of(detail: ContactDetail) -> str:

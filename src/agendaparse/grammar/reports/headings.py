@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 from functools import lru_cache
+from itertools import pairwise
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
@@ -50,6 +51,7 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("contents", "content index cynnwys", "table of page", ""),
     ("reason", "reason rationale justification", "summary conclusion evidence and for of behind the this officer"
      " urgency", "recommendation recommended recommend decision proposal proposed"),
+    ("reason", "reason|recommendation", "for the report", ""),
     ("reason", "why rheswm", "is are the this dros", "recommendation decision"),
     ("recommendations", "recommendation recommended recommend argymhelliad argymhellion", "officer proposed draft"
      " summary of the key overall formal report detailed director s head service chief executive planning reason"
@@ -57,7 +59,7 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
      " cabinet committee council member board panel are staff", "for"),
     ("recommendations", "required requested sought proposed suggested|decision resolution action motion", "the", ""),
     ("recommendations", "required requested sought|decision action", "the of by from committee cabinet council board"
-     " panel member", ""),
+     " panel member what is are", ""),
     ("recommendations", "recommendation|conclusion consideration option what", "and matter for are is the", ""),
     ("recommendations", "geisir", "y penderfyniad a", ""),
     ("recommendations", "taken made", "decision action to be", ""),
@@ -81,11 +83,11 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("background_papers", "access", "to information", ""),
     ("appendices", "appendix appendices annex annexe annexure attachment enclosure atodiad atodiadau", "list"
      " schedule of supporting report use and name title no number ref attached to accompanying this the following"
-     " included are be published enclosed submitted document -", "( if background"),
+     " included is are be published enclosed submitted document -", "( if background"),
     ("appendices", "document documentation paper", "information supporting attached and reference the following are"
      " to be published", "with"),
     ("contacts", "contact author cyswllt", "report officer key lead s further detail point person information name"
-     " and for the document query this background job title post position to manylion contributor", ""),
+     " and for of the document query this background job title post position to manylion contributor", ""),
     ("contacts", "officer director", "lead responsible relevant", ""),
     ("contacts", "contact further", "if you have would like any query enquiry question about this report need more for"
      " information please or wish to inspect of the background paper on regarding", ""),
@@ -172,8 +174,18 @@ _OPENING = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_CAPITALS = regex.compile(r"\p{Lu}{4}[\p{Lu} ()/&]{1,60}?(?= (?:\p{Lu}\p{Ll}|\d\. |\(?[a-z]\) ))")
-_PROPOSAL = regex.compile(r"(?:the\s+)?(?:proposal|decision|conclusion|action|request)s?", regex.IGNORECASE)
+_CAPITALS = regex.compile(r"\p{Lu}{4}[\p{Lu} ()/&]{1,60}?(?= (?:\p{Lu}\p{Ll}|\d\. |\(?[a-z\d]\) |• ))")
+_SENTENCE_BREAK = regex.compile(r"(?<=[.?])\s+(?=\p{Lu})")
+_MERGED_KINDS = ("recommendations", "reason", "summary", "purpose", "contacts", "background_papers")
+_MIN_MERGED_CHARS, _MAX_MERGED_HEADING_CHARS = 60, 50
+_PROPOSAL = regex.compile(
+    r"""
+      (?:the\s+|description\s+of\s+(?:the\s+)?)?(?:proposal|decision|conclusion|action|request)s?    # The Proposal
+    | recommendations?\s+(?:of|from)\s+(?:councillor|cllr|the\s+(?:leader|portfolio|cabinet\s+member))\b.*
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_NAMED_PART = regex.compile(r"(?:section|part)\s+(?P<number>\d|[A-H])\s*[-–—:]\s+", regex.IGNORECASE)
 _CASE_PART = regex.compile("|".join(CASE_PARTS), regex.IGNORECASE)
 
 
@@ -255,14 +267,32 @@ def capitalised_heading(text: str) -> str:
     return match.group() if match is not None and heading_kind(match.group()) not in (None, "topic") else ""
 
 
+def split_merged_sections(text: str, *, boxed: bool = False) -> list[str]:
+    """Split "Summary: ... Recommendation: ..." before each heading. Unless `boxed`, the text must start with one."""
+    if len(text) < _MIN_MERGED_CHARS or not (boxed or _starts_with_heading(text)):
+        return [text]
+    sentences = (match.end() for match in _SENTENCE_BREAK.finditer(text))
+    starts = [at for at in sentences if _starts_with_heading(text[at:]) in _MERGED_KINDS]
+    return [text[start:end].strip() for start, end in pairwise([0, *starts, len(text)])]
+
+
+def _starts_with_heading(text: str) -> PartKind | None:
+    """The kind of the heading that a text starts with, before a colon or in capitals."""
+    head, colon, _ = text[:_MAX_MERGED_HEADING_CHARS].partition(":")
+    is_sentence = "." in head or " is " in head or " are " in head  # "It is recommended that:" belongs to its section
+    return (heading_kind(head) if colon and not is_sentence else None) or heading_kind(capitalised_heading(text))
+
+
 def may_head_recommendations(heading: str) -> bool:
     """Whether a heading such as "Proposal(s)" is over the recommendations in some reports and over prose in others."""
     return _PROPOSAL.fullmatch(_PLURAL.sub("", heading)) is not None
 
 
 def split_number(text: str) -> tuple[str | None, str]:
-    """Take the number off a heading that is set off by a bar: "2 | Recommendations"."""
+    """Split a number that layout left in a heading: "2 | Recommendations", "Section 1 – Summary"."""
     match = _PREFIX.match(text)
+    if match is None and (part := _NAMED_PART.match(text)) is not None and read_heading(text[part.end() :]):
+        match = part
     return (match["number"], text[match.end() :]) if match else (None, text)
 
 

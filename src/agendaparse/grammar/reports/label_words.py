@@ -21,20 +21,22 @@ COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
     ("committee", "maker taker", "final decision name of", ""),
     ("committee", "name title", "committee meeting of date", ""),
     ("agenda_item", "no number ref reference rhif", "agenda item eitem", ""),
-    ("key_decision", "key", "decision non required y n yes report for reason", ""),
+    ("key_decision", "key", "decision non required y n yes report for reason significant", ""),
     ("reference", "no number reference ref", "report decision paper forward plan key item agenda executive cabinet"
      " of the notice our file application planning case", ""),
     ("report_author", "author writer awdur", "report lead officer name job title contact details number of the"
      " yr adroddiad", ""),
-    ("email", "email mail", "contact officer address telephone e", ""),
+    ("email", "email mail", "contact officer address telephone tel e", ""),
     ("telephone", "telephone tel phone", "contact number no officer", ""),
+    ("contact", "name|job post position", "title", ""),
+    ("committee", "considering|committee meeting body", "the this report", ""),
     ("contact", "contact enquiries queries officer cyswllt", "report lead name person details information info"
      " further for point key of the to responsible presenting accountable case swyddog please number email e mail"
      " telephone", ""),
     ("wards", "ward division locality parish area", "affected electoral local group county borough city which name"
      " of involved directly to report relate", ""),
     ("wards", "ward division|affected", "electoral community member councillor specific", ""),
-    ("portfolio_holder", "portfolio member councillor aelod", "cabinet lead executive responsible holder name area"
+    ("portfolio_holder", "portfolio member councillor aelod", "cabinet lead executive responsible holder name of area"
      " arweiniol portffolio", ""),
     ("job_title", "job post role", "title contact officer", ""),
     ("date", "date dyddiad", "meeting committee cabinet council decision board panel executive authority hearing"

@@ -16,7 +16,7 @@ EDGE_PUNCTUATION = " -–—,:;|.()"
 EMPTY_VALUES = frozenset(("", "none", "n/a", "not applicable", "no", "na", "nil", "tbc", "-", "not required"))
 """What stands behind a label where there is nothing to tell."""
 _MARKS_BEFORE_DATE = " -–—,:(|\t\n"
-_WORDS_BEFORE_DATE = frozenset(("on", "of", "at", "held", "meeting", "dated", "the", "its"))
+_WORDS_BEFORE_DATE = frozenset(("on", "of", "at", "held", "meeting", "dated", "the", "its", "to", "be"))
 _ARTICLE = regex.compile(r"^the\s+(?=\S)", regex.IGNORECASE)
 _TO_BODY = regex.compile(r"(?<!\s)(?:,\s*|\s+)to\s+(?:(?:an?\s+|the\s+)?meeting\s+of\s+)?(?:the\s+)?", regex.IGNORECASE)
 _ITS_CLERK = regex.compile(r"\b(?:clerk|secretary|advis[eo]r)\s+to\s+(?:the\s+)?\w+$", regex.IGNORECASE)

@@ -88,6 +88,7 @@ _PREAMBLE = regex.compile(
     r"""
     ^(?:for\s+the\s+reasons|having|after|subject\s+to|in\s+(?:the\s+)?light\s+of|further\s+to|taking)\b
     [^:]{5,200}?,?\s+(?=it\s+is\s+recommended|(?<=,\s)(?:the\s+)?(?-i:\p{Lu})[^,:]{2,80}\s(?:is|are)\s)
+    | (?<=^that),?\s+(?:having|after|taking)\b[^:]{5,300},(?=\s[^,:]{3,80}:)      # That, having read it, Cabinet:
     """,
     _FLAGS,
 )
@@ -106,6 +107,7 @@ _RUN_IN_LEADS = (
         regex.VERBOSE,
     ),
 )
+_BEFORE_FIRST_CLAUSE = regex.compile(r"(?P<lead>[^:]{5,300}:[-–—]?)\s*(?=[•●▪]|\(?[1aAiI][.)]\s)")  # That Cabinet: 1.
 _RECOMMENDING = regex.compile(
     rf"""
     (?:that|to)\s
@@ -155,12 +157,19 @@ def split_lead_in(text: str) -> tuple[str, str]:
     Returns:
         The body addressed ("" for none) and the rest, which is the whole text if it has no lead-in.
     """
+    if (start := _BEFORE_FIRST_CLAUSE.match(text)) is not None and (to := read_lead_in(start["lead"])) is not None:
+        return to, text[start.end() :]
     for pattern in _RUN_IN_LEADS:
         if (match := pattern.match(text)) is not None:
             body = match.groupdict().get("body") or ""
             if not body or body_name(body) is not None or _ARTICLE.sub("", body).strip().casefold() in _NOT_A_BODY:
                 return body_name(body) or "", text[match.end() :]  # but not "That the scheme be recommended to Council"
     return "", text
+
+
+def starts_with_lead_in(text: str) -> bool:
+    """Whether a paragraph is a lead-in, or starts with one."""
+    return read_lead_in(text) is not None or split_lead_in(text)[1] != text
 
 
 def reads_as_recommendation(text: str) -> bool:

@@ -44,6 +44,7 @@ _MAX_DECISION_MAKER_WORDS = 20
 _COUNCIL_STYLE = regex.compile(
     r"""
     (?:(?:the|london|royal|metropolitan|corporation\s+of)\s+)*(?:borough|city|county|district|town(?:ship)?)\s+of(?:\s+[\p{L}&]+){1,4}
+    | .{3,40}\scouncil\W+cyngor(?:\s+\p{L}+){1,5}                # Ambry Council / Cyngor Ambri
     | cyngor\s.{3,40}\scouncil                                  # Cyngor Ambri / Ambry Council
     """,
     _FLAGS,
@@ -146,9 +147,9 @@ _DECIDING_MEMBER = regex.compile(
     _FLAGS,
 )
 _CUT_OFF = regex.compile(r"(?:\b(?:and|of|the|for|to|on|in|with|at)|[&/–-]|\w,)$", regex.IGNORECASE)
-_ITEM_VALUE = regex.compile(r"(?P<item>[A-Z]?\d{1,3}[a-z]?)\b\W*(?P<release>.*)")
+_ITEM_VALUE = regex.compile(r"(?P<item>[A-Z]?\d{1,3}[a-z]?)\b\W*(?:(?i:page)\W*\d*)?(?P<release>.*)")
 _ITEM_PREFIX = regex.compile(
-    r"(?:agenda\s+)?item\s+(?:no\.?\s*)?(?P<item>\d{1,3}(?:\.\d)?[a-z]?)\s*[:–-]\s+(?P<title>\S.*)",
+    r"(?:agenda\s+)?item\s+(?:no\.?\s*)?(?P<item>\d{1,3}(?:\.\d)?[a-z]?)(?:\s*[:–-]\s+|\s+(?=(?-i:\p{Lu})))(?P<title>\S.*)",
     regex.IGNORECASE | regex.DOTALL,
 )
 _STARTS_WITH_BODY = regex.compile(
@@ -180,7 +181,9 @@ def _administrative_kind(text: str) -> LineKind | None:
         return "status"
     if item_stamp(text) is not None or not any(map(str.isalpha, text)):
         return "item"
-    council, _, rest = text.partition(" – ")
+    if "☒" in text or "☐" in text:
+        return "status"
+    council, _, rest = text.partition(" – ") if " – " in text else text.rpartition(" ")
     if is_generic_title(rest if is_council_name(council) else text):  # "Hillshire Council – Record of Decision"
         return "form"
     if _PAPER_NUMBER.fullmatch(text):

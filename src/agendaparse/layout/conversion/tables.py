@@ -39,13 +39,15 @@ def _merge_repeats(rows: list[list[Cell]], width: int) -> list[list[Cell]]:
     """Merge neighbouring cells with the same text, if a heading across the table or a first row shows that habit."""
     if any(cell.colspan > 1 for row in rows for cell in row):  # the source can express spans
         return rows
-    grouped = [[list(cells) for _, cells in groupby(row, lambda cell: cell.text or id(cell))] for row in rows]
+    grouped = [
+        [list(cells) for _, cells in groupby(row, lambda cell: (cell.text or id(cell), cell.bold))] for row in rows
+    ]
     spans = {
         (cells[0].column, len(cells))
         for index, row in enumerate(grouped)
         for cells in row
         if _is_repeated_text(cells) and (index == 0 or cells[0].column == 0 or width <= len(cells) + 1)
-        if len(cells) == width > 2 or len(cells[0].text.split()) >= MIN_REPEATED_WORDS
+        if (len(cells) == width and (width > 2 or index == 0)) or len(cells[0].text.split()) >= MIN_REPEATED_WORDS
     }
 
     def merged(cells: list[Cell]) -> list[Cell]:

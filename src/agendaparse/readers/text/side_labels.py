@@ -21,6 +21,7 @@ MIN_PROSE_CHARS = 40
 _COLUMN_GAP = regex.compile(r"^ {3,}\S|\S {3,}\S")
 _NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,3}|\p{L}|[ivx]{1,5})[.)]?|[•▪●◦o]")
 _LABEL = regex.compile(r"\p{Lu}[^:.]{1,40}:")
+_DATE = regex.compile(r"\d{1,2} \p{L}+,? \d{4}\b")  # a date, whose day is not a paragraph number
 _GAP = regex.compile(r"(?<=^\(?[\p{L}\d.]{1,8}[.)]?) {3,}")
 _OPEN_END = regex.compile(r"[\p{L}\d,]$")
 
@@ -59,14 +60,16 @@ def _rearranged(lines: list[str]) -> list[str]:
     indent = 0
     for group in _line_groups(lines):
         line = group[0]
-        if len(group) == 1 and _is_label(line) and not (line.isdecimal() and not found):  # the page's own number
+        is_value = len(waiting) == 1 and waiting[0].endswith(":") and _DATE.match(line) is not None
+        is_page_number = line.isdecimal() and not found
+        if len(group) == 1 and _is_label(line) and not (is_value or is_page_number):
             if waiting and (line.endswith(":") or waiting[-1].endswith(":")):
                 found.extend(("", *waiting, "", line))  # it is unclear which of them the next text belongs to
                 waiting = []
             else:
                 waiting.append(line)
             continue
-        if waiting and not _is_numbered(line):
+        if waiting and (is_value or not _is_numbered(line)):
             label = waiting.pop(0)
             indent = width if label.endswith(":") else NUMBER_INDENT_CHARS
             found.extend(("", label.ljust(indent) + line, *(" " * indent + words for words in group[1:])))

@@ -20,6 +20,7 @@ from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, 
 from agendaparse.roles.report.sections import Section
 
 _AFTER_RECOMMENDATIONS = regex.compile(r"(?:sign(?:ed|ature)\s*(?:by\s*)?|note\s*|n\.?b\.?\s*):", regex.IGNORECASE)
+_BEFORE_REASONS = regex.compile(r"For the following reason(?:s|\(s\))?:")
 _MAX_NAME_LINE_WORDS = 25
 _MIN_COMMENTARY_WORDS = 15
 _MAX_PLAIN_HEADING_WORDS = 5
@@ -64,7 +65,8 @@ def closes_recommendations(section: Section, block: Block, following: Flow) -> b
         return False
     if WHOM_TO_ASK.match(block.text) or is_key_decision_mark(block.text):
         return True
-    if _AFTER_RECOMMENDATIONS.match(block.text):
+    is_after_clause = section.blocks[-1].numeral is not None and section.blocks[-1].text.endswith(".")
+    if _AFTER_RECOMMENDATIONS.match(block.text) or (is_after_clause and _BEFORE_REASONS.match(block.text)):
         return not _clauses_resume(section, following)
     return block.text[-1:] not in ":;,." and (label_field(block.text) is not None or is_job_title(block.text))
 
@@ -107,6 +109,8 @@ def _is_in_recommendations(section: Section, block: Block, sections: Sequence[Se
     """Whether a heading-like block is a bold clause, a lead-in, or a subheading between clauses."""
     own, known = section.heading, known_heading(block)
     if known is not None and known.kind == "recommendations" and not section.run_in:
+        if not section.items and block.label is None and read_lead_in(block.text) is not None:
+            return True  # "It is recommended that Cabinet:" directly under "2. Recommendations"
         return known.to is None and (own is None or block.emphasis < own.emphasis)
     if known is not None or own is None or is_opening_heading(block.text):
         return False

@@ -8,6 +8,7 @@ from dataclasses import replace
 from agendaparse.document import Block, Cell, Item, Line, Position, Table
 from agendaparse.document.position import GridKind
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.reports.headings import split_merged_sections
 from agendaparse.grammar.reports.labels import is_protective_marking, label_field
 from agendaparse.grammar.reports.title_lines import split_merged_lines
 from agendaparse.grammar.text import join_lines
@@ -44,7 +45,8 @@ def flow_of(items: Sequence[Item]) -> Flow:
             for table in split_table(item):
                 builder.add_table(table)
         elif (item.text or item.label) and not is_protective_marking(item.text):
-            builder.add_block(item)
+            for block in _merged_sections(item):
+                builder.add_block(block)
     flow = _with_merged_lines_split(builder.flow)
     mark_plain_headings(flow)
     mark_label_rows(flow)
@@ -140,7 +142,18 @@ class _FlowBuilder:
 
 
 def _printed(cell: Cell) -> list[Block]:
-    return [block for block in cell.blocks if block.text or block.label]
+    return [part for block in cell.blocks if block.text or block.label for part in _merged_sections(block, boxed=True)]
+
+
+def _merged_sections(block: Block, *, boxed: bool = False) -> list[Block]:
+    """Split a paragraph in which a converter ran the sections of a box together; any other block stays as it is."""
+    texts = [] if block.lines else split_merged_sections(block.text, boxed=boxed)
+    if len(texts) < 2:
+        return [block]
+    first, *rest = texts
+    leads = (next((span for span in block.bold_spans if text.startswith(span)), "") for text in rest)
+    later = (replace(block, text=text, lead=lead, label=None) for text, lead in zip(rest, leads, strict=True))
+    return [replace(block, text=first), *later]
 
 
 def _label_grid_row(cells: Sequence[Cell], row: int) -> list[list[Block]]:

@@ -139,7 +139,8 @@ class _Grid:
         """The label that the first cell is because of its position, although its words are not only a label."""
         text = " ".join(block.text for block in cells[0])
         label = read_label(text)
-        if all(is_option(block.text, boxed=True) for cell in cells[1:] for block in cell):
+        is_answered = label is not None and is_option(label.value, boxed=True)
+        if not is_answered and all(is_option(block.text, boxed=True) for cell in cells[1:] for block in cell):
             return LabelText(text, label.field if label is not None else "other", "", known=False)
         if label is not None and is_instruction(label.value) and self._label(cells[1][0]) is None:
             return replace(label, value="")  # "Contact Officer: (name and telephone)"

@@ -17,7 +17,7 @@ _VALUE_INDENT_PT = 50.0  # from the left edge of the labels to that of their val
 _MAX_ITEMS = 60  # of a title block
 _MAX_VALUE_WORDS = 30  # a longer paragraph starts the body
 _LABEL_LOOKAHEAD = 6  # blocks
-_MAIN_FIELDS = ("title", "committee", "date")
+_TITLE_BLOCK_FIELDS = ("title", "committee", "date", "key_decision")
 
 
 def mark_label_rows(flow: Flow) -> None:
@@ -69,8 +69,9 @@ def _starts_body(top: Flow, index: int) -> bool:
     kind = section_kind_of(block)
     if kind is None or any(one.position.row == block.position.row and one.position.row_index for one in below):
         return False
-    labels_follow = any(label_field(one.text) in _MAIN_FIELDS for one in below[:_LABEL_LOOKAHEAD])
-    return not (kind == "contacts" and labels_follow and not block.lines)  # "Report author" over its value
+    labels_follow = any(label_field(one.text) in _TITLE_BLOCK_FIELDS for one in below[:_LABEL_LOOKAHEAD])
+    may_be_label = kind == "contacts" or (kind == "purpose" and block.text.endswith(":"))
+    return not (may_be_label and labels_follow and not block.lines)  # "Report author" over its value
 
 
 def _value_edge(rows: Sequence[Sequence[Block]]) -> float | None:

@@ -10,6 +10,8 @@ from agendaparse.document import Block, Table
 from agendaparse.grammar.names.parse import opens_with_person
 from agendaparse.grammar.reports.answers import read_key_decision_line
 from agendaparse.grammar.reports.contact_labels import names_other_people
+from agendaparse.grammar.reports.contact_lines import name_with_role
+from agendaparse.grammar.reports.headings import may_head_recommendations
 from agendaparse.grammar.reports.label_words import END_FIELDS, Field
 from agendaparse.grammar.reports.labels import (
     LabelText,
@@ -20,6 +22,7 @@ from agendaparse.grammar.reports.labels import (
     read_unknown_label,
     split_labels,
 )
+from agendaparse.grammar.reports.recommendations import starts_with_lead_in
 from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, known_heading, with_text
 from agendaparse.roles.report.sections import TITLE_BLOCK_SECTIONS, Entry, Section, Segments
 from agendaparse.roles.report.title_block.extent import find_extent
@@ -59,16 +62,27 @@ class LabelReader:
             return entry is not None
         if block.field_label is None:
             return False
+        if self._heads_proposal(index, block.field_label):
+            values = [with_text(block, block.field_label.value)] if block.field_label.value else []
+            self.open_section(Section("recommendations", block, title=block.field_label.label), *values)
+            return True
         about_people = self.in_contacts or (self.section is not None and names_other_people(self.section.title or ""))
         if about_people and not self.in_title_block and block.field_label.field != "key_decision":
             return False
         return self._add_entry(block, block.field_label)
 
+    def _heads_proposal(self, index: int, label: LabelText) -> bool:
+        """Whether a label such as "Proposal" has recommendations as its value: "Cabinet is asked to: ..."."""
+        if label.field != "other" or not may_head_recommendations(label.label):
+            return False
+        values = self._blocks_after(index, lambda one: one.value_of is self.flow[index])
+        return starts_with_lead_in(label.value or (values[0].text if values else ""))
+
     def read_release_status(self, index: int, block: Block) -> bool:
         """Read a line such as "Unrestricted" in the title block."""
         if not self.in_title_block or block.label is not None or self.found.release is not None:
             return False
-        self.found.release = block if is_release_status(block.text) else None
+        self.found.release = block if is_release_status(block.text) and known_heading(block) is None else None
         return self.found.release is not None
 
     def read_unmarked_label(self, index: int, block: Block) -> bool:
@@ -85,6 +99,7 @@ class LabelReader:
             is_late_heading = is_heading(block) and not self.in_title_block and label.field != "date"
             return is_late_heading and self._read_value_below(index, block, label)
         is_set_off = label.marked or (block.lead and label_field(block.lead)) or not label.value
+        is_set_off = is_set_off or (label.field == "report_author" and name_with_role(label.value)[0] is not None)
         return bool(is_set_off) and not is_numbered(block) and self._read_labelled_value(block, label, beside)
 
     def _read_labelled_value(self, block: Block, label: LabelText, beside: Sequence[Block]) -> bool:

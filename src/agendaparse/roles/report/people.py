@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import zip_longest
 
 from agendaparse.document import Block, Table
 from agendaparse.grammar import lazy_regex as regex
@@ -51,12 +52,12 @@ def closing_lines(sections: Sequence[Section]) -> list[TextLine]:
 def _labelled_lines(labels: Sequence[Entry]) -> Iterator[TextLine]:
     """The values of the labels that name a contact, and of the job title, telephone and e-mail labels after them."""
     in_contact = about_others = False
-    for entry in labels:
+    for entry, following in zip_longest(labels, labels[1:]):
         kind = _LINE_KINDS.get(entry.kind)
         if names_other_people(entry.label):
             in_contact, about_others = False, True
         elif kind == "name" and not (about_others and fold(entry.label) == "name"):
-            in_contact, about_others = _names_contact(entry), False
+            in_contact, about_others = _names_contact(entry, following), False
         if kind is None or not in_contact:
             continue
         for block, text in zip(entry.blocks, entry.texts, strict=True):
@@ -66,14 +67,15 @@ def _labelled_lines(labels: Sequence[Entry]) -> Iterator[TextLine]:
                     kind = None
 
 
-def _names_contact(entry: Entry) -> bool:
-    """Whether a label names someone to ask. "Report of" does only if it gives a telephone number or an address."""
+def _names_contact(entry: Entry, following: Entry | None) -> bool:
+    """Whether a label names someone to ask. "Report of" does only with a telephone number or an address."""
     value = entry.value
     if fold(value).strip(" .") in EMPTY_VALUES | {"all"}:
         return False
     if entry.kind == "contact" or find_emails(value) or find_telephones(value):
         return True
-    return entry.kind == "report_author" and name_with_role(_SEPARATOR.split(value)[0])[0] is not None
+    has_details = following is not None and following.kind in ("email", "telephone")
+    return (entry.kind == "report_author" or has_details) and name_with_role(_SEPARATOR.split(value)[0])[0] is not None
 
 
 def _value_parts(block: Block, text: str) -> Iterator[str]:

@@ -8,11 +8,18 @@ from dataclasses import dataclass, field, replace
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.clauses import split_clauses
 from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.headings import combined_with_recommendations, may_head_recommendations
 from agendaparse.grammar.reports.meeting_lines import is_date_line
-from agendaparse.grammar.reports.recommendations import body_name, read_lead_in, reads_as_recommendation, split_lead_in
+from agendaparse.grammar.reports.recommendations import (
+    body_name,
+    read_lead_in,
+    reads_as_recommendation,
+    split_lead_in,
+    starts_with_lead_in,
+)
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.flow_blocks import is_numbered, with_text
 from agendaparse.roles.report.sections import Section
@@ -74,7 +81,8 @@ def _is_proposal(section: Section) -> bool:
     if section.kind != "body" or not may_head_recommendations(section.title or "") or not section.blocks:
         return False
     text = section.blocks[0].text
-    return read_lead_in(text) is not None or split_lead_in(text)[1] != text or text.startswith("That ")
+    is_named = fold(section.title or "").startswith("recommendation")  # "Recommendations of Councillor Ash"
+    return is_named or starts_with_lead_in(text) or text.startswith("That ")
 
 
 def _asks(text: str) -> bool:
@@ -167,6 +175,8 @@ def _without_paragraph_number(parts: list[Block]) -> list[Block]:
 def _clauses(parts: Sequence[Block]) -> list[Passage]:
     """The clauses of the outermost series. A deeper clause belongs to the text of the one above it."""
     outer = _outermost(parts)
+    if not outer and len(parts) == 1:  # a converter ran the clauses of a table cell together
+        return [Passage(one.label, one.text, parts[0].sources) for one in split_clauses(parts[0].text)]
     if len(outer) == 1 and outer[0] is not parts[0]:
         return []
     clauses: list[list[Block]] = []

@@ -194,6 +194,8 @@ def _is_run_on_heading(entry: Entry) -> bool:
 def _may_address_body(entry: Entry) -> bool:
     """Whether a label that usually has another value may name the committee: "Report for: Cabinet"."""
     label = fold(entry.label)
+    if "type" in label:  # "Decision type: Executive"
+        return False
     return entry.kind == "status" or label == "report" or label.endswith("executive report of the")
 
 
