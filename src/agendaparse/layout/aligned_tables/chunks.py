@@ -148,6 +148,16 @@ class Row:
         return Row(self.y, chunks, Line(self.line.page, [chunk.segment for chunk in chunks]))
 
 
+def could_have_figure(line: Line) -> bool:
+    """Whether a line may have a figure as a chunk, not counting a paragraph's number. This is quicker than chunking."""
+    if is_on_grid(line.segments[0]):
+        return True
+    texts = [run.text for segment in line.segments for run in segment.runs]
+    if len(line.segments) > 1 and _ITEM_NUMBER.fullmatch(line.segments[0].text):
+        texts = texts[len(line.segments[0].runs) :]
+    return any(is_figure(text) for text in texts if not text.lstrip()[:1].isalpha() and any(map(str.isdecimal, text)))
+
+
 def chunk_lines(lines: Sequence[Line]) -> list[Row]:
     """The lines of a page as rows of chunks, from top to bottom."""
     if not lines:

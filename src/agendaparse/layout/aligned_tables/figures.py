@@ -15,7 +15,7 @@ from agendaparse.document import Block, Item, Line
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.aligned_tables.build import build_table
-from agendaparse.layout.aligned_tables.chunks import Chunk, Row, chunk_lines
+from agendaparse.layout.aligned_tables.chunks import Chunk, Row, chunk_lines, could_have_figure
 from agendaparse.layout.aligned_tables.columns import find_columns
 from agendaparse.layout.aligned_tables.header_lines import MAX_HEADER_WORDS
 from agendaparse.layout.aligned_tables.rows import LineRange
@@ -45,7 +45,7 @@ _TRAILING_AMOUNT = regex.compile(r"\s(?:[£$€]\s?[\d,.]+|[\d,]+\.\d\d)$")
 
 def find_figure_tables(lines: Sequence[Line]) -> list[FoundTable]:
     """The tables of figures among the lines of a page that are in no grid, from top to bottom."""
-    if sum(_DIGIT.search(line.text) is not None for line in lines) < MIN_ROWS:
+    if sum(_DIGIT.search(line.text) is not None for line in lines) < MIN_ROWS or not any(map(could_have_figure, lines)):
         return []
     rows = chunk_lines(lines)
     found: list[FoundTable] = []
