@@ -237,7 +237,18 @@ _OF_THE_COUNCIL = regex.compile(r"\w\s+y\s+cyngor\b", regex.IGNORECASE)  # "Swyd
 _SENTENCE_CASE = regex.compile(  # "Planning applications committee"
     r"\p{Lu}\p{Ll}+(?:\s+(?!(?:the|this|an?|to|by|at|of|from|for|in)\b)\p{Ll}+){1,3}\s+(?:sub-)?committee"
 )
+_DISTRICT = regex.compile(  # in Ireland, the councillors of part of a county meet under the name of their district
+    rf"""
+      (?i:municipal|metropolitan|borough)\s+(?i:district\s+of)(?:\s+{_LINK}{_PROPER}){{1,4}}     # ... of Ambry
+    | (?:{_PROPER}\s+{_LINK}){{1,4}}(?i:(?:municipal|borough)\s+district)                  # Ambry Municipal District
+    """,
+    regex.VERBOSE,
+)
 _THIS_ONE = regex.compile(r"(?:the|this|that|our|your|each|any|every)\s+\S+$", regex.IGNORECASE)
+
+
+def _is_district(name: str) -> bool:
+    return "district" in name.lower() and _DISTRICT.fullmatch(name) is not None and not _HEAD_WORD.search(name)
 
 
 @lru_cache(maxsize=512)
@@ -251,7 +262,7 @@ def is_committee(text: str) -> bool:
         return False
     if not tidy[0].isupper() or _OFFICER.search(tidy):
         return False
-    if tidy.lower().startswith(WELSH_HEADS) or _SENTENCE_CASE.fullmatch(tidy):
+    if tidy.lower().startswith(WELSH_HEADS) or _SENTENCE_CASE.fullmatch(tidy) or _is_district(tidy):
         return True
     if _OF_THE_COUNCIL.search(tidy):
         return False

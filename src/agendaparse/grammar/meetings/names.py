@@ -165,7 +165,7 @@ def without_owner(name: str, council: str) -> str:
 def full_council_name(council: str) -> str:
     """What a principal council calls itself when all its members meet."""
     folded = fold(council)
-    if folded.endswith(" authority"):
+    if folded.endswith((" authority", " and county council", " & county council")):  # "County" is half of its kind
         return council
     return "County Council" if "county council" in folded else "Cyngor" if folded.startswith("cyngor") else "Council"
 
