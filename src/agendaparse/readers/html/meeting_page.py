@@ -21,6 +21,9 @@ MAX_HEADINGS = 3  # that name the meeting
 MIN_REPEATED_SHARE = 0.8  # of the words of a decision are in the minutes, if these repeat it
 
 _TAKES_STOP = regex.compile(r"[A-Za-z]?[\d.]*[a-z]?|[ivx]+")  # "7", "7a", "b", but not "77/30" or "CAB 14"
+_NOTE_TITLE = regex.compile(
+    r"^(?:\S+ )?notes?:?$|^note\b|(?: \S+){5}\.$", regex.IGNORECASE
+)  # "Clerk's note", a sentence
 _WORD = regex.compile(r"\w+")
 _DECISION_CUE = regex.compile(r"\b(?:resolved|agreed|penderfynwyd)\b", regex.IGNORECASE)
 _RESOLUTION_START = regex.compile(r"(?i:resolved|penderfynwyd)\b|.*\b(?:RESOLVED|AGREED)\b")
@@ -50,7 +53,9 @@ class MeetingPage:
         self.rows.extend(rows)
         if self.header_length is None:
             self.header_length = position
-        return [item for row in rows for item in _under_title(row, row.description)]
+        has_minutes = any(row.minutes for row in rows)
+        agenda = [row for row in rows if not (has_minutes and _is_note(row))]
+        return [item for row in agenda for item in _under_title(row, row.description)]
 
     def minutes(self, page: Sequence[Item]) -> list[Item]:
         """The minutes as a paper of their own, given the items of the whole page; empty if there are none."""
@@ -110,12 +115,21 @@ def _minute_items(rows: Sequence[ItemRow]) -> Iterator[Item]:
         if row.minutes or row.decision:
             started = True
             yield from _under_title(row, _with_decision(row))
+        elif _is_note(row) and any(other.minutes for other in rows):
+            yield from _under_title(row, row.description)
         elif is_complete and row.number:
             yield from _under_title(row, [])
         elif is_complete and started and row.description:
             # An unnumbered row has one text for both papers, such as the exclusion of the public.
             is_proposal = any(_PROPOSAL.search(item.text) for item in row.description)
             yield from _under_title(row, [] if is_proposal else [replace(item) for item in row.description])
+
+
+def _is_note(row: ItemRow) -> bool:
+    """Whether an unnumbered row is a remark by the clerk, and not an item or the heading of a part."""
+    if row.number or row.title is None or row.minutes or row.decision:
+        return False
+    return _NOTE_TITLE.search(row.title.text) is not None
 
 
 def _with_decision(row: ItemRow) -> list[Item]:
@@ -144,7 +158,9 @@ def _quotes_decision(minutes: Sequence[Item], decision: Sequence[Item]) -> bool:
 
 def _under_title(row: ItemRow, content: Sequence[Item]) -> Iterator[Item]:
     """The title of a row as a numbered heading, then some of its content, in which any headings rank lower."""
-    if row.title is not None:
+    if row.title is not None and _is_note(row):
+        yield replace(row.title, text=row.title.text.removesuffix(":") + ":" * bool(content), bold=False)
+    elif row.title is not None:
         label = f"{row.number}." if row.number and _TAKES_STOP.fullmatch(row.number) else row.number
         yield replace(row.title, kind="heading", label=label, level=ITEM_LEVEL, bold=True, lead="", tag="Item")
     for item in content:

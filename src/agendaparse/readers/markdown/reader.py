@@ -21,6 +21,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.html.flow import PARAGRAPH_END, WRAPPED
 from agendaparse.readers.html.reader import read_html
 from agendaparse.readers.html.tables import check_table_size
+from agendaparse.readers.markdown.emphasis import with_explicit_emphasis
+from agendaparse.readers.markdown.printed_lines import has_printed_lines, join_printed_lines
 from agendaparse.readers.markdown.tables import (
     FENCE,
     borderless_end,
@@ -49,6 +51,11 @@ _PICTURE_WORDS = regex.compile(
 )
 MAX_PICTURE_WORDS = 30  # with more, the converter mistook a page for a picture
 _CHECKBOX = regex.compile(r"""<input\b(?=[^<>]{0,60}\btype=["']?(?:checkbox|radio))[^<>]{0,100}>""")
+_PICTURE_PLACEHOLDER = regex.compile(
+    r"(?m)^(?:[(\[](?i:image|picture) omitted[)\]]|\**==> picture \[[\d x]+\] intentionally omitted <==\**) *$"
+)
+# The end of a sentence directly above a rule, which Markdown would make a heading.
+_RULE_UNDER_TEXT = regex.compile(r"(?m)^(?:\p{Ll}.*|.*[.,;)][* ]{0,4})\n(?=---+ *$)")
 _BREAK = regex.compile(r"<br\s*/?>", regex.IGNORECASE)
 _PAGE_NUMBER = regex.compile(r"\s*[-+]\s*\d{1,4}\s*[-+]\s*")
 # Word processors put a no-break space after the marker of a heading or list item; Markdown does not count it.
@@ -85,8 +92,13 @@ def to_html(text: str) -> str:
         head = f"<title>{escape(properties.get('title', ''))}</title>"
         head += f'<meta name="author" content="{escape(properties.get("author", ""))}">'
         text = text[front.end() :]
+    text = _RULE_UNDER_TEXT.sub(r"\g<0>\n", _PICTURE_PLACEHOLDER.sub("", text))
+    if has_printed_lines(text):
+        text = join_printed_lines(text)
     text = _FALSE_BULLET.sub("", _PICTURE_WORDS.sub(_picture, text))
-    text = _CHECKBOX.sub(lambda box: "☒" if "checked" in box.group() else "☐", without_tex(text))
+    text = _CHECKBOX.sub(
+        lambda box: "☒" if "checked" in box.group() else "☐", with_explicit_emphasis(without_tex(text))
+    )
     text = _HTML_TABLE.sub(lambda match: f"\n\n{' '.join(match.group().split())}\n\n", text)
     by_line = breaks_are_line_ends(text)
     return head + "".join(_rendered(kind, chunk, by_line) for kind, chunk in _chunks(text.split("\n")))

@@ -1,0 +1,156 @@
+"""Rejoin Markdown in which each printed line is a paragraph of its own, as simple converters write it.
+
+This is done before parsing, because a line that starts with "2031." or "C. Ash" would become a list item.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+from statistics import median
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import SHORT_TITLE
+from agendaparse.grammar.numbers.labels import parse_label
+from agendaparse.grammar.sentences import ends_mid_phrase
+from agendaparse.grammar.text_widths import printed_length
+from agendaparse.readers.html.flow import WRAPPED
+from agendaparse.readers.markdown.emphasis import tag_emphasis
+
+MAX_LINE_CHARS = 150  # longer lines are whole paragraphs
+MAX_PARAGRAPH_SHARE = 0.05  # of the long lines may be longer than that
+MIN_LINE_CHARS = 40  # a shorter line was not wrapped
+MIN_WRAPPED_SHARE = 0.15  # of the long lines stop in mid-sentence
+NEARBY_LINES = 5  # above and below, which show the right margin
+FULL_SHARE = 0.8  # of the margin, with the next word: indents and larger type are not known
+FULL_LIST_SHARE = 0.6  # the same in a list of names, which often starts beside its label
+BOLD_WIDTH = 1.08  # times that of plain type
+
+_MARKUP = regex.compile(r"\*+|\\(?=\W)|</?(?:b|i|u|sup)>|\]\([^()\s]*\)")
+_BLOCK_SYNTAX = regex.compile(r"\s*(?:#{1,6} |\||<(?![biu]>)|!\[|```|[-*_]{3,}\s*$)|.*\t")
+_PAGE_RULE = regex.compile(r"-{3,5}")
+_PAGE_NUMBER = regex.compile(r"(?:Page )?\d{1,3}(?: of \d{1,3})?")
+_LONE_NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,2})*|[a-z]|[ivx]{2,4})[.)]|(?i:item) \d{1,3}\.?|[•\ue000-\uf8ff]")
+_BOLD_LEAD = regex.compile(r"\*\*[^*]{1,60}(?::\s*\*\*|\*\*\s*:)")
+_SENTENCE_END = regex.compile(r"[.:;?!][-–”’\")\]]*$")
+_BEFORE_NAME = regex.compile(rf"(?:\b(?:{SHORT_TITLE}|Nos?|St|Co|CO)|(?<![\w.])\p{{Lu}})\.$|\b(?:Councillor|Cllr)s?$")
+_YEAR = regex.compile(r"(?:19|20)\d\d\b")
+_UPPER_CASE_LABEL = regex.compile(r"\p{Lu}[\p{Lu} /]{3,40}:")
+
+
+class _Line(NamedTuple):
+    """A line of Markdown, its text without markup, whether all of it is bold, and its printed width in characters."""
+
+    source: str
+    text: str
+    bold: bool
+    width: float
+
+
+def has_printed_lines(text: str) -> bool:
+    """Whether most paragraphs are single short lines, and many of them stop in the middle of a sentence."""
+    lines = [_MARKUP.sub("", part.strip()) for part in text.split("\n\n") if part.strip()]
+    long = [(above, below) for above, below in pairwise(lines) if _is_long_prose(above)]
+    paragraphs = sum(len(above) > MAX_LINE_CHARS for above, _ in long)
+    wrapped = sum(_is_mid_sentence(above, below) for above, below in long)
+    return wrapped >= max(2, MIN_WRAPPED_SHARE * len(long)) and paragraphs <= MAX_PARAGRAPH_SHARE * len(long)
+
+
+def _is_long_prose(text: str) -> bool:
+    return len(text) >= MIN_LINE_CHARS and _BLOCK_SYNTAX.match(text) is None
+
+
+def _is_mid_sentence(above: str, below: str) -> bool:
+    starts_lower = below[:1].islower() and parse_label(below[:40]) is None
+    return (starts_lower and not _SENTENCE_END.search(above)) or (ends_mid_phrase(above) and above[-1].isalpha())
+
+
+def join_printed_lines(text: str) -> str:
+    """The text with one paragraph for each printed paragraph. Page numbers become comments after their paragraph."""
+    lines = list(_lines(text))
+    usual_width = median([line.width for line in lines if _is_long_prose(line.text)] or [0.0])
+    paragraphs: list[str] = []
+    furniture: list[str] = []
+    last: int | None = None  # the index of the last line of the open paragraph
+    for index, line in enumerate(lines):
+        if _PAGE_RULE.fullmatch(line.source) or _is_page_number(lines, index):
+            furniture += [f'<!-- PageNumber="{line.text}" -->'] if line.text[0] != "-" else []
+        elif last is not None and _continues(lines[last], line, max(_margin(lines, last), usual_width)):
+            paragraphs[-1] += _joint(lines[last]) + tag_emphasis(line.source)
+            last = index
+        else:
+            paragraphs += [*furniture, line.source if "\n" in line.source else tag_emphasis(line.source)]
+            furniture, last = [], None if _BLOCK_SYNTAX.match(line.source) else index
+    return "\n\n".join(paragraphs + furniture) + "\n"
+
+
+def _lines(text: str) -> Iterator[_Line]:
+    """Each line with text. The lines of a table stay together."""
+    for part in text.split("\n\n"):
+        sources = [line.strip() for line in part.split("\n") if line.strip()]
+        is_table = any("\t" in line or line.startswith(("|", "<t")) for line in part.split("\n"))
+        for source in [part.strip("\n")] if is_table else sources:
+            plain = " ".join(_MARKUP.sub("", source).split()) or source
+            bold = not any(map(str.isalpha, "".join(source.split("**")[::2])))
+            yield _Line(source, plain, bold, printed_length(plain) * (BOLD_WIDTH if bold else 1))
+
+
+def _is_page_number(lines: Sequence[_Line], index: int) -> bool:
+    beside_rule = any(_PAGE_RULE.fullmatch(line.source) for line in lines[max(index - 1, 0) : index + 2])
+    return beside_rule and _PAGE_NUMBER.fullmatch(lines[index].text) is not None
+
+
+def _margin(lines: Sequence[_Line], index: int) -> float:
+    nearby = lines[max(index - NEARBY_LINES, 0) : index + NEARBY_LINES + 1]
+    return max((line.width for line in nearby if _is_long_prose(line.text) and "http" not in line.text), default=0.0)
+
+
+def _continues(above: _Line, below: _Line, margin: float) -> bool:
+    """Whether a line belongs to the paragraph of the line above it."""
+    if _starts_block(below) or "___" in above.text:
+        return False
+    if _LONE_NUMBER.fullmatch(above.text):
+        return not _is_numbered(below.text, after_initial=False)
+    is_full = _is_full(above, below, margin)
+    if is_full and _BEFORE_NAME.search(above.text) and not _is_numbered(below.text, after_initial=True):
+        return True
+    if _SENTENCE_END.search(above.text):  # a full line may end its paragraph too, and a wrong join does more harm
+        return False
+    if len(above.text) >= MIN_LINE_CHARS and _YEAR.match(below.text) and not _emphasis_changes(above, below):
+        return True
+    if _is_numbered(below.text, after_initial=False):
+        first = below.text.partition(" ")[0]
+        return is_full and (first.isdecimal() or _BEFORE_NAME.match(first) is not None)  # a quantity or an initial
+    return _is_mid_sentence(above.text, below.text) or (is_full and not _emphasis_changes(above, below))
+
+
+def _starts_block(line: _Line) -> bool:
+    """Whether a line is not prose, starts with the label of a field, or is a line to sign on."""
+    is_field = _BOLD_LEAD.match(line.source) or _UPPER_CASE_LABEL.match(line.text)
+    return bool(_BLOCK_SYNTAX.match(line.source) or is_field) or "___" in line.text
+
+
+def _is_full(above: _Line, below: _Line, margin: float) -> bool:
+    """Whether the first word of a line may not have fitted on the line above."""
+    needed = above.width + printed_length(" " + below.text.partition(" ")[0])
+    share = FULL_LIST_SHARE if above.text.count(",") > 2 else FULL_SHARE
+    return len(above.text) >= MIN_LINE_CHARS and needed >= share * margin
+
+
+def _is_numbered(text: str, *, after_initial: bool) -> bool:
+    """Whether a line starts with a number or bullet. After "Ms." a capital letter is an initial."""
+    label = parse_label(text[:40])
+    if label is None:
+        return _LONE_NUMBER.fullmatch(text) is not None
+    return not (after_initial and label.raw[0].isupper())
+
+
+def _emphasis_changes(above: _Line, below: _Line) -> bool:
+    """Whether a wholly bold line meets a wholly plain one, as at the start or end of a heading."""
+    return (above.bold and "**" not in below.source) or (below.bold and not above.source.endswith("**"))
+
+
+def _joint(above: _Line) -> str:
+    """What goes after a line: a space after a number, or else a marked line end, so that split words are joined."""
+    return " " if _LONE_NUMBER.fullmatch(above.text) else f'<br class="{WRAPPED}">'
