@@ -146,8 +146,13 @@ def fold(text: str) -> str:
     text = normalise(text).casefold()
     if text.isascii():
         return text
-    text = "".join(c for c in unicodedata.normalize("NFD", text) if not unicodedata.combining(c))
-    return text.translate(_PLAIN)
+    text = unicodedata.normalize("NFD", text)
+    for character in set(text):  # few need replacing, so this is much faster than going through the text
+        if unicodedata.combining(character):
+            text = text.replace(character, "")
+        elif ord(character) in _PLAIN:
+            text = text.replace(character, _PLAIN[ord(character)])
+    return text
 
 
 _PLAIN = str.maketrans(

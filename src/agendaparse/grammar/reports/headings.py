@@ -209,8 +209,11 @@ def read_heading(text: str) -> HeadingText | None:
     Args:
         text: The heading without its number; a colon or full stop at its end does not matter.
     """
-    bare = _MISSPELT.sub("recommend", tidy_heading(_REMARK.sub("", text)))
-    if not 1 < len(bare) <= 150 or len(bare.split()) > 18:
+    bare = tidy_heading(_REMARK.sub("", text) if ")" in text[-2:] else text)
+    if len(bare.split()) > 18:
+        return None
+    bare = _MISSPELT.sub("recommend", bare)
+    if not 1 < len(bare) <= 150:
         return None
     if bare.casefold() == "proposal(s)":  # a form's prompt, unlike the "Proposal" of a planning report
         return HeadingText("recommendations")
@@ -298,7 +301,7 @@ def split_number(text: str) -> tuple[str | None, str]:
 
 def tidy_heading(text: str) -> str:
     """A heading without the stop, colon or dash at its end."""
-    return _TAIL.sub("", text).strip()
+    return text.strip() if text[-1:].isalpha() else _TAIL.sub("", text).strip()
 
 
 def combined_with_recommendations(heading: str) -> Literal["summary", "body"] | None:

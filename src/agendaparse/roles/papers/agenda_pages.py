@@ -68,8 +68,10 @@ def _starts_list(page: PageLayout, *, announced: bool, supplement: bool) -> bool
     if not titles or ((supplement or _has_page_range(page)) and not has_report_title_block(page)):
         return bool(titles)
     standing = sum(map(is_standing_title, titles))
+    if not standing:
+        return False
     paged = _has_page_range(page) or any(is_column_heading(text) == "pages" for text in opening_texts(page))
-    return (paged and standing > 0) or (announced and standing >= MIN_STANDING_TITLES)
+    return paged or (announced and standing >= MIN_STANDING_TITLES)
 
 
 def _end_of_list(page: PageLayout, following: Iterator[PageLayout]) -> int:
@@ -92,5 +94,5 @@ def _numbered_titles(page: PageLayout) -> Iterator[str]:
 
 
 def _has_page_range(page: PageLayout) -> bool:
-    ranges = (find_page_range(block.text) for block in blocks_in(page.items))
+    ranges = (find_page_range(block.text) for block in blocks_in(page.items) if "(" in block.text)
     return any(found is not None and found.first is not None and found.raw.startswith("(") for found in ranges)
