@@ -22,7 +22,9 @@ def test_diagnostics_page_is_current() -> None:
     )
 
 
-@pytest.mark.parametrize("page", ["README.md", *(f"docs/{path.name}" for path in sorted((ROOT / "docs").glob("*.md")))])
+@pytest.mark.parametrize(
+    "page", ["README.md", "CONTRIBUTING.md", *(f"docs/{path.name}" for path in sorted((ROOT / "docs").glob("*.md")))]
+)
 def test_files_named_in_a_page_exist(page: str) -> None:
     text = (ROOT / page).read_text("utf8")
     files = regex.findall(r"(?:[\w-]+/)+[\w-]+\.(?:py|[ch])\b", text)
