@@ -9,6 +9,7 @@ import pytest
 from agendaparse import parse
 from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.numbers.pages import find_page_range, item_stamp
+from agendaparse.models.agenda import full_numbers
 from agendaparse.roles.front import label_agenda
 from tests.extractors.front_sheets import context, paper_of, read_agenda, read_meeting, read_membership
 
@@ -136,7 +137,8 @@ def test_the_agenda_beats_a_longer_list_of_guidance_and_keeps_the_runner_up():
     guidance = [f"{number}. Kind of holding {letter}" for number, letter in enumerate("ABCDEFG", 1)]
     items = ["1. Apologies", "2. Minutes (Pages 1 - 4)", "3. Budget (Pages 5 - 9)"]
     agenda = label_agenda([paper_of("\n".join([*guidance, "Ask if you are unsure.", *items]))])
-    assert [(item.filing_number, item.title, item.pages) for item in agenda.listed] == [
+    numbered = zip(full_numbers(agenda.listed), agenda.listed, strict=True)
+    assert [(number, item.title, item.pages) for number, item in numbered] == [
         ("1", "Apologies", None),
         ("2", "Minutes", (1, 4)),
         ("3", "Budget", (5, 9)),

@@ -42,28 +42,28 @@ def extract_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
     )
 
 
-def note_year(moment: MeetingDate, ctx: Context) -> None:
+def note_year(mention: MeetingDate, ctx: Context) -> None:
     """Report a date that is printed without its year."""
-    date = moment.date
+    date = mention.date
     if date.year_from == "default":
         message = f"{date.raw} has no year; {date.date.year} was inferred from the other dates in the paper."
-        ctx.add_diagnostic("date-year-inferred", message, moment.line)
+        ctx.add_diagnostic("date-year-inferred", message, mention.line)
 
 
 def _date(found: Announcement, ctx: Context) -> dt.date | None:
     """The printed date, checked against its weekday and the document's title; otherwise the date in that title."""
-    title, moment = found.pack_title, found.date
-    if moment is None:
+    title, mention = found.pack_title, found.date
+    if mention is None:
         if title is not None:
             _note_property("date", title.date.isoformat(), ctx)
         return title.date if title else None
-    printed = moment.date
-    note_year(moment, ctx)
+    printed = mention.date
+    note_year(mention, ctx)
     if printed.weekday_mismatch:
-        ctx.add_diagnostic("date-weekday-mismatch", f"{printed.raw} is not a {printed.weekday}.", moment.line)
+        ctx.add_diagnostic("date-weekday-mismatch", f"{printed.raw} is not a {printed.weekday}.", mention.line)
     if title is not None and title.date != printed.date:
         message = f"The front sheet says {printed.date}, the document's title says {title.date}."
-        ctx.add_diagnostic("meeting-conflict", message, moment.line)
+        ctx.add_diagnostic("meeting-conflict", message, mention.line)
     return printed.date
 
 

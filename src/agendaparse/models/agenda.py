@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Protocol
 
 from pydantic import Field
 
@@ -35,7 +36,19 @@ class AgendaItem(MarkdownMixin, Record):
     where: Evidence = ()
 
 
-def full_numbers(agenda: Sequence[AgendaItem]) -> list[str | None]:
+class NumberedItem(Protocol):
+    """An `AgendaItem`, or an item before its model is built."""
+
+    @property
+    def number(self) -> str | None:
+        """Its number as printed."""
+
+    @property
+    def level(self) -> int:
+        """0 for an item, 1 or more for a sub-item."""
+
+
+def full_numbers(agenda: Sequence[NumberedItem]) -> list[str | None]:
     """Return the number by which papers refer to each item. Sub-item "b" of item 5 is "5b"."""
     numbers: list[str | None] = []
     parent: str | None = None

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 
 from agendaparse.document import DocumentLayout
 from agendaparse.extractors.context import Context
+from agendaparse.models.agenda import full_numbers
 from agendaparse.pipeline.kinds import KindEvidence
 from agendaparse.roles.agenda import Agenda, ListedItem
 from agendaparse.roles.front import label_agenda
@@ -14,7 +15,7 @@ from agendaparse.split import Paper, first_announced, front_paper
 
 @dataclass(frozen=True, slots=True)
 class AgendaIndex:
-    """A labelled agenda, with its items by filing number: "5b" for sub-item (b) of item 5.
+    """A labelled agenda, with its items by full number: "5b" for sub-item (b) of item 5.
 
     `front` is the evidence on the kind of the first pages, if they may be a front sheet.
     """
@@ -25,7 +26,8 @@ class AgendaIndex:
     @property
     def numbered(self) -> dict[str, ListedItem]:
         """The items that have a number."""
-        return {item.filing_number: item for item in self.agenda.listed if item.filing_number}
+        items = self.agenda.listed
+        return {number: item for number, item in zip(full_numbers(items), items, strict=True) if number}
 
     @property
     def titles(self) -> dict[str, str]:
@@ -40,7 +42,8 @@ class AgendaIndex:
     @property
     def ranges(self) -> dict[str, tuple[int, int]]:
         """The first and last printed page of each item that has papers."""
-        return {item.filing_number: item.pages for item in self.agenda.listed if item.filing_number and item.pages}
+        items = self.agenda.listed
+        return {n: item.pages for n, item in zip(full_numbers(items), items, strict=True) if n and item.pages}
 
     @property
     def last_page(self) -> int:

@@ -182,5 +182,5 @@ def _read_paragraph(entry: Block, details: _Details, ctx: Context) -> None:
 
 def _note_gaps(agenda: Agenda, ctx: Context) -> None:
     for before, after, missing in agenda.gaps:
-        message = f"Between item {before.value} and item {after.value} there is no {', '.join(missing)}."
+        message = f"The agenda has no item {', '.join(missing)} between items {before.value} and {after.value}."
         ctx.add_diagnostic("agenda-number-gap", message, [agenda.entries[one.index] for one in (before, after)])

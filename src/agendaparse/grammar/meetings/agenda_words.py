@@ -1,4 +1,4 @@
-"""Words of an agenda: its heading, the headings of its columns, the items and notes that every agenda has."""
+"""Words of an agenda: its heading, the headings of its columns, standing items and closing notes."""
 
 from __future__ import annotations
 
@@ -50,58 +50,19 @@ COLUMNS: dict[str, frozenset[str]] = {
 """Headings of an agenda's columns, folded and without full stop."""
 
 EITHER: frozenset[str] = frozenset(["item", "agenda item", "items"])
-"""Headings over the number or over the title, as what stands below them says."""
+"""Headings of either the number or the title, depending on the cells below them."""
 
-NOTE_OPENINGS: tuple[str, ...] = (
-    r"(?:the\s+)?(?:dates?|list)\s+of\s+(?:the\s+)?(?:next|future|forthcoming|later|remaining)\b",
-    r"(?:future|later|forthcoming|next|remaining)\s+(?:\p{L}+\s+){0,3}?meetings?\b",
-    r"(?:if|should)\s+you\s+(?:wish|would|require|need|have|want|are)\b",
-    r"(?:for\s+(?:further|more|any)|further)\s+(?:information|details|queries|assistance)",
-    r"(?:please\s+)?(?:nb|n\.b\.|notes?|please\s+note|important)\b",
-    r"exempt\s+information\b", r"access\s+to\s+information\b", r"anyone\s+(?:who|wishing)\b",
-    r"(?:members\s+of\s+the\s+)?(?:press\s+and\s+)?public\s+(?:are|is|may|can|who|wishing)\b",
-    r"(?:the\s+)?(?:press|public)\s+(?:and\s+(?:the\s+)?(?:press|public)\s+)?(?:are|is|may|have)\b",
-    r"members\s+of\s+the\s+(?:public|press)\b", r"members\s+are\s+(?:reminded|requested|asked)\b",
-    r"(?:copies|hard\s+copies)\s+of\b",
-    r"(?:this|the)\s+(?:agenda|document|meeting|reports?)\s+(?:is|are|can|will|may|and)\b",
-    r"(?:to|circulation|distribution|membership|quorum|contact|contacts|enquiries|signed|dated?|issued|published)\s*:",
-    r"agenda\s+ends\b", r"about\s+this\s+(?:agenda|meeting)\b", r"membership\s+of\s+(?:the\s+)?\p{Lu}",
-    r"(?:membership|quorum|distribution|circulation)\b\s*$", r"(?:dated|issued|despatched|dispatched|published)\b",
-    r"yours\s+(?:sincerely|faithfully)", r"by\s+order\s+of\b", r"\*\s*\p{L}", r"background\s+papers?\b",
-    r"(?:recording|filming|webcast|audio|mobile\s+phones?|fire\s+(?:drill|evacuation|alarm|procedure)|emergency\s+(?:evacuation|exit|procedure))\b",
-    r"all\s+(?:members|councillors|residents)\b.{0,30}\b(?:welcome|invited|reminded)\b",
-    r"at\s+the\s+time\s+of\s+preparing\b", r"dyddiadau?\b", r"(?:www\.|https?:)", r"tel(?:ephone)?\b", r"e-?mail\b",
-)  # fmt: skip
-"""How a paragraph begins that belongs to no item."""
-
-STANDING_TITLES: tuple[str, ...] = (
-    r"apologies\b", r"welcome\b", r"introductions?\b", r"declarations?\b", r"disclosures?\b", r"minutes\b",
-    r"prayers\b",
-    r"roll\s+call", r"election\s+of\b", r"appointment\s+of\b", r"to\s+receive\s+apologies", r"substitut",
-    r"attendance\b",
-    r"public\s+(?:questions?|participation|forum|speaking|session|time|open)", r"open\s+forum",
-    r"(?:chair\p{L}*|mayor|leader)['’]?s?\s+(?:announcements?|communications?|report|update)", r"announcements?\b",
-    r"urgent\s+(?:business|items?|matters?)", r"any\s+other\b", r"matters\s+arising", r"housekeeping",
-    r"notification\b",
-    r"items?\s+requiring\s+urgent", r"emergency\b", r"interests?\b", r"petitions\b", r"questions\b", r"deputations\b",
-    r"ymddiheuriadau", r"datgan", r"cofnodion", r"croeso",
-)  # fmt: skip
-"""How the title of a standing item begins."""
-
-LAST_TITLES: tuple[str, ...] = (
-    r"(?:dates?\s+(?:(?:and|&)\s+time\s+)?of\s+(?:the\s+)?)?next\s+(?:council\s+|parish\s+)?meetings?",
-    r"(?:any\s+)?other\s+(?:matters?|business|items?)", r"(?:close|closure)(?:\s+of\s+(?:the\s+)?meeting)?",
-    r"(?:items?|matters?)\s+for\s+(?:information|report|(?:the\s+)?next\s+(?:agenda|meeting))(?:\s+only)?",
-)  # fmt: skip
-"""Titles of items that close an agenda, often without a number."""
 
 _SUPPLEMENT = regex.compile(
-    r"(?:\p{L}+[ ,–-]+){0,6}?"
-    r"(?:agenda\s+supplement|supplement(?:ary|al)?(?:\s+(?:agenda|papers?|pack|reports?))?|addendum"
-    r"|(?:late|additional|tabled|to[ -]follow)\s+(?:papers?|reports?|items?|documents?|information)"
-    r"|(?:second|third|2nd|3rd)\s+d[ei]spatch)(?:\s+(?:agenda|pack|information))?"
-    r"(?:\s*[-–:(]?\s*(?:no\.?\s*)?(?:\d{1,2}|one|two|three|[AB]))?",
-    regex.IGNORECASE,
+    r"""
+    (?:\p{L}+[ ,–-]+){0,6}?                                                                  # Planning Committee -
+    (?: agenda\s+supplement | supplement(?:ary|al)?(?:\s+(?:agenda|papers?|pack|reports?))? | addendum
+      | (?:late|additional|tabled|to[ -]follow)\s+(?:papers?|reports?|items?|documents?|information)   # Late papers
+      | (?:second|third|2nd|3rd)\s+d[ei]spatch
+    ) (?:\s+(?:agenda|pack|information))?
+    (?:\s*[-–:(]?\s*(?:no\.?\s*)?(?:\d{1,2}|one|two|three|[AB]))?                            # No. 2
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _OTHER_BUSINESS = regex.compile(
     r"""
@@ -112,26 +73,70 @@ _OTHER_BUSINESS = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_NOTE = regex.compile("|".join(NOTE_OPENINGS), regex.IGNORECASE)
+_NOTE = regex.compile(
+    r"""
+      (?:the\s+)?(?:dates?|list)\s+of\s+(?:the\s+)?(?:next|future|forthcoming|later|remaining)\b   # Dates of future ...
+    | (?:future|later|forthcoming|next|remaining)\s+(?:\p{L}+\s+){0,3}?meetings?\b | dyddiadau?\b
+    | (?:if|should)\s+you\s+(?:wish|would|require|need|have|want|are)\b | anyone\s+(?:who|wishing)\b
+    | (?:for\s+(?:further|more|any)|further)\s+(?:information|details|queries|assistance)
+    | (?:please\s+)?(?:nb|n\.b\.|notes?|please\s+note|important)\b | \*\s*\p{L}
+    | exempt\s+information\b | access\s+to\s+information\b | at\s+the\s+time\s+of\s+preparing\b
+    | (?:members\s+of\s+the\s+)?(?:press\s+and\s+)?public\s+(?:are|is|may|can|who|wishing)\b     # The public may attend
+    | (?:the\s+)?(?:press|public)\s+(?:and\s+(?:the\s+)?(?:press|public)\s+)?(?:are|is|may|have)\b
+    | members\s+of\s+the\s+(?:public|press)\b | members\s+are\s+(?:reminded|requested|asked)\b
+    | all\s+(?:members|councillors|residents)\b.{0,30}\b(?:welcome|invited|reminded)\b
+    | (?:copies|hard\s+copies)\s+of\b | background\s+papers?\b
+    | (?:this|the)\s+(?:agenda|document|meeting|reports?)\s+(?:is|are|can|will|may|and)\b           # This agenda is ...
+    | agenda\s+ends\b | about\s+this\s+(?:agenda|meeting)\b
+    | (?:to|circulation|distribution|membership|quorum|contact|contacts|enquiries|signed|dated?|issued|published)\s*:
+    | membership\s+of\s+(?:the\s+)?\p{Lu} | (?:membership|quorum|distribution|circulation)\b\s*$
+    | (?:dated|issued|despatched|dispatched|published)\b | yours\s+(?:sincerely|faithfully) | by\s+order\s+of\b
+    | (?:recording|filming|webcast|audio|mobile\s+phones?|fire\s+(?:drill|evacuation|alarm|procedure) # standing notices
+        |emergency\s+(?:evacuation|exit|procedure))\b
+    | www\. | https?: | tel(?:ephone)?\b | e-?mail\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _REPORT_OF = regex.compile(r"\b(?:reports?|updates?|presentation)\s+(?:of|by|from)\b|\badroddiad\b", regex.IGNORECASE)
 _INTERESTS = regex.compile(r"\b(?:declar|disclos)\p{L}+.{0,60}\binterests?\b", regex.IGNORECASE)
-_LAST = regex.compile("|".join(LAST_TITLES), regex.IGNORECASE)
-_STANDING = regex.compile("|".join(STANDING_TITLES), regex.IGNORECASE)
+_LAST = regex.compile(
+    r"""
+      (?:dates?\s+(?:(?:and|&)\s+time\s+)?of\s+(?:the\s+)?)?next\s+(?:council\s+|parish\s+)?meetings?   # Next meeting
+    | (?:any\s+)?other\s+(?:matters?|business|items?)                                                  # Other business
+    | (?:close|closure)(?:\s+of\s+(?:the\s+)?meeting)?                                                # Close of meeting
+    | (?:items?|matters?)\s+for\s+(?:information|report|(?:the\s+)?next\s+(?:agenda|meeting))(?:\s+only)?
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_STANDING = regex.compile(
+    r"""
+      apologies\b | to\s+receive\s+apologies | substitut | attendance\b | roll\s+call
+    | welcome\b | introductions?\b | prayers\b | housekeeping | emergency\b
+    | election\s+of\b | appointment\s+of\b | declarations?\b | disclosures?\b | interests?\b
+    | minutes\b | matters\s+arising
+    | public\s+(?:questions?|participation|forum|speaking|session|time|open) | open\s+forum
+    | petitions\b | questions\b | deputations\b
+    | (?:chair\p{L}*|mayor|leader)['’]?s?\s+(?:announcements?|communications?|report|update) | announcements?\b
+    | urgent\s+(?:business|items?|matters?) | items?\s+requiring\s+urgent | any\s+other\b | notification\b
+    | ymddiheuriadau | datgan | cofnodion | croeso
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 
 
 def ends_agenda(text: str) -> bool:
-    """Whether a paragraph opens the notes or the signature behind the last item, and belongs to no item."""
-    tidy = text.strip(" *.-–")
-    if not tidy:
+    """Whether a paragraph starts the notes or the signature after the last item."""
+    words = text.strip(" *.-–")
+    if not words:
         return False
-    if _NOTE.match(tidy):
+    if _NOTE.match(words):
         return True
-    if find_telephones(tidy) or find_emails(tidy):
+    if find_telephones(words) or find_emails(words):
         return True
-    dates = find_dates(tidy)
-    if len(dates) == 1 and len(tidy) - (dates[0].end - dates[0].start) < 12:
+    dates = find_dates(words)
+    if len(dates) == 1 and len(words) - (dates[0].end - dates[0].start) < 12:
         return True
-    return len(tidy) < 60 and is_job_title(tidy) and not _REPORT_OF.search(tidy)
+    return len(words) < 60 and is_job_title(words) and not _REPORT_OF.search(words)
 
 
 def is_standing_title(text: str) -> bool:
@@ -150,7 +155,7 @@ def is_other_business(text: str) -> bool:
 
 
 def is_note(text: str) -> bool:
-    """Whether a line is a note beside the items, which may be set as they are, and the title of none."""
+    """Whether a line is a note, even if it has the style of the titles."""
     return ends_agenda(text) and not (is_standing_title(text) or is_last_title(text))
 
 

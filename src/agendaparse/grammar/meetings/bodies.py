@@ -1,16 +1,19 @@
-"""Bodies: names of councils and committees, and what a publishing system writes into a document's title."""
+"""The names of councils and committees, and the title that a publishing system gives a pack."""
 
 from __future__ import annotations
 
 import datetime
 from dataclasses import dataclass
 from functools import lru_cache
+from itertools import dropwhile
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, parse_date, parse_time
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.text import contains_any
+
+MAX_NAME_CHARS = 110
 
 COMMITTEE_HEADS: tuple[str, ...] = (
     "committee", "sub-committee", "subcommittee", "sub committee", "cabinet", "council", "panel", "board",
@@ -20,10 +23,10 @@ COMMITTEE_HEADS: tuple[str, ...] = (
     "parenting group", "scrutiny group", "member signing", "licensing hearing",
     "pwyllgor", "is-bwyllgor", "bwrdd", "cyngor", "cabinet", "panel", "fforwm", "gweithgor",
 )  # fmt: skip
-"""Words one of which names a body, English and Welsh; Welsh ones come first in a name."""
+"""The head nouns of the names of bodies, in English and Welsh."""
 
 WELSH_HEADS: tuple[str, ...] = ("pwyllgor", "is-bwyllgor", "bwrdd", "cyngor", "fforwm", "gweithgor", "y cabinet")
-"""Welsh heads, which begin the name."""
+"""Welsh head nouns, which start the name."""
 
 COUNCIL_KINDS: tuple[str, ...] = (
     "County", "District", "Borough", "City", "Town", "Parish", "Community", "Metropolitan", "Royal", "Unitary",
@@ -44,7 +47,7 @@ _KINDS = "|".join(kind.replace(" ", r"\s+") for kind in sorted(COUNCIL_KINDS, ke
 _LINK = r"(?:(?:of|and|upon|on|under|in|with|le|the|cum|&)\s+){0,2}"
 _PROPER = r"\p{Lu}[\p{L}'’.]*(?:-[\p{L}'’]+)*"
 _PLACE = rf"(?P<place>{_PROPER},?(?:\s+{_LINK}{_PROPER},?){{0,6}}?)"
-_NO_PLACE = (  # words behind the name of a place, in a heading that says more
+_NO_PLACE = (  # words that may follow the name of a place in a longer heading
     r"(?i:and|upon|council|corporation|cabinet|committee|agenda|minutes|planning|scrutiny|overview|licensing|audit"
     r"|pensions?|policy|civic|town|supplement\p{L}*|public|health|report|housing)\b"
 )
@@ -53,16 +56,32 @@ _PLACES = (  # "Barking and Dagenham", "King's Lynn & West Norfolk"
     rf"(?:\s+(?i:and|upon|with|&)\s+(?!{_NO_PLACE})\p{{Lu}}[\p{{L}}'’\-]+(?:\s+(?!{_NO_PLACE})\p{{Lu}}[\p{{L}}'’\-]+)?){{0,2}}"
 )
 _COUNCIL = regex.compile(
-    rf"(?<![\p{{L}}\-'’])(?:(?!C(?:yngor|YNGOR)\b){_PLACE}\s+(?i:{_KINDS})\s+C(?:ouncil|OUNCIL)\b(?!\s*(?i:tax|of\b))"
-    # the kind first: "London Borough of", "Parish Council of", "Council of the Isles of", "City and County of"
-    r"|(?:(?i:the)\s+(?!Corporation))?(?P<of>(?=\p{Lu})(?:(?i:(?:(?:Royal|London|Metropolitan)\s+){1,2}Borough|City\s+and\s+County)"
-    r"|(?:(?:Borough|Parish|Town|Community)\s+Council|BOROUGH\s+COUNCIL)|Council\s+of\s+the\s+(?:City|Isles?|Borough|County)"
-    r"|(?:County\s+Council\s+of\s+the\s+)?City\s+(?:and|&)\s+County|(?:COUNTY\s+COUNCIL\s+OF\s+THE\s+)?CITY\s+&\s+COUNTY"
-    r"|(?:The\s+)?Corporation\s+of\s+the\s+(?:Township|Town|City|Municipality|County|Village))"
-    rf"\s+(?i:of|for)\s+{_PLACES}(?:\s+(?i:Council))?)"
-    r"|(?:[Tt]he\s+)?(?P<of>C(?:ity|ITY)\s+(?i:of)\s+(?:\p{Lu}[\p{L}\-]+\s+){1,3}?(?i:(?:Metropolitan\s+)?(?:District\s+)?Council|Corporation)\b|Comhairle\s+nan\s+Eilean\s+Siar)"
-    r"|(?P<welsh>C(?:yngor|YNGOR)\s+(?i:Sir|Bwrdeistref\s+Sirol|Dinas\s+a\s+Sir|Dinas|Tref|Cymuned)(?:\s+(?!(?i:(?:a\s+)?gyn[hn]\p{L}+|nos|ddydd|community|town)\b)(?:(?i:ac?|ar|yr?)\s+){0,2}\p{Lu}\p{L}+(?:[\-'’]\p{L}+)*){1,4}))",
-    regex.VERSION0,
+    rf"""
+    (?<![\p{{L}}\-'’])
+    (?: (?!C(?:yngor|YNGOR)\b) {_PLACE} \s+ (?i:{_KINDS}) \s+ C(?:ouncil|OUNCIL)\b      # Ambry District Council
+        (?!\s*(?i:tax|of\b))
+      | (?:(?i:the)\s+(?!Corporation))?
+        (?P<of> (?=\p{{Lu}})
+            (?: (?i:(?:(?:Royal|London|Metropolitan)\s+){{1,2}}Borough|City\s+and\s+County)   # London Borough of Ambry
+              | (?:Borough|Parish|Town|Community)\s+Council | BOROUGH\s+COUNCIL               # Parish Council of Ambry
+              | Council\s+of\s+the\s+(?:City|Isles?|Borough|County)                       # Council of the Isle of Ambry
+              | (?:County\s+Council\s+of\s+the\s+)? City\s+(?:and|&)\s+County                 # City and County of Ambry
+              | (?:COUNTY\s+COUNCIL\s+OF\s+THE\s+)? CITY\s+&\s+COUNTY
+              | (?:The\s+)? Corporation\s+of\s+the\s+(?:Township|Town|City|Municipality|County|Village)
+            ) \s+ (?i:of|for) \s+ {_PLACES} (?:\s+(?i:Council))?
+        )
+      | (?:[Tt]he\s+)?
+        (?P<of> C(?:ity|ITY)\s+(?i:of)\s+(?:\p{{Lu}}[\p{{L}}\-]+\s+){{1,3}}?                  # City of Ambry Council
+                (?i:(?:Metropolitan\s+)?(?:District\s+)?Council|Corporation)\b
+              | Comhairle\s+nan\s+Eilean\s+Siar
+        )
+      | (?P<welsh> C(?:yngor|YNGOR)\s+(?i:Sir|Bwrdeistref\s+Sirol|Dinas\s+a\s+Sir|Dinas|Tref|Cymuned) # Cyngor Sir Ambri
+            (?: \s+ (?!(?i:(?:a\s+)?gyn[hn]\p{{L}}+|nos|ddydd|community|town)\b)
+                (?:(?i:ac?|ar|yr?)\s+){{0,2}} \p{{Lu}}\p{{L}}+(?:[\-'’]\p{{L}}+)* ){{1,4}}
+        )
+    )
+    """,
+    regex.VERSION0 | regex.VERBOSE,
 )
 _KIND = regex.compile(rf"(?:(?:{_KINDS})\s+)?Council", regex.IGNORECASE)
 _HEAD_LAST = regex.compile(
@@ -74,26 +93,40 @@ _HEAD_WORD = regex.compile(
     rf"(?<![\p{{L}}\-])(?:{'|'.join(h.replace(' ', '[ -]') for h in COMMITTEE_HEADS)})(?![\p{{L}}])", regex.IGNORECASE
 )
 _TITLE = regex.compile(
-    r"\s*(?:\((?P<access>(?:public|private|exempt|confidential|restricted)[^)]*)\)\s*)?"
-    r"(?P<document>.{0,200}?(?:agenda|supplement|minutes|pack|reports?|addendum|decisions?|document|papers|notice)\b.{0,60}?)"
-    r"\s+(?:for|of)\s+(?P<committee>.{2,160}?),\s*(?P<when>\d{1,2}[/.]\d{1,2}[/.]\d{2,4})(?:,?\s+(?P<time>\d{1,2}[:.]\d\d))?\s*",
-    regex.IGNORECASE,
+    r"""
+    \s* (?:\((?P<access>(?:public|private|exempt|confidential|restricted)[^)]*)\)\s*)?       # (Public Pack)
+    (?P<document> .{0,200}?                                                                 # Agenda Document
+        (?:agenda|supplement|minutes|pack|reports?|addendum|decisions?|document|papers|notice)\b .{0,60}? )
+    \s+(?:for|of)\s+ (?P<committee>.{2,160}?),                                              # for Cabinet,
+    \s* (?P<when>\d{1,2}[/.]\d{1,2}[/.]\d{2,4}) (?:,?\s+(?P<time>\d{1,2}[:.]\d\d))? \s*     # 04/03/2031 10:00
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _PAGE_TITLE = regex.compile(
     r"(?:^|[-–|:]\s+)(?P<document>Agenda|Minutes|Decisions)\s+for\s+(?P<committee>\p{Lu}.{2,160}?)"
     r"\s+on\s+(?P<when>\p{L}+day,?\s+\d.{8,40})"
 )
 _NO_NAME = regex.compile(
-    rf"[:;!?@£]|\.\s|\d{{3,}}|\b(?:is|are|was|were|will|has|have|that|agreed|resolved|noted|considered|held|{APPENDIX})\b",
-    regex.IGNORECASE,
+    rf"""
+      [:;!?@£] | \.\s | \d{{3,}}
+    | \b(?:is|are|was|were|will|has|have|that|agreed|resolved|noted|considered|held|{APPENDIX})\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _NO_START = regex.compile(
-    r"(?:minutes?|proceedings|(?:un)?confirmed|approved|draft|records?\s+of|decisions|schedule|agenda|reports?|referrals?|update|apologies|questions?|chair\p{L}*|members?(?!\s+(?:development|training|standards|conduct|services))|leader|declarations?"
-    r"|membership|appointments?\s+(?:of|to)|terms|summons|notice|recommendations?|matters|motions?|dates?|to|from|see|meetings?"
-    r"|an?|guide|guidance|information\s+(?:for|about|on)|about|welcome|speaking|attending|protocol|notes?|next|role|purpose|contact"
-    r"|(?:un)?restricted|your|browse|view|back\s+to"
-    r"|gw[yŷ]s|rhybudd|hysbysiad|cyfarfod|cofnodion|adroddiad)\b",
-    regex.IGNORECASE,
+    r"""
+    (?: minutes? | proceedings | (?:un)?confirmed | approved | draft | records?\s+of | decisions     # Draft Minutes ...
+      | schedule | agenda | summons | notice | meetings? | (?:un)?restricted | dates? | next
+      | reports? | referrals? | update | apologies | questions? | declarations? | membership         # titles of items
+      | appointments?\s+(?:of|to) | terms | recommendations? | matters | motions?
+      | chair\p{L}* | leader | members?(?!\s+(?:development|training|standards|conduct|services)) # Chair of the Council
+      | guide | guidance | information\s+(?:for|about|on) | about | welcome | speaking | attending   # guidance
+      | protocol | notes? | role | purpose | contact
+      | to | from | see | an? | your | browse | view | back\s+to                                   # links on a web page
+      | gw[yŷ]s | rhybudd | hysbysiad | cyfarfod | cofnodion | adroddiad
+    )\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 
 
@@ -126,9 +159,9 @@ class PackTitle:
         committee: The body that meets.
         date: The date of the meeting.
         time: Its time, or None.
-        supplement: The document adds to an agenda already published.
-        public: The pack is the public one; None where the title does not say.
-        web_page: The title is that of a saved meeting page.
+        supplement: Whether the document adds to an agenda already published.
+        public: Whether the pack is the public one; None where the title does not say.
+        web_page: Whether the title is that of a saved meeting page.
     """
 
     document: str
@@ -182,22 +215,28 @@ def find_council_name(text: str) -> str | None:
     """
     if "ouncil" not in text and "OUNCIL" not in text and not contains_any(text, _OTHER_CUES):
         return None
-    for match in _COUNCIL.finditer(text):
-        for group in ("of", "welsh"):
-            if match[group] is not None:
-                return " ".join(str(match[group]).split())
-        before, _, name = match.group().rpartition(", ")  # "Ashby, Elm and Oak District Council"
-        listed = before and contains_any(name.lower(), (" and ", " & ")) and not is_place(before)
-        words = _BEFORE_NAME.sub("", match.group() if listed else name).split()
-        named = [word.lower() for word in words[:2]] == ["city", "of"]
-        while words and not named and words[0].lower().strip(",.'’") in NOT_A_PLACE:
-            words.pop(0)
-        if not words or is_council_kind(" ".join(words)) or words[0].lower() in ("council", "metropolitan"):
-            continue
-        if words[0].lower() in MONTHS and words[1].lower() == "county":  # "in time for the March County Council"
-            continue
-        return " ".join(words)
-    authority = _AUTHORITY.fullmatch(_BEFORE_NAME.sub("", text).strip())
+    names = (_name_in(match) for match in _COUNCIL.finditer(text))
+    return next(filter(None, names), None) or _whole_text_name(text)
+
+
+def _name_in(match: regex.Match[str]) -> str | None:
+    """The name in a match of `_COUNCIL`, without the capitalised words before the place; None if no place is left."""
+    if (name := match["of"] or match["welsh"]) is not None:
+        return " ".join(name.split())
+    before, _, last = match.group().rpartition(", ")
+    is_list = before and contains_any(last.lower(), (" and ", " & ")) and not is_place(before)  # "Ash, Elm and Oak"
+    words = _BEFORE_NAME.sub("", match.group() if is_list else last).split()
+    if [word.lower() for word in words[:2]] != ["city", "of"]:
+        words = list(dropwhile(lambda word: word.lower().strip(",.'’") in NOT_A_PLACE, words))
+    if not words or is_council_kind(" ".join(words)) or words[0].lower() in ("council", "metropolitan"):
+        return None
+    is_meeting = words[0].lower() in MONTHS and words[1].lower() == "county"  # "for the March County Council"
+    return None if is_meeting else " ".join(words)
+
+
+def _whole_text_name(text: str) -> str | None:
+    """The name of an authority, or of a council without a kind ("Ambry Council"), if it is the whole text."""
+    authority = _AUTHORITY.fullmatch(_BEFORE_NAME.sub("", text).strip()) if "uthority" in text.lower() else None
     if authority is not None:
         return " ".join(authority.group().split())
     plain = _PLAIN_COUNCIL.fullmatch(text.strip())
@@ -206,9 +245,13 @@ def find_council_name(text: str) -> str | None:
     return None
 
 
-_BEFORE_NAME = regex.compile(  # "Inaugural Meeting of Ashby Community Council", "Health Panel of Ashby County Council"
-    r".*\b(?:meeting|minutes?|proceedings|agenda|notice|summons|committee|panel|board|body|cabinet|forum|clerk|members|chair\p{L}*)\b(?:,|\s+(?:of|for|to|the|a|an)\b)*\s*",
-    regex.IGNORECASE,
+_BEFORE_NAME = regex.compile(
+    r"""
+    .* \b(?:meeting|minutes?|proceedings|agenda|notice|summons                      # Inaugural Meeting of Ambry Council
+           |committee|panel|board|body|cabinet|forum|clerk|members|chair\p{L}*)\b   # Health Panel of Ambry Council
+    (?:,|\s+(?:of|for|to|the|a|an)\b)* \s*
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _OTHER_CUES = (
     "Borough of", "BOROUGH OF", "County of", "COUNTY OF", "Cyngor", "CYNGOR", "orporation", "Comhairle", "uthority",
@@ -217,15 +260,15 @@ _OTHER_CUES = (
 
 
 def is_council_kind(text: str) -> bool:
-    """Say whether a text is what follows the place in the name of a council: "Parish Council"."""
+    """Whether a text is what follows the place in the name of a council: "Parish Council"."""
     return _KIND.fullmatch(text) is not None
 
 
 def is_council_name(text: str) -> bool:
-    """Say whether the whole text is the name of a council."""
-    tidy = " ".join(text.split())
-    found = find_council_name(tidy)
-    return found is not None and found.lower() in (tidy.lower(), tidy.lower().removeprefix("the "))
+    """Whether the whole text is the name of a council."""
+    name = " ".join(text.split())
+    found = find_council_name(name)
+    return found is not None and found.lower() in (name.lower(), name.lower().removeprefix("the "))
 
 
 _ONE_OF_SEVERAL = regex.compile(  # "Licensing Panel B", "Plans Sub-Committee No. 3", "Planning Committee North"
@@ -244,34 +287,45 @@ _DISTRICT = regex.compile(  # in Ireland, the councillors of part of a county me
     """,
     regex.VERBOSE,
 )
+_LINKING_WORDS = frozenset(("and", "of", "the", "for", "on", "upon", "in", "with", "to", "a", "y", "yr", "o"))
 _THIS_ONE = regex.compile(r"(?:the|this|that|our|your|each|any|every)\s+\S+$", regex.IGNORECASE)
+
+
+@lru_cache(maxsize=1024)  # the split, the front sheet and the title block all test the same first lines
+def is_committee(text: str) -> bool:
+    """Whether the whole text is the name of a committee, a council or another body that meets."""
+    name = " ".join(text.split())
+    if len(name) > 2 * MAX_NAME_CHARS or name.endswith((".", ",")) or not name[:1].isupper():
+        return False
+    name = _ONE_OF_SEVERAL.sub("", name)
+    if not 4 < len(name) < MAX_NAME_CHARS or not (_has_head_noun(name) or _is_complete_form(name)):
+        return False
+    if _NO_NAME.search(name) or _NO_START.match(name) or _OFFICER.search(name):
+        return False
+    return _is_complete_form(name) or (not _OF_THE_COUNCIL.search(name) and _is_title_case(name))
+
+
+def _is_complete_form(name: str) -> bool:
+    """Whether a name is in Welsh, in sentence case or a district's, where the rules on word order do not apply."""
+    return name.lower().startswith(WELSH_HEADS) or _SENTENCE_CASE.fullmatch(name) is not None or _is_district(name)
 
 
 def _is_district(name: str) -> bool:
     return "district" in name.lower() and _DISTRICT.fullmatch(name) is not None and not _HEAD_WORD.search(name)
 
 
-@lru_cache(maxsize=512)
-def is_committee(text: str) -> bool:
-    """Say whether the whole text is the name of a committee, a council or another body that meets."""
-    tidy = " ".join(text.split())
-    if tidy.endswith((".", ",")):
-        return False
-    tidy = _ONE_OF_SEVERAL.sub("", tidy)
-    if not 4 < len(tidy) < 110 or _NO_NAME.search(tidy) or _NO_START.match(tidy):
-        return False
-    if not tidy[0].isupper() or _OFFICER.search(tidy):
-        return False
-    if tidy.lower().startswith(WELSH_HEADS) or _SENTENCE_CASE.fullmatch(tidy) or _is_district(tidy):
-        return True
-    if _OF_THE_COUNCIL.search(tidy):
-        return False
-    small = [w for w in tidy.split() if w[0].islower()]
-    if small and tidy.endswith(small[-1]) and _HEAD_WORD.fullmatch(small[-1]) and not _THIS_ONE.match(tidy):
-        small.pop()  # "Allotments sub-committee"
-    if any(w not in ("and", "of", "the", "for", "on", "upon", "in", "with", "to", "a", "y", "yr", "o") for w in small):
-        return False
-    head = _HEAD_WORD.search(tidy)
-    if head is None:
-        return False
-    return any(_HEAD_LAST.fullmatch(tidy, m.start()) for m in _HEAD_WORD.finditer(tidy))
+def _has_head_noun(name: str) -> bool:
+    """Whether a name ends with a noun such as "Committee", or with that and a qualifier."""
+    return any(_HEAD_LAST.fullmatch(name, match.start()) for match in _HEAD_WORD.finditer(name))
+
+
+def _is_title_case(name: str) -> bool:
+    lower_case = [word for word in name.split() if word[0].islower()]
+    if (
+        lower_case
+        and name.endswith(lower_case[-1])
+        and _HEAD_WORD.fullmatch(lower_case[-1])
+        and not _THIS_ONE.match(name)
+    ):
+        lower_case.pop()  # "Allotments sub-committee"
+    return _LINKING_WORDS.issuperset(lower_case)

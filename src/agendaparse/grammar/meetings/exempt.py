@@ -1,4 +1,4 @@
-"""What agendas say of the public: grounds of an exemption, closed sessions, and the headings that items stand under."""
+"""Exemptions and their grounds, the exclusion of the public, and the headings that divide an agenda into parts."""
 
 from __future__ import annotations
 
@@ -22,19 +22,19 @@ GROUP_HEADINGS: tuple[tuple[bool, str, str, str], ...] = (
     (False, "for|other matter item report|decision information discussion noting consideration monitoring", "", ""),
     (False, "for|other matter item report|recommendation", "to", "to"),
 )  # fmt: skip
-"""Whether the items under a heading are exempt, the words it is known by, those beside them, and what leads on."""
+"""Rows for `Phrases`, whose meaning is whether the items under the heading are exempt."""
 
-_SHUT = (
+_CLOSED_WORD = (
     r"(?<!un|non[- ]?)(?:exempt|private|confidential|closed|restricted|exclu(?:ded|sion)"
     r"|not\s+(?:open|for\s+publication)|in\s+camera)"
 )
 _PART_OF = regex.compile(
     r"(?P<kind>part|section)\s+(?P<number>[1-4]|i{1,3}|iv|[a-d]|one|two|three|four)(?:\s+(?:items?|business))?"
-    rf"(?P<rest>\s*[:(–—-].{{0,120}}|\s(?:.{{0,90}}\b)?{_SHUT}.{{0,80}})?",
+    rf"(?P<rest>\s*[:(–—-].{{0,120}}|\s(?:.{{0,90}}\b)?{_CLOSED_WORD}.{{0,80}})?",
     regex.IGNORECASE,
 )
 _ITEMS = regex.compile(r"(?<=items?)\s+\d+(?:\s*(?:[-–,&]|to|and)\s*\d+)*", regex.IGNORECASE)
-_CLOSED = regex.compile(_SHUT, regex.IGNORECASE)
+_CLOSED = regex.compile(_CLOSED_WORD, regex.IGNORECASE)
 _OPEN = regex.compile(
     r"\b(?:open|public|information|decision|discussion|noting|unrestricted|non-?exempt|monitoring|delegated|routine"
     r"|performance|scrutiny|key|strategic)",
@@ -48,23 +48,33 @@ _ACT = (
 )
 _PART = r"(?:,?\s*(?:of\s+)?part\s+(?:[1-7]|i{1,3}v?)(?:\s+(?:of|to))?)?"
 _GROUND = regex.compile(
-    rf"(?:{_PARAGRAPHS}{_PART}\s*(?:,|of|to|in|under)?\s*(?:the\s+)?(?:new\s+|revised\s+)?{_SCHEDULE}{_ACT}"
-    rf"|(?:part\s+(?:[1-7]|i{{1,3}})\s+(?:of|to)\s+(?:the\s+)?)?{_SCHEDULE}{_ACT}"
-    rf"(?:\s*(?:[,:–\-(]|under|by\s+virtue\s+of)?\s*{_PARAGRAPHS}\)?)?"
-    rf"|paragraff(?:au)?\s+\d{{1,2}}(?:\s*(?:,|a|ac)\s*\d{{1,2}})*.{{0,40}}?atodlen\s+12a)",
-    regex.IGNORECASE,
+    rf"""
+      {_PARAGRAPHS}{_PART} \s*(?:,|of|to|in|under)?\s* (?:the\s+)?(?:new\s+|revised\s+)?     # paragraph 3 of Part 1 of
+      {_SCHEDULE}{_ACT}                                                                     # ... Schedule 12A
+    | (?:part\s+(?:[1-7]|i{{1,3}})\s+(?:of|to)\s+(?:the\s+)?)? {_SCHEDULE}{_ACT}            # Part 1 of Schedule 12A
+      (?:\s*(?:[,:–\-(]|under|by\s+virtue\s+of)?\s*{_PARAGRAPHS}\)?)?                       # ... (paragraph 3)
+    | paragraff(?:au)?\s+\d{{1,2}}(?:\s*(?:,|a|ac)\s*\d{{1,2}})*.{{0,40}}?atodlen\s+12a     # paragraff 14 o Atodlen 12A
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _MARK = regex.compile(
-    r"\b(?:not\s+for\s+publication|ddim\s+i'?w\s+gyhoeddi|(?:wholly|partly|part|fully)[\s\-]exempt"
-    rf"|exempt\s+(?:report|{APPENDIX}|{APPENDICES}|information|item)|part\s+(?:2|ii)\s+(?:report|item|exempt))\b"
-    r"|^\s*\(?(?:exempt|confidential|restricted|part\s+(?:2|ii|b)|eithriedig|cyfrinachol)\)?\s*[.:]?\s*$"
-    r"|\((?:exempt|confidential|restricted|part\s+(?:2|ii))\)|[-–—:]\s*(?:exempt|confidential)\s*$",
-    regex.IGNORECASE,
+    rf"""
+      \b(?: not\s+for\s+publication | ddim\s+i'?w\s+gyhoeddi | (?:wholly|partly|part|fully)[\s\-]exempt
+          | exempt\s+(?:report|{APPENDIX}|{APPENDICES}|information|item)                    # Exempt appendix
+          | part\s+(?:2|ii)\s+(?:report|item|exempt) )\b                                    # Part II report
+    | ^\s*\(?(?:exempt|confidential|restricted|part\s+(?:2|ii|b)|eithriedig|cyfrinachol)\)?\s*[.:]?\s*$ # the word alone
+    | \((?:exempt|confidential|restricted|part\s+(?:2|ii))\)                                # Staffing (Exempt)
+    | [-–—:]\s*(?:exempt|confidential)\s*$                                                  # Staffing - Exempt
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _DENIED = regex.compile(
-    r"\b(?:no|not|none|non-?|un-?)\s*(?:an?\s+)?(?:exempt|confidential)\b|\bno\s+exempt|n't\s+exempt|\bany\s+exempt"
-    r"|\bexempt\s+(?:information|items?|appendi\p{L}+)\s*[:\-–]?\s*(?:none|no|n/a)\b",
-    regex.IGNORECASE,
+    r"""
+      \b(?:no|not|none|non-?|un-?)\s*(?:an?\s+)?(?:exempt|confidential)\b                   # not an exempt report
+    | \bno\s+exempt | n't\s+exempt | \bany\s+exempt
+    | \bexempt\s+(?:information|items?|appendi\p{L}+)\s*[:\-–]?\s*(?:none|no|n/a)\b         # Exempt items: none
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _EXCLUSION = regex.compile(
     r"\bexclu(?:de|sion|ding)\b.{0,40}\b(?:press|public)\b|\b(?:press|public)\b.{0,60}\bexclu(?:ded|sion)\b"
@@ -72,32 +82,43 @@ _EXCLUSION = regex.compile(
     regex.IGNORECASE | regex.DOTALL,
 )
 _FOLLOWING = regex.compile(
-    r"\b(?:following|remaining|remainder\s+of\s+the|next)\s+(?:\p{L}+\s+){0,3}?(?:items?|business|matters?|reports?|meeting)\b"
-    r"|\bitems?\s+(?:below|listed\s+below|\d)",
-    regex.IGNORECASE,
+    r"""
+      \b(?:following|remaining|remainder\s+of\s+the|next)\s+(?:\p{L}+\s+){0,3}?             # the following two items
+      (?:items?|business|matters?|reports?|meeting)\b
+    | \bitems?\s+(?:below|listed\s+below|\d)                                                # items 9 and 10
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _CLOSED_TITLE = regex.compile(
-    r"^\W*(?:closed|confidential|in\s*camera|private|exempt)\s+(?:session|items?|business|matters?|meeting|minutes|report)\b"
-    r"|^\W*in\s*camera\b|\((?:closed|in\s+private|in\s+camera)\)\s*$",
-    regex.IGNORECASE,
+    r"""
+      ^\W*(?:closed|confidential|in\s*camera|private|exempt)\s+                             # Confidential minutes
+      (?:session|items?|business|matters?|meeting|minutes|report)\b
+    | ^\W*in\s*camera\b | \((?:closed|in\s+private|in\s+camera)\)\s*$                       # Staffing (in private)
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _NEXT_MEETING = regex.compile(
-    r"(?:(?:to\s+)?(?:note|confirm|agree|set)\s+)?(?:the\s+)?"
-    r"(?:dates?(?:,?\s+(?:and\s+)?(?:time|venue|place)s?){0,2}\s+of\s+)?(?:the\s+)?"
-    r"(?:next|future)\s+meetings?(?:\s+of\s+the\s+[\p{L}\s]{3,40})?"
-    r"(?:\s*[-–—:,(]?\s*(?:(?:on|at|in|is|are|will|to\s+be|mon|tues?|wed|thurs?|fri|sat|sun)\b|\w+day\b|\d).{0,60})?",
-    regex.IGNORECASE,
+    r"""
+    (?:(?:to\s+)?(?:note|confirm|agree|set)\s+)? (?:the\s+)?                                # To note the
+    (?:dates?(?:,?\s+(?:and\s+)?(?:time|venue|place)s?){0,2}\s+of\s+)? (?:the\s+)?          # date and time of the
+    (?:next|future)\s+meetings? (?:\s+of\s+the\s+[\p{L}\s]{3,40})?                          # next meeting
+    (?: \s*[-–—:,(]?\s*                                                                     # - Tuesday 4 May
+        (?:(?:on|at|in|is|are|will|to\s+be|mon|tues?|wed|thurs?|fri|sat|sun)\b|\w+day\b|\d) .{0,60} )?
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _ANY = regex.compile(r"\b(?:if\s+any|any\s+exempt|any\s+confidential|if\s+required|if\s+necessary)\b", regex.IGNORECASE)
 _POSSIBLE = regex.compile(r"\bpossible\s+exclusion\b", regex.IGNORECASE)
 _BRACKET = regex.compile(r"[(\[][^()\[\]]*(?:\([^()]*\)[^()\[\]]*)*[)\]]")
 _MARKED = regex.compile(
-    r"[(\[]\s*(?:(?:wholly|partly|part|fully|contains?|likely\s+to\s+be)\s+)*(?:exempt|confidential|restricted|not\s+for\s+publication"
-    r"|part\s+(?:2|ii|b))\b[^()\[\]]{0,90}[)\]]",
-    regex.IGNORECASE,
+    r"""
+    [(\[] \s* (?:(?:wholly|partly|part|fully|contains?|likely\s+to\s+be)\s+)*             # (Partly exempt, paragraph 3)
+    (?:exempt|confidential|restricted|not\s+for\s+publication|part\s+(?:2|ii|b))\b [^()\[\]]{0,90} [)\]]
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _SENTENCE = regex.compile(r"[^.]+(?:\.(?!\s+\p{Lu})[^.]*)*\.?")
-_SAYS_SO = regex.compile(
+_EXEMPTION_WORD = regex.compile(
     r"\b(?:exempt|not\s+for\s+publication|confidential|by\s+virtue|reason|ground|disclosure|restricted|schedule)\b",
     regex.IGNORECASE,
 )
@@ -111,7 +132,7 @@ class Ground:
 
     Attributes:
         text: The ground as printed, enclosing brackets left out; empty where only a mark is printed.
-        printed: What of the text it takes up, brackets included.
+        printed: The part of the text that it takes up, with its brackets.
     """
 
     text: str
@@ -133,23 +154,23 @@ _CUES = ("exempt", "confidential", "restricted", "publication", "part", "eithrie
 
 
 def group_heading(text: str) -> tuple[str, bool] | None:
-    """Read a heading that agenda items stand under.
+    """Read a heading that divides the items of an agenda.
 
     Args:
         text: One line or heading.
 
     Returns:
-        The heading as printed, without a note in brackets behind it, and whether its items are exempt; None
+        The heading as printed, without a note in brackets after it, and whether its items are exempt; None
         where the text is no such heading.
     """
-    tidy = " ".join(text.split()).strip(" .:*")
-    if not 3 < len(tidy) < 140:
+    heading = " ".join(text.split()).strip(" .:*")
+    if not 3 < len(heading) < 140:
         return None
-    bare = _NOTE.sub("", tidy).strip(" .:-–") or tidy
+    bare = _NOTE.sub("", heading).strip(" .:-–") or heading
     exempt = _GROUPS.read(words_of(_ITEMS.sub("", bare)))
-    if exempt is False and _CLOSED.search(tidy[len(bare) :]):  # "Key decisions (exempt)"
+    if exempt is False and _CLOSED.search(heading[len(bare) :]):  # "Key decisions (exempt)"
         exempt = True
-    if exempt is None and (part := _PART_OF.fullmatch(tidy) or _PART_OF.fullmatch(bare)) is not None:
+    if exempt is None and (part := _PART_OF.fullmatch(heading) or _PART_OF.fullmatch(bare)) is not None:
         rest = (part["rest"] or "").strip(" :()–—-")
         second = not rest and part["number"].lower() in ("2", "ii", "b", "two")
         exempt = second or _CLOSED.search(rest) is not None
@@ -162,7 +183,7 @@ def find_ground(text: str) -> Ground | None:
     """Find the ground of an exemption in a title or a paragraph under it.
 
     Returns:
-        The bracket or the sentence the ground stands in; None where there is none.
+        The bracket or the sentence that contains the ground; None where there is none.
     """
     found = find_exemption(text)
     marked = _MARKED.search(text)
@@ -178,7 +199,9 @@ def find_ground(text: str) -> Ground | None:
     sentence = next((one for one in _SENTENCE.finditer(text) if one.start() <= start < one.end()), None)
     if found.text and sentence is not None:
         words = sentence.group().strip()
-        if _SAYS_SO.search(words) and (sentence.start() or len(words) < 0.98 * len(text) or _SAYS_SO.match(words)):
+        if _EXEMPTION_WORD.search(words) and (
+            sentence.start() or len(words) < 0.98 * len(text) or _EXEMPTION_WORD.match(words)
+        ):
             return Ground(words if sentence.start() else words.strip(" ."), words)
     return found
 
@@ -207,7 +230,7 @@ def closes_meeting(title: str, description: str) -> bool:
 
 
 def is_always_open(title: str) -> bool:
-    """Whether an item is nothing that could be exempt, wherever it stands: the date of the next meeting."""
+    """Whether an item cannot be exempt wherever it is listed: the date of the next meeting."""
     return _NEXT_MEETING.fullmatch(title.strip(" .:")) is not None
 
 

@@ -1,4 +1,4 @@
-"""Figures as numbers: sums in pounds and in thousands of them, percentages, and minus as a sign or as brackets."""
+"""Parse amounts in table cells: pounds with their scale, percentages, and negatives with a sign or in brackets."""
 
 from __future__ import annotations
 
@@ -9,15 +9,17 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_float
 
 Unit = Literal["£", "£000", "£m", "%"]
-"""What a figure counts: pounds, thousands or millions of them, or hundredths."""
+"""Pounds, thousands or millions of pounds, or per cent."""
 
 SCALE: dict[str, int] = {"£": 1, "£000": 1_000, "£m": 1_000_000}
 
 _AMOUNT = regex.compile(
-    r"(?P<open>\()?\s*(?P<sign>[-–−+])?\s*(?P<pound>£)?\s*(?P<sign2>[-–−+])?\s*"
-    r"(?P<figures>\d{1,3}(?:,\d{3})+(?:\.\d+)?|\d+(?:\.\d+)?|\.\d+)\s*"
-    r"(?P<scale>k|m|million)?\s*(?P<percent>%)?\s*(?P<close>\))?\s*(?P<after>[-–−])?",
-    regex.IGNORECASE,
+    r"""
+    (?P<open>\()? \s* (?P<sign>[-–−+])? \s* (?P<pound>£)? \s* (?P<sign2>[-–−+])? \s*     # (£ or -£ or £-
+    (?P<figures> \d{1,3}(?:,\d{3})+(?:\.\d+)? | \d+(?:\.\d+)? | \.\d+ ) \s*              # 1,250.50
+    (?P<scale>k|m|million)? \s* (?P<percent>%)? \s* (?P<close>\))? \s* (?P<after>[-–−])?
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _UNITS: tuple[tuple[Unit, regex.Pattern[str]], ...] = (
     ("£m", regex.compile(r"£\s*m(?:illions?|n)?\b", regex.IGNORECASE)),
@@ -28,19 +30,19 @@ _UNITS: tuple[tuple[Unit, regex.Pattern[str]], ...] = (
 
 
 class Amount(NamedTuple):
-    """A figure with its sign, as printed, and what it counts; `unit` is None for a bare number."""
+    """A signed number as printed, and its unit; `unit` is None for a bare number."""
 
     number: float
     unit: Unit | None = None
 
     @property
     def pounds(self) -> float | None:
-        """The sum in pounds, or None where it is no money."""
+        """The amount in pounds, or None if it is not money."""
         return round(self.number * SCALE[self.unit], 2) if self.unit in SCALE else None
 
 
 def unit_of(*texts: str | None) -> Unit | None:
-    """What figures count, as the first of these texts that tells it: a column's head, a table's title or note."""
+    """The unit named in the first of these texts that has one, such as a column header, a title or a note."""
     for text in texts:
         for unit, pattern in _UNITS if text else ():
             if pattern.search(text or ""):
@@ -49,33 +51,33 @@ def unit_of(*texts: str | None) -> Unit | None:
 
 
 def read_amount(text: str, unit: Unit | None = None) -> Amount | None:
-    """The figure a cell is, or None where it is none or says more.
+    """Parse a cell that holds only an amount; None for any other cell.
 
     Args:
         text: The cell.
-        unit: What the column counts; what the cell itself says goes before it.
+        unit: The unit of the column. A unit in the cell takes precedence.
     """
-    if not any(map(str.isdecimal, text)) or (said := _AMOUNT.fullmatch(text.strip())) is None:
+    if not any(map(str.isdecimal, text)) or (match := _AMOUNT.fullmatch(text.strip())) is None:
         return None
-    if bool(said["open"]) != bool(said["close"]):
+    if bool(match["open"]) != bool(match["close"]):
         return None
-    number = parse_float(said["figures"].replace(",", ""))
+    number = parse_float(match["figures"].replace(",", ""))
     if number is None:
         return None
-    if said["open"] or any(sign and sign != "+" for sign in (said["sign"], said["sign2"], said["after"])):
+    if match["open"] or any(sign and sign != "+" for sign in (match["sign"], match["sign2"], match["after"])):
         number = -number
-    scale = (said["scale"] or "").lower()
-    if said["percent"]:
+    scale = (match["scale"] or "").lower()
+    if match["percent"]:
         unit = "%"
     elif scale:
         unit = "£000" if scale == "k" else "£m"
-    elif said["pound"] and unit not in SCALE:
+    elif match["pound"] and unit not in SCALE:
         unit = "£"
     return Amount(number, unit)
 
 
 def column_of_figures(texts: Sequence[str], unit: Unit | None = None) -> list[Amount | None] | None:
-    """The figures of a column, None for an empty cell or a dash; None alone where a cell says something else."""
+    """The amounts of a column, with None for an empty cell or a dash; None if any cell holds other text."""
     figures = [read_amount(text, unit) for text in texts]
     if not any(figures) or any(one is None and text.strip(" -–—") for one, text in zip(figures, texts, strict=True)):
         return None

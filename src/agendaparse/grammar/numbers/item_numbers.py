@@ -1,4 +1,4 @@
-"""Numbers of agenda items as the title blocks of papers name them."""
+"""The agenda item number in the title block of a paper."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ _NUMBER = regex.compile(r"\d{1,3}(?:\.\d{1,2})?\s?(?:[a-z]|\([a-z]{1,4}\))?\.?",
 
 
 def named_item(text: str, following: str = "") -> str | None:
-    """Give the item that a line of a title block names: "Agenda Item No: 5" → "5".
+    """Return the item that a line of a title block names: "Agenda Item No: 5" → "5".
 
     Args:
         text: The line.
-        following: What stands behind it, where its number may stand in a cell of its own.
+        following: The next text, which may be the number in a cell of its own.
     """
     match = _NAMED.fullmatch(text.strip())
     if match is not None:

@@ -19,14 +19,14 @@ TO_FOLLOW_WORDS: tuple[str, ...] = (
 """What is printed in place of a page range when there are no pages yet."""
 
 ONWARDS_WORDS: tuple[str, ...] = (r"onwards?", r"et\s+seq\.?", r"ff\.?", r"ymlaen")
-"""Patterns of what says, behind a page, that the papers go on from it."""
+"""Patterns for the words after a page number that say that the papers start there."""
 
 ENCLOSED_WORDS: tuple[str, ...] = (
     r"(?:(?:reports?|papers?)\s+)?(?:attached|enclosed)", "herewith", "amgaeedig",
     r"(?:to\s+be\s+|previously\s+)?circulated(?:\s+separately)?", r"(?:paper|attachment)\s+(?:[a-z]|\d{1,2}[a-z]?)",
     r"enc(?:l(?:osure)?)?s?\.?(?:\s*(?:no\.?\s*)?[a-z]?\d{0,2}[a-z]?)?",
 )  # fmt: skip
-"""Patterns of what a column of papers holds where no page is named."""
+"""Patterns for what a column of papers holds instead of page numbers."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,11 +35,11 @@ class PageRange:
 
     Attributes:
         first: The first page; None where the papers are printed as to follow, or as a verbal report.
-        last: The last page, or None; of several stretches ("7 - 8, 11") that of the last one.
+        last: The last page, or None; of several spans ("7 - 8, 11"), that of the last.
         raw: The text as printed, brackets included.
         start: Where `raw` begins.
         end: Where it ends.
-        onwards: Only the page is printed that the papers go on from; `last` is that page too.
+        onwards: Whether only the first page is printed, followed by "onwards". `last` is then that page too.
     """
 
     first: int | None
@@ -64,7 +64,7 @@ _BLANK_NOTICE = regex.compile(
     """,
     regex.VERBOSE,
 )
-_PAGE = r"p\s*a\s*g\s*e"  # spaced by a word processor, or by a font that stands in for that of a stamp
+_PAGE = r"p\s*a\s*g\s*e"  # spaced by a word processor, or by a substituted font
 _OF_WHAT = r"(?:(?:agenda|pack|reports?|public|document)\s+){0,2}"  # "Agenda page 12", "Pack pages 3 - 8"
 _WORDS = "|".join(PAGE_WORDS)
 _WORD = rf"{_OF_WHAT}(?:(?:{_WORDS})\.?(?:\s*/\s*(?:{_WORDS})\.?)?|p\.?(?=\s?\d))"  # "Tudalennau / Pages"
@@ -89,19 +89,26 @@ _PAGE_STAMP = regex.compile(
     regex.IGNORECASE,
 )
 _ITEM_STAMP = regex.compile(
-    r"(?:agenda\s+item(?:\s+(?:no|number))?|eitem(?:\s+agenda|\s+ar\s+yr\s+agenda)?(?:\s+rhif)?|item(?:\s+(?:no|number))?)"
-    r"\.?\s*:?\s*(?P<number>\d{1,4}(?:\.\d{1,3})*[a-z]?(?:\s?\([a-z0-9]{1,4}\))?|(?<!\p{L})[A-Z]\d{0,2})",
-    regex.IGNORECASE,
+    r"""
+    (?: (?:agenda\s+)?item(?:\s+(?:no|number))?                           # Agenda Item No
+      | eitem(?:\s+agenda|\s+ar\s+yr\s+agenda)?(?:\s+rhif)?               # Eitem ar yr Agenda
+    ) \.?\s*:?\s*
+    (?P<number> \d{1,4}(?:\.\d{1,3})*[a-z]?(?:\s?\([a-z0-9]{1,4}\))?      # 6a, 6.1, 6(ii)
+              | (?<!\p{L})[A-Z]\d{0,2} )                                  # B2
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _ITEM_PAGE_STAMP = regex.compile(r"(?P<item>\D.*\w)\s*[/|,\-–]?\s+(?P<page>page\s+\d{1,4})", regex.IGNORECASE)
 _ANNEX_STAMP = regex.compile(r"(?:agenda\s+annex|atodiad(?:\s+agenda)?|minute\s+annex)", regex.IGNORECASE)
 _BARE_NUMBER = regex.compile(
-    r"[-–—]\s*(?P<number>\d{1,4})\s*[-–—]"
-    r"|(?P<number>\d{1,4})(?:\s*(?:of|/)\s*(?P<of>\d{1,4}))?"
-    r"|(?:page|tudalen)\s*(?:\|\s*)?(?P<number>\d{1,4})(?:\s*(?:of|o)\s*(?P<of>\d{1,4}))?"
-    rf"|(?P<number>\d{{1,4}})\s*\|\s*(?:{_PAGE}|tudalen)"
-    rf"|{_PAGE}\s*\|\s*(?P<number>\d{{1,4}})(?:\s*of\s*(?P<of>\d{{1,4}}))?",
-    regex.IGNORECASE,
+    rf"""
+      [-–—]\s*(?P<number>\d{{1,4}})\s*[-–—]                                                      # - 3 -
+    | (?P<number>\d{{1,4}})(?:\s*(?:of|/)\s*(?P<of>\d{{1,4}}))?                                  # 3 of 12
+    | (?:page|tudalen)\s*(?:\|\s*)?(?P<number>\d{{1,4}})(?:\s*(?:of|o)\s*(?P<of>\d{{1,4}}))?     # Page 3 of 12
+    | (?P<number>\d{{1,4}})\s*\|\s*(?:{_PAGE}|tudalen)                                           # 3 | P a g e
+    | {_PAGE}\s*\|\s*(?P<number>\d{{1,4}})(?:\s*of\s*(?P<of>\d{{1,4}}))?                         # P a g e | 3
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _COUNTED = regex.compile(
     r"\b(?:page|tudalen)\s*(?:\|\s*)?(?P<number>\d{1,4})\s*(?:of|o|/)\s*(?P<of>\d{1,4})\b", regex.IGNORECASE
@@ -144,13 +151,13 @@ def parse_pages_cell(text: str) -> PageRange | None:
 
 
 def page_stamp(text: str) -> str | None:
-    """Give the number of a pack's page stamp: "Page 16" → "16", "Agenda Page 16" → "16", "Tudalen 16" → "16"."""
+    """Return the number of a pack's page stamp: "Page 16" → "16", "Agenda Page 16" → "16", "Tudalen 16" → "16"."""
     match = _PAGE_STAMP.fullmatch(text.strip())
     return match["number"] if match else None
 
 
 def item_stamp(text: str) -> str | None:
-    """Give the number of an item stamp: "Agenda Item 6a" → "6a", "Eitem Agenda 7" → "7".
+    """Return the number of an item stamp: "Agenda Item 6a" → "6a", "Eitem Agenda 7" → "7".
 
     "Agenda Annex" has no number and gives the empty string; other text gives None.
     """
@@ -162,7 +169,7 @@ def item_stamp(text: str) -> str | None:
 
 
 def item_page_stamp(text: str) -> tuple[str, str] | None:
-    """Give item and page of a stamp that names both: "Item 5 / Page 12" → ("5", "12")."""
+    """Return the item and page of a stamp with both: "Item 5 / Page 12" → ("5", "12")."""
     match = _ITEM_PAGE_STAMP.fullmatch(text.strip())
     item = item_stamp(match["item"]) if match else None
     page = page_stamp(match["page"]) if match else None
@@ -170,7 +177,7 @@ def item_page_stamp(text: str) -> tuple[str, str] | None:
 
 
 def bare_page_number(text: str) -> str | None:
-    """Give the number of a document's own page: "- 3 -", "3", "3 of 12", "Page 3 of 12", "Page | 3"."""
+    """Return the number of a document's own page: "- 3 -", "3", "3 of 12", "Page 3 of 12", "Page | 3"."""
     match = _BARE_NUMBER.fullmatch(text.strip())
     if match is None:
         return None
@@ -179,7 +186,7 @@ def bare_page_number(text: str) -> str | None:
 
 
 def counted_page(text: str) -> tuple[int, int] | None:
-    """Give the number of a page and how many there are, which a head or foot may say among other words."""
+    """The page number and the page count in a header or footer: "Minutes, page 3 of 12"."""
     stripped = text.strip()
     match = _COUNTED.search(stripped) or _BARE_NUMBER.fullmatch(stripped)
     number, of = (parse_int(match["number"]), parse_int(match["of"])) if match is not None else (None, None)
@@ -195,15 +202,15 @@ def is_blank_notice(text: str) -> bool:
 
 
 def _range(match: regex.Match[str] | None) -> PageRange | None:
-    """Make a range of a match; one with a stretch that runs backwards is none."""
+    """The range of a match; None if one of its spans runs backwards."""
     if match is None:
         return None
-    said = match.groupdict()
-    stretches = _ONE_SPAN.finditer(said.get("spans") or "")
-    spans = [(parse_int(one["first"]) or 0, parse_int(one["last"] or one["first"]) or 0) for one in stretches]
+    groups = match.groupdict()
+    found = _ONE_SPAN.finditer(groups.get("spans") or "")
+    spans = [(parse_int(one["first"]) or 0, parse_int(one["last"] or one["first"]) or 0) for one in found]
     if any(not 0 < first <= last for first, last in spans):
         return None
     first, last = min((first for first, _ in spans), default=None), max((last for _, last in spans), default=None)
     raw = match.group().strip()
     start = match.start() + match.group().index(raw)
-    return PageRange(first, last, raw, start, start + len(raw), bool(said.get("onwards")))
+    return PageRange(first, last, raw, start, start + len(raw), bool(groups.get("onwards")))

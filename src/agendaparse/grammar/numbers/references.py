@@ -9,22 +9,26 @@ CASE_SUFFIXES: tuple[str, ...] = (
     "TPC", "CON", "CONVAR", "LDC", "LDCE", "LDCPR", "LDE", "LDP", "PA", "PAC", "PN", "FULL", "MMA", "NMA",
     "OUTL", "OUTM", "FULM", "DCC", "MAJ", "S73", "DOC", "DISC", "EIA", "SCR", "TREE", "MFUL", "F", "X", "P",
 )  # fmt: skip
-"""Ends of planning application numbers."""
+"""The suffixes of planning application numbers."""
 
 _SUFFIXES = "|".join(sorted(CASE_SUFFIXES, key=len, reverse=True))
 _REFERENCE = regex.compile(
-    r"(?<![\p{L}\d/.\-£])(?:"
-    r"(?P<value>(?:key\s+)?decision\s+(?:no|number|ref(?:erence)?)\.?\s*:?\s*\p{Lu}{0,3}\d[\w/\-]*)"
-    r"|(?P<value>[A-Z]{1,4}(?:/[A-Z]\d{4})?/[A-Z]{1,4}/\d{2,4}/\d{3,7})"
-    r"|(?P<value>[A-Z]{1,4}\d{0,2}[/\-](?:(?:19|20)\d\d|\d\d)[/\-]\d{2,6}(?:[/\-][A-Z]{1,6}\d?)*)"
-    r"|(?P<value>[A-Z]{1,4}/\d{1,5}/\d{2,6}(?:/[A-Z]{1,6})*)"
-    rf"|(?P<value>(?:(?:19|20)\d\d|\d\d)/\d{{3,6}}(?:/(?:{_SUFFIXES}|[A-Z]{{2,6}}))*)"
-    r"|(?P<value>(?:19|20)?\d\d/[A-Z]{1,3}/\d{3,6}|(?:20)?\d\d/\d{4,6}[A-Z])"
-    r"|(?P<value>[A-Z]\d\d/(?!20[0-3]\d(?![\d/]))\d{3,5}(?:/\d{1,2}/[A-Z]{1,3})?)"
-    r")(?![\d/]|\.\d)",
-    regex.IGNORECASE,
+    rf"""
+    (?<![\p{{L}}\d/.\-£])
+    (?P<value>
+        (?:key\s+)?decision\s+(?:no|number|ref(?:erence)?)\.?\s*:?\s*\p{{Lu}}{{0,3}}\d[\w/\-]*     # Key Decision No 5
+      | [A-Z]{{1,4}}(?:/[A-Z]\d{{4}})?/[A-Z]{{1,4}}/\d{{2,4}}/\d{{3,7}}                          # APP/X1234/W/31/123456
+      | [A-Z]{{1,4}}\d{{0,2}}[/\-](?:(?:19|20)\d\d|\d\d)[/\-]\d{{2,6}}(?:[/\-][A-Z]{{1,6}}\d?)*    # DC/31/01234/FUL
+      | [A-Z]{{1,4}}/\d{{1,5}}/\d{{2,6}}(?:/[A-Z]{{1,6}})*                                         # P/1234/31
+      | (?:(?:19|20)\d\d|\d\d)/\d{{3,6}}(?:/(?:{_SUFFIXES}|[A-Z]{{2,6}}))*                         # 31/00123/FUL
+      | (?:19|20)?\d\d/[A-Z]{{1,3}}/\d{{3,6}} | (?:20)?\d\d/\d{{4,6}}[A-Z]                        # 31/AP/1234, 31/1234M
+      | [A-Z]\d\d/(?!20[0-3]\d(?![\d/]))\d{{3,5}}(?:/\d{{1,2}}/[A-Z]{{1,3}})?                      # S31/1234
+    )
+    (?![\d/]|\.\d)
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
-_FIGURES_ONLY = regex.compile(r"\d{1,2}/\d{1,2}/\d{2,4}|(?:19|20)\d\d/(?:19|20)\d\d")
+_DATE_OR_YEARS = regex.compile(r"\d{1,2}/\d{1,2}/\d{2,4}|(?:19|20)\d\d/(?:19|20)\d\d")
 _INNER = regex.compile(r"(?<=\s|:)\w+/[\w/\-]+$")
 
 
@@ -41,13 +45,13 @@ def find_reference(text: str) -> str | None:
         return None
     for match in _REFERENCE.finditer(text):
         value = match["value"]
-        if value is None or _FIGURES_ONLY.fullmatch(value) or value != _upper_marks(value):
+        if _DATE_OR_YEARS.fullmatch(value) or not _has_reference_case(value):
             continue
         inner = _INNER.search(value)
         return inner.group() if inner else " ".join(value.split())
     return None
 
 
-def _upper_marks(value: str) -> str:
-    """Give a reference as it is written when it is one: letters around slashes in capitals."""
-    return value if value.lower().startswith(("key", "decision")) else value.upper()
+def _has_reference_case(value: str) -> bool:
+    """Whether the letters of a reference are capitals, as they are unless it starts with words."""
+    return value == value.upper() or value.lower().startswith(("key", "decision"))

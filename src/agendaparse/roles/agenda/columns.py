@@ -19,8 +19,14 @@ from agendaparse.layout.lines import text_of
 from agendaparse.roles.series import integers_in
 
 MAX_FIELD_WORDS = 8  # of a time, a reference or a name
-ASIDE = 20.0  # points by which a range in the margin is left of most lines
+MAX_NUMBER_CHARS = 13
+MAX_PAGES_PART_CHARS = 24
+MAX_CHARS_BESIDE_PAGES = 4  # in a cell that still holds only pages
+ALIGNED_PT = 4.0  # by which the edges of one column, or the middles of one row, may differ
+COLUMN_GAP_PT = 20.0  # between two columns, at least
+SIDE_COLUMNS_FROM = 0.4  # share of the text's width, right of which the pages and contacts are
 
+_SIDE_COLUMNS = ("pages", "contact", "other")
 _PAGES_PART = regex.compile(
     r"[(\[]?\s*(?:pages?|pp?\.?|tudalen(?:nau)?)?\s*(?:\d{1,4}\s*)?(?:[-–—]|to|,|and)?\s*(?:\d{1,4})?\s*[)\]]?",
     regex.IGNORECASE,
@@ -43,34 +49,35 @@ _NUMBER_CELL = regex.compile(
 
 def is_item_number(text: str) -> bool:
     """Whether a cell holds nothing but the number of an item."""
-    if len(text) > 13:
+    if len(text) > MAX_NUMBER_CHARS:
         return False
     return _NUMBER_CELL.fullmatch(text) is not None or (is_minute_number(text) and not starts_with_date(text))
 
 
 def roles_of_columns(table: Table) -> tuple[dict[int, str], set[int]]:
-    """The role of each headed column of a table, and its header rows.
-
-    Returns:
-        Role by column, for those a heading names; indices of the heading rows.
-    """
+    """The role of each column of a table that has a header, and the indices of the header rows."""
     roles: dict[int, str] = {}
-    head: set[int] = set()
+    header_rows: set[int] = set()
     for index, row in enumerate(table.rows):
-        said = {cell.column: is_column_heading(cell.text) for cell in row if cell.text}
-        known = set(said.values())
-        told = known - {None, "other"}  # "Item | Title | Report Reference"
-        margin_only = index == 0 and known == {"other"} and 0 not in said  # "Wards" over the last column
-        if not margin_only and not {"pages", "contact", "number", "either"} & known:
+        headings = {cell.column: is_column_heading(cell.text) for cell in row if cell.text}
+        if not _is_header(headings, is_first_row=index == 0):
             continue
-        if None in known and (len(told) < 2 or index):
-            continue
-        head.add(index)
-        if len(said) == table.width and not {"title", "either"} & known:  # "No", "Action", "Owner"
-            said |= {column: "title" for column, role in [*said.items()][:2] if role == "other"}
-        for column, role in said.items():
+        header_rows.add(index)
+        if len(headings) == table.width and not {"title", "either"} & set(headings.values()):  # "No | Action | Owner"
+            headings |= {column: "title" for column, role in [*headings.items()][:2] if role == "other"}
+        for column, role in headings.items():
             roles.setdefault(column, _by_cells(table, column, index, role) if role in (None, "either") else role)
-    return roles, head
+    return roles, header_rows
+
+
+def _is_header(headings: dict[int, str | None], *, is_first_row: bool) -> bool:
+    """Whether a row is a header, given the role that each of its cells names, or None for an unknown one."""
+    roles = set(headings.values())
+    if is_first_row and roles == {"other"} and 0 not in headings:  # "Wards" over the last column
+        return True
+    if roles.isdisjoint(("pages", "contact", "number", "either")):
+        return False
+    return None not in roles or (is_first_row and len(roles - {None, "other"}) >= 2)  # "Item | Title | Report Ref"
 
 
 def _by_cells(table: Table, column: int, index: int, role: str | None) -> str:
@@ -81,36 +88,36 @@ def _by_cells(table: Table, column: int, index: int, role: str | None) -> str:
     return "number" if below and 2 * sum(map(is_item_number, below)) >= len(below) else "title"
 
 
-def role_of_cell(cell: Cell, place: int, cells: Sequence[Cell], roles: dict[int, str]) -> str:
+def role_of_cell(cell: Cell, position: int, cells: Sequence[Cell], roles: dict[int, str]) -> str:
     """The role of one cell of an agenda row, by its column's header and by its own text.
 
     Args:
         cell: The cell.
-        place: Its place among the cells of the row that hold text.
+        position: Its index among the cells of the row that hold text.
         cells: Those cells.
         roles: Roles of the headed columns.
     """
     role, text = roles.get(cell.column), cell.text
-    if place and is_column_heading(text) == "pages":  # repeated beside the heading of each part
+    if position and is_column_heading(text) == "pages":  # repeated beside the heading of each part
         return "other"
     if role == "other" and _marks_pages(text):  # the pages share the margin with the wards
         return "pages"
-    if role == "title" and place and not is_item_number(cells[place - 1].text) and _is_pages_cell(text):
+    if role == "title" and position and not is_item_number(cells[position - 1].text) and _is_pages_cell(text):
         return "pages"  # the number shares a cell with the title, so the row's columns are not those of the header
     if role is not None:
         return "title" if role == "number" and not is_item_number(text) else role
     timed = len(cells) > 2 and _is_time(cells[0].text) and is_item_number(cells[1].text)
-    if timed and place == 0:
+    if timed and position == 0:
         return "other"
-    if place == timed:
-        return "number" if len(cells) > place + 1 and is_item_number(text) else "title"
+    if position == timed:
+        return "number" if len(cells) > position + 1 and is_item_number(text) else "title"
     return "pages" if _is_pages_cell(text) else "title"
 
 
 def _is_pages_cell(text: str) -> bool:
     """Whether a cell holds only pages, or words in their place such as "To follow". A title may end with pages."""
     found = parse_pages_cell(text)
-    return found is not None and len(found.raw) >= len(text.strip()) - 4
+    return found is not None and len(found.raw) >= len(text.strip()) - MAX_CHARS_BESIDE_PAGES
 
 
 def _is_time(text: str) -> bool:
@@ -154,28 +161,30 @@ class LooseColumns:
         for segment in segments:
             rest = segment
             for edge in sorted(edge for edge in (self.pages, self.contact, self.other) if edge is not None):
-                later = [run for run in rest.runs if run.box.x0 > edge - 4]
-                before = [run for run in rest.runs if run.box.x0 <= edge - 4]
+                later = [run for run in rest.runs if run.box.x0 > edge - ALIGNED_PT]
+                before = [run for run in rest.runs if run.box.x0 <= edge - ALIGNED_PT]
                 if not before or not later:
                     continue
-                piece = _segment(later)
-                if edge == self.pages and not _is_pages_part(piece.text) and self.contact is None:
+                part = _segment(later)
+                if edge == self.pages and not _is_pages_part(part.text) and self.contact is None:
                     continue
                 yield _segment(before)
-                rest = piece
+                rest = part
             yield rest
 
     def _role(self, segment: Segment) -> str:
         """The column of a segment. Text in the pages column that is no page number belongs to the title."""
         if segment.box.x0 < self.margin and _PAGES_ALONE.fullmatch(segment.text):
             return "pages"
-        if self.other is not None and segment.box.x0 > self.other - ASIDE and _marks_pages(segment.text):
+        if self.other is not None and segment.box.x0 > self.other - COLUMN_GAP_PT and _marks_pages(segment.text):
             return "pages"
         edges = {"pages": self.pages, "contact": self.contact, "other": self.other}
         if not _is_pages_part(segment.text) and is_column_heading(segment.text) != "pages":
             del edges["pages"]
-        begun = {edge: name for name, edge in edges.items() if edge is not None and edge <= segment.box.x0 + 4}
-        return begun[max(begun)] if begun else "title"
+        started = {
+            edge: name for name, edge in edges.items() if edge is not None and edge <= segment.box.x0 + ALIGNED_PT
+        }
+        return started[max(started)] if started else "title"
 
 
 def _segment(runs: Sequence[Run]) -> Segment:
@@ -191,7 +200,9 @@ def _plain(lines: list[Line]) -> Block:
 
 
 def _is_pages_part(text: str) -> bool:
-    return parse_pages_cell(text) is not None or (len(text) < 24 and _PAGES_PART.fullmatch(text) is not None)
+    return parse_pages_cell(text) is not None or (
+        len(text) < MAX_PAGES_PART_CHARS and _PAGES_PART.fullmatch(text) is not None
+    )
 
 
 def loose_columns(blocks: Sequence[Block], before: LooseColumns | None = None) -> LooseColumns:
@@ -201,37 +212,47 @@ def loose_columns(blocks: Sequence[Block], before: LooseColumns | None = None) -
         blocks: The page's blocks outside tables.
         before: The columns of the page before, which apply if this page shows none.
     """
+    known = before or LooseColumns()
     segments = [segment for block in blocks for line in block.lines for segment in line.segments]
     if not segments:
-        return before or LooseColumns()
+        return known
     left, right = min(s.box.x0 for s in segments), max(s.box.x1 for s in segments)
-    middle = left + 0.4 * (right - left)
-    beyond = [s for s in segments if s.box.x0 > middle]
-    pages = [s.box.x0 for s in beyond if _marks_pages(s.text)]
-    bottom = max(s.box.top for s in segments)  # the last line heads nothing: "... ON RECYCLED" / "PAPER"
-    heads = [s for s in beyond if is_column_heading(s.text) in ("pages", "contact", "other") and s.box.top < bottom]
-    rows = [s for s in heads if any(o is not s and abs(o.box.mid_y - s.box.mid_y) < 4 for o in heads)]
-    over = [s for s in heads if is_column_heading(s.text) == "pages"]
-    pages += [
-        s.box.x0
-        for s in beyond
-        if s in over or (_BARE_PAGES.fullmatch(s.text) and any(s.box.overlap_x(o.box) > 0 for o in over))
-    ]
-    contact = [s.box.x0 for s in rows if is_column_heading(s.text) == "contact"]
-    wards = [s for s in heads if s.text.lower().startswith("ward") and not s.text.endswith(":")]
-    other = [s.box.x0 for s in (*rows, *wards) if is_column_heading(s.text) == "other"]
-    pages = pages or _aligned_page_numbers(beyond, segments)
-    if pages and not contact:
-        contact = [
-            s.box.x0 for s in beyond if s.box.x0 > min(pages) + 20 and (find_telephones(s.text) or "@" in s.text)
-        ]
-    known = before or LooseColumns()
+    at_right = [s for s in segments if s.box.x0 > left + SIDE_COLUMNS_FROM * (right - left)]
+    last_line = max(s.box.top for s in segments)  # which heads no column: "... ON RECYCLED" / "PAPER"
+    headings = [s for s in at_right if s.box.top < last_line and is_column_heading(s.text) in _SIDE_COLUMNS]
+    in_header_row = [s for s in headings if any(other is not s and _are_level(other, s) for other in headings)]
+    wards = [s for s in headings if s.text.lower().startswith("ward") and not s.text.endswith(":")]
+    pages = _page_edges(at_right, _headed("pages", headings)) or _aligned_page_numbers(at_right, segments)
+    contacts = _headed("contact", in_header_row) or (_contact_details(at_right, min(pages)) if pages else [])
     return LooseColumns(
         min(pages, default=known.pages),
-        min(contact, default=known.contact),
-        min(other, default=known.other),
-        median_low(line.segments[0].box.x0 for block in blocks for line in block.lines) - ASIDE,
+        min((s.box.x0 for s in contacts), default=known.contact),
+        min((s.box.x0 for s in _headed("other", [*in_header_row, *wards])), default=known.other),
+        median_low(line.segments[0].box.x0 for block in blocks for line in block.lines) - COLUMN_GAP_PT,
     )
+
+
+def _headed(role: str, headings: Sequence[Segment]) -> list[Segment]:
+    return [segment for segment in headings if is_column_heading(segment.text) == role]
+
+
+def _page_edges(segments: Sequence[Segment], headings: Sequence[Segment]) -> list[float]:
+    """The left edges of page ranges, of headings such as "Page No." and of the bare numbers under those."""
+
+    def is_under_heading(segment: Segment) -> bool:
+        return any(segment.box.overlap_x(heading.box) > 0 for heading in headings)
+
+    ranges = (s for s in segments if _marks_pages(s.text) or (_BARE_PAGES.fullmatch(s.text) and is_under_heading(s)))
+    return [segment.box.x0 for segment in (*headings, *ranges)]
+
+
+def _contact_details(segments: Sequence[Segment], pages_edge: float) -> list[Segment]:
+    """The telephone numbers and e-mail addresses to the right of the pages."""
+    return [s for s in segments if s.box.x0 > pages_edge + COLUMN_GAP_PT and ("@" in s.text or find_telephones(s.text))]
+
+
+def _are_level(a: Segment, b: Segment) -> bool:
+    return abs(a.box.mid_y - b.box.mid_y) < ALIGNED_PT
 
 
 def _aligned_page_numbers(beyond: Sequence[Segment], segments: Sequence[Segment]) -> list[float]:
@@ -240,7 +261,7 @@ def _aligned_page_numbers(beyond: Sequence[Segment], segments: Sequence[Segment]
     if len(found) < 2:
         return []
     left, edge = min(s.box.x0 for s in found), max(s.box.x1 for s in found)
-    found = [s for s in found if edge - s.box.x1 < 4 or s.box.x0 - left < 4]
+    found = [s for s in found if edge - s.box.x1 < ALIGNED_PT or s.box.x0 - left < ALIGNED_PT]
     found = [s for s in found if any(_left_of(o, s) for o in segments) and not any(_left_of(s, o) for o in segments)]
     pages = [integers_in(s.text) for s in found]
     ranges = sum(len(figures) > 1 for figures in pages)
@@ -249,7 +270,7 @@ def _aligned_page_numbers(beyond: Sequence[Segment], segments: Sequence[Segment]
 
 
 def _left_of(other: Segment, segment: Segment) -> bool:
-    return other is not segment and other.box.x1 < segment.box.x0 and abs(other.box.mid_y - segment.box.mid_y) < 4
+    return other is not segment and other.box.x1 < segment.box.x0 and _are_level(other, segment)
 
 
 def _marks_pages(text: str) -> bool:

@@ -32,7 +32,7 @@ _LETTERED_CASE = regex.compile(  # "c. 31/0044 Mill House", "c. 19 Mill Lane"
 )
 _LEADER = regex.compile(r"\s*(?:[.…]\s?){4,}+(?P<pages>\d{1,4}(?:\s*[-–]\s*\d{1,4})?)?$")
 _BARE_RANGE = regex.compile(r"([0-9]{1,3})\s*[-–—]\s*([0-9]{1,3})")
-SAME_ROW = 7.0  # points: tops that differ by less are in one row
+SAME_ROW_PT = 7.0  # tops that differ by less are in one row
 
 
 ITEM, SUB_ITEM, DESCRIPTION = "item heading", "sub-item heading", "description"
@@ -129,11 +129,11 @@ def _in_order(items: Iterable[Item]) -> list[Item]:
     if any(_box(item) is None for item in listed):
         return listed
     rows: list[list[Item]] = []
-    for item in sorted(listed, key=_place):
+    for item in sorted(listed, key=_position):
         box = _box(item)
         first = _box(rows[-1][0]) if rows else None
         same_page = bool(rows) and rows[-1][0].pages[0] == item.pages[0]
-        if box and first and same_page and box.top - first.top < SAME_ROW:
+        if box and first and same_page and box.top - first.top < SAME_ROW_PT:
             rows[-1].append(item)
         else:
             rows.append([item])
@@ -145,7 +145,7 @@ def _box(item: Item) -> Box | None:
     return where[0][1] if where else None
 
 
-def _place(item: Item) -> tuple[int, float]:
+def _position(item: Item) -> tuple[int, float]:
     box = _box(item)
     return item.pages[0] or 0, box.top if box else 0.0
 
@@ -162,22 +162,22 @@ def _table_entries(table: Table, roles: dict[int, str], head: set[int]) -> Itera
 
 def _row_entries(cells: Sequence[Cell], roles: dict[int, str], position: Position) -> list[Block]:
     """The entries of one row; the first has its number, its pages and its contacts."""
-    held: dict[str, list[Block]] = defaultdict(list)
+    by_role: dict[str, list[Block]] = defaultdict(list)
     for place, cell in enumerate(cells):
         role = "title" if position.wide else role_of_cell(cell, place, cells, roles)
-        held[role] = cell.blocks[:1] if role == "number" else [*held[role], *cell.blocks]
-    made = [block.copy(position._replace(row_index=place)) for place, block in enumerate(held["title"])]
-    for number in held["number"]:
-        if made and can_take_number(made[0]):
-            made[0] = with_number(number.copy(), made[0])
+        by_role[role] = cell.blocks[:1] if role == "number" else [*by_role[role], *cell.blocks]
+    entries = [block.copy(position._replace(row_index=place)) for place, block in enumerate(by_role["title"])]
+    for number in by_role["number"]:
+        if entries and can_take_number(entries[0]):
+            entries[0] = with_number(number.copy(), entries[0])
             continue
-        made.insert(0, replace(number.copy(position._replace(wide=False)), label=_printed(number), text=""))
-        for below in made[1:2]:  # a lettered sub-item begins in the row of its number
+        entries.insert(0, replace(number.copy(position._replace(wide=False)), label=_printed(number), text=""))
+        for below in entries[1:2]:  # a lettered sub-item begins in the row of its number
             below.sources, below.position = (*below.sources, number), position._replace(row_index=1)
-    for role in (PAGES, CONTACT) if made else ():
-        made[0].attach(role, *(block.copy() for block in held[role]))
-        made[0].sources += tuple(held[role])
-    return made
+    for role in (PAGES, CONTACT) if entries else ():
+        entries[0].attach(role, *(block.copy() for block in by_role[role]))
+        entries[0].sources += tuple(by_role[role])
+    return entries
 
 
 def can_take_number(entry: Block) -> bool:
@@ -280,7 +280,7 @@ def _split_entry(entry: Block, below: Block | None) -> Iterator[Block]:
         block, point = tabbed_at(block, left) or (block, None)
     first, *others = split_by_style(block)
     yield entry if first is entry else in_place_of(entry, first)
-    for piece in [*others, *([point] if point is not None else [])]:
+    for part in [*others, *([point] if point is not None else [])]:
         yield replace(
-            piece, role=None, sources=entry.sources, position=entry.position._replace(row_index=1), side_blocks=()
+            part, role=None, sources=entry.sources, position=entry.position._replace(row_index=1), side_blocks=()
         )

@@ -51,10 +51,10 @@ def is_plain_heading(entry: Block) -> bool:
     )
 
 
-def is_lettered_part(entries: Sequence[Block], at: int) -> bool:
+def is_lettered_part(entries: Sequence[Block], index: int) -> bool:
     """Whether a lettered heading is followed by numbered items: "A. Formal Matters" / "1. Apologies"."""
-    entry, letter = entries[at], _PART_LETTER.match(entries[at].full_text)
-    below = (entries[at + 1].label or "") if at + 1 < len(entries) else ""
+    entry, letter = entries[index], _PART_LETTER.match(entries[index].full_text)
+    below = (entries[index + 1].label or "") if index + 1 < len(entries) else ""
     if letter is None or entry.attached(PAGES) or not below[:1].isdecimal():
         return False
     opens = letter.group()[1] in ".)" and below.rstrip(".)") == "1"

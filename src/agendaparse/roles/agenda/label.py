@@ -98,17 +98,17 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
     entries = _in_one_language(_without_repeat(with_running_numbers(entries_of(items))))
     heading = _find_heading(entries)
     for block in entries[heading].sources if heading is not None else ():
-        block.role = Role("heading of the agenda", "says so")
+        block.role = Role("heading of the agenda", "is worded as one")
     masthead = takewhile(lambda entry: entry.label is None, entries[:MASTHEAD_ENTRIES])  # "2. Late items" is an item
     supplement = supplement or any(is_supplement_heading(entry.text) for entry in masthead)
-    breaks = {at for at, entry in enumerate(entries) if names_part(entry) or is_plain_heading(entry)}
-    breaks |= {at for at in range(len(entries)) if is_lettered_part(entries, at)}
+    breaks = {index for index, entry in enumerate(entries) if names_part(entry) or is_plain_heading(entry)}
+    breaks |= {index for index in range(len(entries)) if is_lettered_part(entries, index)}
     series, choice = choose_items(entries, heading, breaks, names_part, supplement=supplement)
     label_bare_numbers(entries, series)
     supplement = supplement or _lists_only_some(entries, series)
     if series:
         EntryClassifier(entries, series, heading).mark()
-        mark_sub_items(entries, some=supplement)
+        mark_sub_items(entries, partial=supplement)
     _copy_roles(entries)
     return Agenda(entries, series, supplement, items, list_items(entries), choice)
 
@@ -125,34 +125,34 @@ def _copy_roles(entries: Sequence[Block]) -> None:
             entry.set_role(entry.role)
     for column in (PAGES, CONTACT):
         for block in sources_of(one for entry in entries if entry.role for one in entry.attached(column)):
-            block.role = Role(column, "stands in that column beside an item")
+            block.role = Role(column, "is in that column beside an item")
 
 
 def _without_repeat(entries: Sequence[Block]) -> Sequence[Block]:
     """Drop a second pass through the same items, such as the notes that follow a list of contents."""
-    printed = [(at, fold(one.full_text)) for at, one in enumerate(entries) if (one.label or "")[:1].isdecimal()]
+    printed = [(index, fold(one.full_text)) for index, one in enumerate(entries) if (one.label or "")[:1].isdecimal()]
     before: set[str] = set()
-    for place, (at, text) in enumerate(printed):
+    for position, (index, text) in enumerate(printed):
         if text in before:
-            again = [one in before for _, one in printed[place:]]
-            return entries[:at] if len(again) > MIN_TITLES and 4 * sum(again) >= 3 * len(again) else entries
+            again = [one in before for _, one in printed[position:]]
+            return entries[:index] if len(again) > MIN_TITLES and 4 * sum(again) >= 3 * len(again) else entries
         before.add(text)
     return entries
 
 
 def _in_one_language(entries: Sequence[Block]) -> Sequence[Block]:
     """Keep the English half of an agenda that is printed once in Welsh and once in English."""
-    printed = [at for at, one in enumerate(entries) if (one.label or "")[:1].isdecimal()]
+    printed = [index for index, one in enumerate(entries) if (one.label or "")[:1].isdecimal()]
     halves = printed[: len(printed) // 2], printed[len(printed) // 2 :]
-    if len(printed) <= 2 * MIN_TITLES or [entries[at].label for at in halves[0]] != [
-        entries[at].label for at in halves[1]
+    if len(printed) <= 2 * MIN_TITLES or [entries[index].label for index in halves[0]] != [
+        entries[index].label for index in halves[1]
     ]:
         return entries
-    first, second = (welsh_words(" ".join(entries[at].text for at in half)) for half in halves)
+    first, second = (welsh_words(" ".join(entries[index].text for index in half)) for half in halves)
     if (first > 0) == (second > 0):
         return entries
     between = range(halves[0][-1] + 1, halves[1][0])
-    over = (at for at in between if entries[at].pages[0] != entries[at - 1].pages[-1])
+    over = (index for index in between if entries[index].pages[0] != entries[index - 1].pages[-1])
     begins = next(over, halves[1][0])  # the second agenda's heading is on its page
     return entries[begins:] if first > 0 else entries[:begins]
 
@@ -161,9 +161,9 @@ def _find_heading(entries: Sequence[Block]) -> int | None:
     """The position of the nearest agenda heading above the items; a later one belongs to another agenda."""
     heading: int | None = None
     listed = 0
-    for at, entry in enumerate(entries):
+    for index, entry in enumerate(entries):
         if entry.label is None and is_agenda_heading(entry.text):
-            heading, listed = at, 0
+            heading, listed = index, 0
         elif entry.label is not None:  # members may have numbers, which are no items
             listed += is_standing_title(entry.text) or (heading is not None and name_in_place(entry.text) is None)
         if listed >= MIN_TITLES:

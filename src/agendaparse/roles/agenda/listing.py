@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
@@ -22,7 +22,6 @@ class ListedItem:
     Attributes:
         entries: Its heading and the paragraphs under it.
         number: Its number as printed, or None.
-        filing_number: The number by which papers refer to it; sub-item "b" of item 5 is "5b".
         level: 0 for an item, 1 or more for a sub-item.
         title: The heading without page range and exemption.
         ground: The exemption that was printed in the heading, or None.
@@ -31,7 +30,6 @@ class ListedItem:
 
     entries: Sequence[Block]
     number: str | None
-    filing_number: str | None
     level: int
     title: str
     ground: Ground | None
@@ -53,20 +51,10 @@ def list_items(entries: Sequence[Block]) -> list[ListedItem | Block]:
     groups = list(_groups(entries))
     ranges = [_page_range(group) for group in groups]
     starts = sorted(found.first for found in ranges if found is not None and found.first is not None)
-    listed: list[ListedItem | Block] = []
-    parent: str | None = None
-    for group, found in zip(groups, ranges, strict=True):
-        if group[0].has_role(PART, EXCLUSION):
-            listed.append(group[0])
-            continue
-        item = _item(group, _first_and_last(found, starts))
-        if item.level and item.number and not item.number[0].isdecimal():
-            if parent and parent[-1].isdecimal():
-                item = replace(item, filing_number=parent + item.number)
-        elif item.number or not item.level:
-            parent = item.number
-        listed.append(item)
-    return listed
+    return [
+        group[0] if group[0].has_role(PART, EXCLUSION) else _item(group, _first_and_last(found, starts))
+        for group, found in zip(groups, ranges, strict=True)
+    ]
 
 
 def _groups(entries: Sequence[Block]) -> Iterator[list[Block]]:
@@ -94,7 +82,7 @@ def _item(group: Sequence[Block], pages: tuple[int, int] | None) -> ListedItem:
             title = rest or title
     number = head.number.value if head.number is not None else None
     level = level_of(head) or int(head.has_role(SUB_ITEM))
-    return ListedItem(group, number, number, level, _TRAILING_DASH.sub("", title) or title, ground, pages)
+    return ListedItem(group, number, level, _TRAILING_DASH.sub("", title) or title, ground, pages)
 
 
 def _page_range(group: Sequence[Block]) -> PageRange | None:

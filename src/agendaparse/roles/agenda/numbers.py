@@ -148,16 +148,16 @@ def label_bare_numbers(entries: Sequence[Block], series: Sequence[Numbered]) -> 
 
 def _numbered(entries: Sequence[Block], read: Sequence[tuple[int, Label, str]]) -> list[Numbered]:
     """The candidates for a series, from entries and their parsed numbers."""
-    running = running_integers({at: number for at, _, number in read if "/" in number})
+    running = running_integers({index: number for index, _, number in read if "/" in number})
     found: list[Numbered] = []
-    for at, label, number in read:
-        block, box = entries[at], entries[at].first_line_box
+    for index, label, number in read:
+        block, box = entries[index], entries[index].first_line_box
         marks = frozenset(name for name in ("bold", "underlined", "capitals") if getattr(block, name))
         size = block.style.size if block.style else 0.0
-        weight = ITEM if entries[at].label is not None else WEAK
+        weight = ITEM if entries[index].label is not None else WEAK
         left, text = box.x0 if box else 0.0, text_left(block) or 0.0
-        form = pattern_and_count(replace(label, count=running.get(at)))
-        found.append(Numbered(at, number, *form, marks, left, size, weight, text > left + BESIDE))
+        form = pattern_and_count(replace(label, count=running.get(index)))
+        found.append(Numbered(index, number, *form, marks, left, size, weight, text > left + BESIDE))
     return found
 
 
@@ -190,7 +190,7 @@ def _weighted(entries: Sequence[Block], numbered: Sequence[Numbered], breaks: Co
         entry = entries[one.index]
         weight = one.weight + STANDING * (is_standing_title(entry.text) + is_paged(entry))
         weight += SENTENCE * (noted and not all(notes))
-        found.append(replace(one, weight=weight, part=sum(at <= one.index for at in breaks)))
+        found.append(replace(one, weight=weight, part=sum(index <= one.index for index in breaks)))
     return sorted(found, key=attrgetter("index"))
 
 
@@ -206,24 +206,24 @@ def _is_sentence(text: str) -> bool:
 
 
 def _figures(entries: Sequence[Block], start: int) -> Iterator[tuple[int, Label, str]]:
-    for at, entry in enumerate(entries[start:], start):
+    for index, entry in enumerate(entries[start:], start):
         read = read_number(entry.label) if entry.label is not None else None
         if entry.label is None and not starts_with_date(entry.text):
             bare = _NUMBER.match(entry.text) or _BARE_FIGURE.match(entry.text)
             read = read_number(bare[1]) if bare is not None else None
         if read is not None and read[0].kind in ("number", "decimal", "reference"):
-            yield at, *read
+            yield index, *read
 
 
 def _letters(entries: Sequence[Block], start: int) -> Iterator[tuple[int, Label, str]]:
     last: Label | None = None
-    for at, entry in enumerate(entries[start:], start):
+    for index, entry in enumerate(entries[start:], start):
         roman = _INITIAL.match(entry.text) if entry.label is None else None  # "I. Apologies" looks like a name
         raw = roman[1] if roman is not None else entry.label
         label = parse_label(raw, last) if raw and entry.text else None
         if label is not None and label.kind in ("letter", "roman"):
             last = label
-            yield at, label, label.value
+            yield index, label, label.value
 
 
 def _letters_like_initials(entries: Sequence[Block]) -> None:
@@ -243,15 +243,15 @@ def _counted_lines(entry: Block) -> list[Block]:
     """Split an entry whose lines count up, which is a list typed with line breaks."""
     lines = entry.lines if entry.position.table is None else []
     starts: list[tuple[int, str]] = []
-    for at, line in enumerate(lines):
+    for index, line in enumerate(lines):
         mark = _MARK.match(line.text)
         if mark is not None and (not starts or is_next_label(starts[-1][1], mark[1])):
-            starts.append((at, mark[1]))
+            starts.append((index, mark[1]))
     bare = bool(starts) and starts[0][1].isdecimal()
     if len(starts) < (MIN_PLAIN_NUMBERS if bare else 2) or (entry.label is not None and starts[0][0]):
         return [entry]
     found = [in_place_of(entry, make_block(lines[: starts[0][0]]))] if starts[0][0] else []
-    for (first, label), end in zip(starts, [*(at for at, _ in starts[1:]), len(lines)], strict=True):
+    for (first, label), end in zip(starts, [*(index for index, _ in starts[1:]), len(lines)], strict=True):
         block = make_block(lines[first:end])
         text = " ".join(line.text for line in lines[first:end]).removeprefix(label).strip()
         found.append(in_place_of(entry, replace(block, label=label, text=text, kind="list_item")))
@@ -260,9 +260,9 @@ def _counted_lines(entry: Block) -> list[Block]:
 
 def _without_first_points(entries: Sequence[Block]) -> Iterator[Block]:
     """Split the first point from the number on its line: "8. a) Grants" above "b) ..."."""
-    for at, entry in enumerate(entries):
+    for index, entry in enumerate(entries):
         point = _FIRST_POINT.match(entry.text) if entry.label is not None and entry.label[0].isdecimal() else None
-        labels = (one.label for one in entries[at + 1 :] if one.label is not None)
+        labels = (one.label for one in entries[index + 1 :] if one.label is not None)
         below = takewhile(lambda label: not label[0].isdecimal(), labels)
         if point is not None and any(is_next_label(point[1].strip("("), label.strip("(")) for label in below):
             yield replace(entry, text="")

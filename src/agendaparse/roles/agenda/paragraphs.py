@@ -15,7 +15,9 @@ from agendaparse.layout.labels import split_label
 from agendaparse.layout.lines import segments_of
 
 MAX_LEADING = 1.5  # baseline to baseline, in type sizes, within one paragraph
-ALIGNED = 4.0  # points two left edges may differ
+ALIGNED = 4.0  # points by which two left edges may differ
+MIN_TAB_PT = 30.0  # from the start of a title to a tab stop inside it
+TAB_STOP_PT = 3.0  # by which text may miss a tab stop
 DASHES = "-–—•"
 _PURPOSE = regex.compile(
     r"(?:Joint\s+)?Reports?\s+(?:of|by|from)\s+\p{L}"
@@ -41,7 +43,7 @@ def runs_on(before: Block, block: Block) -> bool:
         return False
     if is_date_cut(before.text, block.text):
         return True
-    if look(before.lines[-1]) != look(block.lines[0]) or before.text.endswith((".", "?", "!", ":", ":-")):
+    if line_style(before.lines[-1]) != line_style(block.lines[0]) or before.text.endswith((".", "?", "!", ":", ":-")):
         return False
     left = text_left(before)
     edges = {round(box.x0) for box in (a, before.first_line_box) if box is not None}
@@ -55,10 +57,10 @@ def runs_on(before: Block, block: Block) -> bool:
     return a.x1 + (len(word) + 1) * width >= widest or before.text.endswith(("-", "–", ","))
 
 
-def look(line: Line) -> tuple[bool, bool, bool]:
+def line_style(line: Line) -> tuple[bool, bool, bool]:
     """Whether the longest run of a line is bold, underlined and italic."""
-    said = [run for run in line.runs if any(c.isalnum() for c in run.text)] or list(line.runs)
-    longest = max(said, key=lambda run: len(run.text), default=None)
+    printed = [run for run in line.runs if any(c.isalnum() for c in run.text)] or list(line.runs)
+    longest = max(printed, key=lambda run: len(run.text), default=None)
     return (longest.style.bold, longest.underlined, longest.style.italic) if longest else (False, False, False)
 
 
@@ -69,10 +71,10 @@ def split_by_style(block: Block) -> list[Block]:
     """
     bold, underlined, end = block.bold, block.underlined, len(block.lead)
     if block.lead:
-        said = next((run for line in block.lines for run in line.runs if any(map(str.isalpha, run.text))), None)
-        bold, underlined = said is None or said.style.bold, said is not None and said.underlined
-    elif at := next((at for at, line in enumerate(block.lines) if at and _starts_text(line, block)), 0):
-        end = len(make_block(block.lines[:at]).text)
+        printed = next((run for line in block.lines for run in line.runs if any(map(str.isalpha, run.text))), None)
+        bold, underlined = printed is None or printed.style.bold, printed is not None and printed.underlined
+    elif index := next((index for index, line in enumerate(block.lines) if index and _starts_text(line, block)), 0):
+        end = len(make_block(block.lines[:index]).text)
     end = len(block.text[:end].removesuffix("("))
     title, rest = block.text[:end].rstrip(" -–:"), block.text[end:].lstrip(" -–:")
     if not title.strip(" .") or not any(map(str.isalnum, rest)):
@@ -132,16 +134,16 @@ def _split_at(block: Block, number: int, place: int, after: Segment) -> tuple[Bl
 def tabbed_at(block: Block, left: float) -> tuple[Block, Block] | None:
     """Split a title at the tab stop at which the lines below it are set."""
     first = text_left(block)
-    if not block.lines or first is None or left < first + 30:
+    if not block.lines or first is None or left < first + MIN_TAB_PT:
         return None
     line = block.lines[-1]
-    runs = [piece for run in sorted(line.runs, key=lambda r: r.box.x0) for piece in _cut_at_dash(run, left)]
-    at = next((i for i, run in enumerate(runs) if i and abs(run.box.x0 - left) <= 3.0), None)
-    if at is None or not any(c.isalpha() for run in runs[:at] for c in run.text):
+    runs = [part for run in sorted(line.runs, key=lambda r: r.box.x0) for part in _cut_at_dash(run, left)]
+    index = next((i for i, run in enumerate(runs) if i and abs(run.box.x0 - left) <= TAB_STOP_PT), None)
+    if index is None or not any(c.isalpha() for run in runs[:index] for c in run.text):
         return None
-    head = make_block([*block.lines[:-1], Line(line.page, segments_of(runs[:at]))])
+    head = make_block([*block.lines[:-1], Line(line.page, segments_of(runs[:index]))])
     head.text = head.text.rstrip(" -–—:")
-    return head, make_block([Line(line.page, segments_of(runs[at:]))])
+    return head, make_block([Line(line.page, segments_of(runs[index:]))])
 
 
 def _cut_at_dash(run: Run, left: float) -> list[Run]:
@@ -150,10 +152,10 @@ def _cut_at_dash(run: Run, left: float) -> list[Run]:
         return [run]
     near = (left - run.box.x0) / run.box.width * len(run.text)
     ends = [match.end() for match in _DASH_BEFORE_NAME.finditer(run.text)]
-    at = min(ends, key=lambda end: abs(end - near), default=0)
-    if not at or abs(at - near) > 3:
+    index = min(ends, key=lambda end: abs(end - near), default=0)
+    if not index or abs(index - near) > 3:
         return [run]
     return [
-        replace(run, text=run.text[:at], box=run.box._replace(x1=left)),
-        replace(run, text=run.text[at:], box=run.box._replace(x0=left)),
+        replace(run, text=run.text[:index], box=run.box._replace(x1=left)),
+        replace(run, text=run.text[index:], box=run.box._replace(x0=left)),
     ]

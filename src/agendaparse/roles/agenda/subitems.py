@@ -21,15 +21,15 @@ LEAD_ENDS = (":", "–", "-", ";", ",", " that", " to", " the", " of", " and", "
 _REPORTS_FOLLOW = regex.compile(r"\b(?:reports|updates)\s+(?:on|from|of)\W*$", regex.IGNORECASE)
 
 
-def mark_sub_items(entries: Sequence[Block], *, some: bool = False) -> None:
+def mark_sub_items(entries: Sequence[Block], *, partial: bool = False) -> None:
     """Label the paragraphs under an item that are sub-items.
 
-    Lettered points are sub-items when each could stand on the agenda alone: they have pages or references of
+    Lettered points are sub-items when each could be an item of its own: they have pages or references of
     their own, or are set directly under the title as titles are. Points that continue a sentence are clauses.
 
     Args:
         entries: The entries of the agenda, with their roles.
-        some: Whether only some of the points may be printed, as a supplement does.
+        partial: Whether only some of the points may be printed, as a supplement does.
     """
     items: list[list[Block]] = []
     for entry in entries:
@@ -38,11 +38,11 @@ def mark_sub_items(entries: Sequence[Block], *, some: bool = False) -> None:
         elif entry.has_role(DESCRIPTION):
             items[-1].append(entry)
     for item in items:
-        series = _lettered(item, some=some)
-        for at in series if series and _are_items(item, series) else ():
-            label = _label(item[at])
-            item[at].set_role(Role(SUB_ITEM, "lettered, and could stand on the agenda alone", DESCRIPTION))
-            item[at].number = replace(label, depth=level_of(item[0]) + 1) if label else None
+        series = _lettered(item, partial=partial)
+        for index in series if series and _are_items(item, series) else ():
+            label = _label(item[index])
+            item[index].set_role(Role(SUB_ITEM, "is lettered, and could be an item of its own", DESCRIPTION))
+            item[index].number = replace(label, depth=level_of(item[0]) + 1) if label else None
         _mark_by_number(item)
         _mark_by_pages(item)
 
@@ -87,27 +87,27 @@ def _label(entry: Block) -> Label | None:
     return label if label is not None and label.kind in ("letter", "roman", "number") else None
 
 
-def _lettered(entries: list[Block], *, some: bool) -> list[int]:
-    """Places of the first series of letters or roman figures under the title."""
+def _lettered(entries: list[Block], *, partial: bool) -> list[int]:
+    """The indices of the first series of letters or Roman numerals under the title."""
     found: list[int] = []
     last: Label | None = None
-    for place, entry in enumerate(entries[1:], 1):
+    for position, entry in enumerate(entries[1:], 1):
         label = _label(entry)
         if label is None:
             continue
         if last is None:
-            if label.value.lower() not in ("a", "i", "1") and not some:
+            if label.value.lower() not in ("a", "i", "1") and not partial:
                 return []
-        elif not follows(last, label) and not (some and last.value < label.value):
+        elif not follows(last, label) and not (partial and last.value < label.value):
             continue
-        found.append(place)
+        found.append(position)
         last = label
     alone = len(found) == 1 and len(entries) == found[0] + 1 == 2  # nothing but "a. Replacement of the clerk"
-    return found if len(found) > 1 or alone or some else []
+    return found if len(found) > 1 or alone or partial else []
 
 
 def _are_items(entries: list[Block], series: list[int]) -> bool:
-    points = [entries[at] for at in series]
+    points = [entries[index] for index in series]
     if any(entry.attached(PAGES) or find_page_range(entry.text) or find_reference(entry.text) for entry in points):
         return True
     if series[0] > 1 and is_interests_title(entries[0].text):
@@ -119,7 +119,7 @@ def _are_items(entries: list[Block], series: list[int]) -> bool:
     notes = sum(_is_note(entry) for entry in points)
     if 2 * notes >= len(points) > 1:
         return False
-    if all(below > at + 1 for at, below in pairwise([*series, len(entries)])):
+    if all(below > index + 1 for index, below in pairwise([*series, len(entries)])):
         return True  # titles, each with its own text
     lead = entries[series[0] - 1].text.rstrip()
     if series[0] > 1:

@@ -8,6 +8,9 @@ from agendaparse.document import Block
 from agendaparse.roles.agenda.entries import DESCRIPTION
 from agendaparse.roles.agenda.paragraphs import ALIGNED, text_left
 
+MAX_GAP_RATIO = 1.15  # to the widest gap inside an item
+MAX_INNER_GAP_RATIO = 0.7  # to the narrowest gap between items, where no item has a description
+
 
 class TitleStyle:
     """The measurements of the titles of one agenda."""
@@ -17,18 +20,18 @@ class TitleStyle:
 
         Args:
             entries: Every entry.
-            numbered: Indices of those that open an item.
+            numbered: Indices of those that start an item.
         """
         self._entries = entries
-        self._titles = [entries[at] for at in numbered]
+        self._titles = [entries[index] for index in numbered]
         edges = [(t.left, edge) for t in self._titles if t.text and (edge := text_left(t)) is not None]
         self._edges = [edge for left, edge in edges if edge > left + ALIGNED] or [edge for _, edge in edges]
         between = range(numbered[0] + 1, numbered[-1] + 1)
-        gaps = {at: gap for at in between if (gap := self._gap(at)) is not None}
-        self._between = [gap for at, gap in gaps.items() if at in numbered]
-        self._within = [gap for at, gap in gaps.items() if at not in numbered]
+        gaps = {index: gap for index in between if (gap := self._gap(index)) is not None}
+        self._between = [gap for index, gap in gaps.items() if index in numbered]
+        self._within = [gap for index, gap in gaps.items() if index not in numbered]
         self._described = len(between) >= len(numbered)
-        self._listed = [entries[at] for at in between]
+        self._listed = [entries[index] for index in between]
         self.strong = all(title.bold or title.capitals for title in self._titles if title.text)
 
     def like(self, entry: Block) -> bool:
@@ -54,17 +57,17 @@ class TitleStyle:
         left, boxes = text_left(entry), [box for title in self._titles if (box := title.first_line_box) is not None]
         return left is not None and bool(boxes) and left > (min(b.x0 for b in boxes) + max(b.x1 for b in boxes)) / 2
 
-    def belongs(self, at: int) -> bool:
+    def belongs(self, index: int) -> bool:
         """Whether an entry is as close to the previous one as the paragraphs of one item are to each other."""
-        gap = self._gap(at)
+        gap = self._gap(index)
         if gap is None:  # no geometry, or a new page: then only where other items have descriptions
             return self._described
         if self._within:
-            return gap <= max(self._within) * 1.15 + 1
-        return bool(self._between) and gap < 0.7 * min(self._between)
+            return gap <= max(self._within) * MAX_GAP_RATIO + 1
+        return bool(self._between) and gap < MAX_INNER_GAP_RATIO * min(self._between)
 
-    def _gap(self, at: int) -> float | None:
-        above, block = self._entries[at - 1], self._entries[at]
+    def _gap(self, index: int) -> float | None:
+        above, block = self._entries[index - 1], self._entries[index]
         if not above.lines or not block.lines or above.pages[-1] != block.pages[0]:
             return None
         return max(0.0, block.lines[0].box.top - above.lines[-1].box.bottom)

@@ -22,8 +22,8 @@ def unnumbered_titles(entries: Sequence[Block], start: int, names_part: Callable
         start: The first entry under the agenda's heading.
         names_part: Whether an entry is the heading of a part.
     """
-    certain = [at for at, entry in enumerate(entries[start:], start) if _is_certain(entry)]
-    if len(certain) < MIN_TITLES or not any(is_standing_title(entries[at].text) for at in certain):
+    certain = [index for index, entry in enumerate(entries[start:], start) if _is_certain(entry)]
+    if len(certain) < MIN_TITLES or not any(is_standing_title(entries[index].text) for index in certain):
         return ()
     return sorted({*certain, *_listed(entries, certain, names_part)})
 
@@ -34,15 +34,17 @@ def _listed(entries: Sequence[Block], certain: Sequence[int], names_part: Callab
     Titles set as plain text are a list only if they are consecutive.
     """
     first = entries[certain[0]]
-    alike = [at for at in range(certain[0], len(entries)) if _is_like(entries[at], first)]
-    alike = [at for at in alike if at <= certain[-1] or not is_note(entries[at].text)]
+    alike = [index for index in range(certain[0], len(entries)) if _is_like(entries[index], first)]
+    alike = [index for index in alike if index <= certain[-1] or not is_note(entries[index].text)]
     if alike and alike[-1] > certain[-1] and _is_name(entries[alike[-1]].text):
         alike.pop()  # the signatory; between titles "PLAYGROUND REPAIRS" is one, and no name
     if not first.emphasised:
-        alike = [at for place, at in enumerate(alike, certain[0]) if at == place]
+        alike = [index for position, index in enumerate(alike, certain[0]) if index == position]
         return alike if alike and alike[-1] >= certain[-1] else []
     return (
-        [at for at in alike if not names_part(entries[at])] if 2 * len(set(alike) & set(certain)) > len(certain) else []
+        [index for index in alike if not names_part(entries[index])]
+        if 2 * len(set(alike) & set(certain)) > len(certain)
+        else []
     )
 
 

@@ -90,8 +90,8 @@ def find_announcement(front: Front, properties: Mapping[str, str], pack_text: It
         None if there is no date, council or committee.
     """
     title = pack_title_of(properties)
-    moments = find_meeting_dates(front, properties)
-    chosen = announced(moments)
+    mentions = find_meeting_dates(front, properties)
+    chosen = announced(mentions)
     date: dt.date | None = chosen.date.date if chosen else title.date if title else None
     council = council_of(front, properties, pack_text)
     committee = committee_of(front, council, title)
@@ -102,8 +102,8 @@ def find_announcement(front: Front, properties: Mapping[str, str], pack_text: It
         council=council,
         committee=committee,
         date=chosen,
-        time=time_of(front, moments, chosen),
-        venue=venue_of(front, [moment for moment in moments if moment.date.date == date]),
+        time=time_of(front, mentions, chosen),
+        venue=venue_of(front, [mention for mention in mentions if mention.date.date == date]),
         published=published_on(front, date),
         kind=_kind(front),
         supplement=front.supplement or (title is not None and title.supplement),

@@ -83,7 +83,7 @@ def committee_of(front: Front, council: Body | None, title: PackTitle | None) ->
 
 
 def _agreeing(candidates: list[_Candidate], title: PackTitle | None) -> list[_Candidate]:
-    """The candidates that the document's title bears out: its very name, or else a name with a word in common."""
+    """The candidates that the document's title confirms: the same name, or else a name with a word in common."""
     if title is None:
         return candidates
     same = [one for one in candidates if _key(one.body.name) == _key(title.committee)]

@@ -18,22 +18,24 @@ from agendaparse.roles.front.known_bodies import find_known_council
 from agendaparse.roles.front.lines import Front
 from agendaparse.roles.front.statements import statements_of
 
-CERTAIN = 100  # the weight, in mentions, of a sign that a council named in the text is the paper's own
+CERTAIN = 100  # the weight, in mentions, of evidence that a council named in the text is the paper's own
 MAX_TITLE_CHARS = 400
 MAX_TITLE_WORDS = 14  # of a heading in which any council is taken for the paper's own
 LETTERHEAD_LINES = 4
 
-_TITLE = regex.compile(
-    r".{5,90}?\bmeeting\b(?=.{0,40}\bheld\b)", regex.IGNORECASE
-)  # "Ashby Parish Council meeting held in"
+# "Ashby Parish Council meeting held in"
+_TITLE = regex.compile(r".{5,90}?\bmeeting\b(?=.{0,40}\bheld\b)", regex.IGNORECASE)
 _CORPORATION = regex.compile(
     r"(?:borough|burgh|city|county|district|town|township|parish)\s+of\s+\p{L}[\p{L}'’ -]{2,40}", regex.IGNORECASE
 )
 _PICTURE_WORDS = regex.compile(
-    r"^\s*(?:title|description|alt(?:ernative)?\s+text|image|picture)\s*[:\-–]\s*"
-    r"|\b(?:the\s+)?(?:official\s+)?(?:logo|crest|coat\s+of\s+arms|arms|emblem|badge|letterhead|header|banner)\b"
-    r"|\b(?:image|picture|graphic|photo)\s+of\b|\bof\s+(?=the\b)|^\s*(?:the|a|an|of)\s+",
-    regex.IGNORECASE,
+    r"""
+      ^\s*(?:title|description|alt(?:ernative)?\s+text|image|picture)\s*[:\-–]\s*       # Title:
+    | \b(?:the\s+)?(?:official\s+)?(?:logo|crest|coat\s+of\s+arms|arms|emblem|badge|letterhead|header|banner)\b
+    | \b(?:image|picture|graphic|photo)\s+of\b                                         # Image of
+    | \bof\s+(?=the\b) | ^\s*(?:the|a|an|of)\s+
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _DASH = regex.compile(r"\s+[-–—]\s+")
 _BRACKETS = regex.compile(r"\([^()]*\)?")
@@ -73,7 +75,7 @@ def council_of(front: Front, properties: Mapping[str, str], texts: Iterable[Bloc
         front: The front matter.
         properties: Those of the file.
         texts: Every block of the pack. None for minutes, which mention many councils: a name in their text is
-            believed only if the heading or an e-mail address bears it out.
+            accepted only if the heading or an e-mail address confirms it.
     """
     if (known := find_known_council(front)) is not None:
         return Body(known[0], "printed", [known[1]])

@@ -33,14 +33,15 @@ from agendaparse.roles.agenda import Agenda
 if TYPE_CHECKING:
     from agendaparse.roles.front.statements import Statement
 
-BELOW = 3.2  # line heights between a line and its continuation
-LABEL_GAP = 0.5  # type sizes between words and the label of the next column
-ALIGNED = 8.0  # points two left edges of one column may differ
-AROUND = 8  # lines before and after one that may be in its row
-ON_GRID = 24.0  # points the middles of two centred lines may differ where widths are estimates
+MIN_STEP_LINES, MAX_STEP_LINES = 0.4, 3.2  # from the top of a line to the top of the next in its column
+LABEL_GAP_EM = 0.5  # between words and the label of the next column
+ALIGNED_PT = 8.0  # by which the left edges or the centres of one column may differ
+RIGHT_ALIGNED_PT = 2.0
+ESTIMATED_CENTRE_PT = 24.0  # the same for centres in plain text, where widths are estimates
+ROW_WINDOW = 8  # lines before and after a line that may be in its row
 
 
-AHEAD, BEHIND = Role("front matter", "stands before the items"), Role("back matter", "stands behind the items")
+AHEAD, BEHIND = Role("front matter", "is before the items"), Role("back matter", "is after the items")
 
 
 def is_ahead(line: Block) -> bool:
@@ -119,13 +120,13 @@ class Front:
 
     def right_of(self, line: Block) -> Block | None:
         """The line to the right of a line, such as the value beside a label."""
-        behind = [
+        in_row = [
             one
             for one in self.lines
             if line.position.shares_row(one.position) and one.position.column > line.position.column
         ]
-        if behind:
-            return min(behind, key=lambda one: one.position.column)
+        if in_row:
+            return min(in_row, key=lambda one: one.position.column)
         if line.first_line_box is None:
             return self.after(line)
         found = min(filter(line.is_left_of, self.lines), key=lambda o: o.left, default=None)
@@ -148,31 +149,29 @@ class Front:
 
     def below(self, line: Block) -> Block | None:
         """The next line in the same column."""
-        box, position = line.first_line_box, line.position
-        if box is None and position.table is not None:
-            own = [one for one in self.lines if one.position.table is position.table]
-            following = self.after(line)
-            if following is not None and following.position == line.position:
-                return following
-            return next(
-                (one for one in own if one.position.row > position.row and one.position.column == position.column), None
-            )
+        box = line.first_line_box
         if box is None:
-            return self.after(line)
-        style = line.style
-        centred = ON_GRID if style is not None and style.font == GRID_FONT else ALIGNED
-        best: Block | None = None
+            return self.after(line) if line.position.table is None else self._below_in_table(line)
+        centred = ESTIMATED_CENTRE_PT if line.style is not None and line.style.font == GRID_FONT else ALIGNED_PT
+        best, best_step = None, float("inf")
         for other in self.lines:
-            if other.first_page != line.first_page or other.first_line_box is None or other is line:
-                continue
-            step = other.first_line_box.top - box.top
-            if not 0.4 * box.height < step <= BELOW * box.height or not _same_column(
-                box, other.first_line_box, centred
-            ):
-                continue
-            if best is None or best.first_line_box is None or other.first_line_box.top < best.first_line_box.top:
-                best = other
+            if other.lines and other.first_page == line.first_page:
+                other_box = other.lines[0].box
+                step = other_box.top - box.top
+                is_next = MIN_STEP_LINES * box.height < step <= MAX_STEP_LINES * box.height and step < best_step
+                if is_next and _same_column(box, other_box, centred):
+                    best, best_step = other, step
         return best
+
+    def _below_in_table(self, line: Block) -> Block | None:
+        """The next line of a cell without geometry, or else the first line of the cell under it."""
+        position, following = line.position, self.after(line)
+        if following is not None and following.position == position:
+            return following
+        in_table = (one for one in self.lines if one.position.table is position.table)
+        return next(
+            (o for o in in_table if o.position.row > position.row and o.position.column == position.column), None
+        )
 
     def after(self, line: Block) -> Block | None:
         """The next line in reading order."""
@@ -185,13 +184,17 @@ class Front:
 def is_directly_below(above: Block, line: Block) -> bool:
     """Whether a line is directly under another."""
     a, b = above.first_line_box, line.first_line_box
-    if a is None or b is None or above.first_page != line.first_page or abs(a.x0 - b.x0) > ALIGNED:
+    if a is None or b is None or above.first_page != line.first_page or abs(a.x0 - b.x0) > ALIGNED_PT:
         return False
-    return 0 < b.top - a.top <= BELOW / 2 * a.height
+    return 0 < b.top - a.top <= MAX_STEP_LINES / 2 * a.height
 
 
 def _same_column(box: Box, other: Box, centred: float) -> bool:
-    return abs(box.x0 - other.x0) <= ALIGNED or abs(box.mid_x - other.mid_x) <= centred or abs(box.x1 - other.x1) <= 2
+    return (
+        abs(box.x0 - other.x0) <= ALIGNED_PT
+        or abs(box.mid_x - other.mid_x) <= centred
+        or abs(box.x1 - other.x1) <= RIGHT_ALIGNED_PT
+    )
 
 
 def front_matter(pages: Sequence[PageLayout], items: Iterable[Item], agenda: Agenda, *, letter: bool) -> Front:
@@ -203,7 +206,7 @@ def front_matter(pages: Sequence[PageLayout], items: Iterable[Item], agenda: Age
         agenda: The list.
         letter: Whether the first paper is the letter of a supplement.
     """
-    blocks = list(_seated(items))
+    blocks = list(_blocks_with_positions(items))
     order = {id(block): at for at, (block, _) in enumerate(blocks)}
     listed, used = agenda.item_blocks, agenda.used
 
@@ -223,16 +226,23 @@ def front_matter(pages: Sequence[PageLayout], items: Iterable[Item], agenda: Age
 
 def by_columns(lines: Sequence[Block]) -> Iterator[Block]:
     """Order lines as a reader would: down one column, then the next."""
-    near = (lines[max(0, at - AROUND) : at + AROUND] for at in range(len(lines)))
-    parted = [any(_in_next_column(line, other) for other in others) for line, others in zip(lines, near, strict=True)]
-    for beside, band in groupby(zip(parted, lines, strict=True), key=lambda pair: pair[0]):
+    near = (lines[max(0, at - ROW_WINDOW) : at + ROW_WINDOW] for at in range(len(lines)))
+    in_columns = [
+        any(_in_next_column(line, other) for other in others) for line, others in zip(lines, near, strict=True)
+    ]
+    for beside, band in groupby(zip(in_columns, lines, strict=True), key=lambda pair: pair[0]):
         stretch = [line for _, line in band]
         yield from _down_columns(stretch) if beside else stretch
 
 
 def _in_next_column(line: Block, other: Block) -> bool:
     a, b = line.first_line_box, other.first_line_box
-    if a is None or b is None or line.first_page != other.first_page or abs(a.mid_y - b.mid_y) > BELOW / 2 * a.height:
+    if (
+        a is None
+        or b is None
+        or line.first_page != other.first_page
+        or abs(a.mid_y - b.mid_y) > MAX_STEP_LINES / 2 * a.height
+    ):
         return False
     return a.x1 < b.x0 or b.x1 < a.x0
 
@@ -258,10 +268,10 @@ def _down_columns(lines: list[Block]) -> list[Block]:
 
 def lines_of_items(items: Iterable[Item]) -> list[Block]:
     """The printed lines of items that are no front sheet."""
-    return [line for block, position in _seated(items) for line in _lines(block, AHEAD, position)]
+    return [line for block, position in _blocks_with_positions(items) for line in _lines(block, AHEAD, position)]
 
 
-def _seated(items: Iterable[Item]) -> Iterator[tuple[Block, Position]]:
+def _blocks_with_positions(items: Iterable[Item]) -> Iterator[tuple[Block, Position]]:
     for item in items:
         if isinstance(item, Table):
             cells = (cell for row in item.rows for cell in row)
@@ -275,14 +285,14 @@ def _lines(block: Block, role: Role, position: Position) -> Iterator[Block]:
     text = f"{block.label} {block.text}" if block.label else block.text
     parts: list[tuple[str, list[Line]]] = [] if block.lines else [(part.strip(), []) for part in text.split("\n")]
     for line in block.lines:
-        segments = [piece for segment in line.segments for piece in _cut_at_labels(segment)]
+        segments = [part for segment in line.segments for part in _cut_at_labels(segment)]
         parts += [(one.text, [line if len(segments) == 1 else Line(line.page, [one])]) for one in segments]
     for text, lines in parts:
         if text:
-            made = block.copy(position)
-            made.text, made.label, made.lines, made.role = text, None, lines, role
-            made.pages = (lines[0].page,) if lines else block.pages
-            yield made
+            copy = block.copy(position)
+            copy.text, copy.label, copy.lines, copy.role = text, None, lines, role
+            copy.pages = (lines[0].page,) if lines else block.pages
+            yield copy
 
 
 def _cut_at_labels(segment: Segment) -> list[Segment]:
@@ -292,8 +302,8 @@ def _cut_at_labels(segment: Segment) -> list[Segment]:
     groups: list[list[Run]] = [[]]
     for run in segment.runs:
         last = groups[-1][-1] if groups[-1] else None
-        apart = last is not None and run.box.x0 - last.box.x1 > LABEL_GAP * run.style.size
-        if apart and run.text.rstrip().endswith(":") and is_contact_line(run.text.strip()):
+        is_separate = last is not None and run.box.x0 - last.box.x1 > LABEL_GAP_EM * run.style.size
+        if is_separate and run.text.rstrip().endswith(":") and is_contact_line(run.text.strip()):
             groups.append([])
         groups[-1].append(run)
     if len(groups) < 2:

@@ -19,7 +19,7 @@ from agendaparse.grammar.text import join_lines
 
 SAME_EDGE = 8.0  # points by which the edges or centres of one column may differ
 MAX_WRAP_STEP = 1.7  # line heights from the top of a line to the top of its continuation
-LOOK_BACK = 6  # pieces among which the line above is searched
+LOOK_BACK = 6  # segments among which the line above is searched
 MAX_REMARK_CHARS = 120  # a bracket on a line of its own that describes the person above
 LINE_HEIGHT, COLUMN_WIDTH = 10.0, 200.0  # points, of the grid on which text without geometry is placed
 
@@ -39,9 +39,9 @@ _BRACKETS = regex.compile(r"\([^()]*\)?")
 
 def rows_of_lines(lines: Sequence[Block]) -> list[list[PrintedSegment]]:
     """The rows from top to bottom, each from left to right. Punctuation and numbers between columns are dropped."""
-    printed = [piece for row in group_into_rows(_pieces(lines)) for piece in row]
-    pieces = (replace(piece, text=_LIST_NUMBER.sub("", piece.text)) for piece in _join_wrapped(printed))
-    return group_into_rows(piece for piece in pieces if any(map(str.isalpha, piece.text)))
+    printed = [segment for row in group_into_rows(_segments(lines)) for segment in row]
+    segments = (replace(segment, text=_LIST_NUMBER.sub("", segment.text)) for segment in _join_wrapped(printed))
+    return group_into_rows(segment for segment in segments if any(map(str.isalpha, segment.text)))
 
 
 def in_one_column(a: Box, b: Box) -> bool:
@@ -49,7 +49,7 @@ def in_one_column(a: Box, b: Box) -> bool:
     return abs(a.x0 - b.x0) <= SAME_EDGE or abs(a.mid_x - b.mid_x) <= SAME_EDGE / 2
 
 
-def _pieces(lines: Sequence[Block]) -> Iterator[PrintedSegment]:
+def _segments(lines: Sequence[Block]) -> Iterator[PrintedSegment]:
     """Each line with its box. Lines without geometry are placed on a grid by their table row and column."""
     top = 0.0
     for _, row in groupby(
@@ -65,73 +65,73 @@ def _pieces(lines: Sequence[Block]) -> Iterator[PrintedSegment]:
         top += LINE_HEIGHT * depth.most_common(1)[0][1]
 
 
-def _join_wrapped(pieces: Sequence[PrintedSegment]) -> list[PrintedSegment]:
-    """Join each line to the one it continues. The joined piece keeps the box of its first line."""
+def _join_wrapped(segments: Sequence[PrintedSegment]) -> list[PrintedSegment]:
+    """Join each line to the one it continues. The joined segment keeps the box of its first line."""
     joined: list[PrintedSegment] = []
     last_lines: list[PrintedSegment] = []
-    for piece in pieces:
+    for segment in segments:
         recent = range(len(joined))[: -LOOK_BACK - 1 : -1]
-        index = next((index for index in recent if _is_below(piece, last_lines[index])), None)
-        if index is not None and _continues(joined[index], piece):
+        index = next((index for index in recent if _is_below(segment, last_lines[index])), None)
+        if index is not None and _continues(joined[index], segment):
             first = joined[index]
-            block = replace(first.block, lines=[*first.block.lines, *piece.block.lines])
-            joined[index] = replace(first, text=join_lines([first.text, piece.text]), block=block)
-            last_lines[index] = piece
+            block = replace(first.block, lines=[*first.block.lines, *segment.block.lines])
+            joined[index] = replace(first, text=join_lines([first.text, segment.text]), block=block)
+            last_lines[index] = segment
         else:
-            joined.append(piece)
-            last_lines.append(piece)
+            joined.append(segment)
+            last_lines.append(segment)
     return joined
 
 
-def _is_below(piece: PrintedSegment, above: PrintedSegment) -> bool:
-    """Whether a piece is on the next line of the same column, allowing for a hanging indent."""
-    step = piece.box.top - above.box.top
-    if piece.page != above.page or not above.box.height / 2 < step <= MAX_WRAP_STEP * above.box.height:
+def _is_below(segment: PrintedSegment, above: PrintedSegment) -> bool:
+    """Whether a segment is on the next line of the same column, allowing for a hanging indent."""
+    step = segment.box.top - above.box.top
+    if segment.page != above.page or not above.box.height / 2 < step <= MAX_WRAP_STEP * above.box.height:
         return False
-    if not piece.block.lines:
-        return piece.block.position == above.block.position
-    hanging = above.box.x0 < piece.box.x0 < above.box.x1 or piece.block.sources[0] is above.block.sources[0]
-    return in_one_column(piece.box, above.box) or (hanging and piece.box.overlap_x(above.box) > 0)
+    if not segment.block.lines:
+        return segment.block.position == above.block.position
+    hanging = above.box.x0 < segment.box.x0 < above.box.x1 or segment.block.sources[0] is above.block.sources[0]
+    return in_one_column(segment.box, above.box) or (hanging and segment.box.overlap_x(above.box) > 0)
 
 
-def _continues(above: PrintedSegment, piece: PrintedSegment) -> bool:
-    text = piece.text
+def _continues(above: PrintedSegment, segment: PrintedSegment) -> bool:
+    text = segment.text
     if above.text.count("(") > above.text.count(")") or text.startswith(("and ", "& ")):
         return True
     if text.startswith("("):
         return len(text) < MAX_REMARK_CHARS and "quorum" not in text.lower()
-    if _wraps_label(above, piece):
+    if _wraps_label(above, segment):
         return True
-    if not _UNFINISHED.search(above.text) and not _breaks_name(above, piece):
+    if not _UNFINISHED.search(above.text) and not _breaks_name(above, segment):
         return False
     label = read_list_label(text)
     return label is None or (label.role in OF_ONE and ":" not in text)  # "Ann Ash - Vice-" / "Chair"
 
 
-def _wraps_label(above: PrintedSegment, piece: PrintedSegment) -> bool:
+def _wraps_label(above: PrintedSegment, segment: PrintedSegment) -> bool:
     """Whether two lines of one paragraph are one label in a narrow column: "Independent" / "Persons"."""
-    if above.block.sources[0] is not piece.block.sources[0] or " " in piece.text or above.text.endswith(":"):
+    if above.block.sources[0] is not segment.block.sources[0] or " " in segment.text or above.text.endswith(":"):
         return False
-    label = read_list_label(f"{above.text} {piece.text}")
+    label = read_list_label(f"{above.text} {segment.text}")
     return label is not None and not label.rest and not label.is_heading
 
 
-def _breaks_name(above: PrintedSegment, piece: PrintedSegment) -> bool:
+def _breaks_name(above: PrintedSegment, segment: PrintedSegment) -> bool:
     """Whether a line ends in the middle of a name: "Ann Ash, Bo Elm and Ida" / "Yew"."""
-    if above.text.endswith((".", ":", ";", ")")) or opens_with_person(piece.text):
+    if above.text.endswith((".", ":", ";", ")")) or opens_with_person(segment.text):
         return False
-    if piece.block.emphasised and not above.block.emphasised:
+    if segment.block.emphasised and not above.block.emphasised:
         return False
-    before, after = (_SEPARATOR.split(_BRACKETS.sub("", one.text).strip()) for one in (above, piece))
+    before, after = (_SEPARATOR.split(_BRACKETS.sub("", one.text).strip()) for one in (above, segment))
     if len(before) == 1:
-        return _fills_cell(above, piece) and " " not in piece.text
+        return _fills_cell(above, segment) and " " not in segment.text
     has_fragment = " " not in before[-1].strip() or " " not in after[0].strip(" .,")
     return has_fragment and bool(parse_people(above.text, listed=True)) and " " in before[-2].strip()
 
 
-def _fills_cell(above: PrintedSegment, piece: PrintedSegment) -> bool:
+def _fills_cell(above: PrintedSegment, segment: PrintedSegment) -> bool:
     """Whether two lines are all that a table cell holds, and the first is no full name."""
-    position = piece.block.position
+    position = segment.block.position
     if position.table is None or position != above.block.position or parse_people(above.text, listed=True):
         return False
-    return any(cell.text == f"{above.text} {piece.text}" for cell in position.table.rows[position.row])
+    return any(cell.text == f"{above.text} {segment.text}" for cell in position.table.rows[position.row])

@@ -56,7 +56,7 @@ class _Section:
     Attributes:
         left: Where its column begins, in points; 0 if it is the first.
         office: The office that its label gives to every name ("Councillors:").
-        trusted: Whether a name without a title is believed.
+        trusted: Whether a name without a title is accepted.
         rows: Its rows that name people.
         strays: The number of rows since the last of those.
         fallback: The section that resumes once this one has its one person, the chair or vice-chair.
@@ -73,8 +73,8 @@ class _Section:
     fallback: _Section | None = None
     order: tuple[int, float] = (0, 0.0)
 
-    def people(self, piece: PrintedSegment) -> list[PersonText]:
-        return members_in(piece.text, office=self.office, trusted=self.trusted)
+    def people(self, segment: PrintedSegment) -> list[PersonText]:
+        return members_in(segment.text, office=self.office, trusted=self.trusted)
 
 
 @dataclass(slots=True)
@@ -86,8 +86,8 @@ class _List:
     headed: bool = False
     page: int = 0
 
-    def section_at(self, piece: PrintedSegment) -> _Section | None:
-        return next((one for one in reversed(self.active) if one.left <= piece.box.mid_x), None)
+    def section_at(self, segment: PrintedSegment) -> _Section | None:
+        return next((one for one in reversed(self.active) if one.left <= segment.box.mid_x), None)
 
 
 def find_members(lines: Sequence[Block]) -> list[ListedMember]:
@@ -118,13 +118,13 @@ def _read_lists(rows: Sequence[list[PrintedSegment]]) -> list[_List]:
 def _labels_in(row: Sequence[PrintedSegment]) -> dict[int, ListLabel]:
     """The labels of a row by position. "Labour" or "Chair" after a name describes that person and is no label."""
     labels: dict[int, ListLabel] = {}
-    for index, piece in enumerate(row):
-        label = read_list_label(piece.text)
+    for index, segment in enumerate(row):
+        label = read_list_label(segment.text)
         if label is None:
             continue
         follows_name = any(members_in(before.text, trusted=True) for before in row[:index])
-        under_name = label.role in OF_ONE and len(row) == 1 and not piece.block.emphasised
-        if ":" in piece.text or not (under_name or (follows_name and is_member_mark(piece.text))):
+        under_name = label.role in OF_ONE and len(row) == 1 and not segment.block.emphasised
+        if ":" in segment.text or not (under_name or (follows_name and is_member_mark(segment.text))):
             labels[index] = label
     return labels
 
@@ -132,7 +132,7 @@ def _labels_in(row: Sequence[PrintedSegment]) -> dict[int, ListLabel]:
 def _can_start(current: _List, row: Sequence[PrintedSegment], labels: dict[int, ListLabel]) -> bool:
     if any(label.starts_list for label in labels.values()) or _resumes(current, row, labels):
         return True
-    return any(is_certain_member(piece.text) for piece in row)
+    return any(is_certain_member(segment.text) for segment in row)
 
 
 def _resumes(current: _List, row: Sequence[PrintedSegment], labels: dict[int, ListLabel]) -> bool:
@@ -144,7 +144,7 @@ def _read_row(
     found: _List, row: Sequence[PrintedSegment], labels: dict[int, ListLabel], below: Sequence[PrintedSegment]
 ) -> None:
     if not labels and not found.active:
-        first = next(piece for piece in row if is_certain_member(piece.text))
+        first = next(segment for segment in row if is_certain_member(segment.text))
         _activate(found, _Section(left=0.0 if first is row[0] else first.box.x0 - SAME_EDGE))
     found.headed = found.headed or any(label.is_heading for label in labels.values())
     started = [_new_section(found, label, row[index], row, len(labels)) for index, label in labels.items()]
@@ -152,18 +152,18 @@ def _read_row(
         found.active = [one for one in found.active if _runs_beside(one, started, row)]
     for section in started:
         _activate(found, section)
-    texts = (labels[index].rest if index in labels else piece.text for index, piece in enumerate(row))
-    cells = [replace(piece, text=text) for piece, text in zip(row, texts, strict=True) if text]
+    texts = (labels[index].rest if index in labels else segment.text for index, segment in enumerate(row))
+    cells = [replace(segment, text=text) for segment, text in zip(row, texts, strict=True) if text]
     for section, group in groupby([(found.section_at(cell), cell) for cell in cells], key=lambda pair: pair[0]):
         if section is not None:
             _add_row(found, section, [cell for _, cell in group], below)
 
 
 def _new_section(
-    found: _List, label: ListLabel, piece: PrintedSegment, row: Sequence[PrintedSegment], labels_in_row: int
+    found: _List, label: ListLabel, segment: PrintedSegment, row: Sequence[PrintedSegment], labels_in_row: int
 ) -> _Section:
     """The section of a label. It inherits what the label leaves open from the section above it."""
-    above = found.section_at(piece) or _Section()
+    above = found.section_at(segment) or _Section()
     above = above.fallback or above
     inherits_role = label.role is None and (above.role == "substitute" or not label.party)
     role: Listed = label.role or (above.role if inherits_role else "member")
@@ -173,7 +173,7 @@ def _new_section(
         label.party or (above.party if label.role is None or role in OF_ONE else None),
         label.office or (above.office if keeps_office and role in ("member", "substitute") else None),
         trusted=label.names_follow or above.trusted,
-        left=_left_edge(found, piece, row, labels_in_row),
+        left=_left_edge(found, segment, row, labels_in_row),
     )
     section.order = above.order if role in OF_ONE else (len(found.sections), section.left)
     if role in OF_ONE:

@@ -6,26 +6,31 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.roles.front.lines import Front
 
-SUBJECTS: tuple[str, ...] = (
-    r"fire\s+(?:alarm|drill|exit|bell|evacuation)", r"\balarm\s+(?:sounds?|is|system)", r"\bevacuat",
-    r"\bassembly\s+point", r"\bemergency\s+exit",
-    r"\b(?:record(?:ed|ing|ings)|film(?:ed|ing)|webcast(?:ing)?|broadcast|live[\s\-]?stream(?:ed|ing)?"
-    r"|photograph(?:s|ed|y|ing)?)\b",
-    r"\bpublic\s+(?:participation|speaking|questions?|forum|session|gallery)\b",
-    r"\b(?:public|residents|electors|press)\b[^.]{0,90}"
-    r"\b(?:welcome|attend|speak|ask|observe|address|register|invited|entitled|seats?)\b",
-    r"\bwish(?:es|ing)?\s+to\s+(?:speak|address|ask|attend|film|record)\b", r"\bseats?\s+for\s+the\s+public\b",
-    r"\bmobile\s+(?:phones?|devices?|telephones?)\b", r"\bhearing\s+(?:loop|aid)", r"\bwheelchair\b",
-)  # fmt: skip
-"""The subjects of standing notices."""
-
-_NOTICE = regex.compile("|".join(SUBJECTS), regex.IGNORECASE)
-_NO_NOTICE = regex.compile(
-    r"\b(?:exempt\s+items?|exempt\s+information|schedule\s+12a|likely\s+(?:not\s+)?to\s+be\s+open|be\s+excluded|not\s+be\s+open"
-    r"|summoned|hereby\s+give\s+notice|to\s+transact|following\s+business|public\s+bodies|different\s+format|large\s+print)\b",
-    regex.IGNORECASE,
+_NOTICE = regex.compile(
+    r"""
+      fire\s+(?:alarm|drill|exit|bell|evacuation) | \balarm\s+(?:sounds?|is|system)      # If the fire alarm sounds
+    | \bevacuat | \bassembly\s+point | \bemergency\s+exit
+    | \b(?:record(?:ed|ing|ings)|film(?:ed|ing)|webcast(?:ing)?|broadcast               # The meeting may be filmed
+          |live[\s\-]?stream(?:ed|ing)?|photograph(?:s|ed|y|ing)?)\b
+    | \bpublic\s+(?:participation|speaking|questions?|forum|session|gallery)\b
+    | \b(?:public|residents|electors|press)\b[^.]{0,90}                               # The public are welcome to attend
+      \b(?:welcome|attend|speak|ask|observe|address|register|invited|entitled|seats?)\b
+    | \bwish(?:es|ing)?\s+to\s+(?:speak|address|ask|attend|film|record)\b | \bseats?\s+for\s+the\s+public\b
+    | \bmobile\s+(?:phones?|devices?|telephones?)\b | \bhearing\s+(?:loop|aid) | \bwheelchair\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
-MIN_WORDS = 5  # words of a notice
+_NO_NOTICE = regex.compile(
+    r"""
+    \b(?: exempt\s+items? | exempt\s+information | schedule\s+12a | public\s+bodies        # the exclusion of the public
+        | likely\s+(?:not\s+)?to\s+be\s+open | be\s+excluded | not\s+be\s+open
+        | summoned | hereby\s+give\s+notice | to\s+transact | following\s+business          # the summons
+        | different\s+format | large\s+print
+    )\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+MIN_WORDS = 5
 
 
 def notices_of(front: Front) -> list[tuple[str, Block]]:

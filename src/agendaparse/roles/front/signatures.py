@@ -8,7 +8,7 @@ from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.venues import is_place
-from agendaparse.grammar.names.parse import parse_people
+from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.person import is_job_title, parse_role
 from agendaparse.grammar.names.unlabelled import name_in_place
 from agendaparse.grammar.reports.contact_labels import is_contact_line
@@ -20,14 +20,17 @@ _SIGNED = regex.compile(
 )
 _CLOSES = regex.compile(r"yours\s+(?:sincerely|faithfully|truly)\b", regex.IGNORECASE)
 _PROPER = regex.compile(
-    r"\b(?:clerk|clerc|proper\s+officer|chief\s+(?:executive|officer)|monitoring\s+officer|solicitor|secretary|town\s+clerk|director"
-    r"|head\s+of|prif\s+weithredwr|general\s+counsel|borough\s+secretary|swyddog)\b",
-    regex.IGNORECASE,
+    r"""
+    \b(?:clerk|clerc|proper\s+officer|chief\s+(?:executive|officer)|monitoring\s+officer|solicitor|secretary|director
+        |head\s+of|general\s+counsel|prif\s+weithredwr|swyddog)\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _SOMEBODY_ELSE = regex.compile(r"\b(?i:please\s+contact|contact|enquiries\s+to|ask\s+for)\s*:?\s+(?:the\s+)?\p{Lu}")
 _DOTS = regex.compile(r"[.…_]{3,}")
 
-MAX_LINE_CHARS = 110  # letters of a line that holds a name and an office
+MAX_LINE_CHARS = 110  # of a line that holds a name and a job title
+MAX_JOB_TITLE_CHARS = 90
 
 
 class Signature(NamedTuple):
@@ -40,39 +43,42 @@ class Signature(NamedTuple):
 
 def signatures_of(front: Front) -> list[Signature]:
     """The signatures after the items, at the end of a letter, or under a summons before the items."""
-    behind = [one for line in front.behind if (one := _signature(front, line)) is not None]
-    if behind or front.letter:
-        return behind
+    after = [one for line in front.behind if (one := _signature(front, line)) is not None]
+    if after or front.letter:
+        return after
     return [one for line in front.ahead if (one := _signature(front, line, summons=True)) is not None]
 
 
 def _signature(front: Front, line: Block, *, summons: bool = False) -> Signature | None:
-    above = _above(front, line)
-    prefix = _SIGNED.match(line.text)
-    signed = prefix is not None or _CLOSES.match(above) is not None  # "Yours sincerely"
-    text = _DOTS.sub(" ", line.text[prefix.end() :] if prefix else line.text).strip(" .,:")
+    """The signature that starts on a line. Without "Signed" or "Yours sincerely" it needs a job title."""
+    above, prefix = _above(front, line), _SIGNED.match(line.text)
+    is_signed = prefix is not None or _CLOSES.match(above) is not None
+    text = _without_dates(_DOTS.sub(" ", line.text[prefix.end() :] if prefix else line.text).strip(" .,:"))
+    if (len(text) > MAX_LINE_CHARS and not prefix) or (is_contact_line(text) and not is_signed):
+        return None
+    person = None if _SOMEBODY_ELSE.search(f"{above[-12:]} {text}") else _signatory(text, whole_line=not prefix)
+    if person is None:
+        return None
+    lines = [line]
+    role = _office(person.position or text.removeprefix(person.name))
+    if role is None and (below := front.below(line)) is not None and (role := _office(below.text)):
+        lines.append(below)
+    may_sign = role is not None and (not summons or _PROPER.search(role) is not None)
+    return Signature(person.name, role, lines) if is_signed or may_sign else None
+
+
+def _without_dates(text: str) -> str:
     for date in reversed(find_dates(text)):
         text = text[: date.start].rstrip(" ,-–").removesuffix(" on") + text[date.end :]
-    if (len(text) > MAX_LINE_CHARS and not prefix) or (is_contact_line(text) and not signed):
+    return text
+
+
+def _signatory(text: str, *, whole_line: bool) -> PersonText | None:
+    """The person that a text starts with, unless it is a councillor."""
+    person = next(iter(parse_people(text, listed=True)), None)
+    if person is None or person.office or (whole_line and len(person.raw) < len(text)):
         return None
-    if _SOMEBODY_ELSE.search(f"{above[-12:]} {text}"):
-        return None
-    people = parse_people(text, listed=True)
-    person = people[0] if people else None
-    if (
-        person is None
-        or person.office
-        or (len(person.raw) < len(text) and not prefix)
-        or not name_in_place(person.name)
-    ):
-        return None
-    lines, below = [line], front.below(line)
-    role = _office(person.position or text.removeprefix(person.name))
-    if role is None and below is not None and (role := _office(below.text)):
-        lines.append(below)
-    if not signed and (role is None or (summons and not _PROPER.search(role))):
-        return None
-    return Signature(person.name, role, lines)
+    return person if name_in_place(person.name) else None
 
 
 def _above(front: Front, line: Block) -> str:
@@ -87,6 +93,6 @@ def _office(text: str) -> str | None:
     words = words.strip("()") if words[:1] == "(" else words
     office, _, place = words.rpartition(", ")
     words = office if is_place(place) and is_job_title(office) else words
-    if not (is_job_title(words) or parse_role(words) == "chair") or len(words) > 90:
+    if not (is_job_title(words) or parse_role(words) == "chair") or len(words) > MAX_JOB_TITLE_CHARS:
         return None
     return None if parse_people(words) or find_telephones(words) or find_dates(words) else words

@@ -16,8 +16,11 @@ _OPEN_END = regex.compile(
     r"(?:,|\b(?:a|an|and|at|between|by|for|from|held|in|of|on|the|to|until|via|with|within|ar|yn))$", regex.IGNORECASE
 )
 _CONTINUATION = regex.compile(
-    r"(?:to\s+be\s+)?(?:at|by|commencing|convened|from|held|in|of|on|starting|via|which|within|gynhaliwyd)\s(?!attendance\b)",
-    regex.IGNORECASE,
+    r"""
+    (?:to\s+be\s+)? (?:at|by|commencing|convened|from|held|in|of|on|starting|via|which|within|gynhaliwyd)  # held in
+    \s (?!attendance\b)
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _UNFINISHED = regex.compile(  # "Minutes of the Transport and Connectivity" / "Policy Committee"
     rf"\b(?:minutes?|meeting|notes)\s+(?:of|for)\s(?!.*\b(?:{'|'.join(BODY_NOUNS)}|meeting)\b)[^.:]{{3,80}}$",

@@ -5,6 +5,7 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
+from itertools import chain
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
@@ -15,50 +16,78 @@ from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.unlabelled import name_in_place
 from agendaparse.roles.front.lines import Front, is_ahead
 from agendaparse.roles.front.statements import statements_of
-from agendaparse.roles.front.years import days_around, in_its_year
+from agendaparse.roles.front.years import dates_in_paper, with_likeliest_year
 
 MEETING_WORDS = regex.compile(
-    r"\b(?:meeting(?!\s+rooms?\b)|meet|met|summons|summoned|held|attend|convened|assembly|notice|[cg]yfarfod|[cg]ynhelir|[cg]ynhaliwyd|gynnal)\b",
-    regex.IGNORECASE,
+    r"""
+    \b(?:meeting(?!\s+rooms?\b)|meet|met|summons|summoned|held|attend|convened|assembly|notice
+        |[cg]yfarfod|[cg]ynhelir|[cg]ynhaliwyd|gynnal)\b
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 """Words of a sentence that announces a meeting."""
 
 PUBLISHED = regex.compile(
-    r"\b(?:des?patch(?:ed)?|dis?patch(?:ed)?|publish(?:ed)?|publication|issued?|dated|posted|agenda\s+date"
-    r"|date\s+of\s+(?:publication|des?patch|dispatch|issue|(?:this\s+)?(?:agenda|notice|summons)))\b"
-    r"(?:\s+(?:date|on|this|the|agenda))*\s*[:\-–]?\s*(?:on|this|the)?\s*$"
-    r"|\bdyddiad\s+(?:cyhoeddi|anfon)\s*:?\s*$",
-    regex.IGNORECASE,
+    r"""
+      \b(?: des?patch(?:ed)? | dis?patch(?:ed)? | publish(?:ed)? | publication | issued? | dated | posted
+          | agenda\s+date
+          | date\s+of\s+(?:publication|des?patch|dispatch|issue|(?:this\s+)?(?:agenda|notice|summons))   # Date of issue
+      )\b (?:\s+(?:date|on|this|the|agenda))* \s*[:\-–]?\s* (?:on|this|the)? \s*$                          # Dated this
+    | \bdyddiad\s+(?:cyhoeddi|anfon)\s*:?\s*$
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 """Words before the date an agenda was sent out."""
 
 _OTHER_DATE = regex.compile(
-    r"\b(?:amended|revised|updated|by|before|after|until|deadline|no\s+later\s+than|later\s+than|noon\s+on|minutes\s+of|(?:meeting|held)\s+on\s+the"
-    r"|last\s+meeting|previous|since|from|next\s+meeting|act|regulations|effect)\b[^.]{0,40}$",
-    regex.IGNORECASE,
+    r"""
+    \b(?: amended | revised | updated | since | from | act | regulations | effect            # with effect from
+        | by | before | after | until | deadline | (?:no\s+)?later\s+than | noon\s+on        # questions by noon on
+        | minutes\s+of | (?:meeting|held)\s+on\s+the | last\s+meeting | previous | next\s+meeting
+    )\b [^.]{0,40}$
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _NEXT = regex.compile(r"\bdates?\s+of\s+(?:the\s+|our\s+)?next\b", regex.IGNORECASE)  # but "The next meeting is on"
-_TITLED = regex.compile(  # "Minutes of the Events Committee 3 June 2031"
-    r"\s*(?:(?:draft|public|open|unconfirmed|approved|the)\s+){0,2}(?:minutes?|notes|decisions|agenda)\s+(?:ex\p{L}+\s+)?(?:of|for|from|(?:taken|made)\s+(?:at|by))\s(?!.*\b(?:last|previous|will)\b)",
-    regex.IGNORECASE,
+_TITLED = regex.compile(
+    r"""
+    \s* (?:(?:draft|public|open|unconfirmed|approved|the)\s+){0,2} (?:minutes?|notes|decisions|agenda) \s+
+    (?:ex\p{L}+\s+)? (?:of|for|from|(?:taken|made)\s+(?:at|by)) \s         # Minutes of the Events Committee 3 June 2031
+    (?!.*\b(?:last|previous|will)\b)
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _END_TIME = regex.compile(
     r"\b(?:end(?:s|ing)?|finish\w*|close[sd]?|conclude\w*|until|till|no\s+later|register|by|before)\b[^.]{0,25}$",
-    regex.I,
+    regex.IGNORECASE,
 )
 _TIME_LABEL = regex.compile(
-    r"(?:meeting\s+time|time\s+of\s+(?:the\s+)?meeting|start(?:ing)?\s+time|start|time|commencing|commences|amser)\s*[:\-–]*\s*",
-    regex.I,
+    r"""
+    (?:meeting\s+time|time\s+of\s+(?:the\s+)?meeting|start(?:ing)?\s+time|start|time|commencing|commences|amser)
+    \s*[:\-–]*\s*
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _ONLY_TIME = regex.compile(
     r"(?:(?:commencing|starting|beginning|to\s+commence)\s+)?(?:at|am|@|from)?\s*", regex.IGNORECASE
 )
 _SENTENCE_END = regex.compile(r"(?<=(?:\p{L}{3}|\d\d|[)”\"])[.!?])\s+(?=\P{Ll})")  # not in "7.30 p.m. on"
 _DATED = regex.compile(r"(?:signed|dated?|this|day|on|of|the|\s)+", regex.IGNORECASE)
-_PIECES = regex.compile(r"\s*(?:[,;:()]|\s[-–—])\s*")
+_PUNCTUATION = regex.compile(r"\s*(?:[,;:()]|\s[-–—])\s*")
 _FULL_STOP = regex.compile(r"(?<=\p{Ll}\p{Ll}|\d\d)\.\s+(?=\p{Lu})")
 _LEAD_TIME = regex.compile(r"\b(?:held|start\s*time|commenc\w+|begin\w*|starts?|starting)\b", regex.IGNORECASE)
-OF_MEETING = 5.0  # the weight of a date in a sentence about a meeting
+
+# The evidence that a date is the meeting's.
+OF_MEETING = 5.0  # in a sentence about a meeting
+IN_HEADING = 3.0
+ON_SHORT_LINE = 2.5
+IN_RUNNING_HEAD = 1.0
+WITH_TIME, IN_TITLE, IN_PROSE = 2.0, 0.5, -3.0  # added to those
+
+NEAR_CHARS = 40  # from a date to a word that it belongs with
+TIME_AFTER_CHARS = 60
+MAX_HEADING_EXTRA_CHARS, MAX_HEADING_WORDS = 70, 25
+MAX_SENTENCE_CHARS, MAX_STATEMENT_CHARS = 200, 1500
 MAX_EXTRA_CHARS = 8  # beside a date that still counts as alone on its line
 MAX_NOTICE_DAYS = 120  # days between an agenda's date and its meeting
 
@@ -87,45 +116,45 @@ def find_meeting_dates(front: Front, properties: Mapping[str, str]) -> list[Meet
 
     A date without a year is used only if no full date is tied to a meeting, since a letter has its own date.
     """
-    found = _moments(front)
+    found = _weighted_dates(front)
     if found and found[0].weight >= OF_MEETING:
         return found
-    days: list[dt.date] = []
-    for moment in _moments(front, default_year=LEAP_YEAR):
-        if moment.date.year_from != "default" or (found and moment.weight < OF_MEETING):
+    known: list[dt.date] = []
+    for mention in _weighted_dates(front, default_year=LEAP_YEAR):
+        if mention.date.year_from != "default" or (found and mention.weight < OF_MEETING):
             continue
-        days = days or days_around(front, properties)
-        date = in_its_year(moment.date, days)
+        known = known or dates_in_paper(front, properties)
+        date = with_likeliest_year(mention.date, known)
         if date is not None:
-            return [replace(moment, date=date)]
+            return [replace(mention, date=date)]
     return found or list(_of_running_heads(front))
 
 
-def announced(moments: list[MeetingDate]) -> MeetingDate | None:
+def announced(mentions: list[MeetingDate]) -> MeetingDate | None:
     """The date that a notice announces. Of bare dates it is the latest, since a letter predates its meeting."""
-    if not moments or moments[0].weight >= OF_MEETING:
-        return moments[0] if moments else None
-    return max((one for one in moments if one.weight == moments[0].weight), key=lambda one: one.date.date)
+    if not mentions or mentions[0].weight >= OF_MEETING:
+        return mentions[0] if mentions else None
+    return max((one for one in mentions if one.weight == mentions[0].weight), key=lambda one: one.date.date)
 
 
 def _of_running_heads(front: Front) -> Iterator[MeetingDate]:
     """The dates in the running head."""
     for line in front.head_lines:
         for date in find_dates(line.text):
-            yield MeetingDate(date, line, line.text, [line], 1.0)
+            yield MeetingDate(date, line, line.text, [line], IN_RUNNING_HEAD)
 
 
-def _moments(front: Front, default_year: int | None = None) -> list[MeetingDate]:
+def _weighted_dates(front: Front, default_year: int | None = None) -> list[MeetingDate]:
     found: list[MeetingDate] = []
     for statement in statements_of(front):
-        if (not statement.ahead and not front.letter) or len(statement.text) > 1500:
+        if (not statement.ahead and not front.letter) or len(statement.text) > MAX_STATEMENT_CHARS:
             continue
         for date in find_dates(statement.text, default_year=default_year):
             line = _line_with(statement.lines, date)
             weight = _weight(date, statement.text, line)
             if weight > 0:
                 found.append(MeetingDate(date, line, statement.text, statement.lines, weight))
-    return sorted(found, key=lambda moment: -moment.weight)
+    return sorted(found, key=lambda mention: -mention.weight)
 
 
 def _line_with(lines: list[Block], date: DateText) -> Block:
@@ -140,62 +169,72 @@ def _line_with(lines: list[Block], date: DateText) -> Block:
 
 
 def _weight(date: DateText, text: str, line: Block) -> float:
-    before = text[: date.start]
+    """The evidence that a date in a statement is the meeting's; 0 or less if it is not."""
+    before, after = text[: date.start], text[date.end :]
     sentence = _SENTENCE_END.split(before)[-1]
     if PUBLISHED.search(before) or _NEXT.search(sentence):
         return 0.0
-    titled = _TITLED.match(sentence) is not None
-    if _OTHER_DATE.search(sentence) and not MEETING_WORDS.search(sentence) and not titled:
+    titled, of_meeting = _TITLED.match(sentence) is not None, MEETING_WORDS.search(sentence) is not None
+    if not (of_meeting or titled) and _OTHER_DATE.search(sentence):
         return 0.0
-    weight = 0.0
-    if titled or MEETING_WORDS.search(sentence) or MEETING_WORDS.search(text[date.end : date.end + 40]):
-        weight = OF_MEETING + 0.5 * titled
-    elif len(text) - len(date.raw) < 70 or (not before.strip() and find_meeting_times(text[date.end :])):
-        weight = 3.0
-        head = before.strip().rstrip(" -–—,:")
-        if is_committee(head):
-            weight = OF_MEETING
-    elif len(line.text) - len(date.raw) < 40:
-        weight = 2.5
-    if weight and find_meeting_times(text[date.end : date.end + 60]):
-        weight += 2.0
-    if not MEETING_WORDS.search(sentence) and len(text.split()) > 25:
-        weight -= 3.0
-    return weight
+    if titled or of_meeting or MEETING_WORDS.search(after[:NEAR_CHARS]):
+        weight = OF_MEETING + IN_TITLE * titled
+    else:
+        weight = _weight_by_position(date, text, line)
+    weight += WITH_TIME * bool(weight and find_meeting_times(after[:TIME_AFTER_CHARS]))
+    return weight + IN_PROSE * (not of_meeting and len(text.split()) > MAX_HEADING_WORDS)
 
 
-def time_of(front: Front, moments: list[MeetingDate], chosen: MeetingDate | None) -> tuple[TimeText, Block] | None:
+def _weight_by_position(date: DateText, text: str, line: Block) -> float:
+    """The weight of a date that no word ties to a meeting."""
+    before = text[: date.start].strip()
+    if len(text) - len(date.raw) < MAX_HEADING_EXTRA_CHARS or (not before and find_meeting_times(text[date.end :])):
+        return OF_MEETING if is_committee(before.rstrip(" -–—,:")) else IN_HEADING
+    return ON_SHORT_LINE if len(line.text) - len(date.raw) < NEAR_CHARS else 0.0
+
+
+def time_of(front: Front, mentions: list[MeetingDate], chosen: MeetingDate | None) -> tuple[TimeText, Block] | None:
     """The start time of the meeting, and its line."""
-    same = [moment for moment in moments if chosen is not None and moment.date.date == chosen.date.date]
-    for moment in same:
-        for time in (*_times_after(moment), *_times_before(moment)):
-            return time, next((line for line in moment.lines if time.raw in line.text), moment.line)
+    same_day = [one for one in mentions if chosen is not None and one.date.date == chosen.date.date]
+    return next(chain(_times_with_date(same_day), _labelled_times(front), _other_times(front, same_day)), None)
+
+
+def _times_with_date(mentions: list[MeetingDate]) -> Iterator[tuple[TimeText, Block]]:
+    for mention in mentions:
+        for time in chain(_times_after(mention), _times_before(mention)):
+            yield time, next((line for line in mention.lines if time.raw in line.text), mention.line)
+
+
+def _labelled_times(front: Front) -> Iterator[tuple[TimeText, Block]]:
     for line in front.ahead:
         label = _TIME_LABEL.match(line.text)
         for text, value in front.values_of(line, label.end()) if label is not None else ():
-            if times := find_meeting_times(text) or find_meeting_times(f"at {text}"):
-                return times[0], value
-    under = [below for moment in same if (below := front.below(moment.line)) is not None]
-    for line in (*under, *front.ahead):
+            yield from ((time, value) for time in find_meeting_times(text) or find_meeting_times(f"at {text}"))
+
+
+def _other_times(front: Front, mentions: list[MeetingDate]) -> Iterator[tuple[TimeText, Block]]:
+    """Times under the date ("Village Hall at 7.30 pm"), alone on a line, or with a word such as "commencing"."""
+    under_date = [below for mention in mentions if (below := front.below(mention.line)) is not None]
+    for index, line in enumerate((*under_date, *front.ahead)):
         times = find_meeting_times(line.text)
-        if times and not _END_TIME.search(line.text[: times[0].start]):
-            around = line.text.replace(times[0].raw, "").strip(" .,")
-            beside = len(around) < 60 and any(line is one for one in under)  # "Village Hall at 7.30 pm"
-            if beside or _ONLY_TIME.fullmatch(around) or (_LEAD_TIME.search(around) and len(around) < 200):
-                return times[0], line
-    return None
+        if not times or _END_TIME.search(line.text[: times[0].start]):
+            continue
+        rest = line.text.replace(times[0].raw, "").strip(" .,")
+        is_start = _ONLY_TIME.fullmatch(rest) or (len(rest) < MAX_SENTENCE_CHARS and _LEAD_TIME.search(rest))
+        if is_start or (index < len(under_date) and len(rest) < TIME_AFTER_CHARS):
+            yield times[0], line
 
 
-def _times_after(moment: MeetingDate) -> Iterator[TimeText]:
-    year = 4 if moment.text[: moment.date.end][-4:].isdecimal() else 0  # "5 May 2031 19.00"
-    rest = moment.text[moment.date.end - year : moment.date.end + 110]
+def _times_after(mention: MeetingDate) -> Iterator[TimeText]:
+    year = 4 if mention.text[: mention.date.end][-4:].isdecimal() else 0  # "5 May 2031 19.00"
+    rest = mention.text[mention.date.end - year : mention.date.end + 110]
     for time in find_meeting_times(rest):
         if not _END_TIME.search(rest[: time.start]):
             yield time
 
 
-def _times_before(moment: MeetingDate) -> Iterator[TimeText]:
-    sentence = moment.text[max(0, moment.date.start - 160) : moment.date.start]
+def _times_before(mention: MeetingDate) -> Iterator[TimeText]:
+    sentence = mention.text[max(0, mention.date.start - 160) : mention.date.start]
     cut = max((m.end() for m in _FULL_STOP.finditer(sentence)), default=0)
     for time in reversed(find_meeting_times(sentence[cut:])):
         if not _END_TIME.search(sentence[cut:][: time.start]):
@@ -214,10 +253,10 @@ def published_on(front: Front, meeting: dt.date | None) -> tuple[DateText, Block
             for text, value in front.values_of(line, len(line.text)):
                 if dates := find_dates(text):
                     return dates[0], value
-    return _standing_alone(front, meeting)
+    return _unlabelled_date(front, meeting)
 
 
-def _standing_alone(front: Front, meeting: dt.date | None) -> tuple[DateText, Block] | None:
+def _unlabelled_date(front: Front, meeting: dt.date | None) -> tuple[DateText, Block] | None:
     """A date on its own line that is not the meeting's: by the signature, or else above the address."""
     for line in (*front.behind, *front.ahead):
         dates = find_dates(line.text)
@@ -237,5 +276,5 @@ def _standing_alone(front: Front, meeting: dt.date | None) -> tuple[DateText, Bl
 
 def _is_signature(text: str) -> bool:
     """Whether the words beside a date only name the signatory: "P Fern, Parish Clerk"."""
-    pieces = [piece for piece in _PIECES.split(text) if piece]
-    return all(_DATED.fullmatch(piece) or name_in_place(piece) or is_job_title(piece) for piece in pieces)
+    parts = filter(None, _PUNCTUATION.split(text))
+    return all(_DATED.fullmatch(part) or name_in_place(part) or is_job_title(part) for part in parts)

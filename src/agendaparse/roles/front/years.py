@@ -10,15 +10,15 @@ from agendaparse.grammar.dates import WEEKDAYS, DateText, find_dates
 from agendaparse.grammar.values import look_up, make_date, parse_int
 from agendaparse.roles.front.lines import Front
 
-NEAR = 100  # days between a meeting and most days that its papers name: the meetings before and after, payments, events
+NEAR_DAYS = 100  # between a meeting and most dates in its papers: the meetings before and after, payments, events
 
 
-def days_around(front: Front, properties: Mapping[str, str]) -> list[dt.date]:
-    """Every full date in the papers and on their margins, and the day the file was made."""
-    return list(_days(front, properties))
+def dates_in_paper(front: Front, properties: Mapping[str, str]) -> list[dt.date]:
+    """Every full date in the papers and in their headers and footers, and the date of the file."""
+    return list(_dates(front, properties))
 
 
-def _days(front: Front, properties: Mapping[str, str]) -> Iterator[dt.date]:
+def _dates(front: Front, properties: Mapping[str, str]) -> Iterator[dt.date]:
     margins = (one.text for page in front.pages for one in page.furniture)
     for text in (*(block.text for block in front.texts), *margins, properties.get("Title", "")):
         yield from (found.date for found in find_dates(text))
@@ -27,17 +27,17 @@ def _days(front: Front, properties: Mapping[str, str]) -> Iterator[dt.date]:
         yield created
 
 
-def in_its_year(found: DateText, days: Collection[dt.date]) -> DateText | None:
+def with_likeliest_year(found: DateText, dates_printed: Collection[dt.date]) -> DateText | None:
     """Move a date to the year in which most other dates are near it; None if no year has any.
 
     Args:
         found: The date, in whatever year; a weekday printed with it must be right.
-        days: Days that the papers name.
+        dates_printed: The other dates in the paper.
     """
-    years = {known.year + step for known in days for step in (-1, 0, 1)}
+    years = {known.year + step for known in dates_printed for step in (-1, 0, 1)}
     dates = [date for year in years if (date := make_date(year, found.date.month, found.date.day)) is not None]
     if found.weekday is not None:
         dates = [date for date in dates if date.weekday() == look_up(WEEKDAYS, found.weekday)]
-    near = {date: sum(abs((known - date).days) <= NEAR for known in days) for date in dates}
+    near = {date: sum(abs((known - date).days) <= NEAR_DAYS for known in dates_printed) for date in dates}
     best = max(near, key=lambda date: (near[date], date), default=None)
     return replace(found, date=best, weekday_mismatch=False) if best is not None and near[best] else None
