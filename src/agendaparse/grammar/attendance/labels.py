@@ -45,6 +45,7 @@ _PRESENCE_WORDS: tuple[tuple[AttendanceKind, str], ...] = (
     ("present", "aldermen optees cooptees holders"),
     ("present", "present sederunt presennol bresennol attendees attended"),
     ("present", "chair chairman chairwoman chairperson convener convenor presiding presided cadeirydd gadair"),
+    ("present", "cathaoirleach chathaoirleach"),
     ("attending", "attendance attending mynychu together"),
 )
 """Words of presence, the more specific ones first."""
@@ -57,7 +58,7 @@ _STATUS_WORDS = frozenset(
     "present presennol bresennol attendance attending attended attendees sederunt public press".split()
 ) | frozenset(_ABSENCE_WORDS)
 """Words that state presence or absence. A label with one needs no colon."""
-_CHAIRS = frozenset("chair chairman chairwoman chairperson convener convenor cadeirydd".split())
+_CHAIRS = frozenset("chair chairman chairwoman chairperson convener convenor cadeirydd cathaoirleach".split())
 _UNMISTAKABLE = _STATUS_WORDS | _CHAIRS | frozenset("clerk councillors officers guests observers substitutes".split())
 """Words that start a new list even if they follow a name without punctuation."""
 _VERBS = frozenset("were was from by gan".split())
@@ -68,7 +69,7 @@ _JOINING = _VERBS | frozenset(
     committee council board panel cabinet forum authority commission sub trust parish town community county district
     borough city unitary ward responsible finance financial rfo minute minutes vice deputy via link ms microsoft gallery
     yn am y o office bearers tenant tenants leaseholder leaseholders support supporting joining joined ex
-    officio executive portfolio expert advisory hybrid physically""".split()
+    officio leas executive portfolio expert advisory hybrid physically""".split()
 )
 """Other words that a label may contain."""
 _POSTS = _CHAIRS | frozenset("member councillor clerk clerc officer official secretary".split())

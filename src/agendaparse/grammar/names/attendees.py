@@ -11,7 +11,7 @@ from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.rewrites import regularise
 from agendaparse.grammar.names.run_ons import separate_run_ons
-from agendaparse.grammar.names.words import SECOND_SURNAMES
+from agendaparse.grammar.names.words import CAPITALISED_PARTICLES, SECOND_SURNAMES
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import cached
 
@@ -29,6 +29,7 @@ _DEPUTY = regex.compile(
     r"""(?x) \bDeputy[ ] (?P<name> \p{Lu}[\p{L}'’\-]+ (?:[ ]\p{Lu}[\p{Ll}'’][\p{L}'’\-]+){1,2} )
     (?= $ | [,.;\n\t] | [ ]\( | [ ]and[ ] | [ ]\p{Lu}{2} )"""
 )
+_INITIAL = regex.compile(r"\p{Lu}\.?")
 MIN_FULL_NAMES = 3  # two-word names from which a list is taken to use first names and surnames
 
 
@@ -45,7 +46,18 @@ def _people_listed(text: str) -> list[PersonText]:
         people = _with_deputies(text, people)
     if sum(len(person.name.split()) == 2 for person in people) >= MIN_FULL_NAMES:
         people = [one for person in people for one in split_long_name(person)]
-    return _with_shared_surnames(text, people)
+    return _with_bracketed_initials(_with_shared_surnames(text, people))
+
+
+def _with_bracketed_initials(people: list[PersonText]) -> list[PersonText]:
+    """Keep the initial that tells namesakes apart in "Ash (B), Ash (C), Elm". If most have one, it is a party mark."""
+    marked = [one for one in people if " " not in one.name and one.notes and _INITIAL.fullmatch(one.notes[0])]
+    if not marked or 2 * len(marked) > len(people) + 1:
+        return people
+    return [
+        replace(one, name=f"{one.name} ({one.notes[0]})", notes=one.notes[1:]) if one in marked else one
+        for one in people
+    ]
 
 
 def _with_deputies(text: str, people: list[PersonText]) -> list[PersonText]:
@@ -79,6 +91,8 @@ def split_long_name(person: PersonText) -> list[PersonText]:
     names = _TWO_WORDS.findall(person.name) if person.honorific is None else []
     if len(names) < 2 or " ".join(names) != person.name or names[1] not in person.raw:
         return [person]
+    if names[1].partition(" ")[0] in CAPITALISED_PARTICLES:  # "Ann Ash Uí Bhriain"
+        return [person]
     at = person.raw.index(names[1])
     first = PersonText(names[0], person.office, raw=person.raw[:at].rstrip(), start=person.start)
     rest = replace(person, name=" ".join(names[1:]), raw=person.raw[at:], start=person.start + at)
@@ -88,5 +102,5 @@ def split_long_name(person: PersonText) -> list[PersonText]:
 @lru_cache(maxsize=2048)
 def surname(name: str) -> str:
     """The folded surname of a name, for comparing people quickly."""
-    words = fold(name.partition(", ")[0]).split()  # "Brown, G"
+    words = fold(name.partition(", ")[0].partition(" (")[0]).split()  # "Brown, G", "Brown (G)"
     return words[-1].strip(".,") if words else ""

@@ -27,10 +27,10 @@ from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import has_digits
 from agendaparse.grammar.vocabulary import WordList, cached
 
-_CHAIR = r"(?:chairman|chairwoman|chairperson){e<=2}|chair|conven[eo]r"
+_CHAIR = r"(?:chairman|chairwoman|chairperson){e<=2}|chair|conven[eo]r|ch?athaoirleach"
 ROLES: tuple[tuple[str, str], ...] = (
     ("chair", r"(?:vice|deputy)[\s\-]*chair\w*\s+in\s+the\s+chair|(?:co|joint)[\s\-]chair(?:man|person)?"),
-    ("vice_chair", rf"(?:vice|v[./]?|deputy|depute|is|dirprwy)[\s\-]*(?:{_CHAIR}|[gc]adeirydd)"),
+    ("vice_chair", rf"(?:vice|v[./]?|deputy|depute|is|dirprwy|leas)[\s\-]*(?:{_CHAIR}|[gc]adeirydd)"),
     ("chair", r"(?:in|yn)[\s\-]+(?:the|y)[\s\-]+(?:chair|gadair)|presid(?:ed|ing(?:\s+(?:officer|member))?)"),
     ("chair", rf"{_CHAIR}|cadeirydd"),
     ("substitute", r"(?:as\s+)?(?:a\s+)?(?:named\s+)?(?:substitute|sub\.?|reserve|eilydd)(?:\s+member)?"),
@@ -111,7 +111,7 @@ TITLED_NAME = regex.compile(
 OFFICE_ALONE = regex.compile(rf"(?:the\s+|y\s+)?(?P<office>{OFFICE})\s*[:\-–]*", regex.IGNORECASE)
 _OF_BODY = r"(?:\s+(?:of|for)\s+(?:the\s+|this\s+)?(?:meeting|committee|panel|council))?"
 _ROLE_PATTERNS = tuple(
-    (role, regex.compile(rf"(?:the\s+|y\s+)?(?:acting\s+)?(?:{form}){_OF_BODY}", regex.IGNORECASE))
+    (role, regex.compile(rf"(?:the\s+|y\s+|an\s+)?(?:acting\s+)?(?:{form}){_OF_BODY}", regex.IGNORECASE))
     for role, form in ROLES
 )
 _POST = {letters.upper() for letters in POST_NOMINALS}
@@ -124,7 +124,7 @@ _JOB_PARTS = regex.compile(r"[/,]|(?<=\p{Ll})-(?=\p{Lu})")
 _APOSTROPHES = ("'", "’")
 _TITLES_ALONE = frozenset((*CIVIL_HONORIFICS, "dr", "sir", "dame", "rev"))
 # A role contains one of these even if it is misspelt. Most texts contain none and skip the patterns.
-_ROLE_STEMS = "ch hair conven gad adeir presid sub reserve eilydd opt officio member voting".split()
+_ROLE_STEMS = "ch hair athaoir conven gad adeir presid sub reserve eilydd opt officio member voting".split()
 _POSSESSIVE = regex.compile(r"(\p{Lu}.*)['’]s")
 _INITIALS_CLOSED = regex.compile(r"(?:\p{Lu}\.)+")
 _COUNCILS = ("county", "district", "borough", "city")  # preceded by the council's name
@@ -326,7 +326,7 @@ def same_person(a: PersonText | str, b: PersonText | str) -> str | None:
 @lru_cache(maxsize=2048)  # each name of a list is compared with all others
 def _parts(name: str) -> tuple[str, list[str]]:
     """The gender that an honorific shows, if any, and the folded words of a name without titles."""
-    last, _, initials = name.partition(", ")  # "Brown, G"
+    last, _, initials = name.replace(" (", ", ").removesuffix(")").partition(", ")  # "Brown, G", "Brown (G)"
     words = fold(f"{initials} {last}" if initials else name).replace(".", ". ").split()
     gender = ""
     while len(words) > 1 and (

@@ -6,7 +6,8 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.person import HONORIFIC, name_shaped
+from agendaparse.grammar.names.job_titles import bare_title
+from agendaparse.grammar.names.person import HONORIFIC, TITLED_NAME, is_job_title, name_shaped
 from agendaparse.grammar.names.segments import is_key
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS, MEMBER_TITLES
 from agendaparse.grammar.names.words import CHAIR
@@ -132,8 +133,33 @@ _REWRITES = (
 )
 
 
+_POST_AND_HOLDER = regex.compile(  # "Director, Parks and Leisure (Ms A Ash),"
+    rf"""(?x) (?P<post> \p{{Lu}} (?:[^();:]|\((?!{HONORIFIC}\s)[^()]{{2,40}}\)(?=\s\()){{2,160}}? ) ,? \s*
+    \( (?P<name>[^(),;]{{4,50}}) \) (?: \s*[,;]?\s+(?:and\s+)?(?:the\s+)? | \.?$ )"""
+)
+
+
+def _with_names_first(text: str) -> str:
+    """Turn a list of posts with their holders in brackets into a line for each person. The posts may have commas."""
+    joined = " ".join(text.split())
+    entries: list[regex.Match[str]] = []
+    while (entry := _POST_AND_HOLDER.match(joined, entries[-1].end() if entries else 0)) and _names_holder(entry):
+        entries.append(entry)
+    if not entries or entries[-1].end() < len(joined) or not any("," in one["post"] for one in entries):
+        return text
+    return "\n".join(f"{one['name']}\t{bare_title(one['post'])}" for one in entries)
+
+
+def _names_holder(entry: regex.Match[str]) -> bool:
+    is_name = TITLED_NAME.fullmatch(entry["name"]) is not None or name_shaped(entry["name"])
+    first_part = entry["post"].partition(",")[0]
+    return is_name and is_job_title(first_part) and TITLED_NAME.search(entry["post"]) is None
+
+
 def regularise(text: str) -> str:
     """Apply each rewrite to a list of people, in order."""
+    if "(" in text and "," in text:
+        text = _with_names_first(text)
     for triggers, pattern, replacement in _REWRITES:
         if contains_any(text, triggers):
             text = pattern.sub(replacement, text)

@@ -21,7 +21,7 @@ PLURAL_OFFICES: dict[str, str] = {
 }  # fmt: skip
 """Offices printed once for many names, and their singular."""
 
-CHAIR = r"(?:chair(?:man|woman|person)?|conven[eo]r|cadeirydd)"
+CHAIR = r"(?:chair(?:man|woman|person)?|conven[eo]r|cadeirydd|ch?athaoirleach)"
 """Who presides, as a pattern."""
 
 OFFICE_KINDS: tuple[str, ...] = (
@@ -77,6 +77,9 @@ PARTIES: tuple[str, ...] = (
     "annibynnol", "democratiaid rhyddfrydol", "not politically aligned", "no party",
 )  # fmt: skip
 """Party names and marks, in lower case."""
+
+CAPITALISED_PARTICLES = frozenset("Uí Ní Nic Mac Mhic Ap Ab Van Von De Du Le La Da El Bin St".split())
+"""Words that start a surname of two words."""
 
 SECOND_SURNAMES: str = "Brown|Davies|Evans|Griffiths|Hughes|Jones|Lewis|Owen|Roberts|Smith|Taylor|Thomas|Williams"
 """Surnames that often follow another without a hyphen ("L. Rees Jones"), as a pattern."""
@@ -135,6 +138,7 @@ NEVER_NAMES: frozenset[str] = ORGANISATIONS | frozenset(
     vice-chair vice-chairman village villages virtual visitors volunteers voluntary vote wales was waste
     formal matter matters application applications consideration considerations
     welcome welfare well-being wellbeing were west western with work workers working works young youth
+    cathaoirleach chathaoirleach leas leas-chathaoirleach leas-cathaoirleach príomh chomhairleoir comhairleoir
     these those this that arrangements recording voting webcast webcasting
     abstained agreed carried declared moved noted nominated proposed proposer resolved seconded seconder voted
     monday tuesday wednesday thursday friday saturday sunday january february april june july august

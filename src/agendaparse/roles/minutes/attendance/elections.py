@@ -16,7 +16,10 @@ from agendaparse.grammar.text import contains_any
 if TYPE_CHECKING:
     from agendaparse.roles.minutes.outline import Heading
 
-_ROLE = r"(?:the\s+)?(?:town\s+|council\s+)?(?P<vice>vice[\s-]*|deputy\s+)?(?:chair|conven[eo]r)(?P<end>\w*)"
+_ROLE = (
+    r"(?:the\s+)?(?:town\s+|council\s+)?(?P<vice>(?:vice|leas)[\s-]*|deputy\s+)?"
+    r"(?:ch?athaoirleach|chair|conven[eo]r)(?P<end>\w*)"
+)
 _ELECTED = regex.compile(
     rf"""(?ix)
       \b (?:re-?)? (?:elect|appoint)(?:ed|ing)? \s+ (?P<who>[^.;:]{{3,60}}?)
@@ -71,7 +74,7 @@ def elections_in(heading: Heading, known: Sequence[PersonText]) -> Iterator[Elec
 
 
 def _mentions_chair(text: str) -> bool:
-    return contains_any(text.lower(), ("chair", "conven"))
+    return contains_any(text.lower(), ("chair", "conven", "athaoir"))
 
 
 def _nominated(text: str, known: Sequence[PersonText]) -> Iterator[PersonText]:

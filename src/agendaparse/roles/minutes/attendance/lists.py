@@ -14,6 +14,7 @@ from agendaparse.grammar.attendance.labels import LABEL_WORDS, AttendanceKind
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.parse import is_job_title, names_somebody, parse_people, parse_role
 from agendaparse.grammar.names.titles import CLLR, CLLRS
+from agendaparse.grammar.names.words import CHAIR
 from agendaparse.roles.minutes.attendance.name_list import NameList, add_list
 from agendaparse.roles.minutes.attendance.roster import Roster
 from agendaparse.roles.minutes.attendance.sentences import MENTIONS_ATTENDANCE, NOBODY, read_sentences
@@ -37,7 +38,7 @@ _OFFICE_LABEL = regex.compile(
     regex.IGNORECASE,
 )
 _CHAIR_LABEL = regex.compile(
-    r"in\s+the\s+chair|yn\s+y\s+gadair|presid|(?P<vice>(?:vice|is|deputy)[\s-]*)?(?:chair|conven[eo]r|cadeirydd)",
+    rf"(?:present\W+)?(?:in\s+the\s+chair|yn\s+y\s+gadair|presid|(?P<vice>(?:vice|is|deputy|leas)[\s-]*)?{CHAIR})",
     regex.IGNORECASE,
 )
 _ONE_OFFICER = regex.compile(r"\bclerk\b|\btake[rn]\b", regex.IGNORECASE)

@@ -21,7 +21,7 @@ from agendaparse.grammar.names.attendees import INITIALLED, people_listed
 from agendaparse.grammar.names.job_titles import names_organisation, separate_post
 from agendaparse.grammar.names.parse import parse_people
 from agendaparse.grammar.names.person import is_job_title, parse_role
-from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLR
+from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
 from agendaparse.grammar.names.words import PARTIES
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.roles.minutes.blocks import NAMES
@@ -61,7 +61,7 @@ _FIRST_WORD = regex.compile(r"\p{L}+\.?")
 _BEFORE_COLON = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\s|$|-)")
 _LAST_PHRASE = regex.compile(r"[,;.]\s(?P<words>\p{Lu}[\p{L} ]{0,40}?(?<=\b(?:of|the|for|[Ii]n|Also|Other)))$")
 _MEMBER_WORDS = regex.compile(
-    rf"member|{CLLR}|alderm|representative|governor|\bward\b|group|party|mayor|clerk", regex.IGNORECASE
+    rf"member|{ANY_CLLR}|nominee|representative|governor|\bward\b|group|party|mayor|clerk", regex.IGNORECASE
 )
 _NOT_ATTENDING = regex.compile(r"\b(?:contact|cop(?:y|ies)|circulat\w+|distribut\w+|late(?:ness)?)\b", regex.IGNORECASE)
 _VERB = regex.compile(
