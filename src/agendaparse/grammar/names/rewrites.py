@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import bare_title
-from agendaparse.grammar.names.person import HONORIFIC, TITLED_NAME, is_job_title, name_shaped
+from agendaparse.grammar.names.person import HONORIFIC, TITLED_NAME, is_job_title, is_post_nominal, name_shaped
 from agendaparse.grammar.names.segments import is_key
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS, MEMBER_TITLES
 from agendaparse.grammar.names.words import CHAIR
@@ -31,6 +31,11 @@ def _rewrite(triggers: str, pattern: str, replacement: Replacement) -> _Rewrite:
 
 def _only_if(condition: Callable[[regex.Match[str]], bool], template: str) -> Replacement:
     return lambda match: match.expand(template) if condition(match) else match.group()
+
+
+def _is_acronym(letters: str, name: str) -> bool:
+    """Whether three capitals after a full name are an organisation, and not its surname or post-nominal letters."""
+    return len(letters) == 3 and not is_post_nominal(letters) and name.istitle() and name_shaped(name)
 
 
 ROLE_BEFORE_NAME = regex.compile(rf"\((?i:(?:(?:vice|deputy)[ -]?)?{CHAIR})\)(?=\s\p{{Lu}})")
@@ -118,11 +123,13 @@ _REWRITES = (
     ),
     _rewrite(".", r"(?<=(?<![\p{L}.])(?:\p{Lu}\.){1,3}) (?=\p{Lu}[\p{L}'’]{2})", " "),  # "A.Ash, B.Elm"
     _rewrite("Messrs|PCs", r"\b (?: Messrs\.?\s+(?=\p{Lu}\.?\s) | PCs\s+(?=\p{Lu}) )", ""),  # plural honorifics
-    _rewrite(  # "Ann Ash AA, Bo Elm BE"
+    _rewrite(  # "Ann Ash AA, Bo Elm NHS"
         " ",
         rf"""(?<![\p{{L}}'’\-]) (?P<name>{_WORD}++(?:\s{_WORD}++){{1,2}})
         \s (?P<key>\p{{Lu}}{{2,3}}) (?=\s*(?:[,;.\n]|$|and\b|&))""",
-        _only_if(lambda one: is_key(one["key"], one["name"]), r"\g<name> (\g<key>)"),
+        _only_if(
+            lambda one: is_key(one["key"], one["name"]) or _is_acronym(one["key"], one["name"]), r"\g<name> (\g<key>)"
+        ),
     ),
     _rewrite(  # "Alderman Ash, Elm and Fir": the plural is meant
         "and|&",

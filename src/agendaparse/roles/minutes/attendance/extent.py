@@ -7,13 +7,15 @@ from collections.abc import Sequence
 from agendaparse.document import Block
 from agendaparse.document.printed import printed_segments
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance.labels import is_label, label_before_names
+from agendaparse.grammar.attendance.labels import attendance_label, is_label, label_before_names
 from agendaparse.grammar.names.cells import is_prose
 from agendaparse.grammar.names.job_titles import separate_post
 from agendaparse.grammar.names.parse import is_job_title, names_somebody, opens_with_person
 from agendaparse.grammar.reports.nil_values import says_nobody
+from agendaparse.roles.minutes.attendance.statements import is_list
 
 MAX_ENTRY_LENGTH = 70  # characters in one line of a list
+LABEL_DISTANCE = 5  # passages from one attendance label to the next
 _INITIALS = regex.compile(r"\p{Lu}\p{L}{1,3}")  # "AA" beside Ann Ash
 
 
@@ -32,7 +34,7 @@ def listed_in(passages: Sequence[Block]) -> set[int]:
     for at, passage in enumerate(passages):
         if is_label(passage.text):
             in_list, first = True, None
-        elif passage.label is None and _is_label_with_name(passage.text):
+        elif passage.label is None and (_is_label_with_name(passage.text) or _is_list_between_labels(passages, at)):
             in_list, first = True, passage
             found.add(at)
         elif in_list and (passage.position.follows_in_row or all(map(_is_entry, _lines_of(passage)))):
@@ -62,6 +64,15 @@ def _is_label_with_name(text: str) -> bool:
     """Whether a text is a label without a colon and a name: "Present Ann Ash"."""
     label = label_before_names(text)
     return label is not None and text[label[1] :][:1] == " " and _is_name(text[label[1] :])
+
+
+def _is_list_between_labels(passages: Sequence[Block], at: int) -> bool:
+    """Whether a passage is an unknown label with its names, and has attendance labels close above and below it."""
+    words, colon, names = passages[at].text.partition(": ")
+    if not colon or len(words) > MAX_ENTRY_LENGTH or "," not in names or attendance_label(passages[at].text):
+        return False
+    above, below = passages[max(0, at - LABEL_DISTANCE) : at], passages[at + 1 : at + 1 + LABEL_DISTANCE]
+    return all(any(attendance_label(one.text) for one in side) for side in (above, below)) and is_list(names)
 
 
 def _is_entry(text: str) -> bool:

@@ -28,6 +28,7 @@ from agendaparse.roles.minutes.blocks import NAMES
 
 MIN_COUNCILLORS = 3  # in a list that has no label
 MIN_NAME_SHARE = 0.6  # of the characters of a line that is a list of names
+MIN_FULL_NAMES = 5  # from which a text without a verb is a list, whatever else it has
 MAX_SURNAME_LINE = 60  # characters
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _PUBLIC_COUNT = regex.compile(
@@ -194,7 +195,10 @@ def is_list(text: str) -> bool:
     if has_verb(text):
         return False
     people = people_listed(text)
+    if sum(" " in person.name for person in people) >= MIN_FULL_NAMES:  # the rest may be their departments
+        return True
     covered = sum(len(person.raw) + 2 for person in people)
+    covered += sum(len(one.position) for one in people if one.position and one.position not in one.raw)
     office = _FIRST_WORD.match(text)
     covered += len(office.group()) if office else 0
     headed = _COUNCILLORS.match(text) is not None and ": " in text[:16]
