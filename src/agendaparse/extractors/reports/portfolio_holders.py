@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from agendaparse.extractors.context import Context
 from agendaparse.grammar.names.parse import find_people, parse_people
-from agendaparse.grammar.names.posts import named
+from agendaparse.grammar.names.posts import split_name_and_post
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import Person
 from agendaparse.roles.report.structure import TextLine
@@ -16,7 +16,7 @@ def portfolio_holders(lines: Sequence[TextLine], ctx: Context) -> tuple[Person, 
     """Build the members whose portfolios cover a report."""
     people: dict[str, Person] = {}
     for text, sources in ((line.text, line.sources) for line in lines):
-        for found in parse_people(text, listed=named(text)[0] is not None) or find_people(text):
+        for found in parse_people(text, listed=split_name_and_post(text)[0] is not None) or find_people(text):
             where = ctx.where(sources, text=found.raw)
             person = Person(
                 name=found.name, office=found.office, post_nominals=found.post_nominals, raw=found.raw, where=where

@@ -144,14 +144,14 @@ def find_declarations(text: str, *, strict: bool = False, names: Sequence[Person
     Returns:
         One entry for each person of each sentence; a collective one where a sentence names nobody.
     """
-    if strict and not tells_interest(text):
+    if strict and not has_formal_declaration(text):
         return []
     text = _VERB_OMITTED.sub(r". \g<who> declared ", text)
     clauses = (one.strip() for _, sentence in sentences(text) for one in _NEXT_MEMBER.split(sentence))
     return [declared for one in clauses for declared in _in_sentence(one, strict, names)]
 
 
-def tells_interest(text: str) -> bool:
+def has_formal_declaration(text: str) -> bool:
     """Whether a paragraph has a formal declaration, with a verb such as "declared" and the word "interest"."""
     named = "nterest" in text or "uddiant" in text or "iddordeb" in text
     return named and _STRONG_VERB.search(text) is not None

@@ -291,6 +291,6 @@ _PRESENT = regex.compile(
 )
 
 
-def tells_present(text: str) -> bool:
+def starts_present_list(text: str) -> bool:
     """Whether a text starts the list of those present."""
     return _PRESENT.match(text) is not None or (_added_label(text) or ("",))[0] == "present"

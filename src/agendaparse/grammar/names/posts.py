@@ -8,7 +8,7 @@ from agendaparse.grammar.names.unlabelled import name_in_place
 from agendaparse.grammar.names.words import JOB_WORDS
 from agendaparse.grammar.reports.labels import label_field
 
-GROUP = regex.compile(
+CONTACTS_LABEL = regex.compile(
     r"(?:(?:report|lead|corporate|relevant|contact|responsible|strategic|executive|service|key|other|and|&|/)\s*)*"
     r"(?:authors?|officers?|directors?|contacts?|managers?|details)\s*(?:\(s\))?\s*:?",
     regex.IGNORECASE,
@@ -16,7 +16,7 @@ GROUP = regex.compile(
 """A label above contacts: "Report author:"."""
 
 
-WHOM_TO_ASK = regex.compile(
+CONTACT_SENTENCE = regex.compile(
     r"(?:(?:this|the)\s+report\s+(?:was|has\s+been)\s+(?:written|prepared|produced|compiled)\s+by"
     r"|further\s+(?:information|details)\s+(?:can|may)\s+be\s+(?:obtained|had)\s+from"
     r"|for\s+(?:further|more)\s+(?:information|details)[^.:@]{0,60}contact)\s*:?\s+(?P<who>\p{Lu}.+)",
@@ -25,7 +25,7 @@ WHOM_TO_ASK = regex.compile(
 """A sentence that names the contact for a report: "This report was written by Jo Reed, who can be ..."."""
 
 
-PLACE = regex.compile(  # the last word of a line of an address
+ADDRESS_END = regex.compile(  # the last word of a line of an address
     r"\b(?:street|road|square|avenue|crescent|terrace|floor|buildings?|offices?|centre)(?=,|$)", regex.IGNORECASE
 )
 
@@ -33,7 +33,7 @@ PLACE = regex.compile(  # the last word of a line of an address
 _NOT_IN_NAMES = regex.compile(r"[\d:]")
 
 
-def has_job(text: str) -> bool:
+def has_job_word(text: str) -> bool:
     """Whether a text contains a word that is typical of job titles."""
     return any(word.strip(",.").lower() in JOB_WORDS for word in text.split())
 
@@ -44,14 +44,14 @@ def is_name(text: str) -> bool:
         len(text) > 60
         or not text[:1].isalpha()
         or label_field(text) is not None
-        or PLACE.search(text)
+        or ADDRESS_END.search(text)
         or _NOT_IN_NAMES.search(text)
     ):
         return False
     return name_shaped(text) or name_in_place(text) is not None
 
 
-def named(text: str) -> tuple[str | None, str | None]:
+def split_name_and_post(text: str) -> tuple[str | None, str | None]:
     """Split a line that names one person into the name and the post; (None, None) for any other line."""
     name, _, post = text.partition(",")
     if not post or "(" in name:
@@ -66,6 +66,6 @@ def named(text: str) -> tuple[str | None, str | None]:
     return None, None
 
 
-def opens_contact(text: str) -> bool:
+def starts_contact(text: str) -> bool:
     """Whether a line is a name, with or without a post after it."""
-    return is_name(text) or (len(text) < 110 and named(text)[0] is not None)
+    return is_name(text) or (len(text) < 110 and split_name_and_post(text)[0] is not None)

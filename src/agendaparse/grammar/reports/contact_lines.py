@@ -14,7 +14,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.parse import parse_people
 from agendaparse.grammar.names.person import is_job_title
-from agendaparse.grammar.names.posts import GROUP, PLACE, has_job, is_name, named
+from agendaparse.grammar.names.posts import ADDRESS_END, CONTACTS_LABEL, has_job_word, is_name, split_name_and_post
 from agendaparse.grammar.names.unlabelled import name_in_place
 from agendaparse.grammar.reports.contact_labels import LABEL, LABEL_ALONE, is_team, kind_of_label
 from agendaparse.grammar.reports.contacts import ContactDetail, find_emails, find_telephones, join_broken_addresses
@@ -182,7 +182,7 @@ class _Reader(Generic[T]):
             if line.kind == "signed":
                 self.expected, self.distance = "name", _FAR
             self._read_value(line.text, line)
-        elif self.only_contacts and GROUP.fullmatch(line.text):  # "Lead Directors" above several people
+        elif self.only_contacts and CONTACTS_LABEL.fullmatch(line.text):  # "Lead Directors" above several people
             self.distance = _FAR
         elif (label := self._standalone_label(line.text)) is not None:
             self._expect(label)
@@ -267,11 +267,11 @@ class _Reader(Generic[T]):
     def _name_and_role(self, words: str, line: ContactLine[T]) -> tuple[str | None, str | None]:
         """Split words into a name and a job title, which may be or continue that of the last contact."""
         last = self.last
-        if self.only_contacts and last is not None and named(words)[0] is None:
-            if self.role_separator and line.kind is None and not PLACE.search(words):
+        if self.only_contacts and last is not None and split_name_and_post(words)[0] is None:
+            if self.role_separator and line.kind is None and not ADDRESS_END.search(words):
                 role, last.role = f"{last.role}{self.role_separator}{words}", None
                 return None, role
-            starts_with_job = self.distance <= 1 and has_job(" ".join(words.split()[:2]))
+            starts_with_job = self.distance <= 1 and has_job_word(" ".join(words.split()[:2]))
             if last.role is None and not last.reachable and (is_job_title(words) or starts_with_job):
                 return None, words
         return split_name_and_role(words, rest_is_role=self.only_contacts)
@@ -296,7 +296,7 @@ class _Reader(Generic[T]):
 
 def _is_address_of(contact: ContactFields[T], person: ContactFields[T]) -> bool:
     """Whether a contact is only the office of the person above it, whose surname is in its e-mail address."""
-    if person.reachable or not (person.name and contact.name) or has_job(contact.role or ""):
+    if person.reachable or not (person.name and contact.name) or has_job_word(contact.role or ""):
         return False
     mailbox = (contact.email or "").casefold().partition("@")[0]
     is_own = any(word in mailbox for word in contact.name.casefold().split() if len(word) > 2)
@@ -330,13 +330,18 @@ def split_name_and_role(text: str, *, rest_is_role: bool = False) -> tuple[str |
 
 def name_with_role(text: str) -> tuple[str | None, str | None]:
     """Split a name from the job title after it, with or without punctuation: "Ann Ash Parks Manager"."""
-    name, role = named(text)
-    if name is not None and not has_job(name):
+    name, role = split_name_and_post(text)
+    if name is not None and not has_job_word(name):
         return name, role
     words = text.split()
     for count in (2, 3):
         first, rest = " ".join(words[:count]), " ".join(words[count:])
-        if is_job_title(rest) and not has_job(first) and not is_team(first) and _is_clear_name(first, words[count:]):
+        if (
+            is_job_title(rest)
+            and not has_job_word(first)
+            and not is_team(first)
+            and _is_clear_name(first, words[count:])
+        ):
             return first, rest
     return name, role
 

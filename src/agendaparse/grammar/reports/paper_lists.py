@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.posts import named
+from agendaparse.grammar.names.posts import split_name_and_post
 from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
@@ -81,7 +81,7 @@ def names_contact(text: str) -> bool:
     """Whether an entry gives someone's telephone number or e-mail address instead of a paper."""
     if not (find_emails(text) or find_telephones(text)):
         return False
-    return is_contact_line(text) or named(text)[0] is not None or "contact" in text.casefold()
+    return is_contact_line(text) or split_name_and_post(text)[0] is not None or "contact" in text.casefold()
 
 
 def names_the_law(text: str) -> bool:

@@ -10,7 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.names.parse import opens_with_person
-from agendaparse.grammar.names.posts import is_name, named
+from agendaparse.grammar.names.posts import is_name, split_name_and_post
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
@@ -198,7 +198,7 @@ def _author_kind(text: str) -> LineKind | None:
         return "address"
     if _DEPARTMENT.fullmatch(text) and not _ABOUT_A_BODY.search(text):
         return "department"
-    name, post = named(text)
+    name, post = split_name_and_post(text)
     if name is not None and (_POST.fullmatch(post or "") or opens_with_person(text) or text[1:2] == "."):
         return "author"
     return "person" if is_name(text) else None

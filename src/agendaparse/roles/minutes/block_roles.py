@@ -11,7 +11,7 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance.declarations import tells_interest
+from agendaparse.grammar.attendance.declarations import has_formal_declaration
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.results import find_results
@@ -194,7 +194,7 @@ def business_role(block: Block) -> Role:
         return Role("motion", "says who moved or seconded", "vote" if votes else None)
     if votes:
         return Role("vote", "reports a vote or its outcome")
-    if tells_interest(block.text):
+    if has_formal_declaration(block.text):
         return Role("declaration", "somebody declares an interest")
     return Role("paragraph", "running text")
 

@@ -9,7 +9,7 @@ from itertools import islice, zip_longest
 from agendaparse.document import Block, PageLayout, Table
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance.labels import tells_present
+from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.meetings.paper_words import cues_in, has_cue
@@ -81,7 +81,7 @@ def heads_further_minutes(page: PageLayout) -> bool:
     """Whether a minutes heading is at the very top of the page, with those present just below it."""
     texts = opening_texts(page)[:HEAD_BLOCKS]
     heading = next((at for at, text in enumerate(texts[:TITLE_BLOCKS]) if has_cue(text, "minutes title")), None)
-    return heading is not None and any(map(tells_present, texts[heading + 1 :]))
+    return heading is not None and any(map(starts_present_list, texts[heading + 1 :]))
 
 
 @cached_on_page
@@ -89,7 +89,7 @@ def looks_like_minutes(page: PageLayout) -> bool:
     """Whether the page is headed as minutes, or with a body and a date, and lists those present."""
     texts = opening_texts(page)
     headed = any(has_cue(text, "minutes title") for text in texts[: TITLE_BLOCKS + 1]) or _names_meeting(texts)
-    return headed and any(map(tells_present, texts[:ATTENDANCE_BLOCKS]))
+    return headed and any(map(starts_present_list, texts[:ATTENDANCE_BLOCKS]))
 
 
 @cached_on_page
@@ -137,7 +137,7 @@ def head_features(page: PageLayout) -> Iterator[str]:
         yield "date"
     if any(is_committee(line) or is_council_name(line) for line in lines):
         yield "council or committee"
-    if any(map(tells_present, opening_texts(page)[:LABEL_BLOCKS])):
+    if any(map(starts_present_list, opening_texts(page)[:LABEL_BLOCKS])):
         yield "attendance"
     if _title_labels(page) >= FEW_LABELS:
         yield "report labels"

@@ -8,7 +8,7 @@ from itertools import takewhile
 from agendaparse.document import Block, Item, PageLayout, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance.labels import tells_present
+from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.parse import is_person_name
@@ -66,7 +66,7 @@ def _title_block_end(items: Sequence[Item], start: int) -> int:
     for index in range(start + 1, len(items)):
         if index - last > LABEL_ITEMS:
             break
-        if is_minutes and any(map(tells_present, _texts([items[index]]))):
+        if is_minutes and any(map(starts_present_list, _texts([items[index]]))):
             return index
         if _is_label(items[index]):
             last = index
@@ -81,7 +81,7 @@ def _starts_paper(items: Sequence[Item], index: int) -> bool:
     if not isinstance(item, Block) or item.label is not None:
         return False
     if 1 < item.word_count < MAX_OPENING_SENTENCE_WORDS and heads_minutes(item.text):
-        return any(map(tells_present, _texts(items[index + 1 : index + ATTENDANCE_ITEMS])))
+        return any(map(starts_present_list, _texts(items[index + 1 : index + ATTENDANCE_ITEMS])))
     if not _is_emphasised(item):
         return False
     if heads_appendix(item.text):

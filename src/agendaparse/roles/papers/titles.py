@@ -7,7 +7,7 @@ from itertools import islice, takewhile
 
 from agendaparse.document import Block, PageLayout, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.grammar.attendance.labels import tells_present
+from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.numbers.item_numbers import named_item
@@ -41,7 +41,7 @@ def main_heading(pages: Sequence[PageLayout], kind: SectionKind | None = None, *
         return None
     blocks = list(islice(blocks_in(page.items), REPORT_TITLE_BLOCKS if kind == "report" else TITLE_BLOCKS))
     if kind == "minutes":
-        blocks = list(takewhile(lambda block: not tells_present(block.text), blocks))
+        blocks = list(takewhile(lambda block: not starts_present_list(block.text), blocks))
     headings = [block for block in blocks if block.kind == "heading" and len(block.text) > 3]
     if kind == "front_sheet":
         headings = [block for block in headings if _without_date(block.text) != ""] or headings

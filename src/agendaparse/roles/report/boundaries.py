@@ -8,7 +8,7 @@ from itertools import takewhile
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import is_job_title
-from agendaparse.grammar.names.posts import GROUP, WHOM_TO_ASK, is_name
+from agendaparse.grammar.names.posts import CONTACT_SENTENCE, CONTACTS_LABEL, is_name
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.answers import is_key_decision_mark
 from agendaparse.grammar.reports.appendices import heads_appendix
@@ -63,7 +63,7 @@ def closes_recommendations(section: Section, block: Block, following: Flow) -> b
         return not _clauses_resume(section, following)
     if block.word_count > _MAX_NAME_LINE_WORDS:
         return False
-    if WHOM_TO_ASK.match(block.text) or is_key_decision_mark(block.text):
+    if CONTACT_SENTENCE.match(block.text) or is_key_decision_mark(block.text):
         return True
     is_after_clause = section.blocks[-1].numeral is not None and section.blocks[-1].text.endswith(".")
     if _AFTER_RECOMMENDATIONS.match(block.text) or (is_after_clause and _BEFORE_REASONS.match(block.text)):
@@ -97,7 +97,7 @@ def _is_in_list(section: Section, block: Block) -> bool:
     in_grid = block.position.grid in ("contacts", "labels")
     label = read_label(text)
     is_detail = label is not None and label.field in END_FIELDS and (label.marked or not label.value)
-    return in_grid or is_detail or GROUP.fullmatch(text) is not None or is_name(text)
+    return in_grid or is_detail or CONTACTS_LABEL.fullmatch(text) is not None or is_name(text)
 
 
 def _is_sub_number(block: Block, section: Section) -> bool:

@@ -7,7 +7,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.document import Block, Table
-from agendaparse.grammar.names.posts import named
+from agendaparse.grammar.names.posts import split_name_and_post
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.roles.report.flow_blocks import (
     Flow,
@@ -120,6 +120,6 @@ def _separates_paragraphs(line: _Candidate) -> bool:
     above, block, below = line
     if block.label or ":" in block.text or not above.text.endswith((".", "!", "?")):
         return False
-    if known_heading(block) is None and named(block.text)[0]:
+    if known_heading(block) is None and split_name_and_post(block.text)[0]:
         return False
     return is_numbered(below) or below.word_count >= _MIN_PARAGRAPH_WORDS or below.text.endswith(".")

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from agendaparse.document import Block, Table
-from agendaparse.grammar.names.posts import has_job, named
+from agendaparse.grammar.names.posts import has_job_word, split_name_and_post
 from agendaparse.grammar.reports.labels import is_release_status, label_field, read_label
 from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, rows_of, section_kind_of
 from agendaparse.roles.report.label_grid import Cells, mark_labels
@@ -127,5 +127,5 @@ def _names_another_person(above: Block, block: Block) -> bool:
     label = read_label(above.text)
     if label is None or label.field not in ("author", "report_author", "contact") or is_heading(block):
         return False
-    name, post = named(block.text)
-    return name is not None and post is not None and has_job(post)
+    name, post = split_name_and_post(block.text)
+    return name is not None and post is not None and has_job_word(post)

@@ -7,7 +7,7 @@ from itertools import zip_longest
 
 from agendaparse.document import Block, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.posts import GROUP, is_name, named
+from agendaparse.grammar.names.posts import CONTACTS_LABEL, is_name, split_name_and_post
 from agendaparse.grammar.reports.contact_labels import names_other_people
 from agendaparse.grammar.reports.contact_lines import ContactLine, name_with_role
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
@@ -81,7 +81,11 @@ def _names_contact(entry: Entry, following: Entry | None) -> bool:
 def _value_parts(block: Block, text: str) -> Iterator[str]:
     """Split a value at line ends, at semicolons and between two names."""
     lines = [line.text for line in block.lines] if text == block.full_text and block.lines else [text]
-    if len(lines) > 1 and named(lines[0])[0] is None and named(f"{lines[0]} {lines[1]}")[0] is not None:
+    if (
+        len(lines) > 1
+        and split_name_and_post(lines[0])[0] is None
+        and split_name_and_post(f"{lines[0]} {lines[1]}")[0] is not None
+    ):
         lines[:2] = [f"{lines[0]} {lines[1]}"]  # the line ends inside the name
     for line in lines:
         names = line.split(" and ")
@@ -154,7 +158,9 @@ def _without_label(row: Sequence[Block]) -> Sequence[Block]:
         return () if label and label.marked and label.value and label.field not in _CONTACT_FIELDS else row
     if not (row[0].text.endswith(":") or label_field(row[0].text)):
         return row
-    heads_column = GROUP.fullmatch(row[0].text) and not row[0].text.endswith(":") and row[0].position.grid is None
+    heads_column = (
+        CONTACTS_LABEL.fullmatch(row[0].text) and not row[0].text.endswith(":") and row[0].position.grid is None
+    )
     return row[1:] if heads_column or label_field(row[0].text) in _CONTACT_FIELDS else ()
 
 

@@ -8,7 +8,7 @@ from itertools import zip_longest
 
 from agendaparse.document import Block, Position, Role, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.posts import opens_contact
+from agendaparse.grammar.names.posts import starts_contact
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.grammar.reports.headings import is_opening_heading, read_heading
@@ -199,7 +199,7 @@ class _Segmenter(LabelReader):
         has_details = below.word_count <= _MAX_CONTACT_LINE_WORDS and (
             find_emails(below.text) or find_telephones(below.text)
         )
-        if not has_details or not opens_contact(block.text):
+        if not has_details or not starts_contact(block.text):
             return False
         self.open_section(Section("contacts"), block)
         return True

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import is_job_title, opens_with_person
-from agendaparse.grammar.names.posts import has_job, is_name, named
+from agendaparse.grammar.names.posts import has_job_word, is_name, split_name_and_post
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.labels import is_meeting_date_label, label_field, read_label
@@ -131,7 +131,7 @@ def _is_role(block: Block) -> bool:
     text = block.text
     if block.label is not None or block.word_count > 14 or find_emails(text) or find_telephones(text):
         return False
-    return is_job_title(text) or has_job(text)
+    return is_job_title(text) or has_job_word(text)
 
 
 def _name_and_role(block: Block) -> tuple[str, str] | None:
@@ -140,10 +140,10 @@ def _name_and_role(block: Block) -> tuple[str, str] | None:
     text = signed["who"] if signed is not None else block.text
     if block.label is not None or block.word_count > 18 or text.endswith("."):
         return None
-    name, role = named(text)
+    name, role = split_name_and_post(text)
     lines = [line.text for line in block.lines]
     if (name is None or role is None) and len(lines) > 1 and is_name(lines[0]):
         name, role = lines[0], " ".join(lines[1:] if len(lines) <= 3 else lines[1:2])  # an address may stand under it
-    if name is None or role is None or not has_job(role) or find_emails(role) or find_telephones(role):
+    if name is None or role is None or not has_job_word(role) or find_emails(role) or find_telephones(role):
         return None
     return name, role

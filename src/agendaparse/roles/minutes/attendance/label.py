@@ -17,7 +17,7 @@ from agendaparse.grammar.attendance.labels import (
     is_label,
     label_before_names,
     split_at_labels,
-    tells_present,
+    starts_present_list,
 )
 from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE
 from agendaparse.grammar.names.attendees import people_listed, surname
@@ -107,7 +107,9 @@ def _is_part_of_block(heading: Heading) -> bool:
 def _read_list_at_end(outline: Outline, tables: Sequence[Table], roster: Roster) -> None:
     """Read an attendance list that is printed after the last item."""
     ending = [*(outline.items[-1].body if outline.items else ()), *outline.closing]
-    start = next((at for at, one in enumerate(ending) if tells_present(one.text) and attendance_label(one.text)), None)
+    start = next(
+        (at for at, one in enumerate(ending) if starts_present_list(one.text) and attendance_label(one.text)), None
+    )
     if start is not None:
         read_lists(all_readings(ending[start:], _tables_of(ending[start:], tables))[0].statements, roster)
 

@@ -11,7 +11,7 @@ from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.names.parse import find_people, opens_with_person
-from agendaparse.grammar.names.posts import has_job
+from agendaparse.grammar.names.posts import has_job_word
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.reports.answers import parse_yes_no, read_key_decision, states_key_decision, ticked_option
@@ -108,7 +108,7 @@ def _may_be_title(entry: Entry, labels: Sequence[Entry]) -> bool:
     if entry.blocks != [entry.label_block] or not is_heading(entry.label_block):
         return False
     if entry.kind == "author":
-        return sum(other.kind == "author" for other in labels) > 1 and not has_job(entry.value)
+        return sum(other.kind == "author" for other in labels) > 1 and not has_job_word(entry.value)
     return entry.kind in ("other", "portfolio_holder") and not find_people(entry.value)
 
 
