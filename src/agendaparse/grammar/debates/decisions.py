@@ -18,7 +18,8 @@ from agendaparse.grammar.values import lower_case
 from agendaparse.grammar.vocabulary import cached
 
 CUE_WINDOW = 260  # characters at the start of a paragraph in which an opening cue is looked for
-LONGEST_BODY_NAME = 120  # characters
+MAX_BODY_NAME_CHARS = 120
+MAX_CHARS_BEFORE_VERB = 160  # of a cue inside a paragraph: "it was, by 9 votes to 1, resolved"
 
 _PRESENT_TENSE = frozenset({"recommend", "recommends", "resolve", "resolves", "agrees", "approves", "notes"})
 _NOUNS = frozenset(word for word in VERBS.built_in if "decision" in word or "resolution" in word) | {"penderfyniad"}
@@ -112,8 +113,10 @@ def find_cues(text: str, *, set_apart: bool = False) -> tuple[Cue, ...]:
     """Return every cue of a paragraph: the one it starts with, and formal ones inside it."""
     first = opening_cue(text, set_apart=set_apart)
     found = [first] if first is not None else []
-    if contains_any(text.lower(), _FORMAL_WORDS):
-        inside = patterns.INSIDE.finditer(text, first.end if first is not None else 0)
+    start, lower = first.end if first is not None else 0, text.lower()
+    verbs = [index for word in _FORMAL_WORDS if (index := lower.find(word, start)) >= 0]
+    if verbs:
+        inside = patterns.INSIDE.finditer(text, max(start, min(verbs) - MAX_CHARS_BEFORE_VERB))
         found += [
             _cue(match, match.start(), _inner_start(match), opens=False) for match in inside if _is_inner_cue(match)
         ]
@@ -132,7 +135,7 @@ def _added_inner_cues(text: str, found: list[Cue]) -> list[Cue]:
 
 def announces_decision(text: str) -> bool:
     """Return whether a line only names the deciding body, before a list of what it did: "The Board:"."""
-    return len(text) < LONGEST_BODY_NAME and _BODY_ALONE.fullmatch(text) is not None
+    return len(text) < MAX_BODY_NAME_CHARS and _BODY_ALONE.fullmatch(text) is not None
 
 
 def decision_end(text: str, cue: Cue, following: Cue | None = None) -> int:

@@ -27,7 +27,7 @@ _OPERATIVE = regex.compile(
 )
 _SUBJUNCTIVE = regex.compile(  # "the fee be waived", but not "would be waived"
     r"(?<!\b(?:to|would|will|could|should|can|may|might|must|not|also|then)\s)\bbe\s+(?:\w+ly\s+)?"
-    r"(?:\w+ed|given|made|sent|set|paid|held|taken|drawn|kept|put|brought|sought|undertaken|withdrawn)\b",
+    r"(?:\w+ed|given|made|sent|set|let|sold|paid|held|taken|drawn|kept|put|brought|sought|undertaken|withdrawn)\b",
     regex.IGNORECASE,
 )
 _PAST_TENSE = regex.compile(

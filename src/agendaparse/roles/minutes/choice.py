@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from copy import copy
-from dataclasses import replace
+from operator import attrgetter
+from dataclasses import fields, replace
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar.attendance.labels import attendance_label
@@ -31,6 +31,8 @@ from agendaparse.roles.outlines import (
 from agendaparse.roles.outlines.examples import propose_by_example
 
 AssignRoles = Callable[[list[Block]], None]
+
+_values_of = attrgetter(*(one.name for one in fields(Block)))
 
 
 def choose_reading(blocks: Sequence[Block], assign_roles: AssignRoles) -> tuple[list[Block], Choice]:
@@ -64,9 +66,14 @@ def _after_attendance(labelled: Sequence[Block], outline: Proposal) -> int:
     return max((index + 1 for index in range(first) if labelled[index].has_role(LABEL)), default=0)
 
 
+def _copy(block: Block) -> Block:
+    """A shallow copy; `copy.copy` is several times slower for a class with slots."""
+    return Block(*_values_of(block))
+
+
 def _labelled(blocks: Sequence[Block], outlines: Iterable[Proposal], assign_roles: AssignRoles) -> list[Block]:
     """Label copies of the blocks, with the headings of some outlines as the item headings."""
-    copies = [copy(block) for block in blocks]
+    copies = [_copy(block) for block in blocks]
     for outline in outlines:
         for heading in outline.headings:
             if not copies[heading.index].has_role(ITEM_HEADING):
@@ -79,7 +86,7 @@ def _around_forms(
     blocks: Sequence[Block], subjects: Sequence[Candidate], by_style: Iterable[Proposal], assign_roles: AssignRoles
 ) -> list[Proposal]:
     """Outlines that add other headings to the subjects of forms, because only some items may be set as forms."""
-    unmarked = [replace(block, role=None) if block.has_role(ITEM_HEADING) else copy(block) for block in blocks]
+    unmarked = [replace(block, role=None) if block.has_role(ITEM_HEADING) else _copy(block) for block in blocks]
     assign_roles(unmarked)
     numbered = subjects[0].number is not None
     proposals = []

@@ -19,6 +19,7 @@ from agendaparse.roles.minutes.subheadings import is_label_within_item
 
 MAX_HEAD_BLOCKS = 5  # blocks at the top of a page that may be its running head
 TITLE_BLOCKS = 8  # at the start of minutes, which give the date of the meeting
+TITLE_WINDOW = 32  # characters at the end of a block in which ", Councillor" is looked for
 MAX_HEAD_CHARS = 90  # characters of a running head
 HEIGHT_TOLERANCE = 3.0  # points by which the heights of two level lines may differ
 MAX_LABEL_OFFSET = 36.0  # points; a label is never this far to the right of its text
@@ -110,7 +111,8 @@ def _was_split(before: Block, block: Block) -> bool:
     if counted and block.label is None and block.text[:1].islower():  # hangs beside its number
         return continues_sentence(before.text, block.text) and not is_bare_cue(before)
     initial = block.label is None or (block.number is not None and block.number.kind == "letter")
-    return initial and _ENDS_IN_TITLE.search(before.text) is not None and block.full_text[:1].isupper()
+    ends_in_title = _ENDS_IN_TITLE.search(before.text, max(0, len(before.text) - TITLE_WINDOW)) is not None
+    return initial and ends_in_title and block.full_text[:1].isupper()
 
 
 def _names_seconder(before: Block, block: Block) -> bool:
