@@ -112,6 +112,8 @@ def test_debates(text, motions):
         "Decision of the Executive Councillor for Housing |",
         "Decision(s) Taken:",
         "RECOMMEND",
+        "Proposed by Councillor Ash; | Seconded by Councillor Elm: | And Resolved: |",
+        "The Committee decided that it had heard enough. | RESOLVED:",
         "The Executive Cabinet Member APPROVED - |",
         "The Committee resolved, in terms of delegated powers: |",
         "To RECOMMEND to Council: |",

@@ -68,7 +68,7 @@ _MEETING = r"""
 
 IMPERSONAL: regex.Pattern[str] = regex.compile(
     rf"""
-    (?:(?:[-–—*]|\d+\.)\s*)? (?:to\s+(?=(?-i:RECOMMEND)\b))?
+    (?:(?:[-–—*]|\d+\.)\s*)? (?:to\s+(?=(?-i:RECOMMEND)\b)|and\s+(?=(?:\w+ly\s+)?resolved\b))?
     (?P<was>{INTRODUCTION}it\s+(?:was|is)\s*[:,]?\s+{_MOVED})?
     {_QUALIFIERS}(?P<verb>{_VERB})\b{_AFTER}""",
     regex.IGNORECASE | regex.VERBOSE,

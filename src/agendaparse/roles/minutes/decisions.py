@@ -168,7 +168,9 @@ def _continue_below(decision: Decision, body: Sequence[Block], starts: Set[int])
 def _repeats_cue(block: Block) -> bool:
     """Return whether the block under a caption such as "Decision" starts with "Resolved" itself."""
     cue = opening_cue_of(block)
-    return cue is not None and cue.verb == "resolved" and cue.start == 0 and not cue.present_tense
+    if cue is None or cue.start > 0 or cue.present_tense:
+        return False
+    return cue.verb == "resolved" or (cue.verb == "agreed" and cue.capitals)
 
 
 def _without_notes(blocks: Sequence[Block], head: str) -> list[Block]:
@@ -267,11 +269,17 @@ def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list
         if one.cue.whole:
             introduces = len(body) - one.end > MAX_BLOCKS_AFTER_NOTING and " received " in one.head
             return one.start < last_decided or introduces
-        if one.cue.formal or not formal or mentions_move(one.first.text):
+        if _is_formal(one) or not formal or mentions_move(one.first.text):
             return False
         return one.first.label is not None or one.start < formal[-1].start
 
     return [one for one in decisions if not is_narrative(one)]
+
+
+def _is_formal(decision: Decision) -> bool:
+    """Return whether a cue cannot be narrative. "The Committee decided that it had heard enough" can."""
+    is_plain_verb = decision.first.text.startswith(("decided", "determined"), decision.cue.start)
+    return decision.cue.formal and (decision.cue.punctuated or not is_plain_verb)
 
 
 def _without_advice(decisions: Sequence[Decision]) -> list[Decision]:

@@ -7,15 +7,17 @@ from itertools import zip_longest
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.narrative import is_narrative
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
 from agendaparse.grammar.numbers.labels import Label
+from agendaparse.grammar.sentences import is_finished
 from agendaparse.roles.minutes.block_roles import ITEM_HEADING
 
 ITEM_TAG = "Item"  # the HTML reader's tag for the title in a row of the table of items
 LISTED_ITEM = Role(ITEM_HEADING, "a row in the page's table of items")
 
 _NOTICE = regex.compile(  # the title of a row that advises the reader
-    r"(?:please\s+|important\s+)?not(?:e|ice)s?:?|(?:link\s+to\s+)?(?:the\s+)?(?:live\s?stream|webcast)(?:\s+link)?",
+    r"(?:please\s+|important\s+|clerk['’]?s\s+)?not(?:e|ice)s?:?|(?:link\s+to\s+)?(?:the\s+)?(?:live\s?stream|webcast)(?:\s+link)?",
     regex.IGNORECASE,
 )
 
@@ -24,7 +26,7 @@ def mark_listed_items(blocks: Sequence[Block]) -> None:
     """Mark the rows of the table of items as item headings, or as group headings if they only divide the table."""
     has_numbers = any(block.label for block in blocks if block.tag == ITEM_TAG)
     for block, below in zip_longest(blocks, blocks[1:]):
-        if block.tag != ITEM_TAG or (not block.label and _NOTICE.fullmatch(block.text)):
+        if block.tag != ITEM_TAG or (not block.label and _is_note(block.text)):
             continue
         is_empty = below is None or below.tag == ITEM_TAG
         if not block.label and is_empty and (has_numbers or GROUP_HEADING.match(block.text)):
@@ -33,3 +35,8 @@ def mark_listed_items(blocks: Sequence[Block]) -> None:
         if block.label and block.number is None:
             block.number = Label("reference", block.label.strip(" .:"), block.label, len(block.label), 0)
         block.set_role(LISTED_ITEM)
+
+
+def _is_note(title: str) -> bool:
+    """Whether the title of an unnumbered row shows that it only advises the reader or reports an interruption."""
+    return _NOTICE.fullmatch(title) is not None or (is_finished(title) and is_narrative(title))

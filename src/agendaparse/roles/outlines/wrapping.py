@@ -145,7 +145,7 @@ def _joined(title: Block, block: Block) -> Block:
 def attach_numbers(blocks: Sequence[Block]) -> list[Block]:
     """Make a number that is a block of its own, such as "21 :", the label of the emphasised title next to it.
 
-    At least two numbers must have the same shape. The blocks passed in are not changed.
+    Unless it is unmistakable, another number must have the same shape. The blocks passed in are not changed.
     """
     body = body_style(blocks)
     shapes = {
@@ -157,11 +157,18 @@ def attach_numbers(blocks: Sequence[Block]) -> list[Block]:
     counts = Counter(shapes.values())
     result: list[Block] = []
     for index, block in enumerate(blocks):
-        if index - 1 in shapes and counts[shapes[index - 1]] > 1:
+        if index - 1 in shapes and (counts[shapes[index - 1]] > 1 or _is_surely_number(blocks, index - 1)):
             result.append(_with_number(block, block.full_text, blocks[index - 1].full_text, [result.pop()]))
         else:
             result.append(block)
     return result
+
+
+def _is_surely_number(blocks: Sequence[Block], index: int) -> bool:
+    """Whether a number is an emphasised "1." or "Item 1" that cannot belong to a title above it."""
+    number = blocks[index]
+    is_marked = number.full_text.endswith(".") or number.full_text.lower().startswith("item ")
+    return number.emphasised and is_marked and not (index and blocks[index - 1].emphasised)
 
 
 def _is_title_for(number: Block, title: Block, body: TextStyle) -> bool:
