@@ -15,7 +15,7 @@ _OPERATIVE_VERB = r"""
       | receive|recogni[sz]e|recommend|refer|refuse|reject|remit|request|require|resolve|support|thank|urge|welcome )"""
 _OPERATIVE = regex.compile(
     rf"""
-    [“"‘]? (?:(?:and|also|further(?:more)?|in\ addition|additionally|therefore),?\s+)*
+    [“"‘]? (?:\p{{L}}:\s+)? (?:(?:and|also|further(?:more)?|in\ addition|additionally|therefore),?\s+)*
     (?: that\b                                          # That the fee be waived
       | to\s+(?!the\b|date\b|this\b)\p{{L}}+            # To waive the fee
       | subject\s+to\b
@@ -69,6 +69,9 @@ _AFTERWORD = regex.compile(
         \s+(?:\w+\s+)?considered
       | (?:alternative|other)\s+options?\s*(?:[:–—-]|\.?$) | options?\s+(?:considered|rejected)
       | (?:record\s+of\s+)?(?:any\s+)?(?:conflicts?\s+of\s+interests?|interests?\s+declared|dispensations?\s+granted)
+      | th(?:is|e|ese)\s+(?:(?:is|was)\s+(?:not\s+)?a\s+(?:non-)?key\s+decision       # This is a key decision
+          | decisions?\b[^.]{0,80}\b(?:call(?:ed)?[\s-]in|comes?\s+into\s+(?:force|effect)))
+      | a\s+copy\s+of\b[^.]{0,80}\b(?:is|are)\s+(?:attached|appended|filed|available) # A copy of it is attached
       | note\s+of\s+(?:any\s+)?dispensation | (?:post[\s-]meeting|clerk['’]s)\s+note | report\s+(?:by|of)\s.*\)\.?$
     )""",
     regex.IGNORECASE | regex.VERBOSE,

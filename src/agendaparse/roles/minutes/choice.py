@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from operator import attrgetter
 from dataclasses import fields, replace
+from operator import attrgetter
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar.attendance.labels import attendance_label

@@ -25,6 +25,7 @@ MIN_SENTENCE_WORDS = 6
 INDENT_TOLERANCE = 6.0  # points
 _SUBJECT_ALONE = regex.compile(rf"(?:[Tt]hat\s+)?(?:[Tt]he\s+)?{BODY}")  # "The Committee" above "1. notes ..."
 _DECIDING_VERB = regex.compile(r"\s+(?:also\s+|further\s+)?(?:agreed|approved|noted|endorsed|requested|recommended)\b")
+_FIELD = regex.compile(r"\p{Lu}[\p{L}-]+(?:\s[\p{L}-]+){0,3}:\s")  # "Eligible for call-in: Yes"
 _AUXILIARY = regex.compile(r"\b(?:be|is|are|was|were|will|would|should)\b")
 _REFERS_BELOW = regex.compile(r"\b(?:below|following|as\s+follows)\b", regex.IGNORECASE)
 
@@ -220,6 +221,8 @@ class Continuation:
         """Whether a block is one more sentence in the style of the last, with nothing to set it apart."""
         last = self._blocks[-1] if self._blocks else self.opener
         if block.emphasis != last.emphasis or block.italic != last.italic or block.text[0] in "([":
+            return False
+        if _FIELD.match(block.text):
             return False
         return is_finished(block.text) and block.word_count >= MIN_SENTENCE_WORDS and not last.bullet
 
