@@ -72,6 +72,7 @@ def test_find_council_name(text: str, want: str | None) -> None:
         ("Overview and Scrutiny Commission", True), ("Schools Forum", True), ("Health and Wellbeing Board", True),
         ("Municipal District of Ambry-Coldwell", True), ("METROPOLITAN DISTRICT OF AMBRY", True),
         ("Ambry West Municipal District", True), ("Municipal District", False), ("District of Ambry", False),
+        ("Cathaoirleach of the Ambry Municipal District", False),
         ("Minutes of the Committee", False), ("Minute of Meeting of the Housing Committee", False),
         ("The Committee noted the report", False), ("Referral from Cabinet", False),
         ("Budget 2024", False), ("Any Other Business", False), ("the committee", False), ("Cabinet.", False), ("Report to Cabinet", False), ("", False),

@@ -283,7 +283,7 @@ _SENTENCE_CASE = regex.compile(  # "Planning applications committee"
 _DISTRICT = regex.compile(  # in Ireland, the councillors of part of a county meet under the name of their district
     rf"""
       (?i:municipal|metropolitan|borough)\s+(?i:district\s+of)(?:\s+{_LINK}{_PROPER}){{1,4}}     # ... of Ambry
-    | (?:{_PROPER}\s+{_LINK}){{1,4}}(?i:(?:municipal|borough)\s+district)                  # Ambry Municipal District
+    | (?:{_PROPER}\s+(?:(?i:and|&)\s+)?){{1,3}}(?i:(?:municipal|borough)\s+district)                  # Ambry Municipal District
     """,
     regex.VERBOSE,
 )
