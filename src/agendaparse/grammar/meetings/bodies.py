@@ -248,7 +248,7 @@ def _whole_text_name(text: str) -> str | None:
 _BEFORE_NAME = regex.compile(
     r"""
     .* \b(?:meeting|minutes?|proceedings|agenda|notice|summons                      # Inaugural Meeting of Ambry Council
-           |committee|panel|board|body|cabinet|forum|clerk|members|chair\p{L}*)\b   # Health Panel of Ambry Council
+           |committee|panel|board|body|cabinet|forum|clerk|members?|chair\p{L}*)\b   # Health Panel of Ambry Council
     (?:,|\s+(?:of|for|to|the|a|an)\b)* \s*
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -283,7 +283,7 @@ _SENTENCE_CASE = regex.compile(  # "Planning applications committee"
 _DISTRICT = regex.compile(  # in Ireland, the councillors of part of a county meet under the name of their district
     rf"""
       (?i:municipal|metropolitan|borough)\s+(?i:district\s+of)(?:\s+{_LINK}{_PROPER}){{1,4}}     # ... of Ambry
-    | (?:{_PROPER}\s+(?:(?i:and|&)\s+)?){{1,3}}(?i:(?:municipal|borough)\s+district)                  # Ambry Municipal District
+    | (?:{_PROPER}\s+(?:(?i:and|&)\s+)?){{1,3}}(?i:(?:municipal|borough)\s+district)     # Ambry Municipal District
     """,
     regex.VERBOSE,
 )
