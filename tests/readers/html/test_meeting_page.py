@@ -221,3 +221,11 @@ def test_the_page_of_one_item() -> None:
     (item,) = minutes.items
     assert (minutes.committee, item.number, item.title) == ("Cabinet", "45", "Bus Shelters")
     assert [resolution.text for resolution in item.resolutions] == ["That the scheme be approved."]
+
+
+@pytest.mark.parametrize("title", ["Clerk's note", "Because of a power cut the meeting started late."])
+def test_a_note_between_items_is_not_an_item(tmp_path: Path, title: str) -> None:
+    noted = _minutes("The report was noted.")
+    pack = _minuted(tmp_path, _item("1.", "Apologies", noted), _item("", title), _item("2.", "Roads", noted))
+    assert [item.number for item in pack.agenda] == [item.number for item in pack.minutes[0].items] == ["1", "2"]
+    assert pack.minutes[0].items[0].paragraphs[-1].text == title

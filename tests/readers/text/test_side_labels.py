@@ -77,3 +77,9 @@ def test_text_that_kept_its_columns_is_left_alone() -> None:
     text = "      Agenda\n\n1.    Clock\n\n(a)\n\n      Lamps\n\n(b)\n\n      Trees\n"
     assert read_text(text).pages[0].runs[0].text == "Agenda"
     assert ("(a)", "Lamps") not in texts(text)
+
+
+def test_a_lead_in_stays_above_its_list() -> None:
+    text = "Present:\n\nCllr Ash\n\nRESOLVED that the Council:\n\n1) Approves the plan.\n\n2) Notes the cost.\n\nEnd\n"
+    found = [item.text for page in lay_out(read_text(text)).pages for item in page.items]
+    assert found.index("RESOLVED that the Council:") < found.index("Approves the plan.")

@@ -26,7 +26,7 @@ def tag_emphasis(line: str) -> str:
         count, was_bold, was_italic = len(parts[index]), bold, italic
         if count % 2:
             italic = not italic
-        if count == 3 or (count == 2 and (bold or not italic)):  # inside italics, two end one span and start the next
+        if count == 3 or (count == 2 and not italic):  # inside italics, two end one span and start the next
             bold = not bold
         closing = "</i>" * was_italic + "</b>" * was_bold
         parts[index] = closing + "<b>" * bold + "<i>" * italic

@@ -92,7 +92,7 @@ def _lines(text: str) -> Iterator[_Line]:
         is_table = any("\t" in line or line.startswith(("|", "<t")) for line in part.split("\n"))
         for source in [part.strip("\n")] if is_table else sources:
             plain = " ".join(_MARKUP.sub("", source).split()) or source
-            bold = not any(map(str.isalpha, "".join(source.split("**")[::2])))
+            bold = "**" in source and not any(map(str.isalpha, "".join(source.split("**")[::2])))
             yield _Line(source, plain, bold, printed_length(plain) * (BOLD_WIDTH if bold else 1))
 
 
