@@ -21,8 +21,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.html.flow import PARAGRAPH_END, WRAPPED
 from agendaparse.readers.html.reader import read_html
 from agendaparse.readers.html.tables import check_table_size
-from agendaparse.readers.markdown.emphasis import with_explicit_emphasis
-from agendaparse.readers.markdown.printed_lines import has_printed_lines, join_printed_lines
+from agendaparse.readers.markdown.emphasis import tag_emphasis, with_explicit_emphasis
 from agendaparse.readers.markdown.tables import (
     FENCE,
     borderless_end,
@@ -38,6 +37,7 @@ from agendaparse.readers.markdown.tables import (
 )
 from agendaparse.readers.markdown.tex import without_tex
 from agendaparse.readers.numerals import BULLET
+from agendaparse.readers.printed_lines import Paragraph, has_printed_lines, printed_paragraphs
 from agendaparse.readers.text.pseudo_markdown import is_pseudo_markdown
 from agendaparse.readers.text.reader import read_text
 
@@ -94,7 +94,7 @@ def to_html(text: str) -> str:
         text = text[front.end() :]
     text = _RULE_UNDER_TEXT.sub(r"\g<0>\n", _PICTURE_PLACEHOLDER.sub("", text))
     if has_printed_lines(text):
-        text = join_printed_lines(text)
+        text = "\n\n".join(map(_rejoined, printed_paragraphs(text)))
     text = _FALSE_BULLET.sub("", _PICTURE_WORDS.sub(_picture, text))
     text = _CHECKBOX.sub(
         lambda box: "☒" if "checked" in box.group() else "☐", with_explicit_emphasis(without_tex(text))
@@ -102,6 +102,13 @@ def to_html(text: str) -> str:
     text = _HTML_TABLE.sub(lambda match: f"\n\n{' '.join(match.group().split())}\n\n", text)
     by_line = breaks_are_line_ends(text)
     return head + "".join(_rendered(kind, chunk, by_line) for kind, chunk in _chunks(text.split("\n")))
+
+
+def _rejoined(paragraph: Paragraph) -> str:
+    """A printed paragraph on one line, with its line ends marked; a page number as the comment that marks furniture."""
+    if paragraph.is_page_number:
+        return f'<!-- PageNumber="{paragraph.lines[0]}" -->'
+    return _WRAP.join(line if "\n" in line else tag_emphasis(line) for line in paragraph.lines)
 
 
 def _picture(match: regex.Match[str]) -> str:

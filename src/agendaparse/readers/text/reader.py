@@ -9,8 +9,9 @@ from collections.abc import Sequence
 
 from agendaparse.document import Box, Document, Page, Run, Style
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import ZERO_WIDTH
+from agendaparse.grammar.text import ZERO_WIDTH, join_lines
 from agendaparse.grammar.text_widths import GRID_FONT, printed_length
+from agendaparse.readers.printed_lines import has_printed_lines, printed_paragraphs
 from agendaparse.readers.text.headings import heading_rows, right_margin
 from agendaparse.readers.text.pseudo_markdown import as_columns
 from agendaparse.readers.text.side_labels import lacks_layout, with_side_labels
@@ -43,6 +44,8 @@ def read_text(text: str) -> Document:
     """
     text = as_columns(text.replace("\r\n", "\n").replace("\r", "\n").translate(_INVISIBLE))
     if lacks_layout(text):
+        if has_printed_lines(text):
+            text = "\f".join(map(_rejoined, text.split("\f")))
         text = with_side_labels(_SPACES.sub(" ", text))
     page_texts = text.split("\f")
     while len(page_texts) > 1 and not page_texts[-1].strip():
@@ -55,6 +58,11 @@ def read_text(text: str) -> Document:
     document.pages = [_page(number, lines, heading_rows(lines), width) for number, lines in enumerate(pages, 1)]
     document.page_count = len(page_texts) if document.paged else 0
     return document
+
+
+def _rejoined(page_text: str) -> str:
+    """A page that has an empty line after every printed line, with one line for each paragraph."""
+    return "\n\n".join(join_lines(paragraph.lines) for paragraph in printed_paragraphs(page_text))
 
 
 def _lines(page_text: str) -> list[str]:

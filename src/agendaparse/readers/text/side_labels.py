@@ -78,6 +78,9 @@ def _rearranged(lines: list[str]) -> list[str]:
             found.extend(" " * indent + words for words in group)
         else:
             indent = 0
+            if waiting and waiting[-1].endswith(":"):  # it introduces a numbered list, and is not a side label
+                found.extend(("", *waiting))
+                waiting = []
             found.extend(("", *group))
     return [*found, *waiting]
 

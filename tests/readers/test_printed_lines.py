@@ -1,9 +1,11 @@
-"""Markdown in which every printed line is a paragraph."""
+"""Markdown and plain text in which every printed line is a paragraph."""
 
 from __future__ import annotations
 
 import pytest
 
+from agendaparse.layout import lay_out
+from agendaparse.readers.text.reader import read_text
 from tests.readers.markdown.test_reader import items_of, texts
 
 PROSE = [
@@ -43,3 +45,8 @@ def test_lines_are_rejoined(lines: list[str], expected: list[tuple[str | None, s
 
 def test_a_sentence_above_a_rule_is_not_a_heading() -> None:
     assert items_of("# Report\n\nThe fees were noted.\n---\n\nNext")[1].kind == "paragraph"
+
+
+def test_plain_text_is_rejoined_too() -> None:
+    pages = lay_out(read_text("\n\n".join([*PROSE, FULL, "2031."]))).pages
+    assert [item.text for page in pages for item in page.items] == [" ".join(PROSE), f"{FULL} 2031."]

@@ -1,4 +1,4 @@
-"""Rejoin Markdown in which each printed line is a paragraph of its own, as simple converters write it.
+"""Rejoin Markdown or plain text in which each printed line is a paragraph of its own, as simple converters write it.
 
 This is done before parsing, because a line that starts with "2031." or "C. Ash" would become a list item.
 """
@@ -15,8 +15,6 @@ from agendaparse.grammar.names.titles import SHORT_TITLE
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.grammar.text_widths import printed_length
-from agendaparse.readers.html.flow import WRAPPED
-from agendaparse.readers.markdown.emphasis import tag_emphasis
 
 MAX_LINE_CHARS = 150  # longer lines are whole paragraphs
 MAX_PARAGRAPH_SHARE = 0.05  # of the long lines may be longer than that
@@ -37,6 +35,13 @@ _SENTENCE_END = regex.compile(r"[.:;?!][-–”’\")\]]*$")
 _BEFORE_NAME = regex.compile(rf"(?:\b(?:{SHORT_TITLE}|Nos?|St|Co|CO)|(?<![\w.])\p{{Lu}})\.$|\b(?:Councillor|Cllr)s?$")
 _YEAR = regex.compile(r"(?:19|20)\d\d\b")
 _UPPER_CASE_LABEL = regex.compile(r"\p{Lu}[\p{Lu} /]{3,40}:")
+
+
+class Paragraph(NamedTuple):
+    """The lines of one printed paragraph, with their markup, or a page number."""
+
+    lines: list[str]
+    is_page_number: bool = False
 
 
 class _Line(NamedTuple):
@@ -66,23 +71,28 @@ def _is_mid_sentence(above: str, below: str) -> bool:
     return (starts_lower and not _SENTENCE_END.search(above)) or (ends_mid_phrase(above) and above[-1].isalpha())
 
 
-def join_printed_lines(text: str) -> str:
-    """The text with one paragraph for each printed paragraph. Page numbers become comments after their paragraph."""
+def printed_paragraphs(text: str) -> list[Paragraph]:
+    """Group the lines of a text into paragraphs. A page number that interrupts a paragraph is put after it."""
     lines = list(_lines(text))
     usual_width = median([line.width for line in lines if _is_long_prose(line.text)] or [0.0])
-    paragraphs: list[str] = []
-    furniture: list[str] = []
-    last: int | None = None  # the index of the last line of the open paragraph
+    paragraphs: list[Paragraph] = []
+    open_lines: list[str] = []  # of the paragraph that may continue
+    last = 0  # the index of its last line
     for index, line in enumerate(lines):
-        if _PAGE_RULE.fullmatch(line.source) or _is_page_number(lines, index):
-            furniture += [f'<!-- PageNumber="{line.text}" -->'] if line.text[0] != "-" else []
-        elif last is not None and _continues(lines[last], line, max(_margin(lines, last), usual_width)):
-            paragraphs[-1] += _joint(lines[last]) + tag_emphasis(line.source)
-            last = index
+        if _PAGE_RULE.fullmatch(line.source):
+            continue
+        if _is_page_number(lines, index):
+            paragraphs.append(Paragraph([line.text], is_page_number=True))
+            continue
+        if not (open_lines and _continues(lines[last], line, max(_margin(lines, last), usual_width))):
+            paragraphs.append(Paragraph([line.source]))
+            open_lines = [] if _BLOCK_SYNTAX.match(line.source) else paragraphs[-1].lines
+        elif len(open_lines) == 1 and _LONE_NUMBER.fullmatch(lines[last].text):
+            open_lines[0] += f" {line.source}"
         else:
-            paragraphs += [*furniture, line.source if "\n" in line.source else tag_emphasis(line.source)]
-            furniture, last = [], None if _BLOCK_SYNTAX.match(line.source) else index
-    return "\n\n".join(paragraphs + furniture) + "\n"
+            open_lines.append(line.source)
+        last = index
+    return paragraphs
 
 
 def _lines(text: str) -> Iterator[_Line]:
@@ -149,8 +159,3 @@ def _is_numbered(text: str, *, after_initial: bool) -> bool:
 def _emphasis_changes(above: _Line, below: _Line) -> bool:
     """Whether a wholly bold line meets a wholly plain one, as at the start or end of a heading."""
     return (above.bold and "**" not in below.source) or (below.bold and not above.source.endswith("**"))
-
-
-def _joint(above: _Line) -> str:
-    """What goes after a line: a space after a number, or else a marked line end, so that split words are joined."""
-    return " " if _LONE_NUMBER.fullmatch(above.text) else f'<br class="{WRAPPED}">'
