@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from agendaparse.document import Link, Run, Table, Tag
 from tests.layout.build import BODY, blocks, laid, page, run, tag, texts, wrapped
 
@@ -143,3 +145,14 @@ def test_an_id_that_no_tag_claims_is_dropped() -> None:
     found = laid(*pages, tags=[Tag("P", [(n, 0)]) for n in (1, 2)])
     assert [[f.value for f in one.furniture] for one in found] == [["1"], ["2"]]
     assert [len(texts(one)) for one in found] == [1, 1]
+
+
+@pytest.mark.parametrize(("last_id", "count"), [(2, 2), (1, 1)])
+def test_ids_without_a_tree_show_where_a_paragraph_ends(last_id: int, count: int) -> None:
+    texts_and_ids = [
+        ("The clerk had paid for stamps and paper for the year, and ", 1),
+        ("the councillors resolved that she should now be repaid. ", 1),
+        ("(Receipts are kept in the office.) ", last_id),
+    ]
+    runs = [run(text, y=300 + 14 * row, mark=mcid) for row, (text, mcid) in enumerate(texts_and_ids)]
+    assert len(blocks(laid(page(runs))[0])) == count
