@@ -90,6 +90,11 @@ _FORMS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
         "present",  # a letter of it misread or mistyped
         regex.compile(r"(?!prevent)(?:present){e<=1}\s*:|(?:present){s<=1:[^\p{L}\s]}$", regex.IGNORECASE),
     ),
+    ("also_present", regex.compile(r"by\s+invitation\s*(?::[-–—]*|$)", regex.IGNORECASE)),
+    (
+        "also_present",  # "Staff, partners and others in attendance:"
+        regex.compile(r"\p{Lu}\p{Ll}+,\s[\p{L} ]{3,40}\s(?i:others?\s(?:in\sattendance|present))\s*(?::[-–—]*|$)"),
+    ),
     ("present", regex.compile(r"P R E S E N T\s*(?::[-–—]*|$)", regex.IGNORECASE)),
     (
         "officer",  # "School Governor Services Clerk:"

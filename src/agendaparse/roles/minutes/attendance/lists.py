@@ -12,7 +12,7 @@ from dataclasses import replace
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import LABEL_WORDS, AttendanceKind
 from agendaparse.grammar.names.attendees import people_listed
-from agendaparse.grammar.names.parse import is_job_title, names_somebody, parse_people, parse_role
+from agendaparse.grammar.names.parse import PersonText, is_job_title, names_somebody, parse_people, parse_role
 from agendaparse.grammar.names.titles import CLLR, CLLRS
 from agendaparse.grammar.names.words import CHAIR
 from agendaparse.roles.minutes.attendance.name_list import NameList, add_list
@@ -41,6 +41,7 @@ _CHAIR_LABEL = regex.compile(
     rf"(?:present\W+)?(?:in\s+the\s+chair|yn\s+y\s+gadair|presid|(?P<vice>(?:vice|is|deputy|leas)[\s-]*)?{CHAIR})",
     regex.IGNORECASE,
 )
+_CIVIC_OFFICE = regex.compile(r"\b(?:mayor|provost)$", regex.IGNORECASE)
 _ONE_OFFICER = regex.compile(r"\bclerk\b|\btake[rn]\b", regex.IGNORECASE)
 _OTHER_MEMBERS = regex.compile(r"other\s+(?:members|councillors)", regex.IGNORECASE)
 _MEMBERS = regex.compile(r"\bmembers\b", regex.IGNORECASE)
@@ -218,13 +219,13 @@ class _ListReader:
         return names_councillors(", ".join(one.text for one in lines) if one_to_a_line else lines[0].text)
 
     def _is_chair_above_list(self, at: int) -> bool:
-        """Whether a line names the chair or vice-chair, and the list of the other members follows."""
+        """Whether a line names the chair, the mayor or a deputy, and the list of the other members follows."""
         people = people_listed(self._statements[at].text)
-        if not people or any(one.role not in ("chair", "vice_chair") for one in people):
+        if not people or not all(map(_holds_office, people)):
             return False
         below = self._statements[at + 1 : at + 1 + MAX_CHAIR_LINES]
         labels = (one.label[0] for one in below if one.label and not _STATES_PRESENCE.search(one.text[: one.label[1]]))
-        return "present" in labels or any(names_councillors(one.text) for one in below)
+        return "present" in labels or names_councillors(", ".join(one.text.partition("\t")[0] for one in below))
 
     def _members_present(self) -> int:
         return sum(one.status == "present" and one.role is None for one in self._roster.entries)
@@ -241,6 +242,10 @@ class _ListReader:
     def _close(self) -> None:
         self._flush()
         self._list = None
+
+
+def _holds_office(person: PersonText) -> bool:
+    return person.role in ("chair", "vice_chair") or _CIVIC_OFFICE.search(person.position or "") is not None
 
 
 def _has_names_beside(line: Statement) -> bool:

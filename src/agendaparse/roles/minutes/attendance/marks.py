@@ -17,6 +17,7 @@ MIN_MARKS = 3  # marked names from which a register needs no key
 MAX_KEY_LENGTH = 160  # characters
 TICKS = "✓✔√"
 _SYMBOL = rf"\*{{1,3}}|[†‡+\#^ø{TICKS}✗✘]"
+_TICKS_AND_CROSSES: Key = {**dict.fromkeys(TICKS, "present"), **dict.fromkeys("x✗✘", "absent")}
 _USUAL: Key = {
     **dict.fromkeys((*TICKS, "P", "p"), "present"),
     **dict.fromkeys(("A", "a", "Ap", "AP"), "apologies"),
@@ -98,7 +99,7 @@ def _usual_marks(rows: Sequence[Row]) -> Key:
     letters += [found["mark"] for text in texts if (found := _LETTER_BEFORE_NAME.match(text))]
     if sum(letter in "Pp" for letter in letters) >= MIN_MARKS:
         return _USUAL
-    return dict.fromkeys(TICKS, "present") if sum(text[:1] in TICKS for text in texts) > 1 else {}
+    return _TICKS_AND_CROSSES if sum(text[:1] in TICKS for text in texts) > 1 else {}
 
 
 def attach_marks(rows: Sequence[Row], key: Key) -> list[Row]:

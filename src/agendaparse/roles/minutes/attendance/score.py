@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Set
+from collections.abc import Iterable, Iterator, Sequence, Set
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.cells import is_name_cell, is_titled
@@ -19,13 +19,14 @@ RUN_TOGETHER = -0.5  # a name of four or more words: probably two names
 MARK = 1.0  # a mark beside a name was understood
 ROLE = 0.25  # the chair or vice-chair was found
 NAME_AS_POST = -0.25  # a job title that looks like another person's name
+NOBODY_PRESENT = -3.0  # there is a label for those present, but everybody is absent
 MIN_PEOPLE = 3  # fewer may be the remains of a list that was misread
 FULL_NAME_SHARE = 0.75  # share of names with several words from which a list uses full names
 _PARTS = regex.compile(r"\s*(?:[,;:\t\n]|\band\b|&)\s*")
 _BRACKETS = regex.compile(r"\([^()]*\)")
 
 
-def score_reading(statements: Iterable[Statement], roster: Roster, non_names: Set[str]) -> float:
+def score_reading(statements: Sequence[Statement], roster: Roster, non_names: Set[str]) -> float:
     """Score the people that a reading found.
 
     Args:
@@ -33,7 +34,11 @@ def score_reading(statements: Iterable[Statement], roster: Roster, non_names: Se
         roster: The people.
         non_names: Texts that some reading of the same block found to be headings of groups or posts.
     """
-    return MARK * sum(one.status is not None for one in statements) + sum(_scores(roster, non_names))
+    statuses = {one.status for one in roster.entries}
+    all_away = bool(statuses) and statuses <= {"absent", "apologies"}
+    contradicted = all_away and any(one.label is not None and one.label[0] == "present" for one in statements)
+    marks = sum(one.status is not None for one in statements)
+    return MARK * marks + NOBODY_PRESENT * contradicted + sum(_scores(roster, non_names))
 
 
 def _scores(roster: Roster, non_names: Set[str]) -> Iterator[float]:
