@@ -65,8 +65,9 @@ def test_threads_have_their_own_profiles(monkeypatch):
 def test_no_plain_cache_holds_a_result_that_depends_on_the_profile():
     """Parse with a vocabulary that records each `lru_cache` function during which it is consulted."""
     papers = [path for path in sorted(FIXTURES.glob("packs/*/*")) if path.suffix in (".pdf", ".md", ".html")]
-    documents = [read(open_source(path), ocr=False) for path in papers]
-    assemble(documents[0])  # imports every stage
+    others = [MINUTES, FIXTURES / "forms/meeting-page.html", FIXTURES / "forms/texts/brackenshire-scrutiny.txt"]
+    for source in (papers[0], *others):
+        agendaparse.parse(source, ocr=False)  # imports every reader and stage
     caches = [one for one in gc.get_objects() if type(one) is type(functools.lru_cache(len))]
     ours = [one for one in caches if (one.__module__ or "").startswith("agendaparse")]
     look_up = vocabulary.cached(1)(len).__code__
@@ -94,8 +95,8 @@ def test_no_plain_cache_holds_a_result_that_depends_on_the_profile():
     for cache in plain:
         cache.cache_clear()
     with vocabulary.using(Spy()):
-        for document in documents:
-            assemble(document)
+        for source in (*papers, *others):
+            assemble(read(open_source(source), ocr=False))
     assert len(plain) > 10
     assert not leaks, f"use grammar.vocabulary.cached for {sorted(leaks)}"
 
