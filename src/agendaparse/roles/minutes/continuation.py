@@ -145,9 +145,15 @@ class Continuation:
             return _Verdict.STOP
         if self._unsure:
             return _Verdict.INCLUDE if self._starts_next_part(block) else _Verdict.STOP
-        if starts_list(block) or self._blocks or not is_finished(self.head):
-            return _Verdict.STOP if self._is_plain_after_bold(block) else _Verdict.INCLUDE
-        return _Verdict.STOP
+        may_continue = starts_list(block) or self._blocks or not is_finished(self.head)
+        if not may_continue or self._resumes_outer_list(block) or self._is_plain_after_bold(block):
+            return _Verdict.STOP
+        return _Verdict.INCLUDE
+
+    def _resumes_outer_list(self, block: Block) -> bool:
+        """Whether "(b)" after a complete text without an "(a)" is the next business of the minute."""
+        is_complete = not self._labels and is_finished(self._last_text)
+        return is_complete and not starts_list(block) and not is_operative(block.text)
 
     def _is_numbered_clause(self, block: Block, number: Label, *, in_series: bool) -> bool:
         """Whether a block numbered like the paragraphs of the minute is a clause: "RESOLVED that:", "4.1 ..."."""

@@ -27,6 +27,7 @@ from agendaparse.roles.minutes.quotations import inside_quotations
 _LEAD_IN_ALONE = regex.compile(
     rf"(?:(?i:that|to|as\s+follows|the\s+following)\W*)*(?:(?:[Tt]he\s+)?{BODY}\s*[:;–—-]+)?\W*"
 )
+_ONE_QUOTATION = regex.compile(r"[“\"](?P<text>[^“”\"]+)[”\"]\.?")
 _BARE_THAT = regex.compile(r"that\W*", regex.IGNORECASE)
 _BODY_BEFORE_LIST = regex.compile(
     rf"""{INTRODUCTION}(?P<that>that\s+)?(?:the\s+)?(?:{BODY_FOR}|Members)
@@ -88,7 +89,8 @@ class Decision:
             below = below[: trailer_start(below, len(below) - len(self.members[-1].text) + 1)]
         doubled = below[:5].lower() == "that " or not self.cue.opens  # "It was agreed that;" / "That ..."
         head = "" if below and doubled and _BARE_THAT.fullmatch(self.head) else self.head
-        return f"{head} {below}".strip()
+        text = f"{head} {below}".strip()
+        return quoted["text"] if (quoted := _ONE_QUOTATION.fullmatch(text)) else text
 
 
 def find_decisions(body: Sequence[Block], paragraphs: Sequence[Paragraph]) -> list[Decision]:
