@@ -144,11 +144,16 @@ def _running_head_length(page: Sequence[Block], openings: Set[str], dates: Set[d
     That is a row of short blocks with the date of the meeting, a text that an earlier page had at its top, or only a
     committee and a date ("CABINET - 22.4.32").
     """
-    short = list(takewhile(_may_be_running_head, page[:MAX_HEAD_BLOCKS]))
-    row = [*short[:1], *takewhile(short[0].is_left_of, short[1:])] if short else []
+    row = [page[0], *takewhile(page[0].is_left_of, page[1:MAX_HEAD_BLOCKS])]
+    row = list(takewhile(_may_be_running_head, row)) if len(row) > 1 else []
     if len(row) > 1 and any(one.date in dates for block in row for one in find_dates(block.text)):
         return len(row)
-    return len(list(takewhile(lambda block: block.text in openings or _is_dated_body(block.text), short)))
+
+    def recurs(block: Block) -> bool:
+        is_known = block.text in openings or (len(block.text) < MAX_HEAD_CHARS and _is_dated_body(block.text))
+        return is_known and _may_be_running_head(block)
+
+    return len(list(takewhile(recurs, page[:MAX_HEAD_BLOCKS])))
 
 
 def _may_be_running_head(block: Block) -> bool:

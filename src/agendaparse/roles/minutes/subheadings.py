@@ -12,6 +12,8 @@ from agendaparse.grammar.reports.labels import label_field
 from agendaparse.roles.outlines import parse_heading_number
 from agendaparse.roles.series import integers_in
 
+MAX_FIELD_CHARS = 80  # of a label such as "Wards affected"
+
 _DECISION_FIELDS = ("committee", "reference", "date", "wards", "key_decision", "contact", "portfolio_holder")
 _DECISION_LABEL = regex.compile(
     r"""
@@ -40,7 +42,8 @@ _THAT_CLAUSE = regex.compile(r"that\s+\w", regex.IGNORECASE)
 def labels_decision(text: str) -> bool:
     """Whether a text labels a part of the record of a decision: "Decision taken by", "Reasons for the decision"."""
     text = text.rstrip(" :")
-    return label_field(text) in _DECISION_FIELDS or _DECISION_LABEL.fullmatch(text) is not None
+    is_field = len(text) <= MAX_FIELD_CHARS and label_field(text) in _DECISION_FIELDS
+    return is_field or _DECISION_LABEL.fullmatch(text) is not None
 
 
 def states_decision(text: str) -> bool:
