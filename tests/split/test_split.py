@@ -6,9 +6,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from agendaparse.document import PageLayout
+from agendaparse.document import Block, PageLayout
 from agendaparse.split import Paper, front_paper, label_pages, split
-from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, document, page, table
+from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, block, document, page, table
 
 Ranges = dict[str, tuple[int, int]]
 
@@ -409,3 +409,10 @@ def test_briefing_addressed_to_the_meeting_is_the_report_of_its_item() -> None:
     briefing = page(2, "Housing Scrutiny Commission", "4 May 2031", PROSE, item="5", heading="Briefing: Play areas")
     laid = document(page(1, *AGENDA), briefing, outline=[("Agenda", 0, 1), ("5 Play areas", 0, 2)])
     assert shape(split(laid, {}).papers)[1] == ("report", "5", 2, 2)
+
+
+def test_summons_with_long_questions_is_a_front_sheet() -> None:
+    first = page(1, "To: each Member", "You are requested to attend a meeting on 4 May 2031.", "A G E N D A")
+    for number in range(1, 9):
+        first.items += [Block("heading", "Report on a question from a councillor", f"{number}."), block(PROSE * 4)]
+    assert shape(split(document(first), {}).papers) == [("front_sheet", None, 1, 1)]

@@ -91,3 +91,28 @@ def test_converted_report(markdown, expected):
     assert recommendation.text.endswith((TEXTS["motion"], TEXTS["clause"]))
     assert len(recommendation.text) < len(TEXTS["motion"]) + len("It is recommended that  ")
     assert [paper.title for paper in report.background_papers] == [TEXTS["paper"]] * (TEXTS["paper"] in markdown)
+
+
+def test_subheadings_name_the_body_that_each_recommendation_is_for():
+    markdown = """# {title}
+
+Report to: Audit Committee
+
+Date: {date}
+
+## RECOMMENDATIONS
+
+## Audit Committee
+
+To note the cost.
+
+## Cabinet
+
+To approve the renewal.
+
+## CONTEXT
+
+{prose}"""
+    (report,) = agendaparse.parse(markdown.format(**TEXTS).encode(), form="markdown").reports
+    found = [(one.to, one.text) for one in report.recommendations]
+    assert found == [("Audit Committee", "To note the cost."), ("Cabinet", "To approve the renewal.")]

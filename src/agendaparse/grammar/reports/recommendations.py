@@ -118,6 +118,7 @@ _RECOMMENDING = regex.compile(
     _FLAGS,
 )
 _PASSIVE = regex.compile(r"\bbe\s+(?!asked|recommended|invited|requested|advised)\p{L}+(?:ed|en)\b", regex.IGNORECASE)
+_PREPOSITION = regex.compile(r"^(?:for|to)\s+", regex.IGNORECASE)
 _ARTICLE = regex.compile(r"^(?:that\s+)?(?:the\s+)?", regex.IGNORECASE)
 _QUALIFIER = regex.compile(r",\s+(?:having|taking|subject|in\s+accordance)\b.*", regex.IGNORECASE | regex.DOTALL)
 _BODY_WORDS = regex.compile(
@@ -183,6 +184,12 @@ def body_name(text: str) -> str | None:
     if not name or name.casefold() in _NOT_A_BODY or not _BODY_WORDS.search(name):
         return None
     return name
+
+
+def body_in_subheading(text: str) -> str | None:
+    """The body that a subheading such as "Audit Committee" or "FOR COUNCIL" consists of; None for any other text."""
+    name = _ARTICLE.sub("", _PREPOSITION.sub("", text)).rstrip(" :")
+    return name if is_committee(name.title() if name.isupper() else name) else None
 
 
 def _is_addressee(text: str) -> bool:

@@ -18,6 +18,10 @@ MAX_TITLE_WORDS = 14
 CLAUSE_ENDS = (";", ",", "; and", "; or", ", and", ", or", " and", " or")
 LEAD_ENDS = (":", "–", "-", ";", ",", " that", " to", " the", " of", " and", " if")
 
+_BUSINESS_FOLLOWS = regex.compile(  # "To adopt the minutes of the following meetings:"
+    r"To\s+(?:adopt|approve|confirm|consider|note|receive)\s.{0,100}\b(?:following|as\s+follows)\b[\p{L} ]{0,30}:\W*"
+)
+_STATEMENT = regex.compile(r"^(?:That|To)\s|\b(?:is|are|be|was|were|will|shall|must|may)\s")
 _REPORTS_FOLLOW = regex.compile(r"\b(?:reports|updates)\s+(?:on|from|of)\W*$", regex.IGNORECASE)
 
 
@@ -116,6 +120,8 @@ def _are_items(entries: list[Block], series: list[int]) -> bool:
     clauses = sum(not text or text[0].islower() or text.endswith(CLAUSE_ENDS) for text in texts)
     if 2 * clauses >= len(texts):  # "Grants", "Trees", "other": one may run over into the next line
         return False
+    if _lists_business(entries[series[0] - 1].text, texts):
+        return True
     notes = sum(_is_note(entry) for entry in points)
     if 2 * notes >= len(points) > 1:
         return False
@@ -125,6 +131,11 @@ def _are_items(entries: list[Block], series: list[int]) -> bool:
     if series[0] > 1:
         return not lead.endswith(LEAD_ENDS) or _REPORTS_FOLLOW.search(lead) is not None
     return not lead.endswith((" that", " to", " the", " of", " and", " if", ";", ","))
+
+
+def _lists_business(lead_in: str, texts: Sequence[str]) -> bool:
+    """Whether points are the things to be dealt with after "To approve the following:", and not its conditions."""
+    return _BUSINESS_FOLLOWS.fullmatch(lead_in) is not None and not any(map(_STATEMENT.search, texts))
 
 
 def _is_note(entry: Block) -> bool:

@@ -10,13 +10,16 @@ from math import exp
 from typing import cast
 
 from agendaparse.document import PageLayout
-from agendaparse.document.texts import opening_texts
+from agendaparse.document.texts import blocks_in, opening_texts
+from agendaparse.grammar.attendance.labels import tells_present
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
+from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.papers.features import features
 
 MIN_RUNNER_UP = 0.3  # probability from which the second kind stays a candidate
 MIN_OVER_OTHER = 0.4  # probability that a kind needs if the runner-up is `other`
+SUMMONS_PAGES = 3  # within which the agenda follows its summons
 FIRST_ONLY_KIND = "supplement_letter"  # a letter inside a pack is not its covering letter
 
 
@@ -78,6 +81,18 @@ def likely_kinds(pages: Sequence[PageLayout], *, first: bool, title: str | None 
         start = next((i for i, page in enumerate(pages) if any(map(is_agenda_heading, opening_texts(page)))), 0)
         from_agenda = kinds_of(pages[start:], first=first, title=title)[:2] if start else best
         best = from_agenda if from_agenda[0][0] == "front_sheet" else best
+    if first and best[0][0] in ("report", "other", "appendix", "work_plan") and _is_summons_with_agenda(pages):
+        return {"front_sheet": 1.0}  # long questions and motions make an agenda read like a report
     if best[0][1] < MIN_OVER_OTHER and best[-1][0] == "other":
         best = best[1:]
     return dict(best if best[-1][1] >= MIN_RUNNER_UP else best[:1])
+
+
+def _is_summons_with_agenda(pages: Sequence[PageLayout]) -> bool:
+    """Whether the pages call a meeting and then have the heading "Agenda" above a list that starts with 1."""
+    blocks = [block for page in pages[:SUMMONS_PAGES] for block in blocks_in(page.items)]
+    heading = next((index for index, block in enumerate(blocks) if is_agenda_heading(block.full_text)), None)
+    if heading is None or next(filter(None, (block.numeral for block in blocks[heading:])), None) != "1":
+        return False
+    above = [block.text for block in blocks[:heading]]
+    return any(has_cue(text, "summons") for text in above) and not any(map(tells_present, above))

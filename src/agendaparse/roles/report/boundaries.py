@@ -15,7 +15,7 @@ from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.grammar.reports.headings import is_opening_heading, split_number
 from agendaparse.grammar.reports.label_words import END_FIELDS
 from agendaparse.grammar.reports.labels import label_field, read_label, read_unknown_label
-from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
+from agendaparse.grammar.reports.recommendations import body_in_subheading, read_lead_in, reads_as_recommendation
 from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, known_heading, number_stem
 from agendaparse.roles.report.sections import Section
 
@@ -120,7 +120,7 @@ def _is_in_recommendations(section: Section, block: Block, sections: Sequence[Se
         return _is_bold_clause(section, block, sections)
     if _awaits_clauses(section) and (block.text.endswith(":") or reads_as_recommendation(block.text)):
         return True  # "GRANT subject to conditions"
-    if _subheads_clause(section, following):
+    if _subheads_clause(section, following) or _subheads_recommendation(section, block, following):
         return True
     if section.run_in or block.emphasis >= own.emphasis or block.level <= own.level:
         return False
@@ -149,6 +149,16 @@ def _is_led_into(section: Section) -> bool:
     """Whether the last line of a section introduces clauses."""
     last = section.blocks[-1] if section.blocks else section.heading
     return last is not None and last.text.rstrip(" -–").casefold().endswith((":", "that"))
+
+
+def _subheads_recommendation(section: Section, block: Block, following: Flow) -> bool:
+    """Whether a heading above a recommendation names the body it is for, or is the first thing in the section."""
+    below = following[0] if following else None
+    if not isinstance(below, Block) or not (
+        reads_as_recommendation(below.text) or read_lead_in(below.text) is not None
+    ):
+        return False
+    return not section.items or body_in_subheading(block.text) is not None
 
 
 def _subheads_clause(section: Section, following: Flow) -> bool:

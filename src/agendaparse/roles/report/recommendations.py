@@ -14,6 +14,7 @@ from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.headings import combined_with_recommendations, may_head_recommendations
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.reports.recommendations import (
+    body_in_subheading,
     body_name,
     read_lead_in,
     reads_as_recommendation,
@@ -145,6 +146,8 @@ def _lead_in_body(block: Block, *, started: bool) -> str | None:
     lettered_clause = started and block.numeral is not None and not is_numbered(block)
     if block.bullet or lettered_clause or block.word_count > _MAX_LEAD_IN_WORDS:
         return None
+    if block.label is None and block.emphasised and (body := body_in_subheading(block.text)) is not None:
+        return body
     return None if block.text == "That" else read_lead_in(block.text)  # the clauses complete its sentence
 
 
