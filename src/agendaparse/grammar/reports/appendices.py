@@ -1,4 +1,4 @@
-"""Appendices: what they are called, how one is named, and how the heading of one is told, English and Welsh."""
+"""The names and headings of appendices, in English and Welsh."""
 
 from __future__ import annotations
 
@@ -7,9 +7,9 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 
 APPENDIX = r"(?:appendix|annex(?:e|ure)?|atodiad|attachment|enclosure)"
-"""One of them, as a pattern."""
+"""A pattern for the singular."""
 APPENDICES = r"(?:appendices|annex(?:e|ure)?s|atodiadau|attachments|enclosures)"
-"""Several of them."""
+"""A pattern for the plural."""
 
 _NAMED = regex.compile(
     rf"(?P<name>(?:{APPENDIX}|schedule)\s*(?:\d{{1,2}}[a-z]?|[a-z]|[ivx]{{1,4}})\b)\s*[-–:.]?\s*(?P<title>.*)",
@@ -24,14 +24,14 @@ _LIST = regex.compile(rf"(?:\d{{1,2}}(?:\.\d{{0,2}})?[.)]?\s+)?(?:list\s+of\s+)?
 
 
 class Appendix(NamedTuple):
-    """An appendix as it is named: "Appendix A", and its title, empty without one."""
+    """The name of an appendix ("Appendix A") and its title, which may be empty."""
 
     name: str
     title: str
 
 
 def read_appendix(text: str) -> Appendix | None:
-    """Read the name of an appendix at the head of a text ("Appendix A - Map"); None where none stands there."""
+    """Parse a text that starts with the name of an appendix ("Appendix A - Map"); None for any other text."""
     match = _NAMED.match(text)
     return Appendix(match["name"], match["title"].strip()) if match is not None else None
 

@@ -1,20 +1,20 @@
-"""Labels of contact forms: what stands before a name, a job, a number or an address."""
+"""The labels before a contact's name, job title, telephone number and e-mail address."""
 
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.contacts import EMAIL_LABELS, TELEPHONE_LABELS, find_emails, find_telephones
 
-_ASIDE = (  # words that stand beside the one that makes a label, as in "For further enquiries on this agenda contact"
+_FILLER = (  # optional words in a label such as "For further enquiries on this agenda contact"
     r"(?:please|for|to|from|of|on|about|further|more|any|all|general|information|details|enquir(?:y|ies)|quer(?:y|ies)"
     r"|the|this|your|agenda|meeting|committee|lead|report|officers?|person|name|contact)"
 )
-_AREA = r"(?:parish|town|committee|democratic|governance|member|support|services|scrutiny|proper|chief)"
+_SERVICE = r"(?:parish|town|committee|democratic|governance|member|support|services|scrutiny|proper|chief)"
 KINDS: dict[str, str] = {
-    "name": rf"(?:{_ASIDE}\s+){{0,7}}(?:contacts?|ask\s+for|reply\s+to|enquiries|queries\s+to|further\s+information)"
-    rf"(?:\s+{_ASIDE}){{0,5}}|(?:officer\s+)?name|report(?:\s+author|ing\s+officer)|(?:swyddog\s+)?cyswllt|gofynnwch\s+am",
+    "name": rf"(?:{_FILLER}\s+){{0,7}}(?:contacts?|ask\s+for|reply\s+to|enquiries|queries\s+to|further\s+information)"
+    rf"(?:\s+{_FILLER}){{0,5}}|(?:officer\s+)?name|report(?:\s+author|ing\s+officer)|(?:swyddog\s+)?cyswllt|gofynnwch\s+am",
     "role": rf"(?:(?:(?:locum|acting|deputy|assistant|parish|town|committee)\s+){{0,3}}(?:clerk|clerc)"
-    rf"|(?:{_AREA}\s+){{1,4}}(?:officer|administrator|co-?ordinator|manager|executive))"
+    rf"|(?:{_SERVICE}\s+){{1,4}}(?:officer|administrator|co-?ordinator|manager|executive))"
     r"(?:\s+to\s+the\s+(?:\p{L}+\s+)?council|\s*(?:/|&|and)\s*(?:rfo|responsible\s+financial\s+officer))?"
     r"|(?:democratic|committee)\s+services|swyddog\s+pwyllgor",
     "telephone": regex.any_of(TELEPHONE_LABELS),
@@ -22,10 +22,10 @@ KINDS: dict[str, str] = {
     "other": r"date|dyddiad|time|amser|venue|location|lleoliad|place|address|web(?:site)?|fax|minicom|textphone|dx"
     r"|(?:(?:our|your|my)\s+)?ref",
 }
-"""What a label announces, and the forms that it has."""
+"""The pattern for the labels of each kind of field."""
 
 _ANY = "|".join(KINDS.values())
-_WHOLE = {kind: regex.compile(form, regex.IGNORECASE) for kind, form in KINDS.items()}
+_PATTERN_OF_KIND = {kind: regex.compile(form, regex.IGNORECASE) for kind, form in KINDS.items()}
 LABEL = regex.compile(
     rf"(?<![\p{{L}}\-@.])(?P<label>(?:{_ANY})(?:\s*/\s*(?:{_ANY}))?)(?:\s+(?:no|number|address))?"
     r"\s*(?:\.?\s*[:;]|\.(?=\s)|\s[-–]\s)\s*[-–]?\s*",
@@ -40,7 +40,7 @@ _TEAM_WORDS = regex.compile(
     r"\b(?:services?|team|support|office|section|department|unit|desk|administration)\b", regex.IGNORECASE
 )
 _POSTS = ("officer", "manager", "clerk", "administrator", "assistant", "advisor", "adviser")
-_LONGEST = 60  # letters of a team's name
+_MAX_TEAM_CHARS = 60
 _OTHER_PEOPLE = regex.compile(
     r"""
     (?:financ\w+|legal)\s+(?:implications?\s+author|officer\s*:|comments?\s+by)     # Legal Implications Author
@@ -55,7 +55,7 @@ _SLASH = regex.compile(r"\s*/\s*")
 
 
 def is_contact_line(text: str) -> bool:
-    """Whether a line opens with a contact's label or holds nothing but a number or an address."""
+    """Whether a line starts with a contact's label or holds nothing but a number or an address."""
     if _opening(text) not in (None, "other"):
         return True
     found = [*find_telephones(text), *find_emails(text)]
@@ -63,7 +63,7 @@ def is_contact_line(text: str) -> bool:
 
 
 def names_contact(text: str) -> bool:
-    """Whether a line opens with the label before a contact's name."""
+    """Whether a line starts with the label before a contact's name."""
     return _opening(text) == "name"
 
 
@@ -73,21 +73,21 @@ def _opening(text: str) -> str | None:
 
 
 def names_other_people(text: str) -> bool:
-    """Whether a line opens with the label of people who are not contacts, such as the report's legal adviser."""
+    """Whether a line starts with the label of people who are not contacts, such as the report's legal adviser."""
     return _OTHER_PEOPLE.match(text) is not None
 
 
 def kind_of_label(label: str) -> str:
-    """Say what a label announces: "name", "role", "telephone", "email" or "other"."""
+    """The kind of field after a label: "name", "role", "telephone", "email" or "other"."""
     for part in (label, *_SLASH.split(label)):
-        for kind, form in _WHOLE.items():
+        for kind, form in _PATTERN_OF_KIND.items():
             if form.fullmatch(part):
                 return kind
     return "role" if label.lower().endswith(_POSTS) else "other"
 
 
 def is_team(text: str) -> bool:
-    """Say whether a short text is the name of a team ("Democratic Services"), and no post in one."""
-    if len(text) > _LONGEST or text.lower().endswith(_POSTS):
+    """Whether a short text is the name of a team ("Democratic Services"), and not a job title."""
+    if len(text) > _MAX_TEAM_CHARS or text.lower().endswith(_POSTS):
         return False
     return _TEAM.fullmatch(text) is not None and _TEAM_WORDS.search(text) is not None

@@ -22,7 +22,7 @@ EMAIL_LABELS: tuple[str, ...] = ("e-mail address", "email address", "e-mail", "e
 
 @dataclass(frozen=True, slots=True)
 class ContactDetail:
-    """A telephone number or an address, and where it stands."""
+    """A telephone number or an e-mail address, with its offsets in the text."""
 
     value: str
     start: int
@@ -30,12 +30,16 @@ class ContactDetail:
 
 
 _TELEPHONE = regex.compile(
-    r"(?<![\d/.\-£#\p{L}])(?:"
-    r"\+44[ \-]?(?:\(0\)[ \-]?)?\d(?:[ \-]?\d){8,9}"
-    r"|\(0\d{2,5}\)[ \-]?\d(?:[ \-]?\d){4,7}"
-    r"|0\d(?:[ \-]?\d){8,9}"
-    r")(?![\d\-]|/\d{1,2}(?!\d)|[.,]\d)(?:[ ,]*(?:ext\.?|extension|x)[ :.]*\d{2,6}\b)?",
-    regex.IGNORECASE,
+    r"""
+    (?<![\d/.\-£\#\p{L}])
+    (?: \+44[ \-]?(?:\(0\)[ \-]?)?\d(?:[ \-]?\d){8,9}         # +44 (0) 1632 960111
+      | \(0\d{2,5}\)[ \-]?\d(?:[ \-]?\d){4,7}                 # (01632) 960111
+      | 0\d(?:[ \-]?\d){8,9}                                  # 01632 960111
+    )
+    (?![\d\-]|/\d{1,2}(?!\d)|[.,]\d)
+    (?:[ ,]*(?:ext\.?|extension|x)[ :.]*\d{2,6}\b)?           # ... ext. 204
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _TWO_DIGITS = regex.compile(r"\d[ \-]*\d")
 _EXTENSION = regex.compile(
@@ -48,7 +52,7 @@ _LABELLED = regex.compile(
 )
 _EMAIL = regex.compile(r"(?<![\w.+\-])[\w][\w.+'’\-]{0,63}@[\w\-]{1,63}(?:\.[\w\-]{1,63}){1,5}")
 
-_BROKEN = (  # how a line ends in the middle of an address or a number, how the next goes on, and what joins them
+_BROKEN = (  # the end of a line inside an address or a number, the start of the next, and their separator
     (regex.compile(r"\S@[\w\-]*(?:\.[\w\-]+)*[.\-]?$"), regex.compile(r"\.?[\w\-]+(?:\.[\w\-]+)+|\.[a-z]{2,}\b"), ""),
     (regex.compile(r"\d$"), regex.compile(r"\d{3,6}(?: \d{3,6})?[\])]?(?=[\s,;]|$)"), " "),
     (
@@ -84,18 +88,18 @@ def find_emails(text: str) -> list[ContactDetail]:
 
 
 def join_broken_addresses(lines: Iterable[tuple[str, T]]) -> list[tuple[str, T]]:
-    """Make whole what a line end broke of an address or a telephone number.
+    """Join the e-mail addresses and telephone numbers that are broken over two lines.
 
     Args:
-        lines: Each with where it stands.
+        lines: The text of each line with its source.
     """
-    whole: list[tuple[str, T]] = []
-    for text, place in lines:
-        for opens, goes_on, glue in _BROKEN if whole else ():
-            before, at = whole[-1]
-            if opens.search(before) and (rest := goes_on.match(text)) is not None:
-                whole[-1] = (before + glue + rest.group(), at)
+    joined: list[tuple[str, T]] = []
+    for text, source in lines:
+        for line_end, line_start, separator in _BROKEN if joined else ():
+            before, first_source = joined[-1]
+            if line_end.search(before) and (rest := line_start.match(text)) is not None:
+                joined[-1] = (before + separator + rest.group(), first_source)
                 text = text[rest.end() :].strip()
         if text:
-            whole.append((text, place))
-    return whole
+            joined.append((text, source))
+    return joined

@@ -1,6 +1,6 @@
-"""Headings of officer reports: what the part under a heading is, by the words councils use for it.
+"""Classify the headings of officer reports by their words.
 
-As with labels, most are put together from a few words in an order of each council's own; `COMPOSED` has those words.
+Councils combine the same few words in their own order, so `COMPOSED` lists words and not whole headings.
 """
 
 from __future__ import annotations
@@ -19,10 +19,10 @@ PartKind = Literal[
     "recommendations", "reason", "summary", "purpose", "implications", "implication", "topic",
     "appendices", "background_papers", "contacts", "contents",
 ]  # fmt: skip
-"""What stands under a heading.
+"""The kind of section under a heading.
 
 `implications` is a group of them ("Key Implications"), `implication` one by its own words ("Legal Implications"),
-`topic` one only where others stand beside it ("Risk management").
+`topic` one only among other implications ("Risk management").
 """
 
 TOPICS = (
@@ -31,12 +31,12 @@ TOPICS = (
     " sustainable sustainability ecology ecological privacy safety crime safeguarding health wellbeing gdpr dpia"
     " s151"
 )
-"""Words of the topics that name an implication where others stand beside it."""
-BESIDE_TOPICS = (
+"""Words of the topics that are implications when they are listed with others."""
+TOPIC_MODIFIERS = (
     "it change community public sector human data protection social value money net section need well being"
     " management opportunity right issue requirement relevant associated identified any level"
 )
-"""Words that may stand beside them."""
+"""Words that may accompany them."""
 WIDER_TOPICS = (
     "people digital asset land contract commercial governance community disorder trade union consultation policy"
     " corporate rural economic economy vat tax insurance treasury eia officer child poverty transport housing welsh"
@@ -45,7 +45,7 @@ WIDER_TOPICS = (
 )
 """Further words of the topics that advice or an assessment may be on."""
 ADVICE = "impact advice comment commentary consideration assessment statement consequence observation"
-"""What is given on a topic."""
+"""Words for the advice on a topic."""
 
 COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("contents", "content index cynnwys", "table of page", ""),
@@ -101,8 +101,8 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("implication", "director chief officer solicitor treasurer head 151 legal finance hr monitoring council|comment"
      " commentary advice observation view statement", "of from by the corporate strategic executive interim deputy"
      " assistant service group section s city borough county and", "of for"),
-    ("implication", f"{TOPICS} {WIDER_TOPICS}|{ADVICE}", f"{BESIDE_TOPICS} and of the", "( by from and"),
-    ("implication", "equality financial|analysis duty appraisal act", f"{BESIDE_TOPICS} and diversity impact", "("),
+    ("implication", f"{TOPICS} {WIDER_TOPICS}|{ADVICE}", f"{TOPIC_MODIFIERS} and of the", "( by from and"),
+    ("implication", "equality financial|analysis duty appraisal act", f"{TOPIC_MODIFIERS} and diversity impact", "("),
     ("implication", "planning|advice comment impact", "the", ""),
     ("implication", "human|right", "act 1998 the", ""),
     ("implication", "disorder 17", "crime section s and act 1998 of the", "crime"),
@@ -110,12 +110,12 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("implication", "impact", "", "on"),
     ("implication", "goblygiadau", "ariannol cyfreithiol staffio cydraddoldeb polisi risg amgylcheddol adnoddau i r"
      " yr y ar", ""),
-    ("topic", TOPICS, f"{BESIDE_TOPICS} and", "("),
+    ("topic", TOPICS, f"{TOPIC_MODIFIERS} and", "("),
     ("topic", "zero money protection 151 value|community net value data section social", "resource and for", "("),
     ("topic", "impact level|assessment risk", "of", ""),
 )  # fmt: skip
-"""What stands under a heading, the words it is known by, those beside them, and what leads to any others behind."""
-ALONE = (
+"""Rows for `Phrases`: a kind of section, required words, optional words, and words that any may follow."""
+ONE_WORD_HEADINGS = (
     "content index cynnwys reason rationale justification recommendation recommended argymhelliad argymhellion"
     " summary synopsis precis abstract crynodeb purpose appendix appendices annex annexe annexure attachment"
     " enclosure atodiad atodiadau contact author implication goblygiadau impact"
@@ -127,12 +127,12 @@ IMPLICATIONS = (
     r"(?:\s+(?:of|for|on|or|and|&|/|\(|from|in|arising|with)\b?[^:]{0,90}|/[^:]{2,90}|,\s+including\s+[^:]{0,90}"
     r"|\s*[-–—]\s+(?:monitoring|legal|finance|section|s\.?151|chief|head|director|treasurer|solicitor)\b[^:]{0,60})?"
 )
-"""Headings of one implication that say so."""
+"""Headings that contain the word "implications" and head only one."""
 GROUPS = (
     r"implications\s+and\s+(?:risks?|considerations|comments).{0,30}"
     rf"|{APPENDIX}\s+\w{{1,2}}\s*[:–-](?:\s*\w+)?\s*implications"
 )
-"""Headings that gather implications, besides those composed of the usual words."""
+"""Headings that group implications, besides those composed of the usual words."""
 
 CASE_PARTS: tuple[str, ...] = (
     r"(?:the\s+)?(?:application\s+)?sites?(?:\s+(?:and\s+(?:its\s+)?(?:surroundings?|proposal|location)|description|location|details))?",
@@ -142,18 +142,18 @@ CASE_PARTS: tuple[str, ...] = (
 )
 """Headings of the parts of a report on an application, which name no report."""
 
-_KINDS = Phrases(COMPOSED, f"{ALONE} {TOPICS} eqia eqla")
+_KINDS = Phrases(COMPOSED, f"{ONE_WORD_HEADINGS} {TOPICS} eqia eqla")
 _TOPICS = frozenset(words_of(TOPICS))
-_WIDE = Phrases([(True, f"{TOPICS} {WIDER_TOPICS}", f"{BESIDE_TOPICS} and the", "")], f"{TOPICS} {WIDER_TOPICS}")
-_GATHERS = regex.compile(GROUPS, regex.IGNORECASE)
-_IMPLIES = regex.compile(IMPLICATIONS, regex.IGNORECASE)
-_ASKED = regex.compile(
+_ANY_TOPIC = Phrases([(True, f"{TOPICS} {WIDER_TOPICS}", f"{TOPIC_MODIFIERS} and the", "")], f"{TOPICS} {WIDER_TOPICS}")
+_GROUP_HEADING = regex.compile(GROUPS, regex.IGNORECASE)
+_IMPLICATION_HEADING = regex.compile(IMPLICATIONS, regex.IGNORECASE)
+_ADDRESSED = regex.compile(
     r"(?P<head>.*?\brecommend\w*)\s+(?:(?:to|for)\s+(?:the\s+)?(?P<to>(?!be\b|this\b)[^:]{3,120}?)(?:\s+to)?"
     r"|that\s+(?:the\s+)?(?P<to>(?:\S+\s+){0,5}"
     r"(?:\w*(?:committee|council|cabinet)|executive|panel|board|authority|leader|portfolio\s+holder|cabinet\s+member)))",
     regex.IGNORECASE,
 )
-_LAW = regex.compile(  # that asks for the list of background papers
+_LAW = regex.compile(  # that requires the list of background papers
     r"(?:\bunder\s+)?\bsection\s+100\s*\w?\b|(?:\bof\s+)?(?:\bthe\s+)?\blocal\s+government\b.*?\bact\b(?:\s+19\d\d)?",
     regex.IGNORECASE,
 )
@@ -161,9 +161,9 @@ _PREFIX = regex.compile(
     r"(?P<number>\d{1,2}(?:\.\d{1,2})*[a-z]?|[A-Z]|[IVX]{1,4})\s*\|\s*(?=\S)|(?P<number>[A-H])\s[-–]\s"
 )
 _MISSPELT = re.compile(r"rec+om+end", re.IGNORECASE)
-_REMARK = regex.compile(r"(?<=\w)\s*\([^()]{40,}\)$")  # to whoever fills in the form
-_ASIDE = regex.compile(r"\((?P<says>[^()]+)\)$")  # "Description of Decision (Recommendations)"
-_TAIL = regex.compile(r"(?<![\s.:;\-–—*¹²³⁴-⁹])[\s.:;\-–—*¹²³⁴-⁹]+$")
+_REMARK = regex.compile(r"(?<=\w)\s*\([^()]{40,}\)$")  # advice to whoever fills in the form
+_IN_BRACKETS = regex.compile(r"\((?P<heading>[^()]+)\)$")  # "Description of Decision (Recommendations)"
+_TRAILING_PUNCTUATION = regex.compile(r"(?<![\s.:;\-–—*¹²³⁴-⁹])[\s.:;\-–—*¹²³⁴-⁹]+$")
 _RUN_IN = regex.compile(r"(?P<head>[^:?!\n]{3,130}?)\s*(?:\s[-–—]|:\s*[-–—]?)\s*(?P<rest>[^\w\s]*\w.*)", regex.DOTALL)
 _PLURAL = regex.compile(r"\s*(?:\(s\)|/s\b)", regex.IGNORECASE)  # "Recommendation(s)", "REASON/S"
 _OPENING = regex.compile(
@@ -191,10 +191,10 @@ _CASE_PART = regex.compile("|".join(CASE_PARTS), regex.IGNORECASE)
 
 @dataclass(frozen=True, slots=True)
 class HeadingText:
-    """What a heading says.
+    """A parsed heading.
 
     Attributes:
-        kind: What stands under it.
+        kind: The kind of its section.
         to: The body a recommendation is addressed to, or None.
     """
 
@@ -204,7 +204,7 @@ class HeadingText:
 
 @lru_cache(maxsize=1024)
 def read_heading(text: str) -> HeadingText | None:
-    """Say what stands under a heading, by its words alone; None for a heading of the body.
+    """Classify a heading by its words alone; None for a heading of the body.
 
     Args:
         text: The heading without its number; a colon or full stop at its end does not matter.
@@ -218,48 +218,48 @@ def read_heading(text: str) -> HeadingText | None:
     if bare.casefold() == "proposal(s)":  # a form's prompt, unlike the "Proposal" of a planning report
         return HeadingText("recommendations")
     plain = _PLURAL.sub("", bare.replace("’", "'")).rstrip("? ")
-    asked = _ASKED.fullmatch(plain)
-    if asked is not None and _KINDS.read(words_of(asked["head"])) == "recommendations":
-        return None if text.endswith(".") else HeadingText("recommendations", asked["to"].strip())
+    addressed = _ADDRESSED.fullmatch(plain)
+    if addressed is not None and _KINDS.read(words_of(addressed["head"])) == "recommendations":
+        return None if text.endswith(".") else HeadingText("recommendations", addressed["to"].strip())
     rest = _LAW.sub("", plain)
     rest = plain if rest == plain else rest.strip(" :()–-") or "background papers"
     kind = _KINDS.read(words_of(rest))
-    if _GATHERS.fullmatch(rest):
+    if _GROUP_HEADING.fullmatch(rest):
         kind = "implications"
-    elif kind is None and _IMPLIES.fullmatch(rest):
+    elif kind is None and _IMPLICATION_HEADING.fullmatch(rest):
         kind = "implication"
-    elif kind is None and (aside := _ASIDE.search(rest)) is not None:
-        kind = _KINDS.read(words_of(aside["says"]))
+    elif kind is None and (bracketed := _IN_BRACKETS.search(rest)) is not None:
+        kind = _KINDS.read(words_of(bracketed["heading"]))
     return None if kind is None else HeadingText(kind)
 
 
 def heading_kind(text: str) -> PartKind | None:
-    """What stands under a heading, by its words alone."""
-    says = read_heading(text)
-    return None if says is None else says.kind
+    """The kind of section under a heading, by its words alone."""
+    heading = read_heading(text)
+    return None if heading is None else heading.kind
 
 
 def is_implication_kind(text: str) -> bool:
-    """Say whether a cell names a kind of implication, as tables do: "Legal, Statutory and Procurement"."""
+    """Whether a cell names a kind of implication, as tables do: "Legal, Statutory and Procurement"."""
     bare = tidy_heading(text)
     if not 1 < len(bare) < 100:
         return False
-    return heading_kind(bare) in ("implication", "topic") or _WIDE.read(words_of(bare)) is not None
+    return heading_kind(bare) in ("implication", "topic") or _ANY_TOPIC.read(words_of(bare)) is not None
 
 
 def names_topic(text: str) -> bool:
-    """Say whether a topic that implications are on is among the words of a heading: "Improving health"."""
+    """Whether a topic that implications are on is among the words of a heading: "Improving health"."""
     return not _TOPICS.isdisjoint(words_of(text))
 
 
 def split_run_in(text: str) -> tuple[str, str] | None:
-    """Cut a paragraph whose heading runs on into it ("Executive Summary: The plan …"): heading and rest.
+    """Split a paragraph such as "Executive Summary: The plan …" into its run-in heading and the rest.
 
-    None where the words before the first colon (or dash) are no heading the vocabulary has.
+    Returns None if the words before the first colon or dash are not a known heading.
     """
     match = _RUN_IN.match(text)
     if match is None or not _LAW.sub("", match["head"]).strip(" :()"):
-        return None  # the law stands before the heading of the list it asks for
+        return None  # the Act is cited before the heading of the list that it requires
     found = read_heading(match["head"])
     return None if found is None else (match["head"].strip(), match["rest"].strip())
 
@@ -301,7 +301,7 @@ def split_number(text: str) -> tuple[str | None, str]:
 
 def tidy_heading(text: str) -> str:
     """A heading without the stop, colon or dash at its end."""
-    return text.strip() if text[-1:].isalpha() else _TAIL.sub("", text).strip()
+    return text.strip() if text[-1:].isalpha() else _TRAILING_PUNCTUATION.sub("", text).strip()
 
 
 def combined_with_recommendations(heading: str) -> Literal["summary", "body"] | None:
@@ -318,5 +318,5 @@ def is_opening_heading(text: str) -> bool:
 
 
 def heads_case_part(text: str) -> bool:
-    """Say whether a heading is that of a part of a report on an application: "Site description"."""
+    """Whether a heading is that of a part of a report on an application: "Site description"."""
     return len(text) < 70 and _CASE_PART.fullmatch(text.strip(" .:")) is not None

@@ -1,6 +1,6 @@
-"""The commonest labels of reports, as signs of what a page is.
+"""The commonest labels of reports, as features of a page.
 
-They are asked of every page of a pack: `labels` knows many more and reads their values, at several times the cost.
+They are tested on every page of a pack. `labels` knows many more and reads their values, at several times the cost.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.appendices import APPENDICES
 
-# Labels of a report's title block, and those that stand at its end too; each counts once.
+# Each pattern is one label, which counts once on a page.
 TITLE_LABELS = tuple(
     regex.either(form)
     for form in (
@@ -40,7 +40,7 @@ END_LABELS = tuple(
         rf"^{APPENDICES}\b",
     )
 )
-"""Labels that stand at the end of a report at least as often as in its title block."""
+"""Labels that are at the end of a report at least as often as in its title block."""
 REPORT_LABELS = (
     TITLE_LABELS
     + END_LABELS
@@ -63,16 +63,16 @@ REPORT_LABELS = (
 )
 ANY_REPORT_LABEL = regex.either(*(pattern.pattern for pattern in REPORT_LABELS))
 REPORT_OF = regex.either(r"^(?:joint )?report (?:of|by|from)\b")
-"""How the line under a title begins that says whose report it is."""
+"""The start of the line that names the author, under the title."""
 
 
 def title_label(text: str) -> int | None:
-    """Which label of a report's title block a text opens with, as a number; None where it opens with none."""
+    """The index of the title block label that a text starts with, or None."""
     return next((i for i, pattern in enumerate(TITLE_LABELS) if pattern.match(text)), None)
 
 
 def label_count(texts: Sequence[str], *, besides: Sequence[regex.Pattern[str]] = ()) -> int:
-    """How many labels of a report, `besides` some, texts open with; one that comes again counts once."""
-    labelled = [text for text in texts if ANY_REPORT_LABEL.match(text)]  # few, so that few are asked for each label
-    asked = [pattern for pattern in REPORT_LABELS if pattern not in besides] if labelled else []
-    return sum(any(pattern.match(text) for text in labelled) for pattern in asked)
+    """The number of different report labels that texts start with, not counting those in `besides`."""
+    labelled = [text for text in texts if ANY_REPORT_LABEL.match(text)]  # one pattern rules out most texts
+    patterns = [pattern for pattern in REPORT_LABELS if pattern not in besides] if labelled else []
+    return sum(any(pattern.match(text) for text in labelled) for pattern in patterns)

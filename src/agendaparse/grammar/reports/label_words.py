@@ -1,7 +1,7 @@
-"""The words councils print before the author, the date, the wards … of a report.
+"""The vocabulary of the labels in the title blocks of reports.
 
-Most labels are put together from a few words in an order of each council's own: `COMPOSED` has those words. `LABELS`
-has the labels of one word, and those that mean something else than their words would. Labels are compared without
+Councils combine the same few words in their own order, so `COMPOSED` lists words, not whole labels. `LABELS`
+has the labels of one word, and those that mean something other than their words suggest. Labels are compared without
 case, plurals, stops, colons, "and" and "or".
 """
 
@@ -14,7 +14,7 @@ Field = Literal[
     "classification", "key_decision", "also_considered_by", "portfolio_holder", "contact", "email", "telephone",
     "job_title", "wards", "appendices", "background_papers", "other",
 ]  # fmt: skip
-"""What a label stands for; "other" is known to be a label and has no field of its own."""
+"""The field that a label introduces; "other" is for known labels that the model has no field for."""
 
 COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
     ("committee", "submitted", "committee report to", ""),
@@ -55,7 +55,7 @@ COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
     ("other", "member councillor officer consultee", "ward local relevant consulted internal external monitoring"
      " section s151 151", ""),
 )  # fmt: skip
-"""What a label stands for, the words it is known by (one at least), and those that may stand beside them."""
+"""Rows for `Phrases`: a field, the words of which one is required, and the optional words."""
 
 LABELS: dict[Field, tuple[str, ...]] = {
     "author": (
@@ -128,7 +128,7 @@ LABELS: dict[Field, tuple[str, ...]] = {
         "reason for lateness", "open or part/fully exempt", "fax", "fax no",
     ),
 }  # fmt: skip
-"""Labels by what they stand for."""
+"""Whole labels by field."""
 
 RUN_ON_LABELS: frozenset[str] = frozenset(
     """report of|report by|open report on behalf of|report on behalf of
@@ -142,4 +142,4 @@ RUN_ON_LABELS: frozenset[str] = frozenset(
 END_FIELDS: frozenset[Field] = frozenset(
     ("contact", "report_author", "email", "telephone", "job_title", "portfolio_holder")
 )
-"""Fields whose labels may also stand at the end of a report."""
+"""Fields whose labels may also be at the end of a report."""

@@ -1,4 +1,4 @@
-"""Labels of title blocks, as the vocabulary of `label_words` has them: what they stand for, and what follows them."""
+"""Parse the labels of a title block with the vocabulary in `label_words`, and recognise its standard lines."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ RELEASE_STATUSES: tuple[str, ...] = (
     r"non-?confidential", r"(?:this\s+(?:report|item)\s+is\s+)(?:public|exempt|open|confidential).{0,60}",
     r"publicly\s+available", r"open\s+to\s+(?:the\s+)?public", r"exempt\s+from\s+publication.{0,160}",
 )  # fmt: skip
-"""What may be printed, label or no label, to say who may read a report."""
+"""Patterns for the words that say who may read a report, with or without a label."""
 
 PROTECTIVE_MARKINGS: tuple[str, ...] = (
     r"official(?:\s*[-–:]*\s*sensitive(?:\s*[-–:].{0,40})?)?", r"not\s+protectively\s+marked",
@@ -53,13 +53,13 @@ GENERIC_TITLES: tuple[str, ...] = (
 
 _OPEN_ENDED = ("committee", "title", "key_decision", "wards", "contact", "portfolio_holder")
 _MAX_STATUS_WORDS = 6
-_SMALL = frozenset(("the", "a", "of"))
+_ARTICLES = frozenset(("the", "a", "of"))
 _JOINING = frozenset(("and", "or", "(", "."))
 _PLURAL = regex.compile(
     r"\s*\((?:s|es|ies|(?:if|where)\s+\w+|including\s+[\w ]{3,20})\)|\s*/s\b|[’']s\b", regex.IGNORECASE
 )
-_TRAIL = regex.compile(r"(?<![\s.:?\-–—*])[\s.:?\-–—*]+$")
-_ASKS = regex.compile(
+_TRAILING_PUNCTUATION = regex.compile(r"(?<![\s.:?\-–—*])[\s.:?\-–—*]+$")
+_QUESTION_OPENING = regex.compile(
     r"(?:is|are)\s+(?:this|it|the\s+(?:decision|report|item|matter))\s+(?:an?\s+|(?=open|public))|relevant\s+"
     r"|(?:is|will\s+(?:this|it)\s+be)\s+(?:an?\s+)?(?=key\b)",
     regex.IGNORECASE,
@@ -69,19 +69,21 @@ _KEY_QUESTION = regex.compile(  # "Is the recommendation a Key Decision", "Does 
 )
 _DEFINED = regex.compile(r"\s+as\s+defined\s.*", regex.IGNORECASE)  # "Is this a “Key Decision” as defined in ...?"
 _QUOTES = str.maketrans("", "", '“”"')
-_MARK = regex.compile(r"\s*(?:[:?]\s*[-–]?|[-–—](?=\s))\s*")
-_LEADS = regex.compile(r"(?:cabinet|executive|lead|portfolio)\s+(?:members?|holders?)\s+for\s.+", regex.IGNORECASE)
+_SEPARATOR = regex.compile(r"\s*(?:[:?]\s*[-–]?|[-–—](?=\s))\s*")
+_PORTFOLIO_POST = regex.compile(
+    r"(?:cabinet|executive|lead|portfolio)\s+(?:members?|holders?)\s+for\s.+", regex.IGNORECASE
+)
 _MEMBER_NAME = regex.compile(rf"{CLLR}|member", regex.IGNORECASE)
-_LONGEST = 70  # letters of a label
+_MAX_LABEL_CHARS = 70
 _RANK = regex.compile(
     r"\b(?:assistant|associate|deputy|interim|acting|corporate|executive|strategic|group|managing)$", regex.I
 )
-_END = regex.compile(r"\s+|\.(?=\d)|_+|$")
+_WORD_END = regex.compile(r"\s+|\.(?=\d)|_+|$")
 _COLON = regex.compile(r"\s*:\s*(?=\S|$)")
 _CAPITAL = regex.compile(r"(?<=[\s)])\p{Lu}")
-_BETWEEN = " ,;|"  # what stands between a value and the next label of its line
+_FIELD_SEPARATORS = " ,;|"  # between a value and the next label on its line
 _RELEASE = regex.compile("|".join(rf"(?:{form})" for form in RELEASE_STATUSES), regex.IGNORECASE)
-_REMARK = regex.compile(r"(?<=\w)\s*[\[(][^\])]*[\])]\s*$")  # to whoever fills in the form
+_REMARK = regex.compile(r"(?<=\w)\s*[\[(][^\])]*[\])]\s*$")  # advice to whoever fills in the form
 _MARKING = regex.compile("|".join(rf"(?:{form})" for form in PROTECTIVE_MARKINGS), regex.IGNORECASE)
 _GENERIC = regex.compile("|".join(rf"(?:{form})" for form in GENERIC_TITLES), regex.IGNORECASE)
 _UNKNOWN = regex.compile(r"(?P<label>\p{Lu}[^:;.!?\n]{1,70}?)\s*:\s*(?P<value>.*)", regex.DOTALL)
@@ -103,14 +105,14 @@ _QUESTION = regex.compile(
 
 @dataclass(frozen=True, slots=True)
 class LabelText:
-    """A label and the value printed behind it.
+    """A label and the value printed after it.
 
     Attributes:
         label: As printed, without its colon.
-        field: What it stands for.
-        value: The text behind it; empty where the value stands elsewhere.
+        field: The field that it labels.
+        value: The text after it; empty if the value is in another block.
         known: Whether the vocabulary has it.
-        marked: Whether a colon, dash or question mark follows it.
+        marked: Whether a colon, dash or question separator follows it.
     """
 
     label: str
@@ -122,11 +124,11 @@ class LabelText:
 
 @cached(maxsize=1024)
 def label_field(text: str) -> Field | None:
-    """Say what a text that is nothing but a label stands for; None where the vocabulary does not have it."""
+    """The field of a text that is only a label; None if the vocabulary does not have it."""
     if _KEY_QUESTION.fullmatch(text):
         return "key_decision"
-    words = _words(text) if len(text) <= _LONGEST else ()
-    if not words or words[0] in _SMALL or words[-1] in _SMALL:
+    words = _words(text) if len(text) <= _MAX_LABEL_CHARS else ()
+    if not words or words[0] in _ARTICLES or words[-1] in _ARTICLES:
         return _KNOWN.meanings().get(words)
     if (found := _KNOWN.meanings().get(words) or _COMPOSED.read(words)) is not None or "/" not in text:
         return found
@@ -142,10 +144,10 @@ def opening_field(text: str) -> Field | None:
 
 
 def _words(text: str) -> tuple[str, ...]:
-    """The words a label is compared by, without what only asks for it ("Is this a ...")."""
-    bare = _TRAIL.sub("", _PLURAL.sub("", _DEFINED.sub("", text).translate(_QUOTES)))
-    asks = _ASKS.match(bare)
-    bare = bare[asks.end() :] if asks is not None else bare
+    """The words a label is compared by, without the opening of a question ("Is this a ...")."""
+    bare = _TRAILING_PUNCTUATION.sub("", _PLURAL.sub("", _DEFINED.sub("", text).translate(_QUOTES)))
+    opening = _QUESTION_OPENING.match(bare)
+    bare = bare[opening.end() :] if opening is not None else bare
     return tuple(word for word in words_of(bare) if word not in _JOINING)
 
 
@@ -157,7 +159,7 @@ _COMPOSED = Phrases(COMPOSED)
 def _first_words() -> frozenset[str]:
     """The words that a label can start with."""
     built_in = {_words(label)[0] for label in _KNOWN.built_in}.union(*(words_of(f"{a} {b}") for _, a, b, _ in COMPOSED))
-    return frozenset(built_in - _SMALL).union(*(_words(label)[:1] for label in _KNOWN.added))
+    return frozenset(built_in - _ARTICLES).union(*(_words(label)[:1] for label in _KNOWN.added))
 
 
 @cached(maxsize=1024)
@@ -172,12 +174,12 @@ def read_label(text: str) -> LabelText | None:
     """
     if (question := _read_question(text)) is not None:
         return question
-    if (_words(text[:_LONGEST].split(" ", 1)[0]) or ("",))[0] not in _first_words():
+    if (_words(text[:_MAX_LABEL_CHARS].split(" ", 1)[0]) or ("",))[0] not in _first_words():
         return None
-    for mark in _MARK.finditer(text[: _LONGEST + 4]):
-        label = text[: mark.start()]
-        if field := label_field(label) or ("portfolio_holder" if _LEADS.fullmatch(label) else None):
-            return LabelText(label + "?" * ("?" in mark.group()), field, text[mark.end() :].lstrip(" .:"))
+    for separator in _SEPARATOR.finditer(text[: _MAX_LABEL_CHARS + 4]):
+        label = text[: separator.start()]
+        if field := label_field(label) or ("portfolio_holder" if _PORTFOLIO_POST.fullmatch(label) else None):
+            return LabelText(label + "?" * ("?" in separator.group()), field, text[separator.end() :].lstrip(" .:"))
     return _read_unpunctuated(text)
 
 
@@ -198,7 +200,7 @@ def _read_question(text: str) -> LabelText | None:
 
 def _read_unpunctuated(text: str) -> LabelText | None:
     """Read the longest known label that no colon follows. Capitals before ordinary text mark it as a colon would."""
-    for end in reversed([end.start() for end in _END.finditer(text[: _LONGEST + 1])]):
+    for end in reversed([end.start() for end in _WORD_END.finditer(text[: _MAX_LABEL_CHARS + 1])]):
         label, value = text[:end], text[end:].lstrip(" .")
         if label.endswith(("'s", "’s")) or (value[:1].islower() and fold(label) not in RUN_ON_LABELS):
             continue  # the sentence or the job title continues
@@ -224,53 +226,53 @@ def read_unknown_label(text: str) -> LabelText | None:
     return LabelText(label, label_field(_CONDITION.sub("", label)) or "other", match["value"].strip(), known=False)
 
 
-def split_labels(value: str, strong: Collection[str] = ()) -> list[tuple[str | None, str]]:
-    """Cut a value at the known labels with colons inside it: "Jane Roe Job title: Clerk" is two.
+def split_labels(value: str, bold_spans: Collection[str] = ()) -> list[tuple[str | None, str]]:
+    """Split a value at the known labels with colons inside it: "Jane Roe Job title: Clerk" is two.
 
     Args:
-        value: The text behind the first label.
-        strong: What is set in bold, where the labels are bold and the values are not; then only that is a label.
+        value: The text after the first label.
+        bold_spans: The bold parts of the text. If there are any, only they can be labels.
 
     Returns:
         (label, text) pairs; the first label is None.
     """
-    pieces: list[tuple[str | None, str]] = []
+    fields: list[tuple[str | None, str]] = []
     label: str | None = None
     start = 0
-    for mark in _COLON.finditer(value):
-        before = value[: mark.start()]
-        begins = next((at for at in _starts(before, start) if label_field(before[at:]) is not None), None)
-        if begins is None or _RANK.search(before[:begins].rstrip()):
+    for separator in _COLON.finditer(value):
+        before = value[: separator.start()]
+        label_start = next((at for at in _label_starts(before, start) if label_field(before[at:]) is not None), None)
+        if label_start is None or _RANK.search(before[:label_start].rstrip()):
             continue  # "Assistant Director: Finance"
-        if strong:
-            bold = next((text.strip(" :") for text in strong if before.endswith(text.strip(" :"))), None)
+        if bold_spans:
+            bold = next((text.strip(" :") for text in bold_spans if before.endswith(text.strip(" :"))), None)
             if not bold or label_field(bold) is None:
                 continue
-            begins = len(before) - len(bold)
-        pieces.append((label, value[start:begins].strip().rstrip(_BETWEEN)))
-        label, start = before[begins:], mark.end()
-    pieces.append((label, value[start:].strip()))
-    return pieces
+            label_start = len(before) - len(bold)
+        fields.append((label, value[start:label_start].strip().rstrip(_FIELD_SEPARATORS)))
+        label, start = before[label_start:], separator.end()
+    fields.append((label, value[start:].strip()))
+    return fields
 
 
-def _starts(text: str, least: int) -> list[int]:
-    """Where a label may begin that ends with a text: at its capitals, the longest first."""
-    return [match.start() for match in _CAPITAL.finditer(text, max(least, len(text) - _LONGEST))]
+def _label_starts(text: str, minimum: int) -> list[int]:
+    """The offsets at which a label that ends the text may start: its capitals, the earliest first."""
+    return [match.start() for match in _CAPITAL.finditer(text, max(minimum, len(text) - _MAX_LABEL_CHARS))]
 
 
 def is_release_status(text: str) -> bool:
-    """Say whether a text only says who may read the paper: "Unrestricted", "FOR GENERAL RELEASE"."""
+    """Whether a text only says who may read the paper: "Unrestricted", "FOR GENERAL RELEASE"."""
     text = _REMARK.sub("", text).strip(" .:*()[]")
     return len(text) < 260 and _RELEASE.fullmatch(text) is not None
 
 
 def is_protective_marking(text: str) -> bool:
-    """Say whether a text is a security marking and nothing else: "OFFICIAL"."""
+    """Whether a text is a security marking and nothing else: "OFFICIAL"."""
     return len(text) < 60 and _MARKING.fullmatch(text.strip(" .:-–[]()")) is not None
 
 
 def is_generic_title(text: str) -> bool:
-    """Say whether a heading names the form ("Committee Report") and not the report."""
+    """Whether a heading names the form ("Committee Report") and not the report."""
     return _GENERIC.fullmatch(text.strip(" .:-–—")) is not None
 
 

@@ -1,4 +1,4 @@
-"""Bodies and days: what one line of a title block says of who meets when."""
+"""Parse the lines of a title block that name a body, a date or both."""
 
 from __future__ import annotations
 
@@ -10,17 +10,17 @@ from agendaparse.grammar.dates import find_dates, find_times
 from agendaparse.grammar.meetings.bodies import is_committee
 
 EDGE_PUNCTUATION = " -–—,:;|.()"
-"""Marks around a value."""
+"""Punctuation around a value."""
 
 
 EMPTY_VALUES = frozenset(("", "none", "n/a", "not applicable", "no", "na", "nil", "tbc", "-", "not required"))
-"""What stands behind a label where there is nothing to tell."""
+"""Values that mean that a field is empty."""
 _MARKS_BEFORE_DATE = " -–—,:(|\t\n"
 _WORDS_BEFORE_DATE = frozenset(("on", "of", "at", "held", "meeting", "dated", "the", "its", "to", "be"))
 _ARTICLE = regex.compile(r"^the\s+(?=\S)", regex.IGNORECASE)
 _TO_BODY = regex.compile(r"(?<!\s)(?:,\s*|\s+)to\s+(?:(?:an?\s+|the\s+)?meeting\s+of\s+)?(?:the\s+)?", regex.IGNORECASE)
 _ITS_CLERK = regex.compile(r"\b(?:clerk|secretary|advis[eo]r)\s+to\s+(?:the\s+)?\w+$", regex.IGNORECASE)
-_LONGEST_AUTHOR = 300  # letters of a line that says whose a report is
+_MAX_AUTHOR_CHARS = 300
 _CONJUNCTION = regex.compile(r"^(?:and|&|then)\s+")
 _MAX_BODY_WORDS = 14
 _LETTERS = regex.compile(r"\p{L}+")
@@ -28,7 +28,7 @@ _DATE_WORDS = frozenset(("at", "on", "date", "of", "for", "meeting", "the", "dat
 
 
 class AuthorLine(NamedTuple):
-    """What one line says of whose a report is, and to whom and for which day it was written."""
+    """The author of a report, and the body and date that the same line names."""
 
     author: str
     committee: str | None = None
@@ -36,9 +36,9 @@ class AuthorLine(NamedTuple):
 
 
 def parse_author_line(text: str) -> AuthorLine:
-    """Cut "the Head of Parks to the Leisure Committee, 4 May 2031" into its author, body and day."""
+    """Split "the Head of Parks to the Leisure Committee, 4 May 2031" into its author, body and date."""
     author, committee, day = text, None, None
-    for match in _TO_BODY.finditer(text[:_LONGEST_AUTHOR]):
+    for match in _TO_BODY.finditer(text[:_MAX_AUTHOR_CHARS]):
         body, day = body_and_date(text[match.end() :])
         if is_committee(title_case(body)) and not _ITS_CLERK.search(text):
             author, committee = text[: match.start()], body
@@ -53,7 +53,7 @@ def parse_author_line(text: str) -> AuthorLine:
 
 
 def title_case(text: str) -> str:
-    """A name without its capitals."""
+    """A name in title case, if it is printed in capitals."""
     return text.title() if text.isupper() else text
 
 
@@ -68,7 +68,7 @@ def body_and_date(text: str) -> tuple[str, dt.date | None]:
 
 
 def before_date(text: str) -> str:
-    """What stands before a date, without the marks and the small words that lead to it ("Cabinet, held on the")."""
+    """The text before a date, without the punctuation and words that introduce the date ("Cabinet, held on the")."""
     text = text.rstrip(_MARKS_BEFORE_DATE)
     while text:
         head, _, last = text.rpartition(" ")

@@ -1,11 +1,11 @@
-"""The words by which a paper says that there is nothing to tell under a label, English and Welsh."""
+"""The words that say that a field or list is empty, in English and Welsh."""
 
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 
 NOTHING = r"(?:none|nil|n/?a|not\s+applicable|dim)"
-"""As a pattern."""
+"""A pattern for them."""
 
 _ALONE = regex.compile(rf"[\s.]*(?:{NOTHING}|[-–—]+)[\s.]*", regex.IGNORECASE)
 _NOBODY = regex.compile(r"(?:there\s+(?:was|were)\s+)?(?:no|nobody|none|nil|dim)\b(?!\.\s?\d)", regex.IGNORECASE)
@@ -17,5 +17,5 @@ def says_nothing(text: str) -> bool:
 
 
 def says_nobody(text: str) -> bool:
-    """Whether a text opens by saying that there is nobody to name: "None received"; "No. 4" is a number."""
+    """Whether a text starts by saying that there is nobody to name: "None received"; "No. 4" is a number."""
     return _NOBODY.match(text) is not None

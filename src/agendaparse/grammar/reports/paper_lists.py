@@ -1,4 +1,4 @@
-"""The lists at the end of a report, of appendices and of background papers: what in them names a paper."""
+"""The wording of the lists of appendices and background papers at the end of a report."""
 
 from __future__ import annotations
 
@@ -11,11 +11,15 @@ from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 
 NONE_LISTED = regex.compile(
-    r"(?:there\s+(?:are|were|is)\s+)?(?:no(?:ne|t\s+applicable|t\s+attached|thing)?|n/a|nil|dim)(?:\s+(?:background|papers?|documents?|"
-    rf"{APPENDIX}|{APPENDICES}|attached|used|applicable|for|this|report|specific|other|published|relevant|to|the|were|relied|upon|in|preparing|of|as|defined|by"
-    r"|than|those|referred|mentioned|in|identified|listed|required|that|require|listing|preparation|this|item)"
-    r"|[^.:]{0,80}act\s*1972)*\W*",
-    regex.IGNORECASE,
+    rf"""
+    (?:there\s+(?:are|were|is)\s+)? (?:no(?:ne|t\s+applicable|t\s+attached|thing)?|n/a|nil|dim)     # There are no
+    (?: \s+(?:background|papers?|documents?|{APPENDIX}|{APPENDICES}|attached|used|applicable       # ... papers attached
+             |for|this|report|item|specific|other|published|relevant|to|the|were|relied|upon|in|preparing|preparation
+             |of|as|defined|by|than|those|referred|mentioned|identified|listed|required|that|require|listing)
+      | [^.:]{{0,80}}act\s*1972
+    )* \W*
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _NO_PAPERS = regex.compile(
     r"(?:.{0,80}\s)?(?:there\s+are\s+)?no\s+(?:additional\s+)?(?:background\s+)?(?:papers|documents)\b.{0,160}", regex.I
@@ -27,9 +31,12 @@ _ATTACHED = regex.compile(
 _ANSWER = regex.compile(r"(?P<name>.+?)\s*[-–:|]?\s*\b(?P<there>YES|NO|Yes|No|N/A)\s*")
 LEAD_IN = regex.compile(r".{0,400}[:]\s*")
 _STATEMENT = regex.compile(
-    r"(?:the\s+following\b.*|.*\b(?:section\s+100|local\s+government\s+act|access\s+to\s+information)\b.*|.*\bhave\s+been\s+(?:used|relied).*"
-    r"|.*\bwere\s+(?:used|relied|consulted).*)",
-    regex.IGNORECASE,
+    r"""
+      the\s+following\b.*
+    | .*\b(?:section\s+100|local\s+government\s+act|access\s+to\s+information)\b.*
+    | .*\b(?:have\s+been\s+(?:used|relied)|were\s+(?:used|relied|consulted)).*       # These papers were relied upon
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _LAW = regex.compile(r"\(?section\s+100\w?\s+(?:of\s+)?(?:the\s+)?local\s+government\s+act\s+1972\)?", regex.IGNORECASE)
 AFTER_LIST = regex.compile(
@@ -51,7 +58,7 @@ _STARTS = regex.compile(rf"(?=\b(?=\p{{Lu}}\p{{Ll}})(?i:{APPENDIX})\s+(?:\d{{1,2
 
 
 def split_appendix_entries(texts: Sequence[str]) -> list[str]:
-    """Texts cut where the name of another appendix begins."""
+    """Split texts where the name of another appendix starts."""
     return [part.strip(" ;,") for text in texts for part in _STARTS.split(text) if any(map(str.isalpha, part))]
 
 
@@ -66,7 +73,7 @@ def attached_name(text: str) -> str | None:
 
 
 def starts_with_appendix_word(text: str) -> bool:
-    """Whether an entry opens with a word for what is attached."""
+    """Whether an entry starts with a word such as "Appendix" or "Schedule"."""
     return _ATTACHED.fullmatch(text) is not None
 
 
@@ -85,7 +92,7 @@ def names_contact(text: str) -> bool:
 
 
 def names_the_law(text: str) -> bool:
-    """Whether a line is the section of the Act that asks for the list."""
+    """Whether a line is the section of the Act that requires the list."""
     return _LAW.fullmatch(text) is not None
 
 

@@ -264,7 +264,7 @@ def _aligned_page_numbers(beyond: Sequence[Segment], segments: Sequence[Segment]
     found = [s for s in found if edge - s.box.x1 < ALIGNED_PT or s.box.x0 - left < ALIGNED_PT]
     found = [s for s in found if any(_left_of(o, s) for o in segments) and not any(_left_of(s, o) for o in segments)]
     pages = [integers_in(s.text) for s in found]
-    ranges = sum(len(figures) > 1 for figures in pages)
+    ranges = sum(len(numbers) > 1 for numbers in pages)
     counted = all(a[0] < b[0] for a, b in pairwise(pages)) and (ranges > 1 or len(found) > 2)
     return [s.box.x0 for s in found] if len(found) > 1 and counted else []
 

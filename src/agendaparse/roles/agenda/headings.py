@@ -57,8 +57,8 @@ def is_lettered_part(entries: Sequence[Block], index: int) -> bool:
     below = (entries[index + 1].label or "") if index + 1 < len(entries) else ""
     if letter is None or entry.attached(PAGES) or not below[:1].isdecimal():
         return False
-    opens = letter.group()[1] in ".)" and below.rstrip(".)") == "1"
-    return opens or entry.bold or entry.kind == "heading"
+    starts_list = letter.group()[1] in ".)" and below.rstrip(".)") == "1"
+    return starts_list or entry.bold or entry.kind == "heading"
 
 
 def is_short(text: str, words: int) -> bool:

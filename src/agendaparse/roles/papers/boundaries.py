@@ -1,8 +1,8 @@
-"""Whether a paper starts on a page, judged from the page's head and from how it follows the page before.
+"""Whether a paper starts on a page, judged from the top of the page and from how it follows the page before.
 
 Each signal has a weight, and a paper starts where the weights add up to `THRESHOLD`. A full title block is enough
-by itself. A head that only resembles one (a title, a date, the name of a body) also needs a break in page numbering or
-typography. Signs that the text continues count against both.
+by itself. A heading that only resembles one (a title, a date, the name of a body) also needs a break in page numbering
+or typography. Signals that the text continues count against both.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ from agendaparse.roles.papers.page_cache import cached_on_page
 THRESHOLD = 4.0
 DECISIVE = 100.0
 WEIGHTS = {
-    # The head of the page
+    # The top of the page
     "minutes heading and attendance": DECISIVE,
     "title block": 4.0,
     "kind of paper named": 1.0,
@@ -84,7 +84,7 @@ def start_signals(page: PageLayout, before: PageLayout | None) -> list[str]:
 
 
 def _objections(page: PageLayout, before: PageLayout | None) -> Iterator[str]:
-    """Reasons why labels at the head of a page may be part of a report's body instead of its title block."""
+    """Reasons why labels at the top of a page may be part of a report's body instead of its title block."""
     if before is None or is_appendix([page], None) or not has_report_title_block(page):
         return
     if ends_report(page):
@@ -108,7 +108,7 @@ def _decisive_signal(page: PageLayout, before: PageLayout) -> str | None:
 
 
 def _has_title_block(page: PageLayout, before: PageLayout | None) -> bool:
-    """Whether the page has the head of minutes, a report, a plan or an appendix, and the classifier agrees."""
+    """Whether the page has the heading of minutes, a report, a plan or an appendix, and the classifier agrees."""
     heads = {
         "minutes": looks_like_minutes(page),
         "report": has_report_title_block(page),

@@ -78,7 +78,7 @@ def running_text(page: PageLayout) -> set[str]:
 
 
 def paper_size_changes(before: PageLayout, page: PageLayout) -> bool:
-    """Whether the sheets differ in size. Turning the page to landscape does not count."""
+    """Whether the pages differ in size. Turning the page to landscape does not count."""
     sides = zip(sorted((before.width, before.height)), sorted((page.width, page.height)), strict=True)
     return any(abs(one - other) > PAPER_SIZE_POINTS for one, other in sides)
 

@@ -1,4 +1,4 @@
-"""What the head of a page says about it: a title block, a minutes heading, an appendix label, an agenda item."""
+"""Recognise what starts a page: a title block, a minutes heading, an appendix label, an agenda item."""
 
 from __future__ import annotations
 
@@ -72,7 +72,7 @@ _END_MATTER = regex.compile(
 
 
 def heads_minutes(text: str) -> bool:
-    """Whether a text is the heading of minutes, or the sentence that opens them."""
+    """Whether a text is the heading of minutes, or the first sentence."""
     return has_cue(" ".join(text.split()[:OPENING_WORDS]), "minutes title")
 
 
@@ -144,7 +144,7 @@ def head_features(page: PageLayout) -> Iterator[str]:
 
 
 def is_appendix(pages: Sequence[PageLayout], title: str | None) -> bool:
-    """Whether the pages call themselves an appendix or annex, in their bookmark or at their head."""
+    """Whether the pages call themselves an appendix or annex, in their bookmark or at their top."""
     if title and names_appendix(title):
         return True
     texts = [text for page in pages[:1] for text in opening_texts(page)]
@@ -182,13 +182,13 @@ def starts_with_appendix_heading(page: PageLayout, before: PageLayout) -> bool:
 
 
 def names_report(page: PageLayout) -> bool:
-    """Whether the head of a page says whose report it is or which body it is for, as most title blocks do."""
+    """Whether the top of a page says whose report it is or which body it is for, as most title blocks do."""
     return any(map(_REPORT_IDENTITY.match, opening_texts(page)[:LABEL_BLOCKS]))
 
 
 @cached_on_page
 def appendix_names(page: PageLayout) -> set[str]:
-    """The appendices that the head of a page or its running head names, folded: "appendix a"."""
+    """The appendices that the top of a page or its running head names, folded: "appendix a"."""
     texts = [*opening_texts(page)[:3], *running_heads([page])]
     return {fold(found.name) for text in texts if (found := read_appendix(text)) is not None}
 
@@ -244,7 +244,7 @@ def _is_display_title(block: Block) -> bool:
 
 @cached_on_page
 def _title_labels(page: PageLayout) -> int:
-    """Count the labels at the head of a page, except those that are as common at the end of a report."""
+    """Count the labels at the top of a page, except those that are as common at the end of a report."""
     return label_count(_texts_for_labels(page)[:LABEL_BLOCKS], besides=END_LABELS)
 
 
@@ -291,5 +291,5 @@ def _is_headed_as_report(texts: Sequence[str]) -> bool:
     below = texts[date + 1 :][: 2 * HEAD_BLOCKS]
     short = [_NUMBER.sub("", text) for text in below if len(text.split()) <= SHORT_WORDS]
     headings = filter(None, (read_heading(text.partition(":")[0]) for text in short))
-    opens = any(heading.kind in ("purpose", "recommendations", "summary") for heading in headings)
-    return opens and (_names_meeting(texts) or any(map(REPORT_OF.match, below)))
+    has_opening = any(heading.kind in ("purpose", "recommendations", "summary") for heading in headings)
+    return has_opening and (_names_meeting(texts) or any(map(REPORT_OF.match, below)))

@@ -11,7 +11,7 @@ from typing import cast
 
 from agendaparse.document import PageLayout
 from agendaparse.document.texts import blocks_in, opening_texts
-from agendaparse.grammar.attendance.labels import tells_present
+from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.models.section import SectionKind
@@ -95,4 +95,4 @@ def _is_summons_with_agenda(pages: Sequence[PageLayout]) -> bool:
     if heading is None or next(filter(None, (block.numeral for block in blocks[heading:])), None) != "1":
         return False
     above = [block.text for block in blocks[:heading]]
-    return any(has_cue(text, "summons") for text in above) and not any(map(tells_present, above))
+    return any(has_cue(text, "summons") for text in above) and not any(map(starts_present_list, above))

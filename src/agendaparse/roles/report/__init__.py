@@ -5,7 +5,7 @@
 1. `flow` flattens layout tables into rows of blocks; `grids` decides which tables those are.
 2. `title_block` proposes several readings of the head of the report and keeps the best.
 3. `captions` and `signatures` take their blocks out of the flow.
-4. `outline` chooses the main headings, and `walk` assigns every block to a label or a section.
+4. `outline` chooses the main headings, and `segmenter` assigns every block to a label or a section.
 5. `recommendations`, `implications`, `paper_lists`, `people` and `body` interpret the sections.
 """
 
