@@ -160,12 +160,12 @@ def test_lettered_points_set_as_titles_are_sub_items() -> None:
     assert [(item.number, item.level) for item in found] == [("1", 0), ("a", 1), ("b", 1), ("2", 0)]
 
 
-def test_the_first_point_may_stand_beside_the_number() -> None:
+def test_the_first_point_may_share_the_line_of_the_number() -> None:
     found = items("1. Apologies\n2. a) Grants\nTo the brass band\nb) Trees\n3. Close")
     assert [(item.number, item.title) for item in found[1:4]] == [("2", ""), ("a", "Grants"), ("b", "Trees")]
 
 
-def test_titles_set_as_the_standing_ones_are_items_too() -> None:
+def test_titles_in_the_style_of_the_standing_items_are_items_too() -> None:
     found = items("# APOLOGIES\n# HARVEST SUPPER\nTickets from the clerk\n# MINUTES\n# DECLARATIONS")
     assert [item.title for item in found] == ["APOLOGIES", "HARVEST SUPPER", "MINUTES", "DECLARATIONS"]
 
@@ -186,14 +186,14 @@ def test_the_agendas_of_two_meetings_of_one_evening() -> None:
     assert [item.number for item in found] == ["1", "2", "1", "2", "3"]
 
 
-def test_an_agenda_above_the_one_that_says_so() -> None:
+def test_items_above_a_later_agenda_heading() -> None:
     first = "1. Apologies\n2. Declarations of interest\n3. Trees\nThe oak\n# Ashby Parish Council\n# Annual Meeting"
     found = read_agenda([paper_of(f"Ashby\n{first}\n# AGENDA\n1. Election of Chair\n2. Apologies\n3. Bank")], context())
     assert [item.number for item in found] == ["1", "2", "3", "1", "2", "3"]
     assert found[2].description == "The oak"  # and not what stands over the second agenda
 
 
-def test_what_stands_under_a_lettered_point_is_no_item() -> None:
+def test_text_under_a_lettered_point_is_not_an_item() -> None:
     found = items("**1. Apologies**\n**2. Business**\na) Decisions\n**Grass cutting**\nb) Discussions\n**3. Bank**")
     assert [item.number for item in found] == ["1", "2", "a", "b", "3"]
 
@@ -225,7 +225,7 @@ def test_a_possible_exclusion_closes_what_it_names(rest: str, exempt: bool) -> N
         ("Next meetings of the Board: pay of staff", True),
     ],
 )
-def test_behind_an_exclusion_only_the_day_of_the_next_meeting_is_open(title: str, exempt: bool) -> None:
+def test_after_an_exclusion_only_the_date_of_the_next_meeting_is_open(title: str, exempt: bool) -> None:
     found = items(f"1. Apologies\n2. To resolve to exclude the press and public\n3. Land\n4. {title}")
     assert [item.exempt for item in found] == [False, False, True, exempt]
 
@@ -243,7 +243,7 @@ def test_only_a_supplement_may_leave_numbers_out(text: str, told: bool) -> None:
     assert [note.code for note in ctx.diagnostics] == (["agenda-number-gap"] if told else [])
 
 
-def test_every_item_says_where_it_stands() -> None:
+def test_every_item_cites_its_source() -> None:
     for name in sheet_names():
         sheet = read_sheet(name)
         for item in read_agenda([sheet.paper], context()):
@@ -267,7 +267,7 @@ def test_a_heading_alone_in_a_row_of_the_table_is_a_group() -> None:
     assert [item.group for item in found] == [None, "Decisions", "Decisions"]
 
 
-def test_the_day_under_the_item_of_the_next_meeting_is_its_description() -> None:
+def test_the_date_under_the_item_for_the_next_meeting_is_its_description() -> None:
     found = items("1. Minutes\n2. Budget\n3. Date of next meeting\n13 March 2025\nChief Executive")
     assert (found[-1].title, found[-1].description) == ("Date of next meeting", "13 March 2025")
 
@@ -296,7 +296,7 @@ def test_numbers_in_lines_of_their_own_count_up() -> None:
     ]
 
 
-def test_letters_listed_behind_an_agenda_are_no_items() -> None:
+def test_letters_listed_after_an_agenda_are_not_items() -> None:
     agenda = [f"{number}. Item {number} of the council" for number in range(1, 5)]
     letters = [f"{number}. From Mr Ash {number} March" for number in range(1, 8)]
     found = items("\n".join([*agenda, "Correspondence", *letters]))
@@ -309,7 +309,7 @@ def test_a_list_inside_an_item_ends_no_agenda() -> None:
     assert [item.number for item in found if not item.level] == ["1", "2", "3", "4", "5"]
 
 
-def test_what_a_sentence_behind_the_agenda_lists_is_no_item() -> None:
+def test_a_list_introduced_after_the_agenda_has_no_items() -> None:
     note = "Reports on this agenda were written with regard to any or all of:\n1. Statutes\n2. Circulars\n3. Policies"
     found = items(f"1. Apologies\n2. Minutes\n3. Interests\n# PART A\n**4. The ferry**\n**5. The quay**\n{note}")
     assert [item.number for item in found] == ["1", "2", "3", "4", "5"]
@@ -336,7 +336,7 @@ def test_explaining_sentences_are_no_sub_items() -> None:
     assert [item.number for item in found] == ["1", "2", "3", "a", "b", "4"]
 
 
-def test_a_last_item_behind_a_note() -> None:
+def test_a_last_item_after_a_note() -> None:
     found = items(
         "**1. Apologies**\n**2. Planning**\n**Other matters**\nFor information only.\n**Date of next meetings**"
     )

@@ -125,11 +125,11 @@ def test_two_contacts_in_a_cell() -> None:
         ),
     ],
 )
-def test_whom_a_report_names(cell: str, expected: list[tuple[str | None, ...]]) -> None:
+def test_contacts_of_a_report(cell: str, expected: list[tuple[str | None, ...]]) -> None:
     assert found_in(cell, trusted=True) == expected
 
 
-def test_a_name_alone_is_a_contact_only_where_the_place_is_kept_for_one() -> None:
+def test_a_bare_name_is_a_contact_only_in_a_section_for_contacts() -> None:
     assert found_in("Odette Vance") == []
     assert found_in("Odette Vance", trusted=True) == [("Odette Vance", None, None, None)]
 
@@ -156,5 +156,5 @@ def test_names_in_their_place(text: str, name: str | None) -> None:
     assert (person.name if person else None) == name
 
 
-def test_a_heading_below_a_line_that_ends_in_contact_names_nobody() -> None:
+def test_a_heading_below_a_line_that_ends_in_contact_is_not_a_name() -> None:
     assert found_in("Whom to contact\nEXEMPT INFORMATION\nThere were no exempt items.") == []

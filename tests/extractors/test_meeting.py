@@ -10,7 +10,7 @@ import pytest
 
 from agendaparse.document import Block, Box, Image, Line, Segment
 from agendaparse.models import Meeting
-from agendaparse.roles.front.lines import AHEAD, Front, by_columns
+from agendaparse.roles.front.lines import BEFORE_ITEMS, Front, by_columns
 from agendaparse.roles.front.venue import venue_of
 from tests.corpus import parsed
 from tests.extractors.front_sheets import (
@@ -131,7 +131,7 @@ def test_the_council_of_a_letterhead_in_two_languages_is_named_in_that_of_the_pa
     assert [english.council, both.council] == ["Elmvale Town Council", "Cyngor Tref Elmfan"]
 
 
-def test_fields_that_stand_in_columns_are_read_down_each_of_them() -> None:
+def test_fields_in_columns_are_read_down_each_column() -> None:
     rows = [
         ("Date", "Contact"),
         ("Thursday, 5 June", "Ben Elm, Scrutiny Officer"),
@@ -157,7 +157,7 @@ def test_a_label_at_half_the_height_of_its_value() -> None:
 
 def _set(text: str, x: float, y: float) -> Block:
     box = Box(x, y, x + 5 * len(text), y + 10)
-    return replace(Block("paragraph", text, lines=[Line(1, [Segment(text, box, [])])]).copy(), role=AHEAD)
+    return replace(Block("paragraph", text, lines=[Line(1, [Segment(text, box, [])])]).copy(), role=BEFORE_ITEMS)
 
 
 def test_a_council_over_two_lines() -> None:
@@ -182,7 +182,7 @@ def test_the_chairman_of_a_parish_meeting_signs() -> None:
     assert [(one.name, one.role) for one in found.signatories] == [("Ann O Fern", "Chairman")]
 
 
-def test_whom_to_ask_signs_nothing() -> None:
+def test_a_contact_is_not_a_signatory() -> None:
     ask = "Ann Ash, Chief Officer, Mill House\nPlease ask for:\nTom Fern, Clerk"
     sheet = f"Ashby Council\n4 June 2031\n# AGENDA\n1. Minutes\n2. Close\n{ask}"
     found = read_meeting([paper_of(sheet)], context())
@@ -247,7 +247,7 @@ def test_committee(heading: str, committee: str | None) -> None:
     assert meeting_of(f"{heading}\n4 June 2024 at 7 pm").committee == committee
 
 
-def test_values_of_the_properties_are_said_to_be() -> None:
+def test_values_from_the_properties_get_a_diagnostic() -> None:
     title = "(Public Pack)Agenda Document for Cabinet, 04/06/2024 10:00"
     ctx = context({"Title": title, "Author": "Ashby Borough Council"})
     meeting = read_meeting([paper_of(f"Cabinet\n{ITEMS}")], ctx)
@@ -257,7 +257,7 @@ def test_values_of_the_properties_are_said_to_be() -> None:
     assert [note.code for note in ctx.diagnostics] == ["meeting-from-properties"] * 3
 
 
-def test_a_printed_date_stands_against_the_properties() -> None:
+def test_a_printed_date_overrides_the_properties() -> None:
     ctx = context({"Title": "(Public Pack)Agenda Document for Cabinet, 11/06/2024 10:00"})
     meeting = read_meeting([paper_of(f"Cabinet\nTuesday 4 June 2024 at 10 am\n{ITEMS}")], ctx)
     assert meeting is not None
@@ -282,7 +282,7 @@ def test_the_council_of_a_logo_cites_the_picture() -> None:
     assert (10, 10, 90, 40) in [where.bbox for where in meeting.where]
 
 
-def test_a_council_named_only_in_the_text_is_said_to_be() -> None:
+def test_a_council_named_only_in_the_text_gets_a_diagnostic() -> None:
     ctx = context()
     front = paper_of(
         "Cabinet\n4 June 2024 at 10 am\n# AGENDA\n1. Apologies\n2. Pay policy of Ashby Borough Council\n3. Close"

@@ -77,7 +77,7 @@ def test_sections_as_boroughs_call_them() -> None:
     ]  # fmt: skip
 
 
-def test_a_name_broken_behind_and() -> None:
+def test_a_name_broken_after_and() -> None:
     sheet = printed(
         [
             "72 60 Parks Committee",
@@ -129,7 +129,7 @@ def test_parties_in_brackets() -> None:
         "The Committee comprises: Ann Ash, Bob Birch and Kay Cole",
     ],
 )
-def test_headings_that_say_names_follow(text: str) -> None:
+def test_headings_that_introduce_names(text: str) -> None:
     assert [line.removeprefix("Councillor ") for line in members(text)] == [
         "Ann Ash | member", "Bob Birch | member", "Kay Cole | member",
     ]  # fmt: skip
@@ -174,7 +174,7 @@ def test_members_on_the_front_sheet_of_another_meeting_are_not_this_ones() -> No
     assert read_membership(papers, context()) == ()
 
 
-def test_the_chair_behind_a_label() -> None:
+def test_the_chair_after_a_label() -> None:
     found = members(
         "# To: Members of Planning Committee:\nChair:\nCllr Ash\nVice Chair: Cllr Birch\nCllr Cole\nCllr Elm"
     )

@@ -1,4 +1,4 @@
-"""The split: papers, the witnesses they are cut by, and what these say of each other."""
+"""The split: papers, the sources of their starts, and disagreements between those."""
 
 from __future__ import annotations
 
@@ -44,8 +44,8 @@ WHOLE = [
 ]
 
 
-class TestWitnesses:
-    """Each of the four witnesses alone, and all together."""
+class TestSourcesOfStarts:
+    """Each of the four sources alone, and all together."""
 
     def test_all_of_them(self) -> None:
         cut = split(document(*pack(), outline=OUTLINE), RANGES)
@@ -62,7 +62,7 @@ class TestWitnesses:
         assert shape(split(document(*pages, outline=OUTLINE), {}).papers) == WHOLE
 
     def test_stamps_alone(self) -> None:
-        """They tell items apart; the papers of one item are told apart by their heads."""
+        """Stamps separate items. The papers of one item are separated by their title blocks."""
         assert shape(split(document(*pack()), {}).papers) == WHOLE
 
     def test_ranges_alone(self) -> None:
@@ -78,7 +78,7 @@ class TestWitnesses:
             ("report", 3, 4),
         ]
 
-    def test_headings_inside_papers_are_no_witness(self) -> None:
+    def test_bookmarks_of_headings_start_no_paper(self) -> None:
         """Other publishers bookmark the headings of an attachment."""
         outline = [("1. Introduction", 0, 1), ("2. Background", 0, 2), ("3. Costs", 0, 3)]
         pages = [page(1, *REPORT), page(2, *TEXT), page(3, *TEXT)]
@@ -116,16 +116,16 @@ class TestWitnesses:
         assert [p.first_page for p in split(document(*pages), {}, titles, agenda_end=2).papers] == [1, 3]
         assert [p.first_page for p in split(document(*pages), {}, titles).papers] == [1, 2, 3]
 
-    def test_a_paper_of_an_item_needs_two_signs_of_a_report(self) -> None:
+    def test_a_paper_of_an_item_needs_two_features_of_a_report(self) -> None:
         signs = ("Item 4", "Letting of the Mill", "Report of the Steward", "Recommendation: that it be let")
         cut = split(document(page(1, *AGENDA), page(2, *signs), page(3, *TEXT), page(4, "Item 5", signs[1])), {})
         assert shape(cut.papers)[1:] == [("report", "4", 2, 3), ("other", "5", 4, 4)]
 
-    def test_a_heading_that_names_its_own_item_again_opens_nothing(self) -> None:
+    def test_a_heading_that_repeats_its_own_item_starts_no_paper(self) -> None:
         cut = split(document(page(1, *AGENDA), page(2, "Item 4", "Letting of the Mill"), page(3, "Item 4", *TEXT)), {})
         assert shape(cut.papers)[1:] == [("other", "4", 2, 3)]
 
-    def test_numbers_that_run_on_from_behind_the_front_sheet_are_the_packs(self) -> None:
+    def test_page_numbers_that_start_after_the_front_sheet_are_printed_pages(self) -> None:
         minutes = (
             "Drains Committee",
             "4 June 2031",
@@ -260,12 +260,12 @@ class TestReconciling:
         pages = [page(1, *AGENDA), page(2, *REPORT, stamp=1, item="5(b)"), page(3, *TEXT, stamp=2, item="5(b)")]
         assert split(document(*pages), {"5b": (1, 2)}).notes == []
 
-    def test_an_item_is_said_once(self) -> None:
+    def test_an_item_is_reported_once(self) -> None:
         pages = [page(n, *TEXT, stamp=n, item="5" if n % 2 else "6") for n in range(1, 9)]
         messages = [note.message for note in split(document(*pages), {"6": (2, 8)}).notes]
         assert sum(message.startswith("Item 5 ") for message in messages) == 1
 
-    def test_without_stamps_nothing_can_be_said(self) -> None:
+    def test_without_stamps_no_range_is_checked(self) -> None:
         assert split(document(page(1, *AGENDA)), {"5": (200, 100)}).notes == []
 
 
@@ -277,7 +277,7 @@ def test_front_paper() -> None:
     assert front_paper(document(page(1))) is None
 
 
-def test_a_pack_may_open_with_a_blank_page() -> None:
+def test_a_pack_may_start_with_a_blank_page() -> None:
     laid = document(page(1), page(2, *AGENDA), page(3, *MINUTES), outline=[("Agenda", 0, 2), ("2 Minutes", 0, 3)])
     front = front_paper(laid)
     assert front is not None
@@ -380,7 +380,7 @@ def test_minutes_bound_into_the_front_sheets_file_are_a_paper() -> None:
     assert [paper.kind for paper in papers] == ["front_sheet", "minutes", "report"]
 
 
-def test_a_head_without_a_title_block_needs_a_break_in_the_page_numbers() -> None:
+def test_a_heading_without_a_title_block_needs_a_break_in_the_page_numbers() -> None:
     head = ("4 June 2031", "Minutes of a meeting of the Drains Committee")
     for own, starts in ((1, [1, 2]), (None, [1])):
         pages = [page(1, *REPORT), page(2, *head[1:], heading=head[0], own=own)]

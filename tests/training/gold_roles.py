@@ -11,7 +11,7 @@ import regex
 from agendaparse.document import Block
 
 OPENING = 5  # words by which a title is found
-AHEAD = 3  # words of a number that may precede it
+BEFORE_ITEMS = 3  # words of a number that may precede it
 PHRASE = 4  # words in a row that a block shares with a text
 FEWEST = 6  # words of a block that shows whether it belongs to a text
 
@@ -48,7 +48,7 @@ def headed(titles: Sequence[str], blocks: Sequence[Block]) -> dict[int, int]:
 
 def _opens(title: Words, text: Words) -> float:
     """Score above 1 if a text starts with a title, ignoring its number, and higher the more it covers; else 0."""
-    for start, word in enumerate(text[: AHEAD + 1]):
+    for start, word in enumerate(text[: BEFORE_ITEMS + 1]):
         head = text[start : start + min(OPENING, len(title))]
         if head and head == title[: len(head)] and (len(head) > 1 or len(title) == 1):
             return 1 + min(len(title), len(text) - start) / max(len(title), len(text) - start) / 2

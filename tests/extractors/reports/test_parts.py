@@ -79,7 +79,7 @@ def test_recommendations_to_two_bodies_are_two_and_a_repeated_one_is_one() -> No
     assert [entry.to for entry in found] == ["Streets Committee", "Cabinet"]
 
 
-def test_heading_that_asks_another_body_opens_no_part() -> None:
+def test_a_lead_in_to_another_body_starts_no_section() -> None:
     text = """
     ## 2. Recommendations
     Cabinet is asked to:
@@ -118,7 +118,7 @@ def test_paragraphs_bullets_and_levels() -> None:
     ]
 
 
-def test_unnumbered_implications_stand_only_there_and_numbered_ones_in_the_body_too() -> None:
+def test_only_numbered_implications_are_in_the_body_too() -> None:
     plain = build.report(f"{HEAD}# Background\nText.\n# Key Implications\n## Financial\nNone.\n## Legal\nNone at all.")
     assert [entry.kind for entry in plain.implications] == ["Financial", "Legal"]
     assert [part.heading for part in plain.content] == ["Background"]
@@ -150,7 +150,7 @@ def test_implications_in_a_table() -> None:
     assert not found.tables
 
 
-def test_the_equality_form_goes_on_over_a_page_end() -> None:
+def test_the_equality_form_continues_over_a_page_break() -> None:
     form = [
         build.table(["Question", "Answer", "Explanation / Evidence"], ["a. Does it harm?", "No", "It does not"]),
         build.table(["b. Does it help?", "Yes", "It does"]),
@@ -167,7 +167,7 @@ def test_appendices_marked_no_are_not_attached() -> None:
     assert any("Appendix B" in p.text for part in found.content for p in part.paragraphs)
 
 
-def test_bold_words_beside_others_or_before_a_colon_head_nothing() -> None:
+def test_bold_words_beside_others_or_before_a_colon_are_not_headings() -> None:
     printed = [
         ("Purpose: For decision", True), ("Purpose of report: To agree the routes for the winter to come.", False),
         ("1. Financial Advice:", True), ("None.", False),
@@ -192,7 +192,7 @@ def test_bold_words_beside_others_or_before_a_colon_head_nothing() -> None:
     assert [(one.name, one.telephone) for one in found.contact_officers] == [("Ann Lee", "01632 960115")]
 
 
-def test_what_stands_below_no_papers_is_no_paper() -> None:
+def test_text_after_none_is_not_a_background_paper() -> None:
     text = "# Background Papers\nNone\nCleared by the Monitoring Officer on 4 March 2031"
     found = build.report(f"{HEAD}# Background\nText.\n{text}")
     assert found.background_papers == ()
@@ -262,7 +262,7 @@ def test_rows_of_words_above_the_figures_are_the_header() -> None:
     assert record.rows == (("Parks", "1.0", "2.0"), ("Roads", "-3.0", "(4.0)"))
 
 
-def test_a_heading_set_as_those_of_the_body_ends_recommendations_in_capitals() -> None:
+def test_a_heading_in_the_body_style_ends_recommendations_in_capitals() -> None:
     def bold(text: str, level: int = 2, *, capitals: bool = False) -> Block:
         return Block("heading", text, level=level, bold=True, capitals=capitals)
 
@@ -282,7 +282,7 @@ def test_a_question_of_the_title_block_answered_by_boxes() -> None:
     assert found.header[exempt] == "☐ Yes ☒ No"
 
 
-def test_a_signature_with_an_address_and_a_day_under_it() -> None:
+def test_a_signature_with_an_address_and_a_date_under_it() -> None:
     signed = "ANN MARSH\nTreasurer, Hazel Pension Fund\nCounty Hall\nHazelmoor\n17 June 2031\n"
     found = build.report(f"{HEAD}# Recommendation\nThat it be agreed.\n{signed}Background documents: None")
     assert [(s.name, s.role) for s in found.signatories] == [("ANN MARSH", "Treasurer, Hazel Pension Fund")]
@@ -304,7 +304,7 @@ def test_contact_details_under_labels_of_a_person() -> None:
     assert (found.name, found.role, found.telephone) == ("Ada Brook", "Streets Manager", "01632 960001")
 
 
-def test_not_applicable_is_no_figure_that_ends_the_headings() -> None:
+def test_not_applicable_does_not_end_a_table_header() -> None:
     grid = build.table(
         ["Assessment", "Outcome"], ["Equality", "Not needed"], ["Privacy", "Not needed"], ["Other", "N/A"]
     )
@@ -316,7 +316,7 @@ def test_questions_name_implications() -> None:
     assert [entry.kind for entry in build.report(f"{HEAD}{text}").implications] == ["What are the legal implications?"]
 
 
-def test_a_part_may_stand_in_a_box_under_its_heading() -> None:
+def test_a_section_may_be_in_a_box_under_its_heading() -> None:
     body = build.items(f"{HEAD}# Introduction\nText.")
     head = "Recommendation(s): That Cabinet resolves to:"
     body.append(build.table([head], ["1.", "Buy salt; and"], ["2.", "Spread it."]))
@@ -325,7 +325,7 @@ def test_a_part_may_stand_in_a_box_under_its_heading() -> None:
     assert (found.to, [clause.label for clause in found.clauses]) == ("Cabinet", ["1", "2"])
 
 
-def test_what_became_of_recommendations_asks_for_nothing() -> None:
+def test_a_heading_on_past_recommendations_has_no_recommendation() -> None:
     body = build.items(f"{HEAD}# Introduction\nText.")
     body.append(build.table(["Recommendations"], ["Test alarms", "Done"], ["Mend doors", "Open"]))
     body[-1].cells[0].colspan = 2
@@ -333,7 +333,7 @@ def test_what_became_of_recommendations_asks_for_nothing() -> None:
     assert (found.recommendations, len(found.tables)) == ((), 1)
 
 
-def test_a_closing_sentence_says_whom_to_ask() -> None:
+def test_a_closing_sentence_names_the_contact() -> None:
     closing = "This report was written by Ada Brook, who can be contacted on 01632 960001 or ada.brook@example.gov.uk."
     found = build.report(f"{HEAD}# Background Papers\nNone.\n{closing}")
     assert [(c.name, c.email) for c in found.contact_officers] == [("Ada Brook", "ada.brook@example.gov.uk")]
@@ -355,7 +355,7 @@ def test_a_place_or_a_number_for_residents_is_no_contact() -> None:
     assert build.report(f"{HEAD}Name: Winter Hill\n# Conclusion\n{closing}").contact_officers == ()
 
 
-def test_parts_of_a_report_may_stand_in_a_frame_with_their_numbers_beside_them() -> None:
+def test_sections_may_be_in_a_frame_with_their_numbers_beside_them() -> None:
     rows = [
         ["1. Purpose of report:", ""],
         ["1.1", "To agree the routes on which the council grits footways in the winter."],
@@ -406,7 +406,7 @@ def test_the_names_of_columns_are_no_papers() -> None:
     assert [paper.title for paper in build.report(HEAD + text).background_papers] == ["Survey of routes"]
 
 
-def test_who_answers_for_a_report_is_no_part_of_its_last_recommendation() -> None:
+def test_the_responsible_officer_is_not_part_of_the_last_recommendation() -> None:
     text = "# Recommendation\nCabinet is asked to agree the routes.\nHead of Streets\n"
     asked = "Further information can be obtained from: Ada Brook, Engineer, 01632 960123"
     found = build.report(f"{HEAD}# Background\nText.\n{text}{asked}")
@@ -457,7 +457,7 @@ def test_tables_with_titles_of_their_own_in_one_grid() -> None:
     assert [len(table.rows) for table in found.tables] == [1, 1]
 
 
-def test_a_post_over_two_lines_may_end_in_figures() -> None:
+def test_a_job_title_over_two_lines_may_end_in_digits() -> None:
     text = "Report Author: Ada Brook\nAssistant Director - For Disabled\nChildren and Young People 0-25\n01632 960123"
     (found,) = build.report(f"{HEAD}# Background\nText.\n# Contact details\n{text}").contact_officers
     assert found.role == "Assistant Director - For Disabled Children and Young People 0-25"
@@ -476,7 +476,7 @@ The lanes are narrow.
     assert [part.heading for part in found.content] == ["Background"]
 
 
-def test_a_reason_may_stand_below_each_recommendation() -> None:
+def test_a_reason_may_follow_each_recommendation() -> None:
     found = build.report("""
 # Recommendations
 The Executive is asked to:
@@ -490,7 +490,7 @@ Reason: So that it is answered.
     assert found.reason_for_recommendation == "Most residents want it."
 
 
-def test_an_office_alone_signs_on_a_dotted_line() -> None:
+def test_a_job_title_under_a_dotted_line_is_a_signature() -> None:
     found = build.report("""
 # 5. Finance comments
 There is no cost.
@@ -522,7 +522,7 @@ def test_blocks_know_what_they_became() -> None:
                      "heading of contacts", "contacts"]  # fmt: skip
 
 
-def test_a_frame_at_the_head_may_hold_the_summary_and_what_is_asked_beside_its_labels() -> None:
+def test_the_title_grid_may_hold_the_summary_and_the_recommendations() -> None:
     found = build.report("""
         # Licence for the Quay Café
         | Summary: | A licence until midnight is asked for. |
@@ -568,7 +568,7 @@ def test_the_number_of_a_paragraph_is_no_clause(text: str, clauses: list[str]) -
     assert found.text.startswith("2.1 Members" if clauses[:1] == ["2.1"] else ("Approve", "That"))
 
 
-def test_clauses_may_follow_the_word_that_behind_their_heading() -> None:
+def test_clauses_may_follow_a_heading_that_ends_in_that() -> None:
     found = build.report("""
         # 2.0 RECOMMENDATION: That
         # 1) the grants be paid; and
@@ -595,7 +595,7 @@ def test_questions_answered_by_boxes_are_labels_whatever_they_name() -> None:
     assert (found.implications, [part.heading for part in found.content]) == ((), ["Summary"])
 
 
-def test_a_text_alone_below_the_heading_of_a_table_heads_a_group() -> None:
+def test_a_lone_text_below_a_table_header_heads_a_group() -> None:
     rows = [["Service", "2031", "2032"], ["**Direct services**", "", ""], ["Parks", "12", "14"], ["Baths", "20", "21"]]
     made = build.table(*rows, header=True)
     made.cells[3].blocks[0].text, made.cells[3].blocks[0].bold = "Direct services", True
@@ -661,7 +661,7 @@ def test_labels_over_their_values_and_the_lists_at_the_end() -> None:
     assert (found.background_papers, found.signatories) == ((), ())
 
 
-def test_numbered_labels_and_entries_of_lists_are_parts_too() -> None:
+def test_numbered_labels_and_list_entries_are_in_the_body_too() -> None:
     found = build.report("""
 Report of: Olive Tarn, Clerk of Works
 # 1. Introduction
@@ -680,7 +680,7 @@ Signed (Clerk of Works)""")
     assert [one.title for one in found.background_papers] == ["Survey of salt bins, May 2030"]
 
 
-def test_what_many_councils_print_behind_the_body() -> None:
+def test_common_end_matter() -> None:
     text = """# Implications
     | Implications | Relevant Y/N | Details |
     | Legal | Y | The Council may take the grant. |
@@ -703,7 +703,7 @@ def test_what_many_councils_print_behind_the_body() -> None:
     assert [paper.title for paper in found.background_papers] == ["Play Strategy 2030"]
 
 
-def test_lines_that_the_author_only_broke_say_different_things() -> None:
+def test_manual_line_breaks_separate_fields() -> None:
     lines = ["CABINET – 14 OCTOBER 2031", "RURAL BUS", "FUNDING", "Report by the Head of Roads"]
     runs = [run(text, x=200, y=60 + 13 * at, bold=True) for at, text in enumerate(lines)]
     runs += [run("Summary", y=160, bold=True), run("Eight routes are kept.", y=180)]

@@ -1,4 +1,4 @@
-"""Reports in plain text, where place and words tell what weight tells in print."""
+"""Reports in plain text, where position and wording replace bold type."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def test_labels_in_a_row_over_their_values() -> None:
     assert (found.title, found.author) == ("Salt Bins on the Hill", "Director of Streets")
 
 
-def test_what_stands_in_the_column_of_values_is_no_label() -> None:
+def test_text_in_the_column_of_values_is_not_a_label() -> None:
     found = report(f"""
 Report to:              Streets Committee
 Subject:                Salt Bins on the Hill
@@ -78,7 +78,7 @@ Minutes of the Streets Committee, 15 January 2032
     ]
 
 
-def test_office_alone_under_a_report_signs_it() -> None:
+def test_a_job_title_under_a_report_is_a_signature() -> None:
     tail = "\n\nDirector of Streets\nAppendices: None\nContact: Ada Finch, tel 01632 960711"
     found = report(f"{HEAD}{BODY}{tail}")
     assert [(who.name, who.role) for who in found.signatories] == [(None, "Director of Streets")]
@@ -98,7 +98,7 @@ Report of: Olive Tarn, Clerk of Works
     assert [one.text for one in found.recommendations] == ["That nine bins be bought."]
 
 
-def test_a_line_that_parts_two_paragraphs_is_a_heading_where_the_known_ones_are_as_plain() -> None:
+def test_a_line_between_paragraphs_is_a_heading_where_the_known_headings_are_plain() -> None:
     long = "has been read by the officers of the works department, who found its figures right."
     found = made(f"""
 Salt Bins on the Hill
@@ -117,14 +117,14 @@ Financial implications
     assert [one.kind for one in found.implications] == ["Financial implications"]
 
 
-def test_a_name_over_a_number_at_the_foot_is_whom_to_ask() -> None:
+def test_a_name_above_a_telephone_number_at_the_end_is_a_contact() -> None:
     found = made(f"""{BODY}For further information, contact the Works Unit:
 Olive Tarn, Clerk of Works
 01632 960217 olive.tarn@hill.gov.example""")
     assert [(one.name, one.telephone) for one in found.contact_officers] == [("Olive Tarn", "01632 960217")]
 
 
-def test_a_title_without_weight_is_the_line_that_names_no_council_body_day_or_author() -> None:
+def test_a_plain_title_is_the_line_that_names_no_council_body_date_or_author() -> None:
     found = made("""
 Borough of Ambry
 Streets Committee

@@ -106,7 +106,7 @@ def test_an_unknown_label_stays_in_the_header() -> None:
     assert found.header["Lighthouse"] == "North"
 
 
-def test_a_title_may_open_with_words_that_are_a_label_elsewhere() -> None:
+def test_a_title_may_start_with_words_that_are_a_label_elsewhere() -> None:
     found = build.report("| Report Title: | Corporate Plan: Progress |\n| Report of: | Leader |\n# Introduction\nText.")
     assert found.title == "Corporate Plan: Progress"
 
@@ -119,19 +119,19 @@ def test_a_label_may_hang_on_the_answer_above_it() -> None:
     assert found.wards == "Sallow Hill"
 
 
-def test_the_type_or_the_number_of_a_decision_tells_a_key_one() -> None:
+def test_the_type_or_number_of_a_decision_shows_that_it_is_key() -> None:
     assert build.report("# Trees\nReport of: Head\nDecision Type: Non-key\n# Introduction\nText.").key_decision is False
     assert build.report("# Trees\nKey Decision No. NCC/07/24\nReport of: Head\n# Introduction\nText.").key_decision
 
 
-def test_a_member_is_the_portfolio_holder_by_the_post_behind_the_name() -> None:
+def test_a_member_is_the_portfolio_holder_by_the_post_after_the_name() -> None:
     found = build.report(
         "# Trees\nReport of: Head\nCouncillor Ada Brook, Cabinet Portfolio Holder for Parks\n# Introduction\nText."
     )
     assert [person.name for person in found.portfolio_holders] == ["Ada Brook"]
 
 
-def test_the_item_of_the_paper_goes_before_a_printed_one() -> None:
+def test_the_item_of_the_paper_overrides_a_printed_one() -> None:
     assert build.report(GRID, item="7a").agenda_item == "7a"
 
 
@@ -219,7 +219,7 @@ def test_wards_of_sites_and_their_members_are_not_the_reports(back: str) -> None
         ("Report of the Assistant to the Chief Executive", "Assistant to the Chief Executive", None, None),
     ],
 )
-def test_one_line_says_who_wrote_to_whom_and_when(
+def test_one_line_names_author_committee_and_date(
     line: str, author: str, committee: str | None, day: dt.date | None
 ) -> None:
     found = build.report(f"{line}\n# Winter Gritting of Footways\n# 1. Purpose\n1.1 To agree the routes.")
@@ -227,13 +227,13 @@ def test_one_line_says_who_wrote_to_whom_and_when(
     assert found.title == "Winter Gritting of Footways"
 
 
-def test_committee_over_the_title_goes_before_the_one_addressed() -> None:
+def test_the_committee_above_the_title_overrides_the_one_addressed() -> None:
     text = "# Streets Scrutiny Panel - 4 November 2031\nReport of the Head of Streets to Cabinet\n# Gritting\n1 Text."
     found = build.report(text)
     assert (found.committee, found.author) == ("Streets Scrutiny Panel", "Head of Streets")
 
 
-def test_day_of_the_meeting_is_no_title_where_labels_stand_over_it() -> None:
+def test_the_meeting_date_under_labels_is_not_the_title() -> None:
     text = "# Cabinet – 4 November 2031\nWard(s) affected: Quay\n# Gritting\n# Key Decision: Yes – it costs £600,000"
     found = build.report(f"{text}\n# 1 Introduction\n1.1 Text.")
     assert (found.title, found.wards, found.key_decision) == ("Gritting", "Quay", True)
@@ -251,7 +251,7 @@ def test_decision_wards_and_exempt_matter_under_headings_at_the_end(end: str) ->
     assert (found.key_decision, found.wards, found.classification) == (False, "Quay and Moor", "Appendix 2")
 
 
-def test_wards_told_of_each_site_are_not_those_of_the_report() -> None:
+def test_the_wards_of_each_site_are_not_those_of_the_report() -> None:
     end = "# Wards affected\nQuay\n# 2. Moor Lane\nText.\n# Wards affected\nMoor"
     assert build.report(f"Report of: Head of Streets\n# Gritting\n# 1. Quay Street\nText.\n{end}").wards is None
 
@@ -274,7 +274,7 @@ def test_lines_set_as_headings_over_the_title_are_no_title() -> None:
     assert found.key_decision is False
 
 
-def test_the_item_may_stand_before_the_title() -> None:
+def test_the_item_may_precede_the_title() -> None:
     found = build.report("# Agenda item 7: Skate park\nReport by: Ada Brook\n# Background\nText.")
     assert (found.agenda_item, found.title) == ("7", "Skate park")
 
@@ -340,7 +340,7 @@ def test_a_letterhead_over_the_words_that_name_the_form() -> None:
     assert [part.heading for part in found.content if part.heading] == ["Background"]
 
 
-def test_the_agendas_number_may_stand_before_the_title() -> None:
+def test_the_bare_item_number_may_precede_the_title() -> None:
     found = build.report("""
 # STREETS COMMITTEE
 4 May 2031
@@ -362,7 +362,7 @@ Text.
     assert (found.wards, found.header["Are wards affected?"]) == ("Hill", "☒ Yes ☐ No")
 
 
-def test_a_bare_number_behind_item_is_no_title() -> None:
+def test_a_bare_number_after_item_is_not_the_title() -> None:
     found = build.report("""
 | Committee and Date | Item |
 | Streets Committee, 4 May 2031 | 7 Public |
@@ -388,7 +388,7 @@ Rosa Birch
     assert found.appendices == ("Appendix A – Map of the bins",)
 
 
-def test_a_running_head_may_say_who_meets_and_when() -> None:
+def test_a_running_head_may_name_committee_and_date() -> None:
     found = build.items("# Salt Bins on the Hill\nReport by the Clerk of Works\n# 1. Introduction\n1.1 Forty are worn.")
     report = build.report_of(found, heads=["Streets Panel", "4 May 2031"])
     assert (report.committee, report.date) == ("Streets Panel", dt.date(2031, 5, 4))

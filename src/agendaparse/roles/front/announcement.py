@@ -15,7 +15,7 @@ from agendaparse.grammar.reports.contact_lines import ContactLine
 from agendaparse.grammar.values import look_up
 from agendaparse.roles.front.committee import committee_of
 from agendaparse.roles.front.council import Body, council_of
-from agendaparse.roles.front.lines import Front, is_ahead, set_role
+from agendaparse.roles.front.lines import Front, is_before_items, set_role
 from agendaparse.roles.front.notices import notices_of
 from agendaparse.roles.front.signatures import Signature, signatures_of
 from agendaparse.roles.front.venue import venue_of
@@ -131,7 +131,7 @@ def _assign_roles(found: Announcement) -> None:
 
 
 def _kind(front: Front) -> MeetingKind | None:
-    for text in (lines[0].sources[0].text[:300] for lines in front.blocks if is_ahead(lines[0])):
+    for text in (lines[0].sources[0].text[:300] for lines in front.blocks if is_before_items(lines[0])):
         match = _KIND.search(text) if len(text.split()) <= 12 or MEETING_WORDS.search(text) else None
         if match is not None:
             return look_up(KINDS, match["kind"])

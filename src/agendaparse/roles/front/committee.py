@@ -104,7 +104,7 @@ def _best(candidates: Sequence[_Candidate]) -> Body | None:
 
 
 def _deciding_member(front: Front) -> Body | None:
-    names = ((line.text.strip(" .,:"), line) for line in front.ahead)
+    names = ((line.text.strip(" .,:"), line) for line in front.before_items)
     return next((Body(name, "printed", [line]) for name, line in names if is_deciding_member(name)), None)
 
 
@@ -132,7 +132,7 @@ def _in_headings(front: Front, council: Body | None) -> Iterator[_Candidate]:
     own = fold(council.name) if council is not None else ""
     name_lines = [line for line in council.lines if fold(line.text.strip(" .,:")) in own] if council else []
     skipped = {id(line) for line in (*name_lines, *bilingual_name_lines(front))}
-    lines = [line for line in front.ahead if id(line) not in skipped and not is_link(line)]
+    lines = [line for line in front.before_items if id(line) not in skipped and not is_link(line)]
     english = _is_english(council)
     largest = max(map(_size, lines), default=0.0)
     for position, line in enumerate(lines):
@@ -177,7 +177,7 @@ def _is_one_heading(lines: Sequence[Block]) -> bool:
 
 
 def _in_sentences(front: Front) -> Iterator[_Candidate]:
-    statements = (one for one in statements_of(front) if one.ahead and len(one.text) <= MAX_STATEMENT_CHARS)
+    statements = (one for one in statements_of(front) if one.before_items and len(one.text) <= MAX_STATEMENT_CHARS)
     for position, statement in enumerate(statements):
         later = LATER_PAGE * (statement.lines[0].first_page != front.lines[0].first_page)
         if (addressed := addressed_body(statement.text)) is not None:

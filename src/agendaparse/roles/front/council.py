@@ -97,16 +97,17 @@ def _printed_council(front: Front) -> Body | None:
     named = list(_named_councils(front))
     english = [body for body in named if not fold(body.name).startswith("cyngor")]
     if named:  # of two languages take that of the summons; English if it is in both
-        in_welsh = any(_CALLED_IN_WELSH.search(line.text) for line in front.ahead)
-        in_english = any(_CALLED_IN_ENGLISH.search(line.text) for line in front.ahead)
+        in_welsh = any(_CALLED_IN_WELSH.search(line.text) for line in front.before_items)
+        in_english = any(_CALLED_IN_ENGLISH.search(line.text) for line in front.before_items)
         return _respaced(named[0] if in_welsh and not in_english else [*english, *named][0], front)
     for statement in statements_of(front):
-        if statement.ahead and len(statement.text) < MAX_TITLE_CHARS and not _lists_member(statement.lines[0]):
+        if statement.before_items and len(statement.text) < MAX_TITLE_CHARS and not _lists_member(statement.lines[0]):
             found = _council_in_title(statement.text)
             if found is not None:
                 return Body(found, "printed", statement.lines)
     corporation = next(
-        (line for line in front.ahead[:LETTERHEAD_LINES] if _CORPORATION.fullmatch(line.text.strip(" .,:"))), None
+        (line for line in front.before_items[:LETTERHEAD_LINES] if _CORPORATION.fullmatch(line.text.strip(" .,:"))),
+        None,
     )
     return Body(corporation.text.strip(" .,:"), "printed", [corporation]) if corporation is not None else None
 
@@ -128,13 +129,16 @@ def _lists_member(line: Block) -> bool:
 
 def _named_councils(front: Front) -> Iterator[Body]:
     """Lines that are the name of a council; bilingual sheets print it in both languages."""
-    for number, line in enumerate(front.ahead):
+    for number, line in enumerate(front.before_items):
         text = line.text.strip(" .,:")
         alone = _DASH.split(text, maxsplit=1)[0]  # "Ashby Council - Planning Committee"
         if is_link(line) or _represents(front, line):
             continue
         if is_council_kind(text):  # "ASHBY" / "PARISH COUNCIL", with an address beside them
-            above = [*front.ahead[:number][-1:], *(one for one in front.ahead if front.below(one) is line)]
+            above = [
+                *front.before_items[:number][-1:],
+                *(one for one in front.before_items if front.below(one) is line),
+            ]
             above = [one for one in above if " " in text or one.emphasis == line.emphasis]  # "Council" may be the body
             first = next((one for one in above if is_council_name(f"{one.text} {text}")), None)
             if first is not None:
@@ -204,7 +208,7 @@ def _council_of_text(front: Front, texts: Iterable[Block] | None) -> Body | None
             first.setdefault(key, (name, block))
     if not names:
         return None
-    title = {word for line in front.ahead for word in fold(line.text).split()}  # "ASHBY ANNUAL PARISH MEETING"
+    title = {word for line in front.before_items for word in fold(line.text).split()}  # "ASHBY ANNUAL PARISH MEETING"
     sure = {key for key in names if _fits(key, domains) or key.split()[0] in title - NOT_A_PLACE - set(MONTHS)}
     best = max(names, key=lambda key: names[key] + (CERTAIN if key in sure else 0))
     contradicted = names[best] == 1 and any(domain.endswith(".gov.uk") for domain in domains)

@@ -34,7 +34,7 @@ def find_known_council(front: Front) -> tuple[str, Block] | None:
     if council is None:
         return None
     pattern = phrase_pattern([council])
-    return next(((name.group(), line) for line in front.ahead if (name := pattern.search(line.text))), None)
+    return next(((name.group(), line) for line in front.before_items if (name := pattern.search(line.text))), None)
 
 
 def find_known_committee(front: Front, found: str | None) -> tuple[str, Block] | None:
@@ -49,7 +49,7 @@ def find_known_committee(front: Front, found: str | None) -> tuple[str, Block] |
 
 
 def _named_committees(front: Front) -> Iterator[tuple[str, Block]]:
-    for line in front.ahead:
+    for line in front.before_items:
         for name in COMMITTEES.find_added(line.text):
             if _BEFORE_NAME.search(line.text[: name.start()]) and _AFTER_NAME.match(line.text, name.end()):
                 yield name.group(), line

@@ -41,12 +41,12 @@ ESTIMATED_CENTRE_PT = 24.0  # the same for centres in plain text, where widths a
 ROW_WINDOW = 8  # lines before and after a line that may be in its row
 
 
-AHEAD, BEHIND = Role("front matter", "is before the items"), Role("back matter", "is after the items")
+BEFORE_ITEMS, AFTER_ITEMS = Role("front matter", "is before the items"), Role("back matter", "is after the items")
 
 
-def is_ahead(line: Block) -> bool:
+def is_before_items(line: Block) -> bool:
     """Whether a line is before the items."""
-    return line.role is AHEAD
+    return line.role is BEFORE_ITEMS
 
 
 def set_role(line: Block, name: str) -> None:
@@ -75,19 +75,21 @@ class Front:
     down: Sequence[Block] = ()
 
     @property
-    def ahead(self) -> list[Block]:
+    def before_items(self) -> list[Block]:
         """Lines before the items."""
-        return [line for line in self.lines if is_ahead(line)]
+        return [line for line in self.lines if is_before_items(line)]
 
     @property
-    def behind(self) -> list[Block]:
+    def after_items(self) -> list[Block]:
         """Lines after the items; all lines of a letter that lists none."""
-        return [line for line in self.lines if not is_ahead(line) or (self.letter and not self.listed)]
+        return [line for line in self.lines if not is_before_items(line) or (self.letter and not self.listed)]
 
     @property
     def supplement(self) -> bool:
         """Whether it adds to an agenda: it is the letter of a supplement, or headed as one."""
-        return self.letter or any(is_supplement_heading(line.text) for line in self.ahead if line.kind == "heading")
+        return self.letter or any(
+            is_supplement_heading(line.text) for line in self.before_items if line.kind == "heading"
+        )
 
     @property
     def images(self) -> list[tuple[int, Image]]:
@@ -111,7 +113,7 @@ class Front:
         """Each running head as a line, and all of them joined, since a long one wraps."""
         heads = self.heads
         texts = dict.fromkeys([*(head.text for head in heads), " ".join(head.text for head in heads)] if heads else ())
-        return [replace(Block(text=text, pages=(heads[0].page,)).copy(), role=AHEAD) for text in texts]
+        return [replace(Block(text=text, pages=(heads[0].page,)).copy(), role=BEFORE_ITEMS) for text in texts]
 
     @property
     def blocks(self) -> Iterator[list[Block]]:
@@ -218,9 +220,9 @@ def front_matter(pages: Sequence[PageLayout], items: Iterable[Item], agenda: Age
 
     found: list[Block] = []
     for block, position in blocks:
-        ahead = not listed or place(block, 0) < place(listed[0], 0)
-        if id(block) not in used and (ahead or place(block, 0) > place(listed[-1], -1)):
-            found.extend(_lines(block, AHEAD if ahead else BEHIND, position))
+        before_items = not listed or place(block, 0) < place(listed[0], 0)
+        if id(block) not in used and (before_items or place(block, 0) > place(listed[-1], -1)):
+            found.extend(_lines(block, BEFORE_ITEMS if before_items else AFTER_ITEMS, position))
     return Front(found, pages, letter, bool(listed), down=list(by_columns(found)))
 
 
@@ -268,7 +270,7 @@ def _down_columns(lines: list[Block]) -> list[Block]:
 
 def lines_of_items(items: Iterable[Item]) -> list[Block]:
     """The printed lines of items that are no front sheet."""
-    return [line for block, position in _blocks_with_positions(items) for line in _lines(block, AHEAD, position)]
+    return [line for block, position in _blocks_with_positions(items) for line in _lines(block, BEFORE_ITEMS, position)]
 
 
 def _blocks_with_positions(items: Iterable[Item]) -> Iterator[tuple[Block, Position]]:

@@ -28,7 +28,7 @@ from agendaparse.grammar.names.members import (
 from agendaparse.grammar.names.parse import PersonText, opens_with_person
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.text import fold
-from agendaparse.roles.front.lines import is_ahead, set_role
+from agendaparse.roles.front.lines import is_before_items, set_role
 from agendaparse.roles.front.member_rows import SAME_EDGE, in_one_column, rows_of_lines
 
 if TYPE_CHECKING:
@@ -92,7 +92,7 @@ class _List:
 
 def find_members(lines: Sequence[Block]) -> list[ListedMember]:
     """Find the membership: the first list under a heading, or else the first run of councillors."""
-    lists = (one for _, part in groupby(lines, key=is_ahead) for one in _read_lists(rows_of_lines(list(part))))
+    lists = (one for _, part in groupby(lines, key=is_before_items) for one in _read_lists(rows_of_lines(list(part))))
     for found in sorted(lists, key=lambda one: not one.headed):
         members = _members(found)
         if len(members) >= (MIN_UNDER_HEADING if found.headed else MIN_WITHOUT_HEADING):

@@ -43,10 +43,10 @@ class Signature(NamedTuple):
 
 def signatures_of(front: Front) -> list[Signature]:
     """The signatures after the items, at the end of a letter, or under a summons before the items."""
-    after = [one for line in front.behind if (one := _signature(front, line)) is not None]
+    after = [one for line in front.after_items if (one := _signature(front, line)) is not None]
     if after or front.letter:
         return after
-    return [one for line in front.ahead if (one := _signature(front, line, summons=True)) is not None]
+    return [one for line in front.before_items if (one := _signature(front, line, summons=True)) is not None]
 
 
 def _signature(front: Front, line: Block, *, summons: bool = False) -> Signature | None:

@@ -10,7 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, is_date_cut
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
-from agendaparse.roles.front.lines import Front, is_ahead
+from agendaparse.roles.front.lines import Front, is_before_items
 
 _OPEN_END = regex.compile(
     r"(?:,|\b(?:a|an|and|at|between|by|for|from|held|in|of|on|the|to|until|via|with|within|ar|yn))$", regex.IGNORECASE
@@ -40,12 +40,12 @@ class Statement:
     Attributes:
         text: Its words, a printed label first.
         lines: The lines it was read from.
-        ahead: Whether it is before the items.
+        before_items: Whether it is before the items.
     """
 
     text: str
     lines: list[Block]
-    ahead: bool
+    before_items: bool
 
 
 def statements_of(front: Front) -> list[Statement]:
@@ -59,16 +59,21 @@ def _statements(front: Front) -> list[Statement]:
     found: list[Statement] = []
     last: Block | None = None
     for lines in front.blocks:
-        block, ahead = lines[0].sources[0], is_ahead(lines[0])
+        block, before_items = lines[0].sources[0], is_before_items(lines[0])
         text = f"{block.label} {block.text}" if block.label else block.text
         if len(lines) > 1 and is_agenda_heading(lines[-1].text):  # set as the last line of the title
             text, lines = text.removesuffix(lines[-1].text).rstrip(), lines[:-1]
         before = found[-1] if found else None
-        if before is not None and last is not None and before.ahead == ahead and _continues(before, last, text, lines):
+        if (
+            before is not None
+            and last is not None
+            and before.before_items == before_items
+            and _continues(before, last, text, lines)
+        ):
             before.text = f"{before.text} {text}"
             before.lines = [*before.lines, *lines]
         else:
-            found.append(Statement(text, lines, ahead))
+            found.append(Statement(text, lines, before_items))
         last = block
     return found
 

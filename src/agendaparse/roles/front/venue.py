@@ -12,7 +12,7 @@ from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.meetings.venues import POSTCODE, is_place
 from agendaparse.grammar.reports.contact_labels import is_contact_line
-from agendaparse.roles.front.lines import Front, is_ahead, is_directly_below, joined
+from agendaparse.roles.front.lines import Front, is_before_items, is_directly_below, joined
 from agendaparse.roles.front.statements import statements_of
 from agendaparse.roles.front.when import MEETING_WORDS, PUBLISHED, MeetingDate
 
@@ -100,11 +100,11 @@ def venue_of(front: Front, mentions: Sequence[MeetingDate]) -> tuple[str, list[B
 
 def _venues(front: Front, mentions: Sequence[MeetingDate]) -> Iterator[tuple[str, list[Block]]]:
     """The candidates, best first: after a label, in the sentence with the date, near the date, in any sentence."""
-    yield from filter(None, (_labelled(front, line) for line in front.ahead))
+    yield from filter(None, (_labelled(front, line) for line in front.before_items))
     yield from ((place, one.lines) for one in mentions if (place := _in_sentence(one.text)) is not None)
     yield from ((joined(lines).strip(" ,.;"), lines) for one in mentions if (lines := _near_date(front, one)))
     for statement in statements_of(front):
-        is_about_meeting = (MEETING_WORDS if statement.ahead else _HELD).search(statement.text)
+        is_about_meeting = (MEETING_WORDS if statement.before_items else _HELD).search(statement.text)
         if is_about_meeting and len(statement.text) < MAX_STATEMENT_CHARS:
             yield from ((place, statement.lines) for place in [_in_sentence(statement.text, strict=True)] if place)
 
@@ -201,7 +201,7 @@ def _near_date(front: Front, mention: MeetingDate) -> list[Block]:
         return [replace(line, text=place)]
     if below := _lines_below(front, line):
         return below
-    above = next((one for one in front.ahead if front.below(one) is line), None)
+    above = next((one for one in front.before_items if front.below(one) is line), None)
     place = _place_on(above) if above is not None else None
     return [replace(above, text=place)] if above is not None and place is not None else []
 
@@ -211,7 +211,7 @@ def _lines_below(front: Front, date_line: Block) -> list[Block]:
     while line is not None and _is_only_time(line.text):
         line = front.below(line)
     found: list[Block] = []
-    while line is not None and len(found) < MAX_LINES and is_ahead(line):
+    while line is not None and len(found) < MAX_LINES and is_before_items(line):
         continues = bool(found) and (found[-1].text.endswith(",") or _cuts_postcode(found[-1].text, line.text))
         place = line.text if continues and not _is_other_text(line.text) else _place_on(line)
         if place is None:

@@ -14,7 +14,7 @@ from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.unlabelled import name_in_place
-from agendaparse.roles.front.lines import Front, is_ahead
+from agendaparse.roles.front.lines import Front, is_before_items
 from agendaparse.roles.front.statements import statements_of
 from agendaparse.roles.front.years import dates_in_paper, with_likeliest_year
 
@@ -147,7 +147,7 @@ def _of_running_heads(front: Front) -> Iterator[MeetingDate]:
 def _weighted_dates(front: Front, default_year: int | None = None) -> list[MeetingDate]:
     found: list[MeetingDate] = []
     for statement in statements_of(front):
-        if (not statement.ahead and not front.letter) or len(statement.text) > MAX_STATEMENT_CHARS:
+        if (not statement.before_items and not front.letter) or len(statement.text) > MAX_STATEMENT_CHARS:
             continue
         for date in find_dates(statement.text, default_year=default_year):
             line = _line_with(statement.lines, date)
@@ -206,7 +206,7 @@ def _times_with_date(mentions: list[MeetingDate]) -> Iterator[tuple[TimeText, Bl
 
 
 def _labelled_times(front: Front) -> Iterator[tuple[TimeText, Block]]:
-    for line in front.ahead:
+    for line in front.before_items:
         label = _TIME_LABEL.match(line.text)
         for text, value in front.values_of(line, label.end()) if label is not None else ():
             yield from ((time, value) for time in find_meeting_times(text) or find_meeting_times(f"at {text}"))
@@ -215,7 +215,7 @@ def _labelled_times(front: Front) -> Iterator[tuple[TimeText, Block]]:
 def _other_times(front: Front, mentions: list[MeetingDate]) -> Iterator[tuple[TimeText, Block]]:
     """Times under the date ("Village Hall at 7.30 pm"), alone on a line, or with a word such as "commencing"."""
     under_date = [below for mention in mentions if (below := front.below(mention.line)) is not None]
-    for index, line in enumerate((*under_date, *front.ahead)):
+    for index, line in enumerate((*under_date, *front.before_items)):
         times = find_meeting_times(line.text)
         if not times or _END_TIME.search(line.text[: times[0].start]):
             continue
@@ -258,12 +258,12 @@ def published_on(front: Front, meeting: dt.date | None) -> tuple[DateText, Block
 
 def _unlabelled_date(front: Front, meeting: dt.date | None) -> tuple[DateText, Block] | None:
     """A date on its own line that is not the meeting's: by the signature, or else above the address."""
-    for line in (*front.behind, *front.ahead):
+    for line in (*front.after_items, *front.before_items):
         dates = find_dates(line.text)
         if len(dates) != 1 or dates[0].date == meeting or line.sources[0].label is not None:
             continue
         rest = line.text.replace(dates[0].raw, " ").strip(" .,:-–")
-        if len(rest) > MAX_EXTRA_CHARS if is_ahead(line) else not _is_signature(rest):
+        if len(rest) > MAX_EXTRA_CHARS if is_before_items(line) else not _is_signature(rest):
             continue
         if MEETING_WORDS.search(rest) or _OTHER_DATE.search(rest):
             continue

@@ -1,4 +1,4 @@
-"""What a run of pages is, from what stands on its first pages."""
+"""The kind of a run of pages, from its first pages."""
 
 from __future__ import annotations
 
@@ -172,7 +172,7 @@ def test_an_appendix_by_its_running_head() -> None:
     assert is_appendix([page(1, *TEXT, running_head="Appendix 1")], None)
 
 
-def test_a_running_head_after_the_title_page_of_its_appendix_opens_nothing() -> None:
+def test_a_running_head_after_the_title_page_of_its_appendix_starts_no_paper() -> None:
     titled = page(1, "The Strategy", heading="Appendix A")
     headed = page(2, *TEXT, running_head="Appendix A - The Strategy")
     assert opens_document(titled, None)
@@ -194,7 +194,7 @@ def test_work_plan_titles(title: str, expected: bool) -> None:
     assert names_plan(title) is expected
 
 
-class TestOpening:
+class TestPaperStarts:
     """Pages that look like the first of a document."""
 
     @pytest.mark.parametrize(
@@ -206,15 +206,15 @@ class TestOpening:
             (TEXT, False),
         ],
     )
-    def test_by_its_head(self, texts: tuple[str, ...], expected: bool) -> None:
+    def test_by_its_first_blocks(self, texts: tuple[str, ...], expected: bool) -> None:
         assert opens_document(page(2, *texts), page(1, *TEXT)) is expected
 
-    def test_a_page_whose_number_goes_on_opens_nothing(self) -> None:
+    def test_a_page_whose_number_continues_starts_no_paper(self) -> None:
         assert not opens_document(page(2, *REPORT, own=2), page(1, *TEXT, own=1))
         assert opens_document(page(2, *REPORT, own=1), page(1, *TEXT, own=4))
         assert opens_document(page(3, *MINUTES, own=3), page(2, *MINUTES, own=2))  # of the next meeting that evening
 
-    def test_a_running_head_that_goes_on_opens_no_appendix(self) -> None:
+    def test_a_continued_running_head_starts_no_appendix(self) -> None:
         before = page(1, *TEXT, running_head="Appendix 1")
         assert not opens_document(page(2, *TEXT, running_head="Appendix 1"), before)
         assert opens_document(page(2, *TEXT, running_head="Appendix 2"), before)
@@ -229,18 +229,18 @@ class TestOpening:
         (("The routes were agreed on 4 November 2031.", "Summary", "The Committee met."), False),
     ],
 )
-def test_a_report_may_open_without_labels(texts: tuple[str, ...], opens: bool) -> None:
+def test_a_report_may_start_without_labels(texts: tuple[str, ...], opens: bool) -> None:
     assert opens_document(page(2, *texts), page(1, *TEXT)) is opens
 
 
-def test_a_title_block_printed_again_opens_nothing() -> None:
+def test_a_repeated_title_block_starts_no_paper() -> None:
     head = ("Streets Committee", "Date: 4 May 2031", "Subject: Gritting", "Report of: Head of Streets", "Ward: All")
     assert opens_document(page(2, *head, "Purpose of Report"), page(1, "Summary"))
     assert not opens_document(page(2, *head, "Purpose of Report"), page(1, *head, "Summary"))
 
 
 @pytest.mark.parametrize(("last", "opens"), [("7.1", False), ("2.1", True)])
-def test_a_page_whose_parts_count_on_opens_nothing(last: str, opens: bool) -> None:
+def test_a_page_whose_paragraph_numbers_continue_starts_no_paper(last: str, opens: bool) -> None:
     before, after = page(1, "The roads are salted."), page(2, "Decision", *REPORT)
     before.items[0].label, after.items[0].label = last, "8.0"  # type: ignore[union-attr]
     assert opens_document(after, before) is opens
