@@ -133,13 +133,12 @@ class Result:
 
     def _may_hold_values(self, words: list[str]) -> bool:
         """Whether a text could pass without its dates, times and lead-ins. This is much cheaper than finding them."""
-        kept = [not _is_part_of_value(word) for word in words]
-        unknown = sum(keep and word not in self._words for keep, word in zip(kept, words, strict=True))
+        remaining = [word for word in words if not _is_part_of_value(word)]
+        unknown = len(remaining) - sum(map(self._words.__contains__, remaining))
         if not unknown:
             return True
         if unknown > (1 - MIN_PAIR_SHARE) * len(words):
             return False
-        remaining = [word for keep, word in zip(kept, words, strict=True) if keep]
         found = sum(map(self._pairs.__contains__, pairwise(remaining)))
         best_case = found + 2 * sum(map(has_digits, words))  # a number that is no date stays, and is in two pairs
         return best_case >= MIN_PAIR_SHARE * (len(remaining) - 1)

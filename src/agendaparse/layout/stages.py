@@ -30,7 +30,7 @@ from agendaparse.layout.furniture.strips import Evidence
 from agendaparse.layout.headings import mark_centred, mark_headings
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.structure_tree import drop_unclaimed_ids, ids_exclude_furniture, read_structure_tree
-from agendaparse.layout.tables import DrawnPages, FoundTable, find_ruled_tables, without
+from agendaparse.layout.tables import FoundTable, GridCache, find_ruled_tables, without
 from agendaparse.layout.tagged import join_labels, rotated_lines
 
 MAX_LISTED_PAGES = 12  # in one message
@@ -71,7 +71,7 @@ def _prepare(document: Document) -> list[Notice]:
 
 
 def _lay_out_pages(document: Document) -> list[PageLayout]:
-    grids = DrawnPages()
+    grids = GridCache()
     furniture = _furniture(document, grids)
     tagged = read_structure_tree(document, grids)
     pages: list[PageLayout] = []
@@ -94,7 +94,7 @@ def _lay_out_pages(document: Document) -> list[PageLayout]:
     return pages
 
 
-def _furniture(document: Document, grids: DrawnPages) -> dict[int, list[Furniture]]:
+def _furniture(document: Document, grids: GridCache) -> dict[int, list[Furniture]]:
     """The furniture of each page. A source without pages has no margins, so `lay_out_conversion` finds it there."""
     if document.paged and document.furniture is None:
         evidence = Evidence(document.drawn, document.measured, ids_exclude_furniture(document))
@@ -129,7 +129,7 @@ def _attach_links(page: Page) -> None:
                     run.link = link.uri
 
 
-def _items_by_geometry(page: Page, runs: list[Run], tagged_tables: Sequence[Box], grids: DrawnPages) -> list[Item]:
+def _items_by_geometry(page: Page, runs: list[Run], tagged_tables: Sequence[Box], grids: GridCache) -> list[Item]:
     """The tables and blocks of the runs that no tag claims, from the top of the page down."""
     if not runs:
         return []

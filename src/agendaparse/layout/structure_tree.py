@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from agendaparse.document import Block, Box, Document, Furniture, Item, Page, Run, Table
 from agendaparse.layout.aligned_tables.figures import join_typed_rows
 from agendaparse.layout.lines import lines_of
-from agendaparse.layout.tables import DrawnPages, TaggedTables, is_figure
+from agendaparse.layout.tables import GridCache, TaggedTables, is_figure
 from agendaparse.layout.tagged import TagFlow
 
 MIN_SPREADSHEET_LINES = 4
@@ -51,7 +51,7 @@ def ids_exclude_furniture(document: Document) -> bool:
     return bool(document.tags) or any(run.mcid is None and not run.in_xobject for run in runs)
 
 
-def read_structure_tree(document: Document, grids: DrawnPages) -> TaggedContent:
+def read_structure_tree(document: Document, grids: GridCache) -> TaggedContent:
     """Build the blocks and tables that the document's tags describe."""
     content = TaggedContent()
     if not document.tags:

@@ -7,7 +7,7 @@ from itertools import pairwise
 import pytest
 
 from agendaparse.document import Box, Shape
-from agendaparse.layout.tables import DrawnPages, find_ruled_tables
+from agendaparse.layout.tables import GridCache, find_ruled_tables
 from agendaparse.layout.tables.grid import could_be_table
 from tests.layout.tables.pages import BOLD, ROWS, XS, YS, Paper, texts_of
 
@@ -306,7 +306,7 @@ def test_joins_words_broken_by_a_narrow_column():
 
 
 def test_grids_are_cached():
-    drawn = DrawnPages()
+    drawn = GridCache()
     paper = Paper().grid().fill()
     assert [tuple(grid.box) for grid in drawn.on(paper.page)[0] if could_be_table(grid)] == [(50, 100, 450, 190)]
     paper.page.shapes.clear()
@@ -352,7 +352,7 @@ def test_the_background_of_an_icon_does_not_split_its_cell():
     paper.grid()
     paper.page.shapes.append(Shape("area", Box(XS[0], YS[1], XS[1], YS[2]), fill=0xFFC000))
     paper.page.shapes.append(Shape("area", Box(XS[0] + 20, YS[1] + 8, XS[0] + 38, YS[2] + 4), fill=0xFFC000))
-    (grid,), _ = DrawnPages().on(paper.page)
+    (grid,), _ = GridCache().on(paper.page)
     assert (grid.columns, grid.rows) == (len(XS) - 1, len(YS) - 1)
 
 

@@ -12,12 +12,12 @@ from agendaparse.layout.furniture.single_heads import single_heads
 from agendaparse.layout.furniture.stamps import corner_labels, item_stamps, page_numbers
 from agendaparse.layout.furniture.strips import Evidence, Strip, strips_of
 from agendaparse.layout.furniture.watermarks import take_watermarks
-from agendaparse.layout.tables import DrawnPages
+from agendaparse.layout.tables import GridCache
 
 MAX_BLANK_NOTICE_RUNS = 12
 
 
-def take_furniture(pages: Sequence[Page], evidence: Evidence, grids: DrawnPages) -> dict[int, list[Furniture]]:
+def take_furniture(pages: Sequence[Page], evidence: Evidence, grids: GridCache) -> dict[int, list[Furniture]]:
     """Remove the furniture from the runs of each page, and return it by PDF page.
 
     Args:

@@ -16,7 +16,7 @@ from agendaparse.grammar.values import parse_int
 from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.furniture.strips import Strip
 from agendaparse.layout.lines import lines_of
-from agendaparse.layout.tables import DrawnPages
+from agendaparse.layout.tables import GridCache
 from agendaparse.layout.tolerances import SAME_HEIGHT_PT
 
 MAX_PAGE_STEP = 2  # left and right pages may have different heads
@@ -37,7 +37,7 @@ _PART_OF_TEXT = regex.compile(
 
 
 def running_heads(
-    strips: Sequence[Strip], pages: Sequence[Page], found: Mapping[int, Sequence[Furniture]], grids: DrawnPages
+    strips: Sequence[Strip], pages: Sequence[Page], found: Mapping[int, Sequence[Furniture]], grids: GridCache
 ) -> Iterator[Strip]:
     """Yield the strips that are running heads or feet.
 
@@ -70,8 +70,8 @@ def running_heads(
             yield from row
 
 
-def _is_part_of_text(strip: Strip, page: Page, grids: DrawnPages) -> bool:
-    return _PART_OF_TEXT.search(strip.text) is not None or grids.enclose(page, strip.box)
+def _is_part_of_text(strip: Strip, page: Page, grids: GridCache) -> bool:
+    return _PART_OF_TEXT.search(strip.text) is not None or grids.encloses(page, strip.box)
 
 
 def _paper_of_page(pages: Sequence[Page], found: Mapping[int, Sequence[Furniture]]) -> dict[int, int]:

@@ -3,14 +3,14 @@
 from agendaparse.layout.tables.cells import FoundTable, without
 from agendaparse.layout.tables.columns import is_figure
 from agendaparse.layout.tables.cut_rows import join_cut_rows
-from agendaparse.layout.tables.grid import DrawnPages
+from agendaparse.layout.tables.grid import GridCache
 from agendaparse.layout.tables.ruled import find_ruled_tables
 from agendaparse.layout.tables.stitch import stitch
 from agendaparse.layout.tables.tagged import TaggedTables
 
 __all__ = [
-    "DrawnPages",
     "FoundTable",
+    "GridCache",
     "TaggedTables",
     "find_ruled_tables",
     "is_figure",

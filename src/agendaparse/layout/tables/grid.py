@@ -208,7 +208,7 @@ def could_be_table(grid: Grid) -> bool:
     return rows_with_several >= (1 if has_rules else 2)  # one row of fills may be highlighted words
 
 
-class DrawnPages:
+class GridCache:
     """A cache of the grids on each page, which furniture, tagged tables and ruled tables all need."""
 
     def __init__(self) -> None:
@@ -221,7 +221,7 @@ class DrawnPages:
             self._by_page[page.number] = grids_of(page.shapes, page.width, page.height, page.runs)
         return self._by_page[page.number]
 
-    def enclose(self, page: Page, words: Box) -> bool:
+    def encloses(self, page: Page, words: Box) -> bool:
         """Whether text is inside a table: in a grid, between column rules, or with lines both above and below it.
 
         A running head has at most one line, and the border of a page has only two vertical ones.

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from agendaparse.document import Box, Page, Run
 from agendaparse.layout.tables.cells import SIDEWAYS, FoundTable, fill_grid, without
-from agendaparse.layout.tables.grid import DrawnPages, Grid, could_be_table
+from agendaparse.layout.tables.grid import Grid, GridCache, could_be_table
 from agendaparse.layout.tables.horizontal_rules import find_horizontally_ruled_tables
 from agendaparse.layout.tables.subdivide import subdivided
 from agendaparse.layout.tables.tolerances import CELL_OVERHANG, MIN_SINGLE_CELL_EMS
@@ -16,7 +16,7 @@ ROTATED_SHARE = 0.9  # of the runs in a table that is printed sideways
 
 
 def find_ruled_tables(
-    page: Page, runs: Sequence[Run], taken: Sequence[Box] = (), drawn: DrawnPages | None = None
+    page: Page, runs: Sequence[Run], taken: Sequence[Box] = (), drawn: GridCache | None = None
 ) -> list[FoundTable]:
     """The tables whose cells are bounded by rules, frames or the edges of fills, from top to bottom.
 
@@ -28,7 +28,7 @@ def find_ruled_tables(
     """
     if not page.shapes or not runs:
         return []
-    grids, rules = (drawn or DrawnPages()).on(page)
+    grids, rules = (drawn or GridCache()).on(page)
     if taken:
         grids = [grid for grid in grids if not _is_inside(grid.box.mid_x, grid.box.mid_y, taken)]
         rules = [rule for rule in rules if not _is_inside((rule.start + rule.end) / 2, rule.at, taken)]

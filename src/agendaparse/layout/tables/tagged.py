@@ -9,7 +9,7 @@ from agendaparse.document import Block, Box, Cell, Page, Run, Table, Tag
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.tables.cells import cell_blocks, fill_grid, join_broken_words
-from agendaparse.layout.tables.grid import DrawnPages, Grid, could_be_table
+from agendaparse.layout.tables.grid import Grid, GridCache, could_be_table
 from agendaparse.layout.tables.grid_match import GridMatch
 from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS
 from agendaparse.layout.tables.tagged_cells import (
@@ -37,7 +37,7 @@ class TaggedTables:
     """
 
     def __init__(
-        self, runs_at: RunsAt, pages: Mapping[int, Page], roots: Sequence[Tag] = (), drawn: DrawnPages | None = None
+        self, runs_at: RunsAt, pages: Mapping[int, Page], roots: Sequence[Tag] = (), drawn: GridCache | None = None
     ) -> None:
         """Prepare to read the tables of one document.
 
@@ -50,7 +50,7 @@ class TaggedTables:
         self._fragmented = _fragmented_pages(roots, runs_at)
         self._runs_at = runs_at
         self._pages = pages
-        self._drawn = drawn or DrawnPages()
+        self._drawn = drawn or GridCache()
         self.claimed: set[int] = set()
 
     def table(self, tag: Tag) -> Table | None:
