@@ -29,7 +29,7 @@ class Heading(NamedTuple):
     """The top of a table.
 
     Attributes:
-        across: The captions, which span the whole table.
+        captions: The captions, which span the whole table.
         columns: The header of each column, with its levels joined.
         rows: The number of rows that they take.
     """

@@ -7,7 +7,7 @@ from dataclasses import replace
 from agendaparse.document import Cell
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.printed_tables import Row
-from agendaparse.extractors.rag.cells import GRADES, arrow_in, fill_status, icon_colour, ink_status
+from agendaparse.extractors.rag.cells import GRADES, arrow_in, fill_status, icon_colour, text_colour_status
 from agendaparse.extractors.rag.fields import PeriodColumns
 from agendaparse.extractors.rag.refs import repair_refs, split_refs
 from agendaparse.extractors.rag.status import Reading, directions, read_cell
@@ -214,7 +214,7 @@ def _is_total_or_blank(row: Row, title: str | None, *, rated: bool) -> bool:
 
 
 def _arrow_colour(cell: Cell) -> str | None:
-    return icon_colour(cell) or ink_status(cell) or fill_status(cell)
+    return icon_colour(cell) or text_colour_status(cell) or fill_status(cell)
 
 
 def _direction_by_colour(cell: Cell) -> Direction | None:

@@ -9,7 +9,7 @@ from agendaparse.grammar.tables.colours import Colour, hsv, is_pale, name_colour
 from agendaparse.grammar.tables.status import Arrow, Status, read_arrow
 
 GRADES = frozenset({"red", "amber", "green"})
-MAX_INKED = 24  # characters whose colour is a status; a whole sentence in red is emphasis
+MAX_COLOURED_TEXT = 24  # characters whose colour is a status; a whole sentence in red is emphasis
 PURPLE_HUES = (255, 320)  # degrees
 
 
@@ -28,9 +28,9 @@ def fill_name(cell: Cell) -> str | None:
     return fill_status(cell)
 
 
-def ink_status(cell: Cell) -> Status | None:
+def text_colour_status(cell: Cell) -> Status | None:
     """Red, amber or green, if a short text is printed in that colour."""
-    style = cell.blocks[0].style if cell.blocks and len(cell.text) <= MAX_INKED else None
+    style = cell.blocks[0].style if cell.blocks and len(cell.text) <= MAX_COLOURED_TEXT else None
     colour = name_colour(style.colour) if style is not None and style.colour else None
     return colour if colour in GRADES else None
 

@@ -53,7 +53,7 @@ class TableParts:
         if any(map(names_columns, table.rows[: heading.rows])):
             return False
         columns = self._columns_by_position(table)
-        if not columns or not self._has_our_rows(table, heading, columns):
+        if not columns or not self._continues_rows(table, heading, columns):
             return False
         self._add_part(table, columns, [group.text] if group else [], skipped=0)
         return True
@@ -68,8 +68,8 @@ class TableParts:
         self._height += len(table.rows) - skipped
         self.parts.append(table)
 
-    def _has_our_rows(self, table: Table, heading: Heading, columns: Sequence[int]) -> bool:
-        """Whether a part has statuses where ours are, from its first row, or is text that overflowed onto a page."""
+    def _continues_rows(self, table: Table, heading: Heading, columns: Sequence[int]) -> bool:
+        """Whether a part has statuses in the status column from its first row on, or is only overflowing text."""
         cells = (cell for cell in table.cells if columns[cell.column] == self._status and cell.colspan == 1)
         readings = ((cell.row, reading) for cell in cells if (reading := read_cell(cell, self._key)))
         row, reading = next(((row, one) for row, one in readings if one.status != "grey" or one.raw), (0, None))
@@ -95,11 +95,11 @@ class TableParts:
         self._cells += placed.values()
 
     def _columns_by_header(self, heading: Heading) -> list[int]:
-        """Our column for each column of a part with the same headers; it may have other unnamed columns."""
-        ours = self._heading.columns
-        if len(ours) == len(heading.columns):
-            return list(range(len(ours)))
-        named = iter(n for n, name in enumerate(ours) if name and ours[n - 1 : n] != (name,))
+        """The first part's column for each column of a part with the same headers, ignoring unnamed columns."""
+        headers = self._heading.columns
+        if len(headers) == len(heading.columns):
+            return list(range(len(headers)))
+        named = iter(n for n, name in enumerate(headers) if name and headers[n - 1 : n] != (name,))
         columns: list[int] = []
         for n, name in enumerate(heading.columns):
             is_new = name and heading.columns[n - 1 : n] != (name,)
@@ -107,7 +107,7 @@ class TableParts:
         return columns
 
     def _columns_by_position(self, table: Table) -> list[int]:
-        """Our column for each column of a part without a header; empty if the two do not line up."""
+        """The first part's column for each column of a part without a header; empty if the two do not line up."""
         first = self.parts[0]
         if first.box is None or table.box is None:
             return list(range(first.width)) if table.width == first.width > 2 else []
@@ -115,11 +115,11 @@ class TableParts:
             return []
         if table.width == first.width:
             return list(range(first.width))
-        theirs = [edge - table.box.x0 + first.box.x0 for edge in column_edges(table)]
-        if not theirs or not self._edges or abs(table.width - first.width) > 2:
+        edges = [edge - table.box.x0 + first.box.x0 for edge in column_edges(table)]
+        if not edges or not self._edges or abs(table.width - first.width) > 2:
             return []
         # A column may have merged with an empty neighbour, or split; its left edge identifies it.
-        return [min(range(first.width), key=lambda n: abs(self._edges[n] - edge)) for edge in theirs]
+        return [min(range(first.width), key=lambda n: abs(self._edges[n] - edge)) for edge in edges]
 
     @cached_property
     def _edges(self) -> list[float]:

@@ -10,7 +10,7 @@ from typing import NamedTuple, TypeVar
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.printed_tables import visible_text
-from agendaparse.extractors.rag.cells import GRADES, arrow_in, fill_name, icon_colour, ink_status, symbol_in
+from agendaparse.extractors.rag.cells import GRADES, arrow_in, fill_name, icon_colour, symbol_in, text_colour_status
 from agendaparse.grammar.tables.status import ARROWS, COLOUR_WORDS, Arrow, Direction, Status, has_words, read_status
 from agendaparse.grammar.tables.status_keys import (
     colour_entries,
@@ -134,7 +134,7 @@ def _pair_entry(sample: Cell, words: Cell) -> _Entry | None:
     """The entry that two adjacent cells make, if the first is a sample and the second has words."""
     if not has_words(words.text) or len(sample.text.split()) > MAX_LABEL_WORDS:
         return None
-    colour = icon_colour(sample) or fill_name(sample) or ink_status(sample)
+    colour = icon_colour(sample) or fill_name(sample) or text_colour_status(sample)
     if fold(sample.text) in COLOUR_WORDS:
         return _Entry(words.text, colour=fold(sample.text)) if fold(words.text) not in COLOUR_WORDS else None
     symbol, arrow = symbol_in(sample), arrow_in(sample)

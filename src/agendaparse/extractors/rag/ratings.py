@@ -183,7 +183,7 @@ def _may_rate(column: Column, *, scorecard: bool) -> bool:
 
 
 def _shows_statuses(column: Column, count: float) -> bool:
-    """Whether so many cells show a status by a fill, an icon or words. A bare letter or red ink is too weak."""
+    """Whether so many cells show a status by a fill, an icon or words. A bare letter or red text is too weak."""
     cells = column.cells
     if len(cells) < count or not any(c.fill is not None or c.drawings or not c.text[:1].isdecimal() for c in cells):
         return False

@@ -13,8 +13,8 @@ from agendaparse.extractors.rag.cells import (
     fill_status,
     font_of,
     icon_colour,
-    ink_status,
     symbol_in,
+    text_colour_status,
 )
 from agendaparse.extractors.rag.legend import NO_KEY, Key
 from agendaparse.grammar import lazy_regex as regex
@@ -84,7 +84,11 @@ def read_cell(cell: Cell | None, key: Key = NO_KEY, *, standalone: bool = False,
     if cell is None:
         return None
     word = _keyed_words(cell, key, header) or _status_words(cell, standalone=standalone)
-    colour = (key.colours.get(fill_name(cell) or "") if key.colours else None) or fill_status(cell) or ink_status(cell)
+    colour = (
+        (key.colours.get(fill_name(cell) or "") if key.colours else None)
+        or fill_status(cell)
+        or text_colour_status(cell)
+    )
     icon = _icon_status(cell, key, colour)
     if word or icon or colour:
         return _combine(word, icon, colour)
@@ -165,7 +169,7 @@ def _typed_statuses(cell: Cell, symbol: str | None) -> set[Status]:
         text = chr(WINGDINGS_OFFSET + ord(symbol))
     if len(text) > MAX_SYMBOL_TEXT or has_words(text):
         return set()
-    return {ink_status(cell) or STATUS_SYMBOLS[char] for char in text if char in STATUS_SYMBOLS}
+    return {text_colour_status(cell) or STATUS_SYMBOLS[char] for char in text if char in STATUS_SYMBOLS}
 
 
 def _drawn_statuses(cell: Cell, key: Key) -> set[Status]:

@@ -26,8 +26,8 @@ class Totals(NamedTuple):
 
     def count(self, title: str) -> bool:
         """Whether they count the table with this title: the label or the title has all the words of the other."""
-        ours, theirs = _words(self.label or ""), _words(title)
-        return bool(ours and theirs) and (ours <= theirs or theirs <= ours)
+        in_label, in_title = _words(self.label or ""), _words(title)
+        return bool(in_label and in_title) and (in_label <= in_title or in_title <= in_label)
 
 
 def read_totals(table: Table) -> list[Totals]:

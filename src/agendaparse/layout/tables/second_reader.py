@@ -24,12 +24,11 @@ def reread(layout: DocumentLayout, reader: TableReader) -> None:
         if isinstance(item, Table) and item.box is not None and item.pages == (page.number,)
     ]
     for (page, table), rows in zip(tables, reader(tables), strict=True):
-        ours = _texts(table)
-        if not rows or _words(rows) == _words(ours):
+        original = _texts(table)
+        if not rows or _words(rows) == _words(original):
             continue
-        sizes = (
-            f"{len(rows)} rows and {max(map(len, rows))} columns where agendaparse has {len(ours)} and {table.width}"
-        )
+        width = max(map(len, rows))
+        sizes = f"{len(rows)} rows and {width} columns where agendaparse has {len(original)} and {table.width}"
         kept = any(cell.drawings or cell.fill is not None for cell in table.cells)
         if not kept:
             page.items[next(i for i, item in enumerate(page.items) if item is table)] = _table(rows, table, page.number)
@@ -49,12 +48,12 @@ def _words(rows: Rows) -> list[list[str]]:
     return [["".join(text.split()) for text in row if text] for row in rows]
 
 
-def _table(rows: Rows, ours: Table, page: int) -> Table:
+def _table(rows: Rows, original: Table, page: int) -> Table:
     """The other library's rows as a table. If its grid differs from ours, each row gets an equal share of the box."""
-    box = ours.box or Box(0, 0, 0, 0)
+    box = original.box or Box(0, 0, 0, 0)
     step = box.height / len(rows)
-    same = len(rows) == len(ours.rows) and max(map(len, rows)) == ours.width
-    by_position = {(cell.row, cell.column): cell for cell in ours.cells} if same else {}
+    same = len(rows) == len(original.rows) and max(map(len, rows)) == original.width
+    by_position = {(cell.row, cell.column): cell for cell in original.cells} if same else {}
     cells: list[Cell] = []
     for r, row in enumerate(rows):
         band = Box(box.x0, box.top + r * step, box.x1, box.top + (r + 1) * step)
@@ -62,4 +61,4 @@ def _table(rows: Rows, ours: Table, page: int) -> Table:
             own = by_position.get((r, c))
             blocks = [Block("paragraph", text, pages=(page,))] if text else []
             cells.append(Cell(r, c, blocks, header=bool(own and own.header), page=page, box=own.box if own else band))
-    return Table(cells, ours.method, ours.ruled, (page,), box)
+    return Table(cells, original.method, original.ruled, (page,), box)
