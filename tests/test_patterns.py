@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import ast
 import importlib
 import pkgutil
 import re
@@ -14,6 +15,7 @@ import regex
 
 import agendaparse
 from agendaparse.grammar.lazy_regex import LazyPattern
+from tests.source_files import source_trees
 
 LENGTH = 12_000
 SECONDS = 1.0  # a pattern that is quadratic takes more than this, one that is linear a tenth of it on a quiet machine
@@ -81,3 +83,14 @@ def test_hostile_text_does_not_cause_backtracking(module: str) -> None:
                     getattr(pattern, method)(text, timeout=SECONDS)
                 except TimeoutError:
                     pytest.fail(f"{module}.{name}.{method} is slow on {unit!r} again and again")
+
+
+def test_no_repeat_count_is_swallowed_by_an_f_string() -> None:
+    """In an f-string, `x{0,600}` formats a tuple and `x{3}` a number. The braces must be doubled."""
+    literals = [
+        f"{path}:{node.lineno}"
+        for path, tree in source_trees().items()
+        for node in ast.walk(tree)
+        if isinstance(node, ast.FormattedValue) and ast.unparse(node.value).strip("()").replace(", ", "").isdecimal()
+    ]
+    assert not literals

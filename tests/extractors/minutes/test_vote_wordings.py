@@ -9,6 +9,7 @@ from tests.extractors.minutes.test_debates import AMENDMENT, MOTION, SECOND_AMEN
 
 # Each motion as `summary` gives it, then the number of names for, against and abstaining if there are any.
 CASES = [
+    (MOTION + AMENDMENT + "The Chair put the words moved by Councillor Fir to the vote.\nFor 2, against 3.", "original Ash; amendment Fir lost 2-3"),
     (MOTION + AMENDMENT + "By roll call, the following members voted for the amendment: Councillors Fir, Oak and Yew.\nThe following members voted for the motion: Councillors Ash and Elm.\nWith 3 members for the amendment and 2 members for the motion, the amendment was carried.", "original Ash lost 2-3 2/3/0; amendment Fir carried 3-2 3/2/0"),
     (MOTION + AMENDMENT + "On a vote being taken, the MOTION received 3 votes and the AMENDMENT received 2 votes, with no abstentions. The MOTION was therefore CARRIED, the votes having been cast as follows:-\nFor the Motion:\nMrs A Ash, Mr B Elm and Ms E Yew.\nFor the Amendment:\nMr C Fir and Ms D Oak.", "original Ash carried 3-2-0 3/2/0; amendment Fir lost 2-3-0 2/3/0"),
     (MOTION + AMENDMENT + "On a vote by roll call, 2 members voted for the amendment, 2 for the motion and 1 abstained. There being an equality of votes, the Provost used his casting vote in favour of the motion, which was declared carried.", "original Ash carried 2-2-1; amendment Fir lost 2-2-1"),

@@ -55,7 +55,7 @@ _PUT = regex.compile(
       \b(?:put|taken|went|moved|proceeded)\s+(?:straight\s+)?to\s+(?:the\s+|a\s+)?(?:\w+\s+)?vote
     | \bput\s+to\s+(?:the\s+)?(?:meeting|council|committee|members)\b(?!\s+that)
     | \b(?:{_QUESTION}|amended),?\s+(?:was|were|being)\s+(?:then\s+)?(?:put\b(?!\s+forward)|voted\s+(?:up)?on)
-    | \bput\s+the\s+(?:\w+\s+)?{_QUESTION} | \bput\s+(?:the|part)\b.{0, 600}?\bto\s+(?:the\s+|a\s+)?vote
+    | \bput\s+the\s+(?:\w+\s+)?{_QUESTION} | \bput\s+(?:the|part)\b.{{0,600}}?\bto\s+(?:the\s+|a\s+)?vote
     | \bon\s+being\s+put\b | \bon\s+a\s+(?:further|second|subsequent)\s+vote\b
     """,
     _FLAGS,
