@@ -100,7 +100,7 @@ def test_a_missing_number_is_noted_and_no_item_is_invented() -> None:
     found = read_agenda([paper_of("# AGENDA\n1. Apologies\n2. Minutes\n4. Budget\n5. Close")], ctx)
     assert [item.number for item in found] == ["1", "2", "4", "5"]
     assert [note.code for note in ctx.diagnostics] == ["agenda-number-gap"]
-    assert "no 3" in ctx.diagnostics[0].message
+    assert "no item 3" in ctx.diagnostics[0].message
 
 
 def test_what_a_supplement_leaves_out_is_no_gap() -> None:

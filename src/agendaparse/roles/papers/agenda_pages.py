@@ -12,6 +12,7 @@ from itertools import islice, takewhile
 from agendaparse.document import PageLayout
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.agenda_words import (
     is_agenda_heading,
@@ -38,7 +39,7 @@ def last_agenda_page(pages: Sequence[PageLayout]) -> int | None:
         return None
     announced = False
     for page in islice(printed, MAX_PAGES_BEFORE_LIST):
-        if page.stamped_item or looks_like_minutes(page) or (page is not cover and "attendance" in head_features(page)):
+        if page.stamped_item or looks_like_minutes(page) or (page is not cover and _lists_those_present(page)):
             return None
         announced = announced or any(
             is_agenda_heading(text) or has_cue(text, "summons") for text in opening_texts(page)
@@ -57,6 +58,12 @@ def _is_cover(page: PageLayout) -> bool:
     if any(has_cue(text, "minutes title") or has_cue(text, "decisions title") for text in head):
         return False
     return any(map(find_dates, texts))
+
+
+def _lists_those_present(page: PageLayout) -> bool:
+    """Whether a dated page lists attendance before any numbered item. An agenda may have an item on attendance."""
+    unnumbered = takewhile(lambda text: not _NUMBER.match(text) or find_dates(text), opening_texts(page))
+    return "date" in head_features(page) and any(map(starts_present_list, unnumbered))
 
 
 def _is_supplement(cover: PageLayout) -> bool:
