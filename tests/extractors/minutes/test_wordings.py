@@ -112,6 +112,7 @@ def test_debates(text, motions):
         "Decision of the Executive Councillor for Housing |",
         "Decision(s) Taken:",
         "RECOMMEND",
+        "Resolution No. 31/12 |",
         "Proposed by Councillor Ash; | Seconded by Councillor Elm: | And Resolved: |",
         "The Committee decided that it had heard enough. | RESOLVED:",
         "The Executive Cabinet Member APPROVED - |",
@@ -185,6 +186,7 @@ def test_applications(title, text):
     ("headings", "titles"),
     [
         (["WEBCASTING", "1. APOLOGIES", "2. BUDGET"], ["WEBCASTING", "APOLOGIES", "BUDGET"]),
+        (["Roads (C/31/4)", "Ponds (C/31/5)"], ["Roads (C/31/4)", "Ponds (C/31/5)"]),
         (["1. Apologies (17:31)", "2. Budget (17:40)"], ["Apologies", "Budget"]),
         (["1. Minutes", "Discussion", "2. Budget", "Financial Position"], ["Minutes", "Budget"]),
         (["Minutes", "LA04/2030/1234/F - Mill", "Appeals"], ["Minutes", "LA04/2030/1234/F - Mill", "Appeals"]),
@@ -192,4 +194,7 @@ def test_applications(title, text):
 )
 def test_headings(headings, titles):
     items = (f"**{heading}**\nThe Chair said that this was important." for heading in headings)
-    assert [item.title for item in minutes_of("Planning Committee", PRESENT, *items).items] == titles
+    assert [
+        item.title
+        for item in minutes_of("Planning Committee" if "Appeals" in titles else "Cabinet", PRESENT, *items).items
+    ] == titles

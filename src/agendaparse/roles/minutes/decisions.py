@@ -48,6 +48,7 @@ _DECISION_CAPTION = regex.compile(
     r"""
     (?: resolved | agreed | decided | (?P<advice>recommended)                           # without emphasis or a colon
       | (?:cabinet\ |committee(?:['’]s)?\ |executive\ )?decisions?          # Decisions, Cabinet Decision
+      | (?:decision|resolution)\ (?:no\.?\ )?\d[\d/.]*                        # Resolution No. 31/12
       | (?:decision|resolution)s?\ of\ (?!.*\b(?:district|county|borough)\b).+  # Decision of the Leader
     ) [\s:–-]*""",
     regex.IGNORECASE | regex.VERBOSE,

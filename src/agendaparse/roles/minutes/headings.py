@@ -60,6 +60,7 @@ _CLAUSE = regex.compile(r"\p{Ll}{2}")  # "1) the report be noted", but not "2. a
 _CLOSING_BUSINESS = regex.compile(
     r"other\s+business|urgent|exclusion|re-?admi|correspondence|\bA\.?O\.?C?\.?B\b", regex.IGNORECASE
 )
+_REPORT_NUMBER = regex.compile(r"\((?:(?i:report)[^()/]{0,12})?\p{Lu}{1,5}(?:/\d{1,3}){1,3}\)$")  # "(CAB/24/45)"
 _ENDS_IN_AMOUNT = regex.compile(r"£\s?\d[\d,.]*\s*$")
 
 
@@ -209,7 +210,7 @@ def _can_be_unnumbered_title(title: str, text: str) -> bool:
 
 def _heads_something_else(title: str, blocks: Sequence[Block]) -> bool:
     """Whether a title heads a part of the meeting, a field of a decision, or an application that a parish lists."""
-    is_listed_case = find_reference(title) is not None and not _decides_applications(blocks)
+    is_listed_case = find_reference(_REPORT_NUMBER.sub("", title)) is not None and not _decides_applications(blocks)
     return is_listed_case or _PART.match(title) is not None or labels_decision(title)
 
 
