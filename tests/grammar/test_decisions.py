@@ -1,6 +1,7 @@
 # ruff: noqa: E501  (one printed form a row)
 import pytest
 
+import agendaparse
 from agendaparse.grammar.debates.decision_kinds import decision_kind, recommended_to
 from agendaparse.grammar.debates.decisions import (
     decision_end,
@@ -10,6 +11,7 @@ from agendaparse.grammar.debates.decisions import (
 from agendaparse.grammar.sentences import sentence_end
 
 OPENINGS = [
+    ("DECISION AGREED that the hall be let.", "that the hall be let."),
     ("It was proposed, seconded and Resolved: That the hall be let.", "That the hall be let."),
     ("Resolved: That the report be noted.", "That the report be noted."),
     ("RESOLVED that the Panel note the update.", "that the Panel note the update."),
@@ -109,6 +111,8 @@ def test_a_heading_makes_a_bare_word_a_cue():
         ("The quotations were opened. RESOLVED: That the lowest be accepted.", "That the lowest be accepted."),
         ("Councillor Ash was proposed and the Council RESOLVED to elect him.", "to elect him."),
         ("It was proposed by Cllr Ash and resolved, to let the hall.", "to let the hall."),
+        ("Proposed by Cllr Ash Seconded by Cllr Elm and Resolved That the hall be let.", "That the hall be let."),
+        ("A report on the hall was submitted. Decided: that it be let.", "that it be let."),
         ("Parking is an issue. Resolved – to write to the school.", "to write to the school."),
     ],
 )  # fmt: skip
@@ -181,3 +185,17 @@ def test_sentences_end_at_stops_not_at_initials():
 )
 def test_cues_inside_a_paragraph(text: str, decided: str | None) -> None:
     assert [text[cue.end :] for cue in find_cues(text)] == ([decided] if decided else [])
+
+
+@pytest.mark.parametrize(
+    "after",
+    [
+        "To be actioned by: Director of Parks",
+        "REASONS To keep the hall open.",
+        "The decision(s) will come into force after five working days.",
+    ],
+)
+def test_what_follows_a_bold_decision_is_not_part_of_it(after):
+    text = f"# Minutes of the Cabinet held on 4 May 2031\n\n## 1. Hall\n\n**RESOLVED that the hall be let.**\n\n**{after}**"
+    (item,) = agendaparse.parse(text.encode(), form="markdown").minutes[0].items
+    assert [resolution.text for resolution in item.resolutions] == ["that the hall be let."]

@@ -228,7 +228,7 @@ def test_is_person_name(text: str, want: bool) -> None:
     ("text", "want"),
     [("(Chair)", "chair"), ("Vice Chariman", "vice_chair"), ("Deputy Chair", "vice_chair"), ("in the Chair", "chair"),
      ("Chairman of the Committee", "chair"), ("Charity", None), ("Chaplain", None), ("Substitute", "substitute"),
-     ("ex-officio", "ex_officio"), ("Chief", None), ("Cadeirydd", "chair")],
+     ("ex-officio", "ex_officio"), ("Chief", None), ("Cadeirydd", "chair"), ("Leader in the Chair", "chair")],
 )  # fmt: skip
 def test_roles(text: str, want: str | None) -> None:
     assert parse_role(text) == want

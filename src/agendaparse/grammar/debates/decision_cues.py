@@ -69,6 +69,7 @@ _MEETING = r"""
 IMPERSONAL: regex.Pattern[str] = regex.compile(
     rf"""
     (?:(?:[-–—*]|\d+\.)\s*)? (?:to\s+(?=(?-i:RECOMMEND)\b)|and\s+(?=(?:\w+ly\s+)?resolved\b))?
+    (?:(?-i:DECISION\s+(?=(?:AGREED|APPROVED|DECIDED|NOTED)\b)))?       # a caption that layout joined to its text
     (?P<was>{INTRODUCTION}it\s+(?:was|is)\s*[:,]?\s+{_MOVED})?
     {_QUALIFIERS}(?P<verb>{_VERB})\b{_AFTER}""",
     regex.IGNORECASE | regex.VERBOSE,
@@ -104,7 +105,7 @@ INSIDE: regex.Pattern[str] = regex.compile(
           | (?<=[.;:)]\s)It(?!\s+was\s+decided) )
         \s+was\s+ {_QUALIFIERS} (?P<verb>[Rr]esolved|decided|RESOLVED|AGREED|APPROVED|RECOMMENDED)\b
       | # "Parking is an issue. Resolved to write"
-        (?<=[.;]\s) (?P<verb>Resolved\b(?=:|\s+(?:to|that)\b|\s*[-–—]\s)|Agreed(?=:))
+        (?<=[.;]\s) (?P<verb>Resolved\b(?=:|\s+(?:to|that)\b|\s*[-–—]\s)|(?:Agreed|Decided)(?=:))
       | # capitals after punctuation or a subject: "... and the Council RESOLVED"
         (?<=[.;,)–—]\s|\band\s|\b[Ii]t\swas:?\s|\b{_MEETING}\s{_ADVERB})
         (?i:{_MAJORITY})? (?P<verb>RESOLVED|AGREED|APPROVED|RECOMMENDED|ORDERED|DECIDED|PENDERFYNWYD)\b
@@ -113,7 +114,7 @@ INSIDE: regex.Pattern[str] = regex.compile(
         (?:it\s+was\s+)? (?:{_MAJORITY}\)?\s*|all\s+)? (?P<verb>agreed|approved|AGREED)\b(?=,?\s+(?:that|to)\b)
       | # "... and the Council resolved to", "... was lost. The Committee therefore resolved:"
         (?<=(?:\band|,)\s(?:(?:the\s)?{_MEETING}\s{_ADVERB})?|(?:[.;]|\sThe)\s{_MEETING}\s{_ADVERB})
-        {_MAJORITY}? (?P<verb>[Rr]esolved)\b(?=,?\s+(?:that|to|unanimously|by)\b|\s*[:(])
+        {_MAJORITY}? (?P<verb>[Rr]esolved)\b(?=,?\s+(?:[Tt]hat|[Tt]o|unanimously|by)\b|\s*[:(])
       | # after the result of a vote: "... became the finding of the meeting and the Committee agreed that"
         (?<=\b(?:finding\sof\sthe\s\w+|carried),?\sand\s(?:the\s)?{_MEETING}\s{_ADVERB}) (?P<verb>agreed)\b
       | # at the end of a paragraph, before a list: "... officers replied. The Committee agreed:-"

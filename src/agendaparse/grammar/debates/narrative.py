@@ -63,6 +63,7 @@ _AFTERWORD = regex.compile(
           | (?:lead|responsible|contact)\s+officers? | officers?\s+responsible(?:\s+for\s+[\w\s]{3,30})? | reference
           | supporting\s+documents | background\s+papers | comments? | discussion | minutes )
         \s*(?:[:–—]|-\s|\.?$)                                       # a label: "Reasons:", "Action by - Clerk"
+      | (?-i:REASONS?\s+(?=\p{Lu}\p{Ll}))                            # a caption that layout joined to its text
       | (?:the\s+)?reasons?(?:\s?\(s\))?\s+for\s+(?:the\s+|this\s+|these\s+)?(?:\w+['’]s\s+)?
         (?:decision|recommendation|resolution|urgency|call)         # Reasons for the decision
       | (?:details\s+of\s+)?(?:any\s+)?(?:alternatives?|other)(?:\s+options?|\s+courses?\s+of\s+action)?
@@ -77,8 +78,13 @@ _AFTERWORD = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _ACTION = regex.compile(
-    r"[(\[]?\s*(?:actions?(?:\s?\(s\))?(?:\s+(?:by|for|owner|points?|required))?\s*(?:[:–—]|-\s)|no\s+action\b.{0,10}$)",
-    regex.IGNORECASE,
+    r"""
+    [(\[]?\s*
+    (?: actions?(?:\s?\(s\))?(?:\s+(?:by|for|owner|points?|required))? \s*(?:[:–—]|-\s)      # Action by: Clerk
+      | (?:to\s+be\s+actioned\s+by|for\s+action(?:\s+by)?) \s*[:–—]                        # To be actioned by:
+      | no\s+action\b.{0,10}$
+    )""",
+    regex.IGNORECASE | regex.VERBOSE,
 )
 MAIN_VERB_WINDOW = 160  # characters from the start of a paragraph in which its main verb is expected
 

@@ -25,13 +25,14 @@ _MEETING_OF = regex.compile(
     r"""(?x) \b
     (?i: (?: minutes? | notes ) \s+ of \s+ (?: an?\s+ | the\s+ )? meeting (?! \s+ of \b )
        | (?: meeting | minutes? | notes | sitting | hearing | session | section | assembly | attend | agenda | summons
-           | decisions ) \s+ (?: of | for | ex\p{L}+ \s+ (?: of | from ) )                  # "Minutes extract from"
+           | decisions ) \s+ (?: \( [^()]{3,60} \) \s+ )?                                  # "meeting (via Zoom) of"
+         (?: of | for | ex\p{L}+ \s+ (?: of | from ) )                  # "Minutes extract from"
        | decisions \s+ (?: taken | made ) \s+ by
     ) \s+
     (?: (?: the\s+ )? (?i: proceedings ) \s+ (?i: of | at ) \s+ )?
     (?i: (?: a | the ) \s+ meeting \s+ of \s+ )? (?i: (?: the | an? ) \s+ )?
     (?P<body> [\p{Lu}\d] [^.;:]{2,110}? (?: \s \( [^().;:]{1,40} \) (?: \s [A-H] \b )? )? )
-    (?= \s+ (?i: will | is | to | shall | has | on | at | in | held | which | that | are | be | \p{L}{3,6}day
+    (?= \s+ (?i: will | is | to | shall | has | on | at | in | held | was | which | that | are | be | \p{L}{3,6}day
                | (?: public\s+ )? meeting ) \b
       | \s* [,.;:(] | \s+ [-–—] \s | \s* $ )
     """
@@ -57,7 +58,8 @@ _ADDRESSED = regex.compile(  # "To: The Chair and Members of the Planning Commit
 _DOCUMENT_SUFFIX = regex.compile(  # "Planning Committee Meeting", "Cabinet - Public Agenda"
     r"""(?x)
     (?: (?: \s* [-–—:|,] \s* | \s+ )
-        (?: (?: (?: public | open | draft | ordinary | extraordinary | special | full | supplement(?:ary|al) ) \s+ )*
+        (?: (?: (?: public | open | draft | ordinary | extraordinary | special | full | supplement(?:ary|al)
+               | blended | hybrid | remote | virtual ) \s+ )*
             (?: agenda | minutes | meeting | summons | notice\s+of\s+meeting | supplement )
           | public | open | draft )
     )+ \s* $

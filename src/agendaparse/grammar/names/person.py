@@ -32,6 +32,7 @@ ROLES: tuple[tuple[str, str], ...] = (
     ("chair", r"(?:vice|deputy)[\s\-]*chair\w*\s+in\s+the\s+chair|(?:co|joint)[\s\-]chair(?:man|person)?"),
     ("vice_chair", rf"(?:vice|v[./]?|deputy|depute|is|dirprwy|leas)[\s\-]*(?:{_CHAIR}|[gc]adeirydd)"),
     ("chair", r"(?:in|yn)[\s\-]+(?:the|y)[\s\-]+(?:chair|gadair)|presid(?:ed|ing(?:\s+(?:officer|member))?)"),
+    ("chair", r"(?:deputy\s+)?(?:leader(?:\s+of\s+the\s+council)?|(?:lord\s+)?(?:mayor|provost))\s+in\s+the\s+chair"),
     ("chair", rf"{_CHAIR}|cadeirydd"),
     ("substitute", r"(?:as\s+)?(?:a\s+)?(?:named\s+)?(?:substitute|sub\.?|reserve|eilydd)(?:\s+member)?"),
     ("co_opted", r"(?:co-?\s?opted|co-?\s?optee)(?:\s+(?:non-voting\s+)?member)?"),

@@ -37,6 +37,8 @@ def listed_in(passages: Sequence[Block]) -> set[int]:
         elif passage.label is None and (_is_label_with_name(passage.text) or _is_list_between_labels(passages, at)):
             in_list, first = True, passage
             found.add(at)
+        elif in_list and first is None and _heads_department(passages[at : at + 2]):
+            found.add(at)
         elif in_list and (passage.position.follows_in_row or all(map(_is_entry, _lines_of(passage)))):
             first = first or passage
             in_list = passage.position.follows_in_row or (passage.emphasised, not passage.label) == (
@@ -48,6 +50,13 @@ def listed_in(passages: Sequence[Block]) -> set[int]:
         else:
             in_list = False
     return found
+
+
+def _heads_department(passages: Sequence[Block]) -> bool:
+    """Whether a heading directly under a label has officers below it: "Finance Resources", "A Ash, Director; ..."."""
+    heading, below = passages[0], passages[-1]
+    is_heading = heading.emphasised and heading.label is None and not _is_name(heading.text)
+    return is_heading and not below.emphasised and _is_name_with_post(below.text.partition(";")[0])
 
 
 def _lines_of(passage: Block) -> list[str]:
