@@ -197,5 +197,6 @@ def test_cues_inside_a_paragraph(text: str, decided: str | None) -> None:
 )
 def test_what_follows_a_bold_decision_is_not_part_of_it(after):
     text = f"# Minutes of the Cabinet held on 4 May 2031\n\n## 1. Hall\n\n**RESOLVED that the hall be let.**\n\n**{after}**"
-    (item,) = agendaparse.parse(text.encode(), form="markdown").minutes[0].items
+    text += "\n\n## 2. Lamps\n\nThe Cabinet discussed the lamps."
+    item, _ = agendaparse.parse(text.encode(), form="markdown").minutes[0].items
     assert [resolution.text for resolution in item.resolutions] == ["that the hall be let."]

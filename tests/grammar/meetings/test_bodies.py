@@ -10,6 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from agendaparse.grammar.meetings.bodies import find_council_name, is_committee, is_council_name, parse_pack_title
+from agendaparse.grammar.meetings.names import bodies_that_meet, body_in_heading
 
 
 @pytest.mark.parametrize(
@@ -115,3 +116,12 @@ def test_pack_title_round_trip(when: datetime.datetime, committee: str) -> None:
     assert found is not None
     assert (found.committee, found.date) == (committee, when.date())
     assert found.time == when.time().replace(second=0, microsecond=0)
+
+
+def test_a_meeting_may_say_in_brackets_how_it_was_held():
+    text = "A hybrid meeting (in person and online) of the Parks Committee was held on 4 May 2031."
+    assert "Parks Committee" in bodies_that_meet(text)
+
+
+def test_the_kind_of_meeting_is_not_part_of_a_heading_s_committee():
+    assert body_in_heading("Parks Committee – Blended Meeting") == "Parks Committee"

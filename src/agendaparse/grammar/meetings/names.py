@@ -32,8 +32,9 @@ _MEETING_OF = regex.compile(
     (?: (?: the\s+ )? (?i: proceedings ) \s+ (?i: of | at ) \s+ )?
     (?i: (?: a | the ) \s+ meeting \s+ of \s+ )? (?i: (?: the | an? ) \s+ )?
     (?P<body> [\p{Lu}\d] [^.;:]{2,110}? (?: \s \( [^().;:]{1,40} \) (?: \s [A-H] \b )? )? )
-    (?= \s+ (?i: will | is | to | shall | has | on | at | in | held | was | which | that | are | be | \p{L}{3,6}day
+    (?= \s+ (?i: will | is | to | shall | has | on | at | in | held | which | that | are | be | \p{L}{3,6}day
                | (?: public\s+ )? meeting ) \b
+      | (?<= (?i: committee | panel | board | cabinet | executive ) ) \s+ was \b
       | \s* [,.;:(] | \s+ [-–—] \s | \s* $ )
     """
 )

@@ -34,7 +34,7 @@ COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
      " further for point key of the to responsible presenting accountable case swyddog please number email e mail"
      " telephone", ""),
     ("wards", "ward division locality parish area", "affected electoral local group county borough city which name"
-     " of involved directly to report relate", ""),
+     " of no involved directly to report relate", ""),
     ("wards", "ward division|affected", "electoral community member councillor specific", ""),
     ("portfolio_holder", "portfolio member councillor aelod", "cabinet lead executive responsible holder name of area"
      " arweiniol portffolio", ""),

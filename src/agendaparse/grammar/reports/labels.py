@@ -20,7 +20,7 @@ RELEASE_STATUSES: tuple[str, ...] = (
     r"(?:part|section)\s+(?:1|2|i{1,2}|a|b|one|two)(?:\s*[-–—:(].{0,80})?",
     r"confidential(?:\s+(?:report|item))?", r"(?:part(?:ly|ially)?\s+exempt|exempt\s+in\s+part).{0,80}",
     r"unclassified",
-    r"non-?confidential", r"(?:this\s+(?:report|item)\s+is\s+)(?:public|exempt|open|confidential).{0,60}",
+    r"(?:non-?|not\s+)confidential", r"(?:this\s+(?:report|item)\s+is\s+)(?:public|exempt|open|confidential).{0,60}",
     r"publicly\s+available", r"open\s+to\s+(?:the\s+)?public", r"exempt\s+from\s+publication.{0,160}",
 )  # fmt: skip
 """Patterns for the words that say who may read a report, with or without a label."""

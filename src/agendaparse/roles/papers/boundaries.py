@@ -10,6 +10,8 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from agendaparse.document import PageLayout
+from agendaparse.document.texts import opening_texts
+from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.papers import continuity
 from agendaparse.roles.papers.first_pages import (
@@ -85,7 +87,11 @@ def start_signals(page: PageLayout, before: PageLayout | None) -> list[str]:
 
 def _objections(page: PageLayout, before: PageLayout | None) -> Iterator[str]:
     """Reasons why labels at the top of a page may be part of a report's body instead of its title block."""
-    if before is None or is_appendix([page], None) or not has_report_title_block(page):
+    if before is not None and is_appendix([page], None):
+        if continuity.starts_inside_text(page) and any(map(_heads_list_of_appendices, opening_texts(page))):
+            yield "end matter of a report"
+        return
+    if before is None or not has_report_title_block(page):
         return
     if ends_report(page):
         yield "end matter of a report"
@@ -93,6 +99,11 @@ def _objections(page: PageLayout, before: PageLayout | None) -> Iterator[str]:
         yield "labels name no report"
         yield from {"council or committee", "date"}.intersection(head_features(page))
         yield from _breaks(page, before)
+
+
+def _heads_list_of_appendices(text: str) -> bool:
+    """Whether a text is a heading under which "Appendix 1" is only an entry of a list."""
+    return "appendices" in text.casefold() and heading_kind(text) == "appendices"
 
 
 def _decisive_signal(page: PageLayout, before: PageLayout) -> str | None:

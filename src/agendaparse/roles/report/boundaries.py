@@ -66,9 +66,16 @@ def closes_recommendations(section: Section, block: Block, following: Flow) -> b
     if CONTACT_SENTENCE.match(block.text) or is_key_decision_mark(block.text):
         return True
     is_after_clause = section.blocks[-1].numeral is not None and section.blocks[-1].text.endswith(".")
-    if _AFTER_RECOMMENDATIONS.match(block.text) or (is_after_clause and _BEFORE_REASONS.match(block.text)):
+    ends_clauses = is_after_clause and (_BEFORE_REASONS.match(block.text) or _is_form_field(block.text))
+    if ends_clauses or _AFTER_RECOMMENDATIONS.match(block.text):
         return not _clauses_resume(section, following)
     return block.text[-1:] not in ":;,." and (label_field(block.text) is not None or is_job_title(block.text))
+
+
+def _is_form_field(text: str) -> bool:
+    """Whether a line is a field of the title block's form: "Wards affected:", or a question with a yes or no."""
+    label = read_label(text)
+    return label is not None and label.marked and (label.field == "wards" or label.label.endswith("?"))
 
 
 def _is_next_field(section: Section, block: Block) -> bool:

@@ -186,7 +186,7 @@ def _is_before_body(flow: Flow) -> bool:
 def _fits_title_block(item: Item) -> bool:
     if not isinstance(item, Block):
         return False
-    if item.field_label or item.value_of:
+    if item.field_label or item.value_of or label_field(item.text) in ("report_author", "contact"):
         return True
     return not (is_numbered(item) or item.word_count > _MAX_VALUE_WORDS or (known_heading(item) and is_heading(item)))
 

@@ -356,6 +356,8 @@ def _starts_next_row(section: Section, block: Block) -> bool:
     heading = section.heading
     if heading is None or not heading.position.grid == block.position.grid == "labels" or block.position.follows_in_row:
         return False
+    if block.value_of is heading:
+        return False
     return any(one.position.follows_in_row and one.position.row == heading.position.row for one in section.blocks)
 
 

@@ -32,6 +32,7 @@ _TITLE_SCORES: dict[LineKind, float] = {
 _MAIN_LABELS = ("title", "committee", "date", "author", "wards", "key_decision", "agenda_item", "reference")
 _LABELLED_SCORE = 1.0  # for a heading that starts with a label
 _PLAIN_PENALTY = 2.6  # for a line that is not set as a heading
+_IN_ROW_PENALTY = 0.3  # for a line beside the date or the committee
 _PER_POINT = 0.1  # for each point of type size above the smallest candidate, up to _MAX_SIZE_BONUS
 _MAX_SIZE_BONUS = 1.2
 _LISTED_BONUS = 4.0  # for a line with the same words as the bookmark or the agenda item
@@ -66,7 +67,8 @@ def choose_lines(
     candidates = [line for line in lines if need_title and (line.field_label or may_be_title(line, committee))]
     smallest = min((line.size for line in candidates), default=0)
     titles: list[tuple[Block | None, float]] = [
-        (line, _title_score(line, smallest, listed_title)) for line in candidates
+        (line, _title_score(line, smallest, listed_title) - _IN_ROW_PENALTY * _is_beside_meeting(line, lines))
+        for line in candidates
     ]
     titles.append((None, _SITE_SCORE if has_site else 0.0))
     meetings: list[tuple[Block | None, float]] = list(_meeting_lines(lines)) if committee is None else []
@@ -78,6 +80,12 @@ def choose_lines(
         if title is None or title is not meeting
     )
     return max(pairs, key=lambda pair: pair[1])[0]  # of equal pairs, the one printed first
+
+
+def _is_beside_meeting(line: Block, lines: Sequence[Block]) -> bool:
+    """Whether a line is in the row of the date or the committee, as a department is in a letterhead."""
+    row = (other for other in lines if other is not line and other.position.row == line.position.row)
+    return any(line_kind(other.text) in ("date", "meeting") for other in row)
 
 
 def may_be_title(line: Block, committee: str | None = None) -> bool:
