@@ -135,6 +135,7 @@ def assert_reported(pack, code, words):
         ("items.2.motions.0.vote.ayes.count", 2, "vote-unclaimed", "count"),
         ("items.2.paragraphs.0.text", "For: Councillors Birch, Cole and Dunn", "vote-unclaimed", "named vote"),
         ("items.2.resolutions.0.text", "that it be noted. 4. SALE OF LAND", "value-implausible", "runs on"),
+        ("items.0.paragraphs.0.text", "Noted:", "decision-unclaimed", "Minute 1"),
         ("items.0.paragraphs.0.text", "RESOLVED so.", "decision-unclaimed", "Minute 1"),
         ("items.2.paragraphs.0.text", "That an oak be planted too.", "decision-unclaimed", "Minute 3"),
         ("items.2.paragraphs.0.text", "A recorded vote was taken.", "vote-unclaimed", "named vote"),
@@ -233,6 +234,37 @@ def test_a_title_that_lost_its_second_line_is_reported():
 def test_statuses_outside_any_table_are_reported():
     blocks = [{"kind": "paragraph", "text": f"40% {colour}"} for colour in ("Red", "Amber", "Green", "Green")]
     assert_reported(spoiled(REPORT, "sections.0.blocks", blocks), "table-unclaimed", "4 RAG statuses")
+
+
+def with_blocks_added(text, *blocks):
+    return spoiled(text, "sections.0.blocks", [*result(text)["sections"][0]["blocks"], *blocks])
+
+
+def test_lettered_titles_that_are_not_agenda_items_are_reported():
+    titles = {"(a)": "Review of Allotment Rents", "(b)": "Street Trees Programme"}
+    blocks = [{"kind": "list_item", "label": label, "text": text} for label, text in titles.items()]
+    assert_reported(with_blocks_added(AGENDA, *blocks), "heading-unclaimed", "Allotment Rents")
+    sentences = [block | {"text": block["text"].capitalize()} for block in blocks]
+    assert check_completeness(with_blocks_added(AGENDA, *sentences)) == []
+
+
+def test_a_prefix_cut_off_the_minute_numbers_is_reported():
+    prefix = {"kind": "paragraph", "text": "PLN/"}
+    assert_reported(with_blocks_added(MINUTES, prefix, prefix), "value-implausible", "prefix PLN/")
+
+
+def test_a_decision_heading_over_a_cue_is_one_decision():
+    paragraphs = [{"text": "DECISION"}, {"text": "AGREED that planning permission be granted."}]
+    assert check_completeness(spoiled(MINUTES, "minutes.0.items.3.paragraphs", paragraphs)) == []
+
+
+@pytest.mark.parametrize(("title", "flagged"), [("Decisions of the Cabinet", False), ("Minutes of the Cabinet", True)])
+def test_a_decision_notice_needs_no_attendance(title, flagged):
+    item = {"number": "1", "title": "Trees", "paragraphs": [{"text": "Trees were discussed."}]}
+    minutes = {"date": "2031-06-04", "committee": "Cabinet", "items": [item], "where": [{"page": 1}]}
+    blocks = [{"kind": "heading", "text": title}, {"kind": "heading", "label": "1.", "text": "Trees"}]
+    data = result(MINUTES) | {"minutes": [minutes], "sections": [{"kind": "minutes", "blocks": blocks}]}
+    assert bool(check_completeness(AgendaPack.model_validate(data))) == flagged
 
 
 def test_two_papers_without_an_agenda_may_be_one():

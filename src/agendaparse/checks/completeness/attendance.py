@@ -16,6 +16,7 @@ MIN_COMPARABLE = 3  # with fewer attendees, the list is too incomplete to check 
 MAX_ITEMS_BEFORE_APOLOGIES = 5
 MAX_PREAMBLE_BLOCKS = 60
 OFFICER_LIST_CHARS = 80  # searched for a name after the label
+TITLE_CHARS = 200  # at the start of the minutes
 NAMES_SHOWN = 6
 
 _CHAIR = regex.compile(r"\b(?:chair|convener|mayor|provost|cadeirydd|cathaoirleach)", regex.IGNORECASE)
@@ -51,15 +52,20 @@ def check_attendees(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
 def _expected_entries(minutes: Minutes, preamble: str) -> dict[str, bool]:
     """For each kind of attendee, whether one was found or none appears to be printed."""
     roles, statuses = {one.role for one in minutes.attendance}, {one.status for one in minutes.attendance}
-    # A meeting's web page links to the attendance instead of listing it.
-    lists_members = any(place.page for place in minutes.where) or "present" in preamble.lower()
     return {
-        "members present": _number_present(minutes) >= MIN_PRESENT or not lists_members,
+        "members present": _number_present(minutes) >= MIN_PRESENT or not _should_list_members(minutes, preamble),
         "chair": "chair" in roles or not _CHAIR.search(preamble),
         "vice-chair": "vice_chair" in roles or not _VICE_CHAIR.search(preamble),
         "officers": bool(statuses & {"officer", "also_present"}) or not _names_officers(preamble),
         "apologies": bool(statuses & {"apologies", "absent"}) or not _ABSENTEES.search(preamble),
     }
+
+
+def _should_list_members(minutes: Minutes, preamble: str) -> bool:
+    """Whether to expect an attendance list. A meeting's web page only links to it, and a decision notice has none."""
+    text = preamble.lower()
+    is_printed = any(place.page for place in minutes.where)
+    return "present" in text or (is_printed and "decision" not in text[:TITLE_CHARS])
 
 
 def _names_officers(preamble: str) -> bool:
@@ -81,7 +87,7 @@ def _preamble(minutes: Minutes, blocks: Blocks) -> Blocks:
     """The blocks before the first item, or none if its heading is not found near the start."""
     if not minutes.items:
         return ()
-    first = minutes.items[0]
+    first = next((item for item in minutes.items if item.number), minutes.items[0])
     title, numbered = key_of(first.title), key_of(f"{first.number or ''} {first.title or ''}")
     for index, block in enumerate(blocks[:MAX_PREAMBLE_BLOCKS]):
         key = key_of(f"{block.label or ''} {next(lines_of([block]), '')}")

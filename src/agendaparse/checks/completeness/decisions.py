@@ -16,11 +16,13 @@ MIN_HEADING_CHARS = 8  # a shorter one may occur in a sentence by chance
 REFERENCE_CHARS = 90  # searched for a planning reference at the start of a title
 COMPARED_CHARS = 40  # at the start of a clause
 
+_CUE_WORDS = ("resol", "decided", "decision", "agreed", "recommended", "ordered", "noted:", "pender")
 _DECISION_CUE = regex.compile(
     r"""
       \b(?:RESOLVED|DECIDED|ORDERED|PENDERFYNWYD)\b
     | ^(?:It\ was\ (?:\w+\ )?)?(?:[Rr]esolved|AGREED|RECOMMENDED)\b       # It was unanimously resolved
     | ^(?:Decisions?|DECISIONS?|Resolution|RESOLUTION|Agreed|Decided)(?:\ ?[:–-]|$)
+    | ^(?:Noted|NOTED):$
     | ^The\ (?:\p{Lu}[\w-]+\ ){1,5}(?:resolved|decided|agreed)[\w ]{0,11}[:–]  # The Panel agreed to:
     """,
     regex.VERBOSE,
@@ -55,7 +57,7 @@ _NOT_IN_RESOLUTION = regex.compile(
 )
 _LEADING_CUE = regex.compile(
     r"""
-      (?i:to\ |and\ |it\ was\ )?(?:RECOMMEND|RESOLVE|AGREED|DECIDED|DECISION)(?!\ TO)   # TO RECOMMEND That
+      (?i:to\ |and\ |it\ was\ )?(?:RECOMMEND|RESOLVE|AGREED|DECIDED|DECISION)(?!\ TO|\ under)  # TO RECOMMEND That
     | .{0,30}\b(?i:resolved|agreed|decided|recommend(?:ed)?)\ ?[:–]                   # and further resolved:
     """,
     regex.VERBOSE,
@@ -90,13 +92,18 @@ def _check_narrated_decisions(minutes: Minutes) -> Iterator[Diagnostic]:
 
 
 def _check_resolutions(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
-    cues = count_cues(
-        _DECISION_CUE, texts, ("resol", "decided", "decision", "agreed", "recommended", "ordered", "pender")
-    )
+    cues = _count_decisions(texts)
     if cues > len(item.resolutions):
         yield unclaimed("decision-unclaimed", item, "a decision", cues, len(item.resolutions))
     elif stray := _stray_clauses(item, texts):
         yield unclaimed("decision-unclaimed", item, "a decision", cues + stray, len(item.resolutions))
+
+
+def _count_decisions(texts: Sequence[str]) -> int:
+    """The number of paragraphs with a decision cue. A heading "DECISION" over another cue is not counted."""
+    cued = [bool(count_cues(_DECISION_CUE, [text], _CUE_WORDS)) for text in texts]
+    following = [*cued[1:], False]
+    return sum(cue and not (then and " " not in text) for text, cue, then in zip(texts, cued, following, strict=False))
 
 
 def _fault_in(resolution: str, headings: Sequence[str]) -> str | None:

@@ -17,7 +17,10 @@ MAX_HEADING_CHARS = 200
 MIN_UPPER_CASE_LETTERS = 7
 COMPARED_CHARS = 24  # at the start of a title
 MIN_UNNUMBERED = 2  # a single unnumbered heading is usually a group heading or a sub-heading
+MIN_LETTERED = 2
+MAX_MINOR_WORD_CHARS = 4  # "of", "the" and "with" are not capitalised in a title
 
+_LETTER = regex.compile(r"\(?\p{Ll}[.)]")
 _DIGITS = regex.compile(r"\d+")
 _NOT_AN_ITEM = regex.compile(
     r"""\W*(?:
@@ -92,13 +95,27 @@ def _missed_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks) -
     numbered = _in_sequence([block for block in others.values() if _is_numbered_heading(block, usual)], items)
     if missed := numbered or list(filter(_is_standing_title, others.values())):
         return missed
-    unnumbered = [
-        block for index, block in others.items() if _is_unnumbered_heading(block, usual) and index > positions[0]
-    ]
+    first_title = key_of(items[0].title)[:COMPARED_CHARS] if items else ""
+    start = next((index for index in positions if keys[index].startswith(first_title)), len(short))
+    body = [block for index, block in others.items() if index > start]
+    if any(isinstance(item, AgendaItem) for item in items[:1]) and (lettered := _lettered_titles(body)):
+        return lettered
+    unnumbered = [block for block in body if _is_unnumbered_heading(block, usual)]
     repeats = Counter(block.text for block in unnumbered)
     unnumbered = [block for block in unnumbered if repeats[block.text] == 1]  # "DISCUSSION" under each item
     # More such lines than items means that the style is also used for sub-headings.
     return unnumbered if MIN_UNNUMBERED <= len(unnumbered) <= len(items) else []
+
+
+def _lettered_titles(blocks: Blocks) -> Blocks:
+    """Lettered lines in title case, which on an agenda are sub-items. A list in a description is in sentence case."""
+    titles = [block for block in blocks if _LETTER.fullmatch(block.label or "") and _is_title_case(block.text)]
+    return titles if len(titles) >= MIN_LETTERED else []
+
+
+def _is_title_case(text: str) -> bool:
+    words = [word for word in text.split() if len(word) > MAX_MINOR_WORD_CHARS]
+    return len(words) > 1 and all(word[0].isupper() for word in words) and text[-1].isalpha()
 
 
 def _in_sequence(headings: Blocks, items: Sequence[AgendaItem | MinuteItem]) -> Blocks:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
 
 from agendaparse.checks.completeness.findings import implausible, missing_fields
@@ -22,9 +23,20 @@ def check_minutes_outline(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnost
     yield from check_bodies(minutes.committee, minutes.council, minutes.where)
     yield from _check_empty_items(minutes)
     yield from check_headings(minutes.items, blocks, "minutes")
+    yield from _check_number_prefix(minutes, blocks)
     for item in minutes.items:
         if item.title and len(item.title.split()) > MAX_TITLE_WORDS:
             yield implausible("item title", item.title, "is as long as a paragraph", item.where)
+
+
+def _check_number_prefix(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
+    """Report a repeated fragment such as "CAB/", which is left over when a minute number wraps in a narrow column."""
+    fragments = Counter(block.text for block in blocks if block.text.endswith("/") and " " not in block.text)
+    numbered = [item for item in minutes.items if item.number]
+    for prefix, count in fragments.most_common(1):
+        if count > 1 and numbered and not any(prefix in (item.number or "") for item in numbered):
+            first = numbered[0]
+            yield implausible("minute number", first.number or "", f"may lack the prefix {prefix}", first.where)
 
 
 def _check_empty_items(minutes: Minutes) -> Iterator[Diagnostic]:
