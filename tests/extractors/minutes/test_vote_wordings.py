@@ -5,10 +5,13 @@ from __future__ import annotations
 
 import pytest
 
+from tests.extractors.minutes.build import minutes_of
 from tests.extractors.minutes.test_debates import AMENDMENT, MOTION, SECOND_AMENDMENT, motions_of, summary
 
 # Each motion as `summary` gives it, then the number of names for, against and abstaining if there are any.
 CASES = [
+    (MOTION + AMENDMENT + "There voted for the motion - the Convener and Councillors Elm and Yew (3); and for the amendment - Councillors Fir and Oak (2) - whereupon the motion was carried.", "original Ash carried 3-2 3/2/0; amendment Fir lost 2-3 2/3/0"),
+    (MOTION + "For: Councillors Ash, Elm and Yew; Against: Councillors Fir and Oak, and the motion was carried.", "original Ash carried 3/2/0"),
     (MOTION + AMENDMENT + "The Chair put the words moved by Councillor Fir to the vote.\nFor 2, against 3.", "original Ash; amendment Fir lost 2-3"),
     (MOTION + AMENDMENT + "By roll call, the following members voted for the amendment: Councillors Fir, Oak and Yew.\nThe following members voted for the motion: Councillors Ash and Elm.\nWith 3 members for the amendment and 2 members for the motion, the amendment was carried.", "original Ash lost 2-3 2/3/0; amendment Fir carried 3-2 3/2/0"),
     (MOTION + AMENDMENT + "On a vote being taken, the MOTION received 3 votes and the AMENDMENT received 2 votes, with no abstentions. The MOTION was therefore CARRIED, the votes having been cast as follows:-\nFor the Motion:\nMrs A Ash, Mr B Elm and Ms E Yew.\nFor the Amendment:\nMr C Fir and Ms D Oak.", "original Ash carried 3-2-0 3/2/0; amendment Fir lost 2-3-0 2/3/0"),
@@ -58,3 +61,12 @@ def with_names(motion) -> str:
 @pytest.mark.parametrize(("text", "expected"), CASES)
 def test_votes_land_on_the_right_motion(text, expected):
     assert "; ".join(map(with_names, motions_of(text))) == expected
+
+
+def test_a_civic_head_who_is_not_the_chair_votes_under_their_own_name():
+    present = "**PRESENT: Lord Provost Ann Ash, Bailie Ben Elm (Convener), Bailie Cy Fir and Bailie Di Oak**\n"
+    vote = "For: the Convener, Bailies Fir and Oak (3)\nAgainst: the Lord Provost (1)\n"
+    move = "Bailie Fir moved, seconded by Bailie Oak, that the pier be let.\n"
+    (motion,) = minutes_of(f"{present}**1. PIER**\n{move}{vote}**2. ROADS**\nNothing.").items[0].motions
+    assert [one.name for one in motion.vote.ayes.people] == ["Ben Elm", "Fir", "Oak"]
+    assert [one.name for one in motion.vote.noes.people] == ["Ann Ash"]

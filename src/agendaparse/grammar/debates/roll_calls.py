@@ -54,6 +54,9 @@ _AFTER_NAMES = regex.compile(  # "Councillors Ash and Elm| voted against the mot
     (?:\s*\((?P<count>{NUMBER})\))? [.;,)]*""",
     regex.IGNORECASE | regex.VERBOSE,
 )
+_OUTCOME_AFTER_NAMES = regex.compile(  # "... and Oak (3)| - whereupon the motion was declared carried"
+    r"(?:\s[-–—]|[,;])?\s(?:whereupon|(?:and|so)\s(?:accordingly\s)?the\s(?:motion|amendment)\s(?:\w+\s)?was)\s"
+)
 _FIRST_TITLE = regex.compile(rf"\(?\b(?={ANY_CLLR}\b)", regex.IGNORECASE)
 _IN_BRACKETS = regex.compile(r"\((?P<names>\p{L}[^()]*)\)\.?")
 _DIVISION_COLUMN = regex.compile(
@@ -120,6 +123,8 @@ def find_roll(text: str) -> RollText | None:
     start = end = 0
     for heading, limit in zip(headings, [*(match.start() for match in headings[1:]), len(text)], strict=False):
         stop = min(limit, sentence_end(text, heading.end()))
+        if (outcome := _OUTCOME_AFTER_NAMES.search(text, heading.end(), stop)) is not None:
+            stop = outcome.start()
         names = text[heading.end() : stop].strip(" ;,").removesuffix(" and").strip(" ;,")
         if (bracketed := _IN_BRACKETS.fullmatch(names)) and is_name_list(bracketed["names"]):
             names = bracketed["names"]

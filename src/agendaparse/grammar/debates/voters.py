@@ -83,7 +83,8 @@ def is_known(text: str, attending: Sequence[PersonText]) -> bool:
 def holder_of(match: regex.Match[str], attending: Sequence[PersonText]) -> PersonText:
     """Return who holds the office that `OFFICE` matched; the office itself is the name if the attendance is silent."""
     role = "vice_chair" if match["vice"] else "chair"
-    holders = [person for person in attending if (person.position or "").lower() == match["office"].lower()]
+    office = match["office"].lower()
+    holders = [one for one in attending if office in ((one.position or "").lower(), (one.office or "").lower())]
     if not holders and not match["leader"]:
         holders = [person for person in attending if person.role == role]
     holder = holders[0] if len(holders) == 1 else PersonText(name=match.group().strip(" ;,"))

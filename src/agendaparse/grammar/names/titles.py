@@ -10,6 +10,7 @@ MEMBER_TITLES: dict[str, str] = {
     "Councillor": "Councillors",
     "Cllr": "Cllrs",
     "Alderman": "Aldermen",
+    "Bailie": "Bailies",
     "Cynghorydd": "Cynghorwyr",
     "Gynghorydd": "Gynghorwyr",  # after the Welsh soft mutation
 }

@@ -16,7 +16,7 @@ OFFICES: dict[str, str] = {
 
 PLURAL_OFFICES: dict[str, str] = {
     "cllrs": "Cllr", "cllrs.": "Cllr.", "clrs": "Clr", "cclrs": "CClr", "ccllrs": "CCllr",
-    "councillors": "Councillor", "councilors": "Councilor", "aldermen": "Alderman",
+    "councillors": "Councillor", "councilors": "Councilor", "aldermen": "Alderman", "bailies": "Bailie",
     "cynghorwyr": "Cynghorydd", "gynghorwyr": "Cynghorydd",
 }  # fmt: skip
 """Offices printed once for many names, and their singular."""
