@@ -367,3 +367,8 @@ PROSE = "the clerk was asked to write to the county about the state of"
 )
 def test_tabs_indents_and_labels(runs: list[Run], expected: list[str]) -> None:
     assert texts(*runs) == expected
+
+
+def test_a_minute_number_wraps_after_a_slash() -> None:
+    number = [run("CAB/", bold=True), run("12/31", y=114)]
+    assert texts(*number, run("Allotments", x=150, bold=True))[0] == "CAB/12/31"

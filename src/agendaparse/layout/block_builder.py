@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 from itertools import accumulate
 
@@ -11,6 +12,7 @@ from agendaparse.layout.labels import is_label, is_reference_number, split_label
 from agendaparse.layout.tolerances import SHORT_TITLE_SHARE
 
 LINE_END_MARKS = ("-", "\u2010", "\u2011", "\u00ad", "/")  # at the end of a line, the word may continue on the next
+_WRAPPED_NUMBER = re.compile(r"\w{1,8}/\n(?:\d[\d/-]{0,10}[/-]\n)?\d[\d/-]{0,10}")  # "CAB/", "12/30-", "31"
 
 
 def make_block(
@@ -61,6 +63,8 @@ def _join_texts(texts: Sequence[str]) -> str:
     """Join the texts of lines. They are normalised already, so only line ends that may split a word need care."""
     if len(texts) == 1 and texts[0][-1:] != "\u00ad":
         return texts[0]
+    if texts[0][-1:] == "/" and _WRAPPED_NUMBER.fullmatch("\n".join(texts)):
+        return "".join(texts)
     joined = " ".join([text for text in texts if text])
     has_address = "@" in joined or "://" in joined or "www." in joined.lower()
     if has_address or [text for text in texts if text[-1:] in LINE_END_MARKS or text[:1] == "%"]:

@@ -66,6 +66,8 @@ def completes_broken_word(segment: Segment, paragraph: Paragraph) -> bool:
         return False
     if _ENDS_IN_DASH.search(last.text[-3:]) or _is_split_address(last.text, segment.text):
         return last.runs[-1].style.bold == segment.runs[0].style.bold
+    if last.text.endswith("/") and " " not in last.text + segment.text and is_reference_number(segment.text):
+        return True  # a minute number in a narrow column: "CAB/", then "12/31"
     bracket = last.text.rfind("(")
     return bracket >= 0 and ")" not in last.text[bracket:] and ")" in segment.text
 

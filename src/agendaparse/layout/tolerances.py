@@ -56,6 +56,7 @@ SIDE_SHARE = 0.12  # of the page width: rotated stamps are within it
 TEXT_MARGIN_PT = 38.0  # the least depth of the header and footer on a page of plain text: three lines
 TOP_MARGIN_SHARE = 0.065  # of the page height: a running head that occurs only once starts above it
 MIN_HEAD_GAP_EM = 0.8  # between such a head and the text
+MAX_FIELD_GAP_EM = 1.8  # between two rows of a title block
 SAME_HEIGHT_PT = 3.0  # between the copies of a running head
 MAX_TITLE_GAP_PT = 72.0  # from a minute number at the top of a page to its title
 MIN_CORNER_LEFT_PT = 350.0  # a label in the top right corner starts beyond it

@@ -317,3 +317,17 @@ def test_a_head_on_the_second_of_two_pages(head: str, number: Run, is_furniture:
     first_number = run("1", x=number.box.x0, y=number.baseline)
     _, second = pages([first_number], [run(head, y=45), number])
     assert bool(found(second, "running_head")) is is_furniture
+
+
+def test_the_first_rows_of_two_title_blocks_are_text() -> None:
+    def title_block(item: int) -> list[Run]:
+        rows = ["Committee: Cabinet", "Date: 4 May 2031", f"Subject: {'Roads' if item == 1 else 'Parks'}"]
+        return [run(text, y=60 + 18 * row) for row, text in enumerate(rows)]
+
+    assert not any(found(one, "running_head") for one in pages(title_block(1), [], title_block(2)))
+
+
+def test_a_title_block_in_the_header_of_a_tagged_page_is_text() -> None:
+    header = [run("Committee: Cabinet", y=50), run("Date: 4 May 2031", y=68)]
+    (only,) = laid(page([*header, run(BODY[:80], y=200, mark=1), run(BODY[80:160], y=214, mark=1)]))
+    assert texts(only)[:2] == ["Committee: Cabinet", "Date: 4 May 2031"]

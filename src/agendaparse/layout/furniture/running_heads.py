@@ -17,7 +17,7 @@ from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.furniture.strips import Strip
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.tables import GridCache
-from agendaparse.layout.tolerances import SAME_HEIGHT_PT
+from agendaparse.layout.tolerances import MAX_FIELD_GAP_EM, SAME_HEIGHT_PT
 
 MAX_PAGE_STEP = 2  # left and right pages may have different heads
 MIN_SHARED_FEET = 3  # pages that must end in the same words before these are a foot across papers
@@ -26,6 +26,7 @@ MIN_PROSE_SPACES = 9  # in a line
 MAX_HEADER_LINES = 4  # of a table in plain text
 MAX_HEADER_CHARS = 32  # of one of its columns
 
+_FIELD = regex.compile(r"\p{Lu}[\p{L} ]{1,30}:")  # "Committee: Cabinet"
 # Text that repeats above tables and columns but belongs to them.
 _PART_OF_TEXT = regex.compile(
     r""":\ ?[-–—]?$                                                   # "Present:", "The Committee resolved:-"
@@ -52,6 +53,7 @@ def running_heads(
     sizes = Counter(papers.values())
     upright = [strip for strip in strips if strip.rotation == 0 and strip.text and not strip.is_tagged_content]
     prose = _prose_by_page(upright)
+    title_rows = _title_rows(upright)
     repeated: set[int] = set()
     for copies in _grouped(upright):
         repeats_on = _pages_with_repeats(copies, papers, sizes)
@@ -59,15 +61,34 @@ def running_heads(
             repeats_on = set()
         for strip in copies:
             repeats = bool(repeats_on) and (strip.page in repeats_on or not papers[strip.page])
-            if not (repeats or strip.on_tagged_page) or _is_part_of_text(strip, by_number[strip.page], grids):
+            is_candidate = (repeats or strip.on_tagged_page) and id(strip) not in title_rows
+            if not is_candidate or _is_part_of_text(strip, by_number[strip.page], grids):
                 continue
             if strip.on_tagged_page:
                 yield strip
             else:
                 repeated.add(id(strip))
     for rows in _rows_from_edge([strip for strip in upright if not strip.on_tagged_page]):
-        for row in takewhile(lambda row: repeated.issuperset(map(id, row)), rows):
-            yield from row
+        count = sum(1 for _ in takewhile(lambda row: repeated.issuperset(map(id, row)), rows))
+        while 0 < count < len(rows) and _are_fields(rows[count - 1][0], rows[count][0]):
+            count -= 1
+        yield from (strip for row in rows[:count] for strip in row)
+
+
+def _title_rows(strips: Sequence[Strip]) -> set[int]:
+    """The ids of a title block's rows: two or more labelled lines at the top of a page but not of its neighbours."""
+    fields: dict[int, set[str]] = defaultdict(set)
+    for strip in strips:
+        if strip.at_top and _FIELD.match(strip.text):
+            fields[strip.page].add(strip.text)
+    own = {page: texts - fields.get(page - 1, set()) - fields.get(page + 1, set()) for page, texts in fields.items()}
+    return {id(strip) for strip in strips if len(texts := own.get(strip.page, ())) > 1 and strip.text in texts}
+
+
+def _are_fields(above: Strip, below: Strip) -> bool:
+    """Whether two lines are rows of one title block, whose first rows are the same in every report to a meeting."""
+    is_near = above.at_top and below.box.top - above.box.bottom < MAX_FIELD_GAP_EM * above.run.style.size
+    return is_near and _FIELD.match(above.text) is not None and _FIELD.match(below.text) is not None
 
 
 def _is_part_of_text(strip: Strip, page: Page, grids: GridCache) -> bool:
