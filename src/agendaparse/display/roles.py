@@ -9,6 +9,7 @@ from textwrap import fill, shorten
 from typing import NamedTuple
 
 from agendaparse.api import gather
+from agendaparse.display.features import describe_cue, describe_feature
 from agendaparse.display.fields import Fields
 from agendaparse.display.picture import Mark
 from agendaparse.document import Block, DocumentLayout, PageLayout
@@ -108,7 +109,7 @@ class Roles:
         if not found:
             raise UsageError(
                 f"No block matches {query!r}{f' on PDF page {page}' if page else ''}.",
-                remedy="`--roles --text` lists the blocks of a page. The words must all be in one block.",
+                remedy="`--roles --text` lists the blocks of a page. Give whole words, in their order in one block.",
             )
         explained = found[0]
         text = "\n".join(_wrapped(name, value) for name, value in self._details(explained))
@@ -172,13 +173,9 @@ class Roles:
             return f"{where}{name}, from its title or position; {alone}"
         other = ranked[1][0] if len(ranked) > 1 else likeliest
         weights = feature_contributions(section.kind, other, pages, first=first, title=title)
-        features = [
-            ", ".join([feature for feature, weight in weights if weight * side > MIN_WEIGHT][:MAX_FEATURES])
-            for side in (1, -1)
-        ]
         return (
-            f"{where}{name}, probability {share:.0%} (evidence for: {features[0] or 'nothing'}; "
-            f"for {other.replace('_', ' ')}: {features[1] or 'nothing'})"
+            f"{where}{name}, probability {share:.0%} (evidence for {name}: {_strongest(weights, 1)}; "
+            f"for {other.replace('_', ' ')}: {_strongest(weights, -1)})"
         )
 
     def _holds(self, section: Section, page: PageLayout) -> bool:
@@ -229,10 +226,16 @@ def _style(block: Block) -> str:
     """Describe a block's kind and style."""
     names = ("bold", "italic", "underlined", "capitals", "centred")
     emphasis = [name for name in names if getattr(block, name)]
-    style = [f"{block.style.font} {block.style.size:g}"] if block.style else []
+    style = [f"{block.style.font} {block.style.size:g} pt".lstrip()] if block.style else []
     basis = f"tag {block.tag}" if block.tag else "its appearance"
     indent = [f"{block.indent:.0f} points from the left"] if block.lines else []
     return f"{_kind(block)} from {basis}: {', '.join([*style, *emphasis, *indent]) or 'no style information'}"
+
+
+def _strongest(weights: Sequence[tuple[str, float]], sign: int) -> str:
+    """List the strongest features that favour a paper's kind (`sign` is 1) or the runner-up (-1)."""
+    described = dict.fromkeys(describe_feature(feature) for feature, weight in weights if weight * sign > MIN_WEIGHT)
+    return ", ".join(list(described)[:MAX_FEATURES]) or "nothing"
 
 
 def _vocabulary_matches(block: Block) -> Iterator[str]:
@@ -245,4 +248,4 @@ def _vocabulary_matches(block: Block) -> Iterator[str]:
     if (heading := read_heading(block.text.partition(":")[0])) is not None:
         yield f"report heading ({heading.kind.replace('_', ' ')})"
     if features := dict.fromkeys(cues_in(block.text)):
-        yield f"features of a kind of paper: {', '.join(features)}"
+        yield f"cues for the kind of paper ({', '.join(map(describe_cue, features))})"
