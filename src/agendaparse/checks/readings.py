@@ -1,4 +1,4 @@
-"""Signs from the labelling stage that another reading of a paper may be the right one."""
+"""Evidence from the labelling stage that another reading of a paper may be the right one."""
 
 from __future__ import annotations
 

@@ -11,7 +11,7 @@ class Tag:
 
     Attributes:
         role: Standard structure type after the role map ("P", "H1", "L", "LI", "Lbl", "LBody", "Table", "TR", "TD", …).
-        children: Child elements and leaves in printed order; a leaf is (physical page, marked-content id).
+        children: Child elements and leaves in printed order; a leaf is (PDF page, marked-content id).
         rowspan, colspan: Of a table cell.
         alt: Alternative text of a figure.
         fill: Background 0xRRGGBB of a table cell, where the source says it and it need not be seen on the page.

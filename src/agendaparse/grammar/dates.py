@@ -367,7 +367,7 @@ def _day_in_words(words: str) -> int | None:
 
 
 def _is_numeric_date(match: regex.Match[str]) -> bool:
-    """Tell a date from a paragraph number such as 2.1.19: it has two digits in each part, or words introduce it."""
+    """Whether 2.1.19 is a date, not a paragraph number: it has two digits in each part, or words introduce it."""
     if match["sep"] in ("/", None) or len(match["year"]) == 4 or match["weekday"] is not None:
         return True
     is_padded = len(match["day"]) == len(match["month"]) == 2

@@ -14,7 +14,7 @@ ALL_PARTS: tuple[PartName, ...] = get_args(PartName)
 FRONT_PARTS: frozenset[PartName] = frozenset({"agenda", "membership", "meeting"})
 FIRST_PAGES = 8  # most front sheets end well before this
 GROWTH = 4  # factor by which more pages are read while the front sheet has not ended
-PAGES_BEYOND = 2  # pages after the front sheet that must be read too, to tell stamps from running heads
+PAGES_BEYOND = 2  # pages after the front sheet that must be read too, to distinguish stamps from running heads
 
 
 def checked_parts(parts: Iterable[str] | None) -> tuple[PartName, ...] | None:

@@ -28,7 +28,7 @@ from agendaparse.roles.papers.last_pages import (
     is_overflow,
     is_placeholder,
     is_signature,
-    is_table_sheet,
+    is_table_page,
     listed_appendices,
 )
 from agendaparse.roles.papers.openings import is_title_block_only
@@ -139,7 +139,7 @@ class _Scan:
             return True
         if self.listed and any(fold(text) in self.listed for text in opening_texts(page)[:2]):
             return True
-        return not (self.paper and self.paper.appended) and is_table_sheet(before) and is_table_sheet(page)
+        return not (self.paper and self.paper.appended) and is_table_page(before) and is_table_page(page)
 
 
 def title_starts(pages: Sequence[PageLayout], titles: Mapping[str, str] | None = None) -> Iterator[Start]:

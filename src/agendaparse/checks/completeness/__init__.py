@@ -1,4 +1,4 @@
-"""Signs that a paper was parsed badly, found by comparing its records with its full text.
+"""Evidence that a paper was parsed badly, found by comparing its records with its full text.
 
 These checks use only the finished pack. Their patterns are deliberately broader and simpler than the parser's: they
 look for the wording of a fact, and report it if no record accounts for it.

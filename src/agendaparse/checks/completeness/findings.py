@@ -30,5 +30,5 @@ def implausible(field: str, value: str, why: str, where: Evidence) -> Diagnostic
 def unclaimed(code: str, item: MinuteItem, what: str, cues: int, found: int) -> Diagnostic:
     """A diagnostic for a minute that has more cues for something than records of it."""
     name = f"Minute {item.number}" if item.number else f"The minute {quoted(item.title or '')}"
-    message = f"{name} has the wording of {what} that was not extracted."
+    message = f"{name} seems to mention {what}, which was not extracted."
     return Diagnostic(code=code, message=message, where=item.where, counts={"cues": cues, "found": found})

@@ -71,7 +71,7 @@ _UNNAMED_MOVE = regex.compile(  # "A motion to grant it was moved, seconded and 
 )
 _NOTICE = regex.compile(r"to\s+be\s+(?:moved|proposed|seconded)\b", regex.IGNORECASE)
 _MOVED = regex.compile(r"\b(?:proposed|moved)\b")
-_SUBJECT_BEFORE = regex.compile(  # tells the verb from the adjective in "the proposed decision"
+_SUBJECT_BEFORE = regex.compile(  # distinguishes the verb from the adjective in "the proposed decision"
     r"""
     (?: ^ | (?<![\p{L}'’.-])\p{Lu}[\p{L}'’.-]*,?\s | [.,;:)(–-]\s?
       | \b(?:then|also|had|has|was|were|and|formally|duly|further|it|accordingly|therefore|subsequently)\s )$""",

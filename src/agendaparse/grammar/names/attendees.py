@@ -50,7 +50,7 @@ def _people_listed(text: str) -> list[PersonText]:
 
 
 def _with_bracketed_initials(people: list[PersonText]) -> list[PersonText]:
-    """Keep the initial that tells namesakes apart in "Ash (B), Ash (C), Elm". If most have one, it is a party mark."""
+    """Keep the initials that distinguish namesakes in "Ash (B), Ash (C), Elm". If most have one, it is a party."""
     marked = [one for one in people if " " not in one.name and one.notes and _INITIAL.fullmatch(one.notes[0])]
     if not marked or 2 * len(marked) > len(people) + 1:
         return people

@@ -145,8 +145,8 @@ class _ListParser:
 
     def _process_role(self, index: int, segment: Segment) -> None:
         """Give a role to the person before it, or to the next one if the list puts roles first."""
-        last_piece = not self._has_next(index) and self.found
-        if (len(self.found) == self.clause or self.roles_lead) and not (last_piece and not self.roles_lead):
+        ends_list = not self._has_next(index) and self.found
+        if (len(self.found) == self.clause or self.roles_lead) and not (ends_list and not self.roles_lead):
             self.role, self.roles_lead = segment.value, True
         elif self.found[-1].role is None:
             self._extend_last(segment, replace(self.found[-1], role=segment.value))
@@ -252,12 +252,16 @@ class _ListParser:
         return " for " in (last.position or "") and segment.separator in (",", "and")
 
     def _is_organisation_of_last(self, segment: Segment) -> bool:
-        """Whether an uncertain name is the last person's organisation: "Jane Roe, Sport Alder; Tom Reed, Clerk"."""
+        """Whether an uncertain name is the last person's organisation: "Jane Roe, Sport Alder; Tom Reed, Clerk".
+
+        The words look like a name, so only the pattern of the list can show this: they are the second of exactly two
+        parts between semicolons, and another such pair ends in something that is not a name. After two or more people
+        ("Jane Roe, Tom Reed, Sport Alder") they cannot be distinguished from a further person.
+        """
         if segment.separator != "," or len(self.found) != self.clause + 1 or self.found[-1].office is not None:
             return False
-        clauses = _clauses(self.segments)
-        own = any(len(clause) == 2 and clause[1] is segment for clause in clauses)
-        return own and any(len(clause) == 2 and clause[1].kind in ("job", "other") for clause in clauses)
+        seconds = [clause[1] for clause in _clauses(self.segments) if len(clause) == 2]
+        return any(one is segment for one in seconds) and any(one.kind in ("job", "other") for one in seconds)
 
     def _with_office(self, person: PersonText, evident: bool, segment: Segment) -> tuple[PersonText, bool]:
         """Give a person the list's office. An honorific such as "Mr" ends the office unless the others have one."""

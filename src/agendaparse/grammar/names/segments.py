@@ -199,7 +199,11 @@ def _titled_name(part: str) -> tuple[regex.Match[str] | None, str | None, str | 
 
 
 def _read_name(text: str, unclassified: Segment) -> Segment:
-    """Read a part as a person and their qualifiers; failing that as a job title or as other words."""
+    """Read a part as a person and their qualifiers; failing that as a job title or as other words.
+
+    A name with an office or honorific ("Cllr Ash") is a person whatever follows it. A name without one is rejected if
+    unknown words follow without punctuation ("Ann Ash Elm+Fir Ltd"), because the end of the name is then unknown.
+    """
     part, start = unclassified.value, unclassified.start
     bare = without_note(part.strip(" ."))
     job = unclassified._replace(kind="job", value=bare) if is_job_title(bare) else None
@@ -250,7 +254,7 @@ def read_trailing(person: PersonText, rest: str) -> tuple[PersonText, int, bool,
     """Read the brackets, dashes, roles and posts after a name.
 
     Returns:
-        The person, the characters used, whether other text follows, and whether a mark confirmed the person.
+        The person, the characters used, whether other text follows, and whether a qualifier confirmed the person.
     """
     position, confirmed = 0, False
     if initials := initials_after_surname(f"x{rest}", 1):

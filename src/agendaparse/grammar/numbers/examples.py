@@ -41,7 +41,7 @@ def match_example_number(text: str) -> regex.Match[str] | None:
 
 
 def match_unusual_number(text: str) -> regex.Match[str] | None:
-    """Like `match_example_number`, but not for "7." or "7.1", which the built-in rules tell from years and times."""
+    """Like `match_example_number`, but not for "7." or "7.1", which could also be years or times."""
     match = match_example_number(text)
     return None if match is None or _PLAIN_NUMBER.fullmatch(match.group()) else match
 

@@ -49,7 +49,7 @@ def take_furniture(pages: Sequence[Page], evidence: Evidence, grids: GridCache) 
 
 
 class _Collected:
-    """The furniture found so far. The first kind that a strip is given stands."""
+    """The furniture found so far. A strip keeps the first kind that it is given."""
 
     def __init__(self) -> None:
         self.by_page: dict[int, list[Furniture]] = defaultdict(list)

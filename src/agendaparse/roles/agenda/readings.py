@@ -1,7 +1,7 @@
 """Competing outlines of an agenda: propose several, score each as a whole and keep the best.
 
 A front sheet holds other lists than its items, such as guidance on interests and the clauses of a motion. The rules
-propose the strongest series of numbers. The other lists and the sheet's own styles challenge it.
+propose the strongest series of numbers. The other lists and the front sheet's own styles challenge it.
 """
 
 from __future__ import annotations

@@ -128,7 +128,7 @@ def _lists_member(line: Block) -> bool:
 
 
 def _named_councils(front: Front) -> Iterator[Body]:
-    """Lines that are the name of a council; bilingual sheets print it in both languages."""
+    """Lines that are the name of a council; bilingual front sheets print it in both languages."""
     for number, line in enumerate(front.before_items):
         text = line.text.strip(" .,:")
         alone = _DASH.split(text, maxsplit=1)[0]  # "Ashby Council - Planning Committee"

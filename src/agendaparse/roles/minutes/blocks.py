@@ -57,7 +57,7 @@ def opening_cue_of(block: Block) -> Cue | None:
 
 def is_bare_cue(block: Block) -> bool:
     """Whether a block is only a decision cue, such as "It was APPROVED:", with the decision below it."""
-    return (formula := opening_cue_of(block)) is not None and not block.text[formula.end :].strip()
+    return (cue := opening_cue_of(block)) is not None and not block.text[cue.end :].strip()
 
 
 def text_of_blocks(blocks: Iterable[Block]) -> str:

@@ -14,7 +14,7 @@ from agendaparse.roles.papers.page_cache import cached_on_page
 
 CLOSING_BLOCKS = 6  # at the foot of a page, among which a paper ends
 MAX_OVERFLOW_WORDS = 15  # of a signature that ran over to a page of its own
-MAX_SHEET_PARAGRAPHS = 2  # beside the table of a one-page schedule
+MAX_TABLE_PAGE_PARAGRAPHS = 2  # beside the table of a one-page schedule
 MAX_PLACEHOLDER_WORDS = 60
 APPENDIX_TITLE_CHARS = range(7, 112)
 
@@ -67,13 +67,13 @@ def listed_appendices(page: PageLayout) -> set[str]:
     return {fold(one.title) for one in found if one is not None and len(one.title) in APPENDIX_TITLE_CHARS}
 
 
-def is_table_sheet(page: PageLayout) -> bool:
+def is_table_page(page: PageLayout) -> bool:
     """Whether a page is a one-page schedule: a heading, a table, and little else."""
     first = page.items[0] if page.items else None
     if not (isinstance(first, Block) and first.kind == "heading" and first.label is None):
         return False
     paragraphs = sum(isinstance(item, Block) and item.kind != "heading" for item in page.items)
-    return paragraphs <= MAX_SHEET_PARAGRAPHS and any(isinstance(item, Table) for item in page.items)
+    return paragraphs <= MAX_TABLE_PAGE_PARAGRAPHS and any(isinstance(item, Table) for item in page.items)
 
 
 def is_placeholder(page: PageLayout) -> bool:

@@ -212,7 +212,16 @@ class Debate:
         return stack[0] if stack else None
 
     def _question_put(self, ballot: Ballot) -> Question | None:
-        """Return the question that a ballot is about, and create it if the minutes did not report its moving."""
+        """Return the question that a ballot is about; None if the ballot is not a vote on any.
+
+        In order of preference, it is:
+
+        1. a part of a motion that is voted on separately, which becomes a question of its own;
+        2. a question that the ballot names or that is pending, or the substantive motion if that was amended;
+        3. the question just resolved or put, if the ballot only adds its counts or outcome;
+        4. a new question without a mover, if the votes are counted. A vote is stored on its motion, so "RESOLVED that
+           ... 10 for, 2 against" gives a motion although the minutes report no moving.
+        """
         reference, last = ballot.reference, self._last_put
         if reference.part is not None and (ballot.tally or ballot.outcome):
             return self._push(Question("substantive", text=reference.part, label=ballot.label))
@@ -264,7 +273,7 @@ class Debate:
         return []
 
     def _question_in_division(self, reference: Reference, taken: list[Question]) -> Question:
-        """Return one question of a division. The winner of one division goes on to the next."""
+        """Return one question of a division. The winner of one division takes part in the next."""
         standing = [*self._pending, *([self._last_put] if self._last_put else [])]
         if reference.kind == "amendment":
             fitting = [one for one in standing if one.kind == "amendment"] or self._pending[:0:-1]
