@@ -15,9 +15,10 @@ from agendaparse.grammar.text import contains_any
 
 MAX_ROLL_LENGTH = 3000  # characters of a paragraph that lists voters
 
+_COUNT_NEXT = r"(?=[\s:=(–-]{1,4}\d{1,2}(?!\d|[.)]\s*\w))"  # ": 4", but not a numbered clause: ": 1. The budget"
 _SIDE = rf"""
-    (?: (?P<ayes>{SIDES["ayes"]})
-      | (?P<noes>{SIDES["noes"]} | no(?=\s*(?:[:(–-]|\d|$)))
+    (?: (?P<ayes>{SIDES["ayes"]} | agree{_COUNT_NEXT})                    # For; Agree: 4
+      | (?P<noes>{SIDES["noes"]} | disagree{_COUNT_NEXT} | no(?=\s*(?:[:(–-]|\d|$)))
       | (?P<abstentions>{SIDES["abstentions"]} | declined\s+to\s+vote)
       | (?P<no_vote> absent(?:ees)?(?:\s+from\s+the\s+(?:division|vote))? | did\s+not\s+vote | no\s+vote(?:\s+recorded)?
           | not\s+present | conflicts?\s+of\s+interests? | in\s+the\s+chair )
@@ -79,7 +80,7 @@ _DIVISION_COUNTS = tuple(
 )
 _STEMS = (
     "for", "favour", "favor", "support", "aye", "yes", "blaid", "against", "no", "nay", "oppos", "erbyn", "abs",
-    "ymatal", "vot", "conflict", "in the chair",
+    "ymatal", "vot", "conflict", "in the chair", "agree:", "agree ",
 )  # fmt: skip
 _MARKED_SIDE = regex.compile(  # a cheap test for a heading that does not start its paragraph
     r"(?i:\bvot|\babst|\b(?:for|favou?r|against)(?:\s+(?:of\s+)?the\s+\w+)?\s*[:(–-])"
@@ -96,12 +97,14 @@ class SideText:
         count: The printed number, or None.
         names: The names that follow in the same paragraph.
         reference: The question that the heading names.
+        may_be_survey: Whether the heading is "Agree" or "Disagree", which are also answers in a survey.
     """
 
     side: Side | None
     count: int | None = None
     names: str = ""
     reference: Reference = field(default_factory=Reference)
+    may_be_survey: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -184,7 +187,9 @@ def _is_heading(match: regex.Match[str]) -> bool:
 
 def _side(match: regex.Match[str], names: str) -> SideText:
     side = next((side for side in SIDES if match[side]), None)
-    found = SideText(side, _count(match), names.strip(" .)") and names, reference_in(match["question"] or ""))
+    reference = reference_in(match["question"] or "")
+    may_be_survey = side is not None and match[side].lower().endswith("agree")
+    found = SideText(side, _count(match), names.strip(" .)") and names, reference, may_be_survey)
     return found if found.count is not None else replace(found, count=split_count(names)[1])
 
 

@@ -88,6 +88,7 @@ class Ballot:
         with_movers: Whether it is in the sentence that names the movers, and so about their question.
         on_division: Whether the minutes call it a division.
         label: The number of the paragraph that it starts in.
+        may_be_survey: Whether its counts could be the answers to a survey, and so do not show that there was a motion.
     """
 
     reference: Reference = field(default_factory=Reference)
@@ -99,6 +100,7 @@ class Ballot:
     on_division: bool = False
     label: str | None = None
     sources: list[Block] = field(default_factory=list)
+    may_be_survey: bool = False
 
 
 @dataclass(slots=True)

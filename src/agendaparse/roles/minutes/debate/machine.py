@@ -235,7 +235,7 @@ class Debate:
         for decided in filter(None, (self._last_resolved if ballot.tally else None, last)):
             if _fits(decided, reference) and _restates(decided, ballot):
                 return decided
-        if ballot.tally.is_counted:
+        if ballot.tally.is_counted and not ballot.may_be_survey:
             kind = reference.kind if reference.kind in ("amendment", "substantive", "procedural") else "original"
             return self._push(Question(kind, label=ballot.label))
         return None

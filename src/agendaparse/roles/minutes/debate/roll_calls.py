@@ -68,7 +68,9 @@ class Roll:
         if len(sides) < 2 and not any(side.voters for side in sides.values()):
             return None
         kind = next((one.heading.reference.kind for one in known if one.heading.reference.kind), None)
-        return Ballot(Reference(kind), tally=Tally(sides, sources=list(sources)), sources=sources)
+        tally = Tally(sides, sources=list(sources))
+        may_be_survey = any(one.heading.may_be_survey for one in known) and "abstentions" not in sides
+        return Ballot(Reference(kind), tally=tally, sources=sources, may_be_survey=may_be_survey)
 
 
 @dataclass(frozen=True, slots=True)
