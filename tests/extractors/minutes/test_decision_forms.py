@@ -131,3 +131,9 @@ def test_the_rows_of_a_meeting_page_are_the_items_whatever_their_numbers():
         ("7", "Weir", "Part A"),
         ("2", "Mill", "Part A"),
     ]
+
+
+def test_the_cue_in_a_column_of_decisions_is_left_out():
+    notice = table(["Item", "Topic", "Decision"], ["5", "Mill", "RESOLVED: That it be let."], ["6", "Pond", "Agreed."])
+    items = minutes_of("**Present**\nCllr Ash", notice).items
+    assert [one.text for item in items for one in item.resolutions] == ["That it be let.", "Agreed."]

@@ -252,3 +252,17 @@ def test_the_next_label_of_a_form_ends_the_decision():
 )
 def test_minute_numbers_printed_further_down_the_item(first, second, numbers):
     assert [number for number, _ in headings(f"**MINUTES**\n{first}\n**BUDGET**\n{second}")] == numbers
+
+
+def test_a_number_that_ends_a_sentence_does_not_number_the_next_heading():
+    preamble = "Also present: Councillor Fir for agenda item\n6.1\n**IN ATTENDANCE:**\nThe Solicitor"
+    assert headings(preamble, f"**31. MILL**\n{TEXT}\n**32. POND**\n{TEXT}") == [("31", "MILL"), ("32", "POND")]
+
+
+def test_a_number_wrapped_over_three_lines():
+    runs = [run("Present: Councillors Ash and Elm", 72, 60)]
+    for count, title in enumerate(TITLES, 1):
+        y = 80 * count + 20
+        runs += [*lines("CAB/", f"{count}/31-", "32", y=y, bold=True), run(title, 120, y, bold=True)]
+        runs.append(run(TEXT, 120, y + 28))
+    assert placed(runs) == [(f"CAB/{count}/31-32", title) for count, title in enumerate(TITLES, 1)]

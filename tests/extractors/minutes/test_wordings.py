@@ -151,6 +151,7 @@ def test_cues(cue):
         ("RESOLVED | That it be let. | Consultation: As set out in the report by the Director.", "That it be let."),
         ("RESOLVED | That Cabinet: | A: Notes it. | B: Endorses it.", "That Cabinet: A: Notes it. B: Endorses it."),
         ("(a) The mill. | Resolved: | “That it be let.” | (b) The pond.", "That it be let."),
+        ("Noted: | 1.1. The cost.", "1.1. The cost."),
         ("RESOLVED (1) that it be let; | (2) that it be sold.", "(1) that it be let; (2) that it be sold."),
         ("RESOLVED that it be let. NB Councillor Elm was absent.", "that it be let."),
         ("RESOLVED that it be let. (6.45pm - 7.02pm)", "that it be let."),

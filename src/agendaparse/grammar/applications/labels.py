@@ -15,7 +15,9 @@ _LABELS: dict[Field, str] = {
     "site": r"""(?:(?:application|development)\ )?(?:site(?:\ (?:address|location))?|location|address)
                 (?:\ of\ (?:the\ )?(?:site|development|premises))? | premises(?:\ (?:name|address))? | lleoliad""",
     "proposal": r"""proposals? | (?:proposed\ )?development | (?:nature|description|details)\ of\ (?:the\ )?
-                (?:development|proposal|works|application) | description | proposed\ works | bwriad""",
+                (?:development|proposal|works|application) | description | proposed\ works | bwriad
+                | (?:development|proposal)(?:\ ?/\ ?|\ and\ |\ &\ )(?:locus|location|site|address)
+                | (?:locus|location|site|address)(?:\ ?/\ ?|\ and\ |\ &\ )(?:development|proposal)""",
     "recommendation": r"(?:(?:officers?['’]?s?|summary\ of|summary)\ )?recommendations?(?:\(s\))? | argymhelliad",
     "decision": r"""(?:committee(?:['’]s)?\ )?decision | outcome | resolution | penderfyniad
                 | (?:(?:parish\ |town\ )?council(?:['’]s)?\ |pc\ )?(?:comments?|response|observations?)""",

@@ -84,6 +84,11 @@ def address_score(text: str) -> int:
     return start + 2 * (_POSTCODE.search(text) is not None) + min(len(_PLACE_WORD.findall(text)), 2)
 
 
+def starts_site(text: str) -> bool:
+    """Whether a text begins as an address does: with a house number, or with words such as "Land at"."""
+    return _STARTS_SITE.match(text) is not None
+
+
 def starts_proposal(text: str) -> bool:
     """Whether a text begins as a description of development or of a licence does."""
     return _STARTS_PROPOSAL.match(text) is not None

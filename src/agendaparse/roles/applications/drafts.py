@@ -28,7 +28,7 @@ _NOT_A_DESCRIPTION = regex.compile(
 )
 _MENTION = regex.compile(r"\b(?:of|under|to|on|following|permission|approved|previous)\s*$", regex.IGNORECASE)
 _APPLIED_FOR = regex.compile(
-    r"""\b(?:application|proposal)(?:\ before\ \w+|,\ which)?
+    r"""\b(?:application|proposal)(?:\ before\ \w+|,\ which|\ (?:by|from)(?:\ (?!for\b)[\w&'’.]+){1,6})?
         \ (?:(?:was|is)\ for|for|(?:sought|seeks)(?:\ \w+){0,3}\ for|(?=to\ (?:renew|vary|review|transfer)\b)):?
         \ ?(?P<proposal>\S.{5,}?)(?:\.(?:\ |$)|$)""",
     regex.IGNORECASE | regex.VERBOSE,
@@ -136,9 +136,11 @@ class Draft:
     def subject(self) -> Subject:
         """The site and proposal: labelled ones first, then those of the heading, then a proposal in the narrative."""
         site, proposal = self.labelled.get("site") or self.site, self.labelled.get("proposal") or self.proposal
-        if proposal is None and (match := next(filter(None, map(self._applied_for, self.remarks[:3])), None)):
-            narrated = split_subject(match) if site is None else Subject()
+        match = None if site and proposal else next(filter(None, map(self._applied_for, self.remarks[:3])), None)
+        narrated = split_subject(match) if match and site is None else Subject()
+        if match and proposal is None:
             return Subject(site or narrated.site, narrated.proposal if narrated.site else match)
+        site = site or (narrated.site if narrated.site and address_score(narrated.site) else None)
         if site is None and "proposal" in self.labelled:
             site = split_subject(self.labelled["proposal"]).site
             site = site if site and address_score(site) else None

@@ -10,11 +10,14 @@ from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import Field, field_of, split_labelled
 from agendaparse.grammar.applications.references import find_references
-from agendaparse.grammar.applications.subjects import address_score
+from agendaparse.grammar.applications.subjects import address_score, starts_site
 from agendaparse.grammar.sentences import ends_mid_phrase
+from agendaparse.grammar.text import join_lines
 
 _BEFORE_REFERENCE = regex.compile(r"(?:\b(?:under|applications?|permission|no|number|ref\w*)\.?|:)$", regex.IGNORECASE)
 _ITEM_LETTER = regex.compile(r"^\p{Ll} (?=[\p{Lu}\d])")  # "b Land at Mill Lane", without a stop or bracket
+MAX_ROW_LINES = 8  # from a column header to the text below it
+EDGE_TOLERANCE = 4.0  # points
 MAX_STREET_CHARS = 25  # characters after a house number, which layout takes for the number of a paragraph
 
 
@@ -75,7 +78,9 @@ def table_lines(table: Table) -> Iterator[Line]:
             yield Line(_reference_in(first) or "", "reference", first, emphasised=True)
             cells.remove(first)
         for cell in cells:
-            if cell.column in columns:
+            if columns.get(cell.column) == "proposal" and "site" not in columns.values():
+                yield from _proposal_and_site(cell)
+            elif cell.column in columns:
                 yield Line(cell.text, columns[cell.column], cell)
             elif first is not None and len(cell.blocks) > 1 and not any(map(_ends_line, cell.blocks[:-1])):
                 yield Line(cell.text, None, cell, cell.bold)  # one description, typed with line breaks
@@ -86,6 +91,17 @@ def table_lines(table: Table) -> Iterator[Line]:
 def _ends_line(block: Block) -> bool:
     """Whether a paragraph in a cell is complete: a sentence, a labelled value, or an address."""
     return block.text.endswith(".") or ":" in block.text or address_score(block.text) > 0
+
+
+def _proposal_and_site(cell: Cell) -> Iterator[Line]:
+    """Split a cell in which the site starts on a line of its own below the proposal."""
+    texts = [text for block in cell.blocks for text in [line.text for line in block.lines] or [block.full_text]]
+    start = next((index for index, text in enumerate(texts) if index and starts_site(text)), None)
+    if start is None:
+        yield Line(cell.text, "proposal", cell)
+    else:
+        yield Line(join_lines(texts[:start]), "proposal", cell)
+        yield Line(join_lines(texts[start:]), "site", cell)
 
 
 def schedule_columns(table: Table) -> dict[int, Field]:
@@ -110,12 +126,30 @@ def _reference_in(cell: Cell) -> str | None:
 def with_values(lines: Iterable[Line]) -> list[Line]:
     """Join each label that is alone on its line to the line after it."""
     joined: list[Line] = []
-    for line in lines:
+    for line in _under_column_headers(list(lines)):
         if joined and joined[-1].field and not joined[-1].text and line.field is None:
             joined[-1] = line._replace(field=joined[-1].field)
         else:
             joined.append(line)
     return [line for line in joined if line.text]
+
+
+def _under_column_headers(lines: list[Line]) -> list[Line]:
+    """Give the field of a label in a row of headers to the text below it, where no table was recognised."""
+    for index, (label, beside) in enumerate(pairwise(lines)):
+        header, neighbour = label.source, beside.source
+        if not label.field or label.text or not (isinstance(header, Block) and isinstance(neighbour, Block)):
+            continue
+        if header.emphasised and header.emphasis == neighbour.emphasis and header.is_left_of(neighbour):
+            following = enumerate(lines[index + 1 : index + MAX_ROW_LINES], index + 1)
+            below = next((position for position, line in following if _is_aligned(line, header)), None)
+            if below is not None and lines[below].field is None:
+                lines[index], lines[below] = label._replace(field=None), lines[below]._replace(field=label.field)
+    return lines
+
+
+def _is_aligned(line: Line, header: Block) -> bool:
+    return isinstance(line.source, Block) and abs(line.source.left - header.left) <= EDGE_TOLERANCE
 
 
 def text_of(lines: Sequence[Line]) -> str:

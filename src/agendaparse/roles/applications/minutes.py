@@ -63,7 +63,12 @@ def body_of(council: str | None, committee: str | None, preamble: Sequence[Block
 
 
 def label_applications(
-    heading: Block | None, title: str, blocks: Sequence[Block], resolutions: Sequence[Resolution], body: Body
+    heading: Block | None,
+    title: str,
+    blocks: Sequence[Block],
+    resolutions: Sequence[Resolution],
+    body: Body,
+    carried: Sequence[str] = (),
 ) -> list[ApplicationText]:
     """Find the applications of one minute.
 
@@ -73,6 +78,7 @@ def label_applications(
         blocks: The blocks under the heading.
         resolutions: The resolutions among the blocks.
         body: The body that met.
+        carried: The wording of the motions that were carried.
     """
     text = " ".join([title, *(block.table.text if block.table else block.text for block in blocks)])
     if not (body.regulatory or "/" in title or contains_any(text.lower(), _KEYWORDS)) or OTHER_BUSINESS.match(title):
@@ -85,7 +91,11 @@ def label_applications(
     found: list[ApplicationText] = []
     for draft in drafts:
         decisions = _decisions(draft, resolutions, whole=len(drafts) == 1)
-        verdict = _comment(draft, decisions) if body.consultee else _verdict(draft, decisions)
+        verdict = (
+            _comment(draft, decisions)
+            if body.consultee
+            else _verdict(draft, decisions, carried if len(drafts) == 1 else ())
+        )
         draft.references = draft.references or _mentioned_reference(draft, verdict)
         if _is_application(draft, verdict, body, on_topic=on_topic):
             applications = draft.applications(verdict, " ".join(decisions))
@@ -184,8 +194,8 @@ def _without_cue(lines: Sequence[Line], resolution: Resolution) -> str:
     return text[max(text.find(resolution.text[:20]), 0) :]
 
 
-def _verdict(draft: Draft, decisions: Sequence[str]) -> Verdict | None:
-    """The last decision with an outcome; else the recommendation if it was accepted; else what the narrative says."""
+def _verdict(draft: Draft, decisions: Sequence[str], carried: Sequence[str]) -> Verdict | None:
+    """The last decision with an outcome; else an accepted recommendation, a carried motion or the narrative."""
     cued = [
         line.text for line in draft.remarks if line.decision is not None and line.text.lower().startswith("approved")
     ]
@@ -197,7 +207,8 @@ def _verdict(draft: Draft, decisions: Sequence[str]) -> Verdict | None:
     if accepted is not None:
         advised = (read_outcome(line.text) for line in draft.remarks if line.field == "recommendation")
         return Verdict(next(filter(None, advised), None) or recommended_outcome(narrative), _first_sentence(accepted))
-    return read_narrative(narrative) or (Verdict(None, _first_sentence(decisions[-1])) if decisions else None)
+    moved = next((one for one in map(read_decision, reversed(carried)) if one is not None and one.outcome), None)
+    return moved or read_narrative(narrative) or (Verdict(None, _first_sentence(decisions[-1])) if decisions else None)
 
 
 def _comment(draft: Draft, decisions: Sequence[str]) -> Verdict | None:
@@ -220,7 +231,9 @@ def _mentioned_reference(draft: Draft, verdict: Verdict | None) -> list[Referenc
     if verdict is None:
         return []
     mentioned = [one for line in draft.remarks for one in find_references(line.text) if one.certain]
-    candidates = [one for one in mentioned if one.text in verdict.raw] or (mentioned if draft.subject.site else [])
+    candidates = [one for one in mentioned if one.text in verdict.raw] or [
+        one for one in mentioned if draft.subject.site or (verdict.outcome and one.is_planning)
+    ]
     return candidates[:1] if len({one.text for one in candidates}) == 1 else []
 
 

@@ -171,7 +171,7 @@ def _role_from_position(block: Block) -> Role | None:
         and block.indent > RIGHT_MARGIN_START
         and len(block.text) <= MAX_OWNER_CHARS
     )
-    if at_margin and OWNER.fullmatch(block.text):
+    if at_margin and OWNER.fullmatch(block.text) and not block.text.lower().startswith(("annex", "appendix")):
         return Role(ACTION, "a name at the right margin")
     return Role(VALUE, "beside its label") if block.position.follows_in_row else None
 

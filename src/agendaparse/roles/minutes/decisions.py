@@ -9,7 +9,7 @@ from itertools import takewhile, zip_longest
 from agendaparse.document import Block, Role
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.decision_cues import INTRODUCTION, VOTE_NOTE, Verb
+from agendaparse.grammar.debates.decision_cues import INTRODUCTION, VERBS, VOTE_NOTE
 from agendaparse.grammar.debates.decisions import Cue, decision_end, opening_cue, trailer_start
 from agendaparse.grammar.debates.motions import find_moves, mentions_move
 from agendaparse.grammar.debates.narrative import is_action, is_narrative, is_operative, is_reason
@@ -46,7 +46,8 @@ _LINK_TO_NEXT_CUE = regex.compile(  # "... be paid and it was" before another "R
 _STARTS_WITH_MOVER = regex.compile(r"\W*(?:it\s+was\s+)?(?:proposed|moved)\b", regex.IGNORECASE)
 _DECISION_CAPTION = regex.compile(
     r"""
-    (?: resolved | agreed | decided | (?P<advice>recommended)                           # without emphasis or a colon
+    (?: resolved | agreed | decided | (?P<advice>recommended)               # without emphasis or a colon
+      | (?P<noted>noted(?=:))                                               # Noted:
       | (?:cabinet\ |committee(?:['’]s)?\ |executive\ )?decisions?          # Decisions, Cabinet Decision
       | (?:decision|resolution)\ (?:no\.?\ )?\d[\d/.]*                        # Resolution No. 31/12
       | (?:decision|resolution)s?\ of\ (?!.*\b(?:district|county|borough)\b).+  # Decision of the Leader
@@ -116,14 +117,13 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
     block = body[index]
     if block.table is not None or _quotes_a_cue(block) or _is_wrapped_noun(body, index):
         return []
-    if block.role is DECIDED:  # the "Decision" field of a notice
-        members = list(takewhile(lambda below: below.role is DECIDED, body[index + 1 :]))
-        return [Decision(Cue("resolved", 0, 0), block, block.full_text, index, index + 1 + len(members), members)]
+    if block.role is DECIDED:
+        return [_decision_field(body, index)]
     if (listed := _listed_under_body(body, index, starts)) is not None:
         return [listed]
     cues = [cue for cue in cues_in(block) if not (cue.present_tense and _is_motion_text(body, index))]
     if not cues and _heads_decision(body, index):
-        verb: Verb = "recommended" if block.text.lower().startswith("recommended") else "resolved"
+        verb = VERBS.built_in.get(block.text.lower().rstrip(" :–-"), "resolved")
         cues = [Cue(verb, 0, len(block.text), punctuated=True)]
     found = []
     for cue, following in zip_longest(cues, cues[1:]):
@@ -136,6 +136,16 @@ def _decisions_at(body: Sequence[Block], index: int, starts: Set[int]) -> list[D
     return found
 
 
+def _decision_field(body: Sequence[Block], index: int) -> Decision:
+    """Read the "Decision" field of a notice. It needs no cue, but may start with one."""
+    block = body[index]
+    members = list(takewhile(lambda below: below.role is DECIDED, body[index + 1 :]))
+    cue = opening_cue_of(block) if block.label is None else None
+    if cue is None or not cue.formal or not (members or block.text[cue.end :]):
+        cue = Cue("resolved", 0, 0)
+    return Decision(cue, block, block.full_text[cue.end :], index, index + 1 + len(members), members)
+
+
 def _heads_decision(body: Sequence[Block], index: int) -> bool:
     """Return whether a caption that is not a cue by itself has the wording of a decision under it.
 
@@ -146,6 +156,8 @@ def _heads_decision(body: Sequence[Block], index: int) -> bool:
     if caption is None or index + 1 == len(body):
         return False
     below = body[index + 1]
+    if caption["noted"]:
+        return below.number is not None
     if caption["advice"]:  # as a heading it may introduce the officers' advice
         return below.text.startswith(("that ", "to "))
     return is_operative(below.text) or (starts_list(below) and _DECIDED_CLAUSE.match(below.text) is not None)

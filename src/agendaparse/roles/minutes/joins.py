@@ -28,6 +28,7 @@ _MOVED_BY = r"(?:proposed|moved|seconded|proposer|mover|seconder|prop|sec)\b\.?(
 _MOVED = regex.compile(rf"(?:it\s+was\s+|amendment\s+)?{_MOVED_BY}\s*[:–-]?\s*[^.:;]{{3,60}}[,.;]?", regex.IGNORECASE)
 _SECONDED = regex.compile(r"(?:and\s+)?(?:(?:seconded|seconder|sec)\b|2nd:)", regex.IGNORECASE)
 _IS_TEXT = regex.compile(r"[.:][\s–-]{0,2}$|\b(?:resolved|agreed|decisions?|recommend\w+)(?: that)?$", regex.IGNORECASE)
+_BEFORE_NUMBER = (" agenda item", " for item", " paragraph", " minute number", " item no.", "Agenda Item")
 _YEAR = regex.compile(r"(?:19|20)\d\d(?:[.,;)]|\s\p{Ll}|$)")
 _NUMERIC_DATE = regex.compile(r"\b\d{1,2}([./-])\d{1,2}\1(?:\d{2}){1,2}\b")
 
@@ -41,7 +42,9 @@ def join_split_blocks(blocks: Sequence[Block]) -> list[Block]:
             found.append(pending)
         pending = None
         before = found[-1] if found else None
-        if not block.text and block.table is None:
+        if before is not None and _completes_reference(before, block):
+            before.text, before.sources = f"{before.text} {block.full_text}", before.sources + block.sources
+        elif not block.text and block.table is None:
             pending = block if block.label else None
             found += [block] if block.struck and not block.label else []
         elif before is not None and (_was_split(before, block) or _names_seconder(before, block)):
@@ -99,6 +102,12 @@ def _pair_by_height(blocks: Sequence[Block]) -> list[Block]:
 def _position(block: Block) -> tuple[int, int] | None:
     """The page and the height, in steps of `HEIGHT_TOLERANCE`, at which a block starts."""
     return (block.lines[0].page, round(block.lines[0].box.bottom / HEIGHT_TOLERANCE)) if block.lines else None
+
+
+def _completes_reference(before: Block, block: Block) -> bool:
+    """Whether a number on a line of its own is the end of a sentence: "... attended for agenda item" above "6.1"."""
+    is_number = block.table is None and block.full_text.strip(".").replace(".", "").isdecimal()
+    return is_number and not block.emphasised and before.table is None and before.text.endswith(_BEFORE_NUMBER)
 
 
 def _was_split(before: Block, block: Block) -> bool:

@@ -8,7 +8,7 @@ from agendaparse.document import Item, PageLayout
 from agendaparse.grammar.debates.movers import movers_alone
 from agendaparse.grammar.meetings.minutes_words import EXCLUSION, EXEMPT, READMITTED
 from agendaparse.grammar.names.parse import PersonText
-from agendaparse.roles.applications import Body, body_of, label_applications
+from agendaparse.roles.applications import Body, annexed_schedules, body_of, label_applications, refers_to_annex
 from agendaparse.roles.minutes.attendance import label_attendance
 from agendaparse.roles.minutes.debate import label_debate
 from agendaparse.roles.minutes.decisions import find_decisions
@@ -42,6 +42,7 @@ def label_minutes(
             _label_item(heading, names, body)
         except Exception as error:  # a defect costs one item, which the extractor reports
             heading.failure = error
+    _assign_annex(outline, body)
     _mark_exempt(outline.items)
     return outline
 
@@ -52,9 +53,28 @@ def _label_item(heading: Heading, names: list[PersonText], body: Body) -> None:
     heading.decisions = find_decisions(heading.body, heading.paragraphs)
     title = heading.sources[0] if heading.sources else None
     heading.motions = label_debate(title, heading.body, heading.paragraphs, heading.decisions, names)
-    heading.applications = label_applications(title, heading.title or "", heading.body, heading.decisions, body)
+    carried = [motion.text for motion in heading.motions if motion.outcome == "carried" and motion.text]
+    heading.applications = label_applications(
+        title, heading.title or "", heading.body, heading.decisions, body, carried
+    )
     if movers_alone(heading.title or "", names) is not None:  # "Ash, Elm" beside a number is not a title
         heading.title = None
+
+
+def _assign_annex(outline: Outline, body: Body) -> None:
+    """Give the applications in a schedule after the last item to the item whose decision refers to it."""
+    owner = next(
+        (item for item in outline.items[:-1] if any(refers_to_annex(one.text) for one in item.decisions)), None
+    )
+    if owner is None:
+        return
+    last = outline.items[-1]
+    annexed = label_applications(None, "", annexed_schedules([*last.body, *outline.closing]), (), body)
+    if not annexed:
+        return
+    replaced = {None, *(one.reference for one in annexed)}
+    last.applications = [one for one in last.applications if one.reference is None or one.reference not in replaced]
+    owner.applications = [*(one for one in owner.applications if one.reference not in replaced), *annexed]
 
 
 def _mark_exempt(items: Sequence[Heading]) -> None:

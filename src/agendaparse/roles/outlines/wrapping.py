@@ -30,7 +30,7 @@ _LIST_LABEL = regex.compile(r"\(\w{1,4}\)|\w{1,4}\)|\p{L}{1,3}\.")  # (a), 1), i
 _WRAPPED_NUMBER = regex.compile(
     r"""
       (?P<prefix>\p{Lu}[\p{Lu}&]{0,5})\n\d[\d/]*\.?         # PAR, 14
-    | [\p{Lu}\d][\p{L}\d./\-]*[/\-]\n[\p{Lu}\d][\w/]*\.?    # 23/89/, Plan
+    | [\p{Lu}\d][\p{L}\d./\-]*[/\-]\n[\p{Lu}\d][\w/\-]*\.?  # 23/89/, Plan
     | [\p{Lu}\d][\p{L}\d./\-]*\n/\w[\w/]*\.?                # CAB12, /24
     | (?P<cut>[\p{Lu}\d][\p{L}\d./\-]*\d\n(?:\d\.?|\.))     # 10, 4.
     """,
