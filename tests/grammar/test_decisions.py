@@ -8,6 +8,8 @@ from agendaparse.grammar.debates.decisions import (
     find_cues,
     opening_cue,
 )
+from agendaparse.grammar.debates.results import find_results
+from agendaparse.grammar.debates.votes import parse_vote
 from agendaparse.grammar.sentences import sentence_end
 
 OPENINGS = [
@@ -113,6 +115,7 @@ def test_a_heading_makes_a_bare_word_a_cue():
         ("It was proposed by Cllr Ash and resolved, to let the hall.", "to let the hall."),
         ("Proposed by Cllr Ash Seconded by Cllr Elm and Resolved That the hall be let.", "That the hall be let."),
         ("A report on the hall was submitted. Decided: that it be let.", "that it be let."),
+        ("With 4 for, 2 against and 1 abstention it was resolved that the hall be let.", "that the hall be let."),
         ("Parking is an issue. Resolved – to write to the school.", "to write to the school."),
     ],
 )  # fmt: skip
@@ -200,3 +203,12 @@ def test_what_follows_a_bold_decision_is_not_part_of_it(after):
     text += "\n\n## 2. Lamps\n\nThe Cabinet discussed the lamps."
     item, _ = agendaparse.parse(text.encode(), form="markdown").minutes[0].items
     assert [resolution.text for resolution in item.resolutions] == ["that the hall be let."]
+
+
+def test_a_motion_may_be_declared_won():
+    (result,) = find_results("The motion was duly voted on and declared to be WON.")
+    assert result.outcome == "carried"
+
+
+def test_the_sides_of_a_vote_may_be_initials():
+    assert parse_vote("Voting: F:40; A:2 (1 abstention)").counts == {"ayes": 40, "noes": 2, "abstentions": 1}

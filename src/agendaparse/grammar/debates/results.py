@@ -72,7 +72,7 @@ _VOTE_TAKEN = regex.compile(
 _DECLARED = regex.compile(  # outcomes stated so plainly that no vote needs to be mentioned
     rf"""
       \b(?:carried|lost|fell|fallen|defeated|withdrawn|withdrew|to\s+withdraw|deferred|negatived|passed)\b
-    | \bnot\s+(?:supported|agreed)\b
+    | \bnot\s+(?:supported|agreed)\b | \bdeclared\s+(?:to\s+be\s+)?won\b
     | \b{_QUESTION}\s+(?:\w+\s+)?(?:failed|falls|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)
     | \b{_QUESTION}\b[^.]{{0,60}}?\b(?:was|were|is)\s+(?:\w+\s+){{0,2}}?
       (?:agreed|approved|accepted|adopted|rejected|won|(?:un)?successful)

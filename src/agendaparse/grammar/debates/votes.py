@@ -93,6 +93,7 @@ _MAY_BE_SCORE = regex.compile(  # a cheap test before the patterns for scores
 _THREE_COUNTS = regex.compile(  # "Voting: 5-1-1" is for, against and abstaining; a date has a longer last part
     r"\bvot(?:e|es|ed|ing)\s*[:–-]?\s*\(?(\d{1,2})\s?[-–:]\s?(\d{1,2})\s?[-–:]\s?(\d)\b", regex.IGNORECASE
 )
+_INITIAL_COUNTS = regex.compile(r"\bF\s?:\s?(\d{1,3})[;,]?\s+A\s?:\s?(\d{1,3})\b")  # "Voting: F:40; A:2"
 _UNANIMOUS_STEMS = ("unanim", "nem", "without", "all", "unfrydol", "awb")
 _UNANIMOUS = regex.compile(
     r"""
@@ -178,6 +179,8 @@ def outcome_by_majority(counts: Mapping[Side, int]) -> Outcome | None:
 
 def _score(text: str) -> dict[Side, int] | None:
     """Read "by 10 votes to 3". The score does not say which side is which, so the outcome decides."""
+    if "F" in text and (initials := _INITIAL_COUNTS.search(text)) is not None:
+        return {side: parse_int(count) or 0 for side, count in zip(SIDES, initials.groups(), strict=False)}
     if _MAY_BE_SCORE.search(text) is None:
         return None
     if (three := _THREE_COUNTS.search(text)) is not None:
