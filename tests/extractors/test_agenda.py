@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+import agendaparse
 from agendaparse.document import Block, Box, Line, Run, Segment, Style
 from agendaparse.models import AgendaItem
 from agendaparse.models.agenda import full_numbers
@@ -392,3 +393,37 @@ def test_unnumbered_items_after_the_numbered_ones() -> None:
         (None, "EXCLUSION OF PRE", False),
         (None, "ANY OTHER CLOSED", True),
     ]
+
+
+def parsed_agenda(business: str, opening: str = "") -> agendaparse.AgendaPack:
+    opening = opening or "You are summoned to a meeting of the Cabinet on 4 May 2031 at 10.00 am.\n\n## AGENDA"
+    return agendaparse.parse(f"# Cabinet\n\n{opening}\n\n{business}".encode(), form="markdown")
+
+
+@pytest.mark.parametrize(
+    ("business", "titles"),
+    [
+        ("1. Apologies\n\n2. Minutes 5 - 20\n\n3. Skate Park 21 - 40", ["Apologies", "Minutes", "Skate Park"]),
+        ("1. Apologies\n\n2. Play 5 - 11\n\n3. Clubs 16 - 19", ["Apologies", "Play 5 - 11", "Clubs 16 - 19"]),
+        (
+            "| Item No K=Key Decision | Ward | | Page No |\n|---|---|---|---|\n| 1 | | **Apologies** | |\n"
+            "| 2 | | **Minutes** | 1 - 8 |\n| 3 K | Quay | **Skate Park** | 9 - 30 |",
+            ["Apologies", "Minutes", "Skate Park"],
+        ),
+    ],
+    ids=["pages that follow each other", "ages", "key decision mark"],
+)
+def test_columns_that_are_not_part_of_the_title(business: str, titles: list[str]) -> None:
+    assert [(item.number, item.title) for item in parsed_agenda(business).agenda] == list(
+        zip("123", titles, strict=True)
+    )
+
+
+def test_a_notice_that_reads_like_minutes_keeps_its_items() -> None:
+    pack = parsed_agenda(
+        "**1 Apologies**\n\n**2 Minutes**\n\nThe accuracy of the Minutes of the meeting held on 6 April 2031 will be "
+        "confirmed.\n\n**3 Skate Park**\n\nSubmit report by the Head of Parks (copy enclosed).",
+        "A Meeting of the Cabinet of Ambry Council will be held in the Town Hall on 4 May 2031 at 10:00.",
+    )
+    assert (pack.meeting.council, pack.meeting.committee) == ("Ambry Council", "Cabinet")
+    assert [item.title for item in pack.agenda] == ["Apologies", "Minutes", "Skate Park"]

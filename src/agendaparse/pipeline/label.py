@@ -13,7 +13,7 @@ from agendaparse.extractors.context import Context
 from agendaparse.models.pack import PartName
 from agendaparse.pipeline.parts import FRONT_PARTS
 from agendaparse.roles.agenda import Agenda
-from agendaparse.roles.front import FrontSheet, label_front_sheet
+from agendaparse.roles.front import FrontSheet, label_agenda, label_front_sheet
 from agendaparse.split import Paper, cases_in
 
 if TYPE_CHECKING:
@@ -61,6 +61,8 @@ def label_pack(papers: Sequence[Paper], agenda: Agenda, parts: Collection[PartNa
     needs_front = "minutes" in parts or not FRONT_PARTS.isdisjoint(parts)  # minutes inherit the meeting's names
     needs_reports = not {"reports", "rag_tables", "sections"}.isdisjoint(parts)  # the others use a report's title
     front = ctx.guarded(label_front_sheet, papers, ctx.properties, agenda) if needs_front else None
+    if not agenda.listed and "agenda" in parts:  # the first pages may have become a front sheet only after the split
+        agenda = front.agenda if front else ctx.guarded(label_agenda, papers) or agenda
     return LabelledPack(
         papers,
         agenda,

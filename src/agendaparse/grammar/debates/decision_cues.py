@@ -101,7 +101,8 @@ INSIDE: regex.Pattern[str] = regex.compile(
     rf"""
     (?<!\p{{L}}) (?=[iunbordaUNBIORDAP])  # one lookahead is cheaper than all the lookbehinds
     (?: # "... and it was resolved that"
-        (?: (?<=[.;,:)]\s|\b(?:and|whereupon|council|vote|debate|discussion|consideration|against|abstentions?|abstaining)\s|^)it
+        (?: (?<=[.;,:)]\s|\b(?:and|whereupon|council|vote|debate|discussion|consideration
+                              |against|abstentions?|abstaining)\s|^)it
           | (?<=[.;:)]\s)It(?!\s+was\s+decided) )
         \s+was\s+ {_QUALIFIERS} (?P<verb>[Rr]esolved|decided|RESOLVED|AGREED|APPROVED|RECOMMENDED)\b
       | # "Parking is an issue. Resolved to write"

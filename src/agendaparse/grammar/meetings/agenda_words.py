@@ -166,9 +166,12 @@ def is_agenda_heading(text: str) -> bool:
     return "".join(c for c in text if c.isalnum()).casefold() in AGENDA_HEADINGS
 
 
+_KEY_LEGEND = regex.compile(r" \(?[k*] ?[=-]? ?key decisions?\)?$")  # "Item No K=Key Decision"
+
+
 def is_column_heading(text: str) -> str | None:
     """The column a text is the heading of: "number", "title", "pages", "contact", "other" or "either"."""
-    folded = fold(text).strip(" .:")
+    folded = _KEY_LEGEND.sub("", fold(text)).strip(" .:")
     if folded in EITHER:
         return "either"
     return next((role for role, words in COLUMNS.items() if folded in words), None)

@@ -239,7 +239,7 @@ def _whole_text_name(text: str) -> str | None:
     authority = _AUTHORITY.fullmatch(_BEFORE_NAME.sub("", text).strip()) if "uthority" in text.lower() else None
     if authority is not None:
         return " ".join(authority.group().split())
-    plain = _PLAIN_COUNCIL.fullmatch(text.strip())
+    plain = _PLAIN_COUNCIL.fullmatch(_BODY_OF.sub("", text).strip())
     if plain is not None and not any(word.lower().strip(",") in _NO_PLAIN for word in plain["name"].split()[:-1]):
         return " ".join(plain.group().split())
     return None
@@ -253,6 +253,7 @@ _BEFORE_NAME = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_BODY_OF = regex.compile(r"^.*\b(?:committee|cabinet|executive|panel|board)\s+of\s+(?:the\s+)?", regex.IGNORECASE)
 _OTHER_CUES = (
     "Borough of", "BOROUGH OF", "County of", "COUNTY OF", "Cyngor", "CYNGOR", "orporation", "Comhairle", "uthority",
     "UTHORITY",

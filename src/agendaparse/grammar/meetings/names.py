@@ -86,6 +86,7 @@ _LOCAL_KIND = regex.compile(
     r"\b(?:parish|town|township|community|village|cymuned|tref|neighbourhood)\b", regex.IGNORECASE
 )
 _DECIDING_MEMBER = regex.compile(r"(?:cabinet|executive)\s+member\s+for\s+\p{Lu}.{3,80}", regex.IGNORECASE)
+_COUNCIL_OF_AREA = regex.compile(r"council\s+of\s+the\s+(?:\w+\s+)?(?:borough|city|county|district)\s+of\b", regex.I)
 _WHOLE_COUNCIL = regex.compile(r"\bcouncil$|^cyngor\b|\by cyngor\b")
 _BARE_NOUNS = frozenset(("committee", "sub-committee", "sub committee", "panel", "board"))
 
@@ -102,6 +103,8 @@ def bodies_that_meet(text: str) -> Iterator[str]:
         if subject is not None and name.lower().endswith(("group", "advisory council", "commission")):
             name += subject.group()
         yield name.strip(" ,.-–")
+        if _COUNCIL_OF_AREA.match(name):
+            yield name.split()[0]
 
 
 def addressed_body(text: str) -> str | None:

@@ -41,7 +41,7 @@ _NUMBER_CELL = regex.compile(
         (?: [a-z] | \( (?: [a-z]{1,3} | [ivx]+ | \d{1,2} ) \) )?   # "4a", "4(ii)", "4(1)"
       | [A-Z]{1,2} \d{1,2}                                       # "A1"
       | (?<! \p{L} ) [a-z]                                       # "b"
-    ) \)? [.:)]? \s* \*?
+    ) \)? [.:)]? \s* (?: \* | (?-i: \s K ) )?                    # "3 K" is a key decision
     """,
     regex.IGNORECASE,
 )

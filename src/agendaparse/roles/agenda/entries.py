@@ -200,7 +200,7 @@ def with_number(number: Block, entry: Block) -> Block:
 
 
 def _printed(number: Block) -> str:
-    return f"{number.label or ''} {number.text}".strip().replace(" .", ".")
+    return f"{number.label or ''} {number.text}".strip().replace(" .", ".").removesuffix(" K")
 
 
 def _add_loose(entries: list[Block], blocks: Sequence[Block], columns: LooseColumns | None) -> LooseColumns | None:

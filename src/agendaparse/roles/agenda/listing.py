@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
@@ -11,7 +12,11 @@ from agendaparse.grammar.meetings.exempt import Ground, find_ground, resolves_ex
 from agendaparse.grammar.numbers.pages import PageRange, find_page_range, parse_pages_cell, without_page_range
 from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.roles.agenda.entries import DESCRIPTION, EXCLUSION, ITEM, PAGES, PART, SUB_ITEM, level_of
+from agendaparse.roles.series import integers_in
 
+MAX_PAGE_GAP = 2  # from the last page of one item to the first of the next, which may follow a blank page
+
+_BARE_RANGE = regex.compile(r" \d{1,3} [-–] \d{1,3}$")
 _TRAILING_DASH = regex.compile(r"\s+[-–—]$")
 
 
@@ -50,11 +55,27 @@ def list_items(entries: Sequence[Block]) -> list[ListedItem | Block]:
     """The items in printed order, with the headings of parts and the motions to exclude the public between them."""
     groups = list(_groups(entries))
     ranges = [_page_range(group) for group in groups]
+    if not any(ranges):
+        groups, ranges = _with_bare_ranges(groups)
     starts = sorted(found.first for found in ranges if found is not None and found.first is not None)
     return [
         group[0] if group[0].has_role(PART, EXCLUSION) else _item(group, _first_and_last(found, starts))
         for group, found in zip(groups, ranges, strict=True)
     ]
+
+
+def _with_bare_ranges(groups: Sequence[list[Block]]) -> tuple[list[list[Block]], list[PageRange | None]]:
+    """Split off the pages that a converter ran into the titles, "Skate Park 21 - 40", if they follow each other."""
+    matches = [_BARE_RANGE.search(group[0].text) if group[0].has_role(ITEM, SUB_ITEM) else None for group in groups]
+    spans = [integers_in(match.group()) for match in matches if match is not None]
+    in_order = all(first <= last for first, last in spans)
+    if len(spans) < 2 or not in_order or not all(0 < b[0] - a[1] <= MAX_PAGE_GAP for a, b in pairwise(spans)):
+        return list(groups), [None] * len(groups)
+    pairs = list(zip(groups, matches, strict=True))
+    shortened = [
+        [replace(head, text=head.text[: match.start()]) if match else head, *rest] for (head, *rest), match in pairs
+    ]
+    return shortened, [parse_pages_cell(match.group().strip()) if match else None for match in matches]
 
 
 def _groups(entries: Sequence[Block]) -> Iterator[list[Block]]:
