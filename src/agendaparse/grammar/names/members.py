@@ -23,6 +23,7 @@ _CHAIR_MARK = regex.compile(rf"\((?:vice[ -]?|deputy[ -])?(?:{CHAIR})\)", regex.
 _OPENS_WITH_CHAIR = regex.compile(rf"(?:vice[ -]?|deputy[ -])?(?:{CHAIR})\W+", regex.IGNORECASE)
 _SENTENCE = regex.compile(r"\b(?:is|are|was|were|will|has|have|may|must|should|please|can)\b")
 _DESCRIPTION = regex.compile(r"\s*[,(\t]|\s+[-–—]\s")
+_SALUTATION = regex.compile(r"(?:Dear|Annwyl)\s+(?!and\b)\p{L}")  # "Dear" is also a surname
 _TELEPHONE = regex.compile(r"\d{5}")
 _INITIAL = regex.compile(r"\b\p{Lu}\b")
 _FOOTNOTE_MARK = regex.compile(r"[*†‡+^#]+")
@@ -58,6 +59,8 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
         office: The office that a label gives to everyone ("Councillor"). With it a surname alone is a name.
         trusted: Whether the line is in a list, where a name needs no title.
     """
+    if _SALUTATION.match(text):
+        return []
     text = _FOOTNOTE_MARK.sub("", text)
     people = _whole_line(text, parse_people(text, listed=trusted or office is not None))
     if _TELEPHONE.search(text):  # an address follows the name
@@ -136,4 +139,4 @@ def is_proper_officer(text: str) -> bool:
 
 def ends_list(text: str) -> bool:
     """Whether a line that names nobody shows that the list is over."""
-    return len(text.split()) > MAX_STRAY_WORDS or _AFTER_THE_LIST.search(text) is not None
+    return len(text.split()) > MAX_STRAY_WORDS or bool(_AFTER_THE_LIST.search(text) or _SALUTATION.match(text))

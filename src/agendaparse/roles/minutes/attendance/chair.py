@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import find_people
 from agendaparse.grammar.names.words import CHAIR
@@ -24,6 +26,7 @@ _MAYOR = regex.compile(
     (?:(?:town|lord|city|civic|madam|mr)\s+)? (?:mayor|provost) (?:\s+of\s.*)?"""
 )
 _COUNCIL_CHAIR = regex.compile(rf"(?:the\s+)?(?:speaker|{CHAIR}\s+of\s+(?:the\s+)?council)", regex.IGNORECASE)
+_CHAIR_LABEL = regex.compile(rf"(?:in\s+the\s+)?{CHAIR}\s*[:.-]*", regex.IGNORECASE)
 _COMMITTEE = regex.compile(r"(?:committee|panel|board|cabinet|executive|working|forum)(?!\s+room)", regex.IGNORECASE)
 
 
@@ -50,6 +53,17 @@ def apply_opening(passages: Iterable[Block], roster: Roster) -> None:
         if at is None and roster.entries:  # the list names those present besides the chair
             roster.entries.insert(0, Attendee(people[0], "present", "chair", sources=list(passage.sources)))
             return
+        if at is not None and roster.entries[at].status == "present":
+            roster.entries[at].role = "chair"
+            return
+
+
+def apply_chair_label(passages: Sequence[Block], roster: Roster) -> None:
+    """Take the chair from a label that is printed apart from the lists, above an attendee: "Chair" / "Cllr Ash"."""
+    for label, below in pairwise(() if _has_chair(roster) else passages):
+        people = people_listed(below.text) if _CHAIR_LABEL.fullmatch(label.text) else []
+        is_name_alone = len(people) == 1 and people[0].raw.rstrip(".") == below.text.rstrip(".")
+        at = roster.find(people[0]) if is_name_alone else None
         if at is not None and roster.entries[at].status == "present":
             roster.entries[at].role = "chair"
             return

@@ -24,7 +24,12 @@ from agendaparse.grammar.names.attendees import people_listed, surname
 from agendaparse.grammar.names.cells import is_group_heading, is_name_cell, is_titled, read_entry
 from agendaparse.grammar.names.parse import find_people
 from agendaparse.grammar.sentences import sentence_end
-from agendaparse.roles.minutes.attendance.chair import apply_civic_office, apply_elections, apply_opening
+from agendaparse.roles.minutes.attendance.chair import (
+    apply_chair_label,
+    apply_civic_office,
+    apply_elections,
+    apply_opening,
+)
 from agendaparse.roles.minutes.attendance.elections import Election, elections_in
 from agendaparse.roles.minutes.attendance.lists import read_lists
 from agendaparse.roles.minutes.attendance.paragraphs import paragraph_lines
@@ -89,6 +94,7 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
         _read_list_at_end(outline, tables, roster)
     apply_elections(elections, roster)
     opening = [one for heading in outline.items[:OPENING_ITEMS] for one in (*heading.sources, *heading.body)]
+    apply_chair_label(opening, roster)
     apply_opening([*outline.preamble, *opening], roster)
     title = takewhile(lambda one: not _starts_list(one), outline.preamble[:TITLE_PASSAGES])
     apply_civic_office(list(title), roster)

@@ -42,6 +42,7 @@ _CHAIR_LABEL = regex.compile(
     regex.IGNORECASE,
 )
 _CIVIC_OFFICE = regex.compile(r"\b(?:mayor|provost)$", regex.IGNORECASE)
+_SENTENCE_END = regex.compile(r"(?<=\p{L}{3}|\))\.$")
 _ONE_OFFICER = regex.compile(r"\bclerk\b|\btake[rn]\b", regex.IGNORECASE)
 _OTHER_MEMBERS = regex.compile(r"other\s+(?:members|councillors)", regex.IGNORECASE)
 _MEMBERS = regex.compile(r"\bmembers\b", regex.IGNORECASE)
@@ -197,13 +198,14 @@ class _ListReader:
         if current.lines[-1].is_entry:
             is_post = is_job_title(line.text) or parse_role(line.text) is not None
             return is_post and "\t" not in current.lines[-1].text and not line.block.emphasised
-        return bool(current.office) and len(line.text) < MAX_CONTINUATION and not line.block.emphasised
+        is_closed = _SENTENCE_END.search(current.lines[-1].text) is not None and line.text.endswith(".")
+        return bool(current.office) and len(line.text) < MAX_CONTINUATION and not (line.block.emphasised or is_closed)
 
     def _is_heading(self, at: int, above: Statement) -> bool:
         """Whether a line in the form of a name is rather a heading or a stray word, judged by the line above it."""
         line, *below = self._statements[at : at + 2]
         if " " not in line.text and not above.is_entry:
-            return True
+            return not above.text.endswith(":")
         if not line.block.emphasised or above.block.emphasised or "," in line.text or not _is_bare_name(line.text):
             return False
         return not any(one.is_entry and one.block.emphasised for one in below)

@@ -58,6 +58,9 @@ _QUALIFIED_APOLOGY = regex.compile(
 _ATTENDED_AS_VISITOR = regex.compile(
     r"\b(?:also\s+attended|attended\s+(?:the\s+meeting\s+)?as\s+(?:an\s+)?observers?)\b"
 )
+_AND_THE_FOLLOWING = regex.compile(  # "Mayor Ash in the Chair, and the following Councillors:"
+    rf"(?<!\s)[,;]?\s(?:and|together\swith)\sthe\s(?:following|undermentioned)\s(?=(?:{ANY_CLLR}|Members)\s?:)"
+)
 _FIRST_WORD = regex.compile(r"\p{L}+\.?")
 _BEFORE_COLON = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\s|$|-)")
 _LAST_PHRASE = regex.compile(r"[,;.]\s(?P<words>\p{Lu}[\p{L} ]{0,40}?(?<=\b(?:of|the|for|[Ii]n|Also|Other)))$")
@@ -207,7 +210,7 @@ def is_list(text: str) -> bool:
 
 def _split_line(line: Block) -> Iterator[Block]:
     """Split a line before each label and each sentence that follows a list, and drop contact details."""
-    for text in split_at_labels(join_scattered_label(line.text)) if ":" in line.text else [line.text]:
+    for text in _labelled_parts(line.text) if ":" in line.text else [line.text]:
         public = list(_PUBLIC_COUNT.finditer(text)) if "public" in text.lower() else []
         asides = list(_SENTENCE_IN_BRACKETS.finditer(text)) if "(" in text else []
         rest = _PUBLIC_COUNT.sub("", text) if public else text
@@ -216,6 +219,10 @@ def _split_line(line: Block) -> Iterator[Block]:
         texts = [*_split_sentences(rest), *(one["sentence"] for one in asides)]
         yield from (line if part == line.text else replace(line, text=part) for part in texts if part)
         yield from (replace(line, text=f"Public: {one['who']}", position=SECOND_IN_ROW) for one in public if one["who"])
+
+
+def _labelled_parts(text: str) -> list[str]:
+    return [part for one in _AND_THE_FOLLOWING.split(join_scattered_label(text)) for part in split_at_labels(one)]
 
 
 def _split_sentences(text: str) -> Iterator[str]:
