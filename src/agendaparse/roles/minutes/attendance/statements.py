@@ -61,6 +61,7 @@ _ATTENDED_AS_VISITOR = regex.compile(
 _AND_THE_FOLLOWING = regex.compile(  # "Mayor Ash in the Chair, and the following Councillors:"
     rf"(?<!\s)[,;]?\s(?:and|together\swith)\sthe\s(?:following|undermentioned)\s(?=(?:{ANY_CLLR}|Members)\s?:)"
 )
+_RUNNING_TEXT = regex.compile(r"(?:\s\p{Ll}{4,}+\b){2}")  # more than "van der" or "in the"
 _FIRST_WORD = regex.compile(r"\p{L}+\.?")
 _BEFORE_COLON = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\s|$|-)")
 _LAST_PHRASE = regex.compile(r"[,;.]\s(?P<words>\p{Lu}[\p{L} ]{0,40}?(?<=\b(?:of|the|for|[Ii]n|Also|Other)))$")
@@ -169,7 +170,9 @@ def names_councillors(text: str) -> bool:
 
 def is_surname_alone(text: str) -> bool:
     """Whether a few words that are no sentence name somebody once an office is put before them."""
-    return len(text) < MAX_SURNAME_LINE and not _VERB.search(text) and bool(parse_people(f"Councillors: {text}"))
+    if len(text) >= MAX_SURNAME_LINE or _VERB.search(text) or _RUNNING_TEXT.search(_BRACKETS.sub("", text)):
+        return False
+    return bool(parse_people(f"Councillors: {text}"))
 
 
 def is_unknown_label(text: str) -> bool:
