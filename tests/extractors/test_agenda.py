@@ -427,3 +427,17 @@ def test_a_notice_that_reads_like_minutes_keeps_its_items() -> None:
     )
     assert (pack.meeting.council, pack.meeting.committee) == ("Ambry Council", "Cabinet")
     assert [item.title for item in pack.agenda] == ["Apologies", "Minutes", "Skate Park"]
+
+
+@pytest.mark.parametrize(
+    ("points", "count"), [(("Capital Programme", "Housing Finance"), 5), (("That fees rise.", "That rents fall."), 3)]
+)
+def test_points_that_a_councillor_moves_are_sub_items_only_if_they_are_titles(
+    points: tuple[str, str], count: int
+) -> None:
+    moved = "Councillor Ash to move:\n\n(a) {}\n\n(b) {}".format(*points)
+    assert len(items(f"1. Apologies\n\n2. Cabinet Reports\n\n{moved}\n\n3. Questions")) == count
+
+
+def test_a_lettered_number_keeps_its_point() -> None:
+    assert [number for _, number in filter(None, map(read_number, ("E.1", "E1.")))] == ["E.1", "E1"]

@@ -416,3 +416,10 @@ def test_summons_with_long_questions_is_a_front_sheet() -> None:
     for number in range(1, 9):
         first.items += [Block("heading", "Report on a question from a councillor", f"{number}."), block(PROSE * 4)]
     assert shape(split(document(first), {}).papers) == [("front_sheet", None, 1, 1)]
+
+
+def test_advice_on_declaring_interests_is_not_a_report() -> None:
+    advice = ("Declaring interests: questions to ask", *TEXT)
+    pages = [page(1, *AGENDA), page(2, *advice, stamp=1, item="2")]
+    papers = split(document(*pages, outline=[("Agenda", 0, 1), ("2 Interests", 0, 2)]), {}).papers
+    assert papers[1].kind == "other"

@@ -21,7 +21,7 @@ from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
 from agendaparse.roles.agenda import ITEM, SUB_ITEM
 from agendaparse.roles.front import FrontSheet, label_front_sheet
-from agendaparse.roles.papers.first_pages import is_distribution_list, is_slide_deck
+from agendaparse.roles.papers.first_pages import is_distribution_list, is_interests_guidance, is_slide_deck
 from agendaparse.split import Paper, revise_papers
 
 if TYPE_CHECKING:
@@ -169,7 +169,11 @@ def _is_unrecognised_report(paper: Paper, evidence: KindEvidence) -> bool:
         return not is_plan_title(paper.title or "") and not evidence.has_plan and evidence.is_report
     if paper.kind != "other" or paper.first_page == 1 or _is_uncertain(paper):
         return False
-    if is_distribution_list(paper.pages[0], paper.title) or is_slide_deck(paper.pages):
+    if (
+        is_distribution_list(paper.pages[0], paper.title)
+        or is_slide_deck(paper.pages)
+        or is_interests_guidance(paper.pages[0])
+    ):
         return False
     return not any(has_cue(text, "motion form") for text in opening_texts(paper.pages[0])) and evidence.is_report
 

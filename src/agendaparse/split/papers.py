@@ -19,6 +19,7 @@ from agendaparse.roles.papers.first_pages import (
     is_appendix,
     is_briefing,
     is_distribution_list,
+    is_interests_guidance,
     is_slide_deck,
 )
 from agendaparse.roles.papers.kinds import likely_kinds
@@ -178,6 +179,8 @@ def _kind_in_context(
     kind: SectionKind, pages: Sequence[PageLayout], title: str | None, *, first: bool, is_later_paper: bool
 ) -> SectionKind:
     """Adjust the classifier's kind for what the paper calls itself and for its position in the pack."""
+    if kind == "report" and is_later_paper and is_interests_guidance(pages[0]):
+        return "other"
     if kind == "work_plan" and _is_cover_report(pages):
         kind = "report"
     if kind == "other" and not is_later_paper and has_report_title_block(pages[0]) and page_kind(pages[0]) == "report":
@@ -219,6 +222,6 @@ def _is_report_of_item(paper: Paper, paged: bool) -> bool:
     """Whether the first paper of an item is its report. Prose is, if it would be a report when published alone."""
     if asks_as_report(paper.pages) or is_briefing(paper.pages):
         return True
-    if not has_prose(paper.pages[0]) or is_slide_deck(paper.pages):
+    if not has_prose(paper.pages[0]) or is_slide_deck(paper.pages) or is_interests_guidance(paper.pages[0]):
         return False
     return next(iter(likely_kinds(_pages_to_classify(paper.pages, paged), first=True))) == "report"

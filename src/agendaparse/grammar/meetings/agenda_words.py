@@ -13,7 +13,9 @@ AGENDA_HEADINGS: frozenset[str] = frozenset(
      "supplementaryagenda", "agendasupplement", "businesstobetransacted", "publicagenda", "agendarhaglen",
      "rhaglenagenda", "agendapublic", "supplementalagenda", "revisedagenda", "draftagenda", "listofbusiness",
      "orderpaper", "agendaforthemeeting", "themeetingagenda", "meetingagenda", "agendapart1", "agendaparti",
-     "agendaparta", "listofcontents", "agendacontents", "itemsforconsideration", "summonsandagenda"]
+     "agendaparta", "listofcontents", "agendacontents", "itemsforconsideration", "summonsandagenda",
+     "theagendaisasfollows", "theagendaforthemeetingisasfollows", "theagendaforthemeetingissetoutbelow",
+     "theagendaissetoutbelow"]
 )  # fmt: skip
 """Headings of the list of items, letters only, in lower case."""
 

@@ -64,7 +64,7 @@ def read_number(raw: str) -> tuple[Label, str] | None:
         label = parse_label(f"{part[1]}.{figure}" if 0 < figure < 50 else f"{part[1]}{part[2]}")
         return (label, f"{part[1]}({part[2]})") if label else None
     if match := _LETTERED.fullmatch(text):
-        number = f"{match[1]}{match[2]}"
+        number = text[: match.end(2)]
         return Label("reference", f"{match[1]}/{match[2]}", text, len(text), 0), number
     label = parse_label(text)
     if label is None and (text.isdecimal() or is_minute_number(text) or _WITH_COMMITTEE.fullmatch(text)):

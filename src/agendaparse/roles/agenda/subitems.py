@@ -129,13 +129,19 @@ def _are_items(entries: list[Block], series: list[int]) -> bool:
         return True  # titles, each with its own text
     lead = entries[series[0] - 1].text.rstrip()
     if series[0] > 1:
-        return not lead.endswith(LEAD_ENDS) or _REPORTS_FOLLOW.search(lead) is not None
+        return not lead.endswith(LEAD_ENDS) or _REPORTS_FOLLOW.search(lead) is not None or _moves_titles(lead, texts)
     return not lead.endswith((" that", " to", " the", " of", " and", " if", ";", ","))
 
 
 def _lists_business(lead_in: str, texts: Sequence[str]) -> bool:
     """Whether points are the things to be dealt with after "To approve the following:", and not its conditions."""
     return _BUSINESS_FOLLOWS.fullmatch(lead_in) is not None and not any(map(_STATEMENT.search, texts))
+
+
+def _moves_titles(lead_in: str, texts: Sequence[str]) -> bool:
+    """Whether points after "Councillor Hill to move:" are the titles of reports, and not the words of a motion."""
+    are_titles = not any(text.endswith(".") or _STATEMENT.search(text) for text in texts)
+    return lead_in.endswith(" to move:") and are_titles
 
 
 def _is_note(entry: Block) -> bool:

@@ -11,6 +11,7 @@ from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.meetings.agenda_words import is_interests_title
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.meetings.paper_words import cues_in, has_cue
 from agendaparse.grammar.numbers.item_numbers import named_item
@@ -158,6 +159,11 @@ def is_distribution_list(page: PageLayout, title: str | None = None) -> bool:
     """Whether a page, or its bookmark, is titled as the list of those who are sent the pack."""
     titles = (title or "", *(block.text for block in islice(blocks_in(page.items), 3) if block.emphasised))
     return any(len(text.split()) <= SHORT_WORDS and _DISTRIBUTION_LIST.search(text) for text in titles)
+
+
+def is_interests_guidance(page: PageLayout) -> bool:
+    """Whether a page is the standing advice on declaring interests, whose questions look like a report's labels."""
+    return any(map(is_interests_title, opening_texts(page)[:1])) and not names_report(page)
 
 
 def is_slide_deck(pages: Sequence[PageLayout]) -> bool:

@@ -81,8 +81,8 @@ def likely_kinds(pages: Sequence[PageLayout], *, first: bool, title: str | None 
         start = next((i for i, page in enumerate(pages) if any(map(is_agenda_heading, opening_texts(page)))), 0)
         from_agenda = kinds_of(pages[start:], first=first, title=title)[:2] if start else best
         best = from_agenda if from_agenda[0][0] == "front_sheet" else best
-    if first and best[0][0] in ("report", "other", "appendix", "work_plan") and _is_summons_with_agenda(pages):
-        return {"front_sheet": 1.0}  # long questions and motions make an agenda read like a report
+    if first and best[0][0] not in ("front_sheet", FIRST_ONLY_KIND) and _is_summons_with_agenda(pages):
+        return {"front_sheet": 1.0}  # long questions make an agenda read like a report, and terse items like minutes
     if best[0][1] < MIN_OVER_OTHER and best[-1][0] == "other":
         best = best[1:]
     return dict(best if best[-1][1] >= MIN_RUNNER_UP else best[:1])
@@ -95,4 +95,5 @@ def _is_summons_with_agenda(pages: Sequence[PageLayout]) -> bool:
     if heading is None or next(filter(None, (block.numeral for block in blocks[heading:])), None) != "1":
         return False
     above = [block.text for block in blocks[:heading]]
-    return any(has_cue(text, "summons") for text in above) and not any(map(starts_present_list, above))
+    calls_meeting = any(has_cue(text, "summons") or " will be held " in text for text in above)
+    return calls_meeting and not any(map(starts_present_list, above))
