@@ -44,6 +44,7 @@ _KEY_NUMBER = regex.compile(  # "Key Decision No. REG/04/31", "Key Decision Numb
 )
 _DECISION_NUMBER = regex.compile(r"(?:[A-Z]{2,4}[ /-]?\d{3,6}|\d\d/\d{4,6})\.?")  # "KD 5712", "31/00012"
 _KEY_AND_REASON = regex.compile(r"key\s+decision\s+(?:&|and)\s+reason\W*", regex.IGNORECASE)
+_UNTICKED_KEY = regex.compile(r"^(?=[☒☐]).*?☐\s*key\b", regex.IGNORECASE)  # "☐ Key Decision ☒ Operational"
 _KEY_TYPE = regex.compile(
     r"\b(?P<non>non[-–\s]*|not\s+(?:an?\s+)?)?key\b(?!\s+(?!decision|executive|urgent|non)\w)", regex.IGNORECASE
 )
@@ -114,6 +115,8 @@ def read_key_decision(label: str, value: str) -> bool | None:
     names_type = field in ("status", "classification", "key_decision") or (
         field == "purpose" and len(value.split()) <= 3
     )
+    if names_type and _UNTICKED_KEY.search(value.translate(_BOXES)) and ticked_option(value):
+        return False
     if names_type or fold(label or value).endswith("key decision"):
         types = {match["non"] is None for match in _KEY_TYPE.finditer(ticked_option(value) or value)}
         may_be_label = not label and types == {True} and len(value.split()) <= 2  # "Key Decision" without its answer

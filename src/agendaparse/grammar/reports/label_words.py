@@ -67,7 +67,8 @@ LABELS: dict[Field, tuple[str, ...]] = {
     "report_author": ("author", "awdur", "prepared by", "report prepared by", "written by", "originating officer",
                       "officer reporting"),
     "committee": (
-        "report to", "to", "committee", "meeting", "body", "decision level", "decision making body", "decision body",
+        "report to", "to", "to the",
+        "committee", "meeting", "body", "decision level", "decision making body", "decision body",
         "decision to be made by", "decision to be taken by", "decision taken by", "decision made by", "taken by",
         "made by", "meeting of", "council/committee", "meeting or decision maker", "considered at",
         "for submission to", "for consideration by", "for meeting of", "forum", "board", "adroddiad i", "pwyllgor",
