@@ -105,7 +105,6 @@ PENDERFYNWYD: Prynu siglen newydd am £1,150.
 Daeth y cyfarfod i ben am 8.25 yh.
 """
 
-# The two styles below were written after the code was finished; see the report of issue 3 for their first scores.
 OLD_BOROUGH = """
 # BOROUGH OF MARLING
 # DEVELOPMENT CONTROL COMMITTEE
