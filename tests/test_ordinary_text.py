@@ -113,7 +113,7 @@ def hocr(page: str, words: str) -> bytes:
     ).encode()
 
 
-@pytest.mark.parametrize("said", ["scan_res 0 0", "scan_res 300 300", f"scan_res 1 {'9' * 400}", ""])
+@pytest.mark.parametrize("value", ["scan_res 0 0", "scan_res 300 300", f"scan_res 1 {'9' * 400}", ""])
 @pytest.mark.parametrize("box", ["0 0 2480 3508", "0 0 0 0", "10 10 5 5", f"0 0 1 {'9' * 400}"])
 def test_pages_of_odd_sizes(value: str, box: str) -> None:
     word = "<span class='ocrx_word' title='bbox 100 100 300 140'>Planning</span>"
