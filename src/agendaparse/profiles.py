@@ -30,14 +30,14 @@ MAX_NAMES = 500  # members, or committees
 MAX_EXAMPLES = 10
 MAX_PROBLEMS_SHOWN = 10
 
-_PATTERN_SIGNS = ("\\", "|", ".*", ".+", "(?", "^")
+_REGEX_SYNTAX = ("\\", "|", ".*", ".+", "(?", "^")
 
 
 def _literal(text: str) -> str:
     text = " ".join(normalise(text).split())
     if not any(map(str.isalnum, text)):
         raise ValueError("must have a letter or a digit")
-    if any(sign in text for sign in _PATTERN_SIGNS):
+    if any(syntax in text for syntax in _REGEX_SYNTAX):
         raise ValueError(f"{text!r} looks like a regular expression; write each wording out as it is printed")
     return text
 
@@ -70,7 +70,7 @@ Name = Annotated[str, Field(max_length=MAX_NAME_CHARS), AfterValidator(_literal)
 Aliases = Annotated[tuple[Name, ...], Field(max_length=MAX_WORDS)]
 
 
-class _Table(BaseModel):
+class _TomlTable(BaseModel):
     """A table of a profile. Unknown keys are errors, because a misspelt key would silently do nothing."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
@@ -92,7 +92,7 @@ class _Table(BaseModel):
         return f"unknown key {key[:MAX_WORD_CHARS]!r} ({hint})"
 
 
-class _WordTable(_Table):
+class _WordTable(_TomlTable):
     """Words, listed under what they mean."""
 
     def meanings(self) -> dict[str, str]:
@@ -158,7 +158,7 @@ class RagStatuses(_WordTable):
     missing: Words = ()
 
 
-class Profile(_Table):
+class Profile(_TomlTable):
     """The names and wording of one council. Every field is optional, and words are added to the built-in ones."""
 
     council: Name | None = Field(default=None, description="The council, for papers whose heading names none.")

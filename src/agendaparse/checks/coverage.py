@@ -66,15 +66,15 @@ class Coverage(NamedTuple):
 
 def check_coverage(pack: AgendaPack, papers: Iterable[Paper], ctx: Context) -> list[Coverage]:
     """Return the coverage of each paper, and add `unclaimed-text` for those with blocks that no record holds."""
-    result = Result(pack)
-    return [_check_paper(paper, result, ctx) for paper in papers]
+    index = RecordIndex(pack)
+    return [_check_paper(paper, index, ctx) for paper in papers]
 
 
-def _check_paper(paper: Paper, result: Result, ctx: Context) -> Coverage:
+def _check_paper(paper: Paper, index: RecordIndex, ctx: Context) -> Coverage:
     if paper.kind == "appendix":  # only its tables become records
         return Coverage()
     blocks = [block for block in paper.blocks if block.text and not _is_boilerplate(block)]
-    missing = result.lacks({block.text for block in blocks})
+    missing = index.lacks({block.text for block in blocks})
     lost = [block for block in blocks if block.text in missing]
     words, unclaimed = sum(block.word_count for block in blocks), sum(block.word_count for block in lost)
     if lost:
@@ -92,7 +92,7 @@ def _is_boilerplate(block: Block) -> bool:
     return role in _BOILERPLATE_ROLES or (is_label and len(_WORD.findall(block.text)) <= MAX_LABEL_WORDS)
 
 
-class Result:
+class RecordIndex:
     """An index of the text in a pack's records.
 
     Pairs of neighbouring words are compared, so text is still found after it was joined, split at its label or cleared

@@ -84,5 +84,5 @@ def _concerning(section: Section, diagnostics: Sequence[Diagnostic]) -> list[Dia
     """The diagnostics that cite a page of the section. Those that cite no page may concern any section."""
     if section.kind == "blank":
         return []
-    cited = ((one, [place.page for place in one.where if place.page is not None]) for one in diagnostics)
+    cited = ((one, [citation.page for citation in one.where if citation.page is not None]) for one in diagnostics)
     return [one for one, pages in cited if not pages or any(page in section.pages for page in pages)]

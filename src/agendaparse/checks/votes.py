@@ -15,35 +15,35 @@ _SIDE_NAMES: dict[Side, str] = {"ayes": "for", "noes": "against", "abstentions":
 def check_votes(minutes: Minutes) -> Iterator[Diagnostic]:
     """Yield `vote-count-mismatch`, `voter-on-two-sides` and `vote-outcome-mismatch`, in printed order."""
     for item in minutes.items:
-        place = f"Minute {item.number or item.title or '?'}"
+        minute = f"Minute {item.number or item.title or '?'}"
         for motion in item.motions:
             if motion.vote is not None:
-                yield from _count_mismatches(motion.vote, place)
-                yield from _voters_on_two_sides(motion.vote, [one.person.name for one in minutes.attendance], place)
-                yield from _outcome_mismatch(motion, motion.vote, place)
+                yield from _count_mismatches(motion.vote, minute)
+                yield from _voters_on_two_sides(motion.vote, [one.person.name for one in minutes.attendance], minute)
+                yield from _outcome_mismatch(motion, motion.vote, minute)
 
 
 def _sides(vote: Vote) -> dict[Side, VoteSide]:
     return {"ayes": vote.ayes, "noes": vote.noes, "abstentions": vote.abstentions}
 
 
-def _count_mismatches(vote: Vote, place: str) -> Iterator[Diagnostic]:
+def _count_mismatches(vote: Vote, minute: str) -> Iterator[Diagnostic]:
     for name, side in _sides(vote).items():
         if side.count is not None and side.people and len(side.people) != side.count:
-            message = f"{place}: {side.count} are counted {_SIDE_NAMES[name]}, {len(side.people)} are named."
+            message = f"{minute}: {side.count} are counted {_SIDE_NAMES[name]}, {len(side.people)} are named."
             yield Diagnostic(code="vote-count-mismatch", message=message, where=side.where or vote.where)
 
 
-def _voters_on_two_sides(vote: Vote, attending: Iterable[str], place: str) -> Iterator[Diagnostic]:
+def _voters_on_two_sides(vote: Vote, attending: Iterable[str], minute: str) -> Iterator[Diagnostic]:
     """Report a name on several sides, unless as many people of that name attend."""
     appearances = Counter(name for side in _sides(vote).values() for name in {one.name for one in side.people})
     for name, count in sorted(appearances.items()):
         if count > 1 and sum(same_person(name, other) is not None for other in attending) < count:
-            message = f"{place}: {name} is named on more than one side of a vote."
+            message = f"{minute}: {name} is named on more than one side of a vote."
             yield Diagnostic(code="voter-on-two-sides", message=message, where=vote.where)
 
 
-def _outcome_mismatch(motion: Motion, vote: Vote, place: str) -> Iterator[Diagnostic]:
+def _outcome_mismatch(motion: Motion, vote: Vote, minute: str) -> Iterator[Diagnostic]:
     counts = {
         name: len(side.people) if side.count is None else side.count
         for name, side in _sides(vote).items()
@@ -51,6 +51,6 @@ def _outcome_mismatch(motion: Motion, vote: Vote, place: str) -> Iterator[Diagno
     }
     if motion.outcome is not None and outcome_by_majority(counts) not in (None, motion.outcome):
         message = (
-            f"{place}: the outcome is '{motion.outcome}', but {counts['ayes']} voted for and {counts['noes']} against."
+            f"{minute}: the outcome is '{motion.outcome}', but {counts['ayes']} voted for and {counts['noes']} against."
         )
         yield Diagnostic(code="vote-outcome-mismatch", message=message, where=vote.where)

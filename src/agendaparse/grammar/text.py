@@ -182,10 +182,10 @@ def join_lines(lines: Iterable[str], *, known_words: Collection[str] = ()) -> st
     was_soft = False
     for line in lines:
         soft = line.rstrip().endswith(SOFT_HYPHENS)
-        tidy = normalise(line)
-        if not tidy:
+        normalised = normalise(line)
+        if not normalised:
             continue
-        result = _join_two(result, tidy, was_soft, known_words) if result else tidy
+        result = _join_two(result, normalised, was_soft, known_words) if result else normalised
         was_soft = soft
         if len(result) > 2 * _JOIN_CONTEXT:  # only the end matters to the next join; the rest would make it quadratic
             finished.append(result[:-_JOIN_CONTEXT])
@@ -217,10 +217,10 @@ def _join_two(before: str, after: str, soft: bool, known_words: Collection[str])
 def _was_broken(head: str, tail: str, known_words: Collection[str]) -> bool:
     """Whether the hyphen between two halves of a word was only added for the line break."""
     if known_words:
-        whole, compound = (head + tail).lower(), f"{head}-{tail}".lower()
+        joined, compound = (head + tail).lower(), f"{head}-{tail}".lower()
         if compound in known_words:
             return False
-        if whole in known_words:
+        if joined in known_words:
             return True
     return tail in WORD_ENDINGS
 

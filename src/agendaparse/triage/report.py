@@ -119,7 +119,7 @@ def _describe(group: ReviewGroup) -> list[str]:
     others = ", ".join(f"{reason} {count}" for reason, count in group.other_reasons.items())
     heading = f"{len(group.papers):>5}  {group.reason} · {group.council or 'council not known'}"
     example = next(iter(worst.warnings), None)
-    page = next((place.page for place in example.where if place.page), None) if example else None
+    page = next((citation.page for citation in example.where if citation.page), None) if example else None
     return [
         f"{heading} (also {others})" if others else heading,
         f"{'':7}{worst.source}{f', PDF page {page}' if page else ''}",

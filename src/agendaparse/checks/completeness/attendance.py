@@ -64,7 +64,7 @@ def _expected_entries(minutes: Minutes, preamble: str) -> dict[str, bool]:
 def _should_list_members(minutes: Minutes, preamble: str) -> bool:
     """Whether to expect an attendance list. A meeting's web page only links to it, and a decision notice has none."""
     text = preamble.lower()
-    is_printed = any(place.page for place in minutes.where)
+    is_printed = any(citation.page for citation in minutes.where)
     return "present" in text or (is_printed and "decision" not in text[:TITLE_CHARS])
 
 

@@ -44,7 +44,7 @@ _STANDING_TITLE = regex.compile(
 )
 
 
-class _Style(NamedTuple):
+class _HeadingStyle(NamedTuple):
     """How a block is printed. `number` is its label with each run of digits replaced by "0"."""
 
     heading_level: int | None
@@ -52,13 +52,13 @@ class _Style(NamedTuple):
     number: str
 
     @classmethod
-    def of(cls, block: SectionBlock) -> _Style:
+    def of(cls, block: SectionBlock) -> _HeadingStyle:
         upper_case = block.text.isupper() and sum(map(str.isalpha, block.text)) >= MIN_UPPER_CASE_LETTERS
         level = block.level if block.kind == "heading" else None
         return cls(level, upper_case, _DIGITS.sub("0", block.label or "").rstrip("."))
 
     @property
-    def stands_out(self) -> bool:
+    def is_emphasised(self) -> bool:
         return self.upper_case or self.heading_level is not None
 
 
@@ -85,7 +85,7 @@ def _missed_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks) -
         for index, (block, key) in enumerate(zip(short, keys, strict=True))
         if key in titles or key.startswith(by_number.get(key_of(block.label)) or "\n")
     ]
-    usual = mode(_Style.of(short[index]) for index in positions) if positions else None
+    usual = mode(_HeadingStyle.of(short[index]) for index in positions) if positions else None
     claimed = "\n".join(key_of(f"{item.group or ''} {item.number or ''} {item.title or ''}") for item in items)
     others = {
         index: short[index]
@@ -135,10 +135,10 @@ def _neighbours(numbers: tuple[int, ...]) -> Iterator[tuple[int, ...]]:
             yield (*numbers[:index], number + step, *numbers[index + 1 :])
 
 
-def _is_numbered_heading(block: SectionBlock, usual: _Style | None) -> bool:
+def _is_numbered_heading(block: SectionBlock, usual: _HeadingStyle | None) -> bool:
     """Whether a block is numbered and emphasised like the items, or in upper case where the items have no number."""
-    style = _Style.of(block)
-    if "0" not in style.number or not style.stands_out:
+    style = _HeadingStyle.of(block)
+    if "0" not in style.number or not style.is_emphasised:
         return False
     if usual is None or not usual.number:
         return style.upper_case
@@ -150,8 +150,8 @@ def _is_standing_title(block: SectionBlock) -> bool:
     return is_heading and _STANDING_TITLE.fullmatch(block.text.rstrip(".")) is not None
 
 
-def _is_unnumbered_heading(block: SectionBlock, usual: _Style | None) -> bool:
+def _is_unnumbered_heading(block: SectionBlock, usual: _HeadingStyle | None) -> bool:
     """Whether a block has the emphasis of the items' titles and no number. Bold alone may mark a sub-heading."""
-    if usual is None or block.label or not (usual.upper_case or (usual.stands_out and not usual.number)):
+    if usual is None or block.label or not (usual.upper_case or (usual.is_emphasised and not usual.number)):
         return False
-    return _Style.of(block)[:2] == usual[:2] and not block.text.endswith(":")
+    return _HeadingStyle.of(block)[:2] == usual[:2] and not block.text.endswith(":")

@@ -26,7 +26,7 @@ def with_blocks(records: Sequence[Record], sections: Iterable[Section], kind: st
     for block in (block for paper in papers for block in paper.blocks if block.where):
         by_page.setdefault(block.where[0].page, []).append(block)
     for record in records:
-        pages = sorted({place.page for place in record.where if place.page is not None})
+        pages = sorted({citation.page for citation in record.where if citation.page is not None})
         yield record, [block for page in pages for block in by_page.get(page, ())]
 
 

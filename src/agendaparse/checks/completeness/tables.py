@@ -8,10 +8,10 @@ from agendaparse.checks.completeness.findings import implausible, missing_fields
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import AgendaPack, Diagnostic, RagTable, Section, Table, WorkPlan
 
-UNRATED_ROW_SHARE = 0.15  # of the rows of a RAG table
+MAX_SHARE_WITHOUT_STATUS = 0.15  # of the rows of a RAG table
 MIN_STATUS_CELLS = 3
 MAX_STATUS_CHARS = 20
-MAX_FIGURE_WORDS = 8
+MAX_MEASUREMENT_WORDS = 8
 MIN_LOOSE_STATUSES = 4  # a key has three
 MAX_ROW_CHARS = 300
 
@@ -42,13 +42,13 @@ def check_tables(pack: AgendaPack) -> Iterator[Diagnostic]:
 
 def _check_rag_table(table: RagTable) -> Iterator[Diagnostic]:
     rows, header = table.rows, "\n".join(table.columns)
-    unrated = sum(row.status is None and not row.status_raw for row in rows)
-    if unrated > UNRATED_ROW_SHARE * len(rows):
+    without_status = sum(row.status is None and not row.status_raw for row in rows)
+    if without_status > MAX_SHARE_WITHOUT_STATUS * len(rows):
         yield Diagnostic(
             code="status-missing",
-            message=f"{unrated} of {len(rows)} rows of {table.title or 'a RAG table'!r} have no status.",
+            message=f"{without_status} of {len(rows)} rows of {table.title or 'a RAG table'!r} have no status.",
             where=table.where,
-            counts={"unrated": unrated, "rows": len(rows)},
+            counts={"unrated": without_status, "rows": len(rows)},
         )
     values = {
         "row titles": all(row.title for row in rows),
@@ -61,13 +61,13 @@ def _check_rag_table(table: RagTable) -> Iterator[Diagnostic]:
         if row.title and _LEADING_NUMBER.match(row.title):
             yield implausible("row title", row.title, "starts with a number that may be its reference", row.where)
             return
-        if figure := next((text for text in (row.target, row.actual) if text and not _is_figure(text)), None):
-            yield implausible("figure", figure, "contains the text of another cell", row.where)
+        if value := next((text for text in (row.target, row.actual) if text and not _is_measurement(text)), None):
+            yield implausible("figure", value, "contains the text of another cell", row.where)
             return
 
 
-def _is_figure(text: str) -> bool:
-    return len(text.split()) <= MAX_FIGURE_WORDS and not _COLOUR.search(text)
+def _is_measurement(text: str) -> bool:
+    return len(text.split()) <= MAX_MEASUREMENT_WORDS and not _COLOUR.search(text)
 
 
 def _check_plan(plan: WorkPlan) -> Iterator[Diagnostic]:
@@ -80,12 +80,16 @@ def _check_plan(plan: WorkPlan) -> Iterator[Diagnostic]:
 
 
 def _check_unclaimed_tables(pack: AgendaPack) -> Iterator[Diagnostic]:
-    rated = [place for table in pack.rag_tables for row in table.rows for place in row.where]
-    claimed_pages = {place.page for place in (*rated, *(place for plan in pack.work_plans for place in plan.where))}
+    rag_rows = [citation for table in pack.rag_tables for row in table.rows for citation in row.where]
+    claimed_pages = {
+        citation.page for citation in (*rag_rows, *(citation for plan in pack.work_plans for citation in plan.where))
+    }
     for section in pack.sections:
         tables = [block.table for block in section.blocks if block.table is not None]
         for table in tables:
-            if not claimed_pages.issuperset({place.page for place in table.where} or {None}) and _has_statuses(table):
+            if not claimed_pages.issuperset({citation.page for citation in table.where} or {None}) and _has_statuses(
+                table
+            ):
                 header = quoted(" | ".join(table.columns or table.rows[0]))
                 message = f"A table with statuses gave no RAG rows: {header}."
                 yield Diagnostic(code="table-unclaimed", message=message, where=table.where)

@@ -87,7 +87,7 @@ _LABEL_END = regex.compile(
     r"""(?x) (?: \s* \( (?P<note>[^()]{1,40}) \) (?=\s*(?:[:;–—-]|$)) )?     # "Present (remotely):"
     \s* (?P<mark> [:;]\s*[-–—]* | [-–—]+(?=\s|$) | \d{1,3}$ | \.?$ | ) \s*"""
 )
-_FORMS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
+_IRREGULAR_LABELS: tuple[tuple[AttendanceKind, regex.Pattern[str]], ...] = (
     ("also_present", regex.compile(r"under\s+standing\s+orders?[\s\d.]*(?::[-–—]*|$)", regex.IGNORECASE)),
     (
         "present",  # a letter of it misread or mistyped
@@ -152,29 +152,29 @@ def attendance_label(text: str) -> tuple[AttendanceKind, int] | None:
     if text[:1] == "(" and text[-1:] == ")":  # "(Officials)", below "In attendance"
         inner = attendance_label(text[1:-1])
         return (inner[0], len(text)) if inner is not None and inner[1] == len(text) - 2 else None
-    words = _words(text)
+    words = _leading_label_words(text)
     kind = _kind([word for word, _ in words])
-    mark = _LABEL_END.match(text, words[-1][1]) if kind is not None else None
-    if kind is not None and mark is not None:
-        has_strong_word = any(word not in _WEAK_WORDS for word, _ in words) or "(s)" in text[: mark.end()].lower()
-        if mark["mark"].strip(". ") or (has_strong_word and mark.end() >= len(text)):
-            remote = mark["note"] is not None and _kind(mark["note"].lower().split()) == "virtual"
-            return "virtual" if remote else kind, mark.end()
-        opening = label_before_names(text)
-        if opening is not None and text[: opening[1]].isupper():
-            return opening
-    forms = ((kind, form.match(text)) for kind, form in _FORMS)
+    ending = _LABEL_END.match(text, words[-1][1]) if kind is not None else None
+    if kind is not None and ending is not None:
+        has_strong_word = any(word not in _WEAK_WORDS for word, _ in words) or "(s)" in text[: ending.end()].lower()
+        if ending["mark"].strip(". ") or (has_strong_word and ending.end() >= len(text)):
+            remote = ending["note"] is not None and _kind(ending["note"].lower().split()) == "virtual"
+            return "virtual" if remote else kind, ending.end()
+        without_colon = label_before_names(text)
+        if without_colon is not None and text[: without_colon[1]].isupper():
+            return without_colon
+    forms = ((kind, form.match(text)) for kind, form in _IRREGULAR_LABELS)
     return next(((kind, match.end()) for kind, match in forms if match is not None), None) or _open_label(text)
 
 
 def _added_label(text: str) -> tuple[AttendanceKind, int] | None:
     """Read a label of the profile. It needs no colon if it is the whole text or a name follows."""
     label = LABEL_WORDS.match_added(text)
-    mark = _LABEL_END.match(text, label.end()) if label is not None else None
-    if label is None or mark is None or (kind := LABEL_WORDS.get(label.group())) is None:
+    ending = _LABEL_END.match(text, label.end()) if label is not None else None
+    if label is None or ending is None or (kind := LABEL_WORDS.get(label.group())) is None:
         return None
-    is_complete = mark["mark"].strip() or mark.end() == len(text) or _TITLE.match(text, mark.end())
-    return (kind, mark.end()) if is_complete else None
+    is_complete = ending["mark"].strip() or ending.end() == len(text) or _TITLE.match(text, ending.end())
+    return (kind, ending.end()) if is_complete else None
 
 
 def _open_label(text: str) -> tuple[AttendanceKind, int] | None:
@@ -206,7 +206,7 @@ def names_a_status(label: str) -> bool:
 
 def label_before_names(text: str) -> tuple[AttendanceKind, int] | None:
     """Read a label that has no colon and runs into its names: "Also present were Cllrs Elm and Fir"."""
-    words = _words(text)
+    words = _leading_label_words(text)
     last = next((at for at in range(len(words), 0, -1) if words[at - 1][0] in _STATUS_WORDS | _VERBS), 0)
     kind = _kind([word for word, _ in words[:last]])
     if kind is None or not _has_word(text[: words[last - 1][1]]):
@@ -230,8 +230,8 @@ def join_scattered_label(text: str) -> str:
 def split_at_labels(text: str) -> list[str]:
     """Split a paragraph before each label inside it, as in "... Cllr Ash. Absent without apology: Cllr Elm"."""
     added = (one.start() for one in LABEL_WORDS.find_added(text) if one.start() and _COLON.match(text, one.end()))
-    cuts = [at for at in added if text[:at].rstrip()[-1:] in ".;)" or text[at].isupper()]
-    parts = (text[start:end].rstrip() if end else text[start:] for start, end in pairwise([0, *cuts, None]))
+    starts = [at for at in added if text[:at].rstrip()[-1:] in ".;)" or text[at].isupper()]
+    parts = (text[start:end].rstrip() if end else text[start:] for start, end in pairwise([0, *starts, None]))
     return [one for part in parts for one in _split_at_built_in_labels(part)]
 
 
@@ -264,7 +264,7 @@ def _has_word(text: str, words: frozenset[str] = _STATUS_WORDS) -> bool:
     return any(word.group().lower() in words for word in _LETTERS.finditer(text))
 
 
-def _words(text: str) -> list[tuple[str, int]]:
+def _leading_label_words(text: str) -> list[tuple[str, int]]:
     """The words at the start of a text that are in the vocabulary, and where each ends."""
     found: list[tuple[str, int]] = []
     at = 0
@@ -278,9 +278,9 @@ def _words(text: str) -> list[tuple[str, int]]:
 
 def _kind(words: Sequence[str]) -> AttendanceKind | None:
     """What some words announce: absence if any word says so, and otherwise the kind of the most specific word."""
-    away = next((_ABSENCE_WORDS[word] for word in words if word in _ABSENCE_WORDS), None)
-    if away is not None or "not" in words:
-        return away or ("absent" if not _STATUS_WORDS.isdisjoint(words) else None)
+    absence = next((_ABSENCE_WORDS[word] for word in words if word in _ABSENCE_WORDS), None)
+    if absence is not None or "not" in words:
+        return absence or ("absent" if not _STATUS_WORDS.isdisjoint(words) else None)
     if "attendance" in words and "in" not in words:
         words = [*words, "present"]  # "Attendance:" heads those who were there
     kinds = {_KINDS[word] for word in words if word in _KINDS}

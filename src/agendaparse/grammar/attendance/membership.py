@@ -13,7 +13,7 @@ from agendaparse.grammar.text import fold
 if TYPE_CHECKING:
     from agendaparse.models.meeting import MemberRole
 
-Listed: TypeAlias = "MemberRole | Literal['advising']"
+SectionRole: TypeAlias = "MemberRole | Literal['advising']"
 """The role of everyone in a section. Advisers are listed with the members but are not members."""
 
 _SECTION = regex.compile(
@@ -33,10 +33,10 @@ _SECTION = regex.compile(
     | (?P<member> (?: (?:non-?\s?)?voting\s+ | elected\s+ | committee\s+ )? members? | {CLLRS}\.? )
     """
 )
-OF_ONE: tuple[Listed, ...] = ("chair", "vice_chair")
-_ROLES: tuple[Listed, ...] = ("substitute", "co_opted", "advising", "ex_officio", "member")
+OF_ONE: tuple[SectionRole, ...] = ("chair", "vice_chair")
+_ROLES: tuple[SectionRole, ...] = ("substitute", "co_opted", "advising", "ex_officio", "member")
 _SECTION_END = regex.compile(r"\s*(?:\([^)]{1,40}\))?\s*(?:[:\-–]+\s*|$)")
-_PARTY_HEAD = regex.compile(
+_PARTY_HEADING = regex.compile(
     r"(?P<party>\p{Lu}[\p{L}&'’ \-/]{1,40}?)(?:\s+(?i:group|party|members|councillors))?"
     r"(?:\s*[-–]\s*\d{1,3}\s+(?i:members))?\s*(?:\((?P<count>\d{1,3})\)\s*(?P<colon>:?)|(?P<colon>:)|$)\s*"
 )
@@ -74,7 +74,7 @@ _LABEL_WORD = regex.compile(
     """,
     regex.IGNORECASE,
 )
-_GROUP_HEAD = regex.compile(
+_GROUP_HEADING = regex.compile(
     r"""(?x)
     (?P<party>
       (?P<side> (?: the\s+ )? (?: administration | opposition | (?: majority | minority ) (?: \s+party )? ) )
@@ -91,7 +91,7 @@ _VERB = regex.compile(r"\b(?:is|are|will|may|must|should|can|who)\b", regex.IGNO
 MAX_LABEL_CHARS = 80
 
 
-class ListLabel(NamedTuple):
+class MembershipLabel(NamedTuple):
     """A label in a membership list.
 
     Attributes:
@@ -101,7 +101,7 @@ class ListLabel(NamedTuple):
         names_follow: False for "To:", which may be followed by an address instead.
     """
 
-    role: Listed | None
+    role: SectionRole | None
     rest: str
     party: str | None = None
     office: str | None = None
@@ -114,15 +114,20 @@ class ListLabel(NamedTuple):
         return self.is_heading or self.party is not None or self.role in OF_ONE
 
 
-def read_list_label(text: str) -> ListLabel | None:
+def read_list_label(text: str) -> MembershipLabel | None:
     """Read the label that a line of a membership list consists of or starts with."""
-    for form in filter(None, (text, second_language(text))):
-        if label := _heading_label(form) or _party_label(form) or _section_label(form) or _label_by_words(form):
+    for version in filter(None, (text, second_language(text))):
+        if (
+            label := _heading_label(version)
+            or _party_label(version)
+            or _section_label(version)
+            or _label_by_words(version)
+        ):
             return label
     return None
 
 
-def _heading_label(text: str) -> ListLabel | None:
+def _heading_label(text: str) -> MembershipLabel | None:
     match = _HEADING.match(text)
     if match is None:
         return None
@@ -134,31 +139,33 @@ def _heading_label(text: str) -> ListLabel | None:
     by_words = _label_by_words(words)  # "Substitute Committee Members"
     if by_words is not None and by_words.role != "member":
         return by_words._replace(rest=rest)
-    return ListLabel("member", rest, office=office_in(words), is_heading=True, names_follow=not match["addressed"])
+    return MembershipLabel(
+        "member", rest, office=office_in(words), is_heading=True, names_follow=not match["addressed"]
+    )
 
 
-def _party_label(text: str) -> ListLabel | None:
+def _party_label(text: str) -> MembershipLabel | None:
     if read_section(text) is not None:  # "Church Representatives (3):" has the form of a party
         return None
-    if (party := party_head(text)) is not None:
-        return ListLabel(None, party[1], party[0], office_in(text.removesuffix(party[1])))
-    group = _GROUP_HEAD.match(text)
+    if (party := party_heading(text)) is not None:
+        return MembershipLabel(None, party[1], party[0], office_in(text.removesuffix(party[1])))
+    group = _GROUP_HEADING.match(text)
     if group is None:
         return None
-    return ListLabel(None, text[group.end() :], None if group["side"] else group["party"])
+    return MembershipLabel(None, text[group.end() :], None if group["side"] else group["party"])
 
 
-def _section_label(text: str) -> ListLabel | None:
+def _section_label(text: str) -> MembershipLabel | None:
     section = read_section(f"{text}:" if _CHAIR_ALONE.fullmatch(text) else text)
     if section is None:
         return None
     role, words, rest = section
     if COUNCILLOR.fullmatch(words.rstrip(".")):  # the office alone also appears under "Substitutes"
-        return ListLabel(None, rest, office=office_in(words), is_heading=True)
-    return ListLabel(role, rest, office=office_in(words))
+        return MembershipLabel(None, rest, office=office_in(words), is_heading=True)
+    return MembershipLabel(role, rest, office=office_in(words))
 
 
-def _label_by_words(text: str) -> ListLabel | None:
+def _label_by_words(text: str) -> MembershipLabel | None:
     """A label made only of the usual words, in any order: "Co-optees/Non Voting Members"."""
     head, _, rest = text.partition(":")
     words = _WORDS.findall(_REMARK.sub("", head)) if len(head) <= MAX_LABEL_CHARS else []
@@ -167,11 +174,11 @@ def _label_by_words(text: str) -> ListLabel | None:
         return None
     for role in ("substitute", "co_opted", "advising"):
         if any(match[role] for match in matches):
-            return ListLabel(role, rest.strip(" -–"), office=office_in(head))
+            return MembershipLabel(role, rest.strip(" -–"), office=office_in(head))
     if fold(words[-1]) == "representatives" and _OTHER_COUNCILS.search(head) is None:
-        return ListLabel("co_opted", rest.strip(" -–"))
+        return MembershipLabel("co_opted", rest.strip(" -–"))
     if fold(words[-1]) in ("members", "membership", "councillors", "representatives"):
-        return ListLabel("member", rest.strip(" -–"), office=office_in(head))
+        return MembershipLabel("member", rest.strip(" -–"), office=office_in(head))
     return None
 
 
@@ -180,17 +187,17 @@ def is_party(text: str) -> bool:
     return fold(text) in PARTIES
 
 
-def read_section(text: str) -> tuple[Listed, str, str] | None:
+def read_section(text: str) -> tuple[SectionRole, str, str] | None:
     """Read the section label at the start of a line: its role, its words, and the text after it."""
     label, colon, rest = text.partition(":")
     if colon and (chair := parse_role(label)) in OF_ONE:
         return chair, label, rest.strip()
-    for form in (text, second_language(text)):
-        section = _SECTION.match(form)
-        end = _SECTION_END.match(form, section.end()) if section is not None else None
+    for version in (text, second_language(text)):
+        section = _SECTION.match(version)
+        end = _SECTION_END.match(version, section.end()) if section is not None else None
         if section is not None and end is not None:
             role = next(role for role in _ROLES if section[role])
-            return role, section.group(), form[end.end() :].strip()
+            return role, section.group(), version[end.end() :].strip()
     return None
 
 
@@ -206,11 +213,11 @@ def office_in(text: str) -> str | None:
     return singular_office(match.group()) if match is not None and not _MEMBERSHIP.match(text) else None
 
 
-def party_head(text: str) -> tuple[str, str] | None:
+def party_heading(text: str) -> tuple[str, str] | None:
     """A party that heads a list ("Conservative (10):", "Labour Group"), and the text after it."""
     if any(fold(part) in PARTIES for part in text.split(" / ")):
         return text.strip(), ""
-    match = _PARTY_HEAD.match(text)
+    match = _PARTY_HEADING.match(text)
     if match is None:
         return None
     name, rest = match["party"].strip(), text[match.end() :].strip()

@@ -65,7 +65,7 @@ class Substitutions:
 
 
 @dataclass(slots=True)
-class _Run:
+class _NameRun:
     """Consecutive names in a sentence, with the words before and after them."""
 
     before: str
@@ -107,13 +107,13 @@ def find_substitutions(sentence: str, *, expected: bool = False) -> Substitution
     return found
 
 
-def _pair_count(first: _Run, second: _Run) -> int:
+def _pair_count(first: _NameRun, second: _NameRun) -> int:
     """How many people on each side of "substituted for" or "substituted by" belong together."""
     return max(1, min(len(first.people), len(second.people)))
 
 
-def _runs(sentence: str) -> list[_Run]:
-    runs: list[_Run] = []
+def _runs(sentence: str) -> list[_NameRun]:
+    runs: list[_NameRun] = []
     end = 0
     for match in _NAMES.finditer(sentence):
         names = _NOT_NAMES.sub("", match.group()).rstrip(" ,")
@@ -123,5 +123,5 @@ def _runs(sentence: str) -> list[_Run]:
             if runs:
                 runs[-1].after = before
             end = match.start() + len(names)
-            runs.append(_Run(before, people, sentence[end:]))
+            runs.append(_NameRun(before, people, sentence[end:]))
     return runs

@@ -74,7 +74,7 @@ def is_titled(text: str) -> bool:
     if text.startswith("Deputy "):
         return any(person.office and text.startswith(person.raw) for person in people_listed(text))
     titled = TITLED_NAME.match(text)
-    return titled is not None and build_person(titled, 0, strong=True) is not None
+    return titled is not None and build_person(titled, 0, titled=True) is not None
 
 
 def is_titled_as_chair(text: str) -> bool:
@@ -230,8 +230,10 @@ def read_entry(text: str) -> list[PersonText]:
     if people and (people[0].start == 0 or opens_with_person(people[0].raw)):
         return people
     office = "Councillors: "  # makes the grammar accept a surname alone, and names such as "June Park"
-    bare = parse_people(office + separate_post(text), listed=True)
-    return [replace(one, office=None) if not one.raw.startswith(one.office or "") else one for one in bare] or people
+    untitled = parse_people(office + separate_post(text), listed=True)
+    return [
+        replace(one, office=None) if not one.raw.startswith(one.office or "") else one for one in untitled
+    ] or people
 
 
 def _surname_first(text: str) -> regex.Match[str] | None:
@@ -252,7 +254,7 @@ def _read_inverted(found: regex.Match[str]) -> list[PersonText]:
     """Read "Ash, A.B. (Chair)". The name keeps its printed order."""
     initials = found["initials"]
     name = f"{found['surname']}, {initials if initials.count('.') > 1 else initials.rstrip('.')}"
-    stand_in = f"{found['office'] or 'Mr'} Ash"  # the grammar reads the brackets and posts after a plain name
-    people = people_listed(stand_in + found["rest"])[:1]
+    placeholder = f"{found['office'] or 'Mr'} Ash"  # the grammar reads the brackets and posts after a plain name
+    people = people_listed(placeholder + found["rest"])[:1]
     raw = found.group().partition("\t")[0]
     return [replace(one, name=name, honorific=None, raw=raw, end=len(raw)) for one in people]

@@ -61,24 +61,24 @@ def separate_post(line: str) -> str:
         name = " ".join(words[:at])
         if name[-1] in ",;:" or not words[at - 1][0].isupper():
             break
-        if _opens_post(words[at:], all(map(str.isupper, words[:at]))) and name_shaped(name):
+        if _starts_post(words[at:], all(map(str.isupper, words[:at]))) and name_shaped(name):
             return f"{name}\t{' '.join(words[at:])}"
     return line
 
 
-def _opens_post(words: Sequence[str], in_capitals: bool) -> bool:
+def _starts_post(words: Sequence[str], in_capitals: bool) -> bool:
     """Whether the words after a name start a post: "Parish Clerk", "MOD", "(AA) Clerk"."""
-    word, bare = words[0], words[0].strip("().").lower()
+    word, lower = words[0], words[0].strip("().").lower()
     if not word[0].isupper():
         return _KEY_AND_POST.match(" ".join(words)) is not None
-    if bare in SURNAMES_TOO:
-        return bare in JOB_WORDS or "".join(words[1:2]).strip("(),.").lower() in JOB_WORDS
-    if bare in JOB_WORDS or bare in NEVER_NAMES or parse_role(bare) is not None or "&" in word:
+    if lower in SURNAMES_TOO:
+        return lower in JOB_WORDS or "".join(words[1:2]).strip("(),.").lower() in JOB_WORDS
+    if lower in JOB_WORDS or lower in NEVER_NAMES or parse_role(lower) is not None or "&" in word:
         return len(word) > 1
     return word.isalpha() and word.isupper() and 1 < len(word) < 5 and not in_capitals and not is_post_nominal(word)
 
 
-def bare_title(title: str) -> str:
+def clean_title(title: str) -> str:
     """A post without its article and its note on attendance: "the Clerk (via Teams)" gives "Clerk"."""
     return without_note(" ".join((ARTICLE.sub("", title, count=1) if ARTICLE.match(title) else title).split()))
 

@@ -34,24 +34,24 @@ def find_known(text: str, names: Sequence[PersonText], found: Sequence[PersonTex
         at = text.find(person.name) if " " in person.name else -1
         while at >= 0:
             end = at + len(person.name)
-            whole = not text[end : end + 1].isalnum() and not text[max(0, at - 1) : at].isalnum()
-            if whole and not _taken(people, at, end):
+            is_whole_word = not text[end : end + 1].isalnum() and not text[max(0, at - 1) : at].isalnum()
+            if is_whole_word and not _overlaps(people, at, end):
                 people.append(PersonText(name=person.name, raw=person.name, start=at, end=end))
             at = text.find(person.name, end)
     for member in MEMBERS.find_added(text):
-        if member.group()[0].isupper() and not _taken(people, *member.span()):
+        if member.group()[0].isupper() and not _overlaps(people, *member.span()):
             people.append(PersonText(name=member.group(), raw=member.group(), start=member.start(), end=member.end()))
     key = _key_of(tuple(names))
     for match in _INITIALS.finditer(text) if key else ():
         known = key.get(match.group().replace(".", ""))
         end = match.start() + len(match.group().rstrip("."))
-        if known is not None and not _taken(people, match.start(), end):
+        if known is not None and not _overlaps(people, match.start(), end):
             raw = text[match.start() : end]
             people.append(replace(known, role=None, position=None, raw=raw, start=match.start(), end=end, notes=()))
     return sorted(people, key=lambda person: person.start)
 
 
-def _taken(people: Sequence[PersonText], start: int, end: int) -> bool:
+def _overlaps(people: Sequence[PersonText], start: int, end: int) -> bool:
     return any(person.start < end and start < person.end for person in people)
 
 

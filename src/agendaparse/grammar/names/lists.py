@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.job_titles import ARTICLE, bare_title, names_organisation
+from agendaparse.grammar.names.job_titles import ARTICLE, clean_title, names_organisation
 from agendaparse.grammar.names.person import (
     ANY_NAME,
     PersonText,
@@ -18,7 +18,7 @@ from agendaparse.grammar.names.person import (
     parse_role,
     singular_office,
 )
-from agendaparse.grammar.names.segments import ROLE_AT_END, Segment, apply_post, read_trailing
+from agendaparse.grammar.names.segments import ROLE_AT_END, NameSegment, apply_post, read_trailing
 from agendaparse.grammar.names.words import CIVIL_HONORIFICS
 
 _INITIAL_FIRST = regex.compile(r"\p{Lu}\.?\s")
@@ -36,7 +36,7 @@ _LOWER_CASE_NEXT = regex.compile(r"\s+\p{Ll}")
 _MAX_POST_PART = 60  # characters in a part of a job title after a comma
 
 
-def assemble(text: str, segments: Sequence[Segment], *, listed: bool = False) -> list[PersonText]:
+def assemble(text: str, segments: Sequence[NameSegment], *, listed: bool = False) -> list[PersonText]:
     """Assemble the parts of a list into people.
 
     Args:
@@ -84,7 +84,7 @@ class _ListParser:
     """The state of a list while it is read."""
 
     text: str
-    segments: Sequence[Segment]
+    segments: Sequence[NameSegment]
     found: list[PersonText] = field(default_factory=list)
     uncertain: list[bool] = field(default_factory=list)
     office: _Office = field(default_factory=_Office)
@@ -101,14 +101,14 @@ class _ListParser:
         """The people, without the uncertain ones."""
         return [one for one, unsure in zip(self.found, self.uncertain, strict=True) if self.known or not unsure]
 
-    def process(self, index: int, segment: Segment) -> None:
+    def process(self, index: int, segment: NameSegment) -> None:
         """Process the next part."""
         if segment.separator in (";", "\n"):
             self.clause = len(self.found)
             if self.office.closed and segment.separator == "\n":  # "Cllrs Ash, Elm and Fir" / "A Oak, Town Clerk"
                 self.office.title = None
-            titled = segment.person is not None and segment.person.office is None and not segment.weak
-            if titled and not self._surnames_follow(segment):
+            has_honorific = segment.person is not None and segment.person.office is None and not segment.untitled
+            if has_honorific and not self._surnames_follow(segment):
                 self.office.title = None
         if self.listed and segment.kind in ("other", "job") and _SURNAME_AND_POST.fullmatch(segment.value):
             segment = _as_person(self.text, segment)
@@ -122,28 +122,28 @@ class _ListParser:
             self._add_to_last(segment)
         elif segment.kind == "job":
             before = self.position if segment.separator == "and" else None  # "the Clerk and RFO, Ann Ash"
-            self.position = f"{before} and {segment.value}" if before else bare_title(segment.value)
+            self.position = f"{before} and {segment.value}" if before else clean_title(segment.value)
         else:
             self._process_name(segment)
 
-    def _without_role(self, segment: Segment) -> Segment:
+    def _without_role(self, segment: NameSegment) -> NameSegment:
         """Move a role at the end of a part to the last person: "Councillor Ash, Hazelmoor Council (Chair)"."""
-        mark = ROLE_AT_END.search(segment.value)
-        role = parse_role(mark["role"]) if mark is not None else None
-        if mark is None or role is None or " " not in segment.value[: mark.start()]:
+        role_match = ROLE_AT_END.search(segment.value)
+        role = parse_role(role_match["role"]) if role_match is not None else None
+        if role_match is None or role is None or " " not in segment.value[: role_match.start()]:
             return segment  # a word alone may be the next person's surname: "Cllr Ash, Elm (Chair)"
         self.found[-1] = replace(self.found[-1], role=self.found[-1].role or role)
-        return segment._replace(value=segment.value[: mark.start()].rstrip())
+        return segment._replace(value=segment.value[: role_match.start()].rstrip())
 
     def _has_next(self, index: int) -> bool:
         return index + 1 < len(self.segments)
 
-    def _extend_last(self, segment: Segment, person: PersonText) -> None:
+    def _extend_last(self, segment: NameSegment, person: PersonText) -> None:
         """Replace the last person, and extend their printed text to the end of a part."""
         notes = (*person.notes, segment.key) if segment.key else person.notes
         self.found[-1] = replace(person, raw=self.text[person.start : segment.end], end=segment.end, notes=notes)
 
-    def _process_role(self, index: int, segment: Segment) -> None:
+    def _process_role(self, index: int, segment: NameSegment) -> None:
         """Give a role to the person before it, or to the next one if the list puts roles first."""
         ends_list = not self._has_next(index) and self.found
         if (len(self.found) == self.clause or self.roles_lead) and not (ends_list and not self.roles_lead):
@@ -151,7 +151,7 @@ class _ListParser:
         elif self.found[-1].role is None:
             self._extend_last(segment, replace(self.found[-1], role=segment.value))
 
-    def _process_office(self, index: int, segment: Segment) -> None:
+    def _process_office(self, index: int, segment: NameSegment) -> None:
         """Apply an office that is alone in its part, before the names or after: "J Ash and B Elm, Councillors"."""
         title = singular_office(segment.value)
         plural = is_plural_office(segment.value)
@@ -169,7 +169,7 @@ class _ListParser:
         else:
             self.office = _Office(title, plural)
 
-    def _belongs_to_next(self, segment: Segment) -> bool:
+    def _belongs_to_next(self, segment: NameSegment) -> bool:
         """Whether a post with an article, such as "the Clerk", belongs to the next person rather than the last."""
         if segment.kind != "job" or not ARTICLE.match(segment.value) or not self.found:
             return False
@@ -177,7 +177,7 @@ class _ListParser:
         elected = last.office is not None and _PAID.search(segment.value) is not None  # "Cllr Ash, the Clerk"
         return segment.separator == "and" or last.position is not None or elected
 
-    def _belongs_to_last(self, index: int, segment: Segment) -> bool:
+    def _belongs_to_last(self, index: int, segment: NameSegment) -> bool:
         """Whether a post, post-nominal letters or a substitution belong to the last person."""
         following = self.segments[index + 1] if self._has_next(index) else segment
         if self.posts_lead and following.kind == "person" and following.separator not in (";", "\n"):
@@ -185,7 +185,7 @@ class _ListParser:
         below = segment.separator == "\n" and not self._has_next(index) and bool(self.found)
         return (len(self.found) > self.clause or below) and not self._belongs_to_next(segment)
 
-    def _add_to_last(self, segment: Segment) -> None:
+    def _add_to_last(self, segment: NameSegment) -> None:
         last = self.found[-1]
         if segment.kind == "qualifier":
             last = read_trailing(last, f" {segment.value}")[0]
@@ -193,7 +193,7 @@ class _ListParser:
             is_officer = (
                 last.office is not None and not last.raw.startswith(last.office) and _PAID.search(segment.value)
             )
-            last = replace(last, position=bare_title(segment.value), office=None if is_officer else last.office)
+            last = replace(last, position=clean_title(segment.value), office=None if is_officer else last.office)
             self.office.title = None
         elif segment.separator == "and" and "," not in (more := self.text[last.end : segment.end]):  # "Clerk and RFO"
             last = replace(last, position=f"{last.position} {' '.join(more.split())}")
@@ -202,7 +202,7 @@ class _ListParser:
         self._extend_last(segment, last)
         self.uncertain[-1] = False
 
-    def _process_name(self, segment: Segment) -> None:
+    def _process_name(self, segment: NameSegment) -> None:
         """Process a person, a surname under an office, the rest of a post, or other words."""
         if segment.plural is not None and is_plural_office(segment.plural):
             self.office = _Office(singular_office(segment.plural), plural=True)
@@ -210,7 +210,7 @@ class _ListParser:
         heads = self.office.title is not None and not self.office.closed and not self.sentence
         if person is None and heads and segment.kind == "other":
             person = _surname(self.text, segment)
-            evident = person is not None and not segment.stop
+            evident = person is not None and not segment.prose_follows
         if person is None and self.listed and (following := _DESCRIPTION_BEFORE.match(segment.value)) is not None:
             person = _surname(
                 self.text, segment._replace(start=segment.start + following.end())
@@ -218,16 +218,16 @@ class _ListParser:
             person = person if person is not None and name_shaped(person.name) else None
         if person is None:
             self._process_words(segment)
-        elif self.sentence and segment.weak:
+        elif self.sentence and segment.untitled:
             return
-        elif segment.weak and not segment.evident and self._continues_portfolio(segment):
+        elif segment.untitled and not segment.evident and self._continues_portfolio(segment):
             self._process_words(segment._replace(kind="other", value=self.text[segment.start : segment.end]))
-        elif segment.weak and not evident and self._is_organisation_of_last(segment):
+        elif segment.untitled and not evident and self._is_organisation_of_last(segment):
             self._extend_last(segment, self.found[-1])
         else:
             self._add(*self._with_office(person, evident, segment), segment)
 
-    def _process_words(self, segment: Segment) -> None:
+    def _process_words(self, segment: NameSegment) -> None:
         """Process words that are no name: they continue the last post or end the list of an office."""
         last = self.found[-1] if self.found else None
         adjacent = last is not None and not regex.search(
@@ -244,14 +244,14 @@ class _ListParser:
         if names_organisation(segment.value):
             self._extend_last(segment, replace(last, notes=(*last.notes, " ".join(segment.value.split()))))
 
-    def _continues_portfolio(self, segment: Segment) -> bool:
+    def _continues_portfolio(self, segment: NameSegment) -> bool:
         """Whether name-like words continue a portfolio: "Councillor Ash, Cabinet Member for Parks, Clean Air"."""
         last = self.found[-1] if len(self.found) > self.clause else None
         if last is None or last.office is None or self.office.title is not None or last.raw.endswith(")"):
             return False
         return " for " in (last.position or "") and segment.separator in (",", "and")
 
-    def _is_organisation_of_last(self, segment: Segment) -> bool:
+    def _is_organisation_of_last(self, segment: NameSegment) -> bool:
         """Whether an uncertain name is the last person's organisation: "Jane Roe, Sport Alder; Tom Reed, Clerk".
 
         The words look like a name, so only the pattern of the list can show this: they are the second of exactly two
@@ -263,7 +263,7 @@ class _ListParser:
         seconds = [clause[1] for clause in _clauses(self.segments) if len(clause) == 2]
         return any(one is segment for one in seconds) and any(one.kind in ("job", "other") for one in seconds)
 
-    def _with_office(self, person: PersonText, evident: bool, segment: Segment) -> tuple[PersonText, bool]:
+    def _with_office(self, person: PersonText, evident: bool, segment: NameSegment) -> tuple[PersonText, bool]:
         """Give a person the list's office. An honorific such as "Mr" ends the office unless the others have one."""
         title = (person.honorific or "").lower().split(" ")[0].rstrip(".")
         office = self.office
@@ -287,14 +287,14 @@ class _ListParser:
         office.spread += person.office is not None
         return person, evident
 
-    def _surnames_follow(self, segment: Segment) -> bool:
+    def _surnames_follow(self, segment: NameSegment) -> bool:
         """Whether the office continues past an honorific, as in "Councillors Ash, Mrs Elm, Fir and Oak"."""
         following = itertools.takewhile(
             lambda one: one.separator in (",", "and"), (one for one in self.segments if one.start > segment.start)
         )
         return any(one.kind == "other" and _surname(self.text, one) is not None for one in following)
 
-    def _add(self, person: PersonText, evident: bool, segment: Segment) -> None:
+    def _add(self, person: PersonText, evident: bool, segment: NameSegment) -> None:
         """Add a person, with any role and post printed before the name."""
         if segment.separator == "and":  # "... and Councillors Ash, Elm and Fir" begins a list, "and Elm" ends one
             self.office.closed = segment.plural is None
@@ -313,15 +313,15 @@ class _ListParser:
             evident = evident or _INITIAL_FIRST.match(person.name) is not None or name_shaped(person.name)
         self.role = self.position = None
         self.found.append(person)
-        self.uncertain.append(segment.weak and not evident)
-        self.known = self.known or (segment.weak and evident)
-        if segment.stop:
+        self.uncertain.append(segment.untitled and not evident)
+        self.known = self.known or (segment.untitled and evident)
+        if segment.prose_follows:
             self.sentence, self.office.title = True, None
 
 
-def _clauses(segments: Sequence[Segment]) -> list[list[Segment]]:
+def _clauses(segments: Sequence[NameSegment]) -> list[list[NameSegment]]:
     """Split the parts of a list at its semicolons."""
-    clauses: list[list[Segment]] = [[]]
+    clauses: list[list[NameSegment]] = [[]]
     for segment in segments:
         if segment.separator == ";":
             clauses.append([])
@@ -329,22 +329,22 @@ def _clauses(segments: Sequence[Segment]) -> list[list[Segment]]:
     return clauses
 
 
-def _surname(text: str, segment: Segment) -> PersonText | None:
+def _surname(text: str, segment: NameSegment) -> PersonText | None:
     """Read a part as a surname alone, which is valid under an office."""
     match = ANY_NAME.match(text, segment.start, segment.end)
-    built = build_person(match, segment.start, strong=True) if match is not None else None
+    built = build_person(match, segment.start, titled=True) if match is not None else None
     if built is None:
         return None
     person, used = built
-    person, consumed, stop, confirmed = read_trailing(person, text[segment.start + used : segment.end])
+    person, consumed, prose_follows, confirmed = read_trailing(person, text[segment.start + used : segment.end])
     remainder = text[segment.start + used + consumed : segment.end]
-    if stop and not confirmed and not _LOWER_CASE_NEXT.match(remainder):
+    if prose_follows and not confirmed and not _LOWER_CASE_NEXT.match(remainder):
         return None
     end = segment.start + used + consumed
     return replace(person, raw=text[segment.start : end], end=end)
 
 
-def _as_person(text: str, segment: Segment) -> Segment:
+def _as_person(text: str, segment: NameSegment) -> NameSegment:
     """Read a surname alone as a person if a job title follows it in brackets: "McAsh (Chief Accountant)"."""
     person = _surname(text, segment)
     if person is None or person.position is None or is_job_title(person.name):
@@ -352,7 +352,7 @@ def _as_person(text: str, segment: Segment) -> Segment:
     return segment._replace(kind="person", person=person, evident=True)
 
 
-def _continues_post(last: PersonText, segment: Segment) -> bool:
+def _continues_post(last: PersonText, segment: NameSegment) -> bool:
     """Whether a part continues the post before it, as "Health" does in "Cabinet Member for Adults, Health"."""
     return (
         last.position is not None

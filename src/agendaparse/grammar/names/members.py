@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, cast
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance.membership import COUNCILLOR, Listed, is_party
+from agendaparse.grammar.attendance.membership import COUNCILLOR, SectionRole, is_party
 from agendaparse.grammar.names.parse import PersonText, opens_with_person, parse_people, parse_role
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.names.words import CHAIR
@@ -20,7 +20,7 @@ MAX_STRAY_WORDS = 14  # a longer line without names is a paragraph, which ends a
 _BRACKETS = regex.compile(r"\([^()]{0,80}(?:\)|$)")
 _LIST_WORDS = regex.compile(rf"\b(?:vice|deputy|{CHAIR}|members?|and|{ANY_CLLR}|the)\b", regex.IGNORECASE)
 _CHAIR_MARK = regex.compile(rf"\((?:vice[ -]?|deputy[ -])?(?:{CHAIR})\)", regex.IGNORECASE)
-_OPENS_WITH_CHAIR = regex.compile(rf"(?:vice[ -]?|deputy[ -])?(?:{CHAIR})\W+", regex.IGNORECASE)
+_STARTS_WITH_CHAIR = regex.compile(rf"(?:vice[ -]?|deputy[ -])?(?:{CHAIR})\W+", regex.IGNORECASE)
 _SENTENCE = regex.compile(r"\b(?:is|are|was|were|will|has|have|may|must|should|please|can)\b")
 _DESCRIPTION = regex.compile(r"\s*[,(\t]|\s+[-–—]\s")
 _SALUTATION = regex.compile(r"(?:Dear|Annwyl)\s+(?!and\b)\p{L}")  # "Dear" is also a surname
@@ -62,18 +62,18 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
     if _SALUTATION.match(text):
         return []
     text = _FOOTNOTE_MARK.sub("", text)
-    people = _whole_line(text, parse_people(text, listed=trusted or office is not None))
+    people = _if_line_is_list(text, parse_people(text, listed=trusted or office is not None))
     if _TELEPHONE.search(text):  # an address follows the name
         people = people[:1]
     elif office is not None and not opens_with_person(text):
         prefix = "Councillors "
-        prefixed = _whole_line(prefix + text, parse_people(prefix + text))
+        prefixed = _if_line_is_list(prefix + text, parse_people(prefix + text))
         if len(prefixed) > len(people):
             return [replace(one, office=office, raw=one.raw.removeprefix(prefix)) for one in prefixed]
     return [one if one.office or one.honorific else replace(one, office=office) for one in people]
 
 
-def _whole_line(text: str, people: list[PersonText]) -> list[PersonText]:
+def _if_line_is_list(text: str, people: list[PersonText]) -> list[PersonText]:
     """The people if the line is a list of them, or one person and a description: "Ann Ash, Elm Road School"."""
     if not people or _SENTENCE.search(_BRACKETS.sub("", text)):
         return []
@@ -89,7 +89,7 @@ def _whole_line(text: str, people: list[PersonText]) -> list[PersonText]:
     return [first] if first.start == 0 and _DESCRIPTION.match(text, first.end) else []
 
 
-def role_of(person: PersonText, section: Listed) -> MemberRole | None:
+def role_of(person: PersonText, section: SectionRole) -> MemberRole | None:
     """The role of a person in a section of the list; None for an adviser or a stand-in, who is no member."""
     described = (*person.notes, person.position or "")
     co_opted = any(map(_CO_OPTED.search, described))
@@ -104,12 +104,12 @@ def role_of(person: PersonText, section: Listed) -> MemberRole | None:
 
 def is_certain_member(text: str) -> bool:
     """Whether a line names a member whatever is around it: a councillor, or someone marked as the chair."""
-    chair = _OPENS_WITH_CHAIR.match(text)
+    chair = _STARTS_WITH_CHAIR.match(text)
     titled = opens_with_person(text[chair.end() if chair else 0 :]) and COUNCILLOR.search(text) is not None
     return (titled or _CHAIR_MARK.search(text) is not None) and bool(members_in(text, trusted=True))
 
 
-def is_member_mark(text: str) -> bool:
+def is_role_or_party(text: str) -> bool:
     """Whether a cell gives the role or the party of the person beside it."""
     words = text.strip(" ()-–;,")
     if is_party(words):

@@ -112,8 +112,8 @@ TITLED_NAME = regex.compile(
 OFFICE_ALONE = regex.compile(rf"(?:the\s+|y\s+)?(?P<office>{OFFICE})\s*[:\-–]*", regex.IGNORECASE)
 _OF_BODY = r"(?:\s+(?:of|for)\s+(?:the\s+|this\s+)?(?:meeting|committee|panel|council))?"
 _ROLE_PATTERNS = tuple(
-    (role, regex.compile(rf"(?:the\s+|y\s+|an\s+)?(?:acting\s+)?(?:{form}){_OF_BODY}", regex.IGNORECASE))
-    for role, form in ROLES
+    (role, regex.compile(rf"(?:the\s+|y\s+|an\s+)?(?:acting\s+)?(?:{pattern}){_OF_BODY}", regex.IGNORECASE))
+    for role, pattern in ROLES
 )
 _POST = {letters.upper() for letters in POST_NOMINALS}
 COUNCIL_LETTERS: regex.Pattern[str] = regex.compile(r"\p{Lu}{1,3}C")
@@ -170,7 +170,7 @@ def _people_in(text: str) -> tuple[PersonText, ...]:
     found: list[PersonText] = []
     at = 0
     while (match := TITLED_NAME.search(text, at)) is not None:
-        built = build_person(match, match.start(), strong=True)
+        built = build_person(match, match.start(), titled=True)
         at = match.end()
         if built is not None:
             found.append(built[0])
@@ -185,10 +185,14 @@ def name_shaped(text: str) -> bool:
     words = text.split()
     if not 2 <= len(words) <= 4 or not all(word in _SMALL or _NAME_START.match(word) for word in words):
         return False
-    bare = [word.strip(".,'’").lower() for word in words]
-    if any((word in NEVER_NAMES or word in JOB_WORDS) and word not in SURNAMES_TOO for word in bare if len(word) > 1):
+    lower_words = [word.strip(".,'’").lower() for word in words]
+    if any(
+        (word in NEVER_NAMES or word in JOB_WORDS) and word not in SURNAMES_TOO for word in lower_words if len(word) > 1
+    ):
         return False
-    return len(bare[-1]) > 1 and not (bare[0] in SURNAMES_TOO and bare[-1] in SURNAMES_TOO)  # "Winter Hill"
+    return len(lower_words[-1]) > 1 and not (
+        lower_words[0] in SURNAMES_TOO and lower_words[-1] in SURNAMES_TOO
+    )  # "Winter Hill"
 
 
 def is_post_nominal(token: str) -> bool:
@@ -197,17 +201,17 @@ def is_post_nominal(token: str) -> bool:
     return (letters.upper() in _POST and sum(c.isupper() for c in letters) * 2 >= len(letters) > 1) or letters == "Esq"
 
 
-def build_person(match: regex.Match[str], start: int, *, strong: bool) -> tuple[PersonText, int] | None:
+def build_person(match: regex.Match[str], start: int, *, titled: bool) -> tuple[PersonText, int] | None:
     """Build a person from a match of `ANY_NAME` or `TITLED_NAME`. Also return the length of the name."""
     titles = match["honorific"].strip()
     tokens = list(_NAME_TOKEN.finditer(match["name"], len(match["honorific"])))
     words = [token.group() for token in tokens]
     member = MEMBERS.match_added(match["name"][len(match["honorific"]) :])
-    count = max(_name_length(words, strong=strong), len(member.group().split()) if member else 0)
+    count = max(_name_length(words, titled=titled), len(member.group().split()) if member else 0)
     kept = _without_ending(words[:count])
-    if not _is_name(kept, strong=strong or member is not None):
+    if not _is_name(kept, titled=titled or member is not None):
         return None
-    letters = list(takewhile(is_post_nominal, words[count:])) if strong or count > 1 else []
+    letters = list(takewhile(is_post_nominal, words[count:])) if titled or count > 1 else []
     letters = [] if _ends_name(words[count - 1]) else letters
     last_end = tokens[count + len(letters) - 1].end() - (2 if _is_possessive(words[count - 1]) else 0)
     name = " ".join(([*titles.split()] if titles else []) + kept)
@@ -221,17 +225,17 @@ def build_person(match: regex.Match[str], start: int, *, strong: bool) -> tuple[
     return person, used
 
 
-def _name_length(words: Sequence[str], *, strong: bool) -> int:
+def _name_length(words: Sequence[str], *, titled: bool) -> int:
     """How many capitalised words belong to a name, before post-nominal letters, a common word or a full stop."""
     for index, word in enumerate(words):
         lower = word.lower().rstrip(".")
-        if index and is_post_nominal(word) and (strong or index > 1):
+        if index and is_post_nominal(word) and (titled or index > 1):
             return index
         if index > 1 and COUNCIL_LETTERS.fullmatch(word) and not words[index - 1].isupper():
             return index
-        is_surname = lower in SURNAMES_TOO or (strong and lower in RARE_SURNAMES and index == len(words) - 1 < 2)
+        is_surname = lower in SURNAMES_TOO or (titled and lower in RARE_SURNAMES and index == len(words) - 1 < 2)
         if lower in NEVER_NAMES and not is_surname and len(lower) > 1:
-            return index - 1 if _follows_council_name(words, index, strong=strong) else index
+            return index - 1 if _follows_council_name(words, index, titled=titled) else index
         if lower in JOB_WORDS and not is_surname:
             return index
         if _ends_name(word):
@@ -239,9 +243,9 @@ def _name_length(words: Sequence[str], *, strong: bool) -> int:
     return len(words)
 
 
-def _follows_council_name(words: Sequence[str], index: int, *, strong: bool) -> bool:
+def _follows_council_name(words: Sequence[str], index: int, *, titled: bool) -> bool:
     """Whether the word before `index` is a council's name, as in "B Ash Hazelmoor District Council"."""
-    starts_as_name = strong or len(words[0].rstrip(".")) == 1
+    starts_as_name = titled or len(words[0].rstrip(".")) == 1
     is_council = words[index].lower().rstrip(".") in _COUNCILS and "".join(words[index + 1 :][:1]) in ("", "Council")
     return index > 2 and starts_as_name and is_council
 
@@ -266,13 +270,13 @@ def _without_ending(words: Sequence[str]) -> list[str]:
     return [*words[:-1], last.rstrip(".")]
 
 
-def _is_name(words: Sequence[str], *, strong: bool) -> bool:
+def _is_name(words: Sequence[str], *, titled: bool) -> bool:
     """Whether words are a name. Without an office or honorific they must be a full name and not a common phrase."""
     if not words or words[-1].lower() in _TITLES_ALONE:
         return False
     first, last = words[0].lower(), words[-1].lower()
     is_phrase = first in JOB_WORDS or (first in SURNAMES_TOO and last in SURNAMES_TOO)  # "Winter Hill"
-    return strong or (2 <= len(words) <= 5 and not is_phrase)
+    return titled or (2 <= len(words) <= 5 and not is_phrase)
 
 
 def singular_office(office: str) -> str:

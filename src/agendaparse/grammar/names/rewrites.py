@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.job_titles import bare_title
+from agendaparse.grammar.names.job_titles import clean_title
 from agendaparse.grammar.names.person import HONORIFIC, TITLED_NAME, is_job_title, is_post_nominal, name_shaped
 from agendaparse.grammar.names.segments import is_key
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS, MEMBER_TITLES
@@ -154,7 +154,7 @@ def _with_names_first(text: str) -> str:
         entries.append(entry)
     if not entries or entries[-1].end() < len(joined) or not any("," in one["post"] for one in entries):
         return text
-    return "\n".join(f"{one['name']}\t{bare_title(one['post'])}" for one in entries)
+    return "\n".join(f"{one['name']}\t{clean_title(one['post'])}" for one in entries)
 
 
 def _names_holder(entry: regex.Match[str]) -> bool:

@@ -9,7 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import (
     ARTICLE,
     ATTENDING,
-    bare_title,
+    clean_title,
     name_after_title,
     names_organisation,
     without_note,
@@ -45,7 +45,7 @@ LEAD_WORDS: frozenset[str] = frozenset({"present", "from", "apologies", "absent"
 """Words that may come before the first person of a list."""
 
 
-class Segment(NamedTuple):
+class NameSegment(NamedTuple):
     """The text between two separators of a list.
 
     Attributes:
@@ -59,8 +59,8 @@ class Segment(NamedTuple):
         role: A role printed before the name.
         position: A post printed before the name.
         evident: Whether something in it confirms that it is a person.
-        weak: Whether the name has no office or honorific.
-        stop: Whether sentence text follows the name.
+        untitled: Whether the name has no office or honorific.
+        prose_follows: Whether sentence text follows the name.
         key: Initials in brackets that stand for the person in the rest of the paper.
         cell: The text of the cell beside it.
     """
@@ -75,8 +75,8 @@ class Segment(NamedTuple):
     role: str | None = None
     position: str | None = None
     evident: bool = False
-    weak: bool = False
-    stop: bool = False
+    untitled: bool = False
+    prose_follows: bool = False
     key: str | None = None
     cell: str | None = None
 
@@ -87,7 +87,7 @@ _CHAIR_OF = regex.compile(
     rf"(?:the\s+)?(?:vice[\s-]*|deputy\s+)?(?:{CHAIR}|trustee)\s+of\s+(?:the\s+)?\p{{Lu}}",
     regex.IGNORECASE,
 )
-_MAX_MARKS = 150  # spaces and colons in a part that is searched for nested labels
+_MAX_LABELLED_LENGTH = 150  # spaces and colons in a part that is searched for nested labels
 _SHORT_NOTE = 4  # words after a dash
 _MAX_TITLE_WORDS = 8  # words of a job title before a name
 _FIELD = regex.compile(r"\p{Lu}\p{Ll}+(?:\s(?:and|of|&|\p{Lu}?\p{Ll}+))*")
@@ -107,7 +107,7 @@ _BODY_LETTERS = regex.compile(r",?\s+\p{Lu}{2,4}$")  # "Convenor CC": of the com
 _SUBSTITUTION = regex.compile(rf"{_IN_PLACE_OF}\s+(?P<who>.+)", regex.IGNORECASE | regex.DOTALL)
 
 
-def read_segment(text: str, start: int, end: int, separator: str) -> Segment:
+def read_segment(text: str, start: int, end: int, separator: str) -> NameSegment:
     """Classify a part of a list: a qualifier of the last person, a label with its text, or a name."""
     start += len(text[start:end]) - len(text[start:end].lstrip())
     part, tab, cell = text[start:end].rstrip().partition("\t")
@@ -119,39 +119,39 @@ def read_segment(text: str, start: int, end: int, separator: str) -> Segment:
     post = part[: key.start()].strip() if key is not None and key.end() == len(part) else ""
     if key is not None and (parse_role(post) or is_job_title(post)):  # "Ann Ash, Chair (AA)"
         return read_segment(text, start, start + len(post), separator)._replace(end=start + len(part), key=key["key"])
-    unclassified = Segment("other", start, start + len(part), separator, part)
+    unclassified = NameSegment("other", start, start + len(part), separator, part)
     return _read_qualifier(unclassified) or _read_labelled(text, unclassified) or _read_name(text, unclassified)
 
 
-def _read_qualifier(unclassified: Segment) -> Segment | None:
+def _read_qualifier(unclassified: NameSegment) -> NameSegment | None:
     """Read a part that is no name: an office, a role, post-nominal letters or a substitution."""
-    bare = unclassified.value.strip(" .")
+    words = unclassified.value.strip(" .")
     if match := OFFICE_ALONE.fullmatch(unclassified.value):
         return unclassified._replace(kind="office", value=match["office"])
-    if role := parse_role(bare):
+    if role := parse_role(words):
         return unclassified._replace(kind="role", value=role)
-    if _CHAIR_OF.match(bare) and not TITLED_NAME.match(bare.partition("(")[2]):
-        return unclassified._replace(kind="job", value=bare)
-    letters = bare.partition("(")[0].split()
-    if (letters and all(map(is_post_nominal, letters))) or _SUBSTITUTION.fullmatch(bare):
-        return unclassified._replace(kind="qualifier", value=bare)
+    if _CHAIR_OF.match(words) and not TITLED_NAME.match(words.partition("(")[2]):
+        return unclassified._replace(kind="job", value=words)
+    letters = words.partition("(")[0].split()
+    if (letters and all(map(is_post_nominal, letters))) or _SUBSTITUTION.fullmatch(words):
+        return unclassified._replace(kind="qualifier", value=words)
     return None
 
 
-def _read_labelled(text: str, unclassified: Segment) -> Segment | None:
+def _read_labelled(text: str, unclassified: NameSegment) -> NameSegment | None:
     """Read a part that starts with an office, role or post as its label ("Clerk: J Ash"); otherwise None."""
-    marks = unclassified.value.count(":") + unclassified.value.count(" ")
-    if marks > _MAX_MARKS or (label := LABEL.match(unclassified.value)) is None:
+    length = unclassified.value.count(":") + unclassified.value.count(" ")
+    if length > _MAX_LABELLED_LENGTH or (label := LABEL.match(unclassified.value)) is None:
         return None
     name = label["label"].strip()
     office = OFFICE_ALONE.fullmatch(name)
     role = parse_role(name)
-    marked = label.group().rstrip(" -–").endswith(":")
-    marked = marked or (
+    is_label = label.group().rstrip(" -–").endswith(":")
+    is_label = is_label or (
         TITLED_NAME.match(unclassified.value, label.end()) is not None and TITLED_NAME.match(name) is None
     )  # "Hazelmoor - Mr Ash"
     is_post = is_job_title(name) and TITLED_NAME.fullmatch(name) is None
-    if not (office or role or marked or is_post):
+    if not (office or role or is_label or is_post):
         return None
     alone = not unclassified.value[label.end() :].strip()
     inner = (
@@ -166,13 +166,13 @@ def _read_labelled(text: str, unclassified: Segment) -> Segment | None:
             if alone
             else inner._replace(plural=inner.plural or plural)
         )
-    if inner.person is None and not marked:
+    if inner.person is None and not is_label:
         return unclassified
     if is_post and inner.kind == "other":  # "Assistant Director: Community Planning"
         return unclassified._replace(kind="job", value=unclassified.value.strip(" ."))
-    position = bare_title(name) if role is None and is_job_title(name) else None
+    position = clean_title(name) if role is None and is_job_title(name) else None
     inner = inner._replace(role=role or inner.role, position=position or inner.position)
-    if position is not None and marked:
+    if position is not None and is_label:
         return inner._replace(evident=True)  # "Clerk: Zofia Nowak"
     if position is not None and inner.person is not None:  # "Chief Executive - J Ash"
         return inner._replace(person=_with_raw(inner.person, text, unclassified.start, inner.person.end))
@@ -182,58 +182,58 @@ def _read_labelled(text: str, unclassified: Segment) -> Segment | None:
 def _titled_name(part: str) -> tuple[regex.Match[str] | None, str | None, str | None]:
     """Find a name with an office or honorific, and any role or post printed before it."""
     bracket = part.find("(")
-    strong = TITLED_NAME.search(part, 0, bracket if bracket > 0 else len(part))
-    if strong is None and bracket > 0 and (parse_role(part[:bracket]) or is_job_title(part[:bracket])):
-        strong = TITLED_NAME.search(part)
-    if strong is None or strong.start() == 0:
-        return strong, None, None
-    before = part[: strong.start()].strip(" -–:(")
+    titled = TITLED_NAME.search(part, 0, bracket if bracket > 0 else len(part))
+    if titled is None and bracket > 0 and (parse_role(part[:bracket]) or is_job_title(part[:bracket])):
+        titled = TITLED_NAME.search(part)
+    if titled is None or titled.start() == 0:
+        return titled, None, None
+    before = part[: titled.start()].strip(" -–:(")
     last = before.split()[-1] if before.split() else ""
     role = parse_role(before)
-    titled = is_job_title(before) if not last.islower() else ARTICLE.match(before) is not None and last in JOB_WORDS
-    if role is None and titled and len(before.split()) < _MAX_TITLE_WORDS:
-        return strong, None, bare_title(before)
+    is_post = is_job_title(before) if not last.islower() else ARTICLE.match(before) is not None and last in JOB_WORDS
+    if role is None and is_post and len(before.split()) < _MAX_TITLE_WORDS:
+        return titled, None, clean_title(before)
     if role is None and not (last.islower() or last.lower() in LEAD_WORDS or not last or _BODY_FIRST.fullmatch(before)):
         return None, None, None
-    return strong, role, None
+    return titled, role, None
 
 
-def _read_name(text: str, unclassified: Segment) -> Segment:
+def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
     """Read a part as a person and their qualifiers; failing that as a job title or as other words.
 
     A name with an office or honorific ("Cllr Ash") is a person whatever follows it. A name without one is rejected if
     unknown words follow without punctuation ("Ann Ash Elm+Fir Ltd"), because the end of the name is then unknown.
     """
     part, start = unclassified.value, unclassified.start
-    bare = without_note(part.strip(" ."))
-    job = unclassified._replace(kind="job", value=bare) if is_job_title(bare) else None
-    strong, role, position = _titled_name(part)
-    named = name_after_title(part) if strong is None else 0
-    if named:
-        role = parse_role(part[:named])
-        position = None if role else bare_title(part[:named].rstrip(" ("))
-    match = strong if strong is not None else ANY_NAME.match(part, named)
-    built = build_person(match, start + match.start(), strong=strong is not None) if match is not None else None
+    words = without_note(part.strip(" ."))
+    job = unclassified._replace(kind="job", value=words) if is_job_title(words) else None
+    titled, role, position = _titled_name(part)
+    name_start = name_after_title(part) if titled is None else 0
+    if name_start:
+        role = parse_role(part[:name_start])
+        position = None if role else clean_title(part[:name_start].rstrip(" ("))
+    match = titled if titled is not None else ANY_NAME.match(part, name_start)
+    built = build_person(match, start + match.start(), titled=titled is not None) if match is not None else None
     if match is None or built is None:
         return job or unclassified
     person, used = built
-    if strong is None and job is not None and not named and not _POST_NEXT.match(part, match.start() + used):
+    if titled is None and job is not None and not name_start and not _POST_NEXT.match(part, match.start() + used):
         return job
     rest_start = match.start() + used
     rest_start += _closes_bracket(part, 0, rest_start)
-    person, consumed, stop, confirmed = read_trailing(person, part[rest_start:])
-    ended = stop and part[rest_start - 1] == "." and _NEXT_SENTENCE.match(part, rest_start) is not None
-    if strong is None and stop and not (confirmed and person.position) and not ended:
+    person, consumed, prose_follows, confirmed = read_trailing(person, part[rest_start:])
+    ended = prose_follows and part[rest_start - 1] == "." and _NEXT_SENTENCE.match(part, rest_start) is not None
+    if titled is None and prose_follows and not (confirmed and person.position) and not ended:
         return unclassified
     person = _with_raw(
         person, text, start if role or position else start + match.start(), start + rest_start + consumed
     )
     printed = match["office"]
     plural = printed if printed and is_plural_office(printed) else None
-    evident = strong is not None or (named > 0 and " " in person.name) or MEMBERS.is_added(person.name)
+    evident = titled is not None or (name_start > 0 and " " in person.name) or MEMBERS.is_added(person.name)
     return unclassified._replace(
         kind="person", value="", person=person, plural=plural, role=role, position=position,
-        evident=evident or confirmed, weak=strong is None, stop=stop,
+        evident=evident or confirmed, untitled=titled is None, prose_follows=prose_follows,
     )  # fmt: skip
 
 
@@ -278,10 +278,10 @@ def read_trailing(person: PersonText, rest: str) -> tuple[PersonText, int, bool,
             return replace(person, office=words), len(rest), False, True
         head = words if _SUBSTITUTION.match(words) else BRACKETS.split(words, maxsplit=1)[0].strip()
         is_note = head[:1].islower() and len(words.split()) <= _SHORT_NOTE  # "Ann Ash - local resident"
-        marked, known = apply_qualifier(person, head, post=dash is not None and not is_note)
+        qualified, known = apply_qualifier(person, head, post=dash is not None and not is_note)
         if not known and (dash is None or not (is_note or head[:1].isupper())):
             return person, position, True, confirmed
-        person, confirmed = marked, confirmed or known
+        person, confirmed = qualified, confirmed or known
         position += tail.index(head) + len(head)
     return person, len(rest.rstrip()), False, confirmed
 
@@ -360,8 +360,11 @@ def apply_post(person: PersonText, post: str) -> PersonText:
     """Attach the text of the cell beside a name, such as "(AB) Clerk" or "Police Scotland", to the person."""
     keys = [one["key"] for one in _KEY_IN_BRACKETS.finditer(post)]
     person, post = replace(person, notes=(*person.notes, *keys)), _KEY_IN_BRACKETS.sub("", post).strip(" ,;:–-")
-    if (mark := ROLE_AT_END.search(post)) is not None and (role := parse_role(mark["role"])) in ("chair", "vice_chair"):
-        person, post = replace(person, role=role), post[: mark.start()]  # "Leader of the Council (Chair)"
+    if (role_match := ROLE_AT_END.search(post)) is not None and (role := parse_role(role_match["role"])) in (
+        "chair",
+        "vice_chair",
+    ):
+        person, post = replace(person, role=role), post[: role_match.start()]  # "Leader of the Council (Chair)"
     own = person.position
     person, _ = apply_qualifier(person, _BODY_LETTERS.sub("", post), post=True)
     return replace(person, position=own or (post if person.position or person.role == "member" else None))
@@ -386,6 +389,6 @@ def note_substitution(person: PersonText, who: str) -> PersonText:
     absent = read_segment(words, 0, len(words), "").person
     if absent is None:
         core = ANY_NAME.fullmatch(who.strip(" .)"))
-        built = build_person(core, 0, strong=True) if core is not None else None
+        built = build_person(core, 0, titled=True) if core is not None else None
         absent = built[0] if built is not None else None
     return replace(person, role="substitute", substituting_for=absent)

@@ -74,22 +74,22 @@ def split_list(text: str) -> Iterator[tuple[int, int, str]]:
     for match in _SEPARATOR.finditer(text):
         if any(low < match.start() < high for low, high in closed):
             continue
-        mark = match.group().strip()
-        if mark == "," and (initials_after_surname(text, match.start()) or _field_follows(text, start, match)):
+        kind = match.group().strip()
+        if kind == "," and (initials_after_surname(text, match.start()) or _field_follows(text, start, match)):
             continue
-        if not mark:
+        if not kind:
             if not _line_separates(text, start, match.start(), match.end()):
                 continue
-            mark = "\n"
-        elif mark[0] == ";":
-            mark = ";"
-        elif mark != ",":
+            kind = "\n"
+        elif kind[0] == ";":
+            kind = ";"
+        elif kind != ",":
             if _is_inside_post(text, start, match.start(), match.end()):
                 continue
-            mark = "and"
+            kind = "and"
         if text[start : match.start()].strip():
             yield start, match.start(), separator
-        start, separator = match.end(), mark
+        start, separator = match.end(), kind
     if text[start:].strip():
         yield start, len(text), separator
 
@@ -120,8 +120,8 @@ def _is_inside_post(text: str, start: int, end: int, resume: int) -> bool:
     if not last or any(word.lower() not in NEVER_NAMES for word in last.split()) or is_job_title(last):
         return False
     following = _SEPARATOR.split(text[resume : resume + _NEAR], maxsplit=1)[0].split("(")[0].strip()
-    whole = f"{last} and {following}"
-    return TITLED_NAME.search(following) is None and (is_job_title(whole) or names_organisation(whole))
+    joined = f"{last} and {following}"
+    return TITLED_NAME.search(following) is None and (is_job_title(joined) or names_organisation(joined))
 
 
 def _line_separates(text: str, start: int, end: int, resume: int) -> bool:

@@ -13,14 +13,14 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Block
 from agendaparse.document.printed import PrintedSegment
-from agendaparse.grammar.attendance.membership import OF_ONE, Listed, ListLabel, read_list_label
+from agendaparse.grammar.attendance.membership import OF_ONE, MembershipLabel, SectionRole, read_list_label
 from agendaparse.grammar.names.members import (
     ends_list,
     has_initials,
     is_certain_member,
     is_column_title,
-    is_member_mark,
     is_proper_officer,
+    is_role_or_party,
     is_vacancy,
     members_in,
     role_of,
@@ -50,7 +50,7 @@ class ListedMember(NamedTuple):
 
 
 @dataclass(slots=True, eq=False)
-class _Section:
+class _MembershipSection:
     """Names that share a role and a party.
 
     Attributes:
@@ -63,14 +63,14 @@ class _Section:
         order: Its place in reading order, which goes down each column.
     """
 
-    role: Listed = "member"
+    role: SectionRole = "member"
     party: str | None = None
     office: str | None = None
     trusted: bool = False
     left: float = 0.0
     rows: list[list[PrintedSegment]] = field(default_factory=list)
     strays: int = 0
-    fallback: _Section | None = None
+    fallback: _MembershipSection | None = None
     order: tuple[int, float] = (0, 0.0)
 
     def people(self, segment: PrintedSegment) -> list[PersonText]:
@@ -78,15 +78,15 @@ class _Section:
 
 
 @dataclass(slots=True)
-class _List:
+class _MembershipList:
     """A membership list while it is read; `active` holds the sections that can still take names, from the left."""
 
-    sections: list[_Section] = field(default_factory=list)
-    active: list[_Section] = field(default_factory=list)
+    sections: list[_MembershipSection] = field(default_factory=list)
+    active: list[_MembershipSection] = field(default_factory=list)
     headed: bool = False
     page: int = 0
 
-    def section_at(self, segment: PrintedSegment) -> _Section | None:
+    def section_at(self, segment: PrintedSegment) -> _MembershipSection | None:
         return next((one for one in reversed(self.active) if one.left <= segment.box.mid_x), None)
 
 
@@ -102,50 +102,53 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
     return []
 
 
-def _read_lists(rows: Sequence[list[PrintedSegment]]) -> list[_List]:
-    lists = [_List()]
+def _read_lists(rows: Sequence[list[PrintedSegment]]) -> list[_MembershipList]:
+    lists = [_MembershipList()]
     for index, row in enumerate(rows):
         labels = _labels_in(row)
         if not lists[-1].active:
             if not _can_start(lists[-1], row, labels):
                 continue
             if not _resumes(lists[-1], row, labels):
-                lists.append(_List())
+                lists.append(_MembershipList())
         _read_row(lists[-1], row, labels, rows[index + 1] if index + 1 < len(rows) else [])
     return lists
 
 
-def _labels_in(row: Sequence[PrintedSegment]) -> dict[int, ListLabel]:
+def _labels_in(row: Sequence[PrintedSegment]) -> dict[int, MembershipLabel]:
     """The labels of a row by position. "Labour" or "Chair" after a name describes that person and is no label."""
-    labels: dict[int, ListLabel] = {}
+    labels: dict[int, MembershipLabel] = {}
     for index, segment in enumerate(row):
         label = read_list_label(segment.text)
         if label is None:
             continue
         follows_name = any(members_in(before.text, trusted=True) for before in row[:index])
         under_name = label.role in OF_ONE and len(row) == 1 and not segment.block.emphasised
-        if ":" in segment.text or not (under_name or (follows_name and is_member_mark(segment.text))):
+        if ":" in segment.text or not (under_name or (follows_name and is_role_or_party(segment.text))):
             labels[index] = label
     return labels
 
 
-def _can_start(current: _List, row: Sequence[PrintedSegment], labels: dict[int, ListLabel]) -> bool:
+def _can_start(current: _MembershipList, row: Sequence[PrintedSegment], labels: dict[int, MembershipLabel]) -> bool:
     if any(label.starts_list for label in labels.values()) or _resumes(current, row, labels):
         return True
     return any(is_certain_member(segment.text) for segment in row)
 
 
-def _resumes(current: _List, row: Sequence[PrintedSegment], labels: dict[int, ListLabel]) -> bool:
+def _resumes(current: _MembershipList, row: Sequence[PrintedSegment], labels: dict[int, MembershipLabel]) -> bool:
     """Whether a label continues a list that a note on the same page interrupted, as "Substitutes" after "Quorum"."""
     return bool(labels) and row[0].page == current.page and any(section.rows for section in current.sections)
 
 
 def _read_row(
-    found: _List, row: Sequence[PrintedSegment], labels: dict[int, ListLabel], below: Sequence[PrintedSegment]
+    found: _MembershipList,
+    row: Sequence[PrintedSegment],
+    labels: dict[int, MembershipLabel],
+    below: Sequence[PrintedSegment],
 ) -> None:
     if not labels and not found.active:
         first = next(segment for segment in row if is_certain_member(segment.text))
-        _activate(found, _Section(left=0.0 if first is row[0] else first.box.x0 - SAME_EDGE))
+        _activate(found, _MembershipSection(left=0.0 if first is row[0] else first.box.x0 - SAME_EDGE))
     found.headed = found.headed or any(label.is_heading for label in labels.values())
     started = [_new_section(found, label, row[index], row, len(labels)) for index, label in labels.items()]
     if started:
@@ -160,15 +163,19 @@ def _read_row(
 
 
 def _new_section(
-    found: _List, label: ListLabel, segment: PrintedSegment, row: Sequence[PrintedSegment], labels_in_row: int
-) -> _Section:
+    found: _MembershipList,
+    label: MembershipLabel,
+    segment: PrintedSegment,
+    row: Sequence[PrintedSegment],
+    labels_in_row: int,
+) -> _MembershipSection:
     """The section of a label. It inherits what the label leaves open from the section above it."""
-    above = found.section_at(segment) or _Section()
+    above = found.section_at(segment) or _MembershipSection()
     above = above.fallback or above
     inherits_role = label.role is None and (above.role == "substitute" or not label.party)
-    role: Listed = label.role or (above.role if inherits_role else "member")
+    role: SectionRole = label.role or (above.role if inherits_role else "member")
     keeps_office = not above.rows or label.party is not None
-    section = _Section(
+    section = _MembershipSection(
         role,
         label.party or (above.party if label.role is None or role in OF_ONE else None),
         label.office or (above.office if keeps_office and role in ("member", "substitute") else None),
@@ -181,7 +188,9 @@ def _new_section(
     return section
 
 
-def _runs_beside(section: _Section, started: Sequence[_Section], row: Sequence[PrintedSegment]) -> bool:
+def _runs_beside(
+    section: _MembershipSection, started: Sequence[_MembershipSection], row: Sequence[PrintedSegment]
+) -> bool:
     """Whether a section continues in its own column when new ones start in a row."""
     if section.left < started[0].left:
         return True
@@ -190,20 +199,24 @@ def _runs_beside(section: _Section, started: Sequence[_Section], row: Sequence[P
     return started[0].role in OF_ONE or not section.rows or (len(row) > 1 and section.left > row[0].box.x1)
 
 
-def _left_edge(found: _List, label: PrintedSegment, row: Sequence[PrintedSegment], labels_in_row: int) -> float:
+def _left_edge(
+    found: _MembershipList, label: PrintedSegment, row: Sequence[PrintedSegment], labels_in_row: int
+) -> float:
     """Where the column of a label begins. The first label of a row takes all that is left of it too."""
     edge = label.box.x0 - SAME_EDGE
     in_later_column = labels_in_row == 1 and any(abs(one.left - edge) <= SAME_EDGE for one in found.active if one.left)
     return edge if label is not row[0] or in_later_column else 0.0
 
 
-def _activate(found: _List, section: _Section) -> None:
+def _activate(found: _MembershipList, section: _MembershipSection) -> None:
     found.active = sorted([*found.active, section], key=lambda one: one.left)
     if section not in found.sections:
         found.sections.append(section)
 
 
-def _add_row(found: _List, section: _Section, cells: list[PrintedSegment], below: Sequence[PrintedSegment]) -> None:
+def _add_row(
+    found: _MembershipList, section: _MembershipSection, cells: list[PrintedSegment], below: Sequence[PrintedSegment]
+) -> None:
     """Give a section its share of a row, or end the section if that names nobody."""
     ended = is_contact_line(cells[0].text) or (ends_list(cells[0].text) and not section.people(cells[0]))
     if not ended and any(_is_listed(section, cell, below) for cell in cells):
@@ -219,7 +232,7 @@ def _add_row(found: _List, section: _Section, cells: list[PrintedSegment], below
             found.active.remove(section)
 
 
-def _is_listed(section: _Section, cell: PrintedSegment, below: Sequence[PrintedSegment]) -> bool:
+def _is_listed(section: _MembershipSection, cell: PrintedSegment, below: Sequence[PrintedSegment]) -> bool:
     """Whether a cell names members. A name without a title must be set like the list and be no signature."""
     if not section.people(cell):
         return False
@@ -236,7 +249,7 @@ def _is_listed(section: _Section, cell: PrintedSegment, below: Sequence[PrintedS
     return not cell.block.emphasised or previous.block.emphasised
 
 
-def _is_neutral(section: _Section, cells: Sequence[PrintedSegment]) -> bool:
+def _is_neutral(section: _MembershipSection, cells: Sequence[PrintedSegment]) -> bool:
     """Whether a row without names still belongs to the list: a vacancy, column titles, the rest of a portfolio."""
     first = cells[0]
     if is_vacancy(first.text) or is_column_title(first.text):
@@ -246,7 +259,7 @@ def _is_neutral(section: _Section, cells: Sequence[PrintedSegment]) -> bool:
     )
 
 
-def _members(found: _List) -> list[ListedMember]:
+def _members(found: _MembershipList) -> list[ListedMember]:
     members: dict[tuple[str, str], ListedMember] = {}
     for section in sorted(found.sections, key=lambda one: one.order):
         for cell in _name_cells(section) if section.role != "advising" else ():
@@ -255,11 +268,11 @@ def _members(found: _List) -> list[ListedMember]:
                 if role is not None:
                     member = ListedMember(person, role, person.party or section.party, cell.block)
                     members.setdefault((fold(person.name), role), member)
-    officers = {name for name, role in members if role in OF_ONE}
-    return [member for (name, role), member in members.items() if role != "member" or name not in officers]
+    chairs = {name for name, role in members if role in OF_ONE}
+    return [member for (name, role), member in members.items() if role != "member" or name not in chairs]
 
 
-def _name_cells(section: _Section) -> Iterator[PrintedSegment]:
+def _name_cells(section: _MembershipSection) -> Iterator[PrintedSegment]:
     """The names of a section, column by column, each with the role or party printed beside it after a tab."""
     columns = _columns(section.rows)
     for column in (one for one in columns if _holds_names(section, one, columns)):
@@ -267,8 +280,8 @@ def _name_cells(section: _Section) -> Iterator[PrintedSegment]:
             row = next(row for row in section.rows if cell in row)
             after = row[row.index(cell) + 1 :]
             end = next((index for index, one in enumerate(after) if is_certain_member(one.text)), len(after))
-            marks = [one.text for one in after[:end] if is_member_mark(one.text)]
-            yield replace(cell, text="\t".join([cell.text, *marks]))
+            qualifiers = [one.text for one in after[:end] if is_role_or_party(one.text)]
+            yield replace(cell, text="\t".join([cell.text, *qualifiers]))
 
 
 def _columns(rows: Sequence[Sequence[PrintedSegment]]) -> list[list[PrintedSegment]]:
@@ -289,7 +302,7 @@ def _columns(rows: Sequence[Sequence[PrintedSegment]]) -> list[list[PrintedSegme
 
 
 def _holds_names(
-    section: _Section, column: Sequence[PrintedSegment], columns: Sequence[Sequence[PrintedSegment]]
+    section: _MembershipSection, column: Sequence[PrintedSegment], columns: Sequence[Sequence[PrintedSegment]]
 ) -> bool:
     """Whether a column lists people. Wards and organisations can look like names, but are not written like them."""
     if len(columns) == 1 or any(_is_titled(cell) for cell in column):
@@ -298,7 +311,7 @@ def _holds_names(
         return all([cell] in section.rows for cell in column)
     if column is columns[0]:
         return True
-    named = [cell for cell in column if section.people(cell) and not is_member_mark(cell.text)]
+    named = [cell for cell in column if section.people(cell) and not is_role_or_party(cell.text)]
     return 4 * len(named) >= 3 * len(column) and _mostly_initials(column) == _mostly_initials(columns[0])
 
 

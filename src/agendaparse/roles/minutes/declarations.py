@@ -29,7 +29,7 @@ _INTEREST_HEADER = regex.compile(r"interest|nature|reason|type|fuddiant|buddiant
 _DASH = regex.compile(r"[-–—]\s*")
 _ITEM_REFERENCE = regex.compile(r"(?:agenda\s+)?(?:item|minute)\b", regex.IGNORECASE)
 
-Found = tuple[DeclarationText, Sequence[Block | Cell]]
+SourcedDeclaration = tuple[DeclarationText, Sequence[Block | Cell]]
 """A declaration and what it was read from."""
 
 
@@ -48,58 +48,60 @@ def label_declarations(title: str | None, body: Sequence[Block], names: Sequence
 
     Args:
         title: Its heading. In an item on declarations any sentence may be one; elsewhere only formal ones count.
-        body: Its passages.
+        body: Its blocks.
         names: The people known to attend.
     """
     declared: list[DeclaredInterest] = []
     if title is not None and DECLARATIONS_TITLE.search(title) is not None:
-        found = _in_declarations_item(body, names, bare_names=APOLOGIES_TITLE.search(title) is None)
+        found = _in_declarations_item(body, names, names_suffice=APOLOGIES_TITLE.search(title) is None)
     else:
-        found = (one for passage in body if passage.table is None for one in _in_passage(passage, names, strict=True))
+        found = (one for block in body if block.table is None for one in _in_block(block, names, strict=True))
     for declaration, sources in found:
         _merge(declared, declaration, sources)
     return declared
 
 
-def _in_declarations_item(body: Sequence[Block], names: Sequence[PersonText], *, bare_names: bool) -> Iterator[Found]:
+def _in_declarations_item(
+    body: Sequence[Block], names: Sequence[PersonText], *, names_suffice: bool
+) -> Iterator[SourcedDeclaration]:
     """Read sentences, tables, and names that are listed alone or below a sentence that gives their interest."""
     shared: str | None = None  # the interest of the people listed below
-    for at, passage in enumerate(_with_members_joined(body)):
-        if passage.table is not None:
-            yield from _in_table(passage.table, names)
+    for at, block in enumerate(_with_members_joined(body)):
+        if block.table is not None:
+            yield from _in_table(block.table, names)
             continue
-        listed = only_people(passage.text.removesuffix(" and").rstrip(";,")) if shared or at == 0 else []
+        listed = only_people(block.text.removesuffix(" and").rstrip(";,")) if shared or at == 0 else []
         if shared is None:
-            listed = [one for one in listed if bare_names and not (one.role or one.position or one.notes)]
-        yield from ((DeclarationText(one, one.raw, shared), passage.sources) for one in listed)
+            listed = [one for one in listed if names_suffice and not (one.role or one.position or one.notes)]
+        yield from ((DeclarationText(one, one.raw, shared), block.sources) for one in listed)
         if not listed:
-            shared = introduces_declarers(passage.text) or shared
-            yield from _in_passage(passage, names, strict=False)
+            shared = introduces_declarers(block.text) or shared
+            yield from _in_block(block, names, strict=False)
 
 
-def _in_passage(passage: Block, names: Sequence[PersonText], *, strict: bool) -> Iterator[Found]:
-    for declaration in find_declarations(passage.text, strict=strict, names=names):
-        set_source_roles([passage], Role("declaration", "somebody declares an interest"))
-        yield declaration, passage.sources
+def _in_block(block: Block, names: Sequence[PersonText], *, strict: bool) -> Iterator[SourcedDeclaration]:
+    for declaration in find_declarations(block.text, strict=strict, names=names):
+        set_source_roles([block], Role("declaration", "somebody declares an interest"))
+        yield declaration, block.sources
 
 
 def _with_members_joined(body: Sequence[Block]) -> Iterator[Block]:
-    """The passages, with a member's name put before an interest that is in the next line or column."""
+    """The blocks, with a member's name put before an interest that is in the next line or column."""
     above: Block | None = None
-    for passage in body:
-        if passage.number is not None and passage.number.raw[:1].isalpha():  # "Item 6 - Councillor Ash"
-            passage = replace(passage, text=f"{passage.label} - {passage.text}")
-        text = passage.text
-        is_interest = passage.bullet or _DASH.match(text) or _ITEM_REFERENCE.match(text) or NAMED_INTEREST.search(text)
+    for block in body:
+        if block.number is not None and block.number.raw[:1].isalpha():  # "Item 6 - Councillor Ash"
+            block = replace(block, text=f"{block.label} - {block.text}")
+        text = block.text
+        is_interest = block.bullet or _DASH.match(text) or _ITEM_REFERENCE.match(text) or NAMED_INTEREST.search(text)
         if above is not None and is_interest and is_person_name(above.text) and not only_people(text):
             joined = f"{above.text} - {_DASH.sub('', text, count=1) if _DASH.match(text) else text}"
-            yield replace(passage, text=joined, sources=above.sources + passage.sources)
+            yield replace(block, text=joined, sources=above.sources + block.sources)
         else:
-            yield passage
-        above = passage
+            yield block
+        above = block
 
 
-def _in_table(table: Table, names: Sequence[PersonText]) -> Iterator[Found]:
+def _in_table(table: Table, names: Sequence[PersonText]) -> Iterator[SourcedDeclaration]:
     """Read one declaration from each row if a header names the members' column, and otherwise the table's text."""
     headers = {cell.column: cell.text.strip() for cell in table.rows[0]} if table.rows else {}
     member = next((column for column, text in headers.items() if _MEMBER_HEADER.fullmatch(text)), None)

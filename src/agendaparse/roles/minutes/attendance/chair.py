@@ -40,27 +40,27 @@ def apply_elections(elections: Iterable[Election], roster: Roster) -> None:
             roster.entries[at].role = election.role
 
 
-def apply_opening(passages: Iterable[Block], roster: Roster) -> None:
+def apply_chair_from_welcome(blocks: Iterable[Block], roster: Roster) -> None:
     """Take the chair from a sentence such as "The Chairman, Cllr Ash, welcomed everybody"."""
     if _has_chair(roster):
         return
-    for passage in passages:
-        match = _OPENED_MEETING.search(passage.text)
+    for block in blocks:
+        match = _OPENED_MEETING.search(block.text)
         people = find_known(match["who"], roster.people, find_people(match["who"])) if match is not None else []
         if len(people) != 1:
             continue
         at = roster.find(people[0])
         if at is None and roster.entries:  # the list names those present besides the chair
-            roster.entries.insert(0, Attendee(people[0], "present", "chair", sources=list(passage.sources)))
+            roster.entries.insert(0, Attendee(people[0], "present", "chair", sources=list(block.sources)))
             return
         if at is not None and roster.entries[at].status == "present":
             roster.entries[at].role = "chair"
             return
 
 
-def apply_chair_label(passages: Sequence[Block], roster: Roster) -> None:
+def apply_chair_label(blocks: Sequence[Block], roster: Roster) -> None:
     """Take the chair from a label that is printed apart from the lists, above an attendee: "Chair" / "Cllr Ash"."""
-    for label, below in pairwise(() if _has_chair(roster) else passages):
+    for label, below in pairwise(() if _has_chair(roster) else blocks):
         people = people_listed(below.text) if _CHAIR_LABEL.fullmatch(label.text) else []
         is_name_alone = len(people) == 1 and people[0].raw.rstrip(".") == below.text.rstrip(".")
         at = roster.find(people[0]) if is_name_alone else None
@@ -73,7 +73,7 @@ def apply_civic_office(title: Sequence[Block], roster: Roster) -> None:
     """At a meeting of the full council, take the mayor or speaker who is listed first as the chair.
 
     Args:
-        title: The passages above the attendance list.
+        title: The blocks above the attendance list.
         roster: The people.
     """
     if not roster.entries or _has_chair(roster) or _COMMITTEE.search(" ".join(one.text for one in title)):

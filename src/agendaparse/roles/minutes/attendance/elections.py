@@ -64,7 +64,7 @@ def elections_in(heading: Heading, known: Sequence[PersonText]) -> Iterator[Elec
     """
     title = _OF_TITLE.search(heading.title or "")
     title = None if title is not None and _TWO_ROLES.search(title["rest"]) else title
-    texts = [passage.text for passage in heading.body if title or _mentions_chair(passage.text)]
+    texts = [block.text for block in heading.body if title or _mentions_chair(block.text)]
     found = [one for text in texts for _, sentence in sentences(text) for one in _in_sentence(sentence, title, known)]
     if title is not None and not found:
         named = [one for text in texts for one in _nominated(text, known)]

@@ -1,4 +1,4 @@
-"""Which passages at the top of minutes belong to an attendance list, so that no name is taken for a heading."""
+"""Which blocks at the top of minutes belong to an attendance list, so that no name is taken for a heading."""
 
 from __future__ import annotations
 
@@ -12,18 +12,18 @@ from agendaparse.grammar.names.cells import is_prose
 from agendaparse.grammar.names.job_titles import separate_post
 from agendaparse.grammar.names.parse import is_job_title, names_somebody, opens_with_person
 from agendaparse.grammar.reports.nil_values import says_nobody
-from agendaparse.roles.minutes.attendance.statements import is_list
+from agendaparse.roles.minutes.attendance.list_lines import is_list
 
 MAX_ENTRY_LENGTH = 70  # characters in one line of a list
-LABEL_DISTANCE = 5  # passages from one attendance label to the next
+LABEL_DISTANCE = 5  # blocks from one attendance label to the next
 _INITIALS = regex.compile(r"\p{Lu}\p{L}{1,3}")  # "AA" beside Ann Ash
 
 
-def listed_in(passages: Sequence[Block]) -> set[int]:
-    """Find the passages that are names under an attendance label.
+def listed_in(blocks: Sequence[Block]) -> set[int]:
+    """Find the blocks that are names under an attendance label.
 
     Args:
-        passages: The first passages of the minutes.
+        blocks: The first blocks of the minutes.
 
     Returns:
         Their indexes. A list continues while names follow in the style of its first one.
@@ -31,17 +31,17 @@ def listed_in(passages: Sequence[Block]) -> set[int]:
     found: set[int] = set()
     first: Block | None = None
     in_list = False
-    for at, passage in enumerate(passages):
-        if is_label(passage.text):
+    for at, block in enumerate(blocks):
+        if is_label(block.text):
             in_list, first = True, None
-        elif passage.label is None and (_is_label_with_name(passage.text) or _is_list_between_labels(passages, at)):
-            in_list, first = True, passage
+        elif block.label is None and (_is_label_with_name(block.text) or _is_list_between_labels(blocks, at)):
+            in_list, first = True, block
             found.add(at)
-        elif in_list and first is None and _heads_department(passages[at : at + 2]):
+        elif in_list and first is None and _heads_department(blocks[at : at + 2]):
             found.add(at)
-        elif in_list and (passage.position.follows_in_row or all(map(_is_entry, _lines_of(passage)))):
-            first = first or passage
-            in_list = passage.position.follows_in_row or (passage.emphasised, not passage.label) == (
+        elif in_list and (block.position.follows_in_row or all(map(_is_entry, _lines_of(block)))):
+            first = first or block
+            in_list = block.position.follows_in_row or (block.emphasised, not block.label) == (
                 first.emphasised,
                 not first.label,
             )
@@ -52,21 +52,21 @@ def listed_in(passages: Sequence[Block]) -> set[int]:
     return found
 
 
-def _heads_department(passages: Sequence[Block]) -> bool:
+def _heads_department(blocks: Sequence[Block]) -> bool:
     """Whether a heading directly under a label has officers below it: "Finance Resources", "A Ash, Director; ..."."""
-    heading, below = passages[0], passages[-1]
+    heading, below = blocks[0], blocks[-1]
     is_heading = heading.emphasised and heading.label is None and not _is_name(heading.text)
     return is_heading and not below.emphasised and _is_name_with_post(below.text.partition(";")[0])
 
 
-def _lines_of(passage: Block) -> list[str]:
-    """The printed lines of a passage that is a column of names; otherwise its whole text."""
-    source = passage.sources[0] if len(passage.sources) == 1 else None
-    if source is None or source.label or source.text != passage.text:
-        return [passage.text]
+def _lines_of(block: Block) -> list[str]:
+    """The printed lines of a block that is a column of names; otherwise its whole text."""
+    source = block.sources[0] if len(block.sources) == 1 else None
+    if source is None or source.label or source.text != block.text:
+        return [block.text]
     lines = [segment.text for segment in printed_segments(source) if not segment.text.startswith("(")]
     is_column = bool(lines) and all(len(line) <= MAX_ENTRY_LENGTH for line in lines) and not is_prose(lines[0])
-    return lines if is_column else [passage.text]
+    return lines if is_column else [block.text]
 
 
 def _is_label_with_name(text: str) -> bool:
@@ -75,12 +75,12 @@ def _is_label_with_name(text: str) -> bool:
     return label is not None and text[label[1] :][:1] == " " and _is_name(text[label[1] :])
 
 
-def _is_list_between_labels(passages: Sequence[Block], at: int) -> bool:
-    """Whether a passage is an unknown label with its names, and has attendance labels close above and below it."""
-    words, colon, names = passages[at].text.partition(": ")
-    if not colon or len(words) > MAX_ENTRY_LENGTH or "," not in names or attendance_label(passages[at].text):
+def _is_list_between_labels(blocks: Sequence[Block], at: int) -> bool:
+    """Whether a block is an unknown label with its names, and has attendance labels close above and below it."""
+    words, colon, names = blocks[at].text.partition(": ")
+    if not colon or len(words) > MAX_ENTRY_LENGTH or "," not in names or attendance_label(blocks[at].text):
         return False
-    above, below = passages[max(0, at - LABEL_DISTANCE) : at], passages[at + 1 : at + 1 + LABEL_DISTANCE]
+    above, below = blocks[max(0, at - LABEL_DISTANCE) : at], blocks[at + 1 : at + 1 + LABEL_DISTANCE]
     return all(any(attendance_label(one.text) for one in side) for side in (above, below)) and is_list(names)
 
 

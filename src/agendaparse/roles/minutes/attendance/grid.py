@@ -23,8 +23,8 @@ from agendaparse.grammar.names.cells import (
 from agendaparse.grammar.names.job_titles import name_after_title
 from agendaparse.grammar.names.person import TITLED_NAME
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
-from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, Row, Span
-from agendaparse.roles.minutes.attendance.statements import is_unknown_label
+from agendaparse.roles.minutes.attendance.list_lines import is_unknown_label
+from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, ListRow, ListSpan
 
 MIN_STYLED_HEADINGS = 3  # bold or upper-case lines among plain names from which they are headings of groups
 DESCRIPTION_SHARE = 0.25  # share of cells that are no names from which a column after the names describes them
@@ -53,33 +53,33 @@ class GridCell:
         posts: The cells that describe it, such as a job title or a ward.
     """
 
-    span: Span
+    span: ListSpan
     row: int
     last_row: int
     column: int
     last_right: float
     posts: list[GridCell] = field(default_factory=list)
 
-    def append(self, line: Span, row: int) -> None:
+    def append(self, line: ListSpan, row: int) -> None:
         """Add the next line of the cell."""
         self.span = replace(self.span.joined(line), right=max(self.span.right, line.right))
         self.last_row, self.last_right = row, line.right
 
-    def had_room_for(self, line: Span) -> bool:
+    def had_room_for(self, line: ListSpan) -> bool:
         """Whether the first word of a line would have fitted on the cell's last line, so that the break was manual."""
         word = (len(line.text.partition(" ")[0]) + WORD_MARGIN) * (line.right - line.left) / len(line.text)
         return self.last_right + word < max(self.span.right, line.right)
 
 
 @dataclass(slots=True)
-class Grid:
+class AttendanceGrid:
     """The cells of a section in reading order, and the headings of groups and columns that were left out."""
 
     cells: list[GridCell]
     headings: list[str]
 
 
-def read_grid(rows: Sequence[Row]) -> Grid:
+def read_grid(rows: Sequence[ListRow]) -> AttendanceGrid:
     """Read the rows of one section."""
     rows = _with_offices(list(takewhile(lambda row: not _BUSINESS_HEADER.fullmatch(row.text), rows)))
     headers = [span for span in rows[0].spans if is_column_header(span.text)] if rows else []
@@ -87,15 +87,15 @@ def read_grid(rows: Sequence[Row]) -> Grid:
     columns = _columns(rows)
     cells = _join_wrapped(rows, columns)
     described = _description_columns(cells, columns, headers)
-    return Grid(_with_posts_after_commas(_in_reading_order(_attach_posts(cells, described))), headings)
+    return AttendanceGrid(_with_posts_after_commas(_in_reading_order(_attach_posts(cells, described))), headings)
 
 
-def _with_offices(rows: Sequence[Row]) -> list[Row]:
+def _with_offices(rows: Sequence[ListRow]) -> list[ListRow]:
     """Join an office that has a cell of its own, or a ditto mark that repeats one, to the name after it."""
     office = ""
-    found: list[Row] = []
+    found: list[ListRow] = []
     for row in rows:
-        spans: list[Span] = []
+        spans: list[ListSpan] = []
         for span in row.spans:
             if (
                 spans
@@ -112,22 +112,22 @@ def _with_offices(rows: Sequence[Row]) -> list[Row]:
                 spans.append(replace(span, text=office or "Councillor") if span.text in _DITTOS else span)
             titled = TITLED_NAME.match(spans[-1].text)
             office = titled["office"] if titled is not None and titled["office"] else office
-        found.append(Row(spans, row.spaced))
+        found.append(ListRow(spans, row.spaced))
     return found
 
 
-def _can_precede_name(spans: Sequence[Span]) -> bool:
+def _can_precede_name(spans: Sequence[ListSpan]) -> bool:
     """Whether the last span can precede a name: after an untitled name, "Councillor" is that person's post."""
     return len(spans) == 1 or is_titled(spans[-2].text)
 
 
-def _without_headings(rows: Sequence[Row]) -> tuple[list[Row], list[str]]:
+def _without_headings(rows: Sequence[ListRow]) -> tuple[list[ListRow], list[str]]:
     """Take out the headings of columns, wards and political groups."""
     group_headings = _group_headings(rows)
-    found: list[Row] = []
+    found: list[ListRow] = []
     headings: list[str] = []
     for row in rows:
-        kept: list[Span] = []
+        kept: list[ListSpan] = []
         is_header = all(is_column_header(span.text) for span in row.spans) and (len(row.spans) > 1 or row is rows[0])
         for span in row.spans:
             describes_name = bool(kept) and len(row.spans) == 2 and not span.bold  # "Ann Ash" | "Labour Group"
@@ -137,11 +137,11 @@ def _without_headings(rows: Sequence[Row]) -> tuple[list[Row], list[str]]:
             else:
                 kept.append(span)
         if kept:
-            found.append(Row(kept, row.spaced or len(kept) < len(row.spans)))
+            found.append(ListRow(kept, row.spaced or len(kept) < len(row.spans)))
     return found, headings
 
 
-def _group_headings(rows: Sequence[Row]) -> set[int]:
+def _group_headings(rows: Sequence[ListRow]) -> set[int]:
     """The ids of the spans that name a ward or a political group, by their words or by their style."""
     spans = [span for row in rows for span in row.spans]
     worded = [span for span in spans if is_group_heading(span.text)]
@@ -154,16 +154,16 @@ def _group_headings(rows: Sequence[Row]) -> set[int]:
     return set(map(id, [*worded, *styled] if starts_row or len(styled) >= MIN_STYLED_HEADINGS else worded))
 
 
-def _is_styled_heading(span: Span) -> bool:
+def _is_styled_heading(span: ListSpan) -> bool:
     set_apart = span.bold or (span.text.isupper() and len(span.text) > 4)
     return set_apart and not (
         is_titled(span.text) or is_prose(span.text.replace("&", "")) or is_titled_as_chair(span.text)
     )
 
 
-def _columns(rows: Sequence[Row]) -> list[Span]:
+def _columns(rows: Sequence[ListRow]) -> list[ListSpan]:
     """One span of each column, left to right. Only rows of several spans define columns."""
-    columns: list[Span] = []
+    columns: list[ListSpan] = []
     for row in rows:
         for span in row.spans if len(row.spans) > 1 else ():
             if not any(span.aligned_with(column) for column in columns):
@@ -171,7 +171,7 @@ def _columns(rows: Sequence[Row]) -> list[Span]:
     return sorted(columns, key=lambda column: column.left)
 
 
-def _column_of(span: Span, columns: Sequence[Span], *, alone: bool) -> int:
+def _column_of(span: ListSpan, columns: Sequence[ListSpan], *, alone: bool) -> int:
     """The index of a span's column; -1 for a line outside the columns, such as one centred over them."""
     if alone and all(abs(span.left - column.left) >= COLUMN_TOLERANCE for column in columns):
         return -1
@@ -179,7 +179,7 @@ def _column_of(span: Span, columns: Sequence[Span], *, alone: bool) -> int:
     return min(aligned, key=lambda at: abs(columns[at].left - span.left), default=-1)
 
 
-def _join_wrapped(rows: Sequence[Row], columns: Sequence[Span]) -> list[GridCell]:
+def _join_wrapped(rows: Sequence[ListRow], columns: Sequence[ListSpan]) -> list[GridCell]:
     """Join each span to the cell above it if it is the next line of that cell."""
     full_names = len(rows) > 2 and _uses_full_names(rows)
     cells: list[GridCell] = []
@@ -212,13 +212,13 @@ def _cell_above(above: Sequence[GridCell], column: int, *, first: bool, alone: b
     return in_column
 
 
-def _is_next_line(above: GridCell, below: Span, *, full_names: bool) -> bool:
+def _is_next_line(above: GridCell, below: ListSpan, *, full_names: bool) -> bool:
     if below.mark or (above.span.complete and not below.text.startswith("(")):
         return False
     return continues(above.span.text, below.text, full_names=full_names, had_room=above.had_room_for(below))
 
 
-def _uses_full_names(rows: Sequence[Row]) -> bool:
+def _uses_full_names(rows: Sequence[ListRow]) -> bool:
     """Whether most names have several words, so that a single word is part of a wrapped name and not a surname."""
     names = [_without_office(row.spans[0].text) for row in rows if is_name_cell(row.spans[0].text)]
     return 2 * sum(" " in name for name in names) >= len(names) > 2
@@ -229,7 +229,9 @@ def _without_office(text: str) -> str:
     return titled["name"] if titled is not None else text.partition(" (")[0]
 
 
-def _description_columns(cells: Sequence[GridCell], columns: Sequence[Span], headers: Sequence[Span]) -> set[int]:
+def _description_columns(
+    cells: Sequence[GridCell], columns: Sequence[ListSpan], headers: Sequence[ListSpan]
+) -> set[int]:
     """The columns that hold posts, organisations or wards rather than names."""
     texts = [[cell.span.text for cell in cells if cell.column == at] for at in range(len(columns))]
     titled = [2 * sum(map(is_titled, column)) > len(column) for column in texts]
@@ -253,7 +255,7 @@ def _description_columns(cells: Sequence[GridCell], columns: Sequence[Span], hea
     return described
 
 
-def _heads_names(header: Span) -> bool:
+def _heads_names(header: ListSpan) -> bool:
     return header.text.lower().startswith(("name", "councillor", "member", "officer"))
 
 

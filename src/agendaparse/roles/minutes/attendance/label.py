@@ -25,26 +25,26 @@ from agendaparse.grammar.names.cells import is_group_heading, is_name_cell, is_t
 from agendaparse.grammar.names.parse import find_people
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.roles.minutes.attendance.chair import (
+    apply_chair_from_welcome,
     apply_chair_label,
     apply_civic_office,
     apply_elections,
-    apply_opening,
 )
 from agendaparse.roles.minutes.attendance.elections import Election, elections_in
+from agendaparse.roles.minutes.attendance.list_lines import classify_lines, has_verb, record_name_roles
 from agendaparse.roles.minutes.attendance.lists import read_lists
 from agendaparse.roles.minutes.attendance.paragraphs import paragraph_lines
 from agendaparse.roles.minutes.attendance.readings import all_readings
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.sentences import read_sentences
 from agendaparse.roles.minutes.attendance.spans import cell_rows, printed_rows
-from agendaparse.roles.minutes.attendance.statements import classify_lines, has_verb, note_roles
 from agendaparse.roles.minutes.attendance.status import status_of
 
 if TYPE_CHECKING:
     from agendaparse.roles.minutes.outline import Heading, Outline
 
 OPENING_ITEMS = 3  # the first items, in which the chair is named and untitled ones may record attendance
-TITLE_PASSAGES = 4  # the first passages, which name the body that met
+TITLE_BLOCKS = 4  # the first blocks, which name the body that met
 MAX_TITLE_LENGTH = 120  # characters in the title of an item on attendance
 _ABSENCE = regex.compile(r"apolog|ymddiheur|absence", regex.IGNORECASE)
 _PRESENCE = regex.compile(r"\bpresent\b|\battend(?:ance|ing|ees)\b|sederunt|[pb]resennol|\broll\b", regex.IGNORECASE)
@@ -81,9 +81,9 @@ def label_attendance(outline: Outline, items: Sequence[Item] = ()) -> Roster:
 
 
 def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
-    misread = list(takewhile(_is_part_of_block, outline.items))
-    block = [*_below_letterhead(outline.preamble), *(one for item in misread for one in (*item.sources, *item.body))]
-    roster = _read_block(block, tables)
+    misread = list(takewhile(_is_attendance_label, outline.items))
+    preamble = [*_below_letterhead(outline.preamble), *(one for item in misread for one in (*item.sources, *item.body))]
+    roster = _read_preamble(preamble, tables)
     elections: list[Election] = []
     for index, heading in enumerate(outline.items[len(misread) :]):
         is_opening = _OPENING.search(heading.title) is not None if heading.title else index < OPENING_ITEMS
@@ -95,13 +95,13 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     apply_elections(elections, roster)
     opening = [one for heading in outline.items[:OPENING_ITEMS] for one in (*heading.sources, *heading.body)]
     apply_chair_label(opening, roster)
-    apply_opening([*outline.preamble, *opening], roster)
-    title = takewhile(lambda one: not _starts_list(one), outline.preamble[:TITLE_PASSAGES])
+    apply_chair_from_welcome([*outline.preamble, *opening], roster)
+    title = takewhile(lambda one: not _starts_list(one), outline.preamble[:TITLE_BLOCKS])
     apply_civic_office(list(title), roster)
     return roster
 
 
-def _is_part_of_block(heading: Heading) -> bool:
+def _is_attendance_label(heading: Heading) -> bool:
     """Whether an unnumbered first item is really a label of the attendance block with its names: "Officers"."""
     if heading.number is not None or not heading.title or _ABSENCE.search(heading.title):
         return False
@@ -117,39 +117,39 @@ def _read_list_at_end(outline: Outline, tables: Sequence[Table], roster: Roster)
         (at for at, one in enumerate(ending) if starts_present_list(one.text) and attendance_label(one.text)), None
     )
     if start is not None:
-        read_lists(all_readings(ending[start:], _tables_of(ending[start:], tables))[0].statements, roster)
+        read_lists(all_readings(ending[start:], _tables_of(ending[start:], tables))[0].lines, roster)
 
 
-def _read_block(passages: Sequence[Block], tables: Sequence[Table]) -> Roster:
+def _read_preamble(blocks: Sequence[Block], tables: Sequence[Table]) -> Roster:
     """The roster of the best reading of the block before the first item."""
-    best, *others = all_readings(passages, _tables_of(passages, tables))
-    note_roles(best.statements)
+    best, *others = all_readings(blocks, _tables_of(blocks, tables))
+    record_name_roles(best.lines)
     roster = best.roster
     roster.reading = best.name
     roster.margin = best.score - others[0].score if others else None
     return roster
 
 
-def _tables_of(passages: Sequence[Block], tables: Sequence[Table]) -> list[Table]:
-    """The tables that some passages were read from or stand for."""
-    sources = {id(source) for source in sources_of(passages)}
-    pages = {page for passage in passages for page in passage.pages}
+def _tables_of(blocks: Sequence[Block], tables: Sequence[Table]) -> list[Table]:
+    """The tables that some blocks were read from or stand for."""
+    sources = {id(source) for source in sources_of(blocks)}
+    pages = {page for block in blocks for page in block.pages}
     nearby = (table for table in tables if not pages.isdisjoint(table.pages))
-    read_from = [table for table in nearby if any(id(block) in sources for block in blocks_in([table]))]
-    return [*read_from, *(passage.table for passage in passages if passage.table is not None)]
+    read_from = [table for table in nearby if any(id(cell_block) in sources for cell_block in blocks_in([table]))]
+    return [*read_from, *(block.table for block in blocks if block.table is not None)]
 
 
 def _below_letterhead(preamble: list[Block]) -> list[Block]:
-    """The passages from the title on. A clerk or chairman named in the letterhead does not attend by that."""
-    title = next((at for at, passage in enumerate(preamble) if _MINUTES.search(passage.text)), 0)
+    """The blocks from the title on. A clerk or chairman named in the letterhead does not attend by that."""
+    title = next((at for at, block in enumerate(preamble) if _MINUTES.search(block.text)), 0)
     lists_above = any(
         _ABSENCE.search(one.text) or _PRESENCE.search(one.text) or _starts_members(one) for one in preamble[:title]
     )
     return preamble if lists_above else preamble[title:]
 
 
-def _starts_members(passage: Block) -> bool:
-    return passage.text.lower().startswith(("councillors", "members:"))
+def _starts_members(block: Block) -> bool:
+    return block.text.lower().startswith(("councillors", "members:"))
 
 
 def _read_item(heading: Heading, tables: Sequence[Table], roster: Roster, *, is_opening: bool) -> None:
@@ -167,23 +167,25 @@ def _read_item(heading: Heading, tables: Sequence[Table], roster: Roster, *, is_
             return
     if not is_opening:
         return
-    parts = (part for passage in _with_run_in(heading) for part in _split_before_lists(passage))
+    parts = (part for block in _with_run_in(heading) for part in _split_before_lists(block))
     body = [replace(part, text=part.text.lstrip("*")) for part in parts]
     if any(map(_starts_list, body)):
         _read_lists_in_item(heading, body, tables, roster)
     else:
-        for passage in heading.body:
-            if _RECORDS_ABSENCE.search(passage.text):
-                read_sentences(passage, roster)
+        for block in heading.body:
+            if _RECORDS_ABSENCE.search(block.text):
+                read_sentences(block, roster)
 
 
 def _read_attendance_item(heading: Heading, tables: Sequence[Table], roster: Roster) -> None:
     """Read an item on apologies or attendance: names alone, lists under labels, or sentences."""
     title = heading.title or ""
-    away, here = _ABSENCE.search(title) is not None, _PRESENCE.search(title) is not None
-    kind: AttendanceKind | None = None if away == here else "apologies" if away else "present"
+    is_absence, is_presence = _ABSENCE.search(title) is not None, _PRESENCE.search(title) is not None
+    kind: AttendanceKind | None = None if is_absence == is_presence else "apologies" if is_absence else "present"
     body = list(heading.body)
-    if away and body and (subject := _CONTINUES_TITLE.match(body[0].text)):  # "Apologies" / "were received from Mr Ash"
+    if (
+        is_absence and body and (subject := _CONTINUES_TITLE.match(body[0].text))
+    ):  # "Apologies" / "were received from Mr Ash"
         body[0] = replace(body[0], text=f"Apologies {body[0].text[subject.end() :]}")
     _read_lists_in_item(heading, body, tables, roster, kind)
 
@@ -194,11 +196,11 @@ def _read_lists_in_item(
     """Read the body of an item as an attendance block. Competing readings are made only if it has columns."""
     tables = _tables_of(body, tables)
     if _has_columns(body, tables, heading):
-        statements = all_readings(body, tables, kind)[0].statements
+        lines = all_readings(body, tables, kind)[0].lines
     else:
-        statements = classify_lines(paragraph_lines(body))
-    note_roles(statements)
-    read_lists(statements, roster, kind)
+        lines = classify_lines(paragraph_lines(body))
+    record_name_roles(lines)
+    read_lists(lines, roster, kind)
 
 
 def _has_columns(body: Sequence[Block], tables: Sequence[Table], heading: Heading) -> bool:
@@ -238,39 +240,39 @@ def _read_substitute_table(body: Sequence[Block], tables: Sequence[Table], roste
 
 def _read_arrivals(body: Sequence[Block], roster: Roster, *, is_opening: bool) -> None:
     """Add visitors who are in no list but joined the meeting or were welcomed at its opening."""
-    for passage in body:
-        if " meeting" in passage.text[:MAX_TITLE_LENGTH] and (visitor := _VISITOR.match(passage.text)) is not None:
+    for block in body:
+        if " meeting" in block.text[:MAX_TITLE_LENGTH] and (visitor := _VISITOR.match(block.text)) is not None:
             for person in people_listed(visitor["who"]):
                 status = status_of(person, "also_present", among_councillors=True)
-                roster.add(Attendee(person, status, position=person.position, sources=list(passage.sources)))
-        if "joined" not in passage.text and not (is_opening and "welcomed" in passage.text):
+                roster.add(Attendee(person, status, position=person.position, sources=list(block.sources)))
+        if "joined" not in block.text and not (is_opening and "welcomed" in block.text):
             continue
-        for match in _ARRIVAL.finditer(passage.text):
+        for match in _ARRIVAL.finditer(block.text):
             if match["joined"] is None and not is_opening:
                 continue
             known = {surname(one.person.name) for one in roster.entries}
             for person in find_people(match["who"]):
                 if surname(person.name) not in known and (person.office is None or match["joined"] is None):
                     status = status_of(person, "also_present", among_councillors=True)
-                    roster.add(Attendee(person, status, position=person.position, sources=list(passage.sources)))
+                    roster.add(Attendee(person, status, position=person.position, sources=list(block.sources)))
 
 
-def _starts_list(passage: Block) -> bool:
-    """Whether a passage starts with the label of a list: "Present:", "Apologies received from Ann Ash"."""
-    label = attendance_label(passage.text) or label_before_names(passage.text)
+def _starts_list(block: Block) -> bool:
+    """Whether a block starts with the label of a list: "Present:", "Apologies received from Ann Ash"."""
+    label = attendance_label(block.text) or label_before_names(block.text)
     return label is not None and label[0] in ("present", "apologies", "attending")
 
 
-def _split_before_lists(passage: Block) -> Iterator[Block]:
-    """Split a passage before a sentence that lists people: "... welcomed all. Those in attendance were Cllrs ..."."""
-    end = sentence_end(passage.text)
-    while end < len(passage.text):
-        if label_before_names(passage.text[end:].lstrip()) is not None:
-            yield replace(passage, text=passage.text[:end])
-            passage = replace(passage, text=passage.text[end:].lstrip())
+def _split_before_lists(block: Block) -> Iterator[Block]:
+    """Split a block before a sentence that lists people: "... welcomed all. Those in attendance were Cllrs ..."."""
+    end = sentence_end(block.text)
+    while end < len(block.text):
+        if label_before_names(block.text[end:].lstrip()) is not None:
+            yield replace(block, text=block.text[:end])
+            block = replace(block, text=block.text[end:].lstrip())
             end = 0
-        end = sentence_end(passage.text, end + 1)
-    yield passage
+        end = sentence_end(block.text, end + 1)
+    yield block
 
 
 def _with_run_in(heading: Heading) -> list[Block]:

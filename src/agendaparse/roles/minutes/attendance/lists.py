@@ -15,12 +15,9 @@ from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.parse import PersonText, is_job_title, names_somebody, parse_people, parse_role
 from agendaparse.grammar.names.titles import CLLR, CLLRS
 from agendaparse.grammar.names.words import CHAIR
-from agendaparse.roles.minutes.attendance.name_list import NameList, add_list
-from agendaparse.roles.minutes.attendance.roster import Roster
-from agendaparse.roles.minutes.attendance.sentences import MENTIONS_ATTENDANCE, NOBODY, read_sentences
-from agendaparse.roles.minutes.attendance.statements import (
+from agendaparse.roles.minutes.attendance.list_lines import (
     MIN_COUNCILLORS,
-    Statement,
+    ListLine,
     has_verb,
     heads_non_attendees,
     is_qualified_apology,
@@ -28,6 +25,9 @@ from agendaparse.roles.minutes.attendance.statements import (
     is_unknown_label,
     names_councillors,
 )
+from agendaparse.roles.minutes.attendance.name_list import NameList, add_list
+from agendaparse.roles.minutes.attendance.roster import Roster
+from agendaparse.roles.minutes.attendance.sentences import MENTIONS_ATTENDANCE, NOBODY, read_sentences
 from agendaparse.roles.minutes.blocks import VALUE
 
 MAX_CONTINUATION = 80  # characters of a line that may continue a list of councillors without being a list itself
@@ -50,51 +50,51 @@ _EXECUTIVE = regex.compile(r"cabinet|executive|portfolio", regex.IGNORECASE)
 _CO_OPTED = regex.compile(r"opt|independent|lay\b", regex.IGNORECASE)
 
 
-def read_lists(statements: Sequence[Statement], roster: Roster, kind: AttendanceKind | None = None) -> None:
+def read_lists(lines: Sequence[ListLine], roster: Roster, kind: AttendanceKind | None = None) -> None:
     """Add the people of an attendance block to a roster.
 
     Args:
-        statements: The lines of the block.
+        lines: The lines of the block.
         roster: Receives the people.
         kind: The status of the names before the first label, if a heading gives it.
     """
-    _ListReader(statements, roster, kind).read()
+    _ListReader(lines, roster, kind).read()
 
 
 class _ListReader:
-    def __init__(self, statements: Sequence[Statement], roster: Roster, kind: AttendanceKind | None) -> None:
-        self._statements = statements
+    def __init__(self, lines: Sequence[ListLine], roster: Roster, kind: AttendanceKind | None) -> None:
+        self._lines = lines
         self._roster = roster
         self._list = NameList(kind) if kind is not None else None
         self._heading: AttendanceKind | None = kind  # of a label that has sub-labels and no names of its own
-        self._has_present_label = any(one.label is not None and one.label[0] == "present" for one in statements)
+        self._has_present_label = any(one.label is not None and one.label[0] == "present" for one in lines)
 
     def read(self) -> None:
-        for at, statement in enumerate(self._statements):
-            label = statement.label
-            if label is not None and self._interrupts_list(statement, label[1]):
+        for at, line in enumerate(self._lines):
+            label = line.label
+            if label is not None and self._interrupts_list(line, label[1]):
                 self._flush()
                 interrupted, self._list = self._list, None
-                self._open(statement, *label)
+                self._open(line, *label)
                 self._close()
                 self._list = interrupted
             elif label is not None:
-                self._open(statement, *label)
-            elif not self._ends_list(statement):
+                self._open(line, *label)
+            elif not self._ends_list(line):
                 self._read_line(at)
         self._close()
 
-    def _interrupts_list(self, statement: Statement, end: int) -> bool:
+    def _interrupts_list(self, line: ListLine, end: int) -> bool:
         """Whether a label with its names is beside or inside a list that continues below: "Clerk: Ann Ash"."""
-        if self._list is None or not statement.text[end:].strip():
+        if self._list is None or not line.text[end:].strip():
             return False
-        if statement.block.position.follows_in_row and (self._list.lines or not _OFFICE_LABEL.match(statement.text)):
+        if line.block.position.follows_in_row and (self._list.lines or not _OFFICE_LABEL.match(line.text)):
             return True
-        return self._list.kind == "present" and _ONE_OFFICER.search(statement.text[:end]) is not None
+        return self._list.kind == "present" and _ONE_OFFICER.search(line.text[:end]) is not None
 
-    def _open(self, statement: Statement, kind: AttendanceKind, end: int) -> None:
+    def _open(self, line: ListLine, kind: AttendanceKind, end: int) -> None:
         """Start the list of a label."""
-        label = statement.text[:end]
+        label = line.text[:end]
         if self._list is not None and self._list.is_empty:
             if self._list.kind != "attending":
                 self._heading = self._list.kind
@@ -106,8 +106,8 @@ class _ListReader:
         role = None if chair is None else "vice_chair" if chair["vice"] else "chair"
         office = _OFFICE_LABEL.match(label)
         self._list = NameList(kind, label, role, office.group() if office else None, _MEMBERS.search(label) is not None)
-        if names := statement.text[end:].strip():
-            self._list.add(replace(statement, block=replace(statement.block, text=names)))
+        if names := line.text[end:].strip():
+            self._list.add(replace(line, block=replace(line.block, text=names)))
             if role is not None:
                 self._close()
 
@@ -130,11 +130,11 @@ class _ListReader:
             return "also_present"  # cabinet members at a committee
         return kind
 
-    def _ends_list(self, statement: Statement) -> bool:
+    def _ends_list(self, line: ListLine) -> bool:
         """Close the list at an unknown label, unless such labels divide the list from its start."""
-        if self._list is None or not is_unknown_label(statement.text):
+        if self._list is None or not is_unknown_label(line.text):
             return False
-        if heads_non_attendees(statement.text) or (self._list.lines and not self._list.has_subheadings):
+        if heads_non_attendees(line.text) or (self._list.lines and not self._list.has_subheadings):
             self._close()
             return True
         self._list.has_subheadings = True  # "Present:" / "Hazelmoor: Mr Ash"
@@ -142,7 +142,7 @@ class _ListReader:
 
     def _read_line(self, at: int) -> None:
         """Read a line without a label: more names, a sentence, or neither."""
-        line = self._statements[at]
+        line = self._lines[at]
         if NOBODY.match(line.text) and not line.is_entry:  # "None." under "Apologies"
             self._close()
             return
@@ -154,14 +154,14 @@ class _ListReader:
             return
         if self._read_sentences(line) or self._list is None or (self._list.kind == "public" and not line.is_names):
             return
-        if self._list.interrupted and not self._list.lines and (line.block.emphasised or _is_bare_name(line.text)):
+        if self._list.interrupted and not self._list.lines and (line.block.emphasised or _is_untitled_name(line.text)):
             self._close()  # a heading that names somebody
         elif self._continues_list(self._list, at):
             self._list.add(line)
         elif self._list.lines and line.block.emphasised and not parse_people(line.text):
             self._close()
 
-    def _read_sentences(self, line: Statement) -> bool:
+    def _read_sentences(self, line: ListLine) -> bool:
         """Read a line as sentences on attendance, if it is one and not an entry of the open list."""
         current = self._list
         if not MENTIONS_ATTENDANCE.search(line.text) or parse_role(line.text):
@@ -179,7 +179,7 @@ class _ListReader:
         return True
 
     def _continues_list(self, current: NameList, at: int) -> bool:
-        line = self._statements[at]
+        line = self._lines[at]
         if line.is_entry and current.lines and not current.is_unfinished:
             return not self._is_heading(at, current.lines[-1])
         if current.lines and not current.is_unfinished and _is_new_heading(line, current.lines[-1]):
@@ -190,10 +190,7 @@ class _ListReader:
             return False
         if not current.lines:
             return line.block.position.follows_in_row or is_surname_alone(line.text)
-        if (
-            line.block.position.follows_in_row
-            and current.lines[-1].block.sources == self._statements[at - 1].block.sources
-        ):
+        if line.block.position.follows_in_row and current.lines[-1].block.sources == self._lines[at - 1].block.sources:
             return True
         if current.lines[-1].is_entry:
             is_post = is_job_title(line.text) or parse_role(line.text) is not None
@@ -201,12 +198,12 @@ class _ListReader:
         is_closed = _SENTENCE_END.search(current.lines[-1].text) is not None and line.text.endswith(".")
         return bool(current.office) and len(line.text) < MAX_CONTINUATION and not (line.block.emphasised or is_closed)
 
-    def _is_heading(self, at: int, above: Statement) -> bool:
+    def _is_heading(self, at: int, above: ListLine) -> bool:
         """Whether a line in the form of a name is rather a heading or a stray word, judged by the line above it."""
-        line, *below = self._statements[at : at + 2]
+        line, *below = self._lines[at : at + 2]
         if " " not in line.text and not above.is_entry:
             return not above.text.endswith(":")
-        if not line.block.emphasised or above.block.emphasised or "," in line.text or not _is_bare_name(line.text):
+        if not line.block.emphasised or above.block.emphasised or "," in line.text or not _is_untitled_name(line.text):
             return False
         return not any(one.is_entry and one.block.emphasised for one in below)
 
@@ -214,18 +211,18 @@ class _ListReader:
         """Whether members are listed with no label: marked, headed by their chair, or titled as councillors."""
         if self._roster.entries and not self._only_chairs_so_far():
             return False
-        if self._statements[at].status == "present" or self._is_chair_above_list(at):
+        if self._lines[at].status == "present" or self._is_chair_above_list(at):
             return True
-        lines = self._statements[at : at + MIN_COUNCILLORS]
+        lines = self._lines[at : at + MIN_COUNCILLORS]
         one_to_a_line = all(one.is_entry for one in lines) and not self._has_present_label
         return names_councillors(", ".join(one.text for one in lines) if one_to_a_line else lines[0].text)
 
     def _is_chair_above_list(self, at: int) -> bool:
         """Whether a line names the chair, the mayor or a deputy, and the list of the other members follows."""
-        people = people_listed(self._statements[at].text)
+        people = people_listed(self._lines[at].text)
         if not people or not all(map(_holds_office, people)):
             return False
-        below = self._statements[at + 1 : at + 1 + MAX_CHAIR_LINES]
+        below = self._lines[at + 1 : at + 1 + MAX_CHAIR_LINES]
         labels = (one.label[0] for one in below if one.label and not _STATES_PRESENCE.search(one.text[: one.label[1]]))
         return "present" in labels or names_councillors(", ".join(one.text.partition("\t")[0] for one in below))
 
@@ -250,18 +247,18 @@ def _holds_office(person: PersonText) -> bool:
     return person.role in ("chair", "vice_chair") or _CIVIC_OFFICE.search(person.position or "") is not None
 
 
-def _has_names_beside(line: Statement) -> bool:
+def _has_names_beside(line: ListLine) -> bool:
     return any(parse_people(one.text) or names_somebody(one.text) for one in line.block.attached(VALUE))
 
 
-def _is_new_heading(line: Statement, above: Statement) -> bool:
+def _is_new_heading(line: ListLine, above: ListLine) -> bool:
     """Whether a line of several phrases is emphasised, unlike the names above it, and has no title or post."""
     if not line.block.emphasised or above.block.emphasised or "," in line.text:
         return False
     return not any(one.office or one.honorific or one.position or one.role for one in people_listed(line.text))
 
 
-def _is_bare_name(text: str) -> bool:
+def _is_untitled_name(text: str) -> bool:
     """Whether a text is at most one name, with no office, honorific or post to show that it belongs to a list."""
     people = people_listed(text)
     if not people:

@@ -8,17 +8,17 @@ from itertools import zip_longest
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind
-from agendaparse.roles.minutes.attendance.spans import Row, Span
+from agendaparse.roles.minutes.attendance.spans import ListRow, ListSpan
 
-Key = Mapping[str, AttendanceKind]
+MarkKey = Mapping[str, AttendanceKind]
 """What each mark means."""
 
 MIN_MARKS = 3  # marked names from which a register needs no key
 MAX_KEY_LENGTH = 160  # characters
 TICKS = "✓✔√"
 _SYMBOL = rf"\*{{1,3}}|[†‡+\#^ø{TICKS}✗✘]"
-_TICKS_AND_CROSSES: Key = {**dict.fromkeys(TICKS, "present"), **dict.fromkeys("x✗✘", "absent")}
-_USUAL: Key = {
+_TICKS_AND_CROSSES: MarkKey = {**dict.fromkeys(TICKS, "present"), **dict.fromkeys("x✗✘", "absent")}
+_USUAL: MarkKey = {
     **dict.fromkeys((*TICKS, "P", "p"), "present"),
     **dict.fromkeys(("A", "a", "Ap", "AP"), "apologies"),
     **dict.fromkeys("✗✘", "absent"),
@@ -66,14 +66,14 @@ _SYMBOL_ALONE = regex.compile(_SYMBOL)
 _LETTER_BEFORE_NAME = regex.compile(r"(?P<mark>[PApa])\s+\p{Lu}\p{Ll}+\.?\s+\p{Lu}")
 
 
-def take_key(rows: Sequence[Row]) -> tuple[Key, list[Row]]:
+def take_key(rows: Sequence[ListRow]) -> tuple[MarkKey, list[ListRow]]:
     """Find what the marks of a register mean.
 
     Returns:
         The printed key, or the usual meanings if enough names are marked without one; and the rows without the key.
     """
     key: dict[str, AttendanceKind] = {}
-    others: list[Row] = []
+    others: list[ListRow] = []
     for row in rows:
         text = row.text
         entries = list(_KEY_ENTRY.finditer(text)) if len(text) < MAX_KEY_LENGTH else []
@@ -83,7 +83,7 @@ def take_key(rows: Sequence[Row]) -> tuple[Key, list[Row]]:
         is_key = bool(entries) and text[: entries[0].start()].strip(" (:").lower() in ("", "key", "note")
         spans = [span for span in row.spans if not _OTHER_KEY.match(span.text)]
         if spans and not is_key and not _OTHER_KEY.match(text):
-            others.append(Row(spans, row.spaced))
+            others.append(ListRow(spans, row.spaced))
     return {**_usual_marks(others), **key}, others
 
 
@@ -92,7 +92,7 @@ def _meaning(match: regex.Match[str]) -> AttendanceKind:
     return next(kind for kind in kinds if match[kind])
 
 
-def _usual_marks(rows: Sequence[Row]) -> Key:
+def _usual_marks(rows: Sequence[ListRow]) -> MarkKey:
     """The marks that need no key: ticks, and P and A in cells of their own or before several full names."""
     texts = [span.text for row in rows for span in row.spans]
     letters = [text for text in texts if text in _USUAL]
@@ -102,41 +102,41 @@ def _usual_marks(rows: Sequence[Row]) -> Key:
     return _TICKS_AND_CROSSES if sum(text[:1] in TICKS for text in texts) > 1 else {}
 
 
-def attach_marks(rows: Sequence[Row], key: Key) -> list[Row]:
+def attach_marks(rows: Sequence[ListRow], key: MarkKey) -> list[ListRow]:
     """Give each mark that has a cell of its own to the name beside it.
 
     A status in words ("Apologies") is such a mark too, and so is a tick in a column that is headed by one.
     """
     worded = [row for row in rows if any(_STATUS_CELL.fullmatch(span.text) for span in row.spans[1:])]
     in_words = sum(not _STATUS_CELL.fullmatch(row.spans[0].text) for row in worded) >= MIN_MARKS
-    headers: list[Span] = []
-    found: list[Row] = []
+    headers: list[ListSpan] = []
+    found: list[ListRow] = []
     for row, below in zip_longest(rows, rows[1:]):
         statuses = [span for span in row.spans if _STATUS_CELL.fullmatch(span.text)]
         if statuses and below is not None and _ticks_under(statuses, below):
             headers = statuses
-            found.append(Row([replace(statuses[0], text="Present:", left=0.0, right=0.0)], row.spaced))
+            found.append(ListRow([replace(statuses[0], text="Present:", left=0.0, right=0.0)], row.spaced))
         elif len(row.spans) == 1:
             found.append(row)
         else:
             marks = [_mark_in(span, key, headers, in_words=in_words and at > 0) for at, span in enumerate(row.spans)]
-            found.append(Row(_with_marks(row.spans, marks), row.spaced))
+            found.append(ListRow(_with_marks(row.spans, marks), row.spaced))
     return [row for row in found if row.spans]
 
 
-def _ticks_under(headers: Sequence[Span], row: Row) -> bool:
+def _ticks_under(headers: Sequence[ListSpan], row: ListRow) -> bool:
     return any(_is_tick(span) and _header_of(span, headers) for span in row.spans[1:])
 
 
-def _is_tick(span: Span) -> bool:
+def _is_tick(span: ListSpan) -> bool:
     return span.text in (*TICKS, "X", "x", "Y", "Yes")
 
 
-def _header_of(span: Span, headers: Iterable[Span]) -> Span | None:
+def _header_of(span: ListSpan, headers: Iterable[ListSpan]) -> ListSpan | None:
     return next((one for one in headers if one.aligned_with(span) or one.left <= span.middle <= one.right), None)
 
 
-def _mark_in(span: Span, key: Key, headers: Sequence[Span], *, in_words: bool) -> str:
+def _mark_in(span: ListSpan, key: MarkKey, headers: Sequence[ListSpan], *, in_words: bool) -> str:
     """The mark that a span consists of, or "" if it is other text."""
     if _is_tick(span) and (header := _header_of(span, headers)) is not None:
         return header.text
@@ -144,9 +144,9 @@ def _mark_in(span: Span, key: Key, headers: Sequence[Span], *, in_words: bool) -
     return span.text if is_mark else ""
 
 
-def _with_marks(spans: Sequence[Span], marks: Sequence[str]) -> list[Span]:
+def _with_marks(spans: Sequence[ListSpan], marks: Sequence[str]) -> list[ListSpan]:
     """The spans other than marks. Marks follow their names if the row ends with one, and otherwise precede them."""
-    found: list[Span] = []
+    found: list[ListSpan] = []
     pending = ""
     for span, mark in zip(spans, marks, strict=True):
         if not mark:
@@ -160,7 +160,7 @@ def _with_marks(spans: Sequence[Span], marks: Sequence[str]) -> list[Span]:
     return found
 
 
-def split_mark(span: Span, key: Key) -> Span:
+def split_mark(span: ListSpan, key: MarkKey) -> ListSpan:
     """Move a mark that is printed before or after a name from the text to `mark`."""
     before = _MARK_BEFORE.fullmatch(span.text)
     if before is not None and not span.mark:
@@ -174,7 +174,7 @@ def split_mark(span: Span, key: Key) -> Span:
     return span
 
 
-def marked_status(mark: str, key: Key) -> AttendanceKind | None:
+def marked_status(mark: str, key: MarkKey) -> AttendanceKind | None:
     """The status that a mark stands for; None if the key does not explain it."""
     worded = _STATUS_CELL.fullmatch(mark)
     if worded is not None and worded["unknown"] is None:
@@ -188,6 +188,6 @@ def is_unrecorded(mark: str) -> bool:
     return worded is not None and worded["unknown"] is not None
 
 
-def has_symbol(text: str, key: Key) -> bool:
+def has_symbol(text: str, key: MarkKey) -> bool:
     """Whether a text contains one of the key's marks other than letters."""
     return any(mark in text for mark in key if not mark.isalpha())

@@ -12,9 +12,9 @@ from agendaparse.grammar.names.cells import MAX_NAME_WORDS, read_entry
 from agendaparse.grammar.names.parse import PersonText, is_job_title
 from agendaparse.grammar.names.person import TITLED_NAME, is_plural_office, singular_office
 from agendaparse.models import AttendanceStatus
+from agendaparse.roles.minutes.attendance.list_lines import MIN_COUNCILLORS, ListLine
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
 from agendaparse.roles.minutes.attendance.sentences import read_substitute_note
-from agendaparse.roles.minutes.attendance.statements import MIN_COUNCILLORS, Statement
 from agendaparse.roles.minutes.attendance.status import is_employee, post_of, status_by_note, status_of
 
 MEMBERS_PER_OFFICE = 3  # if at least one in so many has an office, the office shows who the members are
@@ -46,9 +46,9 @@ class NameList:
     has_subheadings: bool = False
     interrupted: bool = False
     is_empty: bool = True
-    lines: list[Statement] = field(default_factory=list)
+    lines: list[ListLine] = field(default_factory=list)
 
-    def add(self, line: Statement) -> None:
+    def add(self, line: ListLine) -> None:
         """Append a line of names."""
         self.lines.append(line)
         self.is_empty = False
@@ -93,11 +93,11 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
         names.role = None
 
 
-Listed = tuple[PersonText, Sequence[Statement]]
+ListedPerson = tuple[PersonText, Sequence[ListLine]]
 """A person and the lines they were read from."""
 
 
-def _people_in(names: NameList) -> Iterator[Listed]:
+def _people_in(names: NameList) -> Iterator[ListedPerson]:
     """Read each entry by itself and the other lines as running text. A plural office applies to the entries below."""
     for lines in _groups(names.lines):
         if not lines[0].is_entry:
@@ -112,7 +112,7 @@ def _people_in(names: NameList) -> Iterator[Listed]:
             yield replace(person, office=singular_office(names.office or "")) if inherits else person, lines
 
 
-def _with_run_ons_split(found: list[Listed]) -> list[Listed]:
+def _with_run_ons_split(found: list[ListedPerson]) -> list[ListedPerson]:
     """Split long names, which are columns run together, if that leaves a list of two-word names.
 
     A name that is too long for one person and cannot be split is dropped, and so is reported as unaccounted for.
@@ -128,7 +128,7 @@ def _own_words(person: PersonText) -> int:
     return sum(word[0].isupper() and len(word.replace(".", "")) > 2 for word in words)
 
 
-def _without_stray_words(found: list[Listed]) -> list[Listed]:
+def _without_stray_words(found: list[ListedPerson]) -> list[ListedPerson]:
     """Drop a single word on a line of its own, such as a column heading, from a list of full names."""
     stray = [(person, lines) for person, lines in found if lines[0].is_entry and _is_unconfirmed_word(person)]
     full_names = sum(" " in person.name for person, _ in found)
@@ -139,9 +139,9 @@ def _is_unconfirmed_word(person: PersonText) -> bool:
     return " " not in person.name and not (person.office or person.role or is_job_title(person.position or ""))
 
 
-def _groups(lines: Sequence[Statement]) -> list[list[Statement]]:
+def _groups(lines: Sequence[ListLine]) -> list[list[ListLine]]:
     """Group each entry with a post on the line below it, and consecutive lines of running text with each other."""
-    groups: list[list[Statement]] = []
+    groups: list[list[ListLine]] = []
     for line in lines:
         in_text = bool(groups) and not groups[-1][0].is_entry
         if in_text and _ENDS_WITH_SEPARATOR.search(groups[-1][-1].text) and "\t" not in line.text and not line.status:
@@ -153,7 +153,7 @@ def _groups(lines: Sequence[Statement]) -> list[list[Statement]]:
     return groups
 
 
-def _running_text(office: str | None, lines: Sequence[Statement]) -> str:
+def _running_text(office: str | None, lines: Sequence[ListLine]) -> str:
     text = f"{office}:" if office else ""
     for line in lines:
         is_open = text.endswith(":") or _ENDS_WITH_SEPARATOR.search(text[-6:])
@@ -178,7 +178,9 @@ def _resolve_attending(people: Sequence[PersonText], roster: Roster, has_present
     return "officer" if 2 * employees >= len(people) - councillors else "attending"
 
 
-def _statuses(found: Sequence[Listed], kind: AttendanceKind, *, all_members: bool) -> Iterator[AttendanceStatus | None]:
+def _statuses(
+    found: Sequence[ListedPerson], kind: AttendanceKind, *, all_members: bool
+) -> Iterator[AttendanceStatus | None]:
     """The status of each person of a list; None for one who only apologised for lateness."""
     councillors = sum(person.office is not None for person, _ in found)
     by_office = MEMBERS_PER_OFFICE * councillors >= len(found) > 0

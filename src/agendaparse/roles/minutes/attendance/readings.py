@@ -18,9 +18,10 @@ from agendaparse.grammar.names.parse import is_job_title, parse_role
 from agendaparse.grammar.names.person import OFFICE_ALONE
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR
 from agendaparse.roles.minutes.attendance.grid import GridCell, read_grid
+from agendaparse.roles.minutes.attendance.list_lines import ListLine, classify_lines, is_qualified_apology
 from agendaparse.roles.minutes.attendance.lists import read_lists
 from agendaparse.roles.minutes.attendance.marks import (
-    Key,
+    MarkKey,
     attach_marks,
     has_symbol,
     is_unrecorded,
@@ -31,11 +32,10 @@ from agendaparse.roles.minutes.attendance.marks import (
 from agendaparse.roles.minutes.attendance.paragraphs import paragraph_lines
 from agendaparse.roles.minutes.attendance.roster import Roster
 from agendaparse.roles.minutes.attendance.score import is_conclusive, score_reading, unaccounted_names
-from agendaparse.roles.minutes.attendance.sections import Section, sections_of
-from agendaparse.roles.minutes.attendance.spans import Row, Span, cell_rows, printed_rows
-from agendaparse.roles.minutes.attendance.statements import Statement, classify_lines, is_qualified_apology
+from agendaparse.roles.minutes.attendance.sections import ListSection, sections_of
+from agendaparse.roles.minutes.attendance.spans import ListRow, ListSpan, cell_rows, printed_rows
 
-MAX_PASSAGES = 250  # a longer block is running text whose headings were not found; only its paragraphs are read
+MAX_BLOCKS = 250  # a longer block is running text whose headings were not found; only its paragraphs are read
 _TITLE_WORD = regex.compile(r"\b(?:council|committee|minutes?|meeting|held|\d{4})\b", regex.IGNORECASE)
 _ATTENDANCE_WORD = regex.compile(rf"pres[ie]|attend|apolog|absen|chair|{ANY_CLLR}|member|mayor|clerk|:\s", regex.I)
 _RUN_ON = regex.compile(
@@ -48,7 +48,7 @@ _BETWEEN_NAMES = regex.compile(rf"(?:[,;]\s*(?:and\s+)?|\s+(?:and|&)\s+|{_RUN_ON
 
 
 @dataclass(slots=True)
-class Reading:
+class AttendanceReading:
     """One interpretation of the attendance block.
 
     Attributes:
@@ -60,50 +60,50 @@ class Reading:
     """
 
     name: str
-    statements: list[Statement]
+    lines: list[ListLine]
     non_names: set[str] = field(default_factory=set)
     roster: Roster = field(default_factory=Roster)
     score: float = 0.0
 
 
 def all_readings(
-    passages: Sequence[Block], tables: Sequence[Table] = (), kind: AttendanceKind | None = None
-) -> list[Reading]:
+    blocks: Sequence[Block], tables: Sequence[Table] = (), kind: AttendanceKind | None = None
+) -> list[AttendanceReading]:
     """Read an attendance block in competing ways, best first. Of equal readings the earlier one is preferred.
 
     A reading that accounts for every name needs no competitor, so the later ones are not made.
 
     Args:
-        passages: The text before the first item, or the body of an item.
-        tables: The tables that the passages may come from.
+        blocks: The text before the first item, or the body of an item.
+        tables: The tables that the blocks may come from.
         kind: The status of the names before the first label, if a heading gives it.
     """
-    readings: list[Reading] = []
-    for reading in _candidates(passages, tables):
-        read_lists(reading.statements, reading.roster, kind)
-        reading.roster.unaccounted = unaccounted_names(reading.statements, reading.roster, reading.non_names)
+    readings: list[AttendanceReading] = []
+    for reading in _candidates(blocks, tables):
+        read_lists(reading.lines, reading.roster, kind)
+        reading.roster.unaccounted = unaccounted_names(reading.lines, reading.roster, reading.non_names)
         readings.append(reading)
         if is_conclusive(reading.roster):
             break
     non_names = {text for reading in readings for text in reading.non_names}
     for reading in readings:
-        reading.score = score_reading(reading.statements, reading.roster, non_names)
+        reading.score = score_reading(reading.lines, reading.roster, non_names)
     return sorted(readings, key=lambda reading: -reading.score)
 
 
-def _candidates(passages: Sequence[Block], tables: Sequence[Table]) -> Iterator[Reading]:
-    if len(passages) <= MAX_PASSAGES:
-        if printed := printed_rows(passages):
+def _candidates(blocks: Sequence[Block], tables: Sequence[Table]) -> Iterator[AttendanceReading]:
+    if len(blocks) <= MAX_BLOCKS:
+        if printed := printed_rows(blocks):
             yield _grid_reading("rows", printed)
         if tables or not printed:
-            yield _grid_reading("cells", cell_rows(passages, tables))
-    yield Reading("paragraphs", classify_lines(paragraph_lines(passages)))
+            yield _grid_reading("cells", cell_rows(blocks, tables))
+    yield AttendanceReading("paragraphs", classify_lines(paragraph_lines(blocks)))
 
 
-def _grid_reading(name: str, rows: Sequence[Row]) -> Reading:
+def _grid_reading(name: str, rows: Sequence[ListRow]) -> AttendanceReading:
     key, rows = take_key(rows)
-    reading = Reading(name, [])
-    lines: list[Statement] = []
+    reading = AttendanceReading(name, [])
+    lines: list[ListLine] = []
     for section in sections_of(attach_marks(_without_title(rows), key)):
         grid = read_grid(_with_marks_split(section, key))
         reading.non_names.update(grid.headings)
@@ -112,7 +112,7 @@ def _grid_reading(name: str, rows: Sequence[Row]) -> Reading:
             post.span.text for cell in grid.cells for post in cell.posts if not is_prose(post.span.text)
         )
         lines.extend(_with_label(section, list(_section_lines(_with_civic_titles(grid.cells), key))))
-    reading.statements = classify_lines(lines)
+    reading.lines = classify_lines(lines)
     return reading
 
 
@@ -122,22 +122,22 @@ def _bold_among_plain(cells: Sequence[GridCell]) -> list[str]:
     return bold if 2 * len(bold) < len(cells) else []
 
 
-def _without_title(rows: Sequence[Row]) -> Sequence[Row]:
+def _without_title(rows: Sequence[ListRow]) -> Sequence[ListRow]:
     """The rows from the first one that can concern attendance. Reading the title for names would only cost time."""
     return rows[next((at for at, row in enumerate(rows) if not _is_title(row)), len(rows)) :]
 
 
-def _is_title(row: Row) -> bool:
+def _is_title(row: ListRow) -> bool:
     if _TITLE_WORD.search(row.text) is None or _ATTENDANCE_WORD.search(row.text) is not None:
         return False
     return LABEL_WORDS.match_added(row.text) is None
 
 
-def _with_label(section: Section, lines: list[Statement]) -> list[Statement]:
+def _with_label(section: ListSection, lines: list[ListLine]) -> list[ListLine]:
     """The lines of a section after its label. Running text that starts beside the label is one line with it."""
     if section.label is None:
         return lines
-    label = _statement(section.label)
+    label = _line_of(section.label)
     if not section.starts_beside_label or not lines or attendance_label(lines[0].text):
         return [label, *lines]
     if lines[0].is_entry and not is_qualified_apology(lines[0].text):
@@ -148,15 +148,15 @@ def _with_label(section: Section, lines: list[Statement]) -> list[Statement]:
     return [replace(lines[0], block=replace(first, text=text)), *lines[1:]]
 
 
-def _with_marks_split(section: Section, key: Key) -> list[Row]:
+def _with_marks_split(section: ListSection, key: MarkKey) -> list[ListRow]:
     """The rows of a section with marks taken off the names. Running text keeps its marks until its lines are joined."""
     return [
-        Row([span if _is_marked_prose(span, key) else split_mark(span, key) for span in row.spans], row.spaced)
+        ListRow([span if _is_marked_prose(span, key) else split_mark(span, key) for span in row.spans], row.spaced)
         for row in section.rows
     ]
 
 
-def _is_marked_prose(span: Span, key: Key) -> bool:
+def _is_marked_prose(span: ListSpan, key: MarkKey) -> bool:
     """Whether a span lists several people, of whom some have a mark."""
     if not has_symbol(span.text, key):
         return False
@@ -182,7 +182,7 @@ def _is_post_alone(text: str) -> bool:
     return (is_job_title(text) or parse_role(text) is not None) and not people_listed(text)
 
 
-def _section_lines(cells: Sequence[GridCell], key: Key) -> Iterator[Statement]:
+def _section_lines(cells: Sequence[GridCell], key: MarkKey) -> Iterator[ListLine]:
     """One statement for each cell, with the status that its mark, or the lack of one, stands for."""
     cells = [part for cell in cells for part in _split_marked_prose(cell, key)]
     marks = {cell.span.mark for cell in cells if key.get(cell.span.mark) == "present"}
@@ -199,10 +199,10 @@ def _section_lines(cells: Sequence[GridCell], key: Key) -> Iterator[Statement]:
         for post in cell.posts:
             bracketed = post.span.text.startswith("(") and "\t" not in span.text
             span = replace(span, text=span.text.rstrip(", ")).joined(post.span, " " if bracketed else "\t")
-        yield replace(_statement(span), is_entry=is_entry, status=status)
+        yield replace(_line_of(span), is_entry=is_entry, status=status)
 
 
-def _split_marked_prose(cell: GridCell, key: Key) -> Iterator[GridCell]:
+def _split_marked_prose(cell: GridCell, key: MarkKey) -> Iterator[GridCell]:
     """One cell for each name of a running list with marks: "Councillors *Ash, Elm and *Fir"."""
     if not _is_marked_prose(cell.span, key):
         yield cell
@@ -218,5 +218,5 @@ def _split_marked_prose(cell: GridCell, key: Key) -> Iterator[GridCell]:
             yield replace(cell, span=span)
 
 
-def _statement(span: Span) -> Statement:
-    return Statement(Block(text=span.text, sources=span.sources, bold=span.bold, capitals=span.text.isupper()))
+def _line_of(span: ListSpan) -> ListLine:
+    return ListLine(Block(text=span.text, sources=span.sources, bold=span.bold, capitals=span.text.isupper()))

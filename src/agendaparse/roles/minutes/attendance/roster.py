@@ -11,8 +11,8 @@ from agendaparse.models import AttendanceStatus
 from agendaparse.roles.minutes.attendance.status import status_of
 
 _MORE_SPECIFIC = (("apologies", "virtual"), ("absent", "apologies"))  # the second status replaces the first
-_HERE = frozenset(("present", "also_present", "officer"))
-_AWAY = frozenset(("apologies", "absent"))
+_ATTENDING = frozenset(("present", "also_present", "officer"))
+_ABSENT = frozenset(("apologies", "absent"))
 
 
 @dataclass(slots=True)
@@ -117,4 +117,4 @@ class Roster:
 
 
 def _contradict(a: AttendanceStatus, b: AttendanceStatus) -> bool:
-    return (a in _HERE and b in _AWAY) or (a in _AWAY and b in _HERE)
+    return (a in _ATTENDING and b in _ABSENT) or (a in _ABSENT and b in _ATTENDING)

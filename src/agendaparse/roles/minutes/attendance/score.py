@@ -9,8 +9,8 @@ from agendaparse.grammar.names.cells import is_name_cell, is_titled
 from agendaparse.grammar.names.parse import PersonText, find_people, opens_with_person
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.words import HONORIFICS
+from agendaparse.roles.minutes.attendance.list_lines import ListLine, has_verb
 from agendaparse.roles.minutes.attendance.roster import Attendee, Roster
-from agendaparse.roles.minutes.attendance.statements import Statement, has_verb
 
 PERSON = 1.0
 NON_NAME = -0.5  # a person whose name another reading shows to be a heading or a post
@@ -26,7 +26,7 @@ _PARTS = regex.compile(r"\s*(?:[,;:\t\n]|\band\b|&)\s*")
 _BRACKETS = regex.compile(r"\([^()]*\)")
 
 
-def score_reading(statements: Sequence[Statement], roster: Roster, non_names: Set[str]) -> float:
+def score_reading(lines: Sequence[ListLine], roster: Roster, non_names: Set[str]) -> float:
     """Score the people that a reading found.
 
     Args:
@@ -36,8 +36,8 @@ def score_reading(statements: Sequence[Statement], roster: Roster, non_names: Se
     """
     statuses = {one.status for one in roster.entries}
     all_away = bool(statuses) and statuses <= {"absent", "apologies"}
-    contradicted = all_away and any(one.label is not None and one.label[0] == "present" for one in statements)
-    marks = sum(one.status is not None for one in statements)
+    contradicted = all_away and any(one.label is not None and one.label[0] == "present" for one in lines)
+    marks = sum(one.status is not None for one in lines)
     return MARK * marks + NOBODY_PRESENT * contradicted + sum(_scores(roster, non_names))
 
 
@@ -76,16 +76,16 @@ def is_conclusive(roster: Roster) -> bool:
     return all(score >= PERSON for score in _scores(roster, frozenset()))
 
 
-def unaccounted_names(statements: Iterable[Statement], roster: Roster, non_names: Set[str]) -> list[str]:
+def unaccounted_names(lines: Iterable[ListLine], roster: Roster, non_names: Set[str]) -> list[str]:
     """Find the name-like words below the first label that are no attendee's name, post or note."""
     known = " ".join([*non_names, *(text for one in roster.entries for text in _texts_of(one))])
     known_words = {word.strip("(),;.*") for word in known.split()}
     found: list[str] = []
     started = False
-    for statement in statements:
-        started = started or statement.label is not None
-        if started and (statement.label is not None or statement.is_names or not has_verb(statement.text)):
-            names = _name_like(statement.text[statement.label[1] if statement.label else 0 :])
+    for line in lines:
+        started = started or line.label is not None
+        if started and (line.label is not None or line.is_names or not has_verb(line.text)):
+            names = _name_like(line.text[line.label[1] if line.label else 0 :])
             found.extend(name for name in names if any(word.strip(",;.*") not in known_words for word in name.split()))
     return list(dict.fromkeys(found))
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label, is_label, label_before_names, names_a_status
 from agendaparse.grammar.names.parse import names_somebody, opens_with_person, parse_role
-from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, Row, Span
+from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, ListRow, ListSpan
 
 MAX_LABEL_LINES = 4
 MAX_LABEL_LINE = 45  # characters in one line of a wrapped label
@@ -21,7 +21,7 @@ _STATUS_ALONE = regex.compile(r"present|in\s+attendance|attendance|attending", r
 
 
 @dataclass(slots=True)
-class Section:
+class ListSection:
     """A label and the rows of text that it governs.
 
     Attributes:
@@ -32,30 +32,30 @@ class Section:
         last_row: The index of the last row that it has a share of.
     """
 
-    label: Span | None
+    label: ListSpan | None
     left: float = 0.0
-    rows: list[Row] = field(default_factory=list)
+    rows: list[ListRow] = field(default_factory=list)
     starts_beside_label: bool = False
     last_row: int = 0
 
 
-def sections_of(rows: Sequence[Row]) -> list[Section]:
+def sections_of(rows: Sequence[ListRow]) -> list[ListSection]:
     """Divide rows among their labels, in printed order.
 
     A label at the start of a row ends the lists above it. A label further right, beside names or another label, starts
     a list of its own in that column.
     """
     rows = _join_wrapped_labels(rows)
-    sections = [Section(None)]
+    sections = [ListSection(None)]
     open_sections = sections[:]  # left to right
     for index, row in enumerate(rows):
         is_wrapped = index > 0 and _continues_bracket(rows[index - 1], row)
         spans = row.spans if is_wrapped else _with_labels_split(row)
         side_by_side = len(spans) > 1 and all(is_label(span.text) for span in spans)
-        shares: dict[int, Row] = {}
+        shares: dict[int, ListRow] = {}
         for at, span in enumerate(spans):
             if side_by_side or _is_label_at(spans, at, open_sections):
-                section = Section(span, _column_edge(spans, at, rows[index + 1 : index + 3]), last_row=index)
+                section = ListSection(span, _column_edge(spans, at, rows[index + 1 : index + 3]), last_row=index)
                 left = _open_to_left(open_sections, spans, at, side_by_side=side_by_side)
                 right = [one for one in open_sections[1:] if one.left > span.right and one.last_row >= index - 1]
                 open_sections = [*left, section, *(() if row.spaced and len(spans) == 1 else right)]
@@ -63,7 +63,7 @@ def sections_of(rows: Sequence[Row]) -> list[Section]:
                 continue
             section = next((one for one in open_sections[:0:-1] if span.left > one.left), open_sections[0])
             if id(section) not in shares:
-                shares[id(section)] = Row([], row.spaced)
+                shares[id(section)] = ListRow([], row.spaced)
                 section.rows.append(shares[id(section)])
                 section.starts_beside_label |= at > 0 and section.label is spans[at - 1]
             shares[id(section)].spans.append(span)
@@ -71,19 +71,19 @@ def sections_of(rows: Sequence[Row]) -> list[Section]:
     return sections
 
 
-def _continues_bracket(above: Row, row: Row) -> bool:
+def _continues_bracket(above: ListRow, row: ListRow) -> bool:
     """Whether a row closes a bracket of the row above, so that "Officer – West)" is the end of a post and no label."""
     return above.text.count("(") > above.text.count(")") and ")" in row.spans[0].text.partition("(")[0]
 
 
-def _with_labels_split(row: Row) -> list[Span]:
+def _with_labels_split(row: ListRow) -> list[ListSpan]:
     """The spans of a row with each label in a span of its own."""
     spans = [part for span in _join_personal_labels(row.spans) for part in _split_label(span)]
     is_repeated = len({span.text for span in spans}) == 1 and is_label(spans[0].text)  # "Councillors" over each column
     return spans[:1] if is_repeated else spans
 
 
-def _column_edge(spans: Sequence[Span], at: int, below: Sequence[Row]) -> float:
+def _column_edge(spans: Sequence[ListSpan], at: int, below: Sequence[ListRow]) -> float:
     """Where the column of a label starts. A label that is centred over its names is further right than they are."""
     label = spans[at]
     under = [span.left for row in below for span in row.spans if span.aligned_with(label)]
@@ -93,9 +93,9 @@ def _column_edge(spans: Sequence[Span], at: int, below: Sequence[Row]) -> float:
     return (spans[at - 1].right + label.left) / 2
 
 
-def _join_personal_labels(spans: Sequence[Span]) -> list[Span]:
+def _join_personal_labels(spans: Sequence[ListSpan]) -> list[ListSpan]:
     """Join a label of one person ("Clerk:", "Chair") to the name beside it, because it starts no list."""
-    found: list[Span] = []
+    found: list[ListSpan] = []
     for span in spans:
         label = found[-1].text if found else ""
         is_label_cell = label.endswith(":") or (len(found) == 1 and _is_chair(label))
@@ -106,7 +106,7 @@ def _join_personal_labels(spans: Sequence[Span]) -> list[Span]:
     return found
 
 
-def _is_unmarked_name(span: Span) -> bool:
+def _is_unmarked_name(span: ListSpan) -> bool:
     return len(span.text) > 2 and span.text[0].isalpha() and not span.mark and not is_label(span.text)
 
 
@@ -114,7 +114,7 @@ def _is_chair(text: str) -> bool:
     return parse_role(text) in ("chair", "vice_chair")
 
 
-def _is_label_at(spans: Sequence[Span], at: int, open_sections: Sequence[Section]) -> bool:
+def _is_label_at(spans: Sequence[ListSpan], at: int, open_sections: Sequence[ListSection]) -> bool:
     """Whether a span of a row is a label. Beside a name, "Clerk" or "Councillor" is that person's post."""
     text = spans[at].text
     if not is_label(text) or text[0].islower():
@@ -132,7 +132,9 @@ def _starts_list_beside_names(label: str) -> bool:
     return label.endswith(":") or kind in ("apologies", "absent") or label.lower().startswith("members of")
 
 
-def _open_to_left(sections: Sequence[Section], spans: Sequence[Span], at: int, *, side_by_side: bool) -> list[Section]:
+def _open_to_left(
+    sections: Sequence[ListSection], spans: Sequence[ListSpan], at: int, *, side_by_side: bool
+) -> list[ListSection]:
     """The lists that continue to the left of a new label."""
     if at == 0:
         return []
@@ -143,7 +145,7 @@ def _open_to_left(sections: Sequence[Section], spans: Sequence[Span], at: int, *
     return [one for one in sections if one.label is None or one.label.left < spans[at].left - COLUMN_TOLERANCE]
 
 
-def _split_label(span: Span) -> Iterator[Span]:
+def _split_label(span: ListSpan) -> Iterator[ListSpan]:
     """A label and the names after it as two spans, at their estimated positions."""
     label = attendance_label(span.text)
     if label is None and (label := label_before_names(span.text)) is not None:
@@ -159,9 +161,9 @@ def _split_label(span: Span) -> Iterator[Span]:
     yield from _split_label(replace(span, text=rest, left=boundary))
 
 
-def _join_wrapped_labels(rows: Sequence[Row]) -> list[Row]:
+def _join_wrapped_labels(rows: Sequence[ListRow]) -> list[ListRow]:
     """Join a label that wraps in a narrow column, and put it in the row of its first line."""
-    rows = [Row(row.spans[:], row.spaced) for row in rows]
+    rows = [ListRow(row.spans[:], row.spaced) for row in rows]
     for at, row in enumerate(rows):
         lines = _label_lines(rows[at : at + MAX_LABEL_LINES]) if row.spans else 1
         for below in rows[at + 1 : at + lines]:
@@ -169,7 +171,7 @@ def _join_wrapped_labels(rows: Sequence[Row]) -> list[Row]:
     return [row for row in rows if row.spans]
 
 
-def _label_lines(rows: Sequence[Row]) -> int:
+def _label_lines(rows: Sequence[ListRow]) -> int:
     """How many rows the label at the start of the first one takes; 1 if there is no wrapped label."""
     first = rows[0].spans[0]
     text, lines = first.text, 1

@@ -94,20 +94,20 @@ _FOR_PART_OF_MEETING = regex.compile(r"\s+(?:for|until)\b(?!\s+(?:the|this)\s+me
 _BEFORE_VERB = regex.compile(r"\s*(?:,[^,.;]{3,40},)?\s*(?:then\s+)?")  # "Cllr Ash, Vice Chair, chaired the meeting"
 
 
-def read_sentences(passage: Block, roster: Roster, *, substitutes_expected: bool = False) -> bool:
-    """Add what the sentences of a passage say about attendance to a roster.
+def read_sentences(block: Block, roster: Roster, *, substitutes_expected: bool = False) -> bool:
+    """Add what the sentences of a block say about attendance to a roster.
 
     Args:
-        passage: A paragraph.
+        block: A paragraph.
         roster: Receives the people.
-        substitutes_expected: Whether the passage is under a heading on substitutes.
+        substitutes_expected: Whether the block is under a heading on substitutes.
 
     Returns:
         Whether any sentence named somebody.
     """
-    text, start, found = passage.text, 0, False
-    absent: list[PersonText] = []  # who sent apologies in this passage
-    sources = list(passage.sources)
+    text, start, found = block.text, 0, False
+    absent: list[PersonText] = []  # who sent apologies in this block
+    sources = list(block.sources)
     while start < len(text):
         end = sentence_end(text, start)
         sentence = text[start:end].strip()

@@ -29,7 +29,7 @@ _FILLER = regex.compile(
 
 
 @dataclass(frozen=True, slots=True)
-class Span:
+class ListSpan:
     """Text that a reader sees as one unit of a row.
 
     Attributes:
@@ -57,11 +57,11 @@ class Span:
         """Its horizontal centre."""
         return (self.left + self.right) / 2
 
-    def aligned_with(self, other: Span) -> bool:
+    def aligned_with(self, other: ListSpan) -> bool:
         """Whether two spans are in one column, flush left or centred."""
         return abs(self.left - other.left) < COLUMN_TOLERANCE or abs(self.middle - other.middle) < COLUMN_TOLERANCE / 2
 
-    def joined(self, other: Span, separator: str = " ") -> Span:
+    def joined(self, other: ListSpan, separator: str = " ") -> ListSpan:
         """This span with the text of another appended; it keeps its own position."""
         hyphenated = self.text.endswith("-") and self.text[-2:-1].isalpha() and separator == " "
         sources = self.sources + tuple(one for one in other.sources if all(one is not own for own in self.sources))
@@ -69,10 +69,10 @@ class Span:
 
 
 @dataclass(slots=True)
-class Row:
+class ListRow:
     """Spans at one height, left to right. `spaced` says that a paragraph gap is above them."""
 
-    spans: list[Span]
+    spans: list[ListSpan]
     spaced: bool = False
 
     @property
@@ -81,65 +81,67 @@ class Row:
         return " ".join(span.text for span in self.spans)
 
 
-def printed_rows(passages: Sequence[Block]) -> list[Row]:
+def printed_rows(blocks: Sequence[Block]) -> list[ListRow]:
     """The rows as they are printed, without paragraph numbers; none if the source has no geometry."""
-    numbers = {passage.label for passage in passages if _is_numbered(passage)}
-    segments: dict[int, tuple[PrintedSegment, bool]] = {}  # by segment, because passages can share a block
-    for block in _page_blocks(passages):
-        for line in block.lines:
+    numbers = {block.label for block in blocks if _is_numbered(block)}
+    segments: dict[int, tuple[PrintedSegment, bool]] = {}  # by segment, because blocks can share a block
+    for source in _page_blocks(blocks):
+        for line in source.lines:
             for segment in line.segments:
                 first_word, _, rest = segment.text.partition(" ")
-                is_number = first_word in numbers and segment is block.lines[0].segments[0]
+                is_number = first_word in numbers and segment is source.lines[0].segments[0]
                 if text := rest if is_number else segment.text:
-                    bold = block.underlined or all(run.style.bold for run in segment.runs if run.text.strip(" :-–"))
-                    segments.setdefault(id(segment), (PrintedSegment(text, line.page, segment.box, block), bold))
+                    bold = source.underlined or all(run.style.bold for run in segment.runs if run.text.strip(" :-–"))
+                    segments.setdefault(id(segment), (PrintedSegment(text, line.page, segment.box, source), bold))
     is_bold = {id(printed): bold for printed, bold in segments.values()}
-    rows: list[Row] = []
+    rows: list[ListRow] = []
     above: PrintedSegment | None = None
     for row in group_into_rows(printed for printed, _ in segments.values()):
-        spans = [Span(one.text, one.box.x0, one.box.x1, (one.block,), is_bold[id(one)]) for one in row]
+        spans = [ListSpan(one.text, one.box.x0, one.box.x1, (one.block,), is_bold[id(one)]) for one in row]
         first = row[0]
         same_page = above is not None and above.page == first.page
         gap = first.box.top - above.box.bottom if above is not None and same_page else 0.0
-        rows.append(Row(_tidy(_unjustified(spans)), spaced=gap > PARAGRAPH_GAP * first.box.height))
+        rows.append(
+            ListRow(_without_fillers(_join_justified_words(spans)), spaced=gap > PARAGRAPH_GAP * first.box.height)
+        )
         above = first
     return [row for row in rows if row.spans]
 
 
-def cell_rows(passages: Sequence[Block], tables: Iterable[Table]) -> list[Row]:
+def cell_rows(blocks: Sequence[Block], tables: Iterable[Table]) -> list[ListRow]:
     """The rows by table structure: the first paragraphs of a table row's cells, then the second ones, and so on.
 
     Args:
-        passages: The attendance block.
-        tables: The tables of the paper. Passages outside them get a row each.
+        blocks: The attendance block.
+        tables: The tables of the paper. Blocks outside them get a row each.
     """
-    table_of = {id(block): table for table in tables for block in blocks_in([table])}
-    rows: list[Row] = []
-    for table, group in groupby(_page_blocks(passages), key=lambda block: table_of.get(id(block))):
+    table_of = {id(source): table for table in tables for source in blocks_in([table])}
+    rows: list[ListRow] = []
+    for table, group in groupby(_page_blocks(blocks), key=lambda source: table_of.get(id(source))):
         if table is None:
-            rows.extend(Row([_paragraph_span(block, 0)], spaced=True) for block in group if block.text)
+            rows.extend(ListRow([_paragraph_span(source, 0)], spaced=True) for source in group if source.text)
         else:
-            wanted = {id(block) for block in group}
+            wanted = {id(source) for source in group}
             rows.extend(row for cells in table.rows for row in _rows_in_cells(cells, wanted))
     for above, row in pairwise(rows):
         if row.text == ":":  # in a paragraph of its own
             above.spans.append(row.spans.pop())
-    return [Row(spans, row.spaced) for row in rows if (spans := _tidy(row.spans))]
+    return [ListRow(spans, row.spaced) for row in rows if (spans := _without_fillers(row.spans))]
 
 
-def _is_numbered(passage: Block) -> bool:
-    """Whether a passage has a paragraph number. A capital letter may be an initial or an attendance mark."""
-    number = passage.numeral
-    return number is not None and not (number.isalpha() and (number.isupper() or number == passage.label))
+def _is_numbered(block: Block) -> bool:
+    """Whether a block has a paragraph number. A capital letter may be an initial or an attendance mark."""
+    number = block.numeral
+    return number is not None and not (number.isalpha() and (number.isupper() or number == block.label))
 
 
-def _page_blocks(passages: Sequence[Block]) -> Iterator[Block]:
-    """The blocks of the page that some passages were made from, including those in data tables."""
-    for passage in passages:
-        yield from blocks_in([passage.table]) if passage.table is not None else sources_of([passage]) or [passage]
+def _page_blocks(blocks: Sequence[Block]) -> Iterator[Block]:
+    """The blocks of the page that some blocks were made from, including those in data tables."""
+    for block in blocks:
+        yield from blocks_in([block.table]) if block.table is not None else sources_of([block]) or [block]
 
 
-def _rows_in_cells(cells: Sequence[Cell], wanted: set[int]) -> Iterator[Row]:
+def _rows_in_cells(cells: Sequence[Cell], wanted: set[int]) -> Iterator[ListRow]:
     columns = [
         [_paragraph_span(block, cell.column) for block in cell.blocks if block.text and id(block) in wanted]
         for cell in cells
@@ -147,17 +149,17 @@ def _rows_in_cells(cells: Sequence[Cell], wanted: set[int]) -> Iterator[Row]:
     if all(cell.header for cell in cells):  # a converter makes any first row the header, so its bold means nothing
         columns = [[replace(span, bold=False) for span in column] for column in columns]
     for index in range(max(map(len, columns), default=0)):
-        yield Row([column[index] for column in columns if index < len(column)], spaced=index == 0)
+        yield ListRow([column[index] for column in columns if index < len(column)], spaced=index == 0)
 
 
-def _paragraph_span(block: Block, column: int) -> Span:
+def _paragraph_span(block: Block, column: int) -> ListSpan:
     """A paragraph as one span, with a star or tick that layout took for its bullet."""
     text = f"{block.label} {block.text}" if block.label in ("*", "✓", "✔", "√", "†") else block.text
     left = CELL_WIDTH * column
-    return Span(text, left, left + CELL_WIDTH / 2, (block,), block.bold or block.underlined, complete=True)
+    return ListSpan(text, left, left + CELL_WIDTH / 2, (block,), block.bold or block.underlined, complete=True)
 
 
-def _unjustified(spans: list[Span]) -> list[Span]:
+def _join_justified_words(spans: list[ListSpan]) -> list[ListSpan]:
     """Join the words of a justified line of a list, whose equal gaps are wide enough to look like columns."""
     start = next((at for at, span in enumerate(spans) if not span.text.endswith(":")), 0)
     words = spans[start:]
@@ -172,9 +174,9 @@ def _unjustified(spans: list[Span]) -> list[Span]:
     return [*spans[:start], replace(line, right=words[-1].right)]
 
 
-def _tidy(spans: Sequence[Span]) -> list[Span]:
+def _without_fillers(spans: Sequence[ListSpan]) -> list[ListSpan]:
     """Drop fillers, and give a colon in a column of its own to the label before it."""
-    found: list[Span] = []
+    found: list[ListSpan] = []
     dashes = [span.text[:1] in "-–—" for span in spans]
     for at, span in enumerate(spans):
         if span.text.startswith(":") and found:

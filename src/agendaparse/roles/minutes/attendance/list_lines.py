@@ -78,12 +78,12 @@ _VERB = regex.compile(
 )
 _COUNCILLORS = regex.compile(rf"(?:{ANY_CLLR}|councilors?)\b", regex.IGNORECASE)
 
-Label = tuple[AttendanceKind, int]
+LabelMatch = tuple[AttendanceKind, int]
 """What a label announces, and the index at which it ends."""
 
 
 @dataclass(frozen=True, slots=True)
-class Statement:
+class ListLine:
     """One line of an attendance block.
 
     Attributes:
@@ -95,7 +95,7 @@ class Statement:
     """
 
     block: Block
-    label: Label | None = None
+    label: LabelMatch | None = None
     is_names: bool = False
     is_entry: bool = False
     status: AttendanceKind | None = None
@@ -106,16 +106,16 @@ class Statement:
         return self.block.text
 
 
-def classify_lines(lines: Iterable[Statement]) -> list[Statement]:
+def classify_lines(lines: Iterable[ListLine]) -> list[ListLine]:
     """Split lines at labels and sentences, and find which start with a label and which are names."""
     parts = [replace(line, block=block) for line in _with_wrapped_labels(lines) for block in _split_line(line.block)]
-    found: list[Statement] = []
+    found: list[ListLine] = []
     for line, below in zip_longest(parts, parts[1:]):
         label = attendance_label(line.text) or _label_without_colon(line.text)
         if label is None and line.block.emphasised and below is not None and not below.block.emphasised:
             label = attendance_label(f"{line.text}:")  # "Clerk" above "Ann Ash"
         if label is not None and _is_sentence(line.text, label):
-            found.append(Statement(line.block))
+            found.append(ListLine(line.block))
             continue
         is_entry = line.is_entry and label is None and not is_unknown_label(line.text)
         is_names = label is None and (is_entry or is_list(line.text))
@@ -123,16 +123,16 @@ def classify_lines(lines: Iterable[Statement]) -> list[Statement]:
     return found
 
 
-def _is_sentence(text: str, label: Label) -> bool:
+def _is_sentence(text: str, label: LabelMatch) -> bool:
     """Whether a line that starts like a list gives its people another status than its label does."""
     if label[0] == "apologies":
         return is_qualified_apology(text[label[1] :])
     return _COUNCILLORS.match(text) is not None and _ATTENDED_AS_VISITOR.search(text, label[1]) is not None
 
 
-def _with_wrapped_labels(lines: Iterable[Statement]) -> list[Statement]:
+def _with_wrapped_labels(lines: Iterable[ListLine]) -> list[ListLine]:
     """Move the start of a label to the line that has its end: "Bo Elm (Ranger), Members of the" / "Public: Cy Fir"."""
-    found: list[Statement] = []
+    found: list[ListLine] = []
     for line in lines:
         start = _LAST_PHRASE.search(found[-1].text) if found and _BEFORE_COLON.match(line.text) else None
         label = attendance_label(f"{start['words']} {line.text}") if start is not None else None
@@ -155,9 +155,9 @@ def has_verb(text: str) -> bool:
     return _VERB.search(_BRACKETS.sub("", text)) is not None
 
 
-def note_roles(statements: Sequence[Statement]) -> None:
+def record_name_roles(lines: Sequence[ListLine]) -> None:
     """Record on the page's blocks which of them are names under a label, for `agendaparse inspect`."""
-    labelled = dropwhile(lambda one: one.label is None, statements)
+    labelled = dropwhile(lambda one: one.label is None, lines)
     set_source_roles((one.block for one in labelled if one.is_names), Role(NAMES, "names under a label of attendance"))
 
 
@@ -241,7 +241,7 @@ def _split_sentences(text: str) -> Iterator[str]:
         yield text
 
 
-def _label_without_colon(text: str) -> Label | None:
+def _label_without_colon(text: str) -> LabelMatch | None:
     """Read a label that only the names after it show to be one: "Apologies Ann Ash, Cllr Elm"."""
     body = _BEFORE_COLON.match(text)
     if body is not None and names_organisation(body["words"]):  # "Police Scotland: PC Ash"
