@@ -5,7 +5,6 @@ The check compares text, not citations: a record may cite a block and still leav
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 from collections.abc import Set as AbstractSet
 from functools import lru_cache
@@ -17,6 +16,7 @@ from agendaparse.extractors.context import Context
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, WEEKDAYS, find_dates, find_times
 from agendaparse.grammar.names.titles import CLLRS
+from agendaparse.grammar.text import words_in
 from agendaparse.grammar.values import has_digits
 from agendaparse.models import AgendaPack
 from agendaparse.models.texts import texts_in
@@ -27,7 +27,6 @@ MIN_CAPITALISED_SHARE = 0.6  # of the words in a list of names
 MAX_LABEL_WORDS = 2  # a longer label may include names
 QUOTED_WORDS = 8
 
-_WORD = re.compile(r"[^\W_]+")
 _PUNCTUATION_TO_SPACE = bytes(code if chr(code).isalnum() else ord(" ") for code in range(256))
 # Words that only say what a value is. In the result, the name of a field does that.
 _LEAD_INS = regex.compile(
@@ -46,7 +45,7 @@ _LEAD_INS = regex.compile(
 _ORDINAL = regex.compile(r"\d+(?:st|nd|rd|th)")  # the day of a date that continues on the next line
 _NOT_ONLY_NUMBERS = regex.compile(r"[\p{L}:]|\d[/.\-]\d+[/.\-]\d")  # a word, a time or a numeric date
 _DATE_AND_TIME_WORDS = frozenset(
-    _WORD.findall(" ".join((*MONTHS, *WEEKDAYS)).casefold())
+    words_in(" ".join((*MONTHS, *WEEKDAYS)).casefold())
     + "a am ask by day dial direct dydd e h hanner hours hrs m mail midday midnight noon nos o p pm s y".split()
 )
 _BOILERPLATE_ROLES = frozenset(("closing", "heading of the agenda", "column heading"))
@@ -89,7 +88,7 @@ def _is_boilerplate(block: Block) -> bool:
     """Whether a block says no more than the name of a field does: "In attendance", "The meeting closed"."""
     role = block.role.name if block.role else ""
     is_label = role == "attendance label" or block.text.endswith(":")
-    return role in _BOILERPLATE_ROLES or (is_label and len(_WORD.findall(block.text)) <= MAX_LABEL_WORDS)
+    return role in _BOILERPLATE_ROLES or (is_label and len(words_in(block.text)) <= MAX_LABEL_WORDS)
 
 
 class RecordIndex:
@@ -105,7 +104,7 @@ class RecordIndex:
         self._pairs: set[tuple[str, str]] = set()
         self._words: set[str] = set()
         for text in self._texts:
-            words = _words_of(text)
+            words = _lower_case_words(text)
             self._pairs.update(pairwise(words))
             self._words.update(words)
 
@@ -114,7 +113,7 @@ class RecordIndex:
         return {text for text in texts - self._texts if not self._holds(text)}
 
     def _holds(self, text: str) -> bool:
-        words = _words_of(text)
+        words = _lower_case_words(text)
         if self._holds_words(words):
             return True
         if _NOT_ONLY_NUMBERS.search(text) is None or not self._may_hold_values(words):
@@ -122,7 +121,7 @@ class RecordIndex:
         rest = _without_values(text)
         if rest == text:
             return self._holds_names(text)
-        words = _words_of(rest)
+        words = _lower_case_words(rest)
         words = [word for word in words if word not in _DATE_AND_TIME_WORDS and not _ORDINAL.fullmatch(word)]
         return self._holds_words(words) or self._holds_names(rest)
 
@@ -145,15 +144,15 @@ class RecordIndex:
 
     def _holds_names(self, text: str) -> bool:
         """Whether a text is mostly capitalised words that are all in the result: a list of people, each a record."""
-        words = _WORD.findall(text)
+        words = words_in(text)
         capitalised = sum(word[0].isupper() for word in words)
         return capitalised >= MIN_CAPITALISED_SHARE * len(words) and all(w.casefold() in self._words for w in words)
 
 
-def _words_of(text: str) -> list[str]:
+def _lower_case_words(text: str) -> list[str]:
     """The words of a text in lower case. Splitting ASCII is three times as fast as the pattern."""
     text = text.casefold().replace("’", " ")
-    return text.encode().translate(_PUNCTUATION_TO_SPACE).decode().split() if text.isascii() else _WORD.findall(text)
+    return text.encode().translate(_PUNCTUATION_TO_SPACE).decode().split() if text.isascii() else words_in(text)
 
 
 @lru_cache(maxsize=8192)

@@ -42,7 +42,7 @@ def meeting_contacts(meeting: Announcement, ctx: Context) -> tuple[Contact, ...]
 
 
 def read_contacts(blocks: Sequence[Block], ctx: Context) -> list[Contact]:
-    """Build the contacts in the blocks of a cell or column for contacts, where a bare name is one."""
+    """Build the contacts in the blocks of a cell or column for contacts, where a name alone is a contact."""
     lines = (ContactLine(text, [block]) for block in blocks for text in _segment_texts(block))
     return [_contact(one, ctx) for one in read_contact_lines(lines, only_contacts=True)]
 

@@ -24,8 +24,7 @@ def name_case(text: str) -> str:
     """Convert the upper-case name of a body or place to title case: "CABINET" becomes "Cabinet".
 
     Small words become lower case. Postcodes and words without a vowel ("NHS") are kept, and so is a text that is not
-    all
-    upper case.
+    all upper case.
     """
     if not is_capitals(text):
         return text

@@ -203,7 +203,7 @@ def find_dates(text: str, *, default_year: int | None = None) -> list[DateText]:
     return list(_dates_in(text, default_year)) if _DIGIT.search(text) else []
 
 
-@lru_cache(maxsize=512)  # several stages ask for the dates of one paragraph
+@lru_cache(maxsize=512)  # several stages search the same paragraph
 def _dates_in(text: str, default_year: int | None) -> tuple[DateText, ...]:
     found: list[DateText] = []
     following: DateText | None = None  # the next date, if its year can apply to this one
@@ -265,7 +265,7 @@ def starts_with_date(text: str) -> bool:
     if match is not None:
         return 1 <= (parse_int(match["day"]) or 0) <= 31
     match = _NUMERIC_DATE.match(stripped)
-    return match is not None and _is_numeric_date(match) and _build_date(match, 2000, "default") is not None
+    return match is not None and _is_numeric_date(match) and _build_date(match, LEAP_YEAR, "default") is not None
 
 
 def find_times(text: str) -> list[TimeText]:

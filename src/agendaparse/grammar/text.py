@@ -73,6 +73,12 @@ TOP_LEVEL_DOMAINS: tuple[str, ...] = (
 )  # fmt: skip
 """Endings at which a domain in a council paper may be complete."""
 
+WORD = re.compile(r"[^\W_]+")
+"""A word or number: a run of letters and digits."""
+
+UPPER_CASE_SHARE = 0.9  # of the letters of a text that counts as upper case
+MAX_LOWER_CASE_SHARE = 0.1  # of its characters
+
 _UNUSUAL_CHARACTER = re.compile("[^ -~£‘’“”–—•…]")  # a text without one only needs its spaces tidied
 _SURROGATE = regex.compile("[\ud800-\udfff]")
 _LIGATURE = regex.compile("[" + "".join(LIGATURES) + "]")
@@ -153,6 +159,16 @@ def fold(text: str) -> str:
         elif ord(character) in _PLAIN:
             text = text.replace(character, _PLAIN[ord(character)])
     return text
+
+
+def words_in(text: str) -> list[str]:
+    """Return the words and numbers of a text as printed, without punctuation."""
+    return WORD.findall(text)
+
+
+def folded_words(text: str) -> list[str]:
+    """Return the words and numbers of a text in the form for comparing (see `fold`)."""
+    return WORD.findall(fold(text))
 
 
 _PLAIN = str.maketrans(
@@ -270,7 +286,7 @@ def welsh_words(text: str) -> int:
 def in_capitals(text: str) -> bool:
     """Whether nearly all letters of a text are upper case."""
     for length in (16, 80):  # the start of a lower-case paragraph decides, without a scan of the rest
-        if sum(map(str.islower, text[:length])) > 0.1 * len(text):
+        if sum(map(str.islower, text[:length])) > MAX_LOWER_CASE_SHARE * len(text):
             return False
     letters = sum(map(str.isalpha, text))
-    return letters > 1 and sum(map(str.isupper, text)) >= 0.9 * letters
+    return letters > 1 and sum(map(str.isupper, text)) >= UPPER_CASE_SHARE * letters

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from agendaparse.checks.completeness.findings import missing_fields
-from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of, words_in
+from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of
 from agendaparse.checks.completeness.values import check_names, is_plausible_name
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import folded_words, words_in
 from agendaparse.models import Diagnostic, Minutes, Person
 
 MIN_PRESENT = 2
@@ -106,9 +106,9 @@ def _apologies(minutes: Minutes) -> Iterator[str]:
 
 def _check_councillors(minutes: Minutes, texts: Iterable[str]) -> Iterator[Diagnostic]:
     people = [person for one in minutes.attendance for person in (one.person, one.substituting_for) if person]
-    known = {word for person in people for word in words_in(fold(person.name)) if len(word) > 1}
+    known = {word for person in people for word in folded_words(person.name) if len(word) > 1}
     names = dict.fromkeys(match[1].strip(" .") for text in texts for match in _COUNCILLOR.finditer(text))
-    if missed := [name for name in names if known.isdisjoint(words_in(fold(name))) and _is_name(name)]:
+    if missed := [name for name in names if known.isdisjoint(folded_words(name)) and _is_name(name)]:
         yield Diagnostic(
             code="attendance-unaccounted",
             message=f"Listed in the minutes but not in the attendance: {', '.join(missed[:NAMES_SHOWN])}.",
@@ -121,7 +121,7 @@ def _check_movers(minutes: Minutes) -> Iterator[Diagnostic]:
     attending = [one.person for one in minutes.attendance if one.status not in ("apologies", "absent")]
     if len(attending) < MIN_COMPARABLE:
         return
-    known = {word for person in attending for word in words_in(fold(person.name))}
+    known = {word for person in attending for word in folded_words(person.name)}
     motions = [motion for item in minutes.items for motion in item.motions]
     movers = ((person, motion) for motion in motions for person in (motion.proposer, motion.seconder) if person)
     strangers = {person.name: motion for person, motion in movers if _is_stranger(person, known)}
@@ -151,5 +151,5 @@ def _check_number_voting(minutes: Minutes) -> Iterator[Diagnostic]:
 
 def _is_stranger(person: Person, known_words: set[str]) -> bool:
     """Whether no attendee has the person's last name. Initials alone ("JB") and offices cannot be checked."""
-    surname = words_in(fold(person.name))[-1:]
+    surname = folded_words(person.name)[-1:]
     return person.office is not None and not person.name.isupper() and known_words.isdisjoint(surname)

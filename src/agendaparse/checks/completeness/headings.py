@@ -76,29 +76,46 @@ def check_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks, pap
 
 
 def _missed_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks) -> Blocks:
+    """The blocks that look like item headings, by the strongest evidence there is: number, title, or style alone."""
     short = [block for block in blocks if block.text and len(block.text) <= MAX_HEADING_CHARS]
     keys = [key_of(block.text[: 2 * COMPARED_CHARS])[:COMPARED_CHARS] for block in short]
-    titles = {key_of(item.title)[:COMPARED_CHARS] for item in items} - {""}
-    by_number = {key_of(item.number): key_of(item.title)[:COMPARED_CHARS] for item in items if item.number}
-    positions = [  # a numbered heading may continue after its title, with a page range for example
-        index
-        for index, (block, key) in enumerate(zip(short, keys, strict=True))
-        if key in titles or key.startswith(by_number.get(key_of(block.label)) or "\n")
-    ]
+    positions = _item_positions(items, short, keys)
     usual = mode(_HeadingStyle.of(short[index]) for index in positions) if positions else None
-    claimed = "\n".join(key_of(f"{item.group or ''} {item.number or ''} {item.title or ''}") for item in items)
-    others = {
-        index: short[index]
-        for index in sorted(set(range(len(short))).difference(positions))
-        if keys[index] not in claimed and not _NOT_AN_ITEM.match(short[index].text)
-    }
+    others = _unclaimed_blocks(items, short, keys, positions)
     numbered = _in_sequence([block for block in others.values() if _is_numbered_heading(block, usual)], items)
     if missed := numbered or list(filter(_is_standing_title, others.values())):
         return missed
     first_title = key_of(items[0].title)[:COMPARED_CHARS] if items else ""
     start = next((index for index in positions if keys[index].startswith(first_title)), len(short))
-    body = [block for index, block in others.items() if index > start]
-    if any(isinstance(item, AgendaItem) for item in items[:1]) and (lettered := _lettered_titles(body)):
+    return _missed_by_style(items, [block for index, block in others.items() if index > start], usual)
+
+
+def _item_positions(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks, keys: Sequence[str]) -> list[int]:
+    """The indexes of the items' own headings. A numbered heading may continue after its title, with a page range."""
+    titles = {key_of(item.title)[:COMPARED_CHARS] for item in items} - {""}
+    by_number = {key_of(item.number): key_of(item.title)[:COMPARED_CHARS] for item in items if item.number}
+    return [
+        index
+        for index, (block, key) in enumerate(zip(blocks, keys, strict=True))
+        if key in titles or key.startswith(by_number.get(key_of(block.label)) or "\n")
+    ]
+
+
+def _unclaimed_blocks(
+    items: Sequence[AgendaItem | MinuteItem], blocks: Blocks, keys: Sequence[str], positions: Sequence[int]
+) -> dict[int, SectionBlock]:
+    """The blocks, by index, that are no part of an item's heading and are not usual sub-headings."""
+    claimed = "\n".join(key_of(f"{item.group or ''} {item.number or ''} {item.title or ''}") for item in items)
+    return {
+        index: blocks[index]
+        for index in sorted(set(range(len(blocks))).difference(positions))
+        if keys[index] not in claimed and not _NOT_AN_ITEM.match(blocks[index].text)
+    }
+
+
+def _missed_by_style(items: Sequence[AgendaItem | MinuteItem], body: Blocks, usual: _HeadingStyle | None) -> Blocks:
+    """The lettered or unnumbered blocks after the first item that are printed like titles."""
+    if items and isinstance(items[0], AgendaItem) and (lettered := _lettered_titles(body)):
         return lettered
     unnumbered = [block for block in body if _is_unnumbered_heading(block, usual)]
     repeats = Counter(block.text for block in unnumbered)

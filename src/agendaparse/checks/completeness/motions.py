@@ -7,9 +7,9 @@ from collections.abc import Set as AbstractSet
 from itertools import pairwise
 
 from agendaparse.checks.completeness.findings import implausible, unclaimed
-from agendaparse.checks.completeness.printed import count_cues, words_in
+from agendaparse.checks.completeness.printed import count_cues
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.text import contains_any, words_in
 from agendaparse.grammar.values import parse_int
 from agendaparse.models import Diagnostic, MinuteItem, Minutes, VoteSide
 

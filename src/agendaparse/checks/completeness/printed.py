@@ -2,18 +2,15 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.text import contains_any, words_in
 from agendaparse.models import Minutes, Report, Section, SectionBlock
 
 Record = TypeVar("Record", Minutes, Report)
 Blocks = Sequence[SectionBlock]
-
-_WORD = re.compile(r"[^\W_]+")
 
 
 def with_blocks(records: Sequence[Record], sections: Iterable[Section], kind: str) -> Iterator[tuple[Record, Blocks]]:
@@ -39,14 +36,9 @@ def lines_of(blocks: Blocks) -> Iterator[str]:
             yield from ("\t".join(filter(None, row)) for row in (block.table.columns, *block.table.rows) if row)
 
 
-def words_in(text: str) -> list[str]:
-    """The words and numbers of a text as printed, without punctuation."""
-    return _WORD.findall(text)
-
-
 def key_of(text: str | None) -> str:
     """A text without case, spaces and punctuation, for comparing a value with what is printed."""
-    return "".join(_WORD.findall(text.casefold())) if text else ""
+    return "".join(words_in(text.casefold())) if text else ""
 
 
 def count_cues(pattern: regex.Pattern[str], texts: Iterable[str], words: Sequence[str]) -> int:

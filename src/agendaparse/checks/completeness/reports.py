@@ -7,10 +7,10 @@ from itertools import pairwise
 from string import ascii_lowercase
 
 from agendaparse.checks.completeness.findings import implausible, missing_fields, quoted
-from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of, words_in
+from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of
 from agendaparse.checks.completeness.values import check_bodies, check_names, is_cut_short, is_plausible_name
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import folded_words
 from agendaparse.models import Diagnostic, Report, SectionBlock
 
 MAX_TITLE_WORDS = 60
@@ -153,7 +153,7 @@ def _next_title_line(report: Report, blocks: Blocks) -> str | None:
 
 def _is_someone_elses(email: str, name: str) -> bool:
     """Whether an address of the form first.last@ has no part of a name in it."""
-    stems = [word[:NAME_STEM_CHARS] for word in words_in(fold(name)) if len(word) > 1]
+    stems = [word[:NAME_STEM_CHARS] for word in folded_words(name) if len(word) > 1]
     address = _PERSONAL_EMAIL.match(email.lower())
     is_team = address is None or not is_plausible_name(" ".join(address.groups()))
     return not is_team and not any(stem in email.lower().partition("@")[0] for stem in stems)

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from agendaparse.checks.completeness.findings import implausible, missing_fields, quoted
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.models import AgendaPack, Diagnostic, RagTable, Section, Table, WorkPlan
+from agendaparse.models import AgendaPack, Diagnostic, RagRow, RagTable, Section, Table, WorkPlan
 
 MAX_SHARE_WITHOUT_STATUS = 0.15  # of the rows of a RAG table
 MIN_STATUS_CELLS = 3
@@ -57,12 +57,17 @@ def _check_rag_table(table: RagTable) -> Iterator[Diagnostic]:
         "directions of travel": any(row.direction for row in rows) or not _TREND_HEADER.search(header),
     }
     yield from missing_fields("RAG table", values, table.where)
+    yield from _check_rag_cells(rows)
+
+
+def _check_rag_cells(rows: Sequence[RagRow]) -> Iterator[Diagnostic]:
+    """Report the first row in which a value has the text of another cell."""
     for row in rows:
         if row.title and _LEADING_NUMBER.match(row.title):
             yield implausible("row title", row.title, "starts with a number that may be its reference", row.where)
             return
         if value := next((text for text in (row.target, row.actual) if text and not _is_measurement(text)), None):
-            yield implausible("figure", value, "contains the text of another cell", row.where)
+            yield implausible("value", value, "contains the text of another cell", row.where)
             return
 
 
@@ -80,19 +85,11 @@ def _check_plan(plan: WorkPlan) -> Iterator[Diagnostic]:
 
 
 def _check_unclaimed_tables(pack: AgendaPack) -> Iterator[Diagnostic]:
-    rag_rows = [citation for table in pack.rag_tables for row in table.rows for citation in row.where]
-    claimed_pages = {
-        citation.page for citation in (*rag_rows, *(citation for plan in pack.work_plans for citation in plan.where))
-    }
+    records: list[RagRow | WorkPlan] = [*(row for table in pack.rag_tables for row in table.rows), *pack.work_plans]
+    claimed_pages = {citation.page for record in records for citation in record.where}
     for section in pack.sections:
         tables = [block.table for block in section.blocks if block.table is not None]
-        for table in tables:
-            if not claimed_pages.issuperset({citation.page for citation in table.where} or {None}) and _has_statuses(
-                table
-            ):
-                header = quoted(" | ".join(table.columns or table.rows[0]))
-                message = f"A table with statuses gave no RAG rows: {header}."
-                yield Diagnostic(code="table-unclaimed", message=message, where=table.where)
+        yield from _check_status_tables(tables, claimed_pages)
         if not pack.rag_tables and (count := _count_loose_statuses(section)) >= MIN_LOOSE_STATUSES:
             message = f"The text has {count} RAG statuses, but no RAG table was found."
             yield Diagnostic(
@@ -101,6 +98,16 @@ def _check_unclaimed_tables(pack: AgendaPack) -> Iterator[Diagnostic]:
         if not pack.work_plans and _looks_like_plan(section, tables):
             message = f"No work plan was found in {quoted(section.title or 'the work plan')}."
             yield Diagnostic(code="table-unclaimed", message=message, where=section.where[:1])
+
+
+def _check_status_tables(tables: Sequence[Table], claimed_pages: set[int | None]) -> Iterator[Diagnostic]:
+    """Report tables with statuses on pages that gave no RAG row or work plan."""
+    for table in tables:
+        pages = {citation.page for citation in table.where} or {None}
+        if not claimed_pages.issuperset(pages) and _has_statuses(table):
+            header = quoted(" | ".join(table.columns or table.rows[0]))
+            message = f"A table with statuses gave no RAG rows: {header}."
+            yield Diagnostic(code="table-unclaimed", message=message, where=table.where)
 
 
 def _count_loose_statuses(section: Section) -> int:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from agendaparse.checks.completeness.findings import implausible
-from agendaparse.checks.completeness.printed import words_in
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.text import words_in
 from agendaparse.models import Contact, Diagnostic, Evidence, Person
 
 MAX_BODY_WORDS = 14

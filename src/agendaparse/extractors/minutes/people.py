@@ -17,8 +17,8 @@ def make_person(
     Args:
         text: The name as grammar read it.
         sources: What it was read from.
-        ctx: Cites the place.
-        where: The place, where the caller knows it already.
+        ctx: Builds citations.
+        where: The citations, if the caller has them already.
     """
     raw = " ".join(text.raw.split())
     return Person(

@@ -139,7 +139,7 @@ def find_declarations(text: str, *, strict: bool = False, names: Sequence[Person
     Args:
         text: A paragraph.
         strict: Outside an item on declarations only a formal "declared an interest" counts.
-        names: People known to attend, so that bare names and initials are known too.
+        names: People known to attend, so that untitled names and initials are known too.
 
     Returns:
         One entry for each person of each sentence; a collective one where a sentence names nobody.
@@ -174,7 +174,14 @@ def _in_sentence(sentence: str, strict: bool, names: Sequence[PersonText]) -> li
         _ALREADY.search(sentence) or not (_STRONG_VERB.search(sentence) and NAMED_INTEREST.search(sentence))
     ):
         return []
-    clauses = _clauses(verbs, _people_in(sentence, verbs[0].start(), names, strict=strict))
+    return _in_clauses(sentence, verbs, _people_in(sentence, verbs[0].start(), names, strict=strict), strict=strict)
+
+
+def _in_clauses(
+    sentence: str, verbs: Sequence[regex.Match[str]], people: Sequence[PersonText], *, strict: bool
+) -> list[DeclarationText]:
+    """Give the subject of each verb the words that follow it, up to the next subject."""
+    clauses = _clauses(verbs, people)
     found: list[DeclarationText] = []
     for (verb, own, start), following in zip_longest(clauses, clauses[1:]):
         words = _trimmed_interest(

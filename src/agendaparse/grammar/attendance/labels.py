@@ -139,7 +139,7 @@ def attendance_label(text: str) -> tuple[AttendanceKind, int] | None:
     """Read the attendance label at the start of a text.
 
     Args:
-        text: A paragraph or a cell, such as "PRESENT: Mr N Baker" or "In Attendance:".
+        text: A paragraph or a cell, such as "PRESENT: Mr A Ash" or "In Attendance:".
 
     Returns:
         What is announced and where the names begin, or None. Without a colon a label must be the whole text or be
@@ -152,19 +152,27 @@ def attendance_label(text: str) -> tuple[AttendanceKind, int] | None:
     if text[:1] == "(" and text[-1:] == ")":  # "(Officials)", below "In attendance"
         inner = attendance_label(text[1:-1])
         return (inner[0], len(text)) if inner is not None and inner[1] == len(text) - 2 else None
+    return _vocabulary_label(text) or _irregular_label(text) or _open_label(text)
+
+
+def _vocabulary_label(text: str) -> tuple[AttendanceKind, int] | None:
+    """Read a label that consists of the usual words."""
     words = _leading_label_words(text)
     kind = _kind([word for word, _ in words])
     ending = _LABEL_END.match(text, words[-1][1]) if kind is not None else None
-    if kind is not None and ending is not None:
-        has_strong_word = any(word not in _WEAK_WORDS for word, _ in words) or "(s)" in text[: ending.end()].lower()
-        if ending["mark"].strip(". ") or (has_strong_word and ending.end() >= len(text)):
-            remote = ending["note"] is not None and _kind(ending["note"].lower().split()) == "virtual"
-            return "virtual" if remote else kind, ending.end()
-        without_colon = label_before_names(text)
-        if without_colon is not None and text[: without_colon[1]].isupper():
-            return without_colon
-    forms = ((kind, form.match(text)) for kind, form in _IRREGULAR_LABELS)
-    return next(((kind, match.end()) for kind, match in forms if match is not None), None) or _open_label(text)
+    if kind is None or ending is None:
+        return None
+    has_strong_word = any(word not in _WEAK_WORDS for word, _ in words) or "(s)" in text[: ending.end()].lower()
+    if ending["mark"].strip(". ") or (has_strong_word and ending.end() >= len(text)):
+        remote = ending["note"] is not None and _kind(ending["note"].lower().split()) == "virtual"
+        return "virtual" if remote else kind, ending.end()
+    without_colon = label_before_names(text)
+    return without_colon if without_colon is not None and text[: without_colon[1]].isupper() else None
+
+
+def _irregular_label(text: str) -> tuple[AttendanceKind, int] | None:
+    matches = ((kind, pattern.match(text)) for kind, pattern in _IRREGULAR_LABELS)
+    return next(((kind, match.end()) for kind, match in matches if match is not None), None)
 
 
 def _added_label(text: str) -> tuple[AttendanceKind, int] | None:

@@ -204,7 +204,7 @@ def read_section(text: str) -> tuple[SectionRole, str, str] | None:
 def second_language(text: str) -> str:
     """The second half of a short bilingual label ("Aelodau / Members"); empty if there is none."""
     _, slash, second = text.partition(" / ")
-    return second if slash and len(text) < 80 and " / " not in second else ""
+    return second if slash and len(text) < MAX_LABEL_CHARS and " / " not in second else ""
 
 
 def office_in(text: str) -> str | None:

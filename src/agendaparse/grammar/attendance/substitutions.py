@@ -11,9 +11,11 @@ from agendaparse.grammar.names.parse import PersonText, opens_with_person, parse
 from agendaparse.grammar.names.person import PARTICLE
 
 MENTIONS_SUBSTITUTE = regex.compile(
-    r"substitut|\bin\s+(?:\w+\s+)?place\b|deputi[sz]|\breplac|\breserve|\balternate|\bst(?:oo|an)d(?:ing)?\s+in\b|"
-    r"\brepresent(?:ed\s+by|ative)\b|attend\w*\s+on\s+behalf|\bpresent\s+for\s+(?-i:\p{Lu})|\beilydd",
-    regex.IGNORECASE,
+    r"""(?ix) substitut | deputi[sz] | \b (?: replac | reserve | alternate | eilydd )
+    | \b in \s+ (?:\w+\s+)? place \b | \b st(?:oo|an)d(?:ing)? \s+ in \b        # "in her place", "stood in"
+    | \b represent (?:ed\s+by|ative) \b | attend\w* \s+ on \s+ behalf           # "was represented by"
+    | \b present \s+ for \s+ (?-i:\p{Lu})                                       # "was present for Mr Oak"
+    """
 )
 _WORD = rf"(?:{PARTICLE})*\p{{Lu}}[\p{{L}}\p{{M}}'’.\-]*"
 _ASIDE = r"\s*\((?![^()]*(?i:substitut|deputi[sz]|replac|\bfor\s+C|in\s+place))[^()]*\)"

@@ -21,11 +21,12 @@ from agendaparse.grammar.names.person import (
 from agendaparse.grammar.names.rewrites import ROLE_BEFORE_NAME
 from agendaparse.grammar.names.run_ons import separate_run_ons
 from agendaparse.grammar.names.titles import ANY_TITLE
-from agendaparse.grammar.names.words import CHAIR, JOB_WORDS, NEVER_NAMES, PARTIES, RARE_SURNAMES, SURNAMES_TOO
+from agendaparse.grammar.names.words import CHAIR, JOB_WORDS, NON_NAME_WORDS, PARTIES, RARE_SURNAMES
 from agendaparse.grammar.values import has_digits
 from agendaparse.grammar.vocabulary import cached
 
 MAX_NAME_WORDS = 5
+MAX_ACRONYM = 4  # letters
 MAX_PARTICLES = 2  # lower-case words in a name: "van der"
 _BRACKETS = regex.compile(r"\s*\([^()]*\)")
 _SURNAME_FIRST = regex.compile(  # "Ash, A.B.", "DE WITT, P.", "Elm, Mrs D. (Chair)"
@@ -91,17 +92,19 @@ def is_name_cell(text: str) -> bool:
     words = [word for word in name.split() if not is_post_nominal(word)]
     if not 0 < len(words) <= MAX_NAME_WORDS or (name.lower() in PARTIES and " " in name):
         return False
-    if len(words) == 1 and (len(name) < 2 or (name.isupper() and len(name) < 5)):  # "RFO"
+    if len(words) == 1 and (len(name) < 2 or (name.isupper() and len(name) <= MAX_ACRONYM)):  # "RFO"
         return False
-    common = [word for word in (one.lower().strip(".") for one in words) if len(word) > 1]
-    if common[-1:] and common[-1] in RARE_SURNAMES and is_job_title(text[len(name) :].strip(" ,()–-")):
-        common.pop()  # "Ann England, Solicitor"
+    return not _has_common_word(text, name, words) and _NAME.fullmatch(" ".join(words)) is not None
+
+
+def _has_common_word(text: str, name: str, words: list[str]) -> bool:
+    """Whether the words of a supposed name at the start of a text show it to be a post or an ordinary phrase."""
+    lower = [word for word in (one.lower().strip(".") for one in words) if len(word) > 1]
+    if lower and lower[-1] in RARE_SURNAMES and is_job_title(text[len(name) :].strip(" ,()–-")):
+        lower.pop()  # "Ann England, Solicitor"
     if len(words) == 1 and _PAIRED_WORD.fullmatch(text):
-        common.append(text.split()[-1].lower())  # "Parks and Trees Officer"
-    if any((word in NEVER_NAMES or word in JOB_WORDS) and word not in SURNAMES_TOO for word in common):
-        return False
-    is_post = not common or common[0] in JOB_WORDS or common[-1] == "clerk"
-    return not is_post and _NAME.fullmatch(" ".join(words)) is not None
+        lower.append(text.split()[-1].lower())  # "Parks and Trees Officer"
+    return not lower or lower[0] in JOB_WORDS or lower[-1] == "clerk" or not NON_NAME_WORDS.isdisjoint(lower)
 
 
 def is_description(text: str) -> bool:
@@ -190,9 +193,11 @@ def _continues_by_wording(above: str, below: str) -> bool | None:
         return not (above.endswith((" -", " –")) and is_name_cell(below) and " " in below)
     if below[:1].islower() and not is_name_cell(below):
         return True
-    if _SENTENCE.search(_BRACKETS.sub("", above)) and not is_job_title(above) and not is_name_cell(above):
-        return not above.endswith((".", ":", ":-"))
-    return None
+    return not above.endswith((".", ":", ":-")) if _is_sentence(above) else None
+
+
+def _is_sentence(text: str) -> bool:
+    return _SENTENCE.search(_BRACKETS.sub("", text)) is not None and not is_job_title(text) and not is_name_cell(text)
 
 
 def _continues_list(above: str, below: str) -> bool:

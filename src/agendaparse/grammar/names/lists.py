@@ -1,4 +1,4 @@
-"""Assemble the parts of a list into people: spread offices, attach roles and posts, and drop uncertain names."""
+"""Assemble the segments of a list into people: spread offices, attach roles and posts, and drop uncertain names."""
 
 from __future__ import annotations
 
@@ -37,11 +37,11 @@ _MAX_POST_PART = 60  # characters in a part of a job title after a comma
 
 
 def assemble(text: str, segments: Sequence[NameSegment], *, listed: bool = False) -> list[PersonText]:
-    """Assemble the parts of a list into people.
+    """Assemble the segments of a list into people.
 
     Args:
         text: The list.
-        segments: The parts between its separators, in printed order.
+        segments: The segments between its separators, in printed order.
         listed: Whether the context shows that it is a list of people.
 
     Returns:
@@ -102,14 +102,9 @@ class _ListParser:
         return [one for one, unsure in zip(self.found, self.uncertain, strict=True) if self.known or not unsure]
 
     def process(self, index: int, segment: NameSegment) -> None:
-        """Process the next part."""
+        """Process the next segment."""
         if segment.separator in (";", "\n"):
-            self.clause = len(self.found)
-            if self.office.closed and segment.separator == "\n":  # "Cllrs Ash, Elm and Fir" / "A Oak, Town Clerk"
-                self.office.title = None
-            has_honorific = segment.person is not None and segment.person.office is None and not segment.untitled
-            if has_honorific and not self._surnames_follow(segment):
-                self.office.title = None
+            self._start_clause(segment)
         if self.listed and segment.kind in ("other", "job") and _SURNAME_AND_POST.fullmatch(segment.value):
             segment = _as_person(self.text, segment)
         if segment.kind in ("other", "job") and len(self.found) > self.clause:
@@ -126,8 +121,17 @@ class _ListParser:
         else:
             self._process_name(segment)
 
+    def _start_clause(self, segment: NameSegment) -> None:
+        """Start a clause after a semicolon or line break, where a completed list or an honorific ends the office."""
+        self.clause = len(self.found)
+        if self.office.closed and segment.separator == "\n":  # "Cllrs Ash, Elm and Fir" / "A Oak, Town Clerk"
+            self.office.title = None
+        has_honorific = segment.person is not None and segment.person.office is None and not segment.untitled
+        if has_honorific and not self._surnames_follow(segment):
+            self.office.title = None
+
     def _without_role(self, segment: NameSegment) -> NameSegment:
-        """Move a role at the end of a part to the last person: "Councillor Ash, Hazelmoor Council (Chair)"."""
+        """Move a role at the end of a segment to the last person: "Councillor Ash, Hazelmoor Council (Chair)"."""
         role_match = ROLE_AT_END.search(segment.value)
         role = parse_role(role_match["role"]) if role_match is not None else None
         if role_match is None or role is None or " " not in segment.value[: role_match.start()]:
@@ -139,7 +143,7 @@ class _ListParser:
         return index + 1 < len(self.segments)
 
     def _extend_last(self, segment: NameSegment, person: PersonText) -> None:
-        """Replace the last person, and extend their printed text to the end of a part."""
+        """Replace the last person, and extend their printed text to the end of a segment."""
         notes = (*person.notes, segment.key) if segment.key else person.notes
         self.found[-1] = replace(person, raw=self.text[person.start : segment.end], end=segment.end, notes=notes)
 
@@ -152,7 +156,7 @@ class _ListParser:
             self._extend_last(segment, replace(self.found[-1], role=segment.value))
 
     def _process_office(self, index: int, segment: NameSegment) -> None:
-        """Apply an office that is alone in its part, before the names or after: "J Ash and B Elm, Councillors"."""
+        """Apply an office that is alone in its segment, before the names or after: "J Ash and B Elm, Councillors"."""
         title = singular_office(segment.value)
         plural = is_plural_office(segment.value)
         ends = not self._has_next(index) or self.segments[index + 1].separator in (",", "and", ";")
@@ -206,16 +210,7 @@ class _ListParser:
         """Process a person, a surname under an office, the rest of a post, or other words."""
         if segment.plural is not None and is_plural_office(segment.plural):
             self.office = _Office(singular_office(segment.plural), plural=True)
-        person, evident = segment.person, segment.evident
-        heads = self.office.title is not None and not self.office.closed and not self.sentence
-        if person is None and heads and segment.kind == "other":
-            person = _surname(self.text, segment)
-            evident = person is not None and not segment.prose_follows
-        if person is None and self.listed and (following := _DESCRIPTION_BEFORE.match(segment.value)) is not None:
-            person = _surname(
-                self.text, segment._replace(start=segment.start + following.end())
-            )  # "local resident Ann Ash"
-            person = person if person is not None and name_shaped(person.name) else None
+        person, evident = (segment.person, segment.evident) if segment.person else self._name_by_context(segment)
         if person is None:
             self._process_words(segment)
         elif self.sentence and segment.untitled:
@@ -226,6 +221,18 @@ class _ListParser:
             self._extend_last(segment, self.found[-1])
         else:
             self._add(*self._with_office(person, evident, segment), segment)
+
+    def _name_by_context(self, segment: NameSegment) -> tuple[PersonText | None, bool]:
+        """Read a surname under an office, or a name after a description. Also return whether it is certain."""
+        evident = segment.evident
+        is_under_office = self.office.title is not None and not self.office.closed and not self.sentence
+        if is_under_office and segment.kind == "other":
+            if (person := _surname(self.text, segment)) is not None:
+                return person, not segment.prose_follows
+            evident = False
+        description = _DESCRIPTION_BEFORE.match(segment.value) if self.listed else None  # "local resident Ann Ash"
+        person = _surname(self.text, segment._replace(start=segment.start + description.end())) if description else None
+        return person if person is not None and name_shaped(person.name) else None, evident
 
     def _process_words(self, segment: NameSegment) -> None:
         """Process words that are no name: they continue the last post or end the list of an office."""
@@ -298,14 +305,7 @@ class _ListParser:
         """Add a person, with any role and post printed before the name."""
         if segment.separator == "and":  # "... and Councillors Ash, Elm and Fir" begins a list, "and Elm" ends one
             self.office.closed = segment.plural is None
-        has_own_post = any(
-            " " in note for note in person.notes
-        )  # "J Wroe (Fire Brigades Union)" has a post of their own
-        role = person.role or segment.role or self.role
-        before = None if has_own_post else self.position
-        position = person.position or segment.position or before
-        if before and segment.position and segment.separator == "and":  # "Treasurer and Deputy Clerk Ann Ash"
-            position = f"{before} and {segment.position}"
+        role, position = person.role or segment.role or self.role, self._position_of(person, segment)
         if role != person.role or position != person.position:
             person = replace(person, role=role, position=position)
         if self.position is not None:  # "the Clerk, F Tidy"
@@ -318,9 +318,17 @@ class _ListParser:
         if segment.prose_follows:
             self.sentence, self.office.title = True, None
 
+    def _position_of(self, person: PersonText, segment: NameSegment) -> str | None:
+        """A person's own post, or else the one in the segment before."""
+        has_affiliation = any(" " in note for note in person.notes)  # "J Ash (Fire Brigades Union)"
+        before = None if has_affiliation else self.position
+        if before and segment.position and segment.separator == "and":  # "Treasurer and Deputy Clerk Ann Ash"
+            return f"{before} and {segment.position}"
+        return person.position or segment.position or before
+
 
 def _clauses(segments: Sequence[NameSegment]) -> list[list[NameSegment]]:
-    """Split the parts of a list at its semicolons."""
+    """Split the segments of a list at its semicolons."""
     clauses: list[list[NameSegment]] = [[]]
     for segment in segments:
         if segment.separator == ";":
@@ -330,7 +338,7 @@ def _clauses(segments: Sequence[NameSegment]) -> list[list[NameSegment]]:
 
 
 def _surname(text: str, segment: NameSegment) -> PersonText | None:
-    """Read a part as a surname alone, which is valid under an office."""
+    """Read a segment as a surname alone, which is valid under an office."""
     match = ANY_NAME.match(text, segment.start, segment.end)
     built = build_person(match, segment.start, titled=True) if match is not None else None
     if built is None:
@@ -353,7 +361,7 @@ def _as_person(text: str, segment: NameSegment) -> NameSegment:
 
 
 def _continues_post(last: PersonText, segment: NameSegment) -> bool:
-    """Whether a part continues the post before it, as "Health" does in "Cabinet Member for Adults, Health"."""
+    """Whether a segment continues the post before it, as "Health" does in "Cabinet Member for Adults, Health"."""
     return (
         last.position is not None
         and segment.separator in (",", "and")

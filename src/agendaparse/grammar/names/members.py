@@ -55,7 +55,7 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
     """Read a line that consists of people; any other line gives nobody.
 
     Args:
-        text: The line. Marks from other columns follow after tabs.
+        text: The line. Roles and parties from other columns follow after tabs.
         office: The office that a label gives to everyone ("Councillor"). With it a surname alone is a name.
         trusted: Whether the line is in a list, where a name needs no title.
     """
@@ -123,7 +123,7 @@ def has_initials(text: str) -> bool:
 
 
 def is_vacancy(text: str) -> bool:
-    """Whether a line stands for an empty seat."""
+    """Whether a line marks a vacant seat."""
     return len(text.split()) <= MAX_STRAY_WORDS and _VACANCY.search(text) is not None
 
 

@@ -15,6 +15,7 @@ from agendaparse.grammar.names.words import (
     HONORIFICS,
     JOB_WORDS,
     NEVER_NAMES,
+    NON_NAME_WORDS,
     OFFICE_KINDS,
     OFFICES,
     PLURAL_OFFICES,
@@ -110,6 +111,8 @@ TITLED_NAME = regex.compile(
 )
 """A name that an office or an honorific shows to be one."""
 OFFICE_ALONE = regex.compile(rf"(?:the\s+|y\s+)?(?P<office>{OFFICE})\s*[:\-–]*", regex.IGNORECASE)
+_ROLE_LENGTHS = range(3, 50)  # characters
+_MAX_TITLE_WORDS = 16  # in a job title
 _OF_BODY = r"(?:\s+(?:of|for)\s+(?:the\s+|this\s+)?(?:meeting|committee|panel|council))?"
 _ROLE_PATTERNS = tuple(
     (role, regex.compile(rf"(?:the\s+|y\s+|an\s+)?(?:acting\s+)?(?:{pattern}){_OF_BODY}", regex.IGNORECASE))
@@ -135,7 +138,7 @@ _COUNCILS = ("county", "district", "borough", "city")  # preceded by the council
 def parse_role(text: str) -> str | None:
     """The role that a text such as "(Chair)", "in the Chair" or "Vice Chariman" names; otherwise None."""
     words = text.strip(" ()[]:,.-–")
-    if not 2 < len(words) < 50:
+    if len(words) not in _ROLE_LENGTHS:
         return None
     lower = words.lower()
     if not contains_any(lower, _ROLE_STEMS):
@@ -150,7 +153,7 @@ def is_job_title(text: str) -> bool:
     article = words[:1] == ["the"]
     words = words[1:] if article or words[:1] == ["The"] else words
     named = words and (words[0][0].isupper() or (article and words[-1] in JOB_WORDS))  # "the temporary clerk"
-    if not named or len(words) > 16 or MEMBERS.is_added(text) or has_digits(_STATUTE.sub("", text)):
+    if not named or len(words) > _MAX_TITLE_WORDS or MEMBERS.is_added(text) or has_digits(_STATUTE.sub("", text)):
         return False
     plain = [word.strip(",.&") for word in words]
     if not any(
@@ -186,9 +189,7 @@ def name_shaped(text: str) -> bool:
     if not 2 <= len(words) <= 4 or not all(word in _SMALL or _NAME_START.match(word) for word in words):
         return False
     lower_words = [word.strip(".,'’").lower() for word in words]
-    if any(
-        (word in NEVER_NAMES or word in JOB_WORDS) and word not in SURNAMES_TOO for word in lower_words if len(word) > 1
-    ):
+    if any(word in NON_NAME_WORDS for word in lower_words if len(word) > 1):
         return False
     return len(lower_words[-1]) > 1 and not (
         lower_words[0] in SURNAMES_TOO and lower_words[-1] in SURNAMES_TOO
@@ -310,12 +311,14 @@ def same_person(a: PersonText | str, b: PersonText | str) -> str | None:
         The evidence that they are one person: "name" (the same given name or initials), "initials" (initials
         that fit) or "surname" (one is printed by surname alone); None where they differ.
     """
-    first, second = (_parts(one if isinstance(one, str) else one.name) for one in (a, b))
-    if not first[1] or not second[1] or first[1][-1] != second[1][-1]:
+    (gender, words), (other_gender, other_words) = (_parts(one if isinstance(one, str) else one.name) for one in (a, b))
+    if not words or words[-1:] != other_words[-1:] or (gender and other_gender and gender != other_gender):
         return None
-    if first[0] and second[0] and first[0] != second[0]:
-        return None
-    left, right = first[1][:-1], second[1][:-1]
+    return _compare_given_names(words[:-1], other_words[:-1])
+
+
+def _compare_given_names(left: list[str], right: list[str]) -> str | None:
+    """The evidence, as `same_person` names it, that two people with one surname are the same."""
     if left == right:
         return "name" if left else "surname"
     if not left or not right:

@@ -4,23 +4,27 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.person import name_shaped
-from agendaparse.grammar.names.unlabelled import name_in_place
+from agendaparse.grammar.names.unlabelled import MAX_NAME_CHARS, name_in_place
 from agendaparse.grammar.names.words import JOB_WORDS
 from agendaparse.grammar.reports.labels import label_field
 
+MAX_CONTACT_CHARS = 110  # in a line with a name and a post
+
 CONTACTS_LABEL = regex.compile(
-    r"(?:(?:report|lead|corporate|relevant|contact|responsible|strategic|executive|service|key|other|and|&|/)\s*)*"
-    r"(?:authors?|officers?|directors?|contacts?|managers?|details)\s*(?:\(s\))?\s*:?",
-    regex.IGNORECASE,
+    r"""(?ix)
+    (?: (?:report|lead|corporate|relevant|contact|responsible|strategic|executive|service|key|other|and|&|/) \s* )*
+    (?:authors?|officers?|directors?|contacts?|managers?|details) \s* (?:\(s\))? \s* :?     # "Lead officer(s):"
+    """
 )
 """A label above contacts: "Report author:"."""
 
 
 CONTACT_SENTENCE = regex.compile(
-    r"(?:(?:this|the)\s+report\s+(?:was|has\s+been)\s+(?:written|prepared|produced|compiled)\s+by"
-    r"|further\s+(?:information|details)\s+(?:can|may)\s+be\s+(?:obtained|had)\s+from"
-    r"|for\s+(?:further|more)\s+(?:information|details)[^.:@]{0,60}contact)\s*:?\s+(?P<who>\p{Lu}.+)",
-    regex.IGNORECASE | regex.DOTALL,
+    r"""(?isx)
+    (?: (?:this|the) \s+ report \s+ (?:was|has\s+been) \s+ (?:written|prepared|produced|compiled) \s+ by
+      | further \s+ (?:information|details) \s+ (?:can|may) \s+ be \s+ (?:obtained|had) \s+ from
+      | for \s+ (?:further|more) \s+ (?:information|details) [^.:@]{0,60} contact     # "For more details, contact"
+    ) \s* :? \s+ (?P<who>\p{Lu}.+)"""
 )
 """A sentence that names the contact for a report: "This report was written by Jo Reed, who can be ..."."""
 
@@ -30,6 +34,8 @@ ADDRESS_END = regex.compile(  # the last word of a line of an address
 )
 
 
+_POST_AFTER_DASH = regex.compile(r"(.{3,50}?)\s+[-–—]\s+(.+)")
+_POST_IN_BRACKETS = regex.compile(r"([^()]{3,50}?)\s*\(([^()]{4,})\)")
 _NOT_IN_NAMES = regex.compile(r"[\d:]")
 
 
@@ -41,7 +47,7 @@ def has_job_word(text: str) -> bool:
 def is_name(text: str) -> bool:
     """Whether a text is a person's name and nothing else."""
     if (
-        len(text) > 60
+        len(text) > MAX_NAME_CHARS
         or not text[:1].isalpha()
         or label_field(text) is not None
         or ADDRESS_END.search(text)
@@ -55,9 +61,7 @@ def split_name_and_post(text: str) -> tuple[str | None, str | None]:
     """Split a line that names one person into the name and the post; (None, None) for any other line."""
     name, _, post = text.partition(",")
     if not post or "(" in name:
-        match = regex.match(r"(.{3,50}?)\s+[-–—]\s+(.+)", text) or regex.match(
-            r"([^()]{3,50}?)\s*\(([^()]{4,})\)", text
-        )
+        match = _POST_AFTER_DASH.match(text) or _POST_IN_BRACKETS.match(text)
         if match is not None:
             name, post = match.group(1), match.group(2)
     name = name.strip()
@@ -68,4 +72,4 @@ def split_name_and_post(text: str) -> tuple[str | None, str | None]:
 
 def starts_contact(text: str) -> bool:
     """Whether a line is a name, with or without a post after it."""
-    return is_name(text) or (len(text) < 110 and split_name_and_post(text)[0] is not None)
+    return is_name(text) or (len(text) < MAX_CONTACT_CHARS and split_name_and_post(text)[0] is not None)

@@ -1,4 +1,4 @@
-"""Classify one part of a list of people as a person, an office, a role or a job title."""
+"""Classify one segment of a list of people as a person, an office, a role or a job title."""
 
 from __future__ import annotations
 
@@ -36,11 +36,6 @@ from agendaparse.grammar.names.words import (
     PARTIES,
 )
 
-_IN_PLACE_OF = (  # between a substitute and the member replaced
-    r"(?:(?:as\s+)?(?:a\s+)?sub(?:stitute|\.)?(?:\s+member)?\s+for|substitut(?:ing|ed)\s+for|"
-    r"in\s+(?:the\s+)?place\s+of|replac(?:ing|ed)|deputising\s+for|on\s+behalf\s+of|yn\s+lle|"
-    rf"vice(?=\s+{ANY_TITLE}\b))"
-)
 LEAD_WORDS: frozenset[str] = frozenset({"present", "from", "apologies", "absent", "attendance", "and", "also", "by"})
 """Words that may come before the first person of a list."""
 
@@ -87,7 +82,7 @@ _CHAIR_OF = regex.compile(
     rf"(?:the\s+)?(?:vice[\s-]*|deputy\s+)?(?:{CHAIR}|trustee)\s+of\s+(?:the\s+)?\p{{Lu}}",
     regex.IGNORECASE,
 )
-_MAX_LABELLED_LENGTH = 150  # spaces and colons in a part that is searched for nested labels
+_MAX_LABELLED_WORDS = 150  # in a segment that is searched for nested labels
 _SHORT_NOTE = 4  # words after a dash
 _MAX_TITLE_WORDS = 8  # words of a job title before a name
 _FIELD = regex.compile(r"\p{Lu}\p{Ll}+(?:\s(?:and|of|&|\p{Lu}?\p{Ll}+))*")
@@ -104,11 +99,18 @@ _QUALIFIER_SEPARATOR = regex.compile(r"[,;/]|\s?[-–]\s")
 _NUMBER = regex.compile(r"\d{3}")
 MIN_LETTERS = 2  # in a post
 _BODY_LETTERS = regex.compile(r",?\s+\p{Lu}{2,4}$")  # "Convenor CC": of the community council
-_SUBSTITUTION = regex.compile(rf"{_IN_PLACE_OF}\s+(?P<who>.+)", regex.IGNORECASE | regex.DOTALL)
+_SUBSTITUTION = regex.compile(
+    rf"""(?isx)
+    (?: (?:as\s+)? (?:a\s+)? sub(?:stitute|\.)? (?:\s+member)? \s+ for      # "as a substitute for Cllr Elm"
+      | (?:substitut(?:ing|ed)|deputising) \s+ for | replac(?:ing|ed)       # "deputising for Cllr Elm"
+      | in \s+ (?:the\s+)? place \s+ of | on\s+behalf\s+of | yn\s+lle       # "in place of Cllr Elm"
+      | vice (?=\s+{ANY_TITLE}\b)                                           # "vice Cllr Elm"
+    ) \s+ (?P<who>.+)"""
+)
 
 
 def read_segment(text: str, start: int, end: int, separator: str) -> NameSegment:
-    """Classify a part of a list: a qualifier of the last person, a label with its text, or a name."""
+    """Classify a segment of a list: a qualifier of the last person, a label with its text, or a name."""
     start += len(text[start:end]) - len(text[start:end].lstrip())
     part, tab, cell = text[start:end].rstrip().partition("\t")
     if tab:
@@ -124,7 +126,7 @@ def read_segment(text: str, start: int, end: int, separator: str) -> NameSegment
 
 
 def _read_qualifier(unclassified: NameSegment) -> NameSegment | None:
-    """Read a part that is no name: an office, a role, post-nominal letters or a substitution."""
+    """Read a segment that is no name: an office, a role, post-nominal letters or a substitution."""
     words = unclassified.value.strip(" .")
     if match := OFFICE_ALONE.fullmatch(unclassified.value):
         return unclassified._replace(kind="office", value=match["office"])
@@ -139,44 +141,47 @@ def _read_qualifier(unclassified: NameSegment) -> NameSegment | None:
 
 
 def _read_labelled(text: str, unclassified: NameSegment) -> NameSegment | None:
-    """Read a part that starts with an office, role or post as its label ("Clerk: J Ash"); otherwise None."""
-    length = unclassified.value.count(":") + unclassified.value.count(" ")
-    if length > _MAX_LABELLED_LENGTH or (label := LABEL.match(unclassified.value)) is None:
+    """Read a segment that starts with an office, role or post as its label ("Clerk: J Ash"); otherwise None."""
+    words = unclassified.value
+    if words.count(":") + words.count(" ") > _MAX_LABELLED_WORDS or (label := LABEL.match(words)) is None:
         return None
     name = label["label"].strip()
-    office = OFFICE_ALONE.fullmatch(name)
-    role = parse_role(name)
-    is_label = label.group().rstrip(" -–").endswith(":")
-    is_label = is_label or (
-        TITLED_NAME.match(unclassified.value, label.end()) is not None and TITLED_NAME.match(name) is None
-    )  # "Hazelmoor - Mr Ash"
+    office, role, is_label = OFFICE_ALONE.fullmatch(name), parse_role(name), _is_certain_label(label)
     is_post = is_job_title(name) and TITLED_NAME.fullmatch(name) is None
     if not (office or role or is_label or is_post):
         return None
-    alone = not unclassified.value[label.end() :].strip()
-    inner = (
-        unclassified
-        if alone
-        else read_segment(text, unclassified.start + label.end(), unclassified.end, unclassified.separator)
-    )
+    inner = unclassified
+    if words[label.end() :].strip():
+        inner = read_segment(text, unclassified.start + label.end(), unclassified.end, unclassified.separator)
+    if office and inner is unclassified:
+        return unclassified._replace(kind="office", value=office["office"])
     if office:
-        plural = office["office"]
-        return (
-            unclassified._replace(kind="office", value=plural)
-            if alone
-            else inner._replace(plural=inner.plural or plural)
-        )
+        return inner._replace(plural=inner.plural or office["office"])
     if inner.person is None and not is_label:
         return unclassified
     if is_post and inner.kind == "other":  # "Assistant Director: Community Planning"
-        return unclassified._replace(kind="job", value=unclassified.value.strip(" ."))
-    position = clean_title(name) if role is None and is_job_title(name) else None
-    inner = inner._replace(role=role or inner.role, position=position or inner.position)
-    if position is not None and is_label:
-        return inner._replace(evident=True)  # "Clerk: Zofia Nowak"
-    if position is not None and inner.person is not None:  # "Chief Executive - J Ash"
-        return inner._replace(person=_with_raw(inner.person, text, unclassified.start, inner.person.end))
-    return inner
+        return unclassified._replace(kind="job", value=words.strip(" ."))
+    if role is not None or not is_job_title(name):
+        return inner._replace(role=role or inner.role)
+    return _with_post(text, inner, clean_title(name), unclassified.start, is_label=is_label)
+
+
+def _is_certain_label(label: regex.Match[str]) -> bool:
+    """Whether a match of `LABEL` ends with a colon, or has a titled name only after it: "Hazelmoor - Mr Ash"."""
+    if label.group().rstrip(" -–").endswith(":"):
+        return True
+    name_follows = TITLED_NAME.match(label.string, label.end()) is not None
+    return name_follows and TITLED_NAME.match(label["label"].strip()) is None
+
+
+def _with_post(text: str, segment: NameSegment, post: str, start: int, *, is_label: bool) -> NameSegment:
+    """Give a segment the post that is printed before it, from `start`."""
+    segment = segment._replace(position=post or segment.position)
+    if is_label:  # "Clerk: Zofia Nowak"
+        return segment._replace(evident=True)
+    if segment.person is not None:  # "Chief Executive - J Ash"
+        return segment._replace(person=_with_raw(segment.person, text, start, segment.person.end))
+    return segment
 
 
 def _titled_name(part: str) -> tuple[regex.Match[str] | None, str | None, str | None]:
@@ -198,8 +203,28 @@ def _titled_name(part: str) -> tuple[regex.Match[str] | None, str | None, str | 
     return titled, role, None
 
 
+class _NameStart(NamedTuple):
+    """The match of a name in a segment, whether it has an office or honorific, and the role or post before it."""
+
+    match: regex.Match[str] | None
+    is_titled: bool
+    role: str | None = None
+    position: str | None = None
+
+
+def _find_name(part: str) -> _NameStart:
+    """Find a titled name, or else an untitled one after a role or post or at the start."""
+    titled, role, position = _titled_name(part)
+    if titled is not None:
+        return _NameStart(titled, True, role, position)
+    if start := name_after_title(part):
+        role = parse_role(part[:start])
+        position = None if role else clean_title(part[:start].rstrip(" ("))
+    return _NameStart(ANY_NAME.match(part, start), False, role, position)
+
+
 def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
-    """Read a part as a person and their qualifiers; failing that as a job title or as other words.
+    """Read a segment as a person and their qualifiers; failing that as a job title or as other words.
 
     A name with an office or honorific ("Cllr Ash") is a person whatever follows it. A name without one is rejected if
     unknown words follow without punctuation ("Ann Ash Elm+Fir Ltd"), because the end of the name is then unknown.
@@ -207,34 +232,34 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
     part, start = unclassified.value, unclassified.start
     words = without_note(part.strip(" ."))
     job = unclassified._replace(kind="job", value=words) if is_job_title(words) else None
-    titled, role, position = _titled_name(part)
-    name_start = name_after_title(part) if titled is None else 0
-    if name_start:
-        role = parse_role(part[:name_start])
-        position = None if role else clean_title(part[:name_start].rstrip(" ("))
-    match = titled if titled is not None else ANY_NAME.match(part, name_start)
-    built = build_person(match, start + match.start(), titled=titled is not None) if match is not None else None
+    match, is_titled, role, position = _find_name(part)
+    built = build_person(match, start + match.start(), titled=is_titled) if match is not None else None
     if match is None or built is None:
         return job or unclassified
-    person, used = built
-    if titled is None and job is not None and not name_start and not _POST_NEXT.match(part, match.start() + used):
+    name_end = match.start() + built[1]
+    if job is not None and not is_titled and not match.start() and not _POST_NEXT.match(part, name_end):
         return job
-    rest_start = match.start() + used
-    rest_start += _closes_bracket(part, 0, rest_start)
-    person, consumed, prose_follows, confirmed = read_trailing(person, part[rest_start:])
-    ended = prose_follows and part[rest_start - 1] == "." and _NEXT_SENTENCE.match(part, rest_start) is not None
-    if titled is None and prose_follows and not (confirmed and person.position) and not ended:
+    name_end += _closes_bracket(part, 0, name_end)
+    person, consumed, prose_follows, confirmed = read_trailing(built[0], part[name_end:])
+    if prose_follows and not (is_titled or (confirmed and person.position) or _ends_sentence(part, name_end)):
         return unclassified
-    person = _with_raw(
-        person, text, start if role or position else start + match.start(), start + rest_start + consumed
-    )
-    printed = match["office"]
-    plural = printed if printed and is_plural_office(printed) else None
-    evident = titled is not None or (name_start > 0 and " " in person.name) or MEMBERS.is_added(person.name)
+    person = _with_raw(person, text, start if role or position else start + match.start(), start + name_end + consumed)
+    follows_post = match.start() > 0 and " " in person.name
     return unclassified._replace(
-        kind="person", value="", person=person, plural=plural, role=role, position=position,
-        evident=evident or confirmed, untitled=titled is None, prose_follows=prose_follows,
-    )  # fmt: skip
+        kind="person",
+        value="",
+        person=person,
+        plural=match["office"] if match["office"] and is_plural_office(match["office"]) else None,
+        role=role,
+        position=position,
+        evident=is_titled or confirmed or follows_post or MEMBERS.is_added(person.name),
+        untitled=not is_titled,
+        prose_follows=prose_follows,
+    )
+
+
+def _ends_sentence(text: str, at: int) -> bool:
+    return text[at - 1] == "." and _NEXT_SENTENCE.match(text, at) is not None
 
 
 def _with_raw(person: PersonText, text: str, begin: int, finish: int) -> PersonText:
@@ -256,17 +281,9 @@ def read_trailing(person: PersonText, rest: str) -> tuple[PersonText, int, bool,
     Returns:
         The person, the characters used, whether other text follows, and whether a qualifier confirmed the person.
     """
-    position, confirmed = 0, False
-    if initials := initials_after_surname(f"x{rest}", 1):
-        person = replace(person, name=f"{person.name}, {initials if initials.count('.') > 1 else initials.rstrip('.')}")
-        position = rest.index(initials) + len(initials)
-    while position < len(rest):
-        tail = rest[position:]
-        stripped = tail.lstrip(" \n\t")
-        if stripped.startswith(",") and (opened := stripped[1:].lstrip()).startswith("("):  # "J Ash, (Clerk)"
-            stripped = opened
-        if not stripped or stripped in (".", ":", "-"):
-            break
+    person, position = _with_initials(person, rest)
+    confirmed = False
+    while (stripped := _next_qualifier(tail := rest[position:])) not in ("", ".", ":", "-"):
         if bracket := BRACKETS.match(stripped):
             person, known = _apply_bracket(person, bracket.group()[1:-1], is_first=position == 0)
             confirmed = confirmed or known
@@ -284,6 +301,21 @@ def read_trailing(person: PersonText, rest: str) -> tuple[PersonText, int, bool,
         person, confirmed = qualified, confirmed or known
         position += tail.index(head) + len(head)
     return person, len(rest.rstrip()), False, confirmed
+
+
+def _with_initials(person: PersonText, rest: str) -> tuple[PersonText, int]:
+    """Add the initials that follow a surname ("Brown, G") to the name. Also return the characters used."""
+    initials = initials_after_surname(f"x{rest}", 1)
+    if not initials:
+        return person, 0
+    printed = initials if initials.count(".") > 1 else initials.rstrip(".")
+    return replace(person, name=f"{person.name}, {printed}"), rest.index(initials) + len(initials)
+
+
+def _next_qualifier(text: str) -> str:
+    """A text without leading space, and without a comma before a bracket: "J Ash, (Clerk)"."""
+    text = text.lstrip(" \n\t")
+    return text[1:].lstrip() if text.startswith(",") and text[1:].lstrip().startswith("(") else text
 
 
 def _apply_bracket(person: PersonText, words: str, *, is_first: bool) -> tuple[PersonText, bool]:
@@ -311,11 +343,7 @@ def apply_qualifier(person: PersonText, qualifier: str, *, post: bool = False) -
     """
     words = " ".join(qualifier.split())
     keyed = is_key(words, person.name.removeprefix(person.honorific or ""))  # "Moira Sim (MS)"
-    if match := _SUBSTITUTION.match(words):
-        return note_substitution(person, match["who"]), True
-    if words.startswith("for ") and (
-        TITLED_NAME.match(who := words.removeprefix("for ")) or name_shaped(who)
-    ):  # "Cllr Ash (for Cllr Elm)"
+    if (who := _replaced_member(words)) is not None:
         return note_substitution(person, who), True
     if role := "vice_chair" if words == "VC" and not keyed else parse_role(words):  # not the Victoria Cross
         return replace(person, role=role), True
@@ -328,6 +356,19 @@ def apply_qualifier(person: PersonText, qualifier: str, *, post: bool = False) -
         return replace(person, post_nominals=(*person.post_nominals, *words.split())), True
     if (compound := _apply_compound(person, words, post=post)) is not None:
         return compound
+    return _apply_post_or_note(person, words, post=post)
+
+
+def _replaced_member(words: str) -> str | None:
+    """The member in "substitute for Cllr Elm" or "for Cllr Elm"; None for other words."""
+    if match := _SUBSTITUTION.match(words):
+        return match["who"]
+    who = words.removeprefix("for ")
+    return who if who != words and (TITLED_NAME.match(who) or name_shaped(who)) else None
+
+
+def _apply_post_or_note(person: PersonText, words: str, *, post: bool) -> tuple[PersonText, bool]:
+    """Attach words as a post if they are a job title or a post is expected, and otherwise as a note."""
     is_post = is_job_title(words)
     may_be_post = not _NUMBER.search(words) and (not names_organisation(words) or "council" in words.lower())
     if is_post or (post and may_be_post):

@@ -6,10 +6,9 @@ Elsewhere a name needs evidence such as a title. Here any line of two to five ca
 from __future__ import annotations
 
 from agendaparse.grammar.names.parse import PersonText, parse_people
-from agendaparse.grammar.names.words import JOB_WORDS, NEVER_NAMES, SURNAMES_TOO
+from agendaparse.grammar.names.words import NON_NAME_WORDS
 
-_NOT_NAMES = (NEVER_NAMES | JOB_WORDS) - SURNAMES_TOO
-MAX_NAME_CHARS = 60  # characters
+MAX_NAME_CHARS = 60
 
 
 def name_in_place(text: str) -> PersonText | None:
@@ -19,6 +18,6 @@ def name_in_place(text: str) -> PersonText | None:
     if len(people) != 1 or people[0].position or people[0].role or len(people[0].raw.strip(" .,:;")) < len(tidy):
         return None
     words = people[0].name.lower().replace(".", " ").split()
-    if len(words) < 2 or any(word in _NOT_NAMES for word in words if len(word) > 1):
+    if len(words) < 2 or any(word in NON_NAME_WORDS for word in words if len(word) > 1):
         return None
     return people[0]

@@ -163,6 +163,9 @@ SURNAMES_TOO: frozenset[str] = frozenset(
 )
 """Everyday words that are surnames too: a name may contain one when something else shows that it is a name."""
 
+NON_NAME_WORDS: frozenset[str] = (NEVER_NAMES | JOB_WORDS) - SURNAMES_TOO
+"""Words that show a phrase not to be a name."""
+
 RARE_SURNAMES: frozenset[str] = frozenset(
     "england ireland scotland wales south western land key press town home homes downs commons pay pack".split()
 )

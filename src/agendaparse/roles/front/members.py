@@ -37,6 +37,8 @@ if TYPE_CHECKING:
 MIN_UNDER_HEADING = 2  # members that make a list under a heading
 MIN_WITHOUT_HEADING = 3
 MAX_STRAY_ROWS = 1  # consecutive rows without a name that do not end a section
+RIGHT_EDGE_TOLERANCE = 1.0  # points by which the cells of a right-aligned column may differ
+NAME_COLUMN_SHARE = 0.75  # of the cells of a later column that must be names
 MAX_GAP = 4.0  # line heights of empty space after which a name needs a title to belong to the list
 
 
@@ -60,7 +62,7 @@ class _MembershipSection:
         rows: Its rows that name people.
         strays: The number of rows since the last of those.
         fallback: The section that resumes once this one has its one person, the chair or vice-chair.
-        order: Its place in reading order, which goes down each column.
+        order: Its position in reading order, which goes down each column.
     """
 
     role: SectionRole = "member"
@@ -146,6 +148,16 @@ def _read_row(
     labels: dict[int, MembershipLabel],
     below: Sequence[PrintedSegment],
 ) -> None:
+    """Start the sections of a row's labels, and give each section its share of the row's other text."""
+    _start_sections(found, row, labels)
+    texts = (labels[index].rest if index in labels else segment.text for index, segment in enumerate(row))
+    cells = [replace(segment, text=text) for segment, text in zip(row, texts, strict=True) if text]
+    for section, group in groupby([(found.section_at(cell), cell) for cell in cells], key=lambda pair: pair[0]):
+        if section is not None:
+            _add_row(found, section, [cell for _, cell in group], below)
+
+
+def _start_sections(found: _MembershipList, row: Sequence[PrintedSegment], labels: dict[int, MembershipLabel]) -> None:
     if not labels and not found.active:
         first = next(segment for segment in row if is_certain_member(segment.text))
         _activate(found, _MembershipSection(left=0.0 if first is row[0] else first.box.x0 - SAME_EDGE))
@@ -155,11 +167,6 @@ def _read_row(
         found.active = [one for one in found.active if _runs_beside(one, started, row)]
     for section in started:
         _activate(found, section)
-    texts = (labels[index].rest if index in labels else segment.text for index, segment in enumerate(row))
-    cells = [replace(segment, text=text) for segment, text in zip(row, texts, strict=True) if text]
-    for section, group in groupby([(found.section_at(cell), cell) for cell in cells], key=lambda pair: pair[0]):
-        if section is not None:
-            _add_row(found, section, [cell for _, cell in group], below)
 
 
 def _new_section(
@@ -233,7 +240,7 @@ def _add_row(
 
 
 def _is_listed(section: _MembershipSection, cell: PrintedSegment, below: Sequence[PrintedSegment]) -> bool:
-    """Whether a cell names members. A name without a title must be set like the list and be no signature."""
+    """Whether a cell names members. A name without a title must be in the list's style and be no signature."""
     if not section.people(cell):
         return False
     if is_certain_member(cell.text):
@@ -292,7 +299,12 @@ def _columns(rows: Sequence[Sequence[PrintedSegment]]) -> list[list[PrintedSegme
     for cell in (cell for row in rows for cell in row):
         box = cell.box
         column = next(
-            (one for one in columns if in_one_column(one[0].box, box) or abs(one[0].box.x1 - box.x1) < 1), None
+            (
+                one
+                for one in columns
+                if in_one_column(one[0].box, box) or abs(one[0].box.x1 - box.x1) < RIGHT_EDGE_TOLERANCE
+            ),
+            None,
         )
         if column is None:
             columns.append([cell])
@@ -312,7 +324,7 @@ def _holds_names(
     if column is columns[0]:
         return True
     named = [cell for cell in column if section.people(cell) and not is_role_or_party(cell.text)]
-    return 4 * len(named) >= 3 * len(column) and _mostly_initials(column) == _mostly_initials(columns[0])
+    return len(named) >= NAME_COLUMN_SHARE * len(column) and _mostly_initials(column) == _mostly_initials(columns[0])
 
 
 def _is_titled(cell: PrintedSegment) -> bool:

@@ -112,12 +112,16 @@ def _in_table(table: Table, names: Sequence[PersonText]) -> Iterator[SourcedDecl
     others = [column for column in headers if column != member]
     columns = [column for column in others if _INTEREST_HEADER.search(headers[column])] or others
     for row in table.rows[1:]:
-        who = next((cell.text for cell in row if cell.column == member), "")
-        interests = [cell.text for cell in row if cell.text and cell.column in columns]
-        if declares_nothing(who) or (interests and all(map(declares_nothing, interests))):
-            continue
-        for person in _members_in_cell(who):
-            yield DeclarationText(person, person.raw, " – ".join(interests) or None), list(row)
+        yield from _in_row(row, member, columns)
+
+
+def _in_row(row: Sequence[Cell], member_column: int, interest_columns: Sequence[int]) -> Iterator[SourcedDeclaration]:
+    who = next((cell.text for cell in row if cell.column == member_column), "")
+    interests = [cell.text for cell in row if cell.text and cell.column in interest_columns]
+    if declares_nothing(who) or (interests and all(map(declares_nothing, interests))):
+        return
+    for person in _members_in_cell(who):
+        yield DeclarationText(person, person.raw, " – ".join(interests) or None), list(row)
 
 
 def _members_in_cell(text: str) -> list[PersonText]:

@@ -94,7 +94,7 @@ def _in_sentence(sentence: str, title: regex.Match[str] | None, known: Sequence[
     if not matches and duly is None:
         return
     people = find_known(sentence, known, find_people(sentence))
-    chosen = [p for p in people if not _MOVER.search(sentence[: p.start]) and not _MOVES.match(sentence, p.end)]
+    chosen = [one for one in people if not _is_mover(one, sentence)]
     for match in matches:
         start, end = match.span("who") if match["who"] else (0, match.start() + 1)
         yield from _election([one for one in chosen if start <= one.start < end], match)
@@ -103,6 +103,10 @@ def _in_sentence(sentence: str, title: regex.Match[str] | None, known: Sequence[
                 yield from _election([one], second)
     if duly is not None and title is not None:
         yield from _election([one for one in chosen if one.end <= duly.start()], title)
+
+
+def _is_mover(person: PersonText, sentence: str) -> bool:
+    return bool(_MOVER.search(sentence[: person.start]) or _MOVES.match(sentence, person.end))
 
 
 def _election(people: Sequence[PersonText], role: regex.Match[str]) -> Iterator[Election]:

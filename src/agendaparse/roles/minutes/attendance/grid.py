@@ -9,6 +9,7 @@ from itertools import pairwise, takewhile
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.cells import (
+    MAX_ACRONYM,
     continues,
     is_column_header,
     is_description,
@@ -148,15 +149,20 @@ def _group_headings(rows: Sequence[ListRow]) -> set[int]:
     wards = [span for span in spans if may_be_ward(span.text)]
     if sum(span.bold or span.text.count(" ") > 1 for span in wards) > 1:
         worded += wards
-    plain = [span for span in spans if not span.bold and not span.text.isupper()]
-    styled = [span for span in spans if _is_styled_heading(span)] if 2 * len(plain) >= len(spans) else []
+    styled = _styled_headings(spans)
     starts_row = any(row.spans[0] is span for row in rows for span in worded)
     return set(map(id, [*worded, *styled] if starts_row or len(styled) >= MIN_STYLED_HEADINGS else worded))
 
 
+def _styled_headings(spans: Sequence[ListSpan]) -> list[ListSpan]:
+    """The bold or upper-case spans of a list that is mostly plain, except for people."""
+    plain = sum(not span.bold and not span.text.isupper() for span in spans)
+    return list(filter(_is_styled_heading, spans)) if 2 * plain >= len(spans) else []
+
+
 def _is_styled_heading(span: ListSpan) -> bool:
-    set_apart = span.bold or (span.text.isupper() and len(span.text) > 4)
-    return set_apart and not (
+    is_emphasised = span.bold or (span.text.isupper() and len(span.text) > MAX_ACRONYM)
+    return is_emphasised and not (
         is_titled(span.text) or is_prose(span.text.replace("&", "")) or is_titled_as_chair(span.text)
     )
 
@@ -239,20 +245,30 @@ def _description_columns(
     for at, column in enumerate(texts):
         if titled[at] or not column:
             continue
-        others = sum(map(is_description, column)) / len(column)
-        after_names = any(before not in described and texts[before] for before in range(at))
-        if after_names:
-            repeats = len(set(column)) < len(column) and any(" " in text for text in column)
+        if any(before not in described and texts[before] for before in range(at)):
             headed = any(header.aligned_with(columns[at]) and not _heads_names(header) for header in headers)
             beside_titles = any(titled[before] and len(texts[before]) > 1 for before in range(at))
-            enough = min(0.5, max(DESCRIPTION_SHARE, 2 / len(column)))  # one odd cell among names is not enough
-            describes = others >= enough or repeats or headed or beside_titles
+            describes = headed or beside_titles or _describes_names_before(column)
         else:
-            untitled = not any(is_titled(text) or "(" in text for text in column)
-            describes = others > 0.5 or (untitled and len(texts) == 2 and all(map(is_titled, texts[1])))
+            describes = _describes_names_after(column, texts)
         if describes:
             described.add(at)
     return described
+
+
+def _describes_names_before(column: Sequence[str]) -> bool:
+    """Whether a column right of the names repeats its cells, or has enough cells that are no names."""
+    repeats = len(set(column)) < len(column) and any(" " in text for text in column)
+    enough = min(0.5, max(DESCRIPTION_SHARE, 2 / len(column)))  # one odd cell among names is not enough
+    return repeats or sum(map(is_description, column)) / len(column) >= enough
+
+
+def _describes_names_after(column: Sequence[str], columns: Sequence[Sequence[str]]) -> bool:
+    """Whether a first column is mostly no names, or is untitled beside one column of titled names."""
+    if 2 * sum(map(is_description, column)) > len(column):
+        return True
+    untitled = not any(is_titled(text) or "(" in text for text in column)
+    return untitled and len(columns) == 2 and all(map(is_titled, columns[1]))
 
 
 def _heads_names(header: ListSpan) -> bool:

@@ -131,7 +131,7 @@ def _read_preamble(blocks: Sequence[Block], tables: Sequence[Table]) -> Roster:
 
 
 def _tables_of(blocks: Sequence[Block], tables: Sequence[Table]) -> list[Table]:
-    """The tables that some blocks were read from or stand for."""
+    """The tables that some blocks were read from or hold."""
     sources = {id(source) for source in sources_of(blocks)}
     pages = {page for block in blocks for page in block.pages}
     nearby = (table for table in tables if not pages.isdisjoint(table.pages))

@@ -29,6 +29,7 @@ from agendaparse.roles.minutes.blocks import NAMES
 MIN_COUNCILLORS = 3  # in a list that has no label
 MIN_NAME_SHARE = 0.6  # of the characters of a line that is a list of names
 MIN_FULL_NAMES = 5  # from which a text without a verb is a list, whatever else it has
+OFFICE_LABEL_CHARS = 16  # within which "Councillors:" ends
 MAX_SURNAME_LINE = 60  # characters
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _PUBLIC_COUNT = regex.compile(
@@ -41,9 +42,9 @@ _CONTACT_DETAILS = regex.compile(
     r"\s*(?:\b(?:e\W?mail|tel(?:ephone)?|phone|mobile)\b\s*[:.]|[(<]?(?<![\w.+\-])[\w.+\-]++@).*$", regex.IGNORECASE
 )
 _SENTENCE_AFTER_LIST = regex.compile(  # "PRESENT: Cllrs Ash and Elm. There were apologies from Cllr Fir."
-    r"\bapologies\b.{0,40}\bfrom\b|\b(?:was|were)\s+(?:also\s+)?(?:absent|present|in\s+attendance)\b|"
-    r"\bsent\s+(?:\w+\s+)?apologies\b|\balso\s+(?:present|in\s+attendance)\b|\bjoined\s+the\s+meeting\b",
-    regex.IGNORECASE,
+    r"""(?ix) \b (?: apologies\b .{0,40} \bfrom | sent \s+ (?:\w+\s+)? apologies      # "Cllr Fir sent his apologies"
+      | (?:was|were) \s+ (?:also\s+)? (?:absent|present|in\s+attendance)              # "Cllr Fir was absent"
+      | also \s+ (?:present|in\s+attendance) | joined \s+ the \s+ meeting ) \b"""
 )
 _SENTENCE_IN_BRACKETS = regex.compile(
     rf"""(?x) \s* \( (?P<sentence>
@@ -146,7 +147,7 @@ def _with_wrapped_labels(lines: Iterable[ListLine]) -> list[ListLine]:
 
 
 def is_qualified_apology(names: str) -> bool:
-    """Whether the text after "Apologies" also speaks of latecomers, substitutes or remote attendance."""
+    """Whether the text after "Apologies" also mentions latecomers, substitutes or remote attendance."""
     return _QUALIFIED_APOLOGY.search(_BRACKETS.sub("", names)) is not None
 
 
@@ -207,7 +208,7 @@ def is_list(text: str) -> bool:
     covered += sum(len(one.position) for one in people if one.position and one.position not in one.raw)
     office = _FIRST_WORD.match(text)
     covered += len(office.group()) if office else 0
-    headed = _COUNCILLORS.match(text) is not None and ": " in text[:16]
+    headed = _COUNCILLORS.match(text) is not None and ": " in text[:OFFICE_LABEL_CHARS]
     return bool(people) and (headed or covered >= MIN_NAME_SHARE * len(text))
 
 

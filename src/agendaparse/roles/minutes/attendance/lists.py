@@ -154,11 +154,16 @@ class _ListReader:
             return
         if self._read_sentences(line) or self._list is None or (self._list.kind == "public" and not line.is_names):
             return
-        if self._list.interrupted and not self._list.lines and (line.block.emphasised or _is_untitled_name(line.text)):
+        self._add_or_close(self._list, at)
+
+    def _add_or_close(self, current: NameList, at: int) -> None:
+        """Add a line to the open list, or close the list if the line is a heading."""
+        line = self._lines[at]
+        if current.interrupted and not current.lines and (line.block.emphasised or _is_untitled_name(line.text)):
             self._close()  # a heading that names somebody
-        elif self._continues_list(self._list, at):
-            self._list.add(line)
-        elif self._list.lines and line.block.emphasised and not parse_people(line.text):
+        elif self._continues_list(current, at):
+            current.add(line)
+        elif current.lines and line.block.emphasised and not parse_people(line.text):
             self._close()
 
     def _read_sentences(self, line: ListLine) -> bool:
@@ -179,12 +184,15 @@ class _ListReader:
         return True
 
     def _continues_list(self, current: NameList, at: int) -> bool:
+        """Whether a line belongs to the open list: it is names, or the rest of the line above."""
         line = self._lines[at]
-        if line.is_entry and current.lines and not current.is_unfinished:
+        if current.is_unfinished:
+            return True
+        if current.lines and line.is_entry:
             return not self._is_heading(at, current.lines[-1])
-        if current.lines and not current.is_unfinished and _is_new_heading(line, current.lines[-1]):
+        if current.lines and _is_new_heading(line, current.lines[-1]):
             return False
-        if line.is_names or current.is_unfinished:
+        if line.is_names:
             return True
         if has_verb(line.text) or is_qualified_apology(line.text):
             return False
@@ -192,11 +200,7 @@ class _ListReader:
             return line.block.position.follows_in_row or is_surname_alone(line.text)
         if line.block.position.follows_in_row and current.lines[-1].block.sources == self._lines[at - 1].block.sources:
             return True
-        if current.lines[-1].is_entry:
-            is_post = is_job_title(line.text) or parse_role(line.text) is not None
-            return is_post and "\t" not in current.lines[-1].text and not line.block.emphasised
-        is_closed = _SENTENCE_END.search(current.lines[-1].text) is not None and line.text.endswith(".")
-        return bool(current.office) and len(line.text) < MAX_CONTINUATION and not (line.block.emphasised or is_closed)
+        return _completes_line(line, current.lines[-1], has_office=bool(current.office))
 
     def _is_heading(self, at: int, above: ListLine) -> bool:
         """Whether a line in the form of a name is rather a heading or a stray word, judged by the line above it."""
@@ -249,6 +253,16 @@ def _holds_office(person: PersonText) -> bool:
 
 def _has_names_beside(line: ListLine) -> bool:
     return any(parse_people(one.text) or names_somebody(one.text) for one in line.block.attached(VALUE))
+
+
+def _completes_line(line: ListLine, above: ListLine, *, has_office: bool) -> bool:
+    """Whether a plain line is the post of the person above it, or more surnames under an office."""
+    if line.block.emphasised:
+        return False
+    if above.is_entry:
+        return "\t" not in above.text and (is_job_title(line.text) or parse_role(line.text) is not None)
+    is_closed = _SENTENCE_END.search(above.text) is not None and line.text.endswith(".")
+    return has_office and len(line.text) < MAX_CONTINUATION and not is_closed
 
 
 def _is_new_heading(line: ListLine, above: ListLine) -> bool:

@@ -71,23 +71,19 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
     people = [person for person, _ in found]
     kind = _resolve_attending(people, roster, has_present_label) if names.kind == "attending" else names.kind
     if kind == "officer" and has_present_label and _is_membership(people, roster):
-        found = [
-            (one, [replace(lines[0], status="present"), *lines[1:]] if one.office else lines) for one, lines in found
-        ]
+        found = _with_councillors_present(found)
     clerk = _CLERK_LABEL.match(names.label) if len(people) == 1 and kind == "officer" else None
     list_start = len(roster.entries)
     for (person, lines), status in zip(found, _statuses(found, kind, all_members=names.all_members), strict=True):
         if status is None:
             continue
-        role = person.role if person.role in ("chair", "vice_chair") else None
-        if person.position and status != "present" and kind in ("officer", "also_present"):
-            role = None  # the chair of another body
         own = [line for line in lines if person.raw in line.text]
         sources = [source for line in own or lines for source in line.block.sources]
         if status in ("apologies", "absent"):
             read_substitute_note(person, roster, sources)
         position = post_of(person) or (" ".join(clerk["title"].split()) if clerk else None)
-        attendee = Attendee(person, status, role or names.role, position, person.substituting_for, sources)
+        role = _role_at_meeting(person, status, kind) or names.role
+        attendee = Attendee(person, status, role, position, person.substituting_for, sources)
         attendee.starred = any(line.text.endswith("*") for line in own)
         roster.add(attendee, list_start=list_start)
         names.role = None
@@ -95,6 +91,16 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
 
 ListedPerson = tuple[PersonText, Sequence[ListLine]]
 """A person and the lines they were read from."""
+
+
+def _with_councillors_present(found: Sequence[ListedPerson]) -> list[ListedPerson]:
+    return [(one, [replace(lines[0], status="present"), *lines[1:]] if one.office else lines) for one, lines in found]
+
+
+def _role_at_meeting(person: PersonText, status: AttendanceStatus, kind: AttendanceKind) -> str | None:
+    """A person's role as chair or vice-chair. A visitor with a post chairs another body."""
+    is_visitor = person.position and status != "present" and kind in ("officer", "also_present")
+    return person.role if person.role in ("chair", "vice_chair") and not is_visitor else None
 
 
 def _people_in(names: NameList) -> Iterator[ListedPerson]:

@@ -13,7 +13,7 @@ from agendaparse.roles.minutes.reading import blocks_of_table
 
 
 def paragraph_lines(blocks: Iterable[Block]) -> list[ListLine]:
-    """One statement for each paragraph. The paragraphs of a table are taken row by row."""
+    """One line for each paragraph. The paragraphs of a table are taken row by row."""
     lines: list[Block] = []
     for block in _with_cells(blocks):
         if block.text == ":" and lines:  # in a column of its own

@@ -1,6 +1,6 @@
 """Competing readings of the attendance block, each scored as a whole.
 
-Three readings turn the block into lines for `ListReader`: by the paragraphs that layout found, by the printed rows and
+Three readings turn the block into lines for `read_lists`: by the paragraphs that layout found, by the printed rows and
 columns, and by table cells. The one that accounts best for the names wins.
 """
 
@@ -35,7 +35,7 @@ from agendaparse.roles.minutes.attendance.score import is_conclusive, score_read
 from agendaparse.roles.minutes.attendance.sections import ListSection, sections_of
 from agendaparse.roles.minutes.attendance.spans import ListRow, ListSpan, cell_rows, printed_rows
 
-MAX_BLOCKS = 250  # a longer block is running text whose headings were not found; only its paragraphs are read
+MAX_BLOCKS = 250  # a longer preamble is running text whose headings were not found; only its paragraphs are read
 _TITLE_WORD = regex.compile(r"\b(?:council|committee|minutes?|meeting|held|\d{4})\b", regex.IGNORECASE)
 _ATTENDANCE_WORD = regex.compile(rf"pres[ie]|attend|apolog|absen|chair|{ANY_CLLR}|member|mayor|clerk|:\s", regex.I)
 _RUN_ON = regex.compile(
@@ -53,9 +53,9 @@ class AttendanceReading:
 
     Attributes:
         name: "rows", "cells" or "paragraphs".
-        statements: The labels, names and sentences in reading order.
+        lines: The labels, names and sentences in reading order.
         non_names: Texts that the layout shows to be headings or posts.
-        roster: The people that the statements give.
+        roster: The people that the lines give.
         score: How well the roster accounts for the names; comparable only among readings of one block.
     """
 
@@ -183,7 +183,7 @@ def _is_post_alone(text: str) -> bool:
 
 
 def _section_lines(cells: Sequence[GridCell], key: MarkKey) -> Iterator[ListLine]:
-    """One statement for each cell, with the status that its mark, or the lack of one, stands for."""
+    """One line for each cell, with the status that its mark, or the lack of one, stands for."""
     cells = [part for cell in cells for part in _split_marked_prose(cell, key)]
     marks = {cell.span.mark for cell in cells if key.get(cell.span.mark) == "present"}
     for cell in cells:

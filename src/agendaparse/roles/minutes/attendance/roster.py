@@ -10,6 +10,8 @@ from agendaparse.grammar.names.parse import PersonText, same_person
 from agendaparse.models import AttendanceStatus
 from agendaparse.roles.minutes.attendance.status import status_of
 
+MAX_INITIALS = 4  # letters that stand for a name
+
 _MORE_SPECIFIC = (("apologies", "virtual"), ("absent", "apologies"))  # the second status replaces the first
 _ATTENDING = frozenset(("present", "also_present", "officer"))
 _ABSENT = frozenset(("apologies", "absent"))
@@ -78,7 +80,7 @@ class Roster:
             list_start: The number of entries before the list that it is in. A list names nobody twice.
         """
         initials = new.person.name.split()[-1]
-        if initials.isupper() and len(initials) < 5 and (keyed := find_known(initials, self.people)):
+        if initials.isupper() and len(initials) <= MAX_INITIALS and (keyed := find_known(initials, self.people)):
             new.person = keyed[0]  # "Cllr Mrs AE joined the meeting"
         at = self.find(new.person)
         if at is None or self._is_namesake(new, at, list_start):

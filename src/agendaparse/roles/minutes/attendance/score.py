@@ -30,7 +30,7 @@ def score_reading(lines: Sequence[ListLine], roster: Roster, non_names: Set[str]
     """Score the people that a reading found.
 
     Args:
-        statements: Its lines.
+        lines: Its lines.
         roster: The people.
         non_names: Texts that some reading of the same block found to be headings of groups or posts.
     """
@@ -67,7 +67,7 @@ def _score(attendee: Attendee, non_names: Set[str], *, full_names: bool) -> floa
 
 
 def is_conclusive(roster: Roster) -> bool:
-    """Whether a reading found people, left no name over, and shows no sign of names that were split or merged."""
+    """Whether a reading found people, left no name over, and has no names that appear to be split or merged."""
     if len(roster.entries) < MIN_PEOPLE or roster.unaccounted:
         return False
     texts = [text for one in roster.entries for text in (*one.person.notes, *(one.position or "").split("\t"))]

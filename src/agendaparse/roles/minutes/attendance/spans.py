@@ -16,7 +16,7 @@ from agendaparse.grammar import lazy_regex as regex
 
 COLUMN_TOLERANCE = 14.0  # points by which the left edges of one column may differ
 CELL_WIDTH = 100.0  # points assumed for a table column that has no measured position
-PARAGRAPH_GAP = 0.7  # line heights of white space above a row that starts a new paragraph
+PARAGRAPH_GAP = 0.7  # line heights of gap above a row that starts a new paragraph
 JUSTIFIED_TOLERANCE = 1.5  # points by which the word gaps of a justified line may differ
 DASH_WIDTH = 10.0  # points taken by a dash and the space after it
 _SEPARATOR_AT_END = regex.compile(r"(?:[,;&]|\band)$")
@@ -83,8 +83,24 @@ class ListRow:
 
 def printed_rows(blocks: Sequence[Block]) -> list[ListRow]:
     """The rows as they are printed, without paragraph numbers; none if the source has no geometry."""
+    segments = _printed_segments(blocks)
+    is_bold = {id(printed): bold for printed, bold in segments}
+    rows: list[ListRow] = []
+    above: PrintedSegment | None = None
+    for row in group_into_rows(printed for printed, _ in segments):
+        spans = [ListSpan(one.text, one.box.x0, one.box.x1, (one.block,), is_bold[id(one)]) for one in row]
+        first = row[0]
+        gap = first.box.top - above.box.bottom if above is not None and above.page == first.page else 0.0
+        spaced = gap > PARAGRAPH_GAP * first.box.height
+        rows.append(ListRow(_without_fillers(_join_justified_words(spans)), spaced))
+        above = first
+    return [row for row in rows if row.spans]
+
+
+def _printed_segments(blocks: Sequence[Block]) -> list[tuple[PrintedSegment, bool]]:
+    """Each segment that some blocks were printed in, without a paragraph number, and whether it is bold."""
     numbers = {block.label for block in blocks if _is_numbered(block)}
-    segments: dict[int, tuple[PrintedSegment, bool]] = {}  # by segment, because blocks can share a block
+    segments: dict[int, tuple[PrintedSegment, bool]] = {}  # by segment, because blocks can share a source
     for source in _page_blocks(blocks):
         for line in source.lines:
             for segment in line.segments:
@@ -93,19 +109,7 @@ def printed_rows(blocks: Sequence[Block]) -> list[ListRow]:
                 if text := rest if is_number else segment.text:
                     bold = source.underlined or all(run.style.bold for run in segment.runs if run.text.strip(" :-–"))
                     segments.setdefault(id(segment), (PrintedSegment(text, line.page, segment.box, source), bold))
-    is_bold = {id(printed): bold for printed, bold in segments.values()}
-    rows: list[ListRow] = []
-    above: PrintedSegment | None = None
-    for row in group_into_rows(printed for printed, _ in segments.values()):
-        spans = [ListSpan(one.text, one.box.x0, one.box.x1, (one.block,), is_bold[id(one)]) for one in row]
-        first = row[0]
-        same_page = above is not None and above.page == first.page
-        gap = first.box.top - above.box.bottom if above is not None and same_page else 0.0
-        rows.append(
-            ListRow(_without_fillers(_join_justified_words(spans)), spaced=gap > PARAGRAPH_GAP * first.box.height)
-        )
-        above = first
-    return [row for row in rows if row.spans]
+    return list(segments.values())
 
 
 def cell_rows(blocks: Sequence[Block], tables: Iterable[Table]) -> list[ListRow]:
@@ -136,7 +140,7 @@ def _is_numbered(block: Block) -> bool:
 
 
 def _page_blocks(blocks: Sequence[Block]) -> Iterator[Block]:
-    """The blocks of the page that some blocks were made from, including those in data tables."""
+    """The sources of some blocks as layout returned them, including the blocks in data tables."""
     for block in blocks:
         yield from blocks_in([block.table]) if block.table is not None else sources_of([block]) or [block]
 

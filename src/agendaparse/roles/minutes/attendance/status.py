@@ -53,9 +53,7 @@ def status_of(person: PersonText, kind: AttendanceKind, *, among_councillors: bo
     position = person.position or ""
     employee = is_employee(person)
     if kind == "officer":
-        elected = person.office or (not employee and _ELECTED_POST.search(position))
-        outsider = _is_outsider(person) or (not employee and names_organisation(position))
-        return "also_present" if elected or outsider else "officer"
+        return "officer" if _can_be_officer(person) else "also_present"
     if person.office:
         return _STATUS[kind]
     if kind in ("also_present", "attending") and employee and not _is_outsider(person):
@@ -67,6 +65,14 @@ def status_of(person: PersonText, kind: AttendanceKind, *, among_councillors: bo
         if employee and (_CLERK.search(position) or not is_member):
             return "officer"
     return _STATUS[kind]
+
+
+def _can_be_officer(person: PersonText) -> bool:
+    """Whether somebody who is listed among the officers is neither elected nor from another organisation."""
+    if person.office or _is_outsider(person):
+        return False
+    position = person.position or ""
+    return is_employee(person) or not (_ELECTED_POST.search(position) or names_organisation(position))
 
 
 def status_by_note(person: PersonText, status: AttendanceStatus) -> AttendanceStatus | None:
