@@ -1,4 +1,4 @@
-"""Each completeness check, on a correct result that is then spoiled in one way."""
+"""Each completeness check, on a correct result with one fault introduced."""
 
 import pytest
 
@@ -67,7 +67,7 @@ RAG = """# Quarter 1 performance
 | Ref | Indicator | Target | Actual | Direction of travel | RAG |
 | --- | --- | --- | --- | --- | --- |
 | P1 | Trees planted | 40 | 44 | Improving | Green |
-| P2 | Paths mended | 12 | 9 | Worsening | Red |
+| P2 | Paths repaired | 12 | 9 | Worsening | Red |
 | P3 | Benches painted | 30 | 30 | Stable | Green |
 """
 PLAN = """# Parks Committee Work Programme
@@ -84,7 +84,7 @@ def result(text):
     return agendaparse.parse(text.encode(), form="markdown").model_dump(mode="json")
 
 
-def spoiled(text, path, value):
+def with_fault(text, path, value):
     """The result for a text, with the value at a dotted path replaced or deleted."""
     data = parent = result(text)
     *steps, last = (int(step) if step.isdecimal() else step for step in path.split("."))
@@ -147,7 +147,7 @@ def assert_reported(pack, code, words):
     ],
 )
 def test_a_fault_in_minutes_is_reported(path, value, code, words):
-    assert_reported(spoiled(MINUTES, f"minutes.0.{path}", value), code, words)
+    assert_reported(with_fault(MINUTES, f"minutes.0.{path}", value), code, words)
 
 
 @pytest.mark.parametrize(
@@ -161,7 +161,7 @@ def test_a_fault_in_minutes_is_reported(path, value, code, words):
     ],
 )
 def test_a_fault_in_a_front_sheet_is_reported(path, value, code, words):
-    assert_reported(spoiled(AGENDA, path, value), code, words)
+    assert_reported(with_fault(AGENDA, path, value), code, words)
 
 
 @pytest.mark.parametrize(
@@ -180,7 +180,7 @@ def test_a_fault_in_a_front_sheet_is_reported(path, value, code, words):
     ],
 )
 def test_a_fault_in_a_report_is_reported(path, value, code, words):
-    assert_reported(spoiled(REPORT, f"reports.0.{path}", value), code, words)
+    assert_reported(with_fault(REPORT, f"reports.0.{path}", value), code, words)
 
 
 @pytest.mark.parametrize(
@@ -197,13 +197,13 @@ def test_a_fault_in_a_report_is_reported(path, value, code, words):
     ids=lambda value: str(value)[:20],
 )
 def test_a_fault_in_a_table_is_reported(text, path, value, code, words):
-    assert_reported(spoiled(text, path, value), code, words)
+    assert_reported(with_fault(text, path, value), code, words)
 
 
 def test_a_house_number_is_not_a_missed_heading():
     address = {"kind": "heading", "level": 1, "label": "27.", "text": "MILL LANE"}
     blocks = [*result(MINUTES)["sections"][0]["blocks"], address]
-    assert check_completeness(spoiled(MINUTES, "sections.0.blocks", blocks)) == []
+    assert check_completeness(with_fault(MINUTES, "sections.0.blocks", blocks)) == []
 
 
 def test_a_repeated_sub_heading_is_not_a_missed_item():
@@ -211,7 +211,7 @@ def test_a_repeated_sub_heading_is_not_a_missed_item():
     text = text.replace("1. Apologies", "1. APOLOGIES")
     heading = {"kind": "heading", "level": 2, "text": "DISCUSSION"}
     blocks = [*result(text)["sections"][0]["blocks"], heading, heading]
-    assert check_completeness(spoiled(text, "sections.0.blocks", blocks)) == []
+    assert check_completeness(with_fault(text, "sections.0.blocks", blocks)) == []
 
 
 def test_officers_listed_only_by_post_are_not_missed():
@@ -222,22 +222,22 @@ def test_officers_listed_only_by_post_are_not_missed():
 def test_a_clause_left_out_of_the_recommendations_is_reported():
     text = REPORT.replace("That forty limes be planted.", "(a) That limes be planted.\n\n(b) That oaks be felled.")
     assert check_completeness(AgendaPack.model_validate(result(text))) == []
-    pack = spoiled(text, "reports.0.recommendations", [{"text": "(a) That limes be planted."}])
+    pack = with_fault(text, "reports.0.recommendations", [{"text": "(a) That limes be planted."}])
     assert_reported(pack, "decision-unclaimed", "oaks")
 
 
 def test_a_title_that_lost_its_second_line_is_reported():
     blocks = [{"kind": "paragraph", "text": text} for text in ("Street Trees", "Five-Year Programme")]
-    assert_reported(spoiled(REPORT, "sections.0.blocks", blocks), "value-implausible", "Five-Year")
+    assert_reported(with_fault(REPORT, "sections.0.blocks", blocks), "value-implausible", "Five-Year")
 
 
 def test_statuses_outside_any_table_are_reported():
     blocks = [{"kind": "paragraph", "text": f"40% {colour}"} for colour in ("Red", "Amber", "Green", "Green")]
-    assert_reported(spoiled(REPORT, "sections.0.blocks", blocks), "table-unclaimed", "4 RAG statuses")
+    assert_reported(with_fault(REPORT, "sections.0.blocks", blocks), "table-unclaimed", "4 RAG statuses")
 
 
 def with_blocks_added(text, *blocks):
-    return spoiled(text, "sections.0.blocks", [*result(text)["sections"][0]["blocks"], *blocks])
+    return with_fault(text, "sections.0.blocks", [*result(text)["sections"][0]["blocks"], *blocks])
 
 
 def test_lettered_titles_that_are_not_agenda_items_are_reported():
@@ -255,7 +255,7 @@ def test_a_prefix_cut_off_the_minute_numbers_is_reported():
 
 def test_a_decision_heading_over_a_cue_is_one_decision():
     paragraphs = [{"text": "DECISION"}, {"text": "AGREED that planning permission be granted."}]
-    assert check_completeness(spoiled(MINUTES, "minutes.0.items.3.paragraphs", paragraphs)) == []
+    assert check_completeness(with_fault(MINUTES, "minutes.0.items.3.paragraphs", paragraphs)) == []
 
 
 @pytest.mark.parametrize(("title", "flagged"), [("Decisions of the Cabinet", False), ("Minutes of the Cabinet", True)])
@@ -268,5 +268,5 @@ def test_a_decision_notice_needs_no_attendance(title, flagged):
 
 
 def test_two_papers_without_an_agenda_may_be_one():
-    pack = spoiled(REPORT, "sections", result(REPORT)["sections"] * 2)
+    pack = with_fault(REPORT, "sections", result(REPORT)["sections"] * 2)
     assert_reported(pack, "section-uncertain", "split into 2 papers")

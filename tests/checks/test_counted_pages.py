@@ -36,13 +36,13 @@ def faults(*footers: str) -> list[str]:
         (["1 of 3", "2 of 3", "2 of 3", "3 of 3"], ["page 2 is repeated"]),
         (["1 of 3", "2 of 3"], ["page 3 is missing"]),
         (["1 of 5", "4 of 5", "5 of 5"], ["pages 2, 3 are missing"]),
-        (["1 of 2", "2 of 2", "1 of 2/b", "2 of 2/b"], []),  # two documents as long as each other
+        (["1 of 2", "2 of 2", "1 of 2/b", "2 of 2/b"], []),  # two documents of equal length
         (["1 of 3", "", "3 of 3"], []),  # a page without a footer
         (["1 of 3", "2 of 3", ""], []),
         (["", "2 of 3", "3 of 3"], []),  # an unnumbered first page
         (["2 of 3", "3 of 3"], ["page 1 is missing"]),
         (["5 of 60", "6 of 60"], []),  # an extract
-        (["1 of 3/a", "1 of 3/b", "1 of 3/c"], []),  # a footer that does not count
+        (["1 of 3/a", "1 of 3/b", "1 of 3/c"], []),  # the same footer on every page
         (["1 of 1/a", "1 of 1/b"], []),
         (["", "3", "4"], []),
     ],

@@ -30,13 +30,13 @@ def messages(*texts: str, held: str = "") -> list[str]:
         ("The green shall be mown in May", "The green shall be mown in May"),
         ("THE GREEN shall be mown", "The green, shall be mown!"),
         ("shall be mown", "The green shall be mown in May"),
-        ("The green shall never be mown in May", "The green shall be mown in May"),  # most pairs stand there
+        ("The green shall never be mown in May", "The green shall be mown in May"),  # most word pairs match
         ("Mown", "The green shall be mown"),
         ("", ""),
         ("…… 12", "12"),
     ],
 )
-def test_what_is_held(text: str, held: str) -> None:
+def test_text_that_a_record_holds_is_not_reported(text: str, held: str) -> None:
     assert messages(text, held=held) == []
 
 
@@ -49,7 +49,7 @@ def test_what_is_held(text: str, held: str) -> None:
         ("Unread", "The green"),
     ],
 )
-def test_what_is_lost(text: str, held: str) -> None:
+def test_text_that_no_record_holds_is_reported(text: str, held: str) -> None:
     (message,) = messages(text, held=held)
     assert f"{len(text.split())} words of the report 'Flood Relief'" in message
     assert text.split()[0] in message
@@ -60,7 +60,7 @@ def test_one_diagnostic_for_each_paper() -> None:
     assert message.startswith("9 words")
 
 
-def test_nothing_to_read() -> None:
+def test_an_empty_paper_is_not_reported() -> None:
     assert messages() == []
 
 
@@ -71,5 +71,5 @@ def test_boilerplate_is_not_lost() -> None:
     assert [_is_boilerplate(block) for block in (closing, label, visitor)] == [True, True, False]
 
 
-def test_a_date_that_a_line_cuts_is_not_lost() -> None:
+def test_a_date_that_wraps_to_the_next_line_is_not_reported() -> None:
     assert messages("Minutes of a meeting held in Wickmere Hall on Monday 3rd", held="Wickmere Hall") == []

@@ -1,3 +1,5 @@
+"""Consistency checks of minutes: numbering, attendance and vote counts."""
+
 from agendaparse.checks.minutes import check_minutes
 from agendaparse.models import Attendance, MinuteItem, Minutes, Motion, Person, Vote, VoteSide
 

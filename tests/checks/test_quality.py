@@ -1,4 +1,4 @@
-"""The review flag: quiet on a paper that is parsed well, raised with a reason on one that is not."""
+"""The review flag is not set for a paper that is parsed well, and is set with a reason for one that is not."""
 
 from functools import partial
 
@@ -66,7 +66,7 @@ def test_a_section_has_the_reasons_of_its_own_pages_most_serious_first():
     assert [section.quality.needs_review for section in pack.sections] == [False, True]
 
 
-def test_a_merged_pack_is_assessed_as_a_whole():
+def test_a_merged_pack_has_the_reasons_of_all_its_files():
     pack = agendaparse.parse(
         [FIXTURES / "packs" / "wickmere-parish" / "agenda.pdf", MINUTES.replace("2031", "").encode()]
     )

@@ -1,4 +1,4 @@
-"""Contacts: forms, cells, lines and sentences."""
+"""Contacts in labelled lines, table cells and sentences."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.reports.contact_lines import ContactFields, ContactLine, read_contact_lines
 
 
-def found_in(text: str, *, trusted: bool = False) -> list[tuple[str | None, str | None, str | None, str | None]]:
+def contacts_in(text: str, *, trusted: bool = False) -> list[tuple[str | None, str | None, str | None, str | None]]:
     block = Block("paragraph", text)
     lines = [ContactLine(line, [block]) for line in text.splitlines()]
     return [_plain(one) for one in read_contact_lines(lines, only_contacts=trusted)]
@@ -93,13 +93,13 @@ def _plain(one: ContactFields) -> tuple[str | None, str | None, str | None, str 
         ),
     ],
 )
-def test_forms_and_sentences(text: str, expected: tuple[str | None, ...]) -> None:
-    assert found_in(text) == [expected]
+def test_contacts_in_labelled_lines_and_sentences(text: str, expected: tuple[str | None, ...]) -> None:
+    assert contacts_in(text) == [expected]
 
 
 def test_two_contacts_in_a_cell() -> None:
     cell = "Ralph Denholm\nTel: 01632 960417\nOdette Vance, Head of Property\nTel: 01632 960455"
-    assert found_in(cell, trusted=True) == [
+    assert contacts_in(cell, trusted=True) == [
         ("Ralph Denholm", None, "01632 960417", None),
         ("Odette Vance", "Head of Property", "01632 960455", None),
     ]
@@ -126,17 +126,19 @@ def test_two_contacts_in_a_cell() -> None:
     ],
 )
 def test_contacts_of_a_report(cell: str, expected: list[tuple[str | None, ...]]) -> None:
-    assert found_in(cell, trusted=True) == expected
+    assert contacts_in(cell, trusted=True) == expected
 
 
-def test_a_bare_name_is_a_contact_only_in_a_section_for_contacts() -> None:
-    assert found_in("Odette Vance") == []
-    assert found_in("Odette Vance", trusted=True) == [("Odette Vance", None, None, None)]
+def test_a_name_alone_is_a_contact_only_in_a_section_for_contacts() -> None:
+    assert contacts_in("Odette Vance") == []
+    assert contacts_in("Odette Vance", trusted=True) == [("Odette Vance", None, None, None)]
 
 
-@pytest.mark.parametrize(("text", "yes"), [("Tel: 01632 960114", True), ("Ask for:", True), ("Council Chamber", False)])
-def test_contact_lines(text: str, yes: bool) -> None:
-    assert is_contact_line(text) is yes
+@pytest.mark.parametrize(
+    ("text", "expected"), [("Tel: 01632 960114", True), ("Ask for:", True), ("Council Chamber", False)]
+)
+def test_contact_lines(text: str, expected: bool) -> None:
+    assert is_contact_line(text) is expected
 
 
 @pytest.mark.parametrize(
@@ -151,10 +153,10 @@ def test_contact_lines(text: str, yes: bool) -> None:
         ("The meeting is open", None),
     ],
 )
-def test_names_in_their_place(text: str, name: str | None) -> None:
+def test_a_line_that_is_only_a_name(text: str, name: str | None) -> None:
     person = name_in_place(text)
     assert (person.name if person else None) == name
 
 
 def test_a_heading_below_a_line_that_ends_in_contact_is_not_a_name() -> None:
-    assert found_in("Whom to contact\nEXEMPT INFORMATION\nThere were no exempt items.") == []
+    assert contacts_in("Whom to contact\nEXEMPT INFORMATION\nThere were no exempt items.") == []

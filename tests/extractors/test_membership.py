@@ -1,4 +1,4 @@
-"""The membership: by a table of house styles, by the rules one at a time, and on the rendered fixtures."""
+"""The membership on front sheets: house styles, single rules and the rendered fixtures."""
 
 from __future__ import annotations
 
@@ -39,11 +39,11 @@ def test_house_styles(name: str) -> None:
 def test_fixtures(path: Path, facts: Path) -> None:
     expected = json.loads(facts.read_text("utf8")).get("membership", [])
     found = parsed(path).model_dump(mode="json")["membership"]
-    told = [(m["person"]["name"], m["person"]["office"], m["role"], m["party"]) for m in found]
-    assert told == [(m["person"]["name"], m["person"].get("office"), m["role"], m.get("party")) for m in expected]
+    actual = [(m["person"]["name"], m["person"]["office"], m["role"], m["party"]) for m in found]
+    assert actual == [(m["person"]["name"], m["person"].get("office"), m["role"], m.get("party")) for m in expected]
 
 
-def test_prose() -> None:
+def test_members_in_running_text() -> None:
     found = members(
         "# Membership:\nChairman, Cllr. Ash; Vice-Chairman, Cllr. Birch\nCllrs. Dr. Cole, Elm-Hurst and J. Fern"
     )
@@ -53,7 +53,7 @@ def test_prose() -> None:
     ]  # fmt: skip
 
 
-def test_sections() -> None:
+def test_labels_give_the_role_of_their_section() -> None:
     found = members(
         "# Members\nCouncillor A Ash (Chair)\nCouncillor B Birch\nSubstitutes: Councillor C Cole\n"
         "Co-opted members:\nMrs D Elm"
@@ -64,7 +64,7 @@ def test_sections() -> None:
     ]  # fmt: skip
 
 
-def test_sections_as_boroughs_call_them() -> None:
+def test_other_labels_of_substitutes_and_co_opted_members() -> None:
     found = members(
         "MEMBERSHIP (Quorum 4)\nChair: Councillor A Ash\nCouncillors:\nB Birch\nC Cole (VC)\n"
         "Representatives of Voluntary Aided Sector: Mr D Elm / Reverend E Fir\nStanding Deputies\n"
@@ -77,7 +77,7 @@ def test_sections_as_boroughs_call_them() -> None:
     ]  # fmt: skip
 
 
-def test_a_name_broken_after_and() -> None:
+def test_a_name_that_wraps_after_and() -> None:
     sheet = printed(
         [
             "72 60 Parks Committee",
@@ -102,13 +102,13 @@ def test_deputies_in_a_column_of_their_own() -> None:
     ]  # fmt: skip
 
 
-def test_a_role_broken_in_its_brackets_and_titles_for_some() -> None:
+def test_a_role_that_wraps_inside_its_brackets() -> None:
     assert members("Members:\nAnn Ash (Chair)\nBo Elm (Deputy\nChairman)\nAlderman Ida Yew\nOlu Moss") == [
         "Ann Ash | chair", "Bo Elm | vice_chair", "Alderman Ida Yew | member", "Olu Moss | member"
     ]  # fmt: skip
 
 
-def test_surnames_under_the_chairman_and_numbered_groups() -> None:
+def test_surnames_under_a_plural_office() -> None:
     assert members("Chairman: Councillor Ash\nCouncillors: Birch, Cole,\nElm and Fir") == [
         "Councillor Ash | chair", "Councillor Birch | member", "Councillor Cole | member", "Councillor Elm | member",
         "Councillor Fir | member",
@@ -157,7 +157,7 @@ def test_a_list_without_heading_needs_three_councillors() -> None:
     ["To: All Members of the County Council", "Members of the public are welcome.", "Contact: Jane Ash, Clerk",
      "Membership: 12 members, quorum 4"],
 )  # fmt: skip
-def test_what_is_no_membership(text: str) -> None:
+def test_text_without_a_list_of_members_gives_none(text: str) -> None:
     assert members(text) == []
 
 
@@ -167,7 +167,7 @@ def test_a_forward_plan_names_its_committee() -> None:
     assert len(read_membership([plan], context())) == 3
 
 
-def test_members_on_the_front_sheet_of_another_meeting_are_not_this_ones() -> None:
+def test_members_of_another_meeting_are_ignored() -> None:
     other = paper_of("# AGENDA\nMembership: Councillors Jane Ash (Chair), Bob Birch and Kay Cole\n1. Apologies\n2. End")
     assert len(read_membership([other], context())) == 3
     papers = [paper_of("# AGENDA\n1. Apologies\n2. Minutes\n3. Close"), paper_of("A report.", "report"), other]
@@ -185,8 +185,8 @@ def test_a_table_under_the_names_of_parties_needs_no_heading(tmp_path: Path) -> 
     table = "| Conservative (2) | Labour (1) |\n|---|---|\n| A Ash | C Fir |\n| B Elm (Chairman) | |"
     file = tmp_path / "agenda.md"
     file.write_text(f"# Parks Committee\n\n4 March 2031 at 7 pm\n\n{table}\n\n{ITEMS}\n", "utf8")
-    told = [(one.person.name, one.role, one.party) for one in parse(file).membership]
-    assert told == [
+    found = [(one.person.name, one.role, one.party) for one in parse(file).membership]
+    assert found == [
         ("A Ash", "member", "Conservative"),
         ("B Elm", "chair", "Conservative"),
         ("C Fir", "member", "Labour"),

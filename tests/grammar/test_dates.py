@@ -18,7 +18,7 @@ from agendaparse.grammar.dates import (
 
 
 @pytest.mark.parametrize(
-    ("text", "want"),
+    ("text", "expected"),
     [
         ("Thursday, 13th March, 2025, at 3.00 pm", "2025-03-13"),
         ("Thursday, 13th March,\n2025", "2025-03-13"),
@@ -75,13 +75,13 @@ from agendaparse.grammar.dates import (
         ("1,200 may apply", None),
         ("12 members may vote", None),
         ("Schedule 12A paragraph 3", None),
-        ("no figures at all", None),
+        ("no digits at all", None),
         ("DC/19/12/2019", None),
     ],
 )
-def test_parse_date(text: str, want: str | None) -> None:
-    got = parse_date(text)
-    assert (got.isoformat() if got else None) == want
+def test_parse_date(text: str, expected: str | None) -> None:
+    actual = parse_date(text)
+    assert (actual.isoformat() if actual else None) == expected
 
 
 def test_default_year() -> None:
@@ -107,7 +107,7 @@ def test_weekday() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "want"),
+    ("text", "expected"),
     [
         ("10 December 2019", True),
         ("7 March", True),
@@ -116,12 +116,12 @@ def test_weekday() -> None:
         ("5a", False),
     ],
 )
-def test_starts_with_date(text: str, want: bool) -> None:
-    assert starts_with_date(text) is want
+def test_starts_with_date(text: str, expected: bool) -> None:
+    assert starts_with_date(text) is expected
 
 
 @pytest.mark.parametrize(
-    ("text", "want", "until"),
+    ("text", "expected", "until"),
     [
         ("commencing at 7.00 pm", "19:00", None),
         ("at 10.00 am Ask for:", "10:00", None),
@@ -163,13 +163,13 @@ def test_starts_with_date(text: str, want: bool) -> None:
         ("on 9 January 2025", None, None),
     ],
 )
-def test_times(text: str, want: str | None, until: str | None) -> None:
+def test_times(text: str, expected: str | None, until: str | None) -> None:
     found = find_times(text)
-    got = found[0] if found else None
-    assert (got.time.strftime("%H:%M") if got and got.time else None) == want
-    assert (got.until.strftime("%H:%M") if got and got.until else None) == until
-    if got:
-        assert text[got.start : got.end] == got.raw
+    actual = found[0] if found else None
+    assert (actual.time.strftime("%H:%M") if actual and actual.time else None) == expected
+    assert (actual.until.strftime("%H:%M") if actual and actual.until else None) == until
+    if actual:
+        assert text[actual.start : actual.end] == actual.raw
 
 
 DATES = st.dates(datetime.date(1970, 1, 1), datetime.date(2069, 12, 31))
@@ -179,20 +179,20 @@ DATES = st.dates(datetime.date(1970, 1, 1), datetime.date(2069, 12, 31))
     DATES,
     st.sampled_from(["%d %B %Y", "%A, %d %B, %Y", "%d/%m/%Y", "%d.%m.%y", "%Y-%m-%d", "%B %d, %Y", "%d-%b-%y"]),
 )
-def test_dates_round_trip(date: datetime.date, form: str) -> None:
-    text = f"held on {date.strftime(form)} in the hall"
-    if form == "%d-%b-%y":
-        text = f"held on {date.strftime(form)}"
+def test_dates_round_trip(date: datetime.date, pattern: str) -> None:
+    text = f"held on {date.strftime(pattern)} in the hall"
+    if pattern == "%d-%b-%y":
+        text = f"held on {date.strftime(pattern)}"
     (found,) = find_dates(text)
     assert found.date == date
     assert not found.weekday_mismatch
-    assert text[found.start : found.end] == found.raw == date.strftime(form)
+    assert text[found.start : found.end] == found.raw == date.strftime(pattern)
 
 
 @given(st.times(), st.sampled_from(["%H:%M", "%I.%M %p", "%I:%M%p", "%H%M hours"]))
-def test_times_round_trip(time: datetime.time, form: str) -> None:
+def test_times_round_trip(time: datetime.time, pattern: str) -> None:
     time = time.replace(second=0, microsecond=0)
-    assert parse_time(f"at {time.strftime(form)}, in the hall") == time
+    assert parse_time(f"at {time.strftime(pattern)}, in the hall") == time
 
 
 @given(st.text(alphabet="0123456789./- :apmMarchDecember,ththst£"))

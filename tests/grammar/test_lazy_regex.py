@@ -1,16 +1,18 @@
+"""Patterns that are compiled on first use or loaded from the precompiled file."""
+
 import pytest
 import regex
 
 from agendaparse.grammar import lazy_regex, precompiled
 
 
-def test_a_pattern_is_compiled_when_it_is_first_asked() -> None:
+def test_a_pattern_is_compiled_on_first_use() -> None:
     broken = lazy_regex.compile("(")
     with pytest.raises(regex.error):
         broken.search("")
 
 
-def test_it_behaves_as_the_compiled_pattern_does() -> None:
+def test_a_lazy_pattern_behaves_like_a_compiled_one() -> None:
     pattern = lazy_regex.compile(r"item (\d+)", lazy_regex.IGNORECASE)
     assert [match[1] for match in pattern.finditer("Item 1, ITEM 2")] == ["1", "2"]
     assert pattern.sub("-", "Item 1") == "-"
@@ -33,7 +35,7 @@ def stored(tmp_path, monkeypatch):
 
 
 def is_loaded():
-    """Use the pattern, and say whether its program came from the file."""
+    """Use the pattern, and return whether its program came from the file."""
     assert lazy_regex.compile(*KEY).search("the color 7")["word"] == "color"
     return KEY in precompiled._stored_programs()
 
@@ -66,7 +68,7 @@ def test_the_file_may_be_missing(stored):
     assert not stored.exists()
 
 
-def test_a_repeated_test_returns_the_same_match() -> None:
+def test_a_repeated_search_returns_the_cached_match() -> None:
     pattern = lazy_regex.compile(r"\d+")
     assert pattern.search("item 12") is pattern.search("item 12")
     assert pattern.search("item 12", 6).group() == "2"

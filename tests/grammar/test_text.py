@@ -12,7 +12,7 @@ from agendaparse.grammar.text import fold, join_lines, normalise
 
 
 @pytest.mark.parametrize(
-    ("raw", "want"),
+    ("raw", "expected"),
     [
         ("  Members\u00a0 of\tthe\nCouncil ", "Members of the Council"),
         ("o\ufb03cer \ufb01nance", "officer finance"),
@@ -30,27 +30,27 @@ from agendaparse.grammar.text import fold, join_lines, normalise
         ("\u00ad", ""),
     ],
 )
-def test_normalise(raw: str, want: str) -> None:
-    assert normalise(raw) == want
+def test_normalise(raw: str, expected: str) -> None:
+    assert normalise(raw) == expected
 
 
 @pytest.mark.parametrize(
-    ("lines", "want"),
+    ("lines", "expected"),
     [
         (["a statu-", "tory duty"], "a statutory duty"),
         (["the con\u00ad", "tract"], "the contract"),
         (["Action Plan 2019-", "20"], "Action Plan 2019-20"),
         (["paragraphs 12-", "13"], "paragraphs 12-13"),
-        (["Hudson, Osborne-", "Jackson and Raikes"], "Hudson, Osborne-Jackson and Raikes"),
+        (["Hornbeam, Osier-", "Juniper and Rushes"], "Hornbeam, Osier-Juniper and Rushes"),
         (["remain self-", "financing"], "remain self-financing"),
         (["a co-", "opted member"], "a co-opted member"),
         (["follow-", "up"], "follow-up"),
         (["Treasury Management -", "Mid-Year"], "Treasury Management - Mid-Year"),
-        (["georgina.little@kent", ".gov.uk"], "georgina.little@kent.gov.uk"),
-        (["adam.crowther@bristol.gov.u", "k for"], "adam.crowther@bristol.gov.uk for"),
-        (["sarah@bristol.g", "ov.uk"], "sarah@bristol.gov.uk"),
+        (["ida.moss@hazelmoor", ".gov.uk"], "ida.moss@hazelmoor.gov.uk"),
+        (["ann.ash@hazelmoor.gov.u", "k for"], "ann.ash@hazelmoor.gov.uk for"),
+        (["ida@hazelmoor.g", "ov.uk"], "ida@hazelmoor.gov.uk"),
         (["r.peake@west", "mere.county.example"], "r.peake@westmere.county.example"),
-        (["michelle.", "cantello@bristol.gov.uk"], "michelle.cantello@bristol.gov.uk"),
+        (["bo.", "elm@hazelmoor.gov.uk"], "bo.elm@hazelmoor.gov.uk"),
         (["write to a@b.gov.uk", "or call"], "write to a@b.gov.uk or call"),
         (["the end.", "a@b.gov.uk"], "the end. a@b.gov.uk"),
         (["https://x.gov.uk/a/2%", "20Action"], "https://x.gov.uk/a/2%20Action"),
@@ -60,8 +60,8 @@ def test_normalise(raw: str, want: str) -> None:
         ([], ""),
     ],
 )
-def test_join_lines(lines: list[str], want: str) -> None:
-    assert join_lines(lines) == want
+def test_join_lines(lines: list[str], expected: str) -> None:
+    assert join_lines(lines) == expected
 
 
 def test_known_words_are_evidence() -> None:

@@ -220,7 +220,7 @@ def test_an_alias_of_a_committee_is_replaced_and_reported():
     assert codes(parse(text, profile)).count("committee-from-profile") == 1
 
 
-def test_kind():
+def test_the_kind_of_the_first_paper_is_taken_from_the_profile():
     text = "# Parks\n\n4 March 2031\n\n### 1. Allotments\n\nRents are frozen.\n\n### 2. Gates\n\nThey need paint.\n"
     check(text, {"kind": "minutes"}, items, [("1", "Allotments"), ("2", "Gates")])
     assert "kind-from-profile" in codes(parse(text, {"kind": "minutes"}))

@@ -41,7 +41,7 @@ def profile_with(status, verb):
     return {"attendance": {status: ["Roll of the day"]}, "decisions": {verb: ["ordained"]}}
 
 
-def test_a_profile_ends_with_its_parse():
+def test_a_profile_does_not_affect_later_parses():
     before = facts(None)
     assert facts(profile_with("absent", "recommended")) == ({"absent"}, ["recommended", "recommended"])
     assert facts(profile_with("virtual", "resolved")) == ({"virtual"}, ["resolved", "resolved"])

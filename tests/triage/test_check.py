@@ -97,7 +97,7 @@ def test_stored_results_and_packs_are_not_parsed_again(papers, tmp_path):
     assert report.needing_review[0].load() == pack
 
 
-def test_results_of_earlier_releases_are_not_called_fine():
+def test_results_of_earlier_releases_are_listed_as_not_assessed():
     report = agendaparse.check(ROOT / "tests" / "versions" / "pack-1.0.json")
     assert (report.needing_review, len(report.not_assessed)) == ((), 1)
     assert "Not assessed" in str(report)

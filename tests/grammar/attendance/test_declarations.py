@@ -1,4 +1,6 @@
 # ruff: noqa: E501  (one printed form a row)
+"""Who declares which interest in a sentence or list."""
+
 import pytest
 
 from agendaparse.grammar.attendance.declarations import find_declarations
@@ -43,7 +45,7 @@ def test_a_second_declaration_in_the_sentence():
     ]
 
 
-def test_several_in_one_list():
+def test_several_declarations_in_one_list():
     found = find_declarations("Cllr Ash – item 7 (trustee); Cllr Elm – item 9, friend of the applicant")
     assert [(d.person.name, d.interest) for d in found] == [
         ("Ash", "item 7 (trustee)"),
@@ -72,7 +74,7 @@ def test_a_collective_declaration_names_nobody():
     ["There were none.", "There were no declarations of interest.", "None declared.", "No interests were declared.",
      "Members were asked to declare any interests.", "No Member declared an interest.", "None were made."],
 )  # fmt: skip
-def test_none(text):
+def test_a_nil_return_gives_no_declaration(text):
     assert find_declarations(text) == []
 
 
@@ -83,12 +85,12 @@ def test_outside_its_item_only_a_formal_declaration_counts():
 
 
 @pytest.mark.parametrize(
-    ("text", "told"),
+    ("text", "expected"),
     [
         ("Interests were declared by Cllr Ash (item 5) and Cllr Elm (item 6).", [("Ash", "item 5"), ("Elm", "item 6")]),
         ("A declaration of interest was received from Cllrs Ash and Elm in item 5.", [("Ash", "item 5"), ("Elm", "item 5")]),
     ],
 )  # fmt: skip
-def test_passive_declarations_and_the_chair_as_subject(text: str, told: list[tuple[str, str]]) -> None:
+def test_passive_declarations(text: str, expected: list[tuple[str, str]]) -> None:
     found = find_declarations(text, names=[PersonText("Fir", role="chair"), PersonText("Oak")])
-    assert [(one.person and one.person.name, one.interest) for one in found] == told
+    assert [(one.person and one.person.name, one.interest) for one in found] == expected

@@ -12,7 +12,7 @@ PLAIN = parse_people("Cllrs Peter Kirby, Janet Bell, Paul Kell and Malcolm Rowe"
 
 
 @pytest.mark.parametrize(
-    ("text", "names", "want"),
+    ("text", "names", "expected"),
     [
         ("Proposed PK, seconded J.B.; all in favour.", KEYED, [("Peter Kirby", "PK"), ("Janet Bell", "J.B")]),
         ("Proposed JB, seconded MR.", PLAIN, [("Janet Bell", "JB"), ("Malcolm Rowe", "MR")]),
@@ -22,5 +22,5 @@ PLAIN = parse_people("Cllrs Peter Kirby, Janet Bell, Paul Kell and Malcolm Rowe"
         ("Invoice MR/24 and the JB-4 form.", KEYED, []),
     ],
 )
-def test_known(text: str, names: list, want: list[tuple[str, str]]) -> None:
-    assert [(person.name, person.raw) for person in find_known(text, names)] == want
+def test_people_are_found_by_full_name_or_initials(text: str, names: list, expected: list[tuple[str, str]]) -> None:
+    assert [(person.name, person.raw) for person in find_known(text, names)] == expected

@@ -36,7 +36,7 @@ _SMALL_WORDS = ("", "and", "of", "for", "the", "on", "in")
 def name_after_title(segment: str) -> int:
     """The index of a name that follows a post without a comma ("Deputy Clerk Ann Ash"); 0 if there is none."""
     title, bracket, holder = segment.partition("(")
-    if bracket and is_job_title(title) and name_shaped(holder.partition(")")[0]):  # "Leisure Manager (Ian Platt)"
+    if bracket and is_job_title(title) and name_shaped(holder.partition(")")[0]):  # "Leisure Manager (Ann Ash)"
         return len(title) + 1
     words = title.split(" ")
     for at in range(len(words) - 2, max(0, len(words) - 5), -1):

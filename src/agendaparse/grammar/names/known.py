@@ -23,7 +23,7 @@ def find_known(text: str, names: Sequence[PersonText], found: Sequence[PersonTex
 
     Args:
         text: A paragraph.
-        names: People known to attend; a key of initials printed with them ("Peter Kirby (PK)") is in `notes`.
+        names: People known to attend; a key of initials printed with them ("Ann Ash (AA)") is in `notes`.
         found: People already found in the text.
 
     Returns:
@@ -65,7 +65,7 @@ def _key_of(names: tuple[PersonText, ...]) -> dict[str, PersonText]:
         own.setdefault(letters, []).append(person)
         for note in person.notes:
             key = note.replace(".", "").replace(" ", "")
-            ends = letters[:1] == key[:1] and letters[-1:] == key[-1:]  # "P. Wood (PDW)"
+            ends = letters[:1] == key[:1] and letters[-1:] == key[-1:]  # "P. Elm (PDE)"
             if _KEY.fullmatch(note) and (ends or set(key) <= set(letters)):
                 printed[key] = person
     if printed:

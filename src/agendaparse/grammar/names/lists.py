@@ -308,7 +308,7 @@ class _ListParser:
         role, position = person.role or segment.role or self.role, self._position_of(person, segment)
         if role != person.role or position != person.position:
             person = replace(person, role=role, position=position)
-        if self.position is not None:  # "the Clerk, F Tidy"
+        if self.position is not None:  # "the Clerk, F Ash"
             self.posts_lead = True
             evident = evident or _INITIAL_FIRST.match(person.name) is not None or name_shaped(person.name)
         self.role = self.position = None

@@ -110,7 +110,7 @@ def _field_follows(text: str, start: int, comma: regex.Match[str]) -> bool:
 
 
 def _is_inside_post(text: str, start: int, end: int, resume: int) -> bool:
-    """Whether "and" is inside a post, as in "Head of Parks and Trees (J Ely)"."""
+    """Whether "and" is inside a post, as in "Head of Parks and Trees (J Ash)"."""
     before = text[start:end].strip()
     if "(" in before:
         return False

@@ -4,7 +4,7 @@
 import pytest
 
 import agendaparse
-from tests.roles.attendance.build import expected, summary
+from tests.roles.minutes.attendance.build import expected, summary
 
 HEAD = "## Hazelmoor District Council\n\nMinutes of the meeting of the Cabinet held on 3 March 2031\n\n"
 PRESENT = "Present: Councillors Ash, Elm and Fir\n"
@@ -45,7 +45,7 @@ def parse(block):
         ("PRESENT:\nOFFICER SUPPORT:\nCouncillor Ann Ash (Chair) Councillor Bo Elm\nIda Moss (Solicitor)", "present: Ann Ash* / Bo Elm | officer: Ida Moss"),
     ],
 )  # fmt: skip
-def test_lines_run_together(block, people):
+def test_people_are_separated_when_lines_are_run_together(block, people):
     assert summary(parse(block).minutes[0]) == expected(people)
 
 

@@ -20,32 +20,32 @@ from agendaparse.grammar.names.parse import (
 
 
 @pytest.mark.parametrize(
-    ("text", "want"),
+    ("text", "expected"),
     [
-        ("Cllr. Collins (Chairman)", {"name": "Collins", "office": "Cllr.", "role": "chair"}),
-        ("Cllr. Pett (Vice Chariman)", {"name": "Pett", "office": "Cllr.", "role": "vice_chair"}),
+        ("Cllr. Alder (Chairman)", {"name": "Alder", "office": "Cllr.", "role": "chair"}),
+        ("Cllr. Birch (Vice Chariman)", {"name": "Birch", "office": "Cllr.", "role": "vice_chair"}),
         ("Cllr Jones (Vice Chairmain)", {"name": "Jones", "office": "Cllr", "role": "vice_chair"}),
-        ("Councillor Ed Plowden (in the Chair)", {"name": "Ed Plowden", "role": "chair"}),
-        ("Chairman, Cllr. Collins", {"name": "Collins", "office": "Cllr.", "role": "chair"}),
+        ("Councillor Ed Rowan (in the Chair)", {"name": "Ed Rowan", "role": "chair"}),
+        ("Chairman, Cllr. Alder", {"name": "Alder", "office": "Cllr.", "role": "chair"}),
         ("Chair: Councillor A Smith", {"name": "A Smith", "office": "Councillor", "role": "chair"}),
-        ("Cllr. Dr. Canet", {"name": "Dr. Canet", "office": "Cllr.", "honorific": "Dr."}),
-        ("Sir Paul Carter, CBE", {"name": "Sir Paul Carter", "post_nominals": ("CBE",), "honorific": "Sir"}),
-        ("Mr P M Hill, OBE", {"name": "Mr P M Hill", "post_nominals": ("OBE",)}),
-        ("Mr R Love OBE", {"name": "Mr R Love", "post_nominals": ("OBE",)}),
-        ("Mr P V Barrington-King", {"name": "Mr P V Barrington-King", "office": None}),
+        ("Cllr. Dr. Aspen", {"name": "Dr. Aspen", "office": "Cllr.", "honorific": "Dr."}),
+        ("Sir Tom Reed, CBE", {"name": "Sir Tom Reed", "post_nominals": ("CBE",), "honorific": "Sir"}),
+        ("Mr P M Ford, OBE", {"name": "Mr P M Ford", "post_nominals": ("OBE",)}),
+        ("Mr R Sorrel OBE", {"name": "Mr R Sorrel", "post_nominals": ("OBE",)}),
+        ("Mr P V Hazelton-Reed", {"name": "Mr P V Hazelton-Reed", "office": None}),
         ("Cllr Mrs J de Souza", {"name": "Mrs J de Souza", "office": "Cllr"}),
-        ("Olive O\u2019Sullivan \u2013 Town Clerk", {"name": "Olive O\u2019Sullivan", "position": "Town Clerk"}),
-        ("Becki Leonard - Assistant Town Clerk.", {"name": "Becki Leonard", "position": "Assistant Town Clerk"}),
-        ("Mr J Howes - Team Leader (Major Developments)", {"name": "Mr J Howes", "position": "Team Leader (Major Developments)"}),
+        ("Orla O\u2019Larch \u2013 Town Clerk", {"name": "Orla O\u2019Larch", "position": "Town Clerk"}),
+        ("Bea Teasel - Assistant Town Clerk.", {"name": "Bea Teasel", "position": "Assistant Town Clerk"}),
+        ("Mr J Tansy - Team Leader (Major Developments)", {"name": "Mr J Tansy", "position": "Team Leader (Major Developments)"}),
         ("Jane Ash, Finance Manager (via Teams)", {"name": "Jane Ash", "position": "Finance Manager"}),
         ("Jane Ash - Finance Manager (Until Item Six)", {"name": "Jane Ash", "position": "Finance Manager"}),
         ("Cllr Ash, Elm (Chair)", {"name": "Ash", "role": None}),
-        ("Director of Finance and Governance \u2013 S Maw", {"name": "S Maw", "position": "Director of Finance and Governance"}),
-        ("the clerk A. Browne", {"name": "A. Browne", "position": "clerk"}),
-        ("James Clapson (Democratic Services Officer)", {"name": "James Clapson", "position": "Democratic Services Officer"}),
-        ("Mr J Cook (Democratic Services Manager)", {"name": "Mr J Cook", "position": "Democratic Services Manager"}),
-        ("Clerk : Joan Connelly", {"name": "Joan Connelly", "position": "Clerk"}),
-        ("Mayor Dave Yemm", {"name": "Dave Yemm", "office": "Mayor"}),
+        ("Director of Finance and Governance \u2013 S Yew", {"name": "S Yew", "position": "Director of Finance and Governance"}),
+        ("the clerk A. Borage", {"name": "A. Borage", "position": "clerk"}),
+        ("Jon Bracken (Democratic Services Officer)", {"name": "Jon Bracken", "position": "Democratic Services Officer"}),
+        ("Mr J Fern (Democratic Services Manager)", {"name": "Mr J Fern", "position": "Democratic Services Manager"}),
+        ("Clerk : Joan Burdock", {"name": "Joan Burdock", "position": "Clerk"}),
+        ("Mayor Dave Holly", {"name": "Dave Holly", "office": "Mayor"}),
         ("Councillor J Smith (Con)", {"name": "J Smith", "party": "Con"}),
         ("Councillor J Smith (Labour, Chair)", {"name": "J Smith", "party": "Labour", "role": "chair"}),
         ("COUNCILLOR J SMITH", {"name": "J SMITH", "office": "COUNCILLOR"}),
@@ -53,33 +53,33 @@ from agendaparse.grammar.names.parse import (
         ("Cllr Rhys Jones (Is-gadeirydd)", {"name": "Rhys Jones", "role": "vice_chair"}),
         ("County Councillor Ann Hall", {"name": "Ann Hall", "office": "County Councillor"}),
         ("Alderman R. G. White", {"name": "R. G. White", "office": "Alderman"}),
-        ("Sue Chandler, Cabinet Member for Integrated Children\u2019s Services.", {"name": "Sue Chandler", "position": "Cabinet Member for Integrated Children\u2019s Services"}),
+        ("Sue Campion, Cabinet Member for Integrated Children\u2019s Services.", {"name": "Sue Campion", "position": "Cabinet Member for Integrated Children\u2019s Services"}),
         ("Rev. Canon John Smith", {"name": "Rev. Canon John Smith"}),
         ("Mrs Church (co-opted member)", {"name": "Mrs Church", "role": "co_opted"}),
         ("David Hall", {"name": "David Hall"}),
         ("Cllr Ward", {"name": "Ward", "office": "Cllr"}),
-        ("Cllr. Penny Cole was also present.", {"name": "Penny Cole", "office": "Cllr."}),
-        ("Mrs Victoria\nWhitehead", {"name": "Mrs Victoria Whitehead"}),
+        ("Cllr. Penny Sloe was also present.", {"name": "Penny Sloe", "office": "Cllr."}),
+        ("Mrs Verity\nWhitebeam", {"name": "Mrs Verity Whitebeam"}),
         ("Cllr Smith OBE JP", {"name": "Smith", "post_nominals": ("OBE", "JP")}),
         ("Town Councillor B Jones", {"name": "B Jones", "office": "Town Councillor"}),
     ],
 )  # fmt: skip
-def test_one_person(text: str, want: dict[str, object]) -> None:
+def test_the_fields_of_one_person(text: str, expected: dict[str, object]) -> None:
     person = parse_person(text)
     assert person is not None
-    assert {key: getattr(person, key) for key in want} == want
+    assert {key: getattr(person, key) for key in expected} == expected
     assert text[person.start : person.end] == person.raw
 
 
 @pytest.mark.parametrize(
     ("text", "substitute", "replaced"),
     [
-        ("Councillor Jos Clark (substitute for Councillor Coombes)", "Jos Clark", "Coombes"),
-        ("Cllr Wood substituting for Cllr Ellis", "Wood", "Ellis"),
-        ("Cllr A Wood (sub. for Cllr Ellis)", "A Wood", "Ellis"),
-        ("Mr A Wood (substitute for Mr B Ellis)", "Mr A Wood", "Mr B Ellis"),
-        ("Cllr Wood, substituting for Cllr Ellis", "Wood", "Ellis"),
-        ("Cllr Wood (in place of Ellis)", "Wood", "Ellis"),
+        ("Councillor Jos Medlar (substitute for Councillor Quince)", "Jos Medlar", "Quince"),
+        ("Cllr Wood substituting for Cllr Elder", "Wood", "Elder"),
+        ("Cllr A Wood (sub. for Cllr Elder)", "A Wood", "Elder"),
+        ("Mr A Wood (substitute for Mr B Elder)", "Mr A Wood", "Mr B Elder"),
+        ("Cllr Wood, substituting for Cllr Elder", "Wood", "Elder"),
+        ("Cllr Wood (in place of Elder)", "Wood", "Elder"),
     ],
 )
 def test_substitutes(text: str, substitute: str, replaced: str) -> None:
@@ -91,53 +91,53 @@ def test_substitutes(text: str, substitute: str, replaced: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "want"),
+    ("text", "expected"),
     [
         ("Vice-Chairman, Cllr. Ash Cllrs. Elm and Oak", ["Cllr. Ash {vice_chair}", "Cllr. Elm", "Cllr. Oak"]),
         (
-            "Cllrs. Dr. Canet, Cheeseman, Perry Cole, Coleman, P. Darrington, Dyball, Foster,\nHudson, Osborne-Jackson and Raikes",
-            ["Cllr. Dr. Canet", "Cllr. Cheeseman", "Cllr. Perry Cole", "Cllr. Coleman", "Cllr. P. Darrington", "Cllr. Dyball", "Cllr. Foster", "Cllr. Hudson", "Cllr. Osborne-Jackson", "Cllr. Raikes"],
+            "Cllrs. Dr. Aspen, Chervil, Perry Sloe, Comfrey, P. Damson, Dill, Fennel,\nHornbeam, Osier-Juniper and Rushes",
+            ["Cllr. Dr. Aspen", "Cllr. Chervil", "Cllr. Perry Sloe", "Cllr. Comfrey", "Cllr. P. Damson", "Cllr. Dill", "Cllr. Fennel", "Cllr. Hornbeam", "Cllr. Osier-Juniper", "Cllr. Rushes"],
         ),
-        ("Mr N Baker, Mr M Baldock, Sir Paul Carter, CBE,\nMrs S Chandler", ["Mr N Baker", "Mr M Baldock", "Sir Paul Carter", "Mrs S Chandler"]),
+        ("Mr N Bramble, Mr M Bilberry, Sir Tom Reed, CBE,\nMrs S Campion", ["Mr N Bramble", "Mr M Bilberry", "Sir Tom Reed", "Mrs S Campion"]),
         (
-            "Present: Miss Jane Ritchie, Mr Andrew Landau, Mr David Dent and Mrs Victoria\nWhitehead, Councillors, and Mrs Susan Ryding, Clerk",
-            ["Councillor Miss Jane Ritchie", "Councillor Mr Andrew Landau", "Councillor Mr David Dent", "Councillor Mrs Victoria Whitehead", "Mrs Susan Ryding [Clerk]"],
+            "Present: Miss Jane Rue, Mr Andrew Laurel, Mr David Dock and Mrs Verity\nWhitebeam, Councillors, and Mrs Susan Ragwort, Clerk",
+            ["Councillor Miss Jane Rue", "Councillor Mr Andrew Laurel", "Councillor Mr David Dock", "Councillor Mrs Verity Whitebeam", "Mrs Susan Ragwort [Clerk]"],
         ),
-        ("Mr W Groves, Clerk and Responsible Financial Officer", ["Mr W Groves [Clerk and Responsible Financial Officer]"]),
-        ("Dist. Cllr. Martin Hogg, Cty. Cllr. Jean Irons, Tracy Judd (Clerk)", ["Dist. Cllr. Martin Hogg", "Cty. Cllr. Jean Irons", "Tracy Judd [Clerk]"]),
+        ("Mr W Gorse, Clerk and Responsible Financial Officer", ["Mr W Gorse [Clerk and Responsible Financial Officer]"]),
+        ("Dist. Cllr. Martin Hemlock, Cty. Cllr. Jean Iris, Tracy Jasmine (Clerk)", ["Dist. Cllr. Martin Hemlock", "Cty. Cllr. Jean Iris", "Tracy Jasmine [Clerk]"]),
         ("The Clerk & RFO, Ann Pole", ["Ann Pole [Clerk and RFO]"]),
-        ("Chairman, Cllr. Collins; Vice-Chairman, Cllr. Pett", ["Cllr. Collins {chair}", "Cllr. Pett {vice_chair}"]),
-        ("Cllr A Collins, Chairman, Cllr B Pett, Vice-Chairman", ["Cllr A Collins {chair}", "Cllr B Pett {vice_chair}"]),
+        ("Chairman, Cllr. Alder; Vice-Chairman, Cllr. Birch", ["Cllr. Alder {chair}", "Cllr. Birch {vice_chair}"]),
+        ("Cllr A Alder, Chairman, Cllr B Birch, Vice-Chairman", ["Cllr A Alder {chair}", "Cllr B Birch {vice_chair}"]),
         (
-            "Councillors: Ed Plowden (Chair), Graham Morris (Vice-Chair), Donald Alexander, Rob Bryher,\nTim Rippington, Kaz Self and Jos Clark",
-            ["Councillor Ed Plowden {chair}", "Councillor Graham Morris {vice_chair}", "Councillor Donald Alexander", "Councillor Rob Bryher", "Councillor Tim Rippington", "Councillor Kaz Self", "Councillor Jos Clark"],
+            "Councillors: Ed Rowan (Chair), Graham Maple (Vice-Chair), Donald Acer, Rob Briar,\nTim Rosehip, Kit Self and Jos Medlar",
+            ["Councillor Ed Rowan {chair}", "Councillor Graham Maple {vice_chair}", "Councillor Donald Acer", "Councillor Rob Briar", "Councillor Tim Rosehip", "Councillor Kit Self", "Councillor Jos Medlar"],
         ),
         (
-            "Cllr. Collins (Chairman)\nCllr. Pett (Vice Chariman)\nCllrs. Dr. Canet, Perry Cole, Hudson and\nRaikes",
-            ["Cllr. Collins {chair}", "Cllr. Pett {vice_chair}", "Cllr. Dr. Canet", "Cllr. Perry Cole", "Cllr. Hudson", "Cllr. Raikes"],
+            "Cllr. Alder (Chairman)\nCllr. Birch (Vice Chariman)\nCllrs. Dr. Aspen, Perry Sloe, Hornbeam and\nRushes",
+            ["Cllr. Alder {chair}", "Cllr. Birch {vice_chair}", "Cllr. Dr. Aspen", "Cllr. Perry Sloe", "Cllr. Hornbeam", "Cllr. Rushes"],
         ),
         (
-            "PRESENT: Shellina Prendergast (Chair), Paul Bartlett (Vice-Chair), Gary Cooke,\nDylan Jeffrey and Brian Horton",
-            ["Shellina Prendergast {chair}", "Paul Bartlett {vice_chair}", "Gary Cooke", "Dylan Jeffrey", "Brian Horton"],
+            "PRESENT: Shona Primrose (Chair), Paul Bay (Vice-Chair), Gary Clover,\nDylan Juniper and Brian Hyssop",
+            ["Shona Primrose {chair}", "Paul Bay {vice_chair}", "Gary Clover", "Dylan Juniper", "Brian Hyssop"],
         ),
         (
-            "IN ATTENDANCE: James Clapson (Democratic Services Officer), Kevin Kasaven\n(Director of Children's Countywide Services), Robin\nCahill (Senior Commissioner), Gavin\nSwann (Service Manager Safeguarding, Quality Assurance & Professional\nStandards), Amy\nCoombs (Head of Adoption) and Maureen Robinson (MI\nService Manager)",
-            ["James Clapson [Democratic Services Officer]", "Kevin Kasaven [Director of Children's Countywide Services]", "Robin Cahill [Senior Commissioner]", "Gavin Swann [Service Manager Safeguarding, Quality Assurance & Professional Standards]", "Amy Coombs [Head of Adoption]", "Maureen Robinson [MI Service Manager]"],
+            "IN ATTENDANCE: Jon Bracken (Democratic Services Officer), Kevin Kale\n(Director of Children's Countywide Services), Robin\nCatkin (Senior Commissioner), Gavin\nSedge (Service Manager Safeguarding, Quality Assurance & Professional\nStandards), Amy\nCowslip (Head of Adoption) and Maureen Rampion (MI\nService Manager)",
+            ["Jon Bracken [Democratic Services Officer]", "Kevin Kale [Director of Children's Countywide Services]", "Robin Catkin [Senior Commissioner]", "Gavin Sedge [Service Manager Safeguarding, Quality Assurance & Professional Standards]", "Amy Cowslip [Head of Adoption]", "Maureen Rampion [MI Service Manager]"],
         ),
-        ("Apologies were received from Mr R Love OBE, Ms K Leonard, and Ms A Farmer.", ["Mr R Love", "Ms K Leonard", "Ms A Farmer"]),
-        ("Ms L Game, Ms S Chandler and Ms T Scott were in attendance virtually.", ["Ms L Game", "Ms S Chandler", "Ms T Scott"]),
-        ("Apologies for absence were received from Cllrs. Cheeseman, P. Darrington and\nOsborne-Jackson", ["Cllr. Cheeseman", "Cllr. P. Darrington", "Cllr. Osborne-Jackson"]),
-        ("Cllrs Hodivala (Chairman), Hewett, Mosson, Passey and Wood.", ["Cllr Hodivala {chair}", "Cllr Hewett", "Cllr Mosson", "Cllr Passey", "Cllr Wood"]),
-        ("Cllrs Ives, Ward and Ellis.", ["Cllr Ives", "Cllr Ward", "Cllr Ellis"]),
-        ("Olive O\u2019Sullivan \u2013 Town Clerk, Becki Leonard - Assistant Town Clerk.", ["Olive O\u2019Sullivan [Town Clerk]", "Becki Leonard [Assistant Town Clerk]"]),
-        ("For transparency Cllrs Dyball, Hudson and Pett advised they were appointed", ["Cllr Dyball", "Cllr Hudson", "Cllr Pett"]),
-        ("Councillors Sally Sahin and Victoria Whitehead", ["Councillor Sally Sahin", "Councillor Victoria Whitehead"]),
+        ("Apologies were received from Mr R Sorrel OBE, Ms K Teasel, and Ms A Foxglove.", ["Mr R Sorrel", "Ms K Teasel", "Ms A Foxglove"]),
+        ("Ms L Gentian, Ms S Campion and Ms T Spruce were in attendance virtually.", ["Ms L Gentian", "Ms S Campion", "Ms T Spruce"]),
+        ("Apologies for absence were received from Cllrs. Chervil, P. Damson and\nOsier-Juniper", ["Cllr. Chervil", "Cllr. P. Damson", "Cllr. Osier-Juniper"]),
+        ("Cllrs Hawthorn (Chairman), Hazel, Myrtle, Poplar and Wood.", ["Cllr Hawthorn {chair}", "Cllr Hazel", "Cllr Myrtle", "Cllr Poplar", "Cllr Wood"]),
+        ("Cllrs Ivy, Ward and Elder.", ["Cllr Ivy", "Cllr Ward", "Cllr Elder"]),
+        ("Orla O\u2019Larch \u2013 Town Clerk, Bea Teasel - Assistant Town Clerk.", ["Orla O\u2019Larch [Town Clerk]", "Bea Teasel [Assistant Town Clerk]"]),
+        ("For transparency Cllrs Dill, Hornbeam and Birch advised they were appointed", ["Cllr Dill", "Cllr Hornbeam", "Cllr Birch"]),
+        ("Councillors Sally Sallow and Verity Whitebeam", ["Councillor Sally Sallow", "Councillor Verity Whitebeam"]),
         ("Cllrs A Smith and B Jones, Mr C Brown (Clerk)", ["Cllr A Smith", "Cllr B Jones", "Mr C Brown [Clerk]"]),
         ("Y Cynghorwyr Huw Jones, Mair Evans a Rhys Davies", ["Cynghorydd Huw Jones", "Cynghorydd Mair Evans", "Cynghorydd Rhys Davies"]),
         ("Councillor A Smith\nCouncillor B Jones\nCouncillor C Brown", ["Councillor A Smith", "Councillor B Jones", "Councillor C Brown"]),
         ("Jane Smith, Clerk\nPeter Brown, Deputy Clerk", ["Jane Smith [Clerk]", "Peter Brown [Deputy Clerk]"]),
-        ("Sarah Hammond, Corporate Director Children, Young People and Education", ["Sarah Hammond [Corporate Director Children, Young People and Education]"]),
-        ("Cllr. Collins (Chairman) Cllr. Pett (Vice Chariman) Cllrs. Dr. Canet and Cole", ["Cllr. Collins {chair}", "Cllr. Pett {vice_chair}", "Cllr. Dr. Canet", "Cllr. Cole"]),
+        ("Sarah Harebell, Corporate Director Children, Young People and Education", ["Sarah Harebell [Corporate Director Children, Young People and Education]"]),
+        ("Cllr. Alder (Chairman) Cllr. Birch (Vice Chariman) Cllrs. Dr. Aspen and Sloe", ["Cllr. Alder {chair}", "Cllr. Birch {vice_chair}", "Cllr. Dr. Aspen", "Cllr. Sloe"]),
         ("Councillors J Smith (in the Chair), P Brown (substitute for Cllr Z Black), and Q White", ["Councillor J Smith {chair}", "Councillor P Brown {substitute}", "Councillor Q White"]),
         ("The Mayor (Councillor J Smith)", ["Councillor J Smith [Mayor]"]),
         (
@@ -153,12 +153,12 @@ def test_substitutes(text: str, substitute: str, replaced: str) -> None:
         ),
         ("Councillors A Ash, C Cole and the Clerk, Mrs J Doe", ["Councillor A Ash", "Councillor C Cole", "Mrs J Doe [Clerk]"]),
         (
-            "Works Superintendent Dan MacIver, Deputy Clerk Kristin Linden and Fire Chief-CEMC Will Bates",
-            ["Dan MacIver [Works Superintendent]", "Kristin Linden [Deputy Clerk]", "Will Bates [Fire Chief-CEMC]"],
+            "Works Superintendent Dan MacOak, Deputy Clerk Kirsty Lime and Fire Chief-CEMC Will Beech",
+            ["Dan MacOak [Works Superintendent]", "Kirsty Lime [Deputy Clerk]", "Will Beech [Fire Chief-CEMC]"],
         ),
         (
-            "Office Assistant and Deputy Clerk Ann Ash; Mr D MacIver, Works Superintendent; Ms Ida Yew, Site Attendant",
-            ["Ann Ash [Office Assistant and Deputy Clerk]", "Mr D MacIver [Works Superintendent]", "Ms Ida Yew [Site Attendant]"],
+            "Office Assistant and Deputy Clerk Ann Ash; Mr D MacOak, Works Superintendent; Ms Ida Yew, Site Attendant",
+            ["Ann Ash [Office Assistant and Deputy Clerk]", "Mr D MacOak [Works Superintendent]", "Ms Ida Yew [Site Attendant]"],
         ),
         (
             "Chief Executive - Ms J Ash\nDirector of Trees and Parks – Mr B Elm",
@@ -183,7 +183,7 @@ def test_substitutes(text: str, substitute: str, replaced: str) -> None:
         ("Cllr Mr & Mrs Smith", ["Mrs Smith"]),
         ("AMBER GREEN", []),
         ("Cost Drivers - Demand 22", []),
-        ("The Democratic Services Manager reported apologies from Mr Beaney, Mr\nCampkin and Mr Wright", ["Mr Beaney", "Mr Campkin", "Mr Wright"]),
+        ("The Democratic Services Manager reported apologies from Mr Betony, Mr\nCedar and Mr Wright", ["Mr Betony", "Mr Cedar", "Mr Wright"]),
         ("Members of the public", []),
         ("Council", []),
         ("All Partners", []),
@@ -196,42 +196,42 @@ def test_substitutes(text: str, substitute: str, replaced: str) -> None:
         ("The Leader of the Council and two members of the public", []),
         ("Community Safety Partnership", []),
         ("Thursday, 9 January 2025", []),
-        ("Sutton Coldfield, West Burton and Kent Downs", []),
-        ("Whiteoak Leisure Centre", []),
+        ("Alder Holt, West Hazelby and Yew Downs", []),
+        ("Hazelmoor Leisure Centre", []),
         ("", []),
     ],
 )  # fmt: skip
-def test_lists(text: str, want: list[str]) -> None:
+def test_the_people_of_a_list(text: str, expected: list[str]) -> None:
     def show(p: PersonText) -> str:
         out = " ".join(x for x in (p.office, p.name) if x)
         out += f" {{{p.role}}}" if p.role else ""
         return out + (f" [{p.position}]" if p.position else "")
 
     people = parse_people(text)
-    assert [show(person) for person in people] == want
+    assert [show(person) for person in people] == expected
     for person in people:
         assert text[person.start : person.end] == person.raw
 
 
 @pytest.mark.parametrize(
-    ("text", "want"),
+    ("text", "expected"),
     [
-        ("Mr Gough", True), ("Cllr. Dr. Canet", True), ("Sarah Hammond", True), ("Council", False),
-        ("Town Clerk", False), ("Kent Downs", False), ("Mr and Mrs", False), ("The Chair", False), ("Minutes", False),
+        ("Mr Gale", True), ("Cllr. Dr. Aspen", True), ("Sarah Harebell", True), ("Council", False),
+        ("Town Clerk", False), ("Yew Downs", False), ("Mr and Mrs", False), ("The Chair", False), ("Minutes", False),
     ],
 )  # fmt: skip
-def test_is_person_name(text: str, want: bool) -> None:
-    assert is_person_name(text) is want
+def test_is_person_name(text: str, expected: bool) -> None:
+    assert is_person_name(text) is expected
 
 
 @pytest.mark.parametrize(
-    ("text", "want"),
+    ("text", "expected"),
     [("(Chair)", "chair"), ("Vice Chariman", "vice_chair"), ("Deputy Chair", "vice_chair"), ("in the Chair", "chair"),
      ("Chairman of the Committee", "chair"), ("Charity", None), ("Chaplain", None), ("Substitute", "substitute"),
      ("ex-officio", "ex_officio"), ("Chief", None), ("Cadeirydd", "chair"), ("Leader in the Chair", "chair")],
 )  # fmt: skip
-def test_roles(text: str, want: str | None) -> None:
-    assert parse_role(text) == want
+def test_roles(text: str, expected: str | None) -> None:
+    assert parse_role(text) == expected
 
 
 def test_job_titles() -> None:
@@ -241,46 +241,46 @@ def test_job_titles() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "want"),
+    ("text", "expected"),
     [
         ("A report was given by PC Roe.", ["PC Roe"]),
         ("The PC Clerk and the PC Monitors wrote to Lowick PC Chairman.", []),
     ],
 )
-def test_pc_is_a_constable_before_a_name_and_a_parish_council_after_one(text: str, want: list[str]) -> None:
-    assert [person.name for person in find_people(text)] == want
+def test_pc_is_a_constable_before_a_name_and_a_parish_council_after_one(text: str, expected: list[str]) -> None:
+    assert [person.name for person in find_people(text)] == expected
 
 
 def test_find_people_in_running_text() -> None:
-    text = "Mr Gough proposed, and Mr Brady seconded that Mr G Cooke be elected. Cllr Raikes\u2019s wife left."
+    text = "Mr Gale proposed, and Mr Broom seconded that Mr G Clover be elected. Cllr Rushes\u2019s wife left."
     found = find_people(text)
-    assert [p.name for p in found] == ["Mr Gough", "Mr Brady", "Mr G Cooke", "Raikes"]
+    assert [p.name for p in found] == ["Mr Gale", "Mr Broom", "Mr G Clover", "Rushes"]
     assert all(text[p.start : p.end] == p.raw for p in found)
 
 
 @pytest.mark.parametrize(
-    ("a", "b", "want"),
-    [("Mr G Cooke", "Gary Cooke", "initials"), ("Mr Cooke", "Mr G Cooke", "surname"), ("Mr P Cole", "Mrs P T Cole", None),
-     ("Perry Cole", "Penny Cole", None), ("P. Cole", "Perry Cole", "initials"), ("Dr. Canet", "Canet", "surname"),
-     ("Olive O\u2019Sullivan", "Olive O'Sullivan", "name"), ("Mr A Smith", "Mr B Smith", None), ("Mr A Smith", "Mr A Jones", None),
-     ("Cllr Raikes", "Raikes", "surname")],
+    ("a", "b", "expected"),
+    [("Mr G Clover", "Gary Clover", "initials"), ("Mr Clover", "Mr G Clover", "surname"), ("Mr P Sloe", "Mrs P T Sloe", None),
+     ("Perry Sloe", "Penny Sloe", None), ("P. Sloe", "Perry Sloe", "initials"), ("Dr. Aspen", "Aspen", "surname"),
+     ("Orla O\u2019Larch", "Orla O'Larch", "name"), ("Mr A Smith", "Mr B Smith", None), ("Mr A Smith", "Mr A Jones", None),
+     ("Cllr Rushes", "Rushes", "surname")],
 )  # fmt: skip
-def test_same_person(a: str, b: str, want: str | None) -> None:
-    assert same_person(a, b) == want
-    assert same_person(b, a) == want
+def test_same_person(a: str, b: str, expected: str | None) -> None:
+    assert same_person(a, b) == expected
+    assert same_person(b, a) == expected
 
 
 SURNAMES = st.sampled_from(
     [
-        "Canet",
-        "Cheeseman",
-        "Coleman",
-        "Dyball",
-        "Hudson",
-        "Osborne-Jackson",
-        "O'Sullivan",
-        "McInroy",
-        "Raikes",
+        "Aspen",
+        "Chervil",
+        "Comfrey",
+        "Dill",
+        "Hornbeam",
+        "Osier-Juniper",
+        "O'Larch",
+        "McFir",
+        "Rushes",
         "Ward",
         "Hill",
     ]
@@ -299,7 +299,7 @@ def in_prose(names: list[str]) -> str:
     st.lists(st.tuples(st.one_of(st.just(""), INITIALS, GIVEN), SURNAMES), min_size=1),
     st.sampled_from(["Cllr", "Cllr.", "Councillor"]),
 )
-def test_one_office_over_a_list(names: list[tuple[str, str]], office: str) -> None:
+def test_a_plural_office_applies_to_every_name(names: list[tuple[str, str]], office: str) -> None:
     printed = [" ".join(part for part in name if part) for name in names]
     people = parse_people(f"{office} {printed[0]}" if len(printed) == 1 else f"{MANY[office]} {in_prose(printed)}")
     assert [p.name for p in people] == printed

@@ -1,4 +1,6 @@
 # ruff: noqa: E501  (one printed form a row)
+"""Attendance lists in running text, one name a line and tables, and the status and role of each person."""
+
 import pytest
 
 from agendaparse.layout.block_builder import make_block
@@ -43,7 +45,7 @@ def test_a_table_of_names():
     assert [(e.person.name, e.role) for e in minutes.attendance] == [("Ann Ash", "chair"), ("Ben Elm", None)]
 
 
-def test_officers_and_others():
+def test_a_post_distinguishes_officers_from_visitors():
     found = attendance(
         "Present: Cllrs Ash and Elm\nIn attendance: Jo Oak (Head of Parks), Cllr Yew (Cabinet Member for Parks)\n"
         "Also present: Cllr Fir and Pat Lime (Town Clerk)"
@@ -78,7 +80,7 @@ def test_a_contact_is_not_an_attendee():
 
 
 @pytest.mark.parametrize(
-    "told",
+    "text",
     [
         "Apologies were received from Cllr Yew.",
         "Cllr Yew.",
@@ -86,15 +88,15 @@ def test_a_contact_is_not_an_attendee():
         "Apologies: Cllr Yew (ill)",
     ],
 )
-def test_apologies_in_an_item(told):
-    assert ("Yew", "apologies", None) in attendance("Present: Cllrs Ash and Elm", told)
+def test_apologies_in_an_item(text):
+    assert ("Yew", "apologies", None) in attendance("Present: Cllrs Ash and Elm", text)
 
 
 @pytest.mark.parametrize(
-    "told", ["There were no apologies, all the Members being present.", "None.", "The clerk apologised to Cllr Ash."]
+    "text", ["There were no apologies, all the Members being present.", "None.", "The clerk apologised to Cllr Ash."]
 )
-def test_no_apologies(told):
-    assert all(status != "apologies" for _, status, _ in attendance("Present: Cllrs Ash and Elm", told))
+def test_no_apologies(text):
+    assert all(status != "apologies" for _, status, _ in attendance("Present: Cllrs Ash and Elm", text))
 
 
 def test_substitutes():
@@ -164,8 +166,8 @@ def test_initials_and_surnames_under_a_label():
 
 
 def test_one_post_in_the_plural_and_its_holders():
-    told = "Present: Cllrs Ash and Elm\nIn attendance: Planning Officers (Mr J Oak and Mrs S Yew)\n"
-    found = [(e.person.name, e.status, e.position) for e in minutes_of(HEAD, told + ITEMS).attendance]
+    text = "Present: Cllrs Ash and Elm\nIn attendance: Planning Officers (Mr J Oak and Mrs S Yew)\n"
+    found = [(e.person.name, e.status, e.position) for e in minutes_of(HEAD, text + ITEMS).attendance]
     assert found[2:] == [("Mr J Oak", "officer", "Planning Officer"), ("Mrs S Yew", "officer", "Planning Officer")]
 
 
@@ -179,8 +181,8 @@ def test_rows_with_the_body_that_each_member_represents():
 
 def test_a_clerk_in_the_letterhead_is_not_an_attendee():
     letterhead = "# Hazelmoor Parish Council\nClerk: Mrs J Oak, 4 The Street, Hazelmoor\n"
-    told = "# Minutes of the meeting held on 3 March 2031\nPresent: Cllrs Ash and Elm\n"
-    minutes = minutes_of(letterhead + told + ITEMS.format(apologies="There were none."))
+    text = "# Minutes of the meeting held on 3 March 2031\nPresent: Cllrs Ash and Elm\n"
+    minutes = minutes_of(letterhead + text + ITEMS.format(apologies="There were none."))
     assert [e.person.name for e in minutes.attendance] == ["Ash", "Elm"]
     assert str(minutes.date) == "2031-03-03"
 
@@ -216,11 +218,11 @@ def test_namesakes_with_initials_after_a_comma() -> None:
     assert [name for name, _, _ in found] == ["Ash", "Brown, G", "Brown, L", "Elm", "Fir, K"]
 
 
-def test_the_chair_elected_by_a_bare_name() -> None:
-    told = (
+def test_the_elected_chair_may_be_named_without_a_title() -> None:
+    text = (
         "Present:\nOlu Birch\nZofia Elm\n**1. Election**\nOn a vote being taken Zofia Elm was appointed as Convener.\n"
     )
-    assert [(e.person.name, e.role) for e in minutes_of(HEAD + told).attendance] == [
+    assert [(e.person.name, e.role) for e in minutes_of(HEAD + text).attendance] == [
         ("Olu Birch", None),
         ("Zofia Elm", "chair"),
     ]
@@ -231,16 +233,16 @@ def test_leaving_early_is_not_absence() -> None:
     assert found == [("Ash", "present", None), ("Elm", "present", None)]
 
 
-def listed(told: str) -> dict[str, list[str]]:
+def names_by_status(text: str) -> dict[str, list[str]]:
     """The names by status in the lines between the title and the first item."""
     found: dict[str, list[str]] = {}
-    for name, status, _ in attendance(told):
+    for name, status, _ in attendance(text):
         found.setdefault(status, []).append(name)
     return found
 
 
 @pytest.mark.parametrize(
-    ("told", "names"),
+    ("text", "names"),
     [
         (
             "Present: Cllrs Ash, Elm and Fir. County Councillor Ann Oak was in attendance with 14 members of the public.",
@@ -390,12 +392,12 @@ def listed(told: str) -> dict[str, list[str]]:
         ),
     ],
 )  # fmt: skip
-def test_wordings_of_attendance(told: str, names: dict[str, list[str]]) -> None:
-    assert listed(told) == names
+def test_wordings_of_attendance(text: str, names: dict[str, list[str]]) -> None:
+    assert names_by_status(text) == names
 
 
 @pytest.mark.parametrize(
-    ("heading", "told", "roles"),
+    ("heading", "text", "roles"),
     [
         ("Election of Chairman", "Cllr Ash was proposed by Cllr Elm, seconded by Cllr Fir and duly elected.", ["chair", None, None]),
         ("Election of Chairman", "Cllr Ash proposed Cllr Elm, seconded by Cllr Fir. Cllr Elm was elected.", [None, "chair", None]),
@@ -407,14 +409,14 @@ def test_wordings_of_attendance(told: str, names: dict[str, list[str]]) -> None:
         ("Election of Chairman", "Proposed by Cllr Ash, seconded by Cllr Elm and duly elected.", [None, None, None]),
     ],
 )  # fmt: skip
-def test_the_person_elected_is_chair_and_not_the_mover(heading: str, told: str, roles: list[str | None]) -> None:
-    minutes = minutes_of(f"{HEAD}Present: Cllrs Ash, Elm and Fir\n**1. {heading}**\n{told}\n")
+def test_the_person_elected_is_chair_and_not_the_mover(heading: str, text: str, roles: list[str | None]) -> None:
+    minutes = minutes_of(f"{HEAD}Present: Cllrs Ash, Elm and Fir\n**1. {heading}**\n{text}\n")
     assert [entry.role for entry in minutes.attendance] == roles
 
 
-def test_bare_names_in_sentences_on_attendance() -> None:
-    told = "Present: Olu Ash, Zofia Elm\nZofia Elm chaired the meeting.\nNot in attendance: Wei Fir"
-    assert attendance(told, "Wei Fir had sent his apologies.") == [
+def test_untitled_names_in_sentences_on_attendance() -> None:
+    text = "Present: Olu Ash, Zofia Elm\nZofia Elm chaired the meeting.\nNot in attendance: Wei Fir"
+    assert attendance(text, "Wei Fir had sent his apologies.") == [
         ("Olu Ash", "present", None),
         ("Zofia Elm", "present", "chair"),
         ("Wei Fir", "apologies", None),
@@ -422,7 +424,7 @@ def test_bare_names_in_sentences_on_attendance() -> None:
 
 
 @pytest.mark.parametrize(
-    "told",
+    "text",
     [
         "1. Committee members present were: Olu Ash (chair), Zofia Elm and Wei Fir.",
         "1. Sederunt: Chair Olu Ash (OA), Zofia Elm (ZE), Wei Fir\nChair reminded everybody of the rules.",
@@ -430,9 +432,9 @@ def test_bare_names_in_sentences_on_attendance() -> None:
         "Present:\n1. Olu Ash (chair)\n2. Zofia Elm\n3. Wei Fir",
     ],
 )
-def test_attendance_in_a_numbered_paragraph(told: str) -> None:
+def test_attendance_in_a_numbered_paragraph(text: str) -> None:
     items = "2. Minutes of the last meeting\nThey were approved.\n3. Planning\nThere were no applications.\n"
-    found = minutes_of(f"{HEAD}{told}\n{items}").attendance
+    found = minutes_of(f"{HEAD}{text}\n{items}").attendance
     assert [(one.person.name, one.role) for one in found] == [
         ("Olu Ash", "chair"),
         ("Zofia Elm", None),
@@ -459,10 +461,10 @@ def test_a_table_is_read_by_its_columns(rows: tuple[list[str], ...], people: lis
 
 
 def test_the_chair_of_another_body_is_not_in_the_chair() -> None:
-    told = (
+    text = (
         "Present: Olu Ash (Chair, Hazelmoor Residents Association), Zofia Elm (ZE, Vice Chair and Treasurer), Wei Fir"
     )
-    assert attendance(f"{told}\nThe Chairman, Wei Fir, welcomed everybody.") == [
+    assert attendance(f"{text}\nThe Chairman, Wei Fir, welcomed everybody.") == [
         ("Olu Ash", "present", None),
         ("Zofia Elm", "present", "vice_chair"),
         ("Wei Fir", "present", "chair"),
@@ -476,15 +478,15 @@ def test_the_chair_of_another_body_is_not_in_the_chair() -> None:
 
 
 @pytest.mark.parametrize(
-    "told",
+    "text",
     [
         "Croesawodd y Cyng. Gwen Ash y Cynghorwyr i’r cyfarfod.",
         "Cllr Ash said that she would be unable to attend the next meeting.",
     ],
 )
-def test_not_everyone_named_under_apologies_is_absent(told: str) -> None:
+def test_not_everyone_named_under_apologies_is_absent(text: str) -> None:
     minutes = minutes_of(
         "Minutes of Alder Parish Council held on 5 March 2018\nPRESENT: Councillors Gwen Ash, Bo Beech and Al Elm\n"
-        f"**1. Welcome and apologies**\n{told}\n**2. Finance**\nThe accounts were noted."
+        f"**1. Welcome and apologies**\n{text}\n**2. Finance**\nThe accounts were noted."
     )
     assert [one.status for one in minutes.attendance] == ["present"] * 3

@@ -4,7 +4,7 @@
 import pytest
 
 from tests.extractors.minutes.build import minutes_of
-from tests.roles.attendance.build import minutes_drawn
+from tests.roles.minutes.attendance.build import minutes_from_diagram
 
 HEAD = "# Hazelmoor District Council\nMinutes of the meeting held on 3 March 2031\nPresent: Councillors Ann Ash (Chair), Bo Elm and Cy Fir\n"
 LAST = "**2. Minutes**\nResolved: That the minutes be signed."
@@ -88,7 +88,7 @@ def test_declarations(text, people):
 
 
 def test_declarations_in_columns_without_borders():
-    picture = """Present: Councillors A. Ash (Chair), B. Elm and C. Fir
+    diagram = """Present: Councillors A. Ash (Chair), B. Elm and C. Fir
 
 #0.    #DECLARATIONS OF PERSONAL INTEREST
 
@@ -97,6 +97,6 @@ def test_declarations_in_columns_without_borders():
                                                   empty house
        C. Fir            5 – County Farms         Tenant of a farm
 """
-    item = minutes_drawn(picture).items[0]
+    item = minutes_from_diagram(diagram).items[0]
     assert declarers(item) == ["B. Elm", "C. Fir"]
     assert "His brother owns an empty house" in item.declarations[0].interest

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from agendaparse.roles.minutes import label_minutes
-from tests.roles.attendance.build import expected, minutes_drawn, paper_drawn, summary
+from tests.roles.minutes.attendance.build import expected, minutes_from_diagram, paper_from_diagram, summary
 
 TEXT = Path(__file__).with_name("layouts.txt").read_text(encoding="utf-8")
 CASES = dict(case.split("\n", 1) for case in TEXT.split("=== ")[1:])
@@ -15,22 +15,22 @@ CASES = dict(case.split("\n", 1) for case in TEXT.split("=== ")[1:])
 
 @pytest.mark.parametrize("name", CASES)
 def test_layout(name):
-    picture, people = CASES[name].split("--> ")
-    assert summary(minutes_drawn(picture)) == expected(people)
+    diagram, people = CASES[name].split("--> ")
+    assert summary(minutes_from_diagram(diagram)) == expected(people)
 
 
 @pytest.mark.parametrize("seed", range(40))
 def test_lines_in_any_order_give_only_printed_names(seed):
-    chance = random.Random(seed)
+    generator = random.Random(seed)
     lines = [line for case in CASES.values() for line in case.split("--> ")[0].splitlines()]
-    picture = "\n".join(chance.sample(lines, 25))
-    printed = set(re.findall(r"\w+", picture))
-    for one in minutes_drawn(picture).attendance:
+    diagram = "\n".join(generator.sample(lines, 25))
+    printed = set(re.findall(r"\w+", diagram))
+    for one in minutes_from_diagram(diagram).attendance:
         assert set(re.findall(r"\w+", one.person.name)) <= printed
 
 
 def test_lists_and_numbered_paragraphs_inside_an_item():
-    picture = """#0.    #WELCOME AND APOLOGIES
+    diagram = """#0.    #WELCOME AND APOLOGIES
 
 0.1    Apologies for absence were received from Councillors Hal Box and Ida Moss,
        and for lateness from Councillor Bo Elm.
@@ -40,11 +40,13 @@ def test_lists_and_numbered_paragraphs_inside_an_item():
        Ann Ash              Convener
        Bo Elm               Treasurer
 """
-    assert summary(minutes_drawn(picture)) == expected("present: Ann Ash* / Bo Elm | apologies: Hal Box / Ida Moss")
+    assert summary(minutes_from_diagram(diagram)) == expected(
+        "present: Ann Ash* / Bo Elm | apologies: Hal Box / Ida Moss"
+    )
 
 
 def test_apologies_for_lateness_do_not_continue_a_list_of_apologies():
-    picture = """Present: Councillors Ann Ash (Chair), Bo Elm and Cy Fir
+    diagram = """Present: Councillors Ann Ash (Chair), Bo Elm and Cy Fir
 
 #0.    #APOLOGIES
 
@@ -52,25 +54,25 @@ def test_apologies_for_lateness_do_not_continue_a_list_of_apologies():
 
        Councillor Bo Elm submitted her apologies for lateness.
 """
-    assert summary(minutes_drawn(picture)) == expected("present: Ann Ash* / Bo Elm / Cy Fir | apologies: Di Oak")
+    assert summary(minutes_from_diagram(diagram)) == expected("present: Ann Ash* / Bo Elm / Cy Fir | apologies: Di Oak")
 
 
 def test_names_without_a_status_are_kept_as_unaccounted():
-    picture = "Present: Councillors Ann Ash (Chair), Bo Elm and Cy Fir\n\nFootpath walkers: Ida Moss, Mr K Lowe\n"
-    roster = label_minutes(paper_drawn(picture).items).attendance
+    diagram = "Present: Councillors Ann Ash (Chair), Bo Elm and Cy Fir\n\nFootpath walkers: Ida Moss, Mr K Lowe\n"
+    roster = label_minutes(paper_from_diagram(diagram).items).attendance
     assert [one.person.name for one in roster.entries] == ["Ann Ash", "Bo Elm", "Cy Fir"]
     assert sorted(roster.unaccounted) == ["Ida Moss", "Mr K Lowe"]
 
 
-def test_a_reading_that_accounts_for_every_name_is_unopposed():
-    roster = label_minutes(paper_drawn(CASES["lists side by side"].split("--> ")[0]).items).attendance
+def test_a_reading_that_accounts_for_every_name_has_no_runner_up():
+    roster = label_minutes(paper_from_diagram(CASES["lists side by side"].split("--> ")[0]).items).attendance
     assert (roster.reading, roster.margin, roster.unaccounted) == ("rows", None, [])
 
 
 def test_a_label_that_wraps_in_running_text_is_no_part_of_the_post_before_it():
-    picture = """Present: Ann Ash (Chair), Bo Elm (Secretary), Cy Fir, Di Oak, Eve Yew, Hal
+    diagram = """Present: Ann Ash (Chair), Bo Elm (Secretary), Cy Fir, Di Oak, Eve Yew, Hal
 Box (Countryside and Rights of Way Liaison Officer), Members of the
 Public: Ida Moss.
 """
-    found = [(one.person.name, one.position) for one in minutes_drawn(picture).attendance[-2:]]
+    found = [(one.person.name, one.position) for one in minutes_from_diagram(diagram).attendance[-2:]]
     assert found == [("Hal Box", "Countryside and Rights of Way Liaison Officer"), ("Ida Moss", None)]

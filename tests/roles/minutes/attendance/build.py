@@ -1,4 +1,4 @@
-"""Minutes drawn from a text picture of their first page, and their attendance in one line."""
+"""Build minutes from a text diagram of their first page, and summarise their attendance."""
 
 import re
 
@@ -28,19 +28,19 @@ ITEMS = """
 MARKS = {"chair": "*", "vice_chair": "+", None: ""}
 
 
-def paper_drawn(picture):
+def paper_from_diagram(diagram):
     """A one-page paper. Two spaces or more separate runs, and "#" makes the run after it bold."""
     runs = [
         run(found["text"], 72 + 5 * found.start(), 70 + 12 * row, size=10, bold=bool(found["bold"]))
-        for row, line in enumerate((TITLE + picture + ITEMS).splitlines())
+        for row, line in enumerate((TITLE + diagram + ITEMS).splitlines())
         for found in re.finditer(r"(?P<bold>#)?(?P<text>\S+(?: \S+)*)", line)
     ]
     pages = laid(page(runs))
     return Paper("minutes", None, None, pages, [item for one in pages for item in one.items])
 
 
-def minutes_drawn(picture):
-    return read_minutes(paper_drawn(picture), Context())
+def minutes_from_diagram(diagram):
+    return read_minutes(paper_from_diagram(diagram), Context())
 
 
 def summary(minutes):
@@ -53,6 +53,6 @@ def summary(minutes):
 
 
 def expected(text):
-    """The summary that "present: Ann Ash* / Bo Elm | officer: Cy Fir" stands for."""
+    """Parse "present: Ann Ash* / Bo Elm | officer: Cy Fir" into the form that `summary` returns."""
     groups = (group.split(": ") for group in " ".join(text.split()).split(" | ") if group)
     return {status: sorted(names.split(" / ")) for status, names in groups}

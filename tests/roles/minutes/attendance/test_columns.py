@@ -1,4 +1,4 @@
-"""Attendance set in columns: names beside names, posts beside names, labels in the margin."""
+"""Attendance printed in columns: names beside names, posts beside names, labels in the margin."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.layout.build import laid, lines, page, run
 TITLE = "Minutes of the meeting of Hazelmoor Community Council held on 4 May 2031"
 
 
-def attended(*rows: str) -> list[Attendance]:
+def attendance_of(*rows: str) -> list[Attendance]:
     """The attendance of rows under a title. "|" starts the next column, and spaces indent a name."""
     runs: list[Run] = lines(TITLE, y=80)
     for at, row in enumerate(rows):
@@ -29,7 +29,7 @@ def attended(*rows: str) -> list[Attendance]:
 
 
 def test_posts_beside_names_of_every_origin() -> None:
-    found = attended(
+    found = attendance_of(
         "PRESENT:|Zofia Nowak|Convener HCC", "|Olu Adeyemi|Vice Convener (OA)", "|Wei Zhang|Treasurer",
         "APOLOGIES:|Tariq Shah|Member",
         "ATTENDING:|Ida Moss|District Councillor", "|Constable Bo Reed|Vale Police", "|Kit Lowe|Planning Officer",
@@ -47,7 +47,7 @@ def test_posts_beside_names_of_every_origin() -> None:
 
 
 def test_ditto_marks_repeat_the_office() -> None:
-    found = attended("Present:|Councillor A Ash|Treasurer", '|"|B Elm|Secretary')
+    found = attendance_of("Present:|Councillor A Ash|Treasurer", '|"|B Elm|Secretary')
     assert [(one.person.office, one.person.name) for one in found] == [("Councillor", "A Ash"), ("Councillor", "B Elm")]
 
 
@@ -59,18 +59,18 @@ def test_ditto_marks_repeat_the_office() -> None:
     ],
 )
 def test_names_beside_names(rows: tuple[str, ...]) -> None:
-    assert [one.person.name for one in attended(*rows)] == [
+    assert [one.person.name for one in attendance_of(*rows)] == [
         "Ann Ash", "Olu Birch", "Wei Lime", "Tariq Moss", "Zofia Nowak"
     ]  # fmt: skip
 
 
 def test_an_unknown_label_ends_the_list_above_it() -> None:
-    found = attended("Present:|Ann Ash|Member", "|Olu Birch|Member", "Invited:|Wei Lime|Member")
+    found = attendance_of("Present:|Ann Ash|Member", "|Olu Birch|Member", "Invited:|Wei Lime|Member")
     assert [one.person.name for one in found] == ["Ann Ash", "Olu Birch"]
 
 
 def test_labels_side_by_side_head_their_columns() -> None:
-    found = attended(
+    found = attendance_of(
         "Present:|Also in attendance:|Apologies:",
         "Olu Ash (OA) CHAIR|Ida Yew|Wei Fir",
         "Zofia Elm (ZE)||Bo Pine",
@@ -87,7 +87,7 @@ def test_labels_side_by_side_head_their_columns() -> None:
 
 
 def test_a_label_beside_names_heads_a_list_of_its_own() -> None:
-    found = attended(
+    found = attendance_of(
         "Present:", "Olu Ash|Clerk|Apologies:|Wei Fir", "Ida Yew|Councillor/Chair||Bo Pine", "Zofia Elm|Member"
     )
     assert [(one.person.name, one.status, one.role) for one in found] == [
@@ -100,7 +100,9 @@ def test_a_label_beside_names_heads_a_list_of_its_own() -> None:
 
 
 def test_a_name_beside_the_first_label_does_not_absorb_the_lines_below() -> None:
-    found = attended("Present:|Clerk: Ida Yew", "Cllr Ash - Chairman|Members of the Public 9", "Cllr Elm", "Cllr Fir")
+    found = attendance_of(
+        "Present:|Clerk: Ida Yew", "Cllr Ash - Chairman|Members of the Public 9", "Cllr Elm", "Cllr Fir"
+    )
     assert [(one.person.name, one.status, one.role) for one in found] == [
         ("Ida Yew", "officer", None),
         ("Ash", "present", "chair"),
@@ -110,13 +112,13 @@ def test_a_name_beside_the_first_label_does_not_absorb_the_lines_below() -> None
 
 
 def test_a_list_continues_below_the_name_beside_its_label() -> None:
-    found = attended("Present:|Apologies: Cllr Oak", "Cllr Ash|Cllr Lime", "Cllr Elm", "Cllr Fir")
-    told = {one.person.name: one.status for one in found}
-    assert told == {"Ash": "present", "Elm": "present", "Fir": "present", "Oak": "apologies", "Lime": "apologies"}
+    found = attendance_of("Present:|Apologies: Cllr Oak", "Cllr Ash|Cllr Lime", "Cllr Elm", "Cllr Fir")
+    statuses = {one.person.name: one.status for one in found}
+    assert statuses == {"Ash": "present", "Elm": "present", "Fir": "present", "Oak": "apologies", "Lime": "apologies"}
 
 
 def test_initials_beside_names_are_not_posts() -> None:
-    found = attended(
+    found = attendance_of(
         "PRESE/T|Olu Ash|OA", "|Wei Fir|WFi", "|Zofia Elm|ZE", "|Bo Pine|BP", "", "The meeting was chaired by Bo Pine."
     )
     assert [(one.person.name, one.position, one.role) for one in found] == [
@@ -128,7 +130,7 @@ def test_initials_beside_names_are_not_posts() -> None:
 
 
 def test_dashes_between_names_and_posts() -> None:
-    found = attended("Officers:", "Olu Ash -|City Solicitor", "Wei Fir -|Head of Parks", "Zofia Elm -|Engineer")
+    found = attendance_of("Officers:", "Olu Ash -|City Solicitor", "Wei Fir -|Head of Parks", "Zofia Elm -|Engineer")
     assert [(one.person.name, one.position) for one in found] == [
         ("Olu Ash", "City Solicitor"),
         ("Wei Fir", "Head of Parks"),
@@ -137,12 +139,12 @@ def test_dashes_between_names_and_posts() -> None:
 
 
 def test_a_label_without_a_colon_beside_its_names() -> None:
-    found = attended("Present Ann Ash|AA|Bo Elm|BE", "        Cy Fir|CF|Di Oak|DO")
+    found = attendance_of("Present Ann Ash|AA|Bo Elm|BE", "        Cy Fir|CF|Di Oak|DO")
     assert [one.person.name for one in found] == ["Ann Ash", "Bo Elm", "Cy Fir", "Di Oak"]
 
 
 def test_indented_guests_with_long_posts() -> None:
-    found = attended(
+    found = attendance_of(
         "Present|Ann Ash||Bo Elm",
         "|Cy Fir||Di Oak",
         "In Attendance||Ida Moss, Chair of the Parent Council, Weir School",
@@ -156,7 +158,7 @@ def test_indented_guests_with_long_posts() -> None:
 
 
 def test_councillors_beside_a_label_of_presence() -> None:
-    found = attended("Present:|Councillors: Ash, Elm and Fir", "Apologies:|Councillors: Oak and Yew")
+    found = attendance_of("Present:|Councillors: Ash, Elm and Fir", "Apologies:|Councillors: Oak and Yew")
     assert [(one.person.name, one.status) for one in found] == [
         ("Ash", "present"),
         ("Elm", "present"),
@@ -167,7 +169,9 @@ def test_councillors_beside_a_label_of_presence() -> None:
 
 
 def test_posts_before_names_are_not_items() -> None:
-    found = attended("Present: Councillors Ash, Elm and Fir", "Officers:", "Town Planner: Zofia Oak", "Clerk: Olu Yew")
+    found = attendance_of(
+        "Present: Councillors Ash, Elm and Fir", "Officers:", "Town Planner: Zofia Oak", "Clerk: Olu Yew"
+    )
     assert [(one.person.name, one.status, one.position) for one in found[3:]] == [
         ("Zofia Oak", "officer", "Town Planner"),
         ("Olu Yew", "officer", "Clerk"),

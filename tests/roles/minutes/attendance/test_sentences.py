@@ -4,7 +4,7 @@
 import pytest
 
 from tests.extractors.minutes.build import minutes_of, table
-from tests.roles.attendance.build import expected, summary
+from tests.roles.minutes.attendance.build import expected, summary
 
 HEAD = "# Hazelmoor District Council\nMinutes of the meeting held on 3 March 2031\n"
 PRESENT = "Present: Councillors Ann Ash (Chair), Bo Elm and Cy Fir\n"
@@ -112,7 +112,7 @@ def test_reserve_members_in_a_table():
     assert changes("Attendance by Reserve Members", reserves) == expected("present: Bo Elm>Di Oak")
 
 
-def test_a_visitor_who_is_said_to_be_there_attends():
+def test_a_visitor_recorded_as_attending_this_meeting_is_also_present():
     text = "Ida Yew was attending the meeting as a former member.\nHal Box was present at the meeting of May."
     assert changes("Allotments", text) == expected("also_present: Ida Yew")
 

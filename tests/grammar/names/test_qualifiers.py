@@ -1,0 +1,70 @@
+# ruff: noqa: E501  (one printed form a row)
+"""Posts, roles, parties and organisations beside the names in a list."""
+
+import pytest
+
+from agendaparse.grammar.names.parse import parse_people
+
+
+def test_post_nominals_and_party_after_a_comma() -> None:
+    (person,) = parse_people("Stephen Orme, MBE (Conservative)")
+    assert (person.name, person.post_nominals, person.party) == ("Stephen Orme", ("MBE",), "Conservative")
+
+
+def test_a_list_keeps_everybody_after_a_party_or_a_second_office() -> None:
+    text = "Conservative (10): Mr A Booth (Chairman), Mrs C Dole and Mr E Frame"
+    assert [p.name for p in parse_people(text)] == ["Mr A Booth", "Mrs C Dole", "Mr E Frame"]
+    text = "Councillor Ann Ash (Chair) and Councillors Birch, Cedar and Elm"
+    assert [p.name for p in parse_people(text)] == ["Ann Ash", "Birch", "Cedar", "Elm"]
+    text = "Councillor L Bolitho Councillor Ms M Curnow Councillor N Dunstan"
+    assert [p.name for p in parse_people(text)] == ["L Bolitho", "Ms M Curnow", "N Dunstan"]
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Leisure Manager (Ian Platt), Legal Officer (T Ross)", [("Ian Platt", "Leisure Manager"), ("T Ross", "Legal Officer")]),
+        ("Programme Manager (Capital Projects)", []),
+        ("Chief Supt Ian Wray – Roxborough Police", [("Chief Supt Ian Wray", None)]),
+        ("Mr Peter Hall – Police and Crime Commissioner", [("Mr Peter Hall", "Police and Crime Commissioner")]),
+        ("Ann Cole – Legal Adviser\nSam Tilley – Licensing Officer", [("Ann Cole", "Legal Adviser"), ("Sam Tilley", "Licensing Officer")]),
+        ("Joan Pettit, Chair of the Tenants' Forum", [("Joan Pettit", "Chair of the Tenants' Forum")]),
+        ("Cllr A Gates and the Clerk, F Tidy", [("A Gates", None), ("F Tidy", "Clerk")]),
+        ("Head of Parks and Trees (J Ely) and Clerk (T Ross)", [("J Ely", "Head of Parks and Trees"), ("T Ross", "Clerk")]),
+        ("Deputy Chief Fire Officer, J Wroe (Fire Brigades Union) and Cllr Ash", [("J Wroe", None), ("Ash", None)]),
+        ("Cllr A Gates and the Clerk, F Tidy. There were two members of the public.", [("A Gates", None), ("F Tidy", "Clerk")]),
+        ("Bailie Jean Scott and Lord Provost Tom Shaw", [("Jean Scott", None), ("Tom Shaw", None)]),
+    ],
+)  # fmt: skip
+def test_people_with_their_posts(text: str, expected: list[tuple[str, str | None]]) -> None:
+    assert [(person.name, person.position) for person in parse_people(text)] == expected
+
+
+def test_a_convener_is_the_chair() -> None:
+    people = parse_people("Councillors A Begg (Convener), J Dow (Depute Convener) and M Fyfe")
+    assert [person.role for person in people] == ["chair", "vice_chair", None]
+
+
+def test_initials_in_brackets_are_not_post_nominals() -> None:
+    people = parse_people("Moira Sim (MS), Sir Alan Ely KC and Cllr Rhys Ash (MBE)", listed=True)
+    assert [(person.post_nominals, person.notes) for person in people] == [((), ("MS",)), (("KC",), ()), (("MBE",), ())]
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Jane Roe, Age UK; Tom Reed, Clerk", ["Jane Roe, Age UK", "Tom Reed, Clerk"]),
+        ("Jane Roe, Healthwatch Wessmoor; Tom Reed, Clerk", ["Jane Roe, Healthwatch Wessmoor", "Tom Reed, Clerk"]),
+        ("Jane Roe, Furness Bluebell; Tom Reed, Clerk", ["Jane Roe, Furness Bluebell", "Tom Reed, Clerk"]),
+        ("Ewan Laird, Shona Petrie; Tom Reed", ["Ewan Laird", "Shona Petrie", "Tom Reed"]),
+        ("Mr T Knott, Environment Agency", ["Mr T Knott, Environment Agency"]),
+        ("Sue Lamb (Citizens Advice), Inspector Rob Kerr (Wessmoor Police)",
+         ["Sue Lamb (Citizens Advice)", "Inspector Rob Kerr (Wessmoor Police)"]),
+        ("PC Dole – Wessmoor Police", ["PC Dole – Wessmoor Police"]),
+        ("Councillors Ash, Church and School", ["Councillors Ash", "Church"]),
+    ],
+)  # fmt: skip
+def test_an_organisation_is_neither_a_person_nor_a_post(text: str, expected: list[str]) -> None:
+    people = parse_people(text, listed=True)
+    assert [person.raw for person in people] == expected
+    assert not any(person.position for person in people if person.name != "Tom Reed")
