@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.document import Block
-from agendaparse.grammar.names.unlabelled import name_in_place
+from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.reports.contact_lines import ContactFields, ContactLine, read_contact_lines
 
@@ -154,7 +154,7 @@ def test_contact_lines(text: str, expected: bool) -> None:
     ],
 )
 def test_a_line_that_is_only_a_name(text: str, name: str | None) -> None:
-    person = name_in_place(text)
+    person = parse_standalone_name(text)
     assert (person.name if person else None) == name
 
 

@@ -14,7 +14,7 @@ from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.decisions import find_cues, opening_cue
 from agendaparse.grammar.meetings.minutes_words import STANDING_ITEMS
 from agendaparse.grammar.meetings.paper_words import cues_in
-from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.grammar.reports.headings import heading_kind, split_number
@@ -70,7 +70,7 @@ def _own(block: Block, size: float, left: float) -> Features:
         "opens small": text[0].islower(),
         "standing": STANDING_ITEMS.search(text[:60]) is not None,
         "sentence": SENTENCE_WORD.search(text[:80]) is not None,
-        "person": opens_with_person(text),
+        "person": starts_with_person(text),
         "attendance": attendance_label(text) is not None,
         "pages": find_page_range(text) is not None,
         "opens a decision": opening_cue(text, set_apart=block.emphasised) is not None,

@@ -252,7 +252,7 @@ def parse_date(text: str, *, default_year: int | None = None) -> datetime.date |
     return found[0].date if found else None
 
 
-def is_date_cut(above: str, below: str) -> bool:
+def is_date_split(above: str, below: str) -> bool:
     """Whether a date starts in one text and ends in the next: "held on Monday 9th June" / "2031 in the hall"."""
     above, below = above.rstrip()[-MAX_DATE_CHARS:], below[:MAX_DATE_CHARS]
     return any(date.start < len(above) < date.end for date in find_dates(f"{above} {below}"))

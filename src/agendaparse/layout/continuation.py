@@ -10,7 +10,7 @@ import re
 from collections.abc import Sequence
 
 from agendaparse.document import Run, Segment
-from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import DASH_BULLETS
 from agendaparse.grammar.text import join_lines
 from agendaparse.layout import tolerances as limit
@@ -248,7 +248,7 @@ def _is_next_row_of_names(segment: Segment, paragraph: Paragraph, started: Seque
     neighbour = paragraph.neighbour
     if neighbour is None or neighbour is paragraph.row_label:
         return False
-    return any(_same_edge(other.left, neighbour.left) for other in started) and opens_with_person(segment.text)
+    return any(_same_edge(other.left, neighbour.left) for other in started) and starts_with_person(segment.text)
 
 
 # Wrapped lines and manual breaks

@@ -33,7 +33,7 @@ _SECTION = regex.compile(
     | (?P<member> (?: (?:non-?\s?)?voting\s+ | elected\s+ | committee\s+ )? members? | {CLLRS}\.? )
     """
 )
-OF_ONE: tuple[SectionRole, ...] = ("chair", "vice_chair")
+CHAIR_ROLES: tuple[SectionRole, ...] = ("chair", "vice_chair")
 _ROLES: tuple[SectionRole, ...] = ("substitute", "co_opted", "advising", "ex_officio", "member")
 _SECTION_END = regex.compile(r"\s*(?:\([^)]{1,40}\))?\s*(?:[:\-–]+\s*|$)")
 _PARTY_HEADING = regex.compile(
@@ -111,7 +111,7 @@ class MembershipLabel(NamedTuple):
     @property
     def starts_list(self) -> bool:
         """Whether a list can begin with this label."""
-        return self.is_heading or self.party is not None or self.role in OF_ONE
+        return self.is_heading or self.party is not None or self.role in CHAIR_ROLES
 
 
 def read_list_label(text: str) -> MembershipLabel | None:
@@ -190,7 +190,7 @@ def is_party(text: str) -> bool:
 def read_section(text: str) -> tuple[SectionRole, str, str] | None:
     """Read the section label at the start of a line: its role, its words, and the text after it."""
     label, colon, rest = text.partition(":")
-    if colon and (chair := parse_role(label)) in OF_ONE:
+    if colon and (chair := parse_role(label)) in CHAIR_ROLES:
         return chair, label, rest.strip()
     for version in (text, second_language(text)):
         section = _SECTION.match(version)

@@ -7,7 +7,7 @@ from itertools import zip_longest
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import people_listed
-from agendaparse.grammar.names.parse import PersonText, opens_with_person, parse_people
+from agendaparse.grammar.names.parse import PersonText, parse_people, starts_with_person
 from agendaparse.grammar.names.person import PARTICLE
 
 MENTIONS_SUBSTITUTE = regex.compile(
@@ -119,7 +119,7 @@ def _runs(sentence: str) -> list[_NameRun]:
     end = 0
     for match in _NAMES.finditer(sentence):
         names = _NOT_NAMES.sub("", match.group()).rstrip(" ,")
-        people = parse_people(names) if opens_with_person(names) and "," not in names else people_listed(names)
+        people = parse_people(names) if starts_with_person(names) and "," not in names else people_listed(names)
         if people:
             before = sentence[end : match.start()]
             if runs:

@@ -7,7 +7,7 @@ from dataclasses import replace
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.job_titles import names_organisation, separate_post
-from agendaparse.grammar.names.parse import PersonText, is_job_title, opens_with_person, parse_people
+from agendaparse.grammar.names.parse import PersonText, is_job_title, parse_people, starts_with_person
 from agendaparse.grammar.names.person import (
     HONORIFIC,
     MEMBERS,
@@ -232,7 +232,7 @@ def read_entry(text: str) -> list[PersonText]:
     if inverted is not None:
         return _read_inverted(inverted)
     people = people_listed(text)
-    if people and (people[0].start == 0 or opens_with_person(people[0].raw)):
+    if people and (people[0].start == 0 or starts_with_person(people[0].raw)):
         return people
     office = "Councillors: "  # makes the grammar accept a surname alone, and names such as "June Park"
     untitled = parse_people(office + separate_post(text), listed=True)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, cast
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import COUNCILLOR, SectionRole, is_party
-from agendaparse.grammar.names.parse import PersonText, opens_with_person, parse_people, parse_role
+from agendaparse.grammar.names.parse import PersonText, parse_people, parse_role, starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.names.words import CHAIR
 
@@ -65,7 +65,7 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
     people = _if_line_is_list(text, parse_people(text, listed=trusted or office is not None))
     if _TELEPHONE.search(text):  # an address follows the name
         people = people[:1]
-    elif office is not None and not opens_with_person(text):
+    elif office is not None and not starts_with_person(text):
         prefix = "Councillors "
         prefixed = _if_line_is_list(prefix + text, parse_people(prefix + text))
         if len(prefixed) > len(people):
@@ -79,7 +79,7 @@ def _if_line_is_list(text: str, people: list[PersonText]) -> list[PersonText]:
         return []
     first = people[0]
     if first.position and f"({first.position}" not in first.raw:  # its "Planning and Green Spaces" is no person
-        people = [first, *(one for one in people[1:] if opens_with_person(one.raw) or one.position or one.role)]
+        people = [first, *(one for one in people[1:] if starts_with_person(one.raw) or one.position or one.role)]
     rest = text
     for person in reversed(people):
         rest = f"{rest[: person.start]} {rest[person.end :]}"
@@ -105,7 +105,7 @@ def role_of(person: PersonText, section: SectionRole) -> MemberRole | None:
 def is_certain_member(text: str) -> bool:
     """Whether a line names a member whatever is around it: a councillor, or someone marked as the chair."""
     chair = _STARTS_WITH_CHAIR.match(text)
-    titled = opens_with_person(text[chair.end() if chair else 0 :]) and COUNCILLOR.search(text) is not None
+    titled = starts_with_person(text[chair.end() if chair else 0 :]) and COUNCILLOR.search(text) is not None
     return (titled or _CHAIR_MARK.search(text) is not None) and bool(members_in(text, trusted=True))
 
 

@@ -28,11 +28,11 @@ __all__ = [
     "is_job_title",
     "is_person_name",
     "names_somebody",
-    "opens_with_person",
     "parse_people",
     "parse_person",
     "parse_role",
     "same_person",
+    "starts_with_person",
 ]
 
 
@@ -51,7 +51,7 @@ def names_somebody(text: str) -> bool:
     return len(people) == 1 and len(people[0].name) >= len(plain) - 1 and len(plain.split()) in (2, 3)
 
 
-def opens_with_person(text: str) -> bool:
+def starts_with_person(text: str) -> bool:
     """Whether a text starts with an office or an honorific and a name, as "Cllr Ash" does."""
     return TITLED_NAME.match(text) is not None
 

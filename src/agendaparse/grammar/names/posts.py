@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.person import name_shaped
-from agendaparse.grammar.names.unlabelled import MAX_NAME_CHARS, name_in_place
+from agendaparse.grammar.names.unlabelled import MAX_NAME_CHARS, parse_standalone_name
 from agendaparse.grammar.names.words import JOB_WORDS
 from agendaparse.grammar.reports.labels import label_field
 
@@ -54,7 +54,7 @@ def is_name(text: str) -> bool:
         or _NOT_IN_NAMES.search(text)
     ):
         return False
-    return name_shaped(text) or name_in_place(text) is not None
+    return name_shaped(text) or parse_standalone_name(text) is not None
 
 
 def split_name_and_post(text: str) -> tuple[str | None, str | None]:

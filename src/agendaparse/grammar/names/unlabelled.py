@@ -11,7 +11,7 @@ from agendaparse.grammar.names.words import NON_NAME_WORDS
 MAX_NAME_CHARS = 60
 
 
-def name_in_place(text: str) -> PersonText | None:
+def parse_standalone_name(text: str) -> PersonText | None:
     """Parse a line where only a name is expected, such as "Mrs J. A. Smith, CiLCA"; None if it has other words."""
     tidy = " ".join(text.split()).strip(" .,:;")
     people = parse_people(tidy, listed=True) if len(tidy) < MAX_NAME_CHARS else []

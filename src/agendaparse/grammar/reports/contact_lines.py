@@ -15,7 +15,7 @@ from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.parse import parse_people
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.posts import ADDRESS_END, CONTACTS_LABEL, has_job_word, is_name, split_name_and_post
-from agendaparse.grammar.names.unlabelled import name_in_place
+from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.reports.contact_labels import LABEL, LABEL_ALONE, is_team, kind_of_label
 from agendaparse.grammar.reports.contacts import ContactDetail, find_emails, find_telephones, join_broken_addresses
 
@@ -348,7 +348,9 @@ def name_with_role(text: str) -> tuple[str | None, str | None]:
 
 def _is_clear_name(text: str, following: Sequence[str]) -> bool:
     """Whether words before a job title are a name, and not its start as in "Waste Strategy Manager"."""
-    return len(following) > 1 and following[0][0].isupper() and is_name(text) and name_in_place(text) is not None
+    return (
+        len(following) > 1 and following[0][0].isupper() and is_name(text) and parse_standalone_name(text) is not None
+    )
 
 
 def _fields_in(clause: str) -> Iterator[str]:
@@ -378,5 +380,5 @@ def _bare_name(text: str) -> str | None:
         return people[0].name
     if not is_name(text):
         return None
-    person = name_in_place(text)
+    person = parse_standalone_name(text)
     return person.name if person is not None else text

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, parse_date
-from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR, MEMBER_TITLE_WORDS
 from agendaparse.grammar.text import contains_any
 
@@ -52,7 +52,7 @@ def read_member_heading(lines: Sequence[str]) -> MemberReport | None:
         if match is None:
             continue
         candidates = [(match["who"] or "").strip(" ,-–"), *(_FROM.sub("", other) for other in lines if other != line)]
-        author = next((text for text in candidates if opens_with_person(_TIER_PREFIX.sub("", text))), None)
+        author = next((text for text in candidates if starts_with_person(_TIER_PREFIX.sub("", text))), None)
         date = next(filter(None, map(parse_date, (line, *lines))), None)
         return MemberReport(line.strip(), author, match["body"], date)
     return None

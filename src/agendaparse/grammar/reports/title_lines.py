@@ -9,7 +9,7 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
-from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.posts import is_name, split_name_and_post
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.numbers.pages import item_stamp
@@ -199,7 +199,7 @@ def _author_kind(text: str) -> LineKind | None:
     if _DEPARTMENT.fullmatch(text) and not _ABOUT_A_BODY.search(text):
         return "department"
     name, post = split_name_and_post(text)
-    if name is not None and (_POST.fullmatch(post or "") or opens_with_person(text) or text[1:2] == "."):
+    if name is not None and (_POST.fullmatch(post or "") or starts_with_person(text) or text[1:2] == "."):
         return "author"
     return "person" if is_name(text) else None
 
@@ -231,7 +231,7 @@ def _names_committee(text: str) -> bool:
 
 
 def _names_person(text: str) -> bool:
-    return opens_with_person(text) and not fold(text).startswith(("mayor and ", "mayor & ", "mayor in "))
+    return starts_with_person(text) and not fold(text).startswith(("mayor and ", "mayor & ", "mayor in "))
 
 
 def names_deciding_member(text: str) -> bool:

@@ -22,7 +22,7 @@ from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.meetings.exempt import closes_meeting, group_heading, is_always_open, resolves_exclusion
 from agendaparse.grammar.names.members import is_certain_member, members_in
 from agendaparse.grammar.names.person import is_job_title
-from agendaparse.grammar.names.unlabelled import name_in_place
+from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.reports.contact_labels import names_contact
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.roles.agenda.entries import (
@@ -336,6 +336,10 @@ class EntryClassifier:
         entry = self.entries[index]
         name, *below = [line.text for line in entry.lines] or [entry.text]
         below += [one.text for one in self.entries[index + 1 : index + 2]]
-        if entry.label is not None or len(name) > MAX_NAME_CHARS or name_in_place(name.partition(",")[0]) is None:
+        if (
+            entry.label is not None
+            or len(name) > MAX_NAME_CHARS
+            or parse_standalone_name(name.partition(",")[0]) is None
+        ):
             return False
         return not below or is_job_title(below[0]) or ends_agenda(below[0])

@@ -13,7 +13,7 @@ from agendaparse.grammar.meetings.agenda_words import (
     is_standing_title,
     is_supplement_heading,
 )
-from agendaparse.grammar.names.unlabelled import name_in_place
+from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.text import fold, welsh_words
 from agendaparse.roles.agenda.classify import EntryClassifier
 from agendaparse.roles.agenda.entries import (
@@ -165,7 +165,9 @@ def _find_heading(entries: Sequence[Block]) -> int | None:
         if entry.label is None and is_agenda_heading(entry.text):
             heading, listed = index, 0
         elif entry.label is not None:  # members may have numbers, which are no items
-            listed += is_standing_title(entry.text) or (heading is not None and name_in_place(entry.text) is None)
+            listed += is_standing_title(entry.text) or (
+                heading is not None and parse_standalone_name(entry.text) is None
+            )
         if listed >= MIN_TITLES:
             break
     return heading

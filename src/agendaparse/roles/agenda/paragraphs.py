@@ -7,7 +7,7 @@ from dataclasses import replace
 from agendaparse.document import Block, Line, Run, Segment
 from agendaparse.document.blocks import lines_with
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import find_dates, is_date_cut
+from agendaparse.grammar.dates import find_dates, is_date_split
 from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.block_builder import make_block
@@ -41,7 +41,7 @@ def runs_on(before: Block, block: Block) -> bool:
         return False
     if not 0 < b.top - a.top <= MAX_LEADING * max(a.height, 1.0):
         return False
-    if is_date_cut(before.text, block.text):
+    if is_date_split(before.text, block.text):
         return True
     if line_style(before.lines[-1]) != line_style(block.lines[0]) or before.text.endswith((".", "?", "!", ":", ":-")):
         return False

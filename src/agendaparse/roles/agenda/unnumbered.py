@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar.meetings.agenda_words import is_bracketed, is_last_title, is_note, is_standing_title
-from agendaparse.grammar.names.unlabelled import name_in_place
+from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.roles.agenda.entries import is_paged
 
 MIN_TITLES = 3  # titles that show an agenda
@@ -49,7 +49,7 @@ def _listed(entries: Sequence[Block], certain: Sequence[int], names_part: Callab
 
 
 def _is_name(text: str) -> bool:
-    named = name_in_place(text.partition(",")[0]) is not None
+    named = parse_standalone_name(text.partition(",")[0]) is not None
     return named and not (is_standing_title(text) or is_last_title(text))
 
 

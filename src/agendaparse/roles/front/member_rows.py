@@ -13,8 +13,8 @@ from itertools import groupby
 from agendaparse.document import Block, Box
 from agendaparse.document.printed import PrintedSegment, group_into_rows
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance.membership import OF_ONE, read_list_label
-from agendaparse.grammar.names.parse import opens_with_person, parse_people
+from agendaparse.grammar.attendance.membership import CHAIR_ROLES, read_list_label
+from agendaparse.grammar.names.parse import parse_people, starts_with_person
 from agendaparse.grammar.text import join_lines
 
 SAME_EDGE = 8.0  # points by which the edges or centres of one column may differ
@@ -105,7 +105,7 @@ def _continues(above: PrintedSegment, segment: PrintedSegment) -> bool:
     if not _UNFINISHED.search(above.text) and not _breaks_name(above, segment):
         return False
     label = read_list_label(text)
-    return label is None or (label.role in OF_ONE and ":" not in text)  # "Ann Ash - Vice-" / "Chair"
+    return label is None or (label.role in CHAIR_ROLES and ":" not in text)  # "Ann Ash - Vice-" / "Chair"
 
 
 def _wraps_label(above: PrintedSegment, segment: PrintedSegment) -> bool:
@@ -118,7 +118,7 @@ def _wraps_label(above: PrintedSegment, segment: PrintedSegment) -> bool:
 
 def _breaks_name(above: PrintedSegment, segment: PrintedSegment) -> bool:
     """Whether a line ends in the middle of a name: "Ann Ash, Bo Elm and Ida" / "Yew"."""
-    if above.text.endswith((".", ":", ";", ")")) or opens_with_person(segment.text):
+    if above.text.endswith((".", ":", ";", ")")) or starts_with_person(segment.text):
         return False
     if segment.block.emphasised and not above.block.emphasised:
         return False

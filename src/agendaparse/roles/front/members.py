@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.document import Block
 from agendaparse.document.printed import PrintedSegment
-from agendaparse.grammar.attendance.membership import OF_ONE, MembershipLabel, SectionRole, read_list_label
+from agendaparse.grammar.attendance.membership import CHAIR_ROLES, MembershipLabel, SectionRole, read_list_label
 from agendaparse.grammar.names.members import (
     ends_list,
     has_initials,
@@ -25,7 +25,7 @@ from agendaparse.grammar.names.members import (
     members_in,
     role_of,
 )
-from agendaparse.grammar.names.parse import PersonText, opens_with_person
+from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.text import fold
 from agendaparse.roles.front.lines import is_before_items, set_role
@@ -125,7 +125,7 @@ def _labels_in(row: Sequence[PrintedSegment]) -> dict[int, MembershipLabel]:
         if label is None:
             continue
         follows_name = any(members_in(before.text, trusted=True) for before in row[:index])
-        under_name = label.role in OF_ONE and len(row) == 1 and not segment.block.emphasised
+        under_name = label.role in CHAIR_ROLES and len(row) == 1 and not segment.block.emphasised
         if ":" in segment.text or not (under_name or (follows_name and is_role_or_party(segment.text))):
             labels[index] = label
     return labels
@@ -184,13 +184,13 @@ def _new_section(
     keeps_office = not above.rows or label.party is not None
     section = _MembershipSection(
         role,
-        label.party or (above.party if label.role is None or role in OF_ONE else None),
+        label.party or (above.party if label.role is None or role in CHAIR_ROLES else None),
         label.office or (above.office if keeps_office and role in ("member", "substitute") else None),
         trusted=label.names_follow or above.trusted,
         left=_left_edge(found, segment, row, labels_in_row),
     )
-    section.order = above.order if role in OF_ONE else (len(found.sections), section.left)
-    if role in OF_ONE:
+    section.order = above.order if role in CHAIR_ROLES else (len(found.sections), section.left)
+    if role in CHAIR_ROLES:
         section.fallback = replace(above, rows=[], strays=0, trusted=True, left=min(above.left, section.left))
     return section
 
@@ -203,7 +203,7 @@ def _runs_beside(
         return True
     if len(started) > 1 or section.left <= started[0].left + SAME_EDGE:
         return False
-    return started[0].role in OF_ONE or not section.rows or (len(row) > 1 and section.left > row[0].box.x1)
+    return started[0].role in CHAIR_ROLES or not section.rows or (len(row) > 1 and section.left > row[0].box.x1)
 
 
 def _left_edge(
@@ -248,11 +248,11 @@ def _is_listed(section: _MembershipSection, cell: PrintedSegment, below: Sequenc
     if any(is_proper_officer(one.text) and in_one_column(one.box, cell.box) for one in below[:1]):
         return False
     if not section.rows:
-        return not section.strays or not cell.block.emphasised or opens_with_person(cell.text)
+        return not section.strays or not cell.block.emphasised or starts_with_person(cell.text)
     previous = section.rows[-1][0]
     bottom = previous.block.lines[-1].box.bottom if previous.block.lines else cell.box.top
     if cell.page != previous.page or cell.box.top - bottom > MAX_GAP * cell.box.height:
-        return opens_with_person(cell.text) or bool(previous.block.position.table and previous.page == cell.page)
+        return starts_with_person(cell.text) or bool(previous.block.position.table and previous.page == cell.page)
     return not cell.block.emphasised or previous.block.emphasised
 
 
@@ -275,7 +275,7 @@ def _members(found: _MembershipList) -> list[ListedMember]:
                 if role is not None:
                     member = ListedMember(person, role, person.party or section.party, cell.block)
                     members.setdefault((fold(person.name), role), member)
-    chairs = {name for name, role in members if role in OF_ONE}
+    chairs = {name for name, role in members if role in CHAIR_ROLES}
     return [member for (name, role), member in members.items() if role != "member" or name not in chairs]
 
 
@@ -319,7 +319,7 @@ def _holds_names(
     """Whether a column lists people. Wards and organisations can look like names, but are not written like them."""
     if len(columns) == 1 or any(_is_titled(cell) for cell in column):
         return True
-    if any(2 * sum(opens_with_person(cell.text) for cell in other) > len(other) for other in columns):
+    if any(2 * sum(starts_with_person(cell.text) for cell in other) > len(other) for other in columns):
         return all([cell] in section.rows for cell in column)
     if column is columns[0]:
         return True
@@ -328,7 +328,7 @@ def _holds_names(
 
 
 def _is_titled(cell: PrintedSegment) -> bool:
-    return is_certain_member(cell.text) or (opens_with_person(cell.text) and bool(members_in(cell.text)))
+    return is_certain_member(cell.text) or (starts_with_person(cell.text) and bool(members_in(cell.text)))
 
 
 def _mostly_initials(column: Sequence[PrintedSegment]) -> bool:

@@ -10,7 +10,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.parse import PersonText, parse_people
 from agendaparse.grammar.names.person import is_job_title, parse_role
-from agendaparse.grammar.names.unlabelled import name_in_place
+from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.reports.contacts import find_telephones
 from agendaparse.roles.front.lines import Front
@@ -78,7 +78,7 @@ def _signatory(text: str, *, whole_line: bool) -> PersonText | None:
     person = next(iter(parse_people(text, listed=True)), None)
     if person is None or person.office or (whole_line and len(person.raw) < len(text)):
         return None
-    return person if name_in_place(person.name) else None
+    return person if parse_standalone_name(person.name) else None
 
 
 def _above(front: Front, line: Block) -> str:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import find_dates, is_date_cut
+from agendaparse.grammar.dates import find_dates, is_date_split
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
 from agendaparse.roles.front.lines import Front, is_before_items
@@ -90,6 +90,6 @@ def _continues(before: Statement, last: Block, text: str, lines: Sequence[Block]
         return True
     if _OPEN_NAME.search(last.text) is not None and _REST_OF_NAME.match(text) is not None:
         return True  # "Decisions taken at Transport" / "Policy Committee meeting on 3 May"
-    if is_date_cut(last.text, text):
+    if is_date_split(last.text, text):
         return True
     return _UNFINISHED.search(last.text) is not None and not find_dates(last.text) and not find_dates(text)

@@ -13,7 +13,7 @@ from agendaparse.grammar.dates import LEAP_YEAR, DateText, TimeText, find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.names.person import is_job_title
-from agendaparse.grammar.names.unlabelled import name_in_place
+from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.roles.front.lines import Front, is_before_items
 from agendaparse.roles.front.statements import statements_of
 from agendaparse.roles.front.years import dates_in_paper, with_likeliest_year
@@ -277,4 +277,4 @@ def _unlabelled_date(front: Front, meeting: dt.date | None) -> tuple[DateText, B
 def _is_signature(text: str) -> bool:
     """Whether the words beside a date only name the signatory: "P Fern, Parish Clerk"."""
     parts = filter(None, _PUNCTUATION.split(text))
-    return all(_DATED.fullmatch(part) or name_in_place(part) or is_job_title(part) for part in parts)
+    return all(_DATED.fullmatch(part) or parse_standalone_name(part) or is_job_title(part) for part in parts)

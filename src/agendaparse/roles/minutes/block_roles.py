@@ -25,7 +25,7 @@ from agendaparse.grammar.meetings.minutes_words import (
     STANDING_ITEMS,
     item_reference,
 )
-from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.reports.nil_values import says_nobody
 from agendaparse.grammar.text import contains_any
@@ -148,7 +148,7 @@ def _own_role(blocks: Sequence[Block], index: int, *, labelled: bool) -> Role | 
     if not labelled and _TITLE.match(block.text):
         return Role("title")
     title = block.text if block.emphasised else block.lead  # "COUNCILLORS' REPORTS: none"
-    if len(block.text) <= MAX_HEADING_CHARS and opens_with_person(block.text) and not STANDING_ITEMS.search(title):
+    if len(block.text) <= MAX_HEADING_CHARS and starts_with_person(block.text) and not STANDING_ITEMS.search(title):
         return Role("paragraph", "starts with a person's name")
     return None
 
@@ -157,7 +157,7 @@ def _numbered_role(block: Block, number: Label, above: Block | None) -> Role | N
     """The role of a numbered block that cannot be a heading; None if it can."""
     if above is not None and above.table is None and is_bare_cue(above):
         return Role("clause", "a numbered block under a decision cue")
-    declares = number.raw[:1].isalpha() and opens_with_person(block.text)  # "Item 6 - Councillor Ash"
+    declares = number.raw[:1].isalpha() and starts_with_person(block.text)  # "Item 6 - Councillor Ash"
     return Role("paragraph", "names an item and a person") if declares else None
 
 

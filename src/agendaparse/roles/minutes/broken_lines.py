@@ -12,7 +12,7 @@ from itertools import pairwise
 from agendaparse.document import Block, Line, Position
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
-from agendaparse.grammar.names.parse import is_job_title, opens_with_person
+from agendaparse.grammar.names.parse import is_job_title, starts_with_person
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import ends_mid_phrase
@@ -108,7 +108,7 @@ def _is_manual_break(above: Line, below: Line, margins: Margins, *, centred: boo
         return False
     if after[0].islower() or after[0] in "(&–—-":
         return False
-    if opens_with_person(after) or _starts_with_name_and_post(after):
+    if starts_with_person(after) or _starts_with_name_and_post(after):
         return True
     if is_on_grid(above.segments[-1]):
         return not centred and grid_had_room(above.segments[-1], below.segments[0], margins.limit(above))

@@ -10,7 +10,7 @@ from agendaparse.document import Block, Role
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING, ITEM_REFERENCE, STANDING_ITEMS
-from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.roles.minutes.block_roles import ACTION_LINE, ITEM_HEADING, is_closing
 from agendaparse.roles.minutes.blocks import LABEL, is_bare_cue
@@ -140,7 +140,7 @@ def _needs_number(title: str) -> bool:
         or labels_decision(title)
         or is_closing(title)
         or ACTION_LINE.match(title) is not None
-        or opens_with_person(title)
+        or starts_with_person(title)
         or GROUP_HEADING.match(title) is not None
         or ITEM_REFERENCE.fullmatch(title) is not None
         or (attendance_label(title) is not None and not STANDING_ITEMS.match(title))

@@ -17,7 +17,7 @@ from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.meetings.bodies import PackTitle, find_council_name, is_committee
 from agendaparse.grammar.meetings.minutes_words import DRAFT
 from agendaparse.grammar.meetings.times import find_meeting_times
-from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.roles.front.announcement import pack_title_of
 from agendaparse.roles.front.committee import committee_of
@@ -178,7 +178,7 @@ def _name_without_noun(lines: Sequence[Block]) -> Body | None:
     text = lines[0].text.strip(" ,;.–—-|")
     if not text[:1].isupper() or len(text.split()) > MAX_NAME_WORDS or _NOT_A_NAME.search(text) or _PAPER.search(text):
         return None
-    if _TITLE.search(text) or attendance_label(text) or opens_with_person(text) or find_council_name(text):
+    if _TITLE.search(text) or attendance_label(text) or starts_with_person(text) or find_council_name(text):
         return None
     return Body(text, "printed", [lines[0]])
 

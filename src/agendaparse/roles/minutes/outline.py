@@ -12,7 +12,7 @@ from agendaparse.grammar.meetings.minutes_words import ITEM_REFERENCE, NEXT_MEET
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.roles.applications import ApplicationText
 from agendaparse.roles.minutes.attendance import Roster
-from agendaparse.roles.minutes.attendance.extent import listed_in
+from agendaparse.roles.minutes.attendance.extent import attendance_list_indexes
 from agendaparse.roles.minutes.block_roles import assign_roles, business_role
 from agendaparse.roles.minutes.blocks import ACTION, CAPTION
 from agendaparse.roles.minutes.broken_lines import margins_of, note_rows, split_lines
@@ -111,7 +111,7 @@ def find_outline(items: Sequence[Item]) -> Outline:
 
 def _label_blocks(blocks: list[Block]) -> None:
     note_rows(blocks[:MAX_PREAMBLE_BLOCKS])
-    assign_roles(blocks, listed_in(blocks[:MAX_PREAMBLE_BLOCKS]))
+    assign_roles(blocks, attendance_list_indexes(blocks[:MAX_PREAMBLE_BLOCKS]))
 
 
 def _grouped(blocks: Sequence[Block]) -> Outline:

@@ -10,7 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.narrative import is_afterword, is_narrative
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
-from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.roles.minutes.titles import SENTENCE_WORD
 from agendaparse.roles.outlines import Candidate, Proposal, describe_heading, style_of
 from agendaparse.roles.outlines.proposals import EDGE_TOLERANCE
@@ -66,7 +66,7 @@ def _set_alike(blocks: Sequence[Block], numbered: Sequence[Candidate], start: in
 
 def _is_opening_business(title: Block, below: Block) -> bool:
     """Whether a heading before the first number has narrative under it: "WEBCASTING", "The Chair said ..."."""
-    is_preamble = attendance_label(title.text) or GROUP_HEADING.match(title.text) or opens_with_person(title.text)
+    is_preamble = attendance_label(title.text) or GROUP_HEADING.match(title.text) or starts_with_person(title.text)
     is_preamble = is_preamble or is_afterword(title.text)  # a standing note such as "Call-in"
     is_title = title.text[-1] not in ".:" and not SENTENCE_WORD.search(title.text) and not is_preamble
     return is_title and not below.emphasised and is_narrative(below.text)

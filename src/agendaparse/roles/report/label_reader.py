@@ -7,7 +7,7 @@ from functools import cached_property
 from itertools import islice
 
 from agendaparse.document import Block, Table
-from agendaparse.grammar.names.parse import opens_with_person
+from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.reports.answers import read_key_decision_line
 from agendaparse.grammar.reports.contact_labels import names_other_people
 from agendaparse.grammar.reports.contact_lines import name_with_role
@@ -120,7 +120,9 @@ class LabelReader:
     def _is_field_of_report(self, label: LabelText, beside: Sequence[Block]) -> bool:
         """Whether a label in the body is about the whole report, and not about one of several sites or members."""
         words = label.value.count(" ") + 1 + sum(block.word_count for block in beside)
-        if words > _MAX_WORDS_AT_END.get(label.field, 0) or (label.field == "wards" and opens_with_person(label.value)):
+        if words > _MAX_WORDS_AT_END.get(label.field, 0) or (
+            label.field == "wards" and starts_with_person(label.value)
+        ):
             return False
         if label.field == "date":
             return is_meeting_date_label(label.label) and sum(one.label == label.label for one in self._labels) == 1

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block, Role
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.parse import is_job_title, opens_with_person
+from agendaparse.grammar.names.parse import is_job_title, starts_with_person
 from agendaparse.grammar.names.posts import has_job_word, is_name, split_name_and_post
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.grammar.reports.headings import heading_kind
@@ -103,7 +103,7 @@ def _closing_signatures(rows: Sequence[Sequence[Block]]) -> tuple[list[Signature
         and len(last) == 1
         and not last[0].label
         and last[0].word_count < _MAX_NAME_WORDS
-        and opens_with_person(last[0].text)
+        and starts_with_person(last[0].text)
     ):
         return [Signature(last[0].text, None, last)], len(rows) - 1  # a member under their report
     return found, index

@@ -10,7 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label, is_label, label_before_names
 from agendaparse.grammar.names.cells import is_prose
 from agendaparse.grammar.names.job_titles import separate_post
-from agendaparse.grammar.names.parse import is_job_title, names_somebody, opens_with_person
+from agendaparse.grammar.names.parse import is_job_title, names_somebody, starts_with_person
 from agendaparse.grammar.reports.nil_values import says_nobody
 from agendaparse.roles.minutes.attendance.list_lines import is_list
 
@@ -19,7 +19,7 @@ LABEL_DISTANCE = 5  # blocks from one attendance label to the next
 _INITIALS = regex.compile(r"\p{Lu}\p{L}{1,3}")  # "AA" beside Ann Ash
 
 
-def listed_in(blocks: Sequence[Block]) -> set[int]:
+def attendance_list_indexes(blocks: Sequence[Block]) -> set[int]:
     """Find the blocks that are names under an attendance label.
 
     Args:
@@ -99,4 +99,4 @@ def _is_name_with_post(text: str) -> bool:
 
 
 def _is_name(text: str) -> bool:
-    return opens_with_person(text) or names_somebody(text.strip(" .,;-–"))
+    return starts_with_person(text) or names_somebody(text.strip(" .,;-–"))

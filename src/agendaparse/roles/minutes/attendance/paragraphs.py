@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from agendaparse.document import Block
-from agendaparse.grammar.names.parse import names_somebody, opens_with_person
+from agendaparse.grammar.names.parse import names_somebody, starts_with_person
 from agendaparse.roles.minutes.attendance.list_lines import ListLine
 from agendaparse.roles.minutes.broken_lines import margins_of, split_lines
 from agendaparse.roles.minutes.reading import blocks_of_table
@@ -31,5 +31,5 @@ def _with_cells(blocks: Iterable[Block]) -> Iterator[Block]:
 
 def _without_mark(block: Block) -> Block:
     name = block.text.lstrip("*✓✔√ ")
-    is_marked_name = name != block.text and (opens_with_person(name) or names_somebody(name))
+    is_marked_name = name != block.text and (starts_with_person(name) or names_somebody(name))
     return replace(block, text=name) if is_marked_name else block

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence, Set
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.cells import is_name_cell, is_titled
-from agendaparse.grammar.names.parse import PersonText, find_people, opens_with_person
+from agendaparse.grammar.names.parse import PersonText, find_people, starts_with_person
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.words import HONORIFICS
 from agendaparse.roles.minutes.attendance.list_lines import ListLine, has_verb
@@ -100,5 +100,5 @@ def _texts_of(attendee: Attendee) -> Iterator[str]:
 def _name_like(text: str) -> Iterator[str]:
     yield from (person.name for person in find_people(text))
     for part in _PARTS.split(_BRACKETS.sub("", text)):
-        if name_shaped(part) and not opens_with_person(part) and is_name_cell(part):
+        if name_shaped(part) and not starts_with_person(part) and is_name_cell(part):
             yield part.strip(" .")

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label, is_label, label_before_names, names_a_status
-from agendaparse.grammar.names.parse import names_somebody, opens_with_person, parse_role
+from agendaparse.grammar.names.parse import names_somebody, parse_role, starts_with_person
 from agendaparse.roles.minutes.attendance.spans import COLUMN_TOLERANCE, ListRow, ListSpan
 
 MAX_LABEL_LINES = 4
@@ -150,7 +150,7 @@ def _split_label(span: ListSpan) -> Iterator[ListSpan]:
     label = attendance_label(span.text)
     if label is None and (label := label_before_names(span.text)) is not None:
         names = span.text[label[1] :].strip()
-        label = label if opens_with_person(names) or names_somebody(names.partition(",")[0]) else None
+        label = label if starts_with_person(names) or names_somebody(names.partition(",")[0]) else None
     rest = span.text[label[1] :].strip() if label is not None else ""
     if label is None or not rest or span.text[0].islower() or _PERSONAL_LABEL.fullmatch(span.text[: label[1]].strip()):
         yield span
@@ -192,7 +192,7 @@ def _label_lines(rows: Sequence[ListRow]) -> int:
 
 def _may_continue(above: str, below: str, *, in_margin: bool) -> bool:
     """Whether two lines can be parts of one label, and not two labels, or a name and a label."""
-    if above.endswith((":", ":-")) or _is_chair(above) or opens_with_person(above) or names_somebody(above):
+    if above.endswith((":", ":-")) or _is_chair(above) or starts_with_person(above) or names_somebody(above):
         return False
     if not is_label(above):
         return in_margin or label_before_names(f"{above} present") is not None or below[:1].islower()

@@ -10,7 +10,7 @@ from agendaparse.document import Block, Role, Table
 from agendaparse.document.texts import sources_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import parse_date
-from agendaparse.grammar.names.parse import find_people, opens_with_person
+from agendaparse.grammar.names.parse import find_people, starts_with_person
 from agendaparse.grammar.names.posts import has_job_word
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.numbers.references import find_reference
@@ -294,7 +294,7 @@ def _author(segments: Segments, title: str | None) -> str | None:
         whole = _before_contact_details(parse_author_line(value).author)
         author, subject = split_subject(whole)
         return author if subject == title else whole
-    people = (line.text for line in segments.unlabelled if not labels and opens_with_person(line.text))
+    people = (line.text for line in segments.unlabelled if not labels and starts_with_person(line.text))
     posts = (line.text for line in segments.unlabelled if line_kind(line.text) == "post" and not line.has_role("title"))
     return next(people, None) or next((post for post in posts if not names_portfolio_holder(post)), None)
 
