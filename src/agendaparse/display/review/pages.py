@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 import pypdfium2
 
-from agendaparse.checks.coverage import Result
+from agendaparse.checks.coverage import RecordIndex
 from agendaparse.display.fields import Fields
 from agendaparse.document import Box, DocumentLayout, Page
 from agendaparse.document.texts import blocks_in
@@ -72,7 +72,7 @@ def page_blocks(layout: DocumentLayout, pack: AgendaPack) -> list[dict[str, Any]
 def _unclaimed_blocks(layout: DocumentLayout, pack: AgendaPack) -> set[int]:
     """The ids of blocks that no field holds. A mere label for held text ("Appendices") counts as held."""
     blocks = [block for page in layout.pages for block in blocks_in(page.items) if block.text]
-    lacking = Result(pack).lacks({block.text for block in blocks})
+    lacking = RecordIndex(pack).lacks({block.text for block in blocks})
     fields = Fields(pack)
     unclaimed = {id(block) for block in blocks if block.text in lacking and not fields.hold(block)}
     following = None
