@@ -23,7 +23,7 @@ from agendaparse.pipeline.label import label_pack
 from agendaparse.pipeline.parts import ALL_PARTS, FRONT_PARTS, checked_parts, lay_out_front, needs_later_pages
 from agendaparse.pipeline.profile import using_profile, with_profile_kind, with_profile_names
 from agendaparse.readers import Engine, Form, Ocr, SourceLike, Tables, camelot_reader, is_pdf, open_source, read
-from agendaparse.split import cut_openings, file_minutes, label_pages, split
+from agendaparse.split import assign_minutes, break_pages_at_papers, infer_printed_pages, split
 
 if TYPE_CHECKING:
     from agendaparse.profiles import ProfileLike
@@ -111,14 +111,14 @@ def assemble(document: Document, second: TableReader | None = None) -> AgendaPac
 
 def gather(laid: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> AgendaPack:
     """Run the stages after layout, for the given parts or for all."""
-    cut_openings(laid)
-    label_pages(laid.pages)
+    break_pages_at_papers(laid)
+    infer_printed_pages(laid.pages)
     document, ctx = laid.source, _context(laid)
 
     index = index_agenda(laid, ctx)
     cut = split(laid, index.ranges, index.titles, index.last_page)
     papers = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front)
-    papers = file_minutes(with_profile_kind(papers, ctx), index.titles, index.texts)
+    papers = assign_minutes(with_profile_kind(papers, ctx), index.titles, index.texts)
     labelled = label_pack(papers, index.agenda, parts or ALL_PARTS, ctx)
     pack = extract_pack(document, labelled, parts or ALL_PARTS, ctx).model_copy(update={"parts": parts})
     pack = with_profile_names(pack, ctx)

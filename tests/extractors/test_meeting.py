@@ -10,7 +10,7 @@ import pytest
 
 from agendaparse.document import Block, Box, Image, Line, Segment
 from agendaparse.models import Meeting
-from agendaparse.roles.front.lines import BEFORE_ITEMS, Front, by_columns
+from agendaparse.roles.front.lines import BEFORE_ITEMS, FrontMatter, by_columns
 from agendaparse.roles.front.venue import venue_of
 from tests.corpus import parsed
 from tests.extractors.front_sheets import (
@@ -150,7 +150,7 @@ def test_a_label_at_half_the_height_of_its_value() -> None:
         _set(text, 200, 100 + 13 * at) for at, text in enumerate(("Council Chamber, Town Hall", "Elm Square", "Elmby"))
     ]
     label = _set("Venue:", 60, 113)
-    found = venue_of(Front([_set("Time:", 60, 70), _set("6.00 pm", 200, 70), value[0], label, *value[1:]]), [])
+    found = venue_of(FrontMatter([_set("Time:", 60, 70), _set("6.00 pm", 200, 70), value[0], label, *value[1:]]), [])
     assert found is not None
     assert found[0] == "Council Chamber, Town Hall Elm Square Elmby"
 

@@ -7,7 +7,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from agendaparse.document import Block, PageLayout
-from agendaparse.split import Paper, front_paper, label_pages, split
+from agendaparse.split import Paper, front_paper, infer_printed_pages, split
 from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, block, document, page, table
 
 Ranges = dict[str, tuple[int, int]]
@@ -133,7 +133,7 @@ class TestSourcesOfStarts:
             "Resolved: to note it.",
         )
         pages = [page(1, *AGENDA), page(2, *minutes, own=1), page(3, *REPORT, own=2), page(4, *TEXT, own=3)]
-        label_pages(pages)
+        infer_printed_pages(pages)
         assert [each.printed_number for each in pages] == [None, "1", "2", "3"]
         assert [p.first_page for p in split(document(*pages), {}).papers] == [1, 2, 3]
 

@@ -14,7 +14,7 @@ from typing import Any
 from agendaparse.document import Block, DocumentLayout, PageLayout
 from agendaparse.layout import lay_out
 from agendaparse.readers import read
-from agendaparse.split import cut_openings
+from agendaparse.split import break_pages_at_papers
 from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
 from tests.gate.papers import Paper, papers
@@ -58,7 +58,7 @@ def labelled(keep: Path | None = None) -> Iterator[Labelled]:
         laid = laid_out(path, keep)
         if laid is None:
             continue
-        cut_openings(laid)
+        break_pages_at_papers(laid)
         for at, (kind, first, last) in enumerate(cuts):
             pages = [page for page in laid.pages if first <= page.number <= (last or page.number)]
             if kind != "blank" and any(page.items for page in pages):

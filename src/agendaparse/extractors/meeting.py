@@ -11,8 +11,8 @@ from agendaparse.models.diagnostic import Diagnostic
 from agendaparse.models.meeting import Meeting
 from agendaparse.roles.front import FrontSheet
 from agendaparse.roles.front.announcement import Announcement
-from agendaparse.roles.front.council import Body
-from agendaparse.roles.front.when import MeetingDate
+from agendaparse.roles.front.council import NamedBody
+from agendaparse.roles.front.dates import MeetingDate
 
 
 def extract_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
@@ -23,7 +23,7 @@ def extract_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
     date = _date(found, ctx)
     note_sources(found.council, found.committee, ctx)
     lines = [line for _, lines in found.evidence() for line in lines]
-    pictures = [ctx.cite_box(*body.place) for body in (found.council, found.committee) if body and body.place]
+    pictures = [ctx.cite_box(*body.location) for body in (found.council, found.committee) if body and body.location]
     return Meeting(
         council=found.council.name if found.council else None,
         committee=found.committee.name if found.committee else None,
@@ -77,19 +77,19 @@ def _time(found: Announcement, date: dt.date | None, ctx: Context) -> dt.time | 
     return title.time
 
 
-def note_sources(council: Body | None, committee: Body | None, ctx: Context) -> None:
+def note_sources(council: NamedBody | None, committee: NamedBody | None, ctx: Context) -> None:
     """Report a council or committee whose name is not printed in the heading."""
     _note_source("council", council, ctx)
     if committee != council:
         _note_source("committee", committee, ctx)
 
 
-def _note_source(field: str, body: Body | None, ctx: Context) -> None:
+def _note_source(field: str, body: NamedBody | None, ctx: Context) -> None:
     if body is None:
         return
-    if body.source == "picture" and body.place is not None:
+    if body.source == "picture" and body.location is not None:
         message = f"{body.name!r} is the alternative text of a picture."
-        where = (ctx.cite_box(*body.place),)
+        where = (ctx.cite_box(*body.location),)
         ctx.diagnostics.append(Diagnostic(code="alternative-text-used", message=message, where=where))
     elif body.source == "properties":
         _note_property(field, body.name, ctx)

@@ -57,7 +57,7 @@ def _is_frame(table: Table, *, headed_frames: bool) -> bool:
 
 def _has_numbered_paragraphs(rows: Sequence[Sequence[Cell]]) -> bool:
     """Whether each row is a single text, or a text after a number or bullet."""
-    return all(len(row) == 1 or (len(row) == 2 and is_label(_printed(row[0].blocks[0]))) for row in rows)
+    return all(len(row) == 1 or (len(row) == 2 and is_label(_label_and_text(row[0].blocks[0]))) for row in rows)
 
 
 def _has_prose_column(table: Table) -> bool:
@@ -71,7 +71,7 @@ def _has_prose_column(table: Table) -> bool:
     return any(lengths[column] >= MIN_PROSE_SHARE * sum(lengths) for column in prose_columns)
 
 
-def _printed(block: Block) -> str:
+def _label_and_text(block: Block) -> str:
     return f"{block.label or ''} {block.text}".strip()
 
 

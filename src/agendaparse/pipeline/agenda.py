@@ -10,7 +10,7 @@ from agendaparse.models.agenda import full_numbers
 from agendaparse.pipeline.kinds import KindEvidence
 from agendaparse.roles.agenda import Agenda, ListedItem
 from agendaparse.roles.front import label_agenda
-from agendaparse.split import Paper, first_announced, front_paper
+from agendaparse.split import Paper, first_listed_page, front_paper
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,16 +51,16 @@ class AgendaIndex:
         return max((item.last_page for item in self.agenda.listed), default=0)
 
 
-def index_agenda(laid: DocumentLayout, ctx: Context) -> AgendaIndex:
+def index_agenda(layout: DocumentLayout, ctx: Context) -> AgendaIndex:
     """Label the agenda on the pages before the first paper.
 
     If its page ranges show that a paper starts within those pages, only the pages before that paper are used.
     """
-    front = front_paper(laid)
+    front = front_paper(layout)
     index = _index(front, ctx)
-    first = first_announced(laid, index.ranges) if laid.paged else None
+    first = first_listed_page(layout, index.ranges) if layout.paged else None
     if front is not None and first is not None and first <= front.last_page:
-        return _index(front_paper(laid, first), ctx)
+        return _index(front_paper(layout, first), ctx)
     return index
 
 

@@ -37,12 +37,12 @@ def lay_out_front(lay_out_pages: Callable[[range], DocumentLayout]) -> DocumentL
     """Lay out more and more of the first pages, until they hold the whole front sheet or are the whole document."""
     count = FIRST_PAGES
     while True:
-        laid = lay_out_pages(range(1, count + 1))
-        if laid.source.page_count <= count:
-            return laid
-        front = front_paper(laid)
+        layout = lay_out_pages(range(1, count + 1))
+        if layout.source.page_count <= count:
+            return layout
+        front = front_paper(layout)
         if front is not None and front.last_page + PAGES_BEYOND <= count:
-            return laid
+            return layout
         count *= GROWTH
 
 

@@ -65,7 +65,7 @@ def _shares_item(paper: Paper, previous: Paper, is_stamped: bool) -> bool:
     return is_stamped or paper.bookmarked or is_enclosure or paper.kind == "appendix"
 
 
-def file_minutes(papers: Sequence[Paper], titles: Mapping[str, str], texts: Mapping[str, str]) -> list[Paper]:
+def assign_minutes(papers: Sequence[Paper], titles: Mapping[str, str], texts: Mapping[str, str]) -> list[Paper]:
     """Assign minutes that have no item yet: a single set to the single item on minutes, others by their date.
 
     Args:
@@ -75,19 +75,19 @@ def file_minutes(papers: Sequence[Paper], titles: Mapping[str, str], texts: Mapp
     """
     on_minutes = [number for number, title in titles.items() if _MINUTES.search(title)]
     single = len(on_minutes) == sum(paper.kind == "minutes" for paper in papers) == 1
-    dates = {number: _dates(text) for number, text in texts.items() if _MINUTES_OR_NOTES.search(text)}
+    dates = {number: _dates_named(text) for number, text in texts.items() if _MINUTES_OR_NOTES.search(text)}
 
     def assign(paper: Paper) -> Paper:
         if paper.kind != "minutes" or paper.agenda_item is not None:
             return paper
-        own = _dates(" ".join(opening_texts(paper.pages[0])[:MINUTES_DATE_BLOCKS]))
+        own = _dates_named(" ".join(opening_texts(paper.pages[0])[:MINUTES_DATE_BLOCKS]))
         numbers = on_minutes if single else [number for number, named in dates.items() if own & named]
         return replace(paper, agenda_item=numbers[0]) if len(numbers) == 1 else paper
 
     return revise_papers(papers, assign)
 
 
-def _dates(text: str) -> set[date]:
+def _dates_named(text: str) -> set[date]:
     return {found.date for found in find_dates(text)}
 
 

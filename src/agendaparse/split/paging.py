@@ -31,7 +31,7 @@ class Paging:
         return page if 1 <= page <= self.pages else None
 
 
-def label_pages(pages: Sequence[PageLayout]) -> None:
+def infer_printed_pages(pages: Sequence[PageLayout]) -> None:
     """In a pack without stamps, use as printed pages the page numbers that run from the end of the front sheet."""
     own = {page.number: number for page in pages if (number := own_number(page)) is not None}
     shifts = {page - number for page, number in own.items()}

@@ -13,9 +13,9 @@ from agendaparse.models.section import SectionKind
 from agendaparse.roles.papers.agenda_pages import last_agenda_page
 from agendaparse.roles.papers.boundaries import page_kind
 from agendaparse.roles.papers.first_pages import (
-    asks_as_report,
     has_prose,
     has_report_title_block,
+    has_report_wording,
     is_appendix,
     is_briefing,
     is_distribution_list,
@@ -49,17 +49,17 @@ class Split:
     notes: list[Notice] = field(default_factory=list)
 
 
-def front_paper(laid: DocumentLayout, before: int | None = None) -> Paper | None:
+def front_paper(layout: DocumentLayout, before: int | None = None) -> Paper | None:
     """The front sheet, or None. It is cut out first, because its agenda helps to split the rest.
 
     Args:
-        laid: The document after layout.
+        layout: The document after layout.
         before: A PDF page that is known to be after it.
     """
-    list_end = _list_end(laid)
-    end = min(filter(None, (second_paper_page(laid, list_end), before)), default=None)
-    pages = [page for page in laid.pages if end is None or page.number < end]
-    kinds = likely_kinds(_pages_to_classify(pages, laid.paged), first=True)
+    list_end = _list_end(layout)
+    end = min(filter(None, (second_paper_page(layout, list_end), before)), default=None)
+    pages = [page for page in layout.pages if end is None or page.number < end]
+    kinds = likely_kinds(_pages_to_classify(pages, layout.paged), first=True)
     kinds = _as_front_sheet(kinds) if list_end else kinds
     if kinds.keys().isdisjoint(_FRONT_KINDS):
         return None
@@ -67,15 +67,15 @@ def front_paper(laid: DocumentLayout, before: int | None = None) -> Paper | None
     return Paper(next(iter(kinds)), None, None, pages, items, kind_probabilities=kinds)
 
 
-def first_announced(laid: DocumentLayout, ranges: Mapping[str, tuple[int, int]]) -> int | None:
+def first_listed_page(layout: DocumentLayout, ranges: Mapping[str, tuple[int, int]]) -> int | None:
     """The PDF page on which the agenda's first page range starts; None if the file has no such page."""
-    paging = read_paging(laid.pages)
+    paging = read_paging(layout.pages)
     pages = (paging.pdf_page(first) for first, _ in ranges.values())
     return min((page for page in pages if page is not None and page > 1), default=None)
 
 
 def split(
-    laid: DocumentLayout,
+    layout: DocumentLayout,
     ranges: Mapping[str, tuple[int, int]],
     titles: Mapping[str, str] | None = None,
     agenda_end: int = 0,
@@ -83,31 +83,31 @@ def split(
     """Cut a document into its papers.
 
     Args:
-        laid: The document after layout.
+        layout: The document after layout.
         ranges: The printed page range of each agenda item.
         titles: The title of each agenda item, by which papers without stamps are assigned.
         agenda_end: The last PDF page on which an agenda item is printed.
     """
-    paging = read_paging(laid.pages) if laid.paged else Paging(None, len(laid.pages))
-    list_end = _list_end(laid)
-    starts = find_starts(laid, paging, ranges, titles or {}, agenda_end)
+    paging = read_paging(layout.pages) if layout.paged else Paging(None, len(layout.pages))
+    list_end = _list_end(layout)
+    starts = find_starts(layout, paging, ranges, titles or {}, agenda_end)
     starts = [start for start in starts if start.page == 1 or start.page > list_end]
-    runs = cut_pages(laid.pages, starts)
+    runs = cut_pages(layout.pages, starts)
     first_printed = next((index for index, run in enumerate(runs) if any(page.items for page in run)), 0)
     papers = [
-        _paper(run, starts, first=index <= first_printed, paged=laid.paged, has_agenda=run[0].number <= list_end)
+        _paper(run, starts, first=index <= first_printed, paged=layout.paged, has_agenda=run[0].number <= list_end)
         for index, run in enumerate(runs)
     ]
     assign_items(papers, paging, ranges, titles or {})
-    _link_appendices(papers, paged=laid.paged)
+    _link_appendices(papers, paged=layout.paged)
     for paper in papers:
         paper.items = stitch([item for page in paper.pages for item in page.items])
     return Split(papers, paging, list(reconcile(papers, paging, ranges)))
 
 
-def _list_end(laid: DocumentLayout) -> int:
+def _list_end(layout: DocumentLayout) -> int:
     """The last PDF page that is known to list agenda items before the agenda is labelled, or 0."""
-    return (last_agenda_page(laid.pages) if laid.paged else None) or 0
+    return (last_agenda_page(layout.pages) if layout.paged else None) or 0
 
 
 def _as_front_sheet(kinds: dict[SectionKind, float]) -> dict[SectionKind, float]:
@@ -126,8 +126,8 @@ def _paper(pages: list[PageLayout], starts: Sequence[Start], *, first: bool, pag
         return Paper("other", bookmark or main_heading(sample, "other"), None, pages, bookmarked=bookmark is not None)
     kinds = (None if paged else _kind_of_web_part(pages)) or likely_kinds(sample, first=first, title=bookmark)
     kinds = _as_front_sheet(kinds) if has_agenda else kinds
-    is_later_paper = any(start.child for start in own_starts)
-    kind = _kind_in_context(next(iter(kinds)), sample, bookmark, first=first, is_later_paper=is_later_paper)
+    follows_first_paper = any(start.child for start in own_starts)
+    kind = _kind_in_context(next(iter(kinds)), sample, bookmark, first=first, follows_first_paper=follows_first_paper)
     return Paper(
         kind,
         bookmark or main_heading(sample, kind, ranked=paged),
@@ -176,18 +176,23 @@ def _marked_item(pages: Sequence[PageLayout], starts: Sequence[Start], *, first:
 
 
 def _kind_in_context(
-    kind: SectionKind, pages: Sequence[PageLayout], title: str | None, *, first: bool, is_later_paper: bool
+    kind: SectionKind, pages: Sequence[PageLayout], title: str | None, *, first: bool, follows_first_paper: bool
 ) -> SectionKind:
     """Adjust the classifier's kind for what the paper calls itself and for its position in the pack."""
-    if kind == "report" and is_later_paper and is_interests_guidance(pages[0]):
+    if kind == "report" and follows_first_paper and is_interests_guidance(pages[0]):
         return "other"
     if kind == "work_plan" and _is_cover_report(pages):
         kind = "report"
-    if kind == "other" and not is_later_paper and has_report_title_block(pages[0]) and page_kind(pages[0]) == "report":
+    if (
+        kind == "other"
+        and not follows_first_paper
+        and has_report_title_block(pages[0])
+        and page_kind(pages[0]) == "report"
+    ):
         kind = "report"  # its long body and enclosures outweighed its title block
     if first and kind in (*_FRONT_KINDS, "report"):
         return kind  # an appendix in the form of a report is a report when it is published alone
-    if (is_later_paper or kind in ("report", "other")) and is_appendix(pages, title):
+    if (follows_first_paper or kind in ("report", "other")) and is_appendix(pages, title):
         return "appendix"
     return kind
 
@@ -198,7 +203,7 @@ def _is_cover_report(pages: Sequence[PageLayout]) -> bool:
     if first is None or not has_report_title_block(first):
         return False
     blocks = (block for page in pages[:2] for block in blocks_in(page.items))
-    return asks_as_report(pages) or any(heading_kind(block.text) == "recommendations" for block in blocks)
+    return has_report_wording(pages) or any(heading_kind(block.text) == "recommendations" for block in blocks)
 
 
 def _link_appendices(papers: Sequence[Paper], *, paged: bool) -> None:
@@ -220,7 +225,7 @@ def _link_appendices(papers: Sequence[Paper], *, paged: bool) -> None:
 
 def _is_report_of_item(paper: Paper, paged: bool) -> bool:
     """Whether the first paper of an item is its report. Prose is, if it would be a report when published alone."""
-    if asks_as_report(paper.pages) or is_briefing(paper.pages):
+    if has_report_wording(paper.pages) or is_briefing(paper.pages):
         return True
     if not has_prose(paper.pages[0]) or is_slide_deck(paper.pages) or is_interests_guidance(paper.pages[0]):
         return False

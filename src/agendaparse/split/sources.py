@@ -13,47 +13,47 @@ from agendaparse.roles.papers.first_pages import (
     looks_like_minutes,
     starts_with_appendix_heading,
 )
-from agendaparse.roles.papers.openings import is_title_block_only
+from agendaparse.roles.papers.unpaged_starts import is_title_block_only
 from agendaparse.split.paging import Paging
 from agendaparse.split.starts import Start, outline_starts, range_starts, stamp_starts
 from agendaparse.split.title_starts import title_starts
 
 
 def find_starts(
-    laid: DocumentLayout,
+    layout: DocumentLayout,
     paging: Paging,
     ranges: Mapping[str, tuple[int, int]],
     titles: Mapping[str, str],
     agenda_end: int,
 ) -> list[Start]:
     """The starts from every source. Title blocks are searched for unless a publishing system bookmarked every file."""
-    if not laid.paged:
-        return _starts_without_pages(laid.pages, titles)
-    bookmarks = list(outline_starts(laid, titles))
-    marked = [*bookmarks, *stamp_starts(laid.pages), *range_starts(ranges, paging)]
-    if _are_complete(bookmarks, laid.pages):
-        return [*marked, *_unmarked_minutes(laid.pages, bookmarks), *_unmarked_appendices(laid.pages, bookmarks)]
+    if not layout.paged:
+        return _starts_without_pages(layout.pages, titles)
+    bookmarks = list(outline_starts(layout, titles))
+    marked = [*bookmarks, *stamp_starts(layout.pages), *range_starts(ranges, paging)]
+    if _are_complete(bookmarks, layout.pages):
+        return [*marked, *_unmarked_minutes(layout.pages, bookmarks), *_unmarked_appendices(layout.pages, bookmarks)]
     first_paper = min((start.page for start in marked if start.page > 1), default=0)
 
     def is_agenda_page(start: Start) -> bool:  # the agenda's own pages name the items too
-        return bool(start.item) and (start.page < first_paper or (start.headed and start.page <= agenda_end))
+        return bool(start.item) and (start.page < first_paper or (start.from_context and start.page <= agenda_end))
 
-    return [*marked, *(start for start in title_starts(laid.pages, titles) if not is_agenda_page(start))]
+    return [*marked, *(start for start in title_starts(layout.pages, titles) if not is_agenda_page(start))]
 
 
-def second_paper_page(laid: DocumentLayout, agenda_end: int) -> int | None:
+def second_paper_page(layout: DocumentLayout, agenda_end: int) -> int | None:
     """The PDF page on which the first paper ends and another starts, found without the agenda; None if there is none.
 
     Args:
-        laid: The document after layout.
+        layout: The document after layout.
         agenda_end: The last PDF page that is known to list agenda items, or 0.
     """
-    pages = laid.pages
-    if not laid.paged:
+    pages = layout.pages
+    if not layout.paged:
         starts = [start.page for start in _starts_without_pages(pages, {})]
         return min((n for n in (*starts, *(p.number for p in pages if is_blank_verso(p))) if n > 1), default=None)
     cover = max(next((page.number for page in pages if page.items), 1), agenda_end)  # the first page may be blank
-    bookmarks = list(outline_starts(laid))
+    bookmarks = list(outline_starts(layout))
     ends = [start.page for start in (*bookmarks, *stamp_starts(pages)) if start.page > cover and start.item]
     ends = ends or [start.page for start in bookmarks if start.page > cover][:1]  # bookmarks without item numbers
     if _are_complete(bookmarks, pages):
@@ -81,7 +81,9 @@ def is_blank_verso(page: PageLayout) -> bool:
 
 
 def _starts_without_pages(pages: Sequence[PageLayout], titles: Mapping[str, str]) -> list[Start]:
-    stamped = (start for start in stamp_starts(pages, headed=True) if not is_title_block_only(pages[: start.page - 1]))
+    stamped = (
+        start for start in stamp_starts(pages, needs_heading=True) if not is_title_block_only(pages[: start.page - 1])
+    )
     return [*title_starts(pages, titles), *stamped]
 
 

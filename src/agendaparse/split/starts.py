@@ -19,7 +19,7 @@ _ITEM_TITLE = regex.compile(
     r"(?:\s+[-–])?\s+(?P<title>\S.*)$",
     regex.IGNORECASE,
 )
-_OPENING_FILE = regex.compile(r"^(?:\d+\W+)?(?:public |draft )?agenda\b", regex.IGNORECASE)
+_AGENDA_FILE = regex.compile(r"^(?:\d+\W+)?(?:public |draft )?agenda\b", regex.IGNORECASE)
 _PACK_TITLE = regex.compile(r"^\((?:public|private|members?)[ -]?pack\)|\bagenda\b", regex.IGNORECASE)
 
 
@@ -33,7 +33,7 @@ class Start:
         item: The paper's agenda item, if the source gives one.
         title: The bookmark's title without its item number.
         child: Whether it is a later paper of its item.
-        headed: Whether the page has no title block, so that only its context or an item's name marks the start.
+        from_context: Whether the page has no title block, so that only its context or an item's name marks the start.
     """
 
     page: int
@@ -41,22 +41,22 @@ class Start:
     item: str | None = None
     title: str | None = None
     child: bool = False
-    headed: bool = False
+    from_context: bool = False
 
 
-def outline_starts(laid: DocumentLayout, titles: Mapping[str, str] | None = None) -> Iterator[Start]:
+def outline_starts(layout: DocumentLayout, titles: Mapping[str, str] | None = None) -> Iterator[Start]:
     """Starts from the bookmarks, if they are those of a pack: "Agenda" first, then one for each item or file.
 
     In packs of other publishers bookmarks are headings inside papers, which start nothing.
 
     Args:
-        laid: The document after layout.
+        layout: The document after layout.
         titles: Title of each agenda item, where the agenda has been read.
     """
-    entries = [entry for entry in laid.source.outline if entry.page is not None]
+    entries = [entry for entry in layout.source.outline if entry.page is not None]
     top = [entry for entry in entries if entry.level == 0]
     known = {fold(title): item for item, title in (titles or {}).items()}
-    if not top or not _is_pack_outline(top, laid, known):
+    if not top or not _is_pack_outline(top, layout, known):
         return
     keys = {number_key(item) for item in titles or ()}
     item: str | None = None
@@ -85,33 +85,33 @@ def _belongs_to(number: str, item: str | None, keys: Collection[str]) -> bool:
     return item is not None and bool(keys) and key not in keys and key.rstrip("abcdefghij") == number_key(item)
 
 
-def _is_pack_outline(top: Sequence[OutlineEntry], laid: DocumentLayout, known: Collection[str]) -> bool:
+def _is_pack_outline(top: Sequence[OutlineEntry], layout: DocumentLayout, known: Collection[str]) -> bool:
     titles = [entry.title.strip() for entry in top]
     if titles[0].casefold() in ("agenda", "rhaglen", "agenda frontsheet", "agenda front sheet"):
         return True
     if 2 * len({entry.page for entry in top}) <= len(top):
         return False  # several to a page, so they are the headings of one paper
-    lists_files = len(top) > 2 and len(titles[0].split()) < 9 and _OPENING_FILE.match(titles[0]) is not None
+    lists_files = len(top) > 2 and len(titles[0].split()) < 9 and _AGENDA_FILE.match(titles[0]) is not None
     numbered = sum(bool(_ITEM_TITLE.match(title)) for title in titles)
     named = sum(fold(title) in known for title in titles)
-    packed = bool(_PACK_TITLE.search(laid.source.properties.get("Title", "")))
-    stamped = any(page.stamped_item for page in laid.pages)
+    packed = bool(_PACK_TITLE.search(layout.source.properties.get("Title", "")))
+    stamped = any(page.stamped_item for page in layout.pages)
     return lists_files or ((packed or stamped) and numbered * 2 >= len(top)) or (named > 1 and named * 2 >= len(top))
 
 
-def stamp_starts(pages: Sequence[PageLayout], *, headed: bool = False) -> Iterator[Start]:
+def stamp_starts(pages: Sequence[PageLayout], *, needs_heading: bool = False) -> Iterator[Start]:
     """Starts where the stamped item changes.
 
     Args:
         pages: The pages in order.
-        headed: Whether a start needs a heading. A conversion may lose the first stamp of an item, and the next
+        needs_heading: Whether a start needs a heading. A conversion may lose the first stamp of an item, and the next
             one is then in the middle of its text.
     """
     last: str | None = None
     for page in pages:
         if page.stamped_item is not None and page.stamped_item != last:
             first = page.items[0] if page.items else None
-            if not headed or (isinstance(first, Block) and first.label is None and first.emphasised):
+            if not needs_heading or (isinstance(first, Block) and first.label is None and first.emphasised):
                 yield Start(page.number, "stamp", page.stamped_item)
             last = page.stamped_item
 

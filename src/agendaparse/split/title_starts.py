@@ -11,7 +11,7 @@ from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.grammar.text import fold
-from agendaparse.roles.papers.boundaries import opens_document, page_kind
+from agendaparse.roles.papers.boundaries import page_kind, starts_paper
 from agendaparse.roles.papers.cases import CASE_BLOCKS, case_of
 from agendaparse.roles.papers.continuity import own_number, page_number_continues, running_text
 from agendaparse.roles.papers.first_pages import (
@@ -31,7 +31,7 @@ from agendaparse.roles.papers.last_pages import (
     is_table_page,
     listed_appendices,
 )
-from agendaparse.roles.papers.openings import is_title_block_only
+from agendaparse.roles.papers.unpaged_starts import is_title_block_only
 from agendaparse.split.assignment import SHORT_TITLE_CHARS
 from agendaparse.split.starts import Start
 
@@ -93,7 +93,7 @@ class _Scan:
         self.paper.case = case or self.paper.case
         if self.items is not None:
             self.listed |= listed_appendices(page)
-        return Start(page.number, "title", item, headed=not own) if starts else None
+        return Start(page.number, "title", item, from_context=not own) if starts else None
 
     def _has_own_heading(self, index: int, case: str | None) -> bool:
         page, paper = self.pages[index], self.paper
@@ -106,10 +106,10 @@ class _Scan:
         if page.starts_paper is not None:
             return False
         if paper is None:
-            return opens_document(page, None)
+            return starts_paper(page, None)
         if is_distribution_list(page) or self._is_enclosure(index):
             return True
-        return opens_document(page, self.pages[index - 1]) and not _continues(paper, page)
+        return starts_paper(page, self.pages[index - 1]) and not _continues(paper, page)
 
     @staticmethod
     def _is_new_case(paper: _OpenPaper, case: str) -> bool:

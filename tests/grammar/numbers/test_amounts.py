@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.numbers.amounts import Amount, column_of_figures, read_amount, unit_of
+from agendaparse.grammar.numbers.amounts import Amount, column_of_amounts, read_amount, unit_of
 
 
 @pytest.mark.parametrize(
@@ -48,6 +48,6 @@ def test_the_column_tells_what_a_bare_figure_counts():
 
 
 def test_a_column_with_words_is_none_of_figures():
-    assert column_of_figures(["1", "-", "", "(2)"]) == [Amount(1), None, None, Amount(-2)]
-    assert column_of_figures(["1", "two"]) is None
-    assert column_of_figures(["", "-"]) is None
+    assert column_of_amounts(["1", "-", "", "(2)"]) == [Amount(1), None, None, Amount(-2)]
+    assert column_of_amounts(["1", "two"]) is None
+    assert column_of_amounts(["", "-"]) is None

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.grammar.tables.plan_columns import names_plan
-from agendaparse.roles.papers.boundaries import opens_document
+from agendaparse.roles.papers.boundaries import starts_paper
 from agendaparse.roles.papers.first_pages import is_appendix
 from agendaparse.roles.papers.kinds import kind_of, likely_kinds
 from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, table
@@ -175,9 +175,9 @@ def test_an_appendix_by_its_running_head() -> None:
 def test_a_running_head_after_the_title_page_of_its_appendix_starts_no_paper() -> None:
     titled = page(1, "The Strategy", heading="Appendix A")
     headed = page(2, *TEXT, running_head="Appendix A - The Strategy")
-    assert opens_document(titled, None)
-    assert not opens_document(headed, titled)
-    assert opens_document(page(3, *TEXT, running_head="Appendix B - Costs"), headed)
+    assert starts_paper(titled, None)
+    assert not starts_paper(headed, titled)
+    assert starts_paper(page(3, *TEXT, running_head="Appendix B - Costs"), headed)
 
 
 @pytest.mark.parametrize(
@@ -207,17 +207,17 @@ class TestPaperStarts:
         ],
     )
     def test_by_its_first_blocks(self, texts: tuple[str, ...], expected: bool) -> None:
-        assert opens_document(page(2, *texts), page(1, *TEXT)) is expected
+        assert starts_paper(page(2, *texts), page(1, *TEXT)) is expected
 
     def test_a_page_whose_number_continues_starts_no_paper(self) -> None:
-        assert not opens_document(page(2, *REPORT, own=2), page(1, *TEXT, own=1))
-        assert opens_document(page(2, *REPORT, own=1), page(1, *TEXT, own=4))
-        assert opens_document(page(3, *MINUTES, own=3), page(2, *MINUTES, own=2))  # of the next meeting that evening
+        assert not starts_paper(page(2, *REPORT, own=2), page(1, *TEXT, own=1))
+        assert starts_paper(page(2, *REPORT, own=1), page(1, *TEXT, own=4))
+        assert starts_paper(page(3, *MINUTES, own=3), page(2, *MINUTES, own=2))  # of the next meeting that evening
 
     def test_a_continued_running_head_starts_no_appendix(self) -> None:
         before = page(1, *TEXT, running_head="Appendix 1")
-        assert not opens_document(page(2, *TEXT, running_head="Appendix 1"), before)
-        assert opens_document(page(2, *TEXT, running_head="Appendix 2"), before)
+        assert not starts_paper(page(2, *TEXT, running_head="Appendix 1"), before)
+        assert starts_paper(page(2, *TEXT, running_head="Appendix 2"), before)
 
 
 @pytest.mark.parametrize(
@@ -230,20 +230,20 @@ class TestPaperStarts:
     ],
 )
 def test_a_report_may_start_without_labels(texts: tuple[str, ...], opens: bool) -> None:
-    assert opens_document(page(2, *texts), page(1, *TEXT)) is opens
+    assert starts_paper(page(2, *texts), page(1, *TEXT)) is opens
 
 
 def test_a_repeated_title_block_starts_no_paper() -> None:
     head = ("Streets Committee", "Date: 4 May 2031", "Subject: Gritting", "Report of: Head of Streets", "Ward: All")
-    assert opens_document(page(2, *head, "Purpose of Report"), page(1, "Summary"))
-    assert not opens_document(page(2, *head, "Purpose of Report"), page(1, *head, "Summary"))
+    assert starts_paper(page(2, *head, "Purpose of Report"), page(1, "Summary"))
+    assert not starts_paper(page(2, *head, "Purpose of Report"), page(1, *head, "Summary"))
 
 
 @pytest.mark.parametrize(("last", "opens"), [("7.1", False), ("2.1", True)])
 def test_a_page_whose_paragraph_numbers_continue_starts_no_paper(last: str, opens: bool) -> None:
     before, after = page(1, "The roads are salted."), page(2, "Decision", *REPORT)
     before.items[0].label, after.items[0].label = last, "8.0"  # type: ignore[union-attr]
-    assert opens_document(after, before) is opens
+    assert starts_paper(after, before) is opens
 
 
 def test_a_plan_that_prints_a_form_for_each_decision_is_one() -> None:
@@ -251,8 +251,8 @@ def test_a_plan_that_prints_a_form_for_each_decision_is_one() -> None:
     first, second = (page(number) for number in (1, 2))
     for one in (first, second):
         one.items = [table(*((label, f"{label} {one.number}") for label in labels))]
-    assert opens_document(second, page(1, *TEXT))
-    assert not opens_document(second, first)
+    assert starts_paper(second, page(1, *TEXT))
+    assert not starts_paper(second, first)
 
 
 @pytest.mark.parametrize(

@@ -123,8 +123,10 @@ def _item(
 
 
 def _read_details(listed: ListedItem, ctx: Context) -> _Details:
-    head, *under = listed.entries
-    details = _Details(listed.title, withdrawn=bool(_WITHDRAWN.search(head.text) or (head.struck and not head.text)))
+    heading, *under = listed.entries
+    details = _Details(
+        listed.title, withdrawn=bool(_WITHDRAWN.search(heading.text) or (heading.struck and not heading.text))
+    )
     if listed.ground is not None:
         details.exempt, details.ground = True, listed.ground.text or None
     while under:

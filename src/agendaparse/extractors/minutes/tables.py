@@ -11,7 +11,7 @@ from agendaparse.extractors.context import Context
 from agendaparse.extractors.minutes.citations import cite
 from agendaparse.extractors.printed_tables import read_printed
 from agendaparse.grammar.debates.actions import ActionText, actions_in, column_actions, column_owners, owner_below
-from agendaparse.grammar.reports.nil_values import says_nothing
+from agendaparse.grammar.reports.nil_values import is_nil_value
 from agendaparse.models import Action, Table
 from agendaparse.roles.minutes.blocks import ACTION, CAPTION
 
@@ -50,7 +50,7 @@ def read_actions(body: Sequence[Block], ctx: Context) -> tuple[Action, ...]:
             found.extend(_column_actions(block, column, ctx))
         found.extend(_record(one, [block], ctx) for one in actions_in(block.text, above.text if above else ""))
         above = block
-    return tuple(action for action in found if not says_nothing(action.owner or action.text))
+    return tuple(action for action in found if not is_nil_value(action.owner or action.text))
 
 
 def _column_actions(block: Block, column: Sequence[Block], ctx: Context) -> list[Action]:

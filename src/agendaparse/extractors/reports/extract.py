@@ -130,8 +130,8 @@ def _recommendations(printed: Sequence[RecommendationText], ctx: Context) -> tup
             found.append(Recommendation(to=one.to, text=one.text, clauses=clauses, where=where))
             continue
         first = found[index]
-        pages = {place.page for place in first.where}
-        where = (*first.where, *(place for place in where if place.page not in pages))
+        pages = {citation.page for citation in first.where}
+        where = (*first.where, *(citation for citation in where if citation.page not in pages))
         found[index] = first.model_copy(update={"to": first.to or one.to, "where": where})
     return tuple(found)
 

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import ANY_TITLE
-from agendaparse.grammar.reports.nil_values import says_nothing
+from agendaparse.grammar.reports.nil_values import is_nil_value
 
 MAX_OWNER_WORDS = 4
 
@@ -90,7 +90,7 @@ def column_actions(text: str) -> list[ActionText] | None:
             )
             for one in entries
         ]
-    if says_nothing(text):
+    if is_nil_value(text):
         return []
     return [_action(entry, None, "") for entry in text.split("\n")] if len(text.split()) > MAX_OWNER_WORDS else None
 

@@ -166,17 +166,17 @@ def group_heading(text: str) -> tuple[str, bool] | None:
     heading = " ".join(text.split()).strip(" .:*")
     if not 3 < len(heading) < 140:
         return None
-    bare = _NOTE.sub("", heading).strip(" .:-–") or heading
-    exempt = _GROUPS.read(words_of(_ITEMS.sub("", bare)))
-    if exempt is False and _CLOSED.search(heading[len(bare) :]):  # "Key decisions (exempt)"
+    without_note = _NOTE.sub("", heading).strip(" .:-–") or heading
+    exempt = _GROUPS.read(words_of(_ITEMS.sub("", without_note)))
+    if exempt is False and _CLOSED.search(heading[len(without_note) :]):  # "Key decisions (exempt)"
         exempt = True
-    if exempt is None and (part := _PART_OF.fullmatch(heading) or _PART_OF.fullmatch(bare)) is not None:
+    if exempt is None and (part := _PART_OF.fullmatch(heading) or _PART_OF.fullmatch(without_note)) is not None:
         rest = (part["rest"] or "").strip(" :()–—-")
         second = not rest and part["number"].lower() in ("2", "ii", "b", "two")
         exempt = second or _CLOSED.search(rest) is not None
         if rest and not exempt and part["kind"].lower() == "section" and not _OPEN.search(rest):
             return None
-    return None if exempt is None else (bare, exempt)
+    return None if exempt is None else (without_note, exempt)
 
 
 def find_ground(text: str) -> Ground | None:

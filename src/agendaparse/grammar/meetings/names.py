@@ -87,8 +87,8 @@ _LOCAL_KIND = regex.compile(
 )
 _DECIDING_MEMBER = regex.compile(r"(?:cabinet|executive)\s+member\s+for\s+\p{Lu}.{3,80}", regex.IGNORECASE)
 _COUNCIL_OF_AREA = regex.compile(r"council\s+of\s+the\s+(?:\w+\s+)?(?:borough|city|county|district)\s+of\b", regex.I)
-_WHOLE_COUNCIL = regex.compile(r"\bcouncil$|^cyngor\b|\by cyngor\b")
-_BARE_NOUNS = frozenset(("committee", "sub-committee", "sub committee", "panel", "board"))
+_FULL_COUNCIL = regex.compile(r"\bcouncil$|^cyngor\b|\by cyngor\b")
+_GENERIC_BODIES = frozenset(("committee", "sub-committee", "sub committee", "panel", "board"))
 
 
 def bodies_that_meet(text: str) -> Iterator[str]:
@@ -121,8 +121,8 @@ def body_in_heading(text: str, *, english: bool = False) -> str | None:
         english: Whether the English name is wanted where it has both a Welsh and an English one.
     """
     text = text.strip(" .,:-–")
-    if (bare := _DOCUMENT_SUFFIX.sub("", text)) != text:
-        text = without_meeting_kind(bare)
+    if (shortened := _DOCUMENT_SUFFIX.sub("", text)) != text:
+        text = without_meeting_kind(shortened)
     if len(text) > MAX_HEADING_CHARS or _OFFICE.search(text):
         return None
     first, slash, second = text.partition(" / ")
@@ -181,14 +181,14 @@ def is_local_council(name: str) -> bool:
     return _LOCAL_KIND.search(name) is not None
 
 
-def is_whole_council(name: str) -> bool:
+def is_full_council(name: str) -> bool:
     """Whether the name of a body is that of a council in full session, and not of a committee."""
-    return _WHOLE_COUNCIL.search(fold(name)) is not None
+    return _FULL_COUNCIL.search(fold(name)) is not None
 
 
-def is_bare_noun(name: str) -> bool:
+def is_generic_body(name: str) -> bool:
     """Whether a name says only what kind of body it is."""
-    return name.lower() in _BARE_NOUNS
+    return name.lower() in _GENERIC_BODIES
 
 
 def is_deciding_member(text: str) -> bool:

@@ -11,7 +11,7 @@ from agendaparse.grammar.values import make_time, parse_int
 
 MORNING = 9  # councils meet between nine in the morning and nine in the evening
 
-_BARE = regex.compile(
+_WITHOUT_SUFFIX = regex.compile(
     r"""
       (?<=\b(?:at|from|time|commencing|starting|start|starts|commences|am|@)\s?:?\s*)            # at 7.30
       (?P<hour>\d{1,2}) (?:[.:](?P<minute>[0-5]\d))? (?:\s*o\s?['’]?\s?clock)?
@@ -49,7 +49,7 @@ def find_meeting_times(text: str, earliest: int = MORNING) -> list[TimeText]:
     """
     found = find_times(text)
     taken = [(time.start, time.end) for time in found] + [(date.start, date.end) for date in find_dates(text)]
-    for match in _BARE.finditer(text):
+    for match in _WITHOUT_SUFFIX.finditer(text):
         value = make_time(parse_int(match["hour"]), parse_int(match["minute"] or "0"))
         if value is not None and not any(match.start() < end and start < match.end() for start, end in taken):
             found.append(TimeText(value, match.group(), match.start(), match.end()))

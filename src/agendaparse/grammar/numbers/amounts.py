@@ -16,7 +16,7 @@ SCALE: dict[str, int] = {"£": 1, "£000": 1_000, "£m": 1_000_000}
 _AMOUNT = regex.compile(
     r"""
     (?P<open>\()? \s* (?P<sign>[-–−+])? \s* (?P<pound>£)? \s* (?P<sign2>[-–−+])? \s*     # (£ or -£ or £-
-    (?P<figures> \d{1,3}(?:,\d{3})+(?:\.\d+)? | \d+(?:\.\d+)? | \.\d+ ) \s*              # 1,250.50
+    (?P<number> \d{1,3}(?:,\d{3})+(?:\.\d+)? | \d+(?:\.\d+)? | \.\d+ ) \s*              # 1,250.50
     (?P<scale>k|m|million)? \s* (?P<percent>%)? \s* (?P<close>\))? \s* (?P<after>[-–−])?
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -30,7 +30,7 @@ _UNITS: tuple[tuple[Unit, regex.Pattern[str]], ...] = (
 
 
 class Amount(NamedTuple):
-    """A signed number as printed, and its unit; `unit` is None for a bare number."""
+    """A signed number as printed, and its unit; `unit` is None if neither cell nor column gives one."""
 
     number: float
     unit: Unit | None = None
@@ -61,7 +61,7 @@ def read_amount(text: str, unit: Unit | None = None) -> Amount | None:
         return None
     if bool(match["open"]) != bool(match["close"]):
         return None
-    number = parse_float(match["figures"].replace(",", ""))
+    number = parse_float(match["number"].replace(",", ""))
     if number is None:
         return None
     if match["open"] or any(sign and sign != "+" for sign in (match["sign"], match["sign2"], match["after"])):
@@ -76,9 +76,9 @@ def read_amount(text: str, unit: Unit | None = None) -> Amount | None:
     return Amount(number, unit)
 
 
-def column_of_figures(texts: Sequence[str], unit: Unit | None = None) -> list[Amount | None] | None:
+def column_of_amounts(texts: Sequence[str], unit: Unit | None = None) -> list[Amount | None] | None:
     """The amounts of a column, with None for an empty cell or a dash; None if any cell holds other text."""
-    figures = [read_amount(text, unit) for text in texts]
-    if not any(figures) or any(one is None and text.strip(" -–—") for one, text in zip(figures, texts, strict=True)):
+    amounts = [read_amount(text, unit) for text in texts]
+    if not any(amounts) or any(one is None and text.strip(" -–—") for one, text in zip(amounts, texts, strict=True)):
         return None
-    return figures
+    return amounts

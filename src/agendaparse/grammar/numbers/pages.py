@@ -30,7 +30,7 @@ ENCLOSED_WORDS: tuple[str, ...] = (
 
 
 @dataclass(frozen=True, slots=True)
-class PageRange:
+class PageRangeText:
     """Printed pages of an agenda item.
 
     Attributes:
@@ -74,7 +74,7 @@ _ONWARDS = rf"(?P<onwards>\s*(?:{'|'.join(ONWARDS_WORDS)}))?"
 _SPANS = rf"(?P<spans>{_SPAN}(?:\s*(?:,|;|&|and|a)\s*{_SPAN})*){_ONWARDS}"
 _FOLLOW = "|".join(word.replace(" ", r"\s+") for word in sorted(TO_FOLLOW_WORDS, key=len, reverse=True))
 _BRACKETED = regex.compile(rf"[(\[]\s*{_WORD}\s*(?:no\.?\s*|:\s*)?{_SPANS}\s*[)\]]", regex.IGNORECASE)
-_BARE = regex.compile(rf"(?:^\s*|\n\s*|\s\s){_WORD}\s*(?:no\.?\s*|:\s*)?{_SPANS}\s*\.?$", regex.IGNORECASE)
+_UNBRACKETED = regex.compile(rf"(?:^\s*|\n\s*|\s\s){_WORD}\s*(?:no\.?\s*|:\s*)?{_SPANS}\s*\.?$", regex.IGNORECASE)
 _ENDS_TITLE = regex.compile(  # "Minutes - pages 3 to 14", "Appeals, pp. 21-24", "Budget Pages 5 - 8"
     rf"(?:\s[-–—]\s*|,\s+|(?<!\b(?:at|from|in|of|on|see|to))\s(?=(?-i:P)ages\s*\d+\s*[-–—]))"
     rf"{_WORD}\s*{_SPANS}\s*\.?$",
@@ -82,7 +82,7 @@ _ENDS_TITLE = regex.compile(  # "Minutes - pages 3 to 14", "Appeals, pp. 21-24",
 )
 _COLUMN = regex.compile(rf"[\s(\[]*(?:{_SPANS}|{'|'.join(ENCLOSED_WORDS)})[\s)\]]*", regex.IGNORECASE)
 _TO_FOLLOW = regex.compile(rf"[(\[]\s*(?:pages?\s+)?(?:{_FOLLOW})\s*[)\]]", regex.IGNORECASE)
-_TO_FOLLOW_BARE = regex.compile(rf"\s*(?:pages?\s+)?(?:{_FOLLOW})\.?\s*", regex.IGNORECASE)
+_TO_FOLLOW_UNBRACKETED = regex.compile(rf"\s*(?:pages?\s+)?(?:{_FOLLOW})\.?\s*", regex.IGNORECASE)
 _ONE_SPAN = regex.compile(rf"(?P<first>{_NUMBER})(?:\s*(?:-|–|—|to|i)\s*(?P<last>{_NUMBER}))?", regex.IGNORECASE)
 _PAGE_STAMP = regex.compile(
     rf"{_OF_WHAT}(?:{_PAGE}|tudalen)\s+(?:no\.?\s*|number\s+)?(?P<number>\d{{1,4}}|[ivxl]{{1,7}}|[A-Z]\d{{1,3}})",
@@ -100,7 +100,7 @@ _ITEM_STAMP = regex.compile(
 )
 _ITEM_PAGE_STAMP = regex.compile(r"(?P<item>\D.*\w)\s*[/|,\-–]?\s+(?P<page>page\s+\d{1,4})", regex.IGNORECASE)
 _ANNEX_STAMP = regex.compile(r"(?:agenda\s+annex|atodiad(?:\s+agenda)?|minute\s+annex)", regex.IGNORECASE)
-_BARE_NUMBER = regex.compile(
+_PAGE_NUMBER = regex.compile(
     rf"""
       [-–—]\s*(?P<number>\d{{1,4}})\s*[-–—]                                                      # - 3 -
     | (?P<number>\d{{1,4}})(?:\s*(?:of|/)\s*(?P<of>\d{{1,4}}))?                                  # 3 of 12
@@ -119,7 +119,7 @@ _QUOTES = str.maketrans({"’": "'", "‘": "'"})
 
 
 @lru_cache(maxsize=512)  # the front pages are read before and after the split
-def find_page_range(text: str) -> PageRange | None:
+def find_page_range(text: str) -> PageRangeText | None:
     """Find the page range printed with an agenda item.
 
     Args:
@@ -133,8 +133,8 @@ def find_page_range(text: str) -> PageRange | None:
     if not contains_any(lower, _CUES) and _P_NUMBER.search(lower) is None:
         return None
     matches = list(_BRACKETED.finditer(text))
-    match = matches[-1] if matches else _BARE.search(text) or _ENDS_TITLE.search(text)
-    return _range(match or _TO_FOLLOW.search(text) or _TO_FOLLOW_BARE.fullmatch(text))
+    match = matches[-1] if matches else _UNBRACKETED.search(text) or _ENDS_TITLE.search(text)
+    return _range(match or _TO_FOLLOW.search(text) or _TO_FOLLOW_UNBRACKETED.fullmatch(text))
 
 
 def without_page_range(text: str) -> str:
@@ -145,7 +145,7 @@ def without_page_range(text: str) -> str:
     return " ".join(f"{text[: found.start]} {text[found.end :]}".split())
 
 
-def parse_pages_cell(text: str) -> PageRange | None:
+def parse_pages_cell(text: str) -> PageRangeText | None:
     """Read a cell of a column headed "Pages": "1 - 4", "(Pages 1 - 4)", "12", "To Follow"."""
     return find_page_range(text) or _range(_COLUMN.fullmatch(text))
 
@@ -178,7 +178,7 @@ def item_page_stamp(text: str) -> tuple[str, str] | None:
 
 def bare_page_number(text: str) -> str | None:
     """Return the number of a document's own page: "- 3 -", "3", "3 of 12", "Page 3 of 12", "Page | 3"."""
-    match = _BARE_NUMBER.fullmatch(text.strip())
+    match = _PAGE_NUMBER.fullmatch(text.strip())
     if match is None:
         return None
     number, of = match["number"], match["of"]
@@ -188,7 +188,7 @@ def bare_page_number(text: str) -> str | None:
 def counted_page(text: str) -> tuple[int, int] | None:
     """The page number and the page count in a header or footer: "Minutes, page 3 of 12"."""
     stripped = text.strip()
-    match = _COUNTED.search(stripped) or _BARE_NUMBER.fullmatch(stripped)
+    match = _COUNTED.search(stripped) or _PAGE_NUMBER.fullmatch(stripped)
     number, of = (parse_int(match["number"]), parse_int(match["of"])) if match is not None else (None, None)
     return (number, of) if number is not None and of is not None and 0 < number <= of else None
 
@@ -201,7 +201,7 @@ def is_blank_notice(text: str) -> bool:
     return not _BLANK_NOTICE.sub("", folded)
 
 
-def _range(match: regex.Match[str] | None) -> PageRange | None:
+def _range(match: regex.Match[str] | None) -> PageRangeText | None:
     """The range of a match; None if one of its spans runs backwards."""
     if match is None:
         return None
@@ -213,4 +213,4 @@ def _range(match: regex.Match[str] | None) -> PageRange | None:
     first, last = min((first for first, _ in spans), default=None), max((last for _, last in spans), default=None)
     raw = match.group().strip()
     start = match.start() + match.group().index(raw)
-    return PageRange(first, last, raw, start, start + len(raw), bool(groups.get("onwards")))
+    return PageRangeText(first, last, raw, start, start + len(raw), bool(groups.get("onwards")))

@@ -9,8 +9,8 @@ CASE_NUMBER = regex.either(
     r"(?: (?:no|number|ref|reference))?\b"
 )
 CASE_DETAILS = tuple(
-    regex.either(form)
-    for form in (
+    regex.either(source)
+    for source in (
         r"^(?:application )?(?:site|location|address)\b(?! (?:description|visit|and))",
         r"^(?:proposal|proposed|development|description(?: of (?:development|proposal))?(?: ?:|$))",
         r"^(?:applicant|agent)\b",

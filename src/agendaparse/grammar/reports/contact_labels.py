@@ -25,7 +25,7 @@ KINDS: dict[str, str] = {
 """The pattern for the labels of each kind of field."""
 
 _ANY = "|".join(KINDS.values())
-_PATTERN_OF_KIND = {kind: regex.compile(form, regex.IGNORECASE) for kind, form in KINDS.items()}
+_PATTERN_OF_KIND = {kind: regex.compile(pattern, regex.IGNORECASE) for kind, pattern in KINDS.items()}
 LABEL = regex.compile(
     rf"(?<![\p{{L}}\-@.])(?P<label>(?:{_ANY})(?:\s*/\s*(?:{_ANY}))?)(?:\s+(?:no|number|address))?"
     r"\s*(?:\.?\s*[:;]|\.(?=\s)|\s[-–]\s)\s*[-–]?\s*",
@@ -56,7 +56,7 @@ _SLASH = regex.compile(r"\s*/\s*")
 
 def is_contact_line(text: str) -> bool:
     """Whether a line starts with a contact's label or holds nothing but a number or an address."""
-    if _opening(text) not in (None, "other"):
+    if _leading_label_kind(text) not in (None, "other"):
         return True
     found = [*find_telephones(text), *find_emails(text)]
     return bool(found) and sum(len(one.value) for one in found) * 2 > len(text)
@@ -64,10 +64,10 @@ def is_contact_line(text: str) -> bool:
 
 def names_contact(text: str) -> bool:
     """Whether a line starts with the label before a contact's name."""
-    return _opening(text) == "name"
+    return _leading_label_kind(text) == "name"
 
 
-def _opening(text: str) -> str | None:
+def _leading_label_kind(text: str) -> str | None:
     match = LABEL.match(text) or LABEL_ALONE.fullmatch(text)
     return kind_of_label(match["label"]) if match is not None else None
 
@@ -80,8 +80,8 @@ def names_other_people(text: str) -> bool:
 def kind_of_label(label: str) -> str:
     """The kind of field after a label: "name", "role", "telephone", "email" or "other"."""
     for part in (label, *_SLASH.split(label)):
-        for kind, form in _PATTERN_OF_KIND.items():
-            if form.fullmatch(part):
+        for kind, pattern in _PATTERN_OF_KIND.items():
+            if pattern.fullmatch(part):
                 return kind
     return "role" if label.lower().endswith(_POSTS) else "other"
 

@@ -95,7 +95,7 @@ def read_contact_lines(lines: Iterable[ContactLine[T]], *, only_contacts: bool =
         lines: Printed lines in order.
         only_contacts: Whether the lines are a cell or section for contacts, so that a name needs no label.
     """
-    reader: _Reader[T] = _Reader(only_contacts)
+    reader: _ContactReader[T] = _ContactReader(only_contacts)
     for line in _as_form_lines(lines, only_contacts):
         reader.read(line)
     return merge_contacts(one for one in reader.found if one.reachable or (one.name and (only_contacts or one.role)))
@@ -159,7 +159,7 @@ def _cut_to_contact(line: ContactLine[T], only_contacts: bool) -> tuple[ContactL
     return None, replace(line, text=text[name_start:]) if ends_with_name else None
 
 
-class _Reader(Generic[T]):
+class _ContactReader(Generic[T]):
     """Assigns labelled and unlabelled fields to contacts, line by line."""
 
     def __init__(self, only_contacts: bool) -> None:
@@ -223,7 +223,7 @@ class _Reader(Generic[T]):
             self._set("telephone", value, line)
             return
         details = _details_in(value)
-        if self._share_out(details, line):
+        if self._distribute(details, line):
             return
         trusted = self.only_contacts or expected in ("name", "role") or bool(_details_in(line.text))
         start = 0
@@ -233,7 +233,7 @@ class _Reader(Generic[T]):
             start = detail.end
         self._read_words(value[start:], line, trusted=trusted)
 
-    def _share_out(self, details: Sequence[ContactDetail], line: ContactLine[T]) -> bool:
+    def _distribute(self, details: Sequence[ContactDetail], line: ContactLine[T]) -> bool:
         """Give one detail to each of several names: "Jo Elm and Yusuf Ash" above "Tel: 01632 960111 / 960222"."""
         waiting = list(takewhile(lambda one: one.name and not one.reachable, reversed(self.found)))[::-1]
         if not (self.only_contacts and 1 < len(details) == len(waiting)):
@@ -362,7 +362,7 @@ def _fields_in(clause: str) -> Iterator[str]:
 
 def _classify(words: str, found: dict[str, str]) -> bool:
     """Record words as the first name, job title or team, and return whether they are one."""
-    if "name" not in found and (name := _bare_name(words)) is not None:
+    if "name" not in found and (name := _name_only(words)) is not None:
         found["name"] = name
     elif "role" not in found and is_job_title(words) and not is_team(words):
         found["role"] = words
@@ -373,7 +373,7 @@ def _classify(words: str, found: dict[str, str]) -> bool:
     return True
 
 
-def _bare_name(text: str) -> str | None:
+def _name_only(text: str) -> str | None:
     """The name, without office and post-nominal letters, if a text is nothing else."""
     people = parse_people(text)
     if len(people) == 1 and people[0].position is None and len(people[0].raw) >= len(text) - 1:

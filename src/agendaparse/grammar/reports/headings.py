@@ -209,15 +209,15 @@ def read_heading(text: str) -> HeadingText | None:
     Args:
         text: The heading without its number; a colon or full stop at its end does not matter.
     """
-    bare = tidy_heading(_REMARK.sub("", text) if ")" in text[-2:] else text)
-    if len(bare.split()) > 18:
+    tidied = tidy_heading(_REMARK.sub("", text) if ")" in text[-2:] else text)
+    if len(tidied.split()) > 18:
         return None
-    bare = _MISSPELT.sub("recommend", bare)
-    if not 1 < len(bare) <= 150:
+    tidied = _MISSPELT.sub("recommend", tidied)
+    if not 1 < len(tidied) <= 150:
         return None
-    if bare.casefold() == "proposal(s)":  # a form's prompt, unlike the "Proposal" of a planning report
+    if tidied.casefold() == "proposal(s)":  # a form's prompt, unlike the "Proposal" of a planning report
         return HeadingText("recommendations")
-    plain = _PLURAL.sub("", bare.replace("’", "'")).rstrip("? ")
+    plain = _PLURAL.sub("", tidied.replace("’", "'")).rstrip("? ")
     addressed = _ADDRESSED.fullmatch(plain)
     if addressed is not None and _KINDS.read(words_of(addressed["head"])) == "recommendations":
         return None if text.endswith(".") else HeadingText("recommendations", addressed["to"].strip())
@@ -241,10 +241,10 @@ def heading_kind(text: str) -> PartKind | None:
 
 def is_implication_kind(text: str) -> bool:
     """Whether a cell names a kind of implication, as tables do: "Legal, Statutory and Procurement"."""
-    bare = tidy_heading(text)
-    if not 1 < len(bare) < 100:
+    tidied = tidy_heading(text)
+    if not 1 < len(tidied) < 100:
         return False
-    return heading_kind(bare) in ("implication", "topic") or _ANY_TOPIC.read(words_of(bare)) is not None
+    return heading_kind(tidied) in ("implication", "topic") or _ANY_TOPIC.read(words_of(tidied)) is not None
 
 
 def names_topic(text: str) -> bool:
@@ -275,7 +275,7 @@ def split_merged_sections(text: str, *, boxed: bool = False) -> list[str]:
     if len(text) < _MIN_MERGED_CHARS or not (boxed or _starts_with_heading(text)):
         return [text]
     sentences = (match.end() for match in _SENTENCE_BREAK.finditer(text))
-    starts = [at for at in sentences if _starts_with_heading(text[at:]) in _MERGED_KINDS]
+    starts = [offset for offset in sentences if _starts_with_heading(text[offset:]) in _MERGED_KINDS]
     return [text[start:end].strip() for start, end in pairwise([0, *starts, len(text)])]
 
 

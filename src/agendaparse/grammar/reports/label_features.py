@@ -12,8 +12,8 @@ from agendaparse.grammar.reports.appendices import APPENDICES
 
 # Each pattern is one label, which counts once on a page.
 TITLE_LABELS = tuple(
-    regex.either(form)
-    for form in (
+    regex.either(source)
+    for source in (
         r"^(?:joint )?report (?:of|by|author|title|subject)\b",
         r"^report to\b",
         r"^from\s*:|^by\s*(?::|$)",
@@ -33,8 +33,8 @@ TITLE_LABELS = tuple(
     )
 )
 END_LABELS = tuple(
-    regex.either(form)
-    for form in (
+    regex.either(source)
+    for source in (
         r"^(?:contact|lead|responsible|reporting) officer\b|^officer (?:contact|presenting)\b|^contact\b",
         r"^background papers\b|^papurau cefndir\b",
         rf"^{APPENDICES}\b",
@@ -45,8 +45,8 @@ REPORT_LABELS = (
     TITLE_LABELS
     + END_LABELS
     + tuple(
-        regex.either(form)
-        for form in (
+        regex.either(source)
+        for source in (
             r"^portfolio\b|^(?:lead )?cabinet member\b",
             r"^purpose\b",
             r"^for\s*:|^for (?:decision|information|noting|discussion)$",

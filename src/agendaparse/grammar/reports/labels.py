@@ -82,10 +82,10 @@ _WORD_END = regex.compile(r"\s+|\.(?=\d)|_+|$")
 _COLON = regex.compile(r"\s*:\s*(?=\S|$)")
 _CAPITAL = regex.compile(r"(?<=[\s)])\p{Lu}")
 _FIELD_SEPARATORS = " ,;|"  # between a value and the next label on its line
-_RELEASE = regex.compile("|".join(rf"(?:{form})" for form in RELEASE_STATUSES), regex.IGNORECASE)
+_RELEASE = regex.compile("|".join(rf"(?:{source})" for source in RELEASE_STATUSES), regex.IGNORECASE)
 _REMARK = regex.compile(r"(?<=\w)\s*[\[(][^\])]*[\])]\s*$")  # advice to whoever fills in the form
-_MARKING = regex.compile("|".join(rf"(?:{form})" for form in PROTECTIVE_MARKINGS), regex.IGNORECASE)
-_GENERIC = regex.compile("|".join(rf"(?:{form})" for form in GENERIC_TITLES), regex.IGNORECASE)
+_MARKING = regex.compile("|".join(rf"(?:{source})" for source in PROTECTIVE_MARKINGS), regex.IGNORECASE)
+_GENERIC = regex.compile("|".join(rf"(?:{source})" for source in GENERIC_TITLES), regex.IGNORECASE)
 _UNKNOWN = regex.compile(r"(?P<label>\p{Lu}[^:;.!?\n]{1,70}?)\s*:\s*(?P<value>.*)", regex.DOTALL)
 _CONDITION = regex.compile(
     r"if\s+(?:yes|so|no|not|relevant|applicable|key)\s*,?\s+(?:please\s+)?(?:(?:add|state|give|list|name|insert|provide)\s+)?(?:the\s+)?",
@@ -127,7 +127,7 @@ def label_field(text: str) -> Field | None:
     """The field of a text that is only a label; None if the vocabulary does not have it."""
     if _KEY_QUESTION.fullmatch(text):
         return "key_decision"
-    words = _words(text) if len(text) <= _MAX_LABEL_CHARS else ()
+    words = _label_words(text) if len(text) <= _MAX_LABEL_CHARS else ()
     if not words or words[0] in _ARTICLES or words[-1] in _ARTICLES:
         return _KNOWN.meanings().get(words)
     if (found := _KNOWN.meanings().get(words) or _COMPOSED.read(words)) is not None or "/" not in text:
@@ -143,23 +143,25 @@ def opening_field(text: str) -> Field | None:
     return next((field for field in fields if field in _OPEN_ENDED), None)
 
 
-def _words(text: str) -> tuple[str, ...]:
+def _label_words(text: str) -> tuple[str, ...]:
     """The words a label is compared by, without the opening of a question ("Is this a ...")."""
-    bare = _TRAILING_PUNCTUATION.sub("", _PLURAL.sub("", _DEFINED.sub("", text).translate(_QUOTES)))
-    opening = _QUESTION_OPENING.match(bare)
-    bare = bare[opening.end() :] if opening is not None else bare
-    return tuple(word for word in words_of(bare) if word not in _JOINING)
+    stripped = _TRAILING_PUNCTUATION.sub("", _PLURAL.sub("", _DEFINED.sub("", text).translate(_QUOTES)))
+    opening = _QUESTION_OPENING.match(stripped)
+    stripped = stripped[opening.end() :] if opening is not None else stripped
+    return tuple(word for word in words_of(stripped) if word not in _JOINING)
 
 
-_KNOWN = WordList("report_labels", {word: field for field, words in LABELS.items() for word in words}, key=_words)
+_KNOWN = WordList("report_labels", {word: field for field, words in LABELS.items() for word in words}, key=_label_words)
 _COMPOSED = Phrases(COMPOSED)
 
 
 @cached(maxsize=16)
 def _first_words() -> frozenset[str]:
     """The words that a label can start with."""
-    built_in = {_words(label)[0] for label in _KNOWN.built_in}.union(*(words_of(f"{a} {b}") for _, a, b, _ in COMPOSED))
-    return frozenset(built_in - _ARTICLES).union(*(_words(label)[:1] for label in _KNOWN.added))
+    built_in = {_label_words(label)[0] for label in _KNOWN.built_in}.union(
+        *(words_of(f"{a} {b}") for _, a, b, _ in COMPOSED)
+    )
+    return frozenset(built_in - _ARTICLES).union(*(_label_words(label)[:1] for label in _KNOWN.added))
 
 
 @cached(maxsize=1024)
@@ -174,7 +176,7 @@ def read_label(text: str) -> LabelText | None:
     """
     if (question := _read_question(text)) is not None:
         return question
-    if (_words(text[:_MAX_LABEL_CHARS].split(" ", 1)[0]) or ("",))[0] not in _first_words():
+    if (_label_words(text[:_MAX_LABEL_CHARS].split(" ", 1)[0]) or ("",))[0] not in _first_words():
         return None
     for separator in _SEPARATOR.finditer(text[: _MAX_LABEL_CHARS + 4]):
         label = text[: separator.start()]

@@ -37,19 +37,19 @@ class AuthorLine(NamedTuple):
 
 def parse_author_line(text: str) -> AuthorLine:
     """Split "the Head of Parks to the Leisure Committee, 4 May 2031" into its author, body and date."""
-    author, committee, day = text, None, None
+    author, committee, date = text, None, None
     for match in _TO_BODY.finditer(text[:_MAX_AUTHOR_CHARS]):
-        body, day = body_and_date(text[match.end() :])
+        body, date = body_and_date(text[match.end() :])
         if is_committee(title_case(body)) and not _ITS_CLERK.search(text):
             author, committee = text[: match.start()], body
             break
     else:
-        before, day = body_and_date(text)
-        if day is not None and before:
+        before, date = body_and_date(text)
+        if date is not None and before:
             author = before
     if not author.casefold().startswith("the leader"):
         author = _ARTICLE.sub("", author)
-    return AuthorLine(author, committee, day)
+    return AuthorLine(author, committee, date)
 
 
 def title_case(text: str) -> str:

@@ -7,15 +7,15 @@ from agendaparse.grammar import lazy_regex as regex
 NOTHING = r"(?:none|nil|n/?a|not\s+applicable|dim)"
 """A pattern for them."""
 
-_ALONE = regex.compile(rf"[\s.]*(?:{NOTHING}|[-–—]+)[\s.]*", regex.IGNORECASE)
+_NIL_VALUE = regex.compile(rf"[\s.]*(?:{NOTHING}|[-–—]+)[\s.]*", regex.IGNORECASE)
 _NOBODY = regex.compile(r"(?:there\s+(?:was|were)\s+)?(?:no|nobody|none|nil|dim)\b(?!\.\s?\d)", regex.IGNORECASE)
 
 
-def says_nothing(text: str) -> bool:
+def is_nil_value(text: str) -> bool:
     """Whether a text is such a word, or a dash, and no more."""
-    return _ALONE.fullmatch(text) is not None
+    return _NIL_VALUE.fullmatch(text) is not None
 
 
-def says_nobody(text: str) -> bool:
+def names_nobody(text: str) -> bool:
     """Whether a text starts by saying that there is nobody to name: "None received"; "No. 4" is a number."""
     return _NOBODY.match(text) is not None

@@ -26,14 +26,14 @@ from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.reports.contact_labels import names_contact
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 from agendaparse.roles.agenda.entries import (
+    COLUMN_HEADING,
     CONTACT,
     DESCRIPTION,
     EXCLUSION,
-    HEAD,
     ITEM,
     PAGES,
     PART,
-    is_paged,
+    has_page_range,
     item_number,
 )
 from agendaparse.roles.agenda.headings import MAX_TITLE_WORDS, is_lettered_part, is_short, names_part
@@ -70,7 +70,7 @@ def _labels_members(entries: Sequence[Block], index: int) -> bool:
 
 def _names_meeting(entry: Block) -> bool:
     """Whether an entry above the items repeats the committee or the date of the meeting."""
-    if entry.label is not None or is_paged(entry) or not entry.emphasised:
+    if entry.label is not None or has_page_range(entry) or not entry.emphasised:
         return False
     return is_committee(entry.text.removesuffix(" Agenda").removesuffix(" AGENDA")) or starts_with_date(entry.text)
 
@@ -104,7 +104,7 @@ class EntryClassifier:
         self.titles = TitleStyle(entries, [one.index for one in series])
         self.mastheads = set(self._mastheads())
         self.has_contacts = any(names_contact(entry.text) for entry in entries[self.first : self.last])
-        self.has_ranges = any(map(is_paged, entries))  # from a publishing system, which numbers nearly all items
+        self.has_ranges = any(map(has_page_range, entries))  # from a publishing system, which numbers nearly all items
         self.item: Block | None = None  # the current item
         self.in_points = False  # whether the last paragraphs were its lettered points
         self.item_has_pages = False
@@ -136,7 +136,7 @@ class EntryClassifier:
         if reason := self._part_reason(index):
             return Role(PART, reason, ITEM if entry.label else DESCRIPTION)
         if self._is_column_heading(entry):
-            return Role(HEAD, "names a column")
+            return Role(COLUMN_HEADING, "names a column")
         if self._is_unnumbered_item(index):
             return Role(ITEM, "has the style of the numbered titles", DESCRIPTION)
         if index < self.last and self._is_exclusion_motion(entry):
@@ -147,8 +147,8 @@ class EntryClassifier:
 
     def _advance(self, entry: Block) -> None:
         """Update the state after an entry."""
-        self.after_heading = self.after_heading or entry.has_role(PART, HEAD)
-        self.item_has_pages = is_paged(entry) or (self.item_has_pages and not entry.has_role(ITEM))
+        self.after_heading = self.after_heading or entry.has_role(PART, COLUMN_HEADING)
+        self.item_has_pages = has_page_range(entry) or (self.item_has_pages and not entry.has_role(ITEM))
         lettered = (entry.label or "").strip("().").isalpha()
         self.in_points = entry.has_role(DESCRIPTION) and (lettered or self.in_points)
         if entry.has_role(ITEM, PART, EXCLUSION):
@@ -228,7 +228,7 @@ class EntryClassifier:
         if not worded or is_agenda_heading(entry.text) or entry.text.endswith(".") or self.titles.is_at_right(entry):
             return False
         emphasised = entry.bold or entry.underlined or entry.capitals or entry.position.wide
-        return emphasised and self._is_above_item(index) and (not self.titles.like(entry) or self._is_group(index))
+        return emphasised and self._is_above_item(index) and (not self.titles.matches(entry) or self._is_group(index))
 
     def _is_above_item(self, index: int) -> bool:
         """Whether the next entry, notes in brackets aside, is a numbered item."""
@@ -241,7 +241,7 @@ class EntryClassifier:
         return self.has_ranges and in_own_row and not self._is_unnumbered_item(index)
 
     def _has_title_style(self, entry: Block) -> bool:
-        return self.titles.strong and self.titles.like(entry)
+        return self.titles.strong and self.titles.matches(entry)
 
     def _is_unnumbered_item(self, index: int) -> bool:
         """Whether an entry without a number is an item."""
@@ -269,7 +269,7 @@ class EntryClassifier:
         continues = any(one.sources is entry.sources for one in self.entries[index + 1 : index + 2])  # "MOTION: that"
         if continues or find_dates(entry.text, default_year=LEAP_YEAR):  # "Works Committee, 24 November", under minutes
             return False
-        if is_short(entry.text, MAX_TITLE_WORDS) and (is_paged(entry) or not self.has_ranges):
+        if is_short(entry.text, MAX_TITLE_WORDS) and (has_page_range(entry) or not self.has_ranges):
             return True
         return index < self.last and self._starts_own_table(index) and not self._heads_items(index)
 
@@ -296,7 +296,7 @@ class EntryClassifier:
     def _is_outside(self, index: int) -> bool:
         """Whether an entry after the last number is outside the agenda."""
         entry = self.entries[index]
-        if is_paged(entry) and (entry.label is not None or not ends_agenda(entry.text)):
+        if has_page_range(entry) and (entry.label is not None or not ends_agenda(entry.text)):
             return False
         if self._is_listed_row(index) or self._is_unnumbered_item(index) or self._is_exclusion_item(index):
             return False

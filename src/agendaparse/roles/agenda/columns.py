@@ -31,9 +31,9 @@ _PAGES_PART = regex.compile(
     r"[(\[]?\s*(?:pages?|pp?\.?|tudalen(?:nau)?)?\s*(?:\d{1,4}\s*)?(?:[-–—]|to|,|and)?\s*(?:\d{1,4})?\s*[)\]]?",
     regex.IGNORECASE,
 )
-_PAGES_ALONE = regex.compile(r"\d{1,4}\s*[-–—]\s*\d{1,4}")
+_PAGE_SPAN = regex.compile(r"\d{1,4}\s*[-–—]\s*\d{1,4}")
 _TIME_CELL = regex.compile(r"(?:\d{1,2}(?:[.:]\d\d)?\s*(?:[ap]\.?m\.?)?(?:\s*[-–]\s*)?){1,2}", regex.IGNORECASE)
-_BARE_PAGES = regex.compile(r"\d{1,4}(?:\s*[-–—]\s*\d{1,4})?")
+_PAGE_NUMBERS = regex.compile(r"\d{1,4}(?:\s*[-–—]\s*\d{1,4})?")
 _NUMBER_CELL = regex.compile(
     r"""(?x)
     (?: \* | (?-i: E\d? \s ) )? \s* (?: item \s* )? \(?          # "* 3.", "E1 5." (exempt), "Item 4"
@@ -100,7 +100,7 @@ def role_of_cell(cell: Cell, position: int, cells: Sequence[Cell], roles: dict[i
     role, text = roles.get(cell.column), cell.text
     if position and is_column_heading(text) == "pages":  # repeated beside the heading of each part
         return "other"
-    if role == "other" and _marks_pages(text):  # the pages share the margin with the wards
+    if role == "other" and _is_page_range(text):  # the pages share the margin with the wards
         return "pages"
     if role == "title" and position and not is_item_number(cells[position - 1].text) and _is_pages_cell(text):
         return "pages"  # the number shares a cell with the title, so the row's columns are not those of the header
@@ -142,19 +142,21 @@ class LooseColumns:
         if not block.lines:
             yield "title", block
             return
-        shares: dict[str, list[Line]] = {"title": [], "other": [], "pages": [], "contact": []}
+        lines_by_role: dict[str, list[Line]] = {"title": [], "other": [], "pages": [], "contact": []}
         for line in block.lines:
             by_role: dict[str, list[Segment]] = {}
             for segment in self._cut(line.segments):
                 by_role.setdefault(self._role(segment), []).append(segment)
             for role, segments in by_role.items():
-                shares[role].append(line if len(by_role) == 1 else Line(line.page, segments))
-        if len(shares["title"]) == len(block.lines) and not any(shares[role] for role in shares if role != "title"):
+                lines_by_role[role].append(line if len(by_role) == 1 else Line(line.page, segments))
+        if len(lines_by_role["title"]) == len(block.lines) and not any(
+            lines_by_role[role] for role in lines_by_role if role != "title"
+        ):
             yield "title", block
             return
-        for role, lines in shares.items():
+        for role, lines in lines_by_role.items():
             if lines:
-                yield role, make_block(lines) if role == "title" else _plain(lines)
+                yield role, make_block(lines) if role == "title" else _unlabelled_block(lines)
 
     def _cut(self, segments: Sequence[Segment]) -> Iterator[Segment]:
         """Split segments at column edges where the gap was too narrow for layout to split them."""
@@ -165,18 +167,18 @@ class LooseColumns:
                 before = [run for run in rest.runs if run.box.x0 <= edge - ALIGNED_PT]
                 if not before or not later:
                     continue
-                part = _segment(later)
+                part = _segment_of_runs(later)
                 if edge == self.pages and not _is_pages_part(part.text) and self.contact is None:
                     continue
-                yield _segment(before)
+                yield _segment_of_runs(before)
                 rest = part
             yield rest
 
     def _role(self, segment: Segment) -> str:
         """The column of a segment. Text in the pages column that is no page number belongs to the title."""
-        if segment.box.x0 < self.margin and _PAGES_ALONE.fullmatch(segment.text):
+        if segment.box.x0 < self.margin and _PAGE_SPAN.fullmatch(segment.text):
             return "pages"
-        if self.other is not None and segment.box.x0 > self.other - COLUMN_GAP_PT and _marks_pages(segment.text):
+        if self.other is not None and segment.box.x0 > self.other - COLUMN_GAP_PT and _is_page_range(segment.text):
             return "pages"
         edges = {"pages": self.pages, "contact": self.contact, "other": self.other}
         if not _is_pages_part(segment.text) and is_column_heading(segment.text) != "pages":
@@ -187,11 +189,11 @@ class LooseColumns:
         return started[max(started)] if started else "title"
 
 
-def _segment(runs: Sequence[Run]) -> Segment:
+def _segment_of_runs(runs: Sequence[Run]) -> Segment:
     return Segment(text_of(runs), Box.around(run.box for run in runs), list(runs))
 
 
-def _plain(lines: list[Line]) -> Block:
+def _unlabelled_block(lines: list[Line]) -> Block:
     """A block whose leading digits are text and not a label."""
     block = make_block(lines)
     if block.label:
@@ -242,7 +244,9 @@ def _page_edges(segments: Sequence[Segment], headings: Sequence[Segment]) -> lis
     def is_under_heading(segment: Segment) -> bool:
         return any(segment.box.overlap_x(heading.box) > 0 for heading in headings)
 
-    ranges = (s for s in segments if _marks_pages(s.text) or (_BARE_PAGES.fullmatch(s.text) and is_under_heading(s)))
+    ranges = (
+        s for s in segments if _is_page_range(s.text) or (_PAGE_NUMBERS.fullmatch(s.text) and is_under_heading(s))
+    )
     return [segment.box.x0 for segment in (*headings, *ranges)]
 
 
@@ -255,9 +259,9 @@ def _are_level(a: Segment, b: Segment) -> bool:
     return abs(a.box.mid_y - b.box.mid_y) < ALIGNED_PT
 
 
-def _aligned_page_numbers(beyond: Sequence[Segment], segments: Sequence[Segment]) -> list[float]:
+def _aligned_page_numbers(at_right: Sequence[Segment], segments: Sequence[Segment]) -> list[float]:
     """The left edges of bare page numbers that are aligned, end the lines of titles, and count up."""
-    found = [s for s in beyond if _BARE_PAGES.fullmatch(s.text)]
+    found = [s for s in at_right if _PAGE_NUMBERS.fullmatch(s.text)]
     if len(found) < 2:
         return []
     left, edge = min(s.box.x0 for s in found), max(s.box.x1 for s in found)
@@ -273,6 +277,6 @@ def _left_of(other: Segment, segment: Segment) -> bool:
     return other is not segment and other.box.x1 < segment.box.x0 and _are_level(other, segment)
 
 
-def _marks_pages(text: str) -> bool:
+def _is_page_range(text: str) -> bool:
     found = find_page_range(text)
     return found is not None and found.first is not None and len(found.raw) >= len(text) - 2

@@ -20,8 +20,8 @@ from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.layout.block_builder import make_block
 from agendaparse.roles.agenda.columns import LooseColumns, loose_columns, role_of_cell, roles_of_columns
 from agendaparse.roles.agenda.paragraphs import (
+    is_next_line,
     point_beside,
-    runs_on,
     split_by_style,
     tabbed_at,
     text_left,
@@ -31,17 +31,17 @@ _LETTERED_CASE = regex.compile(  # "c. 31/0044 Mill House", "c. 19 Mill Lane"
     r"[a-z][.)]\s+(?=(?:\p{Lu}{1,3}/)?\d{2,4}/\d{3}|\d{1,3}\s+\p{Lu})"
 )
 _LEADER = regex.compile(r"\s*(?:[.…]\s?){4,}+(?P<pages>\d{1,4}(?:\s*[-–]\s*\d{1,4})?)?$")
-_BARE_RANGE = regex.compile(r"([0-9]{1,3})\s*[-–—]\s*([0-9]{1,3})")
+_RANGE_ONLY = regex.compile(r"([0-9]{1,3})\s*[-–—]\s*([0-9]{1,3})")
 SAME_ROW_PT = 7.0  # tops that differ by less are in one row
 
 
 ITEM, SUB_ITEM, DESCRIPTION = "item heading", "sub-item heading", "description"
-PART, HEAD = "heading of a part", "column heading"
+PART, COLUMN_HEADING = "heading of a part", "column heading"
 EXCLUSION = "exclusion of the public"
 PAGES, CONTACT = "pages", "contact"  # columns attached to an entry
 
 
-def is_paged(entry: Block) -> bool:
+def has_page_range(entry: Block) -> bool:
     """Whether a page range is printed in or beside an entry."""
     found = find_page_range(entry.text)
     return bool(entry.attached(PAGES)) or (found is not None and found.first is not None)
@@ -67,20 +67,20 @@ def entries_of(items: Iterable[Item]) -> list[Block]:
     found: list[Block] = []
     loose: list[Block] = []
     columns: LooseColumns | None = None
-    headed: tuple[int, dict[int, str]] | None = None
+    last_header: tuple[int, dict[int, str]] | None = None
     for item in _in_order(items):
         if not isinstance(item, Table):
             loose.append(item)
             continue
         columns = _add_loose(found, loose, columns)
         loose = []
-        roles, head = roles_of_columns(item)
-        if head:
-            headed = (item.width, roles)
-            columns = _with_page_column(columns, item, roles, min(head))
-        elif headed is not None and headed[0] == item.width:
-            roles = headed[1]  # a table that continues under an earlier table's header
-        found.extend(_table_entries(item, roles, head))
+        roles, header_rows = roles_of_columns(item)
+        if header_rows:
+            last_header = (item.width, roles)
+            columns = _with_page_column(columns, item, roles, min(header_rows))
+        elif last_header is not None and last_header[0] == item.width:
+            roles = last_header[1]  # a table that continues under an earlier table's header
+        found.extend(_table_entries(item, roles, header_rows))
     _add_loose(found, loose, columns)
     found = [_without_leader(entry) for entry in found]
     parts = [part for entry, below in pairwise([*found, None]) if entry for part in _split_entry(entry, below)]
@@ -109,7 +109,7 @@ def _attach_loose_pages(entries: Sequence[Block]) -> list[Block]:
     """Move a paragraph that is only a range, such as "7 - 18" set flush right, beside the entry above it."""
     kept: list[Block] = []
     for entry in entries:
-        span = _BARE_RANGE.fullmatch(entry.full_text)
+        span = _RANGE_ONLY.fullmatch(entry.full_text)
         if kept and not entry.full_text and entry.attached(PAGES) and not entry.struck:  # all that a leader has left
             kept[-1].attach(PAGES, *entry.attached(PAGES))
             kept[-1].sources += entry.sources
@@ -150,11 +150,11 @@ def _position(item: Item) -> tuple[int, float]:
     return item.pages[0] or 0, box.top if box else 0.0
 
 
-def _table_entries(table: Table, roles: dict[int, str], head: set[int]) -> Iterator[Block]:
+def _table_entries(table: Table, roles: dict[int, str], header_rows: set[int]) -> Iterator[Block]:
     """The entries of a table's rows, without its header."""
     for index, row in enumerate(table.rows):
         cells = [cell for cell in row if any(block.text or block.label or block.struck for block in cell.blocks)]
-        if not cells or index in head:
+        if not cells or index in header_rows:
             continue
         wide = len(cells) == 1 and table.width > 1 and cells[0].colspan >= table.width
         yield from _row_entries(cells, roles, Position(table, index, wide=wide))
@@ -163,15 +163,15 @@ def _table_entries(table: Table, roles: dict[int, str], head: set[int]) -> Itera
 def _row_entries(cells: Sequence[Cell], roles: dict[int, str], position: Position) -> list[Block]:
     """The entries of one row; the first has its number, its pages and its contacts."""
     by_role: dict[str, list[Block]] = defaultdict(list)
-    for place, cell in enumerate(cells):
-        role = "title" if position.wide else role_of_cell(cell, place, cells, roles)
+    for index, cell in enumerate(cells):
+        role = "title" if position.wide else role_of_cell(cell, index, cells, roles)
         by_role[role] = cell.blocks[:1] if role == "number" else [*by_role[role], *cell.blocks]
-    entries = [block.copy(position._replace(row_index=place)) for place, block in enumerate(by_role["title"])]
+    entries = [block.copy(position._replace(row_index=index)) for index, block in enumerate(by_role["title"])]
     for number in by_role["number"]:
         if entries and can_take_number(entries[0]):
             entries[0] = with_number(number.copy(), entries[0])
             continue
-        entries.insert(0, replace(number.copy(position._replace(wide=False)), label=_printed(number), text=""))
+        entries.insert(0, replace(number.copy(position._replace(wide=False)), label=_number_text(number), text=""))
         for below in entries[1:2]:  # a lettered sub-item begins in the row of its number
             below.sources, below.position = (*below.sources, number), position._replace(row_index=1)
     for role in (PAGES, CONTACT) if entries else ():
@@ -192,14 +192,14 @@ def _is_address(entry: Block) -> bool:
 def with_number(number: Block, entry: Block) -> Block:
     """An entry labelled with the number printed beside it."""
     return replace(
-        entry, kind="list_item", label=_printed(number), text=entry.full_text,
+        entry, kind="list_item", label=_number_text(number), text=entry.full_text,
         lines=[*number.lines, *entry.lines],
         struck=number.struck + entry.struck, pages=tuple(dict.fromkeys(number.pages + entry.pages)),
         sources=entry.sources + number.sources, side_blocks=number.side_blocks + entry.side_blocks,
     )  # fmt: skip
 
 
-def _printed(number: Block) -> str:
+def _number_text(number: Block) -> str:
     return f"{number.label or ''} {number.text}".strip().replace(" .", ".").removesuffix(" K")
 
 
@@ -230,7 +230,12 @@ def _add_title(found: list[Block], block: Block, origin: Block) -> None:
     """Add a paragraph of the title column, or join it to the one that it continues."""
     before = found[-1] if found else None
     # Parts of one block were split on purpose, so only different blocks are joined.
-    if before and block.label is None and runs_on(before, block) and not any(one is origin for one in before.sources):
+    if (
+        before
+        and block.label is None
+        and is_next_line(before, block)
+        and not any(one is origin for one in before.sources)
+    ):
         found[-1] = in_place_of(before, make_block([*before.lines, *block.lines]))
         found[-1].sources += (origin,)
     else:
@@ -253,10 +258,10 @@ def _owner(found: Sequence[Block], part: Block) -> Block | None:
     box = part.first_line_box
     best: Block | None = None
     for entry in found:
-        place = entry.first_line_box
-        if place is None or box is None or entry.pages[0] != part.pages[0]:
+        first_line = entry.first_line_box
+        if first_line is None or box is None or entry.pages[0] != part.pages[0]:
             continue
-        if place.top <= box.mid_y and (entry.label or best is None or place.top > box.top - 2):
+        if first_line.top <= box.mid_y and (entry.label or best is None or first_line.top > box.top - 2):
             best = entry
     if best is None and box is not None:
         best = next((entry for entry in reversed(found) if entry.pages[0] != part.pages[0]), None)

@@ -23,7 +23,7 @@ from agendaparse.roles.agenda.entries import (
     PAGES,
     SUB_ITEM,
     entries_of,
-    is_paged,
+    has_page_range,
 )
 from agendaparse.roles.agenda.headings import (
     is_lettered_part,
@@ -31,7 +31,7 @@ from agendaparse.roles.agenda.headings import (
     names_part,
 )
 from agendaparse.roles.agenda.listing import ListedItem, list_items
-from agendaparse.roles.agenda.numbers import label_bare_numbers, with_running_numbers
+from agendaparse.roles.agenda.numbers import label_unpunctuated_numbers, with_running_numbers
 from agendaparse.roles.agenda.readings import choose_items
 from agendaparse.roles.agenda.subitems import mark_sub_items
 from agendaparse.roles.outlines import Choice
@@ -104,7 +104,7 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
     breaks = {index for index, entry in enumerate(entries) if names_part(entry) or is_plain_heading(entry)}
     breaks |= {index for index in range(len(entries)) if is_lettered_part(entries, index)}
     series, choice = choose_items(entries, heading, breaks, names_part, supplement=supplement)
-    label_bare_numbers(entries, series)
+    label_unpunctuated_numbers(entries, series)
     supplement = supplement or _lists_only_some(entries, series)
     if series:
         EntryClassifier(entries, series, heading).mark()
@@ -115,7 +115,7 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
 
 def _lists_only_some(entries: Sequence[Block], series: Sequence[Numbered]) -> bool:
     """Whether a list is a supplement by its form: it does not start at 1, and every item has papers."""
-    return bool(series) and series[0].count >= 2 and all(is_paged(entries[one.index]) for one in series)
+    return bool(series) and series[0].count >= 2 and all(has_page_range(entries[one.index]) for one in series)
 
 
 def _copy_roles(entries: Sequence[Block]) -> None:
@@ -152,9 +152,9 @@ def _in_one_language(entries: Sequence[Block]) -> Sequence[Block]:
     if (first > 0) == (second > 0):
         return entries
     between = range(halves[0][-1] + 1, halves[1][0])
-    over = (index for index in between if entries[index].pages[0] != entries[index - 1].pages[-1])
-    begins = next(over, halves[1][0])  # the second agenda's heading is on its page
-    return entries[begins:] if first > 0 else entries[:begins]
+    on_new_page = (index for index in between if entries[index].pages[0] != entries[index - 1].pages[-1])
+    second_start = next(on_new_page, halves[1][0])  # the second agenda's heading is on its page
+    return entries[second_start:] if first > 0 else entries[:second_start]
 
 
 def _find_heading(entries: Sequence[Block]) -> int | None:

@@ -9,14 +9,14 @@ from itertools import pairwise
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.exempt import Ground, find_ground, resolves_exclusion, without_ground
-from agendaparse.grammar.numbers.pages import PageRange, find_page_range, parse_pages_cell, without_page_range
+from agendaparse.grammar.numbers.pages import PageRangeText, find_page_range, parse_pages_cell, without_page_range
 from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.roles.agenda.entries import DESCRIPTION, EXCLUSION, ITEM, PAGES, PART, SUB_ITEM, level_of
 from agendaparse.roles.series import integers_in
 
 MAX_PAGE_GAP = 2  # from the last page of one item to the first of the next, which may follow a blank page
 
-_BARE_RANGE = regex.compile(r" \d{1,3} [-–] \d{1,3}$")
+_TRAILING_RANGE = regex.compile(r" \d{1,3} [-–] \d{1,3}$")
 _TRAILING_DASH = regex.compile(r"\s+[-–—]$")
 
 
@@ -56,7 +56,7 @@ def list_items(entries: Sequence[Block]) -> list[ListedItem | Block]:
     groups = list(_groups(entries))
     ranges = [_page_range(group) for group in groups]
     if not any(ranges):
-        groups, ranges = _with_bare_ranges(groups)
+        groups, ranges = _with_trailing_ranges(groups)
     starts = sorted(found.first for found in ranges if found is not None and found.first is not None)
     return [
         group[0] if group[0].has_role(PART, EXCLUSION) else _item(group, _first_and_last(found, starts))
@@ -64,16 +64,17 @@ def list_items(entries: Sequence[Block]) -> list[ListedItem | Block]:
     ]
 
 
-def _with_bare_ranges(groups: Sequence[list[Block]]) -> tuple[list[list[Block]], list[PageRange | None]]:
+def _with_trailing_ranges(groups: Sequence[list[Block]]) -> tuple[list[list[Block]], list[PageRangeText | None]]:
     """Split off the pages that a converter ran into the titles, "Skate Park 21 - 40", if they follow each other."""
-    matches = [_BARE_RANGE.search(group[0].text) if group[0].has_role(ITEM, SUB_ITEM) else None for group in groups]
+    matches = [_TRAILING_RANGE.search(group[0].text) if group[0].has_role(ITEM, SUB_ITEM) else None for group in groups]
     spans = [integers_in(match.group()) for match in matches if match is not None]
     in_order = all(first <= last for first, last in spans)
     if len(spans) < 2 or not in_order or not all(0 < b[0] - a[1] <= MAX_PAGE_GAP for a, b in pairwise(spans)):
         return list(groups), [None] * len(groups)
     pairs = list(zip(groups, matches, strict=True))
     shortened = [
-        [replace(head, text=head.text[: match.start()]) if match else head, *rest] for (head, *rest), match in pairs
+        [replace(heading, text=heading.text[: match.start()]) if match else heading, *rest]
+        for (heading, *rest), match in pairs
     ]
     return shortened, [parse_pages_cell(match.group().strip()) if match else None for match in matches]
 
@@ -92,8 +93,8 @@ def _groups(entries: Sequence[Block]) -> Iterator[list[Block]]:
 
 
 def _item(group: Sequence[Block], pages: tuple[int, int] | None) -> ListedItem:
-    head = group[0]
-    title = without_page_range(head.text.lstrip("-–— ") or " ".join(head.struck))
+    heading = group[0]
+    title = without_page_range(heading.text.lstrip("-–— ") or " ".join(heading.struck))
     ground = None if resolves_exclusion(title) else find_ground(title)
     if ground is not None:
         rest = without_ground(title, ground)
@@ -101,24 +102,24 @@ def _item(group: Sequence[Block], pages: tuple[int, int] | None) -> ListedItem:
             ground = None
         else:
             title = rest or title
-    number = head.number.value if head.number is not None else None
-    level = level_of(head) or int(head.has_role(SUB_ITEM))
+    number = heading.number.value if heading.number is not None else None
+    level = level_of(heading) or int(heading.has_role(SUB_ITEM))
     return ListedItem(group, number, level, _TRAILING_DASH.sub("", title) or title, ground, pages)
 
 
-def _page_range(group: Sequence[Block]) -> PageRange | None:
+def _page_range(group: Sequence[Block]) -> PageRangeText | None:
     """The first range in the heading, else beside the item, else in the text under it."""
-    head, *under = group
+    heading, *under = group
     beside = [block.full_text for entry in group for block in entry.attached(PAGES)]
     found = (
-        find_page_range(head.text or " ".join(head.struck)),
+        find_page_range(heading.text or " ".join(heading.struck)),
         *map(parse_pages_cell, [" ".join(beside), *beside]),  # a narrow column wraps "(Pages 5 -" / "24)"
         *(find_page_range(entry.text) for entry in under),
     )
     return next((one for one in found if one is not None and one.first is not None), None)
 
 
-def _first_and_last(found: PageRange | None, starts: Sequence[int]) -> tuple[int, int] | None:
+def _first_and_last(found: PageRangeText | None, starts: Sequence[int]) -> tuple[int, int] | None:
     """The pages of a range. One printed as "5 onwards" ends before the papers of the next item, if there are any."""
     if found is None or found.first is None or found.last is None:
         return None

@@ -16,7 +16,7 @@ from agendaparse.grammar.numbers.minute_numbers import MINUTE_NUMBER, is_minute_
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.block_builder import make_block
 from agendaparse.roles.agenda.columns import is_item_number
-from agendaparse.roles.agenda.entries import can_take_number, in_place_of, is_paged, side_by_side, with_number
+from agendaparse.roles.agenda.entries import can_take_number, has_page_range, in_place_of, side_by_side, with_number
 from agendaparse.roles.agenda.paragraphs import text_left
 from agendaparse.roles.series import (
     INDENT_TOLERANCE,
@@ -30,21 +30,24 @@ from agendaparse.roles.series import (
     with_gaps_filled,
 )
 
-ITEM, WEAK = 0.1, -0.4  # the weight of an entry with a label, and of one that starts with bare digits
-STANDING = 1.0  # what a standing title or a page range adds
-SURE = 4.0  # the score at which a list is the agenda, whatever follows it
-SENTENCE = -1.5  # the penalty for a note
-BESIDE = 8.0  # points between a number and its title that make a column of numbers
+LABELLED_WEIGHT, UNLABELLED_WEIGHT = (
+    0.1,
+    -0.4,
+)  # the weight of an entry with a label, and of one that starts with bare digits
+TYPICAL_WEIGHT = 1.0  # what a standing title or a page range adds
+CERTAIN_SCORE = 4.0  # the score at which a list is the agenda, whatever follows it
+NOTE_WEIGHT = -1.5  # the penalty for a note
+NUMBER_GAP_PT = 8.0  # points between a number and its title that make a column of numbers
 
 _ITEM_WORD = regex.compile(r"^(?:agenda\s+)?(?:item|eitem)\s+|^E\d?\s+(?=\d)", regex.IGNORECASE)
-_BARE_FIGURE = regex.compile(
+_UNPUNCTUATED_NUMBER = regex.compile(
     r"(\d{1,4}(?:\([a-z]{1,4}\))?),?\s+(?:[-–]\s+)?(?=\d{2,4}/\d|\d{1,3}\p{L}?\s+\p{Lu}|\p{L}{2}|[\"“‘'(])"
 )
 _BRACKETED_PART = regex.compile(r"(\d{1,3})\s*\((\w{1,4})\)[.:]?")
 _INITIAL = regex.compile(r"([IVX]\.)\s+(?=\p{Lu})")
 _INITIAL_LETTER = regex.compile(r"(?P<label>(?P<value>\p{Lu})\.)\s+(?=\S)")
 _NUMBER = regex.compile(rf"(?P<value>{MINUTE_NUMBER}|\d{{3,4}}(?=[.:]?$))[.:)]?(?:\s+(?=[\p{{Lu}}\"“'‘(])|$)")
-_MARK = regex.compile(r"(\d{1,2}(?=\s+\p{L})|[a-z][.)])\s+(?=\S)")
+_LINE_LABEL = regex.compile(r"(\d{1,2}(?=\s+\p{L})|[a-z][.)])\s+(?=\S)")
 _WITH_COMMITTEE = regex.compile(r"\d{1,4}/\d{1,4}/\p{L}{2,8}")  # "30/53/Plan"
 _LETTERED = regex.compile(r"([A-Z]{1,2})\.?(\d{1,2})[.:)]?")
 _FIRST_POINT = regex.compile(r"(\(?a[.)])\s+(?=\S)")
@@ -58,10 +61,10 @@ def read_number(raw: str) -> tuple[Label, str] | None:
     """
     text = _ITEM_WORD.sub("", raw.strip().strip("*").strip())
     if part := _BRACKETED_PART.fullmatch(text):
-        figure = parse_int(part[2]) or roman_value(
+        part_value = parse_int(part[2]) or roman_value(
             part[2]
         )  # "3(ii)"; "(c)" is a letter, of which no list has a hundred
-        label = parse_label(f"{part[1]}.{figure}" if 0 < figure < 50 else f"{part[1]}{part[2]}")
+        label = parse_label(f"{part[1]}.{part_value}" if 0 < part_value < 50 else f"{part[1]}{part[2]}")
         return (label, f"{part[1]}({part[2]})") if label else None
     if match := _LETTERED.fullmatch(text):
         number = text[: match.end(2)]
@@ -79,7 +82,7 @@ def number_candidates(entries: Sequence[Block], start: int, breaks: Collection[i
 
     `breaks` are the positions of headings after which the numbers may restart.
     """
-    return _weighted(entries, _numbered(entries, list(_figures(entries, start))), breaks)
+    return _weighted(entries, _numbered(entries, list(_leading_numbers(entries, start))), breaks)
 
 
 def item_series(
@@ -95,8 +98,8 @@ def item_series(
     """
     found, _ = find_series(candidates, sparse=supplement)
     while found:  # a list after the items may be longer: letters received, notes
-        before, worth = find_series([one for one in candidates if one.index < found[0].index], sparse=supplement)
-        if worth < SURE:
+        before, score = find_series([one for one in candidates if one.index < found[0].index], sparse=supplement)
+        if score < CERTAIN_SCORE:
             break
         found = before
     if found:
@@ -107,7 +110,7 @@ def item_series(
             found += find_series(private)[0]
         return list(_without_lists(found))
     found, _ = max(
-        map(find_series, letter_and_roman_readings(_numbered(entries, list(_letters(entries, start))))),
+        map(find_series, letter_and_roman_readings(_numbered(entries, list(_leading_letters(entries, start))))),
         key=itemgetter(1),
     )
     return found if len(found) > 2 else []
@@ -137,7 +140,7 @@ def _without_lists(series: Sequence[Numbered]) -> Iterator[Numbered]:
             yield one
 
 
-def label_bare_numbers(entries: Sequence[Block], series: Sequence[Numbered]) -> None:
+def label_unpunctuated_numbers(entries: Sequence[Block], series: Sequence[Numbered]) -> None:
     """Turn into labels the digits that only their series shows to be item numbers."""
     for one in series:
         entry = entries[one.index]
@@ -146,18 +149,18 @@ def label_bare_numbers(entries: Sequence[Block], series: Sequence[Numbered]) -> 
             entry.text = text.strip()
 
 
-def _numbered(entries: Sequence[Block], read: Sequence[tuple[int, Label, str]]) -> list[Numbered]:
+def _numbered(entries: Sequence[Block], parsed: Sequence[tuple[int, Label, str]]) -> list[Numbered]:
     """The candidates for a series, from entries and their parsed numbers."""
-    running = running_integers({index: number for index, _, number in read if "/" in number})
+    running = running_integers({index: number for index, _, number in parsed if "/" in number})
     found: list[Numbered] = []
-    for index, label, number in read:
+    for index, label, number in parsed:
         block, box = entries[index], entries[index].first_line_box
-        marks = frozenset(name for name in ("bold", "underlined", "capitals") if getattr(block, name))
+        emphasis = frozenset(name for name in ("bold", "underlined", "capitals") if getattr(block, name))
         size = block.style.size if block.style else 0.0
-        weight = ITEM if entries[index].label is not None else WEAK
+        weight = LABELLED_WEIGHT if entries[index].label is not None else UNLABELLED_WEIGHT
         left, text = box.x0 if box else 0.0, text_left(block) or 0.0
-        form = pattern_and_count(replace(label, count=running.get(index)))
-        found.append(Numbered(index, number, *form, marks, left, size, weight, text > left + BESIDE))
+        pattern = pattern_and_count(replace(label, count=running.get(index)))
+        found.append(Numbered(index, number, *pattern, emphasis, left, size, weight, text > left + NUMBER_GAP_PT))
     return found
 
 
@@ -188,8 +191,8 @@ def _weighted(entries: Sequence[Block], numbered: Sequence[Numbered], breaks: Co
     found: list[Numbered] = []
     for one, noted in ((one, noted) for listed, noted in zip(lists, notes, strict=True) for one in listed):
         entry = entries[one.index]
-        weight = one.weight + STANDING * (is_standing_title(entry.text) + is_paged(entry))
-        weight += SENTENCE * (noted and not all(notes))
+        weight = one.weight + TYPICAL_WEIGHT * (is_standing_title(entry.text) + has_page_range(entry))
+        weight += NOTE_WEIGHT * (noted and not all(notes))
         found.append(replace(one, weight=weight, part=sum(index <= one.index for index in breaks)))
     return sorted(found, key=attrgetter("index"))
 
@@ -205,17 +208,17 @@ def _is_sentence(text: str) -> bool:
     return text.endswith(".") and len(text.split()) > 2
 
 
-def _figures(entries: Sequence[Block], start: int) -> Iterator[tuple[int, Label, str]]:
+def _leading_numbers(entries: Sequence[Block], start: int) -> Iterator[tuple[int, Label, str]]:
     for index, entry in enumerate(entries[start:], start):
-        read = read_number(entry.label) if entry.label is not None else None
+        parsed = read_number(entry.label) if entry.label is not None else None
         if entry.label is None and not starts_with_date(entry.text):
-            bare = _NUMBER.match(entry.text) or _BARE_FIGURE.match(entry.text)
-            read = read_number(bare[1]) if bare is not None else None
-        if read is not None and read[0].kind in ("number", "decimal", "reference"):
-            yield index, *read
+            match = _NUMBER.match(entry.text) or _UNPUNCTUATED_NUMBER.match(entry.text)
+            parsed = read_number(match[1]) if match is not None else None
+        if parsed is not None and parsed[0].kind in ("number", "decimal", "reference"):
+            yield index, *parsed
 
 
-def _letters(entries: Sequence[Block], start: int) -> Iterator[tuple[int, Label, str]]:
+def _leading_letters(entries: Sequence[Block], start: int) -> Iterator[tuple[int, Label, str]]:
     last: Label | None = None
     for index, entry in enumerate(entries[start:], start):
         roman = _INITIAL.match(entry.text) if entry.label is None else None  # "I. Apologies" looks like a name
@@ -244,11 +247,11 @@ def _counted_lines(entry: Block) -> list[Block]:
     lines = entry.lines if entry.position.table is None else []
     starts: list[tuple[int, str]] = []
     for index, line in enumerate(lines):
-        mark = _MARK.match(line.text)
-        if mark is not None and (not starts or is_next_label(starts[-1][1], mark[1])):
-            starts.append((index, mark[1]))
-    bare = bool(starts) and starts[0][1].isdecimal()
-    if len(starts) < (MIN_PLAIN_NUMBERS if bare else 2) or (entry.label is not None and starts[0][0]):
+        label_match = _LINE_LABEL.match(line.text)
+        if label_match is not None and (not starts or is_next_label(starts[-1][1], label_match[1])):
+            starts.append((index, label_match[1]))
+    unpunctuated = bool(starts) and starts[0][1].isdecimal()
+    if len(starts) < (MIN_PLAIN_NUMBERS if unpunctuated else 2) or (entry.label is not None and starts[0][0]):
         return [entry]
     found = [in_place_of(entry, make_block(lines[: starts[0][0]]))] if starts[0][0] else []
     for (first, label), end in zip(starts, [*(index for index, _ in starts[1:]), len(lines)], strict=True):
@@ -280,10 +283,10 @@ def with_running_numbers(entries: Sequence[Block]) -> list[Block]:
     joined: list[Block] = []
     for entry in _without_first_points([part for one in entries for part in _counted_lines(one)]):
         above = joined[-1] if joined else None
-        alone = (
+        is_lone_number = (
             above is not None and above.position.table is None and not above.struck and is_item_number(above.full_text)
         )
-        if above is not None and alone and can_take_number(entry) and side_by_side(above, entry):
+        if above is not None and is_lone_number and can_take_number(entry) and side_by_side(above, entry):
             joined[-1] = replace(with_number(above, entry), position=above.position)
         else:
             joined.append(entry)

@@ -15,7 +15,7 @@ from agendaparse.layout.labels import split_label
 from agendaparse.layout.lines import segments_of
 
 MAX_LEADING = 1.5  # baseline to baseline, in type sizes, within one paragraph
-ALIGNED = 4.0  # points by which two left edges may differ
+ALIGNED_PT = 4.0  # points by which two left edges may differ
 MIN_TAB_PT = 30.0  # from the start of a title to a tab stop inside it
 TAB_STOP_PT = 3.0  # by which text may miss a tab stop
 DASHES = "-–—•"
@@ -34,7 +34,7 @@ def text_left(block: Block) -> float | None:
     return segments[1 if block.label and len(segments) > 1 and segments[0].text == block.label else 0].box.x0
 
 
-def runs_on(before: Block, block: Block) -> bool:
+def is_next_line(before: Block, block: Block) -> bool:
     """Whether a block is the next line of the previous one: same style, same edge, normal leading."""
     a, b = (before.lines[-1].box if before.lines else None), block.first_line_box
     if a is None or b is None or before.pages[-1] != block.pages[0]:
@@ -49,7 +49,7 @@ def runs_on(before: Block, block: Block) -> bool:
     edges = {round(box.x0) for box in (a, before.first_line_box) if box is not None}
     if left is not None:
         edges.add(round(left))
-    if not any(abs(edge - b.x0) <= ALIGNED for edge in edges):
+    if not any(abs(edge - b.x0) <= ALIGNED_PT for edge in edges):
         return False
     word = block.text.split(" ", 1)[0] if block.text else ""
     width = b.width / max(len(block.text), 1)
@@ -108,10 +108,10 @@ def point_beside(block: Block) -> tuple[Block, Block | None]:
     """Split a title from the point that follows it after a tab ("Finance      - Insurance")."""
     for number, line in enumerate(block.lines):
         start = 1 if number == 0 and block.label and line.segments[0].text == block.label else 0
-        for place in range(start + 1, len(line.segments)):
-            before, after = line.segments[place - 1], line.segments[place]
+        for index in range(start + 1, len(line.segments)):
+            before, after = line.segments[index - 1], line.segments[index]
             if _is_dash(after.text) or before.text.endswith((" -", " –", " —")):
-                return _split_at(block, number, place, after)
+                return _split_at(block, number, index, after)
     return block, None
 
 
@@ -119,16 +119,16 @@ def _is_dash(text: str) -> bool:
     return len(text) > 1 and text[0] in DASHES and not text[1:].strip()[:1].isdecimal()
 
 
-def _split_at(block: Block, number: int, place: int, after: Segment) -> tuple[Block, Block | None]:
+def _split_at(block: Block, number: int, index: int, after: Segment) -> tuple[Block, Block | None]:
     line = block.lines[number]
-    title = [*block.lines[:number], Line(line.page, line.segments[:place])]
-    points = [Line(line.page, line.segments[place:])]
+    title = [*block.lines[:number], Line(line.page, line.segments[:index])]
+    points = [Line(line.page, line.segments[index:])]
     for later in block.lines[number + 1 :]:
-        (points if later.box.x0 > after.box.x0 - ALIGNED else title).append(later)
-    head = make_block(title)
-    head.text = head.text.rstrip(" -–—:")
-    head.tag = block.tag
-    return head, make_block(points)
+        (points if later.box.x0 > after.box.x0 - ALIGNED_PT else title).append(later)
+    heading = make_block(title)
+    heading.text = heading.text.rstrip(" -–—:")
+    heading.tag = block.tag
+    return heading, make_block(points)
 
 
 def tabbed_at(block: Block, left: float) -> tuple[Block, Block] | None:
@@ -141,9 +141,9 @@ def tabbed_at(block: Block, left: float) -> tuple[Block, Block] | None:
     index = next((i for i, run in enumerate(runs) if i and abs(run.box.x0 - left) <= TAB_STOP_PT), None)
     if index is None or not any(c.isalpha() for run in runs[:index] for c in run.text):
         return None
-    head = make_block([*block.lines[:-1], Line(line.page, segments_of(runs[:index]))])
-    head.text = head.text.rstrip(" -–—:")
-    return head, make_block([Line(line.page, segments_of(runs[index:]))])
+    heading = make_block([*block.lines[:-1], Line(line.page, segments_of(runs[:index]))])
+    heading.text = heading.text.rstrip(" -–—:")
+    return heading, make_block([Line(line.page, segments_of(runs[index:]))])
 
 
 def _cut_at_dash(run: Run, left: float) -> list[Run]:

@@ -16,7 +16,7 @@ from typing import NamedTuple
 from agendaparse.document import Block
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
 from agendaparse.grammar.names.members import is_certain_member
-from agendaparse.roles.agenda.entries import is_paged
+from agendaparse.roles.agenda.entries import has_page_range
 from agendaparse.roles.agenda.numbers import item_series, number_candidates, other_series
 from agendaparse.roles.agenda.unnumbered import unnumbered_titles
 from agendaparse.roles.outlines import Choice, Proposal, describe_heading, propose_by_style, score_outline
@@ -26,19 +26,19 @@ from agendaparse.roles.series import Numbered
 PAGE_RANGES = 2.0  # the weight of an item that has a page range
 MIN_LEAD = 1.5  # by which an outline must beat the rules
 MIN_LEAD_OF_SUPERSET = 0.25  # the same for one that keeps every item of the rules
-MIN_SIGNS = 2  # standing titles or page ranges that an unnumbered outline needs
+MIN_TYPICAL_ITEMS = 2  # standing titles or page ranges that an unnumbered outline needs
 HEADING_DISTANCE = 3  # entries from the heading of a part to its first item
 MAX_PARAGRAPHS_TO_RANGE = 12  # from a title to its page range
 
 
-class Reading(NamedTuple):
+class AgendaReading(NamedTuple):
     """One possible list of items, and what proposed it."""
 
     source: str
     series: Sequence[Numbered]
 
     @property
-    def places(self) -> frozenset[int]:
+    def indices(self) -> frozenset[int]:
         """The positions of its titles."""
         return frozenset(one.index for one in self.series)
 
@@ -69,16 +69,16 @@ def choose_items(
     series = _without_other_lists(entries, series, names_part)
     if not _is_enough(entries, series, heading, supplement=supplement):
         series = _unnumbered(unnumbered_titles(entries, start, names_part))
-    rules = Reading("rules", series)
-    rivals = {one.places: one for one in _challengers(entries, start, rules, candidates, names_part)}
+    rules = AgendaReading("rules", series)
+    rivals = {one.indices: one for one in _challengers(entries, start, rules, candidates, names_part)}
     by_example = propose_by_example(entries, lambda one: one.index < start)
     readings = [rules, *(one for one in rivals.values() if _is_rival(entries, one, rules))]
-    readings += [one for one in _example_readings(by_example, candidates) if one.places != rules.places]
-    paged = [at for at, entry in enumerate(entries) if is_paged(entry)]
+    readings += [one for one in _example_readings(by_example, candidates) if one.indices != rules.indices]
+    paged = [position for position, entry in enumerate(entries) if has_page_range(entry)]
     proposals = [_scored(entries, reading, paged) for reading in readings]
     proposals = [replace(one, score=one.score + example_bonus(one.headings, by_example)) for one in proposals]
     ranked = sorted(range(len(readings)), key=lambda index: -proposals[index].score)
-    lead = MIN_LEAD_OF_SUPERSET if series and rules.places < readings[ranked[0]].places else MIN_LEAD
+    lead = MIN_LEAD_OF_SUPERSET if series and rules.indices < readings[ranked[0]].indices else MIN_LEAD
     best = ranked[0] if proposals[ranked[0]].score >= proposals[0].score + lead else 0
     runner_up = next((proposals[index] for index in ranked if index != best), None)
     return readings[best].series, Choice(proposals[best], runner_up, proposals[0])
@@ -93,7 +93,7 @@ def _without_other_lists(
         if not runs or one.count < int(runs[-1][-1].count):
             runs.append([])
         runs[-1].append(one)
-    has_papers = any(is_paged(entries[one.index]) for one in series)
+    has_papers = any(has_page_range(entries[one.index]) for one in series)
 
     def is_business(run: Sequence[Numbered]) -> bool:
         titles = [entries[one.index] for one in run]
@@ -102,7 +102,12 @@ def _without_other_lists(
         above = entries[max(0, run[0].index - HEADING_DISTANCE) : run[0].index]
         in_part = any(names_part(entry) or (entry.label is not None and entry.bold) for entry in above)
         span = entries[run[0].index : run[-1].index + HEADING_DISTANCE]
-        return not has_papers or in_part or any(map(is_paged, span)) or any(is_standing_title(t.text) for t in titles)
+        return (
+            not has_papers
+            or in_part
+            or any(map(has_page_range, span))
+            or any(is_standing_title(t.text) for t in titles)
+        )
 
     return [one for run in runs if len(runs) == 1 or is_business(run) for one in run]
 
@@ -113,45 +118,56 @@ def _is_enough(entries: Sequence[Block], series: Sequence[Numbered], heading: in
         return bool(series)
     only = series[0]
     under_heading = heading is not None and heading < only.index and not only.pattern.startswith("(")
-    return under_heading or is_paged(entries[only.index]) or (supplement and (bool(only.emphasis) or only.set_off))
+    return (
+        under_heading or has_page_range(entries[only.index]) or (supplement and (bool(only.emphasis) or only.set_off))
+    )
 
 
-def _unnumbered(places: Sequence[int]) -> list[Numbered]:
-    return [Numbered(at, "", "", 0.0, frozenset(), 0.0, 0.0, 0.0) for at in places]
+def _unnumbered(indices: Sequence[int]) -> list[Numbered]:
+    return [Numbered(position, "", "", 0.0, frozenset(), 0.0, 0.0, 0.0) for position in indices]
 
 
 def _challengers(
     entries: Sequence[Block],
     start: int,
-    rules: Reading,
+    rules: AgendaReading,
     candidates: Sequence[Numbered],
     names_part: Callable[[Block], bool],
-) -> Iterator[Reading]:
+) -> Iterator[AgendaReading]:
     for series in other_series(candidates, rules.series):
-        yield Reading("another series of numbers", series)
-    by_place = {one.index: one for one in candidates}
+        yield AgendaReading("another series of numbers", series)
+    by_index = {one.index: one for one in candidates}
     for proposal in propose_by_style(entries):
-        places = [one.index for one in proposal.headings if one.index >= start]
+        indices = [one.index for one in proposal.headings if one.index >= start]
         if proposal.headings[0].number is not None:
-            series = [by_place[at] for at in places if at in by_place]
+            series = [by_index[position] for position in indices if position in by_index]
             if not _joins_two_lists(series, candidates):
-                yield Reading(proposal.source, series)
+                yield AgendaReading(proposal.source, series)
             continue
-        places = [at for at in places if not names_part(entries[at]) and not is_agenda_heading(entries[at].text)]
-        signs = _with_signs(entries, places)
-        if len(signs) >= MIN_SIGNS and 2 * len(signs) >= places.index(signs[-1]) - places.index(signs[0]):
-            yield Reading(proposal.source, _unnumbered([at for at in places if signs[0] <= at <= signs[-1]]))
+        indices = [
+            position
+            for position in indices
+            if not names_part(entries[position]) and not is_agenda_heading(entries[position].text)
+        ]
+        typical = _typical_of_items(entries, indices)
+        if len(typical) >= MIN_TYPICAL_ITEMS and 2 * len(typical) >= indices.index(typical[-1]) - indices.index(
+            typical[0]
+        ):
+            yield AgendaReading(
+                proposal.source,
+                _unnumbered([position for position in indices if typical[0] <= position <= typical[-1]]),
+            )
 
 
-def _example_readings(proposals: Sequence[Proposal], candidates: Sequence[Numbered]) -> Iterator[Reading]:
+def _example_readings(proposals: Sequence[Proposal], candidates: Sequence[Numbered]) -> Iterator[AgendaReading]:
     """The lists of items that resemble a profile's examples."""
-    by_place = {one.index: one for one in candidates}
+    by_index = {one.index: one for one in candidates}
     for proposal in proposals:
-        places = [one.index for one in proposal.headings]
+        indices = [one.index for one in proposal.headings]
         if proposal.headings[0].number is None:
-            yield Reading(BY_EXAMPLE, _unnumbered(places))
-        elif all(at in by_place for at in places):
-            yield Reading(BY_EXAMPLE, [by_place[at] for at in places])
+            yield AgendaReading(BY_EXAMPLE, _unnumbered(indices))
+        elif all(position in by_index for position in indices):
+            yield AgendaReading(BY_EXAMPLE, [by_index[position] for position in indices])
 
 
 def _joins_two_lists(series: Sequence[Numbered], candidates: Sequence[Numbered]) -> bool:
@@ -161,31 +177,39 @@ def _joins_two_lists(series: Sequence[Numbered], candidates: Sequence[Numbered])
     return any(one not in series and (one.style, one.emphasis) in styles for one in within)
 
 
-def _is_rival(entries: Sequence[Block], reading: Reading, rules: Reading) -> bool:
+def _is_rival(entries: Sequence[Block], reading: AgendaReading, rules: AgendaReading) -> bool:
     """Whether a reading can replace that of the rules.
 
     Part of their series, such as its bold titles, only confirms it. A list with fewer standing titles and page ranges,
     such as the letters received, is no agenda however long it is.
     """
     restarts = any(before.count > after.count for before, after in pairwise(reading.series))
-    if len(reading.series) < 2 or restarts or reading.places <= rules.places:
+    if len(reading.series) < 2 or restarts or reading.indices <= rules.indices:
         return False
-    return len(_with_signs(entries, reading.places)) >= len(_with_signs(entries, rules.places))
+    return len(_typical_of_items(entries, reading.indices)) >= len(_typical_of_items(entries, rules.indices))
 
 
-def _with_signs(entries: Sequence[Block], places: Iterable[int]) -> list[int]:
+def _typical_of_items(entries: Sequence[Block], indices: Iterable[int]) -> list[int]:
     """The positions that have a standing title or a page range."""
-    return [at for at in places if is_standing_title(entries[at].text) or is_paged(entries[at])]
+    return [
+        position
+        for position in indices
+        if is_standing_title(entries[position].text) or has_page_range(entries[position])
+    ]
 
 
-def _scored(entries: Sequence[Block], reading: Reading, paged: Sequence[int]) -> Proposal:
+def _scored(entries: Sequence[Block], reading: AgendaReading, paged: Sequence[int]) -> Proposal:
     """Score a reading by its numbers, titles and style, and by the page ranges that it accounts for."""
     headings = tuple(describe_heading(entries, one.index, numbered=bool(one.value)) for one in reading.series)
     top_level = [head for head, one in zip(headings, reading.series, strict=True) if one.count.is_integer()]
     score = score_outline(entries, top_level or headings, is_usual_title=is_standing_title)
-    places = sorted(reading.places)
-    own = (at for at in paged if at in reading.places or not (entries[at].numeral or "").isdecimal())
-    owners = {(at, places[index - 1]) for at in own if (index := bisect_right(places, at))}
-    with_pages = {owner for at, owner in owners if at - owner <= MAX_PARAGRAPHS_TO_RANGE}
+    indices = sorted(reading.indices)
+    own = (
+        position
+        for position in paged
+        if position in reading.indices or not (entries[position].numeral or "").isdecimal()
+    )
+    owners = {(position, indices[index - 1]) for position in own if (index := bisect_right(indices, position))}
+    with_pages = {owner for position, owner in owners if position - owner <= MAX_PARAGRAPHS_TO_RANGE}
     score += PAGE_RANGES * len(with_pages) / sqrt(len(paged) or 1)
     return Proposal(reading.source, headings, score)

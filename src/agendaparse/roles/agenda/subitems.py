@@ -12,7 +12,7 @@ from agendaparse.grammar.meetings.agenda_words import is_interests_title
 from agendaparse.grammar.numbers.labels import Label, follows, parse_label
 from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.roles.agenda.entries import DESCRIPTION, ITEM, PAGES, SUB_ITEM, is_paged, item_number, level_of
+from agendaparse.roles.agenda.entries import DESCRIPTION, ITEM, PAGES, SUB_ITEM, has_page_range, item_number, level_of
 
 MAX_TITLE_WORDS = 14
 CLAUSE_ENDS = (";", ",", "; and", "; or", ", and", ", or", " and", " or")
@@ -72,7 +72,7 @@ def _mark_by_pages(item: Sequence[Block]) -> None:
             paged, title = False, None
         elif title is None and entry.bold and not _is_only_pages(entry):
             title = entry
-        if not is_paged(entry):
+        if not has_page_range(entry):
             continue
         title = title or entry
         if paged and not _is_only_pages(title):
@@ -106,8 +106,8 @@ def _lettered(entries: list[Block], *, partial: bool) -> list[int]:
             continue
         found.append(position)
         last = label
-    alone = len(found) == 1 and len(entries) == found[0] + 1 == 2  # nothing but "a. Replacement of the clerk"
-    return found if len(found) > 1 or alone or partial else []
+    is_only_point = len(found) == 1 and len(entries) == found[0] + 1 == 2  # nothing but "a. Replacement of the clerk"
+    return found if len(found) > 1 or is_only_point or partial else []
 
 
 def _are_items(entries: list[Block], series: list[int]) -> bool:

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.roles.agenda.entries import DESCRIPTION
-from agendaparse.roles.agenda.paragraphs import ALIGNED, text_left
+from agendaparse.roles.agenda.paragraphs import ALIGNED_PT, text_left
 
 MAX_GAP_RATIO = 1.15  # to the widest gap inside an item
 MAX_INNER_GAP_RATIO = 0.7  # to the narrowest gap between items, where no item has a description
@@ -25,7 +25,7 @@ class TitleStyle:
         self._entries = entries
         self._titles = [entries[index] for index in numbered]
         edges = [(t.left, edge) for t in self._titles if t.text and (edge := text_left(t)) is not None]
-        self._edges = [edge for left, edge in edges if edge > left + ALIGNED] or [edge for _, edge in edges]
+        self._edges = [edge for left, edge in edges if edge > left + ALIGNED_PT] or [edge for _, edge in edges]
         between = range(numbered[0] + 1, numbered[-1] + 1)
         gaps = {index: gap for index in between if (gap := self._gap(index)) is not None}
         self._between = [gap for index, gap in gaps.items() if index in numbered]
@@ -34,23 +34,27 @@ class TitleStyle:
         self._listed = [entries[index] for index in between]
         self.strong = all(title.bold or title.capitals for title in self._titles if title.text)
 
-    def like(self, entry: Block) -> bool:
+    def matches(self, entry: Block) -> bool:
         """Whether a paragraph has the style of most titles."""
-        looks = [(t.bold, t.capitals, t.underlined) for t in self._titles if t.text]
-        return looks.count((entry.bold, entry.capitals, entry.underlined)) * 2 > len(looks)
+        styles = [(t.bold, t.capitals, t.underlined) for t in self._titles if t.text]
+        return styles.count((entry.bold, entry.capitals, entry.underlined)) * 2 > len(styles)
 
     def aligned(self, entry: Block) -> bool | None:
         """Whether a paragraph is aligned with the titles; None without geometry."""
-        mine = text_left(entry)
-        return any(abs(mine - edge) <= ALIGNED for edge in self._edges) if mine is not None and self._edges else None
+        own_left = text_left(entry)
+        return (
+            any(abs(own_left - edge) <= ALIGNED_PT for edge in self._edges)
+            if own_left is not None and self._edges
+            else None
+        )
 
     def left_of(self, entry: Block, title: Block) -> bool:
         """Whether a paragraph starts clearly left of a title, where no other description does."""
-        mine, edge = text_left(entry), text_left(title)
-        if mine is None or edge is None or mine >= edge - ALIGNED:
+        own_left, edge = text_left(entry), text_left(title)
+        if own_left is None or edge is None or own_left >= edge - ALIGNED_PT:
             return False
         described = (text_left(one) for one in self._listed if one.has_role(DESCRIPTION))
-        return round(mine) not in {round(left) for left in described if left is not None}
+        return round(own_left) not in {round(left) for left in described if left is not None}
 
     def is_at_right(self, entry: Block) -> bool:
         """Whether a paragraph starts right of the middle, like "For Decision" under its item."""

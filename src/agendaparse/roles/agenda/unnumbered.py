@@ -7,7 +7,7 @@ from collections.abc import Callable, Sequence
 from agendaparse.document import Block
 from agendaparse.grammar.meetings.agenda_words import is_bracketed, is_last_title, is_note, is_standing_title
 from agendaparse.grammar.names.unlabelled import parse_standalone_name
-from agendaparse.roles.agenda.entries import is_paged
+from agendaparse.roles.agenda.entries import has_page_range
 
 MIN_TITLES = 3  # titles that show an agenda
 MAX_TITLE_WORDS = 24  # words of a title
@@ -34,9 +34,9 @@ def _listed(entries: Sequence[Block], certain: Sequence[int], names_part: Callab
     Titles set as plain text are a list only if they are consecutive.
     """
     first = entries[certain[0]]
-    alike = [index for index in range(certain[0], len(entries)) if _is_like(entries[index], first)]
+    alike = [index for index in range(certain[0], len(entries)) if _has_style_of(entries[index], first)]
     alike = [index for index in alike if index <= certain[-1] or not is_note(entries[index].text)]
-    if alike and alike[-1] > certain[-1] and _is_name(entries[alike[-1]].text):
+    if alike and alike[-1] > certain[-1] and _is_signatory(entries[alike[-1]].text):
         alike.pop()  # the signatory; between titles "PLAYGROUND REPAIRS" is one, and no name
     if not first.emphasised:
         alike = [index for position, index in enumerate(alike, certain[0]) if index == position]
@@ -48,16 +48,16 @@ def _listed(entries: Sequence[Block], certain: Sequence[int], names_part: Callab
     )
 
 
-def _is_name(text: str) -> bool:
+def _is_signatory(text: str) -> bool:
     named = parse_standalone_name(text.partition(",")[0]) is not None
     return named and not (is_standing_title(text) or is_last_title(text))
 
 
-def _is_like(entry: Block, first: Block) -> bool:
+def _has_style_of(entry: Block, first: Block) -> bool:
     """Whether an entry is short, no sentence, and in the style of the first title."""
     text = entry.text
     if (
-        not _titled(entry)
+        not _may_be_title(entry)
         or len(text.split()) > MAX_UNCERTAIN_WORDS
         or text.endswith((".", ":", ";"))
         or text.startswith("To ")
@@ -69,10 +69,10 @@ def _is_like(entry: Block, first: Block) -> bool:
 
 
 def _is_certain(entry: Block) -> bool:
-    return _titled(entry) and (is_standing_title(entry.text) or is_paged(entry))
+    return _may_be_title(entry) and (is_standing_title(entry.text) or has_page_range(entry))
 
 
-def _titled(entry: Block) -> bool:
+def _may_be_title(entry: Block) -> bool:
     text = entry.text
     if (
         not text

@@ -14,12 +14,8 @@ from agendaparse.grammar.meetings.bodies import PackTitle, parse_pack_title
 from agendaparse.grammar.reports.contact_lines import ContactLine
 from agendaparse.grammar.values import look_up
 from agendaparse.roles.front.committee import committee_of
-from agendaparse.roles.front.council import Body, council_of
-from agendaparse.roles.front.lines import Front, is_before_items, set_role
-from agendaparse.roles.front.notices import notices_of
-from agendaparse.roles.front.signatures import Signature, signatures_of
-from agendaparse.roles.front.venue import venue_of
-from agendaparse.roles.front.when import (
+from agendaparse.roles.front.council import NamedBody, council_of
+from agendaparse.roles.front.dates import (
     MEETING_WORDS,
     MeetingDate,
     announced,
@@ -27,6 +23,10 @@ from agendaparse.roles.front.when import (
     published_on,
     time_of,
 )
+from agendaparse.roles.front.lines import FrontMatter, is_before_items, set_role
+from agendaparse.roles.front.notices import notices_of
+from agendaparse.roles.front.signatures import SummonsSignature, signatures_of
+from agendaparse.roles.front.venue import venue_of
 
 if TYPE_CHECKING:
     from agendaparse.models.meeting import MeetingKind
@@ -55,15 +55,15 @@ class Announcement:
         contact_lines: The text around the agenda, without the notices, in reading order.
     """
 
-    council: Body | None
-    committee: Body | None
+    council: NamedBody | None
+    committee: NamedBody | None
     date: MeetingDate | None
     time: tuple[TimeText, Block] | None
     venue: tuple[str, list[Block]] | None
     published: tuple[DateText, Block] | None
     kind: MeetingKind | None
     supplement: bool
-    signatures: Sequence[Signature]
+    signatures: Sequence[SummonsSignature]
     notices: Sequence[tuple[str, Block]]
     contact_lines: Sequence[ContactLine[Block]]
     pack_title: PackTitle | None
@@ -78,7 +78,9 @@ class Announcement:
         yield "date of publication", [self.published[1]] if self.published else []
 
 
-def find_announcement(front: Front, properties: Mapping[str, str], pack_text: Iterable[Block]) -> Announcement | None:
+def find_announcement(
+    front: FrontMatter, properties: Mapping[str, str], pack_text: Iterable[Block]
+) -> Announcement | None:
     """Find the meeting in the text around the agenda.
 
     Args:
@@ -130,7 +132,7 @@ def _assign_roles(found: Announcement) -> None:
         block.role = Role("notice", "information for people who attend")
 
 
-def _kind(front: Front) -> MeetingKind | None:
+def _kind(front: FrontMatter) -> MeetingKind | None:
     for text in (lines[0].sources[0].text[:300] for lines in front.blocks if is_before_items(lines[0])):
         match = _KIND.search(text) if len(text.split()) <= 12 or MEETING_WORDS.search(text) else None
         if match is not None:
@@ -138,11 +140,13 @@ def _kind(front: Front) -> MeetingKind | None:
     return None
 
 
-def _contact_lines(front: Front, signatures: Sequence[Signature], notices: Sequence[Block]) -> list[ContactLine[Block]]:
+def _contact_lines(
+    front: FrontMatter, signatures: Sequence[SummonsSignature], notices: Sequence[Block]
+) -> list[ContactLine[Block]]:
     signed = {id(one.lines[0]) for one in signatures}
     skipped = {id(block) for block in notices}
     texts: list[ContactLine[Block]] = []
-    for line in front.down or front.lines:
+    for line in front.column_order or front.lines:
         block = line.sources[0]
         if id(block) in skipped:
             continue

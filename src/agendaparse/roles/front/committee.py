@@ -16,18 +16,18 @@ from agendaparse.grammar.meetings.names import (
     bodies_that_meet,
     body_in_heading,
     full_council_name,
-    is_bare_noun,
     is_deciding_member,
+    is_full_council,
+    is_generic_body,
     is_local_council,
     is_welsh,
-    is_whole_council,
     without_meeting_kind,
     without_owner,
 )
 from agendaparse.grammar.text import fold
-from agendaparse.roles.front.council import Body, bilingual_name_lines, is_link
+from agendaparse.roles.front.council import NamedBody, bilingual_name_lines, is_link
 from agendaparse.roles.front.known_bodies import find_known_committee
-from agendaparse.roles.front.lines import Front
+from agendaparse.roles.front.lines import FrontMatter
 from agendaparse.roles.front.statements import statements_of
 
 # The evidence for a name, by where it is printed.
@@ -44,22 +44,22 @@ PER_POSITION = -0.01
 REPEATED = 0.5
 LATER_PAGE = -1.0  # where the guidance for the public is
 OTHER_LANGUAGE = -2.0  # a Welsh name where the council's is read in English
-BARE_NOUN = -6.0  # "Committee" in "Committee Agenda"
+GENERIC_NAME = -6.0  # "Committee" in "Committee Agenda"
 
 MAX_HEADING_LINES = 4
 MAX_HEADING_STEP = 1.9  # line heights from one line of a heading to the next
 MAX_STATEMENT_CHARS = 900
 
 
-class _Candidate(NamedTuple):
+class _CommitteeCandidate(NamedTuple):
     """A name with its evidence; `meets` is true if a sentence says that this body meets."""
 
     weight: float
-    body: Body
+    body: NamedBody
     meets: bool = False
 
 
-def committee_of(front: Front, council: Body | None, title: PackTitle | None) -> Body | None:
+def committee_of(front: FrontMatter, council: NamedBody | None, title: PackTitle | None) -> NamedBody | None:
     """The body that meets, or None if none is named.
 
     A parish or town council meets as itself. A principal council in full session is "Council" or "County Council".
@@ -72,63 +72,63 @@ def committee_of(front: Front, council: Body | None, title: PackTitle | None) ->
     candidates = list(_candidates(front, council))
     body = _best(_agreeing(candidates, title)) or _deciding_member(front)
     if (known := find_known_committee(front, body.name if body else None)) is not None:
-        return Body(known[0], "printed", [known[1]])
-    if council is not None and is_local_council(council.name) and (body is None or is_whole_council(body.name)):
+        return NamedBody(known[0], "printed", [known[1]])
+    if council is not None and is_local_council(council.name) and (body is None or is_full_council(body.name)):
         return council
     if body is None and title is not None:
-        return Body(title.committee, "properties")
+        return NamedBody(title.committee, "properties")
     if body is None and council is not None and fold(council.name).endswith(" authority"):
         return council
     return body
 
 
-def _agreeing(candidates: list[_Candidate], title: PackTitle | None) -> list[_Candidate]:
+def _agreeing(candidates: list[_CommitteeCandidate], title: PackTitle | None) -> list[_CommitteeCandidate]:
     """The candidates that the document's title confirms: the same name, or else a name with a word in common."""
     if title is None:
         return candidates
-    same = [one for one in candidates if _key(one.body.name) == _key(title.committee)]
-    words = set(_key(title.committee).split()) - {"and", "the", "of"}
-    return same or [one for one in candidates if words & set(_key(one.body.name).split())]
+    same = [one for one in candidates if _name_key(one.body.name) == _name_key(title.committee)]
+    words = set(_name_key(title.committee).split()) - {"and", "the", "of"}
+    return same or [one for one in candidates if words & set(_name_key(one.body.name).split())]
 
 
-def _best(candidates: Sequence[_Candidate]) -> Body | None:
+def _best(candidates: Sequence[_CommitteeCandidate]) -> NamedBody | None:
     if not candidates:
         return None
-    mentions = Counter(_key(one.body.name) for one in candidates)
-    best = max(candidates, key=lambda one: one.weight + REPEATED * (mentions[_key(one.body.name)] > 1)).body
+    mentions = Counter(_name_key(one.body.name) for one in candidates)
+    best = max(candidates, key=lambda one: one.weight + REPEATED * (mentions[_name_key(one.body.name)] > 1)).body
     bodies = [one.body for one in candidates]
-    if not is_whole_council(best.name):  # "Policy Committee" on a line of its own may end a longer name
+    if not is_full_council(best.name):  # "Policy Committee" on a line of its own may end a longer name
         best = next((one for one in bodies if fold(one.name).endswith(f" {fold(best.name)}")), best)
     # "Ashby Council Policy Committee" above "Minutes of the Policy Committee"
     return next((one for one in bodies if fold(best.name).endswith(f" council {fold(one.name)}")), best)
 
 
-def _deciding_member(front: Front) -> Body | None:
+def _deciding_member(front: FrontMatter) -> NamedBody | None:
     names = ((line.text.strip(" .,:"), line) for line in front.before_items)
-    return next((Body(name, "printed", [line]) for name, line in names if is_deciding_member(name)), None)
+    return next((NamedBody(name, "printed", [line]) for name, line in names if is_deciding_member(name)), None)
 
 
-def _key(name: str) -> str:
+def _name_key(name: str) -> str:
     return fold(name.replace("&", "and")).removeprefix("the ")
 
 
-def _candidates(front: Front, council: Body | None) -> Iterator[_Candidate]:
+def _candidates(front: FrontMatter, council: NamedBody | None) -> Iterator[_CommitteeCandidate]:
     """The committees that are named. The council's own name counts only where a sentence says that it meets."""
     for weight, body, meets in (*_in_headings(front, council), *_in_sentences(front), *_in_running_head(front)):
         name = without_meeting_kind(without_owner(body.name, council.name) if council else body.name)
-        if council is not None and _key(name) == _key(council.name):
+        if council is not None and _name_key(name) == _name_key(council.name):
             if meets:
-                yield _Candidate(COUNCIL_SUMMONED, replace(body, name=full_council_name(council.name)), True)
+                yield _CommitteeCandidate(COUNCIL_SUMMONED, replace(body, name=full_council_name(council.name)), True)
         elif is_committee(name) and not is_council_name(name):
-            weight += BARE_NOUN * is_bare_noun(name) + OTHER_LANGUAGE * (_is_english(council) and is_welsh(name))
-            yield _Candidate(weight, replace(body, name=name), meets)
+            weight += GENERIC_NAME * is_generic_body(name) + OTHER_LANGUAGE * (_is_english(council) and is_welsh(name))
+            yield _CommitteeCandidate(weight, replace(body, name=name), meets)
 
 
-def _is_english(council: Body | None) -> bool:
+def _is_english(council: NamedBody | None) -> bool:
     return council is not None and not is_welsh(council.name)
 
 
-def _in_headings(front: Front, council: Body | None) -> Iterator[_Candidate]:
+def _in_headings(front: FrontMatter, council: NamedBody | None) -> Iterator[_CommitteeCandidate]:
     own = fold(council.name) if council is not None else ""
     name_lines = [line for line in council.lines if fold(line.text.strip(" .,:")) in own] if council else []
     skipped = {id(line) for line in (*name_lines, *bilingual_name_lines(front))}
@@ -137,29 +137,29 @@ def _in_headings(front: Front, council: Body | None) -> Iterator[_Candidate]:
     largest = max(map(_size, lines), default=0.0)
     for position, line in enumerate(lines):
         if (labelled := _after_label(front, line, english=english)) is not None:
-            yield _Candidate(LABELLED, labelled)
+            yield _CommitteeCandidate(LABELLED, labelled)
         if (body := _heading_at(lines[position : position + MAX_HEADING_LINES], english=english)) is not None:
             weight = HEADING + PER_LINE * len(body.lines) + PER_POSITION * position
             weight += LARGEST_TYPE * (0 < largest <= _size(line) + 0.5) + HEADING_STYLE * (line.kind == "heading")
-            yield _Candidate(weight + LATER_PAGE * (line.first_page != lines[0].first_page), body)
+            yield _CommitteeCandidate(weight + LATER_PAGE * (line.first_page != lines[0].first_page), body)
 
 
-def _after_label(front: Front, line: Block, *, english: bool) -> Body | None:
+def _after_label(front: FrontMatter, line: Block, *, english: bool) -> NamedBody | None:
     """The body after a label, as in "Meeting: Planning Committee"."""
     label = BODY_LABEL.match(line.text)
     values = front.values_of(line, label.end()) if label is not None else ()
     named = ((body_in_heading(text, english=english), value) for text, value in values)
-    return next((Body(name, "printed", [value]) for name, value in named if name is not None), None)
+    return next((NamedBody(name, "printed", [value]) for name, value in named if name is not None), None)
 
 
-def _heading_at(lines: Sequence[Block], *, english: bool) -> Body | None:
+def _heading_at(lines: Sequence[Block], *, english: bool) -> NamedBody | None:
     """The body named by the fewest of these lines, from the first, that are set as one heading."""
     for count in range(1, len(lines) + 1):
         if not _is_one_heading(lines[:count]):
             break
         name = body_in_heading(" ".join(line.text for line in lines[:count]), english=english)
         if name is not None:
-            return Body(name, "printed", list(lines[:count]))
+            return NamedBody(name, "printed", list(lines[:count]))
     return None
 
 
@@ -176,22 +176,24 @@ def _is_one_heading(lines: Sequence[Block]) -> bool:
     return True
 
 
-def _in_sentences(front: Front) -> Iterator[_Candidate]:
+def _in_sentences(front: FrontMatter) -> Iterator[_CommitteeCandidate]:
     statements = (one for one in statements_of(front) if one.before_items and len(one.text) <= MAX_STATEMENT_CHARS)
     for position, statement in enumerate(statements):
         later = LATER_PAGE * (statement.lines[0].first_page != front.lines[0].first_page)
         if (addressed := addressed_body(statement.text)) is not None:
-            yield _Candidate(ADDRESSED + later, Body(addressed, "printed", statement.lines))
+            yield _CommitteeCandidate(ADDRESSED + later, NamedBody(addressed, "printed", statement.lines))
         for name in bodies_that_meet(statement.text):
             weight = IN_SENTENCE + later + PER_POSITION * (position - len(name.split()))
-            yield _Candidate(weight, Body(name, "printed", statement.lines), meets=not later)
+            yield _CommitteeCandidate(weight, NamedBody(name, "printed", statement.lines), meets=not later)
 
 
-def _in_running_head(front: Front) -> Iterator[_Candidate]:
+def _in_running_head(front: FrontMatter) -> Iterator[_CommitteeCandidate]:
     """Some minutes have no other heading than the one at the top of every page."""
     for line in front.head_lines:
         for name in filter(None, (body_in_heading(line.text), *bodies_that_meet(line.text))):
-            yield _Candidate(RUNNING_HEAD, Body(name, "printed", place=(front.heads[0].page, front.heads[0].box)))
+            yield _CommitteeCandidate(
+                RUNNING_HEAD, NamedBody(name, "printed", location=(front.heads[0].page, front.heads[0].box))
+            )
 
 
 def _size(line: Block) -> float:

@@ -15,7 +15,7 @@ from agendaparse.grammar.reports.contacts import find_emails
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import active
 from agendaparse.roles.front.known_bodies import find_known_council
-from agendaparse.roles.front.lines import Front
+from agendaparse.roles.front.lines import FrontMatter
 from agendaparse.roles.front.statements import statements_of
 
 CERTAIN = 100  # the weight, in mentions, of evidence that a council named in the text is the paper's own
@@ -50,7 +50,7 @@ PROPERTIES = ("Author", "Company", "Title", "Subject", "Publisher", "Creator")
 
 
 @dataclass(slots=True)
-class Body:
+class NamedBody:
     """A body's name and where it comes from.
 
     Attributes:
@@ -58,17 +58,19 @@ class Body:
         source: "printed", "picture", "properties" or "text".
         lines: The lines it was read from.
         block: The running text that mentions it.
-        place: Page and box of the running head or the picture it was read from.
+        location: Page and box of the running head or the picture it was read from.
     """
 
     name: str
     source: str
     lines: list[Block] = field(default_factory=list)
     block: Block | None = None
-    place: tuple[int, Box] | None = None
+    location: tuple[int, Box] | None = None
 
 
-def council_of(front: Front, properties: Mapping[str, str], texts: Iterable[Block] | None = None) -> Body | None:
+def council_of(
+    front: FrontMatter, properties: Mapping[str, str], texts: Iterable[Block] | None = None
+) -> NamedBody | None:
     """The council: printed, in a picture's alternative text, in the properties, or else in the text.
 
     Args:
@@ -78,7 +80,7 @@ def council_of(front: Front, properties: Mapping[str, str], texts: Iterable[Bloc
             accepted only if the heading or an e-mail address confirms it.
     """
     if (known := find_known_council(front)) is not None:
-        return Body(known[0], "printed", [known[1]])
+        return NamedBody(known[0], "printed", [known[1]])
     if active().council is not None:  # the profile is better evidence than a logo, the properties or the text
         return _printed_council(front)
     return (
@@ -89,11 +91,11 @@ def council_of(front: Front, properties: Mapping[str, str], texts: Iterable[Bloc
     )
 
 
-def _printed_council(front: Front) -> Body | None:
+def _printed_council(front: FrontMatter) -> NamedBody | None:
     for furniture in front.heads:
         text = furniture.text.strip(" .,:")
         if is_council_name(text):
-            return Body(text, "printed", place=(furniture.page, furniture.box))
+            return NamedBody(text, "printed", location=(furniture.page, furniture.box))
     named = list(_named_councils(front))
     english = [body for body in named if not fold(body.name).startswith("cyngor")]
     if named:  # of two languages take that of the summons; English if it is in both
@@ -104,21 +106,21 @@ def _printed_council(front: Front) -> Body | None:
         if statement.before_items and len(statement.text) < MAX_TITLE_CHARS and not _lists_member(statement.lines[0]):
             found = _council_in_title(statement.text)
             if found is not None:
-                return Body(found, "printed", statement.lines)
+                return NamedBody(found, "printed", statement.lines)
     corporation = next(
         (line for line in front.before_items[:LETTERHEAD_LINES] if _CORPORATION.fullmatch(line.text.strip(" .,:"))),
         None,
     )
-    return Body(corporation.text.strip(" .,:"), "printed", [corporation]) if corporation is not None else None
+    return NamedBody(corporation.text.strip(" .,:"), "printed", [corporation]) if corporation is not None else None
 
 
-def _respaced(body: Body, front: Front) -> Body:
+def _respaced(body: NamedBody, front: FrontMatter) -> NamedBody:
     """The name as a sentence prints it, if letter-spacing has split a word of the heading."""
     words = fold(body.name).split()
     for statement in statements_of(front):
         other = find_council_name(statement.text) if len(statement.text) < MAX_TITLE_CHARS else None
         if other and len(other.split()) < len(words) and fold(other).replace(" ", "") == "".join(words):
-            return Body(other, "printed", statement.lines)
+            return NamedBody(other, "printed", statement.lines)
     return body
 
 
@@ -127,11 +129,11 @@ def _lists_member(line: Block) -> bool:
     return any(block.has_role("member") for block in (line, *line.sources))
 
 
-def _named_councils(front: Front) -> Iterator[Body]:
+def _named_councils(front: FrontMatter) -> Iterator[NamedBody]:
     """Lines that are the name of a council; bilingual front sheets print it in both languages."""
     for number, line in enumerate(front.before_items):
         text = line.text.strip(" .,:")
-        alone = _DASH.split(text, maxsplit=1)[0]  # "Ashby Council - Planning Committee"
+        before_dash = _DASH.split(text, maxsplit=1)[0]  # "Ashby Council - Planning Committee"
         if is_link(line) or _represents(front, line):
             continue
         if is_council_kind(text):  # "ASHBY" / "PARISH COUNCIL", with an address beside them
@@ -142,18 +144,18 @@ def _named_councils(front: Front) -> Iterator[Body]:
             above = [one for one in above if " " in text or one.emphasis == line.emphasis]  # "Council" may be the body
             first = next((one for one in above if is_council_name(f"{one.text} {text}")), None)
             if first is not None:
-                yield Body(f"{first.text} {text}", "printed", [first, line])
-        elif is_council_name(alone):
-            yield Body(find_council_name(alone) or alone, "printed", [line])
+                yield NamedBody(f"{first.text} {text}", "printed", [first, line])
+        elif is_council_name(before_dash):
+            yield NamedBody(find_council_name(before_dash) or before_dash, "printed", [line])
 
 
-def _represents(front: Front, line: Block) -> bool:
+def _represents(front: FrontMatter, line: Block) -> bool:
     """Whether a line is beside a member, and names the council that they sit for."""
     before = front.left_of(line) if "ouncil" in line.text else None
     return before is not None and _lists_member(before)
 
 
-def bilingual_name_lines(front: Front) -> list[Block]:
+def bilingual_name_lines(front: FrontMatter) -> list[Block]:
     """The lines of a council's name where it is printed in Welsh and in English; none where it is not."""
     named = list(_named_councils(front))
     welsh = {fold(body.name).startswith("cyngor") for body in named}
@@ -173,24 +175,24 @@ def _council_in_title(text: str) -> str | None:
     )
 
 
-def _pictured_council(front: Front) -> Body | None:
+def _pictured_council(front: FrontMatter) -> NamedBody | None:
     for page, image in front.images:
         words = _PICTURE_WORDS.sub(" ", image.alt or "")
         name = find_council_name(" ".join(words.split()))
         if name is not None:
-            return Body(name, "picture", place=(page, image.box))
+            return NamedBody(name, "picture", location=(page, image.box))
     return None
 
 
-def _council_of_properties(properties: Mapping[str, str]) -> Body | None:
+def _council_of_properties(properties: Mapping[str, str]) -> NamedBody | None:
     for key in PROPERTIES:
         value = properties.get(key, "")
         if is_council_name(value) and not value.casefold().startswith("your "):
-            return Body(find_council_name(value) or value, "properties")
+            return NamedBody(find_council_name(value) or value, "properties")
     return None
 
 
-def _council_of_text(front: Front, texts: Iterable[Block] | None) -> Body | None:
+def _council_of_text(front: FrontMatter, texts: Iterable[Block] | None) -> NamedBody | None:
     """The name the document uses most; between equals, the one its e-mail addresses fit."""
     names: Counter[str] = Counter()
     first: dict[str, tuple[str, Block]] = {}
@@ -209,13 +211,13 @@ def _council_of_text(front: Front, texts: Iterable[Block] | None) -> Body | None
     if not names:
         return None
     title = {word for line in front.before_items for word in fold(line.text).split()}  # "ASHBY ANNUAL PARISH MEETING"
-    sure = {key for key in names if _fits(key, domains) or key.split()[0] in title - NOT_A_PLACE - set(MONTHS)}
-    best = max(names, key=lambda key: names[key] + (CERTAIN if key in sure else 0))
+    confirmed = {key for key in names if _fits(key, domains) or key.split()[0] in title - NOT_A_PLACE - set(MONTHS)}
+    best = max(names, key=lambda key: names[key] + (CERTAIN if key in confirmed else 0))
     contradicted = names[best] == 1 and any(domain.endswith(".gov.uk") for domain in domains)
-    if (texts is None or contradicted) and best not in sure and names[best] < CERTAIN:
+    if (texts is None or contradicted) and best not in confirmed and names[best] < CERTAIN:
         return None
     name, block = first[best]
-    return Body(name, "text", block=block)
+    return NamedBody(name, "text", block=block)
 
 
 def _fits(name: str, domains: set[str]) -> bool:

@@ -10,7 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.vocabulary import WordList, active, phrase_pattern
 
 if TYPE_CHECKING:
-    from agendaparse.roles.front.lines import Front
+    from agendaparse.roles.front.lines import FrontMatter
 
 COMMITTEES: WordList[str] = WordList("committees")
 """The names and aliases of committees, each with the name that it stands for."""
@@ -28,7 +28,7 @@ _AFTER_NAME = regex.compile(  # not "Cabinet Room" or "Cabinet Member for Parks"
 )
 
 
-def find_known_council(front: Front) -> tuple[str, Block] | None:
+def find_known_council(front: FrontMatter) -> tuple[str, Block] | None:
     """Return the profile's council as the heading prints it, with its line; None if it is not printed there."""
     council = active().council
     if council is None:
@@ -37,7 +37,7 @@ def find_known_council(front: Front) -> tuple[str, Block] | None:
     return next(((name.group(), line) for line in front.before_items if (name := pattern.search(line.text))), None)
 
 
-def find_known_committee(front: Front, found: str | None) -> tuple[str, Block] | None:
+def find_known_committee(front: FrontMatter, found: str | None) -> tuple[str, Block] | None:
     """Return the profile's committee that the heading names, with its line, if it should replace the name `found`.
 
     A name that was found is kept if the profile lists it, or if it is longer, as that of a sub-committee is.
@@ -48,7 +48,7 @@ def find_known_committee(front: Front, found: str | None) -> tuple[str, Block] |
     return None if known is None or known[0].casefold() in (found or "").casefold() else known
 
 
-def _named_committees(front: Front) -> Iterator[tuple[str, Block]]:
+def _named_committees(front: FrontMatter) -> Iterator[tuple[str, Block]]:
     for line in front.before_items:
         for name in COMMITTEES.find_added(line.text):
             if _BEFORE_NAME.search(line.text[: name.start()]) and _AFTER_NAME.match(line.text, name.end()):

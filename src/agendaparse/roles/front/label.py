@@ -10,7 +10,7 @@ from agendaparse.document import Block, Item, PageLayout, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.roles.agenda import Agenda, read_agenda
 from agendaparse.roles.front.announcement import Announcement, find_announcement
-from agendaparse.roles.front.lines import Front, front_matter, lines_of_items
+from agendaparse.roles.front.lines import FrontMatter, front_matter, lines_of_items
 from agendaparse.roles.front.members import ListedMember, find_members
 
 
@@ -90,12 +90,12 @@ def _is_supplement(sheets: Sequence[PaperLike]) -> bool:
     return any(paper.kind == "supplement_letter" for paper in sheets)
 
 
-def _membership(front: Front | None, papers: Sequence[PaperLike]) -> Sequence[ListedMember]:
+def _membership(front: FrontMatter | None, papers: Sequence[PaperLike]) -> Sequence[ListedMember]:
     """The members on the front sheet, or else those in a forward plan."""
     return next(filter(None, map(find_members, _membership_sources(front, papers))), ())
 
 
-def _membership_sources(front: Front | None, papers: Sequence[PaperLike]) -> Iterator[list[Block]]:
+def _membership_sources(front: FrontMatter | None, papers: Sequence[PaperLike]) -> Iterator[list[Block]]:
     if front is not None:
         yield front.lines
     for paper in papers:

@@ -31,7 +31,7 @@ from agendaparse.layout.lines import text_of
 from agendaparse.roles.agenda import Agenda
 
 if TYPE_CHECKING:
-    from agendaparse.roles.front.statements import Statement
+    from agendaparse.roles.front.statements import FrontStatement
 
 MIN_STEP_LINES, MAX_STEP_LINES = 0.4, 3.2  # from the top of a line to the top of the next in its column
 LABEL_GAP_EM = 0.5  # between words and the label of the next column
@@ -55,7 +55,7 @@ def set_role(line: Block, name: str) -> None:
 
 
 @dataclass(slots=True)
-class Front:
+class FrontMatter:
     """The text around the list of items.
 
     Attributes:
@@ -64,15 +64,15 @@ class Front:
         letter: Whether it is the letter of a supplement.
         listed: Whether the papers hold a list of items.
         statements: A cache for `statements_of`.
-        down: Its lines in the order a reader takes them, one column after the other.
+        column_order: Its lines in the order a reader takes them, one column after the other.
     """
 
     lines: list[Block] = field(default_factory=list)
     pages: Sequence[PageLayout] = ()
     letter: bool = False
     listed: bool = False
-    statements: list[Statement] | None = None
-    down: Sequence[Block] = ()
+    statements: list[FrontStatement] | None = None
+    column_order: Sequence[Block] = ()
 
     @property
     def before_items(self) -> list[Block]:
@@ -118,7 +118,9 @@ class Front:
     @property
     def blocks(self) -> Iterator[list[Block]]:
         """The lines of each block, in reading order."""
-        return (list(lines) for _, lines in groupby(self.down or self.lines, key=lambda line: id(line.sources[0])))
+        return (
+            list(lines) for _, lines in groupby(self.column_order or self.lines, key=lambda line: id(line.sources[0]))
+        )
 
     def right_of(self, line: Block) -> Block | None:
         """The line to the right of a line, such as the value beside a label."""
@@ -177,10 +179,10 @@ class Front:
 
     def after(self, line: Block) -> Block | None:
         """The next line in reading order."""
-        at = next((i for i, one in enumerate(self.lines) if one is line), None)
-        if at is None or at + 1 >= len(self.lines):
+        index = next((i for i, one in enumerate(self.lines) if one is line), None)
+        if index is None or index + 1 >= len(self.lines):
             return None
-        return self.lines[at + 1]
+        return self.lines[index + 1]
 
 
 def is_directly_below(above: Block, line: Block) -> bool:
@@ -199,7 +201,7 @@ def _same_column(box: Box, other: Box, centred: float) -> bool:
     )
 
 
-def front_matter(pages: Sequence[PageLayout], items: Iterable[Item], agenda: Agenda, *, letter: bool) -> Front:
+def front_matter(pages: Sequence[PageLayout], items: Iterable[Item], agenda: Agenda, *, letter: bool) -> FrontMatter:
     """Collect the lines around the list of items.
 
     Args:
@@ -209,10 +211,10 @@ def front_matter(pages: Sequence[PageLayout], items: Iterable[Item], agenda: Age
         letter: Whether the first paper is the letter of a supplement.
     """
     blocks = list(_blocks_with_positions(items))
-    order = {id(block): at for at, (block, _) in enumerate(blocks)}
+    order = {id(block): index for index, (block, _) in enumerate(blocks)}
     listed, used = agenda.item_blocks, agenda.used
 
-    def place(block: Block, line: int) -> tuple[int, float]:
+    def order_of(block: Block, line: int) -> tuple[int, float]:
         """The position of a block's line: on its page, or in reading order for a source without geometry."""
         if not block.lines:
             return 0, order.get(id(block), 0)
@@ -220,15 +222,15 @@ def front_matter(pages: Sequence[PageLayout], items: Iterable[Item], agenda: Age
 
     found: list[Block] = []
     for block, position in blocks:
-        before_items = not listed or place(block, 0) < place(listed[0], 0)
-        if id(block) not in used and (before_items or place(block, 0) > place(listed[-1], -1)):
+        before_items = not listed or order_of(block, 0) < order_of(listed[0], 0)
+        if id(block) not in used and (before_items or order_of(block, 0) > order_of(listed[-1], -1)):
             found.extend(_lines(block, BEFORE_ITEMS if before_items else AFTER_ITEMS, position))
-    return Front(found, pages, letter, bool(listed), down=list(by_columns(found)))
+    return FrontMatter(found, pages, letter, bool(listed), column_order=list(by_columns(found)))
 
 
 def by_columns(lines: Sequence[Block]) -> Iterator[Block]:
     """Order lines as a reader would: down one column, then the next."""
-    near = (lines[max(0, at - ROW_WINDOW) : at + ROW_WINDOW] for at in range(len(lines)))
+    near = (lines[max(0, index - ROW_WINDOW) : index + ROW_WINDOW] for index in range(len(lines)))
     in_columns = [
         any(_in_next_column(line, other) for other in others) for line, others in zip(lines, near, strict=True)
     ]
@@ -313,6 +315,6 @@ def _cut_at_labels(segment: Segment) -> list[Segment]:
     return [Segment(text_of(runs), Box.around(run.box for run in runs), runs) for runs in groups]
 
 
-def joined(lines: Sequence[Block]) -> str:
+def join_line_texts(lines: Sequence[Block]) -> str:
     """The text of consecutive lines."""
     return join_lines([line.text for line in lines])

@@ -39,7 +39,7 @@ _BRACKETS = regex.compile(r"\([^()]*\)?")
 
 def rows_of_lines(lines: Sequence[Block]) -> list[list[PrintedSegment]]:
     """The rows from top to bottom, each from left to right. Punctuation and numbers between columns are dropped."""
-    printed = [segment for row in group_into_rows(_segments(lines)) for segment in row]
+    printed = [segment for row in group_into_rows(_placed_segments(lines)) for segment in row]
     segments = (replace(segment, text=_LIST_NUMBER.sub("", segment.text)) for segment in _join_wrapped(printed))
     return group_into_rows(segment for segment in segments if any(map(str.isalpha, segment.text)))
 
@@ -49,7 +49,7 @@ def in_one_column(a: Box, b: Box) -> bool:
     return abs(a.x0 - b.x0) <= SAME_EDGE or abs(a.mid_x - b.mid_x) <= SAME_EDGE / 2
 
 
-def _segments(lines: Sequence[Block]) -> Iterator[PrintedSegment]:
+def _placed_segments(lines: Sequence[Block]) -> Iterator[PrintedSegment]:
     """Each line with its box. Lines without geometry are placed on a grid by their table row and column."""
     top = 0.0
     for _, row in groupby(

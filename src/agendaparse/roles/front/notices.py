@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.roles.front.lines import Front
+from agendaparse.roles.front.lines import FrontMatter
 
 _NOTICE = regex.compile(
     r"""
@@ -33,7 +33,7 @@ _NO_NOTICE = regex.compile(
 MIN_WORDS = 5
 
 
-def notices_of(front: Front) -> list[tuple[str, Block]]:
+def notices_of(front: FrontMatter) -> list[tuple[str, Block]]:
     """The notices around the items, each with its block."""
     found: list[tuple[str, Block]] = []
     for lines in front.blocks:

@@ -13,7 +13,7 @@ from agendaparse.grammar.names.person import is_job_title, parse_role
 from agendaparse.grammar.names.unlabelled import parse_standalone_name
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.reports.contacts import find_telephones
-from agendaparse.roles.front.lines import Front
+from agendaparse.roles.front.lines import FrontMatter
 
 _SIGNED = regex.compile(
     r"^(?:signed(?:\s+by)?|by\s+order(?:\s+of\s+the\s+council)?|llofnodwyd)\s*[:.…_\-]*\s*", regex.IGNORECASE
@@ -33,7 +33,7 @@ MAX_LINE_CHARS = 110  # of a line that holds a name and a job title
 MAX_JOB_TITLE_CHARS = 90
 
 
-class Signature(NamedTuple):
+class SummonsSignature(NamedTuple):
     """Who signed, and the lines that say so."""
 
     name: str
@@ -41,7 +41,7 @@ class Signature(NamedTuple):
     lines: list[Block]
 
 
-def signatures_of(front: Front) -> list[Signature]:
+def signatures_of(front: FrontMatter) -> list[SummonsSignature]:
     """The signatures after the items, at the end of a letter, or under a summons before the items."""
     after = [one for line in front.after_items if (one := _signature(front, line)) is not None]
     if after or front.letter:
@@ -49,7 +49,7 @@ def signatures_of(front: Front) -> list[Signature]:
     return [one for line in front.before_items if (one := _signature(front, line, summons=True)) is not None]
 
 
-def _signature(front: Front, line: Block, *, summons: bool = False) -> Signature | None:
+def _signature(front: FrontMatter, line: Block, *, summons: bool = False) -> SummonsSignature | None:
     """The signature that starts on a line. Without "Signed" or "Yours sincerely" it needs a job title."""
     above, prefix = _above(front, line), _SIGNED.match(line.text)
     is_signed = prefix is not None or _CLOSES.match(above) is not None
@@ -60,11 +60,11 @@ def _signature(front: Front, line: Block, *, summons: bool = False) -> Signature
     if person is None:
         return None
     lines = [line]
-    role = _office(person.position or text.removeprefix(person.name))
-    if role is None and (below := front.below(line)) is not None and (role := _office(below.text)):
+    role = _job_title_in(person.position or text.removeprefix(person.name))
+    if role is None and (below := front.below(line)) is not None and (role := _job_title_in(below.text)):
         lines.append(below)
     may_sign = role is not None and (not summons or _PROPER.search(role) is not None)
-    return Signature(person.name, role, lines) if is_signed or may_sign else None
+    return SummonsSignature(person.name, role, lines) if is_signed or may_sign else None
 
 
 def _without_dates(text: str) -> str:
@@ -81,13 +81,13 @@ def _signatory(text: str, *, whole_line: bool) -> PersonText | None:
     return person if parse_standalone_name(person.name) else None
 
 
-def _above(front: Front, line: Block) -> str:
+def _above(front: FrontMatter, line: Block) -> str:
     """The line before a line, in reading order."""
-    at = next((at for at, one in enumerate(front.lines) if one is line), 0)
-    return front.lines[at - 1].text if at else ""
+    index = next((index for index, one in enumerate(front.lines) if one is line), 0)
+    return front.lines[index - 1].text if index else ""
 
 
-def _office(text: str) -> str | None:
+def _job_title_in(text: str) -> str | None:
     """The job title in a line; the first if it is bilingual."""
     words = text.strip(" .,:–-").partition(" / ")[0].strip()
     words = words.strip("()") if words[:1] == "(" else words

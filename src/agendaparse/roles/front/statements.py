@@ -10,7 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, is_date_split
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.minutes_words import BODY_NOUNS
-from agendaparse.roles.front.lines import Front, is_before_items
+from agendaparse.roles.front.lines import FrontMatter, is_before_items
 
 _OPEN_END = regex.compile(
     r"(?:,|\b(?:a|an|and|at|between|by|for|from|held|in|of|on|the|to|until|via|with|within|ar|yn))$", regex.IGNORECASE
@@ -34,7 +34,7 @@ MAX_OPEN_CHARS = 400  # a longer statement does not continue in the next paragra
 
 
 @dataclass(slots=True)
-class Statement:
+class FrontStatement:
     """Paragraphs that continue each other: "MINUTES of the meeting" / "held in the Hall" / "on 3 May".
 
     Attributes:
@@ -48,15 +48,15 @@ class Statement:
     before_items: bool
 
 
-def statements_of(front: Front) -> list[Statement]:
+def statements_of(front: FrontMatter) -> list[FrontStatement]:
     """The statements around the items, in reading order."""
     if front.statements is None:
         front.statements = _statements(front)
     return front.statements
 
 
-def _statements(front: Front) -> list[Statement]:
-    found: list[Statement] = []
+def _statements(front: FrontMatter) -> list[FrontStatement]:
+    found: list[FrontStatement] = []
     last: Block | None = None
     for lines in front.blocks:
         block, before_items = lines[0].sources[0], is_before_items(lines[0])
@@ -73,12 +73,12 @@ def _statements(front: Front) -> list[Statement]:
             before.text = f"{before.text} {text}"
             before.lines = [*before.lines, *lines]
         else:
-            found.append(Statement(text, lines, before_items))
+            found.append(FrontStatement(text, lines, before_items))
         last = block
     return found
 
 
-def _continues(before: Statement, last: Block, text: str, lines: Sequence[Block]) -> bool:
+def _continues(before: FrontStatement, last: Block, text: str, lines: Sequence[Block]) -> bool:
     """Whether a paragraph continues the statement before it."""
     if (
         before.lines[-1].position != lines[0].position

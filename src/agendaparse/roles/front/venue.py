@@ -12,9 +12,9 @@ from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.meetings.venues import POSTCODE, is_place
 from agendaparse.grammar.reports.contact_labels import is_contact_line
-from agendaparse.roles.front.lines import Front, is_before_items, is_directly_below, joined
+from agendaparse.roles.front.dates import MEETING_WORDS, PUBLISHED, MeetingDate
+from agendaparse.roles.front.lines import FrontMatter, is_before_items, is_directly_below, join_line_texts
 from agendaparse.roles.front.statements import statements_of
-from agendaparse.roles.front.when import MEETING_WORDS, PUBLISHED, MeetingDate
 
 _WORDS = (
     r"(?:meeting\s+(?:place|venue|location)|venue(?:\s+of\s+(?:the\s+)?meeting)?|place(?:\s+of\s+(?:the\s+)?meeting)?"
@@ -88,7 +88,7 @@ MAX_TIME_LINE_CHARS = 30
 MAX_STATEMENT_CHARS = 900
 
 
-def venue_of(front: Front, mentions: Sequence[MeetingDate]) -> tuple[str, list[Block]] | None:
+def venue_of(front: FrontMatter, mentions: Sequence[MeetingDate]) -> tuple[str, list[Block]] | None:
     """The venue of the meeting and the lines it was read from.
 
     Args:
@@ -98,18 +98,18 @@ def venue_of(front: Front, mentions: Sequence[MeetingDate]) -> tuple[str, list[B
     return next(_venues(front, mentions), None)
 
 
-def _venues(front: Front, mentions: Sequence[MeetingDate]) -> Iterator[tuple[str, list[Block]]]:
+def _venues(front: FrontMatter, mentions: Sequence[MeetingDate]) -> Iterator[tuple[str, list[Block]]]:
     """The candidates, best first: after a label, in the sentence with the date, near the date, in any sentence."""
     yield from filter(None, (_labelled(front, line) for line in front.before_items))
     yield from ((place, one.lines) for one in mentions if (place := _in_sentence(one.text)) is not None)
-    yield from ((joined(lines).strip(" ,.;"), lines) for one in mentions if (lines := _near_date(front, one)))
+    yield from ((join_line_texts(lines).strip(" ,.;"), lines) for one in mentions if (lines := _near_date(front, one)))
     for statement in statements_of(front):
         is_about_meeting = (MEETING_WORDS if statement.before_items else _HELD).search(statement.text)
         if is_about_meeting and len(statement.text) < MAX_STATEMENT_CHARS:
             yield from ((place, statement.lines) for place in [_in_sentence(statement.text, strict=True)] if place)
 
 
-def _labelled(front: Front, line: Block) -> tuple[str, list[Block]] | None:
+def _labelled(front: FrontMatter, line: Block) -> tuple[str, list[Block]] | None:
     """The venue after a label on a line, with the lines that its address continues on."""
     label = _LABEL.match(line.text) or _LABEL_INSIDE.search(line.text)  # "Time: 7 pm Venue: Village Hall"
     if label is None or len(line.text) > MAX_VENUE_CHARS:
@@ -129,7 +129,7 @@ def _labelled(front: Front, line: Block) -> tuple[str, list[Block]] | None:
     return (text, lines) if text and not find_dates(text) else None
 
 
-def _is_in_value_column(front: Front, label: Block, above: Block, line: Block) -> bool:
+def _is_in_value_column(front: FrontMatter, label: Block, above: Block, line: Block) -> bool:
     """Whether a line is under the value of a label, with no label of its own to its left."""
     same_block = line.sources[0] is above.sources[0]
     return same_block or (is_directly_below(above, line) and front.left_of(line) in (None, label))
@@ -193,7 +193,7 @@ def _is_other_text(text: str) -> bool:
     )
 
 
-def _near_date(front: Front, mention: MeetingDate) -> list[Block]:
+def _near_date(front: FrontMatter, mention: MeetingDate) -> list[Block]:
     """The lines that name the venue: that of the date, else those under it, else the one above it."""
     line = mention.line
     place = _beside_date(line.text) if len(mention.text) < MAX_VENUE_CHARS else None
@@ -206,7 +206,7 @@ def _near_date(front: Front, mention: MeetingDate) -> list[Block]:
     return [replace(above, text=place)] if above is not None and place is not None else []
 
 
-def _lines_below(front: Front, date_line: Block) -> list[Block]:
+def _lines_below(front: FrontMatter, date_line: Block) -> list[Block]:
     line = front.below(date_line)
     while line is not None and _is_only_time(line.text):
         line = front.below(line)

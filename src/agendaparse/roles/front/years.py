@@ -8,22 +8,22 @@ from dataclasses import replace
 
 from agendaparse.grammar.dates import WEEKDAYS, DateText, find_dates
 from agendaparse.grammar.values import look_up, make_date, parse_int
-from agendaparse.roles.front.lines import Front
+from agendaparse.roles.front.lines import FrontMatter
 
 NEAR_DAYS = 100  # between a meeting and most dates in its papers: the meetings before and after, payments, events
 
 
-def dates_in_paper(front: Front, properties: Mapping[str, str]) -> list[dt.date]:
+def dates_in_paper(front: FrontMatter, properties: Mapping[str, str]) -> list[dt.date]:
     """Every full date in the papers and in their headers and footers, and the date of the file."""
-    return list(_dates(front, properties))
+    return list(_printed_and_file_dates(front, properties))
 
 
-def _dates(front: Front, properties: Mapping[str, str]) -> Iterator[dt.date]:
+def _printed_and_file_dates(front: FrontMatter, properties: Mapping[str, str]) -> Iterator[dt.date]:
     margins = (one.text for page in front.pages for one in page.furniture)
     for text in (*(block.text for block in front.texts), *margins, properties.get("Title", "")):
         yield from (found.date for found in find_dates(text))
-    made = properties.get("CreationDate", "").removeprefix("D:")
-    if (created := make_date(parse_int(made[:4]), parse_int(made[4:6]), parse_int(made[6:8]))) is not None:
+    creation = properties.get("CreationDate", "").removeprefix("D:")
+    if (created := make_date(parse_int(creation[:4]), parse_int(creation[4:6]), parse_int(creation[6:8]))) is not None:
         yield created
 
 

@@ -27,7 +27,7 @@ from agendaparse.grammar.meetings.minutes_words import (
 )
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import Label
-from agendaparse.grammar.reports.nil_values import says_nobody
+from agendaparse.grammar.reports.nil_values import names_nobody
 from agendaparse.grammar.text import contains_any
 from agendaparse.roles.minutes.blocks import ACTION, LABEL, NAMES, VALUE, cues_in, is_bare_cue
 from agendaparse.roles.minutes.headings import mark_headings
@@ -217,7 +217,7 @@ def _introduces_sentence(blocks: Sequence[Block], index: int, end: int) -> bool:
     below = blocks[index + 1] if index + 1 < len(blocks) else None
     if below is None or below.emphasised or below.text[:1].islower():  # "Apologies: | were sent by"
         return False
-    is_sentence = SENTENCE_WORD.search(below.text) is not None or says_nobody(below.text)
+    is_sentence = SENTENCE_WORD.search(below.text) is not None or names_nobody(below.text)
     return item_reference(below.text) is not None or is_sentence
 
 

@@ -11,7 +11,7 @@ from agendaparse.document.position import HANGING
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.minute_numbers import cell_number
-from agendaparse.grammar.reports.nil_values import says_nothing
+from agendaparse.grammar.reports.nil_values import is_nil_value
 from agendaparse.roles.minutes.block_roles import DECIDED, SUBJECT
 from agendaparse.roles.minutes.blocks import working_copy
 from agendaparse.roles.outlines import parse_heading_number
@@ -161,7 +161,7 @@ def _values(blocks: Sequence[Block], label: str | None) -> list[Block]:
     is_decision = label is not None and _DECISION.fullmatch(label) is not None
     for copy in copies:
         copy.kind, copy.bold = "paragraph", False
-        if is_decision and not says_nothing(copy.text):
+        if is_decision and not is_nil_value(copy.text):
             copy.set_role(DECIDED)
     if label and copies and not is_decision:
         copies[0].text = f"{label} {copies[0].full_text}"

@@ -21,10 +21,10 @@ from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.roles.front.announcement import pack_title_of
 from agendaparse.roles.front.committee import committee_of
-from agendaparse.roles.front.council import Body, council_of, is_link
-from agendaparse.roles.front.lines import Front, lines_of_items
+from agendaparse.roles.front.council import NamedBody, council_of, is_link
+from agendaparse.roles.front.dates import MeetingDate, find_meeting_dates, time_of
+from agendaparse.roles.front.lines import FrontMatter, lines_of_items
 from agendaparse.roles.front.venue import venue_of
-from agendaparse.roles.front.when import MeetingDate, find_meeting_dates, time_of
 
 if TYPE_CHECKING:
     from agendaparse.roles.minutes.outline import Outline
@@ -70,8 +70,8 @@ class MinutesHeading:
         title_date: The date in the document's title, if none is printed.
     """
 
-    council: Body | None = None
-    committee: Body | None = None
+    council: NamedBody | None = None
+    committee: NamedBody | None = None
     moment: MeetingDate | None = None
     venue: str | None = None
     commenced: dt.time | None = None
@@ -95,13 +95,13 @@ def find_minutes_heading(
         pages: Their pages, for running heads, logos and watermarks.
         properties: The file's document properties.
     """
-    front = Front(lines_of_items(_heading_of(outline.preamble)), pages, listed=True)
+    front = FrontMatter(lines_of_items(_heading_of(outline.preamble)), pages, listed=True)
     heading = MinutesHeading(draft=_is_draft(front))
     moments = find_meeting_dates(front, properties)
     title = _own_title(properties, moments)
     heading.council, heading.committee = _names(front, properties, title)
     if not moments:  # the date is below the attendance, or its line was taken for an item
-        front = Front(lines_of_items(_opening_of(outline)), pages, listed=True)
+        front = FrontMatter(lines_of_items(_opening_of(outline)), pages, listed=True)
         moments = find_meeting_dates(front, properties)
         if heading.council is None and heading.committee is None:
             heading.council, heading.committee = _names(front, properties, title)
@@ -152,7 +152,9 @@ def _own_title(properties: Mapping[str, str], moments: Sequence[MeetingDate]) ->
     return title if title.web_page or "minutes" in title.document.lower() else None
 
 
-def _names(front: Front, properties: Mapping[str, str], title: PackTitle | None) -> tuple[Body | None, Body | None]:
+def _names(
+    front: FrontMatter, properties: Mapping[str, str], title: PackTitle | None
+) -> tuple[NamedBody | None, NamedBody | None]:
     """The council and the body that met."""
     council = council_of(front, properties)
     committee = _decision_taker(front) or committee_of(front, council, title)
@@ -161,17 +163,17 @@ def _names(front: Front, properties: Mapping[str, str], title: PackTitle | None)
     return council, committee
 
 
-def _decision_taker(front: Front) -> Body | None:
+def _decision_taker(front: FrontMatter) -> NamedBody | None:
     """The body after a label of a decision notice: "Decision taken by: Cabinet"."""
     for line in front.lines:
         label = line.text.partition(":")[0]
         for text, value in front.values_of(line, len(label) + 1) if label_field(label) == "committee" else ():
             if is_committee(text):
-                return Body(text, "printed", [value])
+                return NamedBody(text, "printed", [value])
     return None
 
 
-def _name_without_noun(lines: Sequence[Block]) -> Body | None:
+def _name_without_noun(lines: Sequence[Block]) -> NamedBody | None:
     """The first line of the heading, for a body whose name has no word like "Committee": "Leisure Services"."""
     if not lines or is_link(lines[0]):
         return None
@@ -180,10 +182,10 @@ def _name_without_noun(lines: Sequence[Block]) -> Body | None:
         return None
     if _TITLE.search(text) or attendance_label(text) or starts_with_person(text) or find_council_name(text):
         return None
-    return Body(text, "printed", [lines[0]])
+    return NamedBody(text, "printed", [lines[0]])
 
 
-def _times(heading: MinutesHeading, front: Front, moments: Sequence[MeetingDate]) -> None:
+def _times(heading: MinutesHeading, front: FrontMatter, moments: Sequence[MeetingDate]) -> None:
     """Set the start and end times; an actual start wins over the planned one."""
     for line in front.lines:
         for found in find_meeting_times(line.text):
@@ -198,7 +200,7 @@ def _times(heading: MinutesHeading, front: Front, moments: Sequence[MeetingDate]
         heading.concluded = heading.concluded or planned[0].until
 
 
-def _is_draft(front: Front) -> bool:
+def _is_draft(front: FrontMatter) -> bool:
     for page in front.pages:
         texts = ("".join(one.text for one in page.furniture if one.kind == kind) for kind in DRAFT_FURNITURE)
         if any("draft" in text.lower() for text in texts):  # a watermark may be drawn letter by letter

@@ -61,7 +61,7 @@ WEIGHTS = {
 }
 
 
-def opens_document(page: PageLayout, before: PageLayout | None) -> bool:
+def starts_paper(page: PageLayout, before: PageLayout | None) -> bool:
     """Whether a paper starts on a page.
 
     Args:
@@ -95,7 +95,7 @@ def _objections(page: PageLayout, before: PageLayout | None) -> Iterator[str]:
         return
     if ends_report(page):
         yield "end matter of a report"
-    elif not names_report(page) and continuity.body_type(page) is not None:
+    elif not names_report(page) and continuity.body_font(page) is not None:
         yield "labels name no report"
         yield from {"council or committee", "date"}.intersection(head_features(page))
         yield from _breaks(page, before)
@@ -158,7 +158,7 @@ def _breaks(page: PageLayout, before: PageLayout) -> Iterator[str]:
         yield "running head continues"
     elif running or previous:
         yield "running head changes"
-    body, previous_body = continuity.body_type(page), continuity.body_type(before)
+    body, previous_body = continuity.body_font(page), continuity.body_font(before)
     if body and previous_body and body != previous_body:
         yield "typeface changes" if body[0] != previous_body[0] else "type size changes"
     if continuity.paper_size_changes(before, page):

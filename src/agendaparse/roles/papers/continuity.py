@@ -84,7 +84,7 @@ def paper_size_changes(before: PageLayout, page: PageLayout) -> bool:
 
 
 @cached_on_page
-def body_type(page: PageLayout) -> tuple[str, int] | None:
+def body_font(page: PageLayout) -> tuple[str, int] | None:
     """The font family and size of most of the page's text; None for a source without styles."""
     characters: Counter[tuple[str, int]] = Counter()
     for block in islice(blocks_in(page.items), STYLE_SAMPLE_BLOCKS):

@@ -43,7 +43,7 @@ _KIND_CUES = frozenset(
     {"minutes title", "decisions title", "report title", "agenda title", "individual decision", "held"}
 )
 _FURTHER_PAGE = regex.compile(r"\bpage (?!1\b)\d+", regex.IGNORECASE)
-_ASKS = regex.either(r"^(?:\d+\W*)?(?:officer )?recommend(?:ation|ed)s?\b", REPORT_OF.pattern)
+_RECOMMENDS_OR_AUTHOR = regex.either(r"^(?:\d+\W*)?(?:officer )?recommend(?:ation|ed)s?\b", REPORT_OF.pattern)
 _NUMBER = regex.compile(r"^\d{1,2}(?:\.\d{0,2})?[.)]?\s+")
 _DISTRIBUTION_LIST = regex.compile(r"\b(?:distribution|circulation) list\b", regex.IGNORECASE)
 _REPORT_IDENTITY = regex.compile(
@@ -81,7 +81,7 @@ def heads_minutes(text: str) -> bool:
 def heads_further_minutes(page: PageLayout) -> bool:
     """Whether a minutes heading is at the very top of the page, with those present just below it."""
     texts = opening_texts(page)[:HEAD_BLOCKS]
-    heading = next((at for at, text in enumerate(texts[:TITLE_BLOCKS]) if has_cue(text, "minutes title")), None)
+    heading = next((index for index, text in enumerate(texts[:TITLE_BLOCKS]) if has_cue(text, "minutes title")), None)
     return heading is not None and any(map(starts_present_list, texts[heading + 1 :]))
 
 
@@ -204,11 +204,11 @@ def running_heads(pages: Sequence[PageLayout]) -> list[str]:
     return [f.text for page in pages for f in page.furniture if f.kind == "running_head"]
 
 
-def asks_as_report(pages: Sequence[PageLayout]) -> bool:
+def has_report_wording(pages: Sequence[PageLayout]) -> bool:
     """Whether a paper filed under an agenda item is a report: it names its author or makes a recommendation."""
     first = next((page for page in pages if page.items), None)
     texts = _texts_for_labels(first) if first else []
-    return any(map(_ASKS.search, texts)) and label_count(texts) >= FEW_LABELS
+    return any(map(_RECOMMENDS_OR_AUTHOR.search, texts)) and label_count(texts) >= FEW_LABELS
 
 
 def is_briefing(pages: Sequence[PageLayout]) -> bool:
@@ -280,14 +280,15 @@ def _names_meeting(texts: Sequence[str]) -> bool:
 
 def _date_line(texts: Sequence[str]) -> int | None:
     """The index of the first short line with a date in the page's title."""
-    short = ((at, text) for at, text in enumerate(texts[:TITLE_BLOCKS]) if len(text.split()) <= SHORT_WORDS)
-    return next((at for at, text in short if find_dates(text)), None)
+    short = ((index, text) for index, text in enumerate(texts[:TITLE_BLOCKS]) if len(text.split()) <= SHORT_WORDS)
+    return next((index for index, text in short if find_dates(text)), None)
 
 
 def _is_headed_as_report(texts: Sequence[str]) -> bool:
     """Whether a page has "REPORT TO COUNCIL" and labels, or a body, a date and a heading that reports start with."""
     title = next(
-        (at for at, text in enumerate(texts[: 2 * HEAD_BLOCKS]) if text.isupper() and is_generic_title(text)), None
+        (index for index, text in enumerate(texts[: 2 * HEAD_BLOCKS]) if text.isupper() and is_generic_title(text)),
+        None,
     )
     if title is not None and label_count(texts[title + 1 :][:HEAD_BLOCKS], besides=END_LABELS) >= FEW_LABELS:
         return True

@@ -29,23 +29,23 @@ _WITHHELD = regex.compile(
 
 
 @cached_on_page
-def _texts(page: PageLayout) -> list[str]:
+def _page_texts(page: PageLayout) -> list[str]:
     return [block.text for block in blocks_in(page.items)]
 
 
 def _has_at_most(page: PageLayout, words: int) -> bool:
-    texts = _texts(page)
+    texts = _page_texts(page)
     return sum(len(text.split()) for text in texts[: words + 1]) <= words
 
 
 def closes_minutes(page: PageLayout) -> bool:
     """Whether minutes end at the foot of a page."""
-    return any(has_cue(text, "closed") or _SIGNATURE_LINE.match(text) for text in _texts(page)[-CLOSING_BLOCKS:])
+    return any(has_cue(text, "closed") or _SIGNATURE_LINE.match(text) for text in _page_texts(page)[-CLOSING_BLOCKS:])
 
 
 def ends_paper(page: PageLayout) -> bool:
     """Whether a page ends as minutes or a report do: the close of the meeting, background papers or a contact."""
-    texts = _texts(page)[-CLOSING_BLOCKS:]
+    texts = _page_texts(page)[-CLOSING_BLOCKS:]
     return closes_minutes(page) or any(label.match(text) for text in texts for label in (*END_LABELS, _END_HEADING))
 
 
@@ -58,7 +58,7 @@ def is_overflow(page: PageLayout) -> bool:
 
 def is_signature(page: PageLayout) -> bool:
     """Whether a page holds only the signature of the previous paper."""
-    return _has_at_most(page, MAX_OVERFLOW_WORDS) and any(map(_SIGNATURE_WORD.search, _texts(page)))
+    return _has_at_most(page, MAX_OVERFLOW_WORDS) and any(map(_SIGNATURE_WORD.search, _page_texts(page)))
 
 
 def listed_appendices(page: PageLayout) -> set[str]:
@@ -78,4 +78,4 @@ def is_table_page(page: PageLayout) -> bool:
 
 def is_placeholder(page: PageLayout) -> bool:
     """Whether a page only says that a paper is not published."""
-    return _has_at_most(page, MAX_PLACEHOLDER_WORDS) and any(map(_WITHHELD.search, _texts(page)))
+    return _has_at_most(page, MAX_PLACEHOLDER_WORDS) and any(map(_WITHHELD.search, _page_texts(page)))

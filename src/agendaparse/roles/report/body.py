@@ -8,12 +8,12 @@ from itertools import takewhile
 from agendaparse.document import Block
 from agendaparse.roles.report.implications import is_implication
 from agendaparse.roles.report.paragraphs import paragraphs_of
-from agendaparse.roles.report.sections import Section, Segments
+from agendaparse.roles.report.sections import ReportSection, Segmentation
 from agendaparse.roles.report.structure import BodyPart
 
 
 def body_parts(
-    segments: Segments, unused_lines: Sequence[Block], unlisted: Sequence[Block], table_notes: Sequence[Block]
+    segments: Segmentation, unused_lines: Sequence[Block], unlisted: Sequence[Block], table_notes: Sequence[Block]
 ) -> list[BodyPart]:
     """Build the parts of the body in printed order.
 
@@ -25,7 +25,7 @@ def body_parts(
     """
     sections = segments.sections
     kept, notes = set(map(id, unlisted)), set(map(id, table_notes))
-    parts = [_part(Section("body"), unused_lines)] if unused_lines else []
+    parts = [_part(ReportSection("body"), unused_lines)] if unused_lines else []
     seen: set[str] = set()
     for index, section in enumerate(sections):
         blocks = [block for block in section.blocks if id(block) not in notes]
@@ -36,11 +36,11 @@ def body_parts(
             parts.append(_part(section, rest))
         seen.add(section.kind)
     if segments.footnotes:
-        parts.append(_part(Section("body"), segments.footnotes))
+        parts.append(_part(ReportSection("body"), segments.footnotes))
     return parts
 
 
-def _belongs_to_body(sections: Sequence[Section], index: int, *, repeated: bool) -> bool:
+def _belongs_to_body(sections: Sequence[ReportSection], index: int, *, repeated: bool) -> bool:
     """Whether a section is part of the body. Numbered ones are, even if a field holds their text too."""
     section = sections[index]
     if section.kind in ("summary", "reason"):
@@ -50,7 +50,7 @@ def _belongs_to_body(sections: Sequence[Section], index: int, *, repeated: bool)
     return section.kind in ("purpose", "implications", "contents")
 
 
-def _keeps_empty_heading(sections: Sequence[Section], index: int) -> bool:
+def _keeps_empty_heading(sections: Sequence[ReportSection], index: int) -> bool:
     """Whether a heading without text stays in the body. It does not if other fields hold everything under it."""
     section = sections[index]
     if section.title is None or section.labelled:
@@ -61,7 +61,7 @@ def _keeps_empty_heading(sections: Sequence[Section], index: int) -> bool:
     return any(sections[i].numbered or not is_implication(sections, i) for i in under)
 
 
-def _part(section: Section, blocks: Sequence[Block]) -> BodyPart:
+def _part(section: ReportSection, blocks: Sequence[Block]) -> BodyPart:
     paragraphs = paragraphs_of(blocks)
     heading = section.heading.sources if section.heading is not None else ()
     sources = [*heading, *(block for paragraph in paragraphs for block in paragraph.blocks)]

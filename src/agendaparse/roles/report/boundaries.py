@@ -17,7 +17,7 @@ from agendaparse.grammar.reports.label_words import END_FIELDS
 from agendaparse.grammar.reports.labels import label_field, read_label, read_unknown_label
 from agendaparse.grammar.reports.recommendations import body_in_subheading, read_lead_in, reads_as_recommendation
 from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, known_heading, number_stem
-from agendaparse.roles.report.sections import Section
+from agendaparse.roles.report.sections import ReportSection
 
 _AFTER_RECOMMENDATIONS = regex.compile(r"(?:sign(?:ed|ature)\s*(?:by\s*)?|note\s*|n\.?b\.?\s*):", regex.IGNORECASE)
 _BEFORE_REASONS = regex.compile(r"For the following reason(?:s|\(s\))?:")
@@ -27,7 +27,7 @@ _MAX_PLAIN_HEADING_WORDS = 5
 _LISTS = ("appendices", "background_papers", "contacts")
 
 
-def stays_in(section: Section, block: Block, sections: Sequence[Section], following: Flow) -> bool:
+def stays_in(section: ReportSection, block: Block, sections: Sequence[ReportSection], following: Flow) -> bool:
     """Whether a block that looks like a heading is text of the open section.
 
     Args:
@@ -51,7 +51,7 @@ def stays_in(section: Section, block: Block, sections: Sequence[Section], follow
     )
 
 
-def closes_recommendations(section: Section, block: Block, following: Flow) -> bool:
+def closes_recommendations(section: ReportSection, block: Block, following: Flow) -> bool:
     """Whether an unnumbered block after the clauses is not one of them: a signature, a contact, a note, commentary."""
     if section.kind != "recommendations" or not section.blocks or block.label is not None:
         return False
@@ -78,7 +78,7 @@ def _is_form_field(text: str) -> bool:
     return label is not None and label.marked and (label.field == "wards" or label.label.endswith("?"))
 
 
-def _is_next_field(section: Section, block: Block) -> bool:
+def _is_next_field(section: ReportSection, block: Block) -> bool:
     """Whether a paragraph such as "Corporate Plan link: ..." is the next field of a form, after the last clause."""
     heading, label = section.heading, read_unknown_label(block.text)
     if heading is None or label is None or not label.value or not section.blocks[-1].text.endswith("."):
@@ -88,12 +88,12 @@ def _is_next_field(section: Section, block: Block) -> bool:
     return section.number is None and last_clause(section) is section.blocks[-1] and not block.lines
 
 
-def last_clause(section: Section) -> Block | None:
+def last_clause(section: ReportSection) -> Block | None:
     """The last block of a section that has a number or letter."""
     return next((block for block in reversed(section.blocks) if block.numeral is not None), None)
 
 
-def _is_in_list(section: Section, block: Block) -> bool:
+def _is_in_list(section: ReportSection, block: Block) -> bool:
     if block.position.follows_in_row or _is_sub_number(block, section):
         return True
     if section.kind == "appendices":
@@ -107,12 +107,14 @@ def _is_in_list(section: Section, block: Block) -> bool:
     return in_grid or is_detail or CONTACTS_LABEL.fullmatch(text) is not None or is_name(text)
 
 
-def _is_sub_number(block: Block, section: Section) -> bool:
+def _is_sub_number(block: Block, section: ReportSection) -> bool:
     """Whether a block is numbered under a section, as 2.1 is under 2."""
     return section.number is not None and (block.numeral or "").startswith(f"{number_stem(section.number)}.")
 
 
-def _is_in_recommendations(section: Section, block: Block, sections: Sequence[Section], following: Flow) -> bool:
+def _is_in_recommendations(
+    section: ReportSection, block: Block, sections: Sequence[ReportSection], following: Flow
+) -> bool:
     """Whether a heading-like block is a bold clause, a lead-in, or a subheading between clauses."""
     own, known = section.heading, known_heading(block)
     if known is not None and known.kind == "recommendations" and not section.run_in:
@@ -135,7 +137,7 @@ def _is_in_recommendations(section: Section, block: Block, sections: Sequence[Se
     return not any(heading is not None and heading.emphasis == block.emphasis for heading in others)
 
 
-def _is_bold_clause(section: Section, block: Block, sections: Sequence[Section]) -> bool:
+def _is_bold_clause(section: ReportSection, block: Block, sections: Sequence[ReportSection]) -> bool:
     if _is_sub_number(block, section):
         return True
     numbered = next((one.heading for one in reversed(sections) if one.heading and one.number), None)
@@ -147,18 +149,18 @@ def _is_bold_clause(section: Section, block: Block, sections: Sequence[Section])
     return _is_led_into(section) or (_awaits_clauses(section) and reads_as_recommendation(block.text))
 
 
-def _awaits_clauses(section: Section) -> bool:
+def _awaits_clauses(section: ReportSection) -> bool:
     """Whether a section holds nothing yet, or only a lead-in."""
     return all(isinstance(item, Block) and read_lead_in(item.text) is not None for item in section.items)
 
 
-def _is_led_into(section: Section) -> bool:
+def _is_led_into(section: ReportSection) -> bool:
     """Whether the last line of a section introduces clauses."""
     last = section.blocks[-1] if section.blocks else section.heading
     return last is not None and last.text.rstrip(" -–").casefold().endswith((":", "that"))
 
 
-def _subheads_recommendation(section: Section, block: Block, following: Flow) -> bool:
+def _subheads_recommendation(section: ReportSection, block: Block, following: Flow) -> bool:
     """Whether a heading above a recommendation names the body it is for, or is the first thing in the section."""
     below = following[0] if following else None
     if not isinstance(below, Block) or not (
@@ -168,7 +170,7 @@ def _subheads_recommendation(section: Section, block: Block, following: Flow) ->
     return not section.items or body_in_subheading(block.text) is not None
 
 
-def _subheads_clause(section: Section, following: Flow) -> bool:
+def _subheads_clause(section: ReportSection, following: Flow) -> bool:
     """Whether the next block is a clause of this section, so that the heading before it is a subheading.
 
     A plain number proves nothing, because many reports number their paragraphs straight through.
@@ -184,7 +186,7 @@ def _subheads_clause(section: Section, following: Flow) -> bool:
     return clause is not None and is_next_label(clause.label, below.label)
 
 
-def _is_commentary(section: Section, block: Block, following: Flow) -> bool:
+def _is_commentary(section: ReportSection, block: Block, following: Flow) -> bool:
     """Whether a paragraph at the margin follows the last clause and asks for nothing itself."""
     last = section.blocks[-1]
     if block.word_count < _MIN_COMMENTARY_WORDS or last.numeral is None or last.text.endswith((":", ";", ",", " and")):
@@ -199,7 +201,7 @@ def _is_commentary(section: Section, block: Block, following: Flow) -> bool:
     return not (block.text.endswith(":") or reads_as_recommendation(block.text) or _clauses_resume(section, following))
 
 
-def _is_plain_heading(section: Section, block: Block, following: Flow) -> bool:
+def _is_plain_heading(section: ReportSection, block: Block, following: Flow) -> bool:
     """Whether a short line that nothing emphasises starts the next section, as in plain text."""
     if (
         is_heading(block)
@@ -219,7 +221,7 @@ def _is_plain_heading(section: Section, block: Block, following: Flow) -> bool:
     return below.word_count >= _MIN_COMMENTARY_WORDS or (after_clauses and below.text.endswith("."))
 
 
-def _clauses_resume(section: Section, following: Flow) -> bool:
+def _clauses_resume(section: ReportSection, following: Flow) -> bool:
     """Whether the next clause of a section comes before the next heading."""
     clause = last_clause(section)
     blocks = takewhile(lambda one: not is_heading(one), (item for item in following if isinstance(item, Block)))

@@ -18,7 +18,7 @@ from agendaparse.roles.report.headings import mark_plain_headings
 from agendaparse.roles.report.label_grid import mark_labels
 from agendaparse.roles.report.label_lines import mark_label_rows
 
-_BARE_NUMBER = regex.compile(
+_LONE_NUMBER = regex.compile(
     r"""
     \(? (?: \d{1,3} (?:\.\d{1,3}){0,4} [a-z]?     # 4, 4.1, 4a
           | [a-z] | [ivx]{1,5}                    # (b), iv.
@@ -120,7 +120,7 @@ class _FlowBuilder:
     def _add_cell(self, cell: Cell, cells: Sequence[Cell], kind: GridKind, index: int) -> None:
         """Add the blocks of a cell. If at most a number is beside the cell, each of its paragraphs is a row."""
         own_rows = len(cells) == 1
-        for count, source in enumerate(_printed(cell)):
+        for count, source in enumerate(_cell_blocks(cell)):
             self.row += own_rows and count > 0
             block = working_copy(source, Position(row=self.row, column=cell.column, row_index=index, grid=kind))
             last = self._last_block
@@ -141,7 +141,7 @@ class _FlowBuilder:
         self.row += 1
 
 
-def _printed(cell: Cell) -> list[Block]:
+def _cell_blocks(cell: Cell) -> list[Block]:
     return [part for block in cell.blocks if block.text or block.label for part in _merged_sections(block, boxed=True)]
 
 
@@ -158,7 +158,7 @@ def _merged_sections(block: Block, *, boxed: bool = False) -> list[Block]:
 
 def _label_grid_row(cells: Sequence[Cell], row: int) -> list[list[Block]]:
     """Working copies of the blocks of a row, cell by cell."""
-    filled = [(cell.column, blocks) for cell in cells if (blocks := _printed(cell))]
+    filled = [(cell.column, blocks) for cell in cells if (blocks := _cell_blocks(cell))]
     if len(filled) == 2:
         (_, (number, *more)), (_, (first, *rest)) = filled
         if not more and _is_number_of(working_copy(number), first):  # a clause of the section in the row above
@@ -231,9 +231,9 @@ def _numbered_paragraphs(cells: Sequence[Cell]) -> list[tuple[str | None, Block]
     filled = [cell for cell in cells if cell.text]
     if len(filled) != 2 or len(filled[0].blocks) < 2:
         return None
-    numbers = [(block.label or block.text, block) for block in _printed(filled[0])]
-    paragraphs = _printed(filled[1])
-    if not all(_BARE_NUMBER.fullmatch(number) for number, _ in numbers):
+    numbers = [(block.label or block.text, block) for block in _cell_blocks(filled[0])]
+    paragraphs = _cell_blocks(filled[1])
+    if not all(_LONE_NUMBER.fullmatch(number) for number, _ in numbers):
         return None
     if len(numbers) == len(paragraphs):
         return [(number, block) for (number, _), block in zip(numbers, paragraphs, strict=True)]
@@ -262,7 +262,7 @@ def _is_number_of(number: Block, block: Block) -> bool:
     if not number.text:
         return number.label is not None
     in_text = number.position.grid in (None, "text", "layout")
-    return number.label is None and in_text and _BARE_NUMBER.fullmatch(number.text) is not None
+    return number.label is None and in_text and _LONE_NUMBER.fullmatch(number.text) is not None
 
 
 def _with_number(number: Block, block: Block) -> Block:

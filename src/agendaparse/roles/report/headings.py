@@ -25,7 +25,7 @@ _MIN_PARAGRAPH_WORDS = 15
 _SAME_EDGE_PT = 3
 
 
-class _Candidate(NamedTuple):
+class _ShortLine(NamedTuple):
     """A short line that is alone in its row, with the blocks before and after it."""
 
     above: Block
@@ -40,7 +40,7 @@ def mark_plain_headings(flow: Flow) -> None:
     """
     rows = list(rows_of([item for item in flow if isinstance(item, Block)]))
     triples = zip(rows, rows[1:], rows[2:], strict=False)
-    lines = [_Candidate(up[-1], row[0], down[0]) for up, row, down in triples if len(row) == 1 and _is_short(row[0])]
+    lines = [_ShortLine(up[-1], row[0], down[0]) for up, row, down in triples if len(row) == 1 and _is_short(row[0])]
     headings = [row[0] for row in rows if is_heading(row[0])]
     usual = [block for block in headings if known_heading(block) is not None and not is_numbered(block)]
     mostly_plain = 2 * sum(map(_is_plain, usual)) > len(usual)
@@ -56,7 +56,7 @@ def mark_plain_headings(flow: Flow) -> None:
         block.kind = "heading"
 
 
-def _numbered_headings(lines: Sequence[_Candidate], flow: Flow) -> list[Block]:
+def _numbered_headings(lines: Sequence[_ShortLine], flow: Flow) -> list[Block]:
     """The lines that are numbered in one series with a certain heading, such as a "4" that has "4.1" below it."""
     above_table = {id(item) for item, below in pairwise(flow) if isinstance(below, Table)}
     with_paragraphs = {id(block) for _, block, below in lines if _is_first_under(below, block)}
@@ -98,7 +98,7 @@ def _is_plain(block: Block) -> bool:
     return block.kind != "heading" and not (block.capitals or block.bold or block.underlined or block.italic)
 
 
-def _is_italic_heading(line: _Candidate) -> bool:
+def _is_italic_heading(line: _ShortLine) -> bool:
     _, block, below = line
     return block.italic and not block.label and len(block.lines) == 1 and not (below.italic or is_heading(below))
 
@@ -115,7 +115,7 @@ def _in_one_series(block: Block, heading: Block) -> bool:
     return same_depth and _starts_at(block, heading.number_left or 0.0) and block.emphasis == heading.emphasis
 
 
-def _separates_paragraphs(line: _Candidate) -> bool:
+def _separates_paragraphs(line: _ShortLine) -> bool:
     """Whether an unnumbered line that is not a name is between a finished paragraph and another one."""
     above, block, below = line
     if block.label or ":" in block.text or not above.text.endswith((".", "!", "?")):

@@ -12,9 +12,9 @@ from agendaparse.grammar.reports.headings import is_implication_kind, names_topi
 from agendaparse.roles.report.flow_blocks import is_numbered, rows_of, run_in_topic
 from agendaparse.roles.report.grids import MIN_PROSE_WORDS, lists_implications
 from agendaparse.roles.report.list_tables import is_styled_as_header
-from agendaparse.roles.report.paragraphs import text_of
-from agendaparse.roles.report.sections import Section
-from agendaparse.roles.report.structure import EqualityRow, Passage
+from agendaparse.roles.report.paragraphs import running_text_of
+from agendaparse.roles.report.sections import ReportSection
+from agendaparse.roles.report.structure import EqualityRow, LabelledText
 
 _QUESTION = regex.compile(r"(?:question|equality\s+question|consideration|issue)s?\b.{0,40}", regex.IGNORECASE)
 _ANSWER = regex.compile(r"(?:answer|yes\s*/\s*no|response|y\s*/\s*n)\b.{0,20}", regex.IGNORECASE)
@@ -31,9 +31,9 @@ _RELEVANT = regex.compile(r"y(?:es)?|no?", regex.IGNORECASE)  # in a column of i
 _LABEL = regex.compile(r"\(?(?:[a-z]|\d{1,2}|[ivx]{1,4})[.)]\s*")
 
 
-def find_implications(sections: Sequence[Section]) -> list[Passage]:
+def find_implications(sections: Sequence[ReportSection]) -> list[LabelledText]:
     """Return every implication in printed order, labelled with its heading."""
-    found: list[Passage] = []
+    found: list[LabelledText] = []
     for index, section in enumerate(sections):
         listed = _from_tables(section)
         if section.kind in ("implications", "implication"):
@@ -43,13 +43,13 @@ def find_implications(sections: Sequence[Section]) -> list[Passage]:
             continue
         own = (section, *_subsections(sections, index))
         blocks = [block for one in own for block in (one.heading, *one.blocks) if block]
-        text = text_of(blocks[1:] if section.heading else blocks)
+        text = running_text_of(blocks[1:] if section.heading else blocks)
         text = text or " ".join(item.text for item in section.items if isinstance(item, Table))
-        found.append(Passage(tidy_heading(section.title or ""), text, sources_of(blocks)))
+        found.append(LabelledText(tidy_heading(section.title or ""), text, sources_of(blocks)))
     return found
 
 
-def is_implication(sections: Sequence[Section], index: int) -> bool:
+def is_implication(sections: Sequence[ReportSection], index: int) -> bool:
     """Whether a section is one implication, by its own heading or by the headings around it."""
     section = sections[index]
     if section.title is None or (not section.items and not _subsections(sections, index)):
@@ -64,12 +64,12 @@ def is_implication(sections: Sequence[Section], index: int) -> bool:
     return section.grouped or (before and names_topic(section.title) and (after or is_implication_kind(section.title)))
 
 
-def _is_sibling_implication(sections: Sequence[Section], index: int, level: int) -> bool:
+def _is_sibling_implication(sections: Sequence[ReportSection], index: int, level: int) -> bool:
     exists = 0 <= index < len(sections)
     return exists and sections[index].kind in ("implication", "topic") and sections[index].level == level
 
 
-def _subsections(sections: Sequence[Section], index: int) -> list[Section]:
+def _subsections(sections: Sequence[ReportSection], index: int) -> list[ReportSection]:
     """The sections at a lower level under one, up to the first that is an implication itself."""
     own, following = sections[index], sections[index + 1 :]
     under = list(takewhile(lambda one: one.level > own.level and one.kind == "body" and not one.run_in, following))
@@ -79,7 +79,7 @@ def _subsections(sections: Sequence[Section], index: int) -> list[Section]:
     return under
 
 
-def _from_paragraphs(section: Section) -> list[Passage]:
+def _from_paragraphs(section: ReportSection) -> list[LabelledText]:
     """Paragraphs that start with the kind of implication, or have it to their left: "8.1 Financial: none"."""
     found: list[tuple[str, list[str], list[Block]]] = []
     known = 0
@@ -100,26 +100,26 @@ def _from_paragraphs(section: Section) -> list[Passage]:
         elif split is None or not (first.text.endswith(":") if beside else listed):
             continue
         found.append((tidy_heading(split[0]), [split[1]] if split[1] else [], row))
-    passages = [Passage(kind, " ".join(texts), sources_of(blocks)) for kind, texts, blocks in found if texts]
-    return passages if known > 1 or (known and in_list) else []
+    implications = [LabelledText(kind, " ".join(texts), sources_of(blocks)) for kind, texts, blocks in found if texts]
+    return implications if known > 1 or (known and in_list) else []
 
 
-def _from_tables(section: Section) -> list[Passage]:
+def _from_tables(section: ReportSection) -> list[LabelledText]:
     tables = (item for item in section.items if isinstance(item, Table) and lists_implications(item))
-    return [passage for table in tables for passage in _table_rows(table)]
+    return [implication for table in tables for implication in _table_rows(table)]
 
 
-def _table_rows(table: Table) -> list[Passage]:
+def _table_rows(table: Table) -> list[LabelledText]:
     """One implication for each row, without the columns that say whether it is relevant and who signed it off."""
     sign_off = {cell.column for cells in table.rows[:2] for cell in cells if _SIGNED_OFF.fullmatch(cell.text)}
-    found: list[Passage] = []
+    found: list[LabelledText] = []
     for row in table.rows:
         cells = [cell for cell in row if cell.text and cell.column not in sign_off]
         if len(cells) < 2 or cells[0].column != 0 or is_styled_as_header(cells):
             continue
         if not any(_HEADER.fullmatch(cell.text) for cell in cells[1:]):
             text = " ".join(cell.text for cell in cells[1:] if not _RELEVANT.fullmatch(cell.text))
-            found.append(Passage(tidy_heading(cells[0].text), text or cells[1].text, cells))
+            found.append(LabelledText(tidy_heading(cells[0].text), text or cells[1].text, cells))
     return found
 
 

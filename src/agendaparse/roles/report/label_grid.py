@@ -45,7 +45,7 @@ def mark_labels(rows: Sequence[Cells]) -> None:
     A value is after its label, below it in its cell, in the next cell, or in the same column of the next row. Other
     blocks stay unmarked, such as a title across the grid or a section with its heading.
     """
-    grid = _Grid(rows)
+    grid = _LabelGrid(rows)
     above: dict[int, Block] = {}  # by column, the labels of a row that holds nothing else
     for index, cells in enumerate(rows):
         if above:
@@ -57,7 +57,7 @@ def mark_labels(rows: Sequence[Cells]) -> None:
             grid.read_row(cells)
 
 
-class _Grid:
+class _LabelGrid:
     """Reads the rows of one grid, knowing how its labels are styled."""
 
     def __init__(self, rows: Sequence[Cells]) -> None:
@@ -170,11 +170,13 @@ class _Grid:
 
     def _is_label_in_cell(self, label: LabelText, cell: Sequence[Block], index: int) -> bool:
         """Whether a paragraph that reads like a label is one, and not part of the value above it."""
-        block, is_bare_unknown = cell[index], not (label.known or label.value)
+        block, is_unknown_without_value = cell[index], not (label.known or label.value)
         if index == 0:
-            return not (is_bare_unknown and len(cell) == 1) or (self.bold_labels and block.bold)
+            return not (is_unknown_without_value and len(cell) == 1) or (self.bold_labels and block.bold)
         above = cell[index - 1].field_label
-        if is_bare_unknown or (above is not None and above.field == "title" and not above.value and label.value):
+        if is_unknown_without_value or (
+            above is not None and above.field == "title" and not above.value and label.value
+        ):
             return False  # a title may start with words that are a label elsewhere
         is_plain_line = block.after_line_break and _starts_bold(cell[0]) and not _starts_bold(block)
         return not (is_plain_line or cell[index - 1].text.endswith(","))  # "Ada Brook," / "Director - Place"

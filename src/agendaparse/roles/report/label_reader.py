@@ -24,7 +24,7 @@ from agendaparse.grammar.reports.labels import (
 )
 from agendaparse.grammar.reports.recommendations import starts_with_lead_in
 from agendaparse.roles.report.flow_blocks import Flow, is_heading, is_numbered, known_heading, with_text
-from agendaparse.roles.report.sections import TITLE_BLOCK_SECTIONS, Entry, Section, Segments
+from agendaparse.roles.report.sections import TITLE_BLOCK_SECTIONS, LabelledValue, ReportSection, Segmentation
 from agendaparse.roles.report.title_block.extent import find_extent
 
 _MAX_VAGUE_LABEL_CHARS = 5  # "Name:" and "Tel:" start no list of contacts in the body
@@ -42,10 +42,10 @@ class LabelReader:
     def __init__(self, flow: Flow) -> None:
         """Start at the top of a report."""
         self.flow = flow
-        self.found = Segments()
+        self.found = Segmentation()
         self.in_title_block = True
-        self.section: Section | None = None
-        self.entries: dict[int, Entry] = {}  # by the identity of the label's block
+        self.section: ReportSection | None = None
+        self.entries: dict[int, LabelledValue] = {}  # by the identity of the label's block
         self.title_block_end = find_extent(flow)[0]
 
     @property
@@ -64,7 +64,7 @@ class LabelReader:
             return False
         if self._heads_proposal(index, block.field_label):
             values = [with_text(block, block.field_label.value)] if block.field_label.value else []
-            self.open_section(Section("recommendations", block, title=block.field_label.label), *values)
+            self.open_section(ReportSection("recommendations", block, title=block.field_label.label), *values)
             return True
         about_people = self.in_contacts or (self.section is not None and names_other_people(self.section.title or ""))
         if about_people and not self.in_title_block and block.field_label.field != "key_decision":
@@ -106,14 +106,14 @@ class LabelReader:
         if label.field in ("appendices", "background_papers"):
             starts_list = bool(beside) and not label.value and not self.in_contacts
             if starts_list:
-                self.open_section(Section(label.field, block, None, label.label))
+                self.open_section(ReportSection(label.field, block, None, label.label))
             return starts_list
         if not self.in_contacts:
             if self.in_title_block:
                 return self._add_entry(block, label, beside)
             if label.field in _CONTACT_FIELDS and len(label.label) > _MAX_VAGUE_LABEL_CHARS:
                 values = [with_text(block, label.value)] if label.value else []
-                self.open_section(Section("contacts", block, title=label.label, run_in=True), *values)
+                self.open_section(ReportSection("contacts", block, title=label.label, run_in=True), *values)
                 return True
         return self._is_field_of_report(label, beside) and self._add_entry(block, label, beside)
 
@@ -166,7 +166,7 @@ class LabelReader:
             self.section.labelled = True
         for inner, value in split_labels(label.value, block.bold_spans):
             field = label.field if inner is None else label_field(inner) or "other"
-            entry = Entry(inner or label.label, field, block, at_end=not self.in_title_block)
+            entry = LabelledValue(inner or label.label, field, block, at_end=not self.in_title_block)
             if inner is None or label.field != "key_decision":  # the next cell answers the question, not its follow-up
                 self.entries[id(block)] = entry
             entry.add(block, value)
@@ -181,7 +181,7 @@ class LabelReader:
         self.section.items.append(item)
         return True
 
-    def open_section(self, section: Section, *items: Block | Table) -> None:
+    def open_section(self, section: ReportSection, *items: Block | Table) -> None:
         """Start a section. Most kinds of section end the title block."""
         section.items.extend(items)
         self.section = section

@@ -41,12 +41,14 @@ def choose_main_headings(flow: Flow) -> tuple[set[int], Contest]:
 
 def _top_level(blocks: Sequence[Block]) -> list[int]:
     """The headings with a number of one level; if there are hardly any, those in the style of the usual headings."""
-    headings = [index for index, block in enumerate(blocks) if is_heading(block) and not _asks(block.text)]
+    headings = [
+        index for index, block in enumerate(blocks) if is_heading(block) and not _is_recommendation_text(block.text)
+    ]
     numbered = [i for i in headings if _has_top_level_number(blocks[i])]
     if len(numbered) > 1:
         return numbered
-    looks = Counter(blocks[index].emphasis for index in headings if _is_usual_title(blocks[index].text))
-    return [index for index in headings if not looks or blocks[index].emphasis == looks.most_common(1)[0][0]]
+    styles = Counter(blocks[index].emphasis for index in headings if _is_usual_title(blocks[index].text))
+    return [index for index in headings if not styles or blocks[index].emphasis == styles.most_common(1)[0][0]]
 
 
 def _has_top_level_number(block: Block) -> bool:
@@ -59,10 +61,12 @@ def _is_not_heading(candidate: Candidate, block: Block) -> bool:
         return True
     if block.label and not _has_top_level_number(block):
         return True
-    return _asks(candidate.title) or (not is_heading(block) and (block.text[-1] in ".,;" or ":" in block.text))
+    return _is_recommendation_text(candidate.title) or (
+        not is_heading(block) and (block.text[-1] in ".,;" or ":" in block.text)
+    )
 
 
-def _asks(text: str) -> bool:
+def _is_recommendation_text(text: str) -> bool:
     return heading_kind(text) is None and (reads_as_recommendation(text) or read_lead_in(text) is not None)
 
 

@@ -24,7 +24,7 @@ from agendaparse.grammar.reports.paper_lists import (
 from agendaparse.grammar.text import fold, join_lines
 from agendaparse.roles.report.flow_blocks import has_all_lines, rows_of, working_copy
 from agendaparse.roles.report.list_tables import names_columns
-from agendaparse.roles.report.sections import Entry, Section
+from agendaparse.roles.report.sections import LabelledValue, ReportSection
 from agendaparse.roles.report.structure import ListedPaper
 
 _URL = regex.compile(r"(?:https?://|www\.)\S+")
@@ -34,7 +34,9 @@ _MAX_NAME_WORDS = 40
 _MAX_NONE_WORDS = 3  # a longer way to say "None" is kept in the body
 
 
-def find_appendices(labels: Sequence[Entry], sections: Sequence[Section]) -> tuple[list[str], list[Block]]:
+def find_appendices(
+    labels: Sequence[LabelledValue], sections: Sequence[ReportSection]
+) -> tuple[list[str], list[Block]]:
     """Return the names of the appendices, and the blocks in their list that are not entries."""
     names: list[str | None] = []
     rest: list[Block] = []
@@ -53,7 +55,7 @@ def find_appendices(labels: Sequence[Entry], sections: Sequence[Section]) -> tup
 
 
 def find_background_papers(
-    labels: Sequence[Entry], sections: Sequence[Section]
+    labels: Sequence[LabelledValue], sections: Sequence[ReportSection]
 ) -> tuple[list[ListedPaper], list[Block]]:
     """Return the background papers, and the blocks in their list that are not entries."""
     papers = _PaperList()
@@ -67,7 +69,7 @@ def find_background_papers(
     return papers.found, papers.rest
 
 
-def _listed_appendices(section: Section, rest: list[Block]) -> Iterator[str]:
+def _listed_appendices(section: ReportSection, rest: list[Block]) -> Iterator[str]:
     """The appendices under a heading, in lines or in a table. Other blocks are added to `rest`."""
     any_named = any(map(_starts_with_appendix, section.blocks))
     for group in _entries(section, rest):
@@ -102,7 +104,7 @@ def _starts_with_appendix(block: Block) -> bool:
     return block.word_count > 1 and starts_with_appendix_word(block.text)
 
 
-def _entries(section: Section, rest: list[Block]) -> Iterator[list[Block]]:
+def _entries(section: ReportSection, rest: list[Block]) -> Iterator[list[Block]]:
     """The entries of a list; blocks side by side are one entry. "None" ends the list, and what follows is `rest`."""
     rows = list(rows_of(section.blocks))
     end = next((index for index, row in enumerate(rows) if AFTER_LIST.match(row[0].text)), len(rows))
@@ -117,7 +119,7 @@ def _entries(section: Section, rest: list[Block]) -> Iterator[list[Block]]:
         yield from (entry for entry in entries if not NONE_LISTED.fullmatch(" ".join(block.text for block in entry)))
 
 
-def _introduces_list(row: Sequence[Block], section: Section) -> bool:
+def _introduces_list(row: Sequence[Block], section: ReportSection) -> bool:
     """Whether a row comes before the entries: the law that requires the list, or the names of its columns."""
     if section.kind != "background_papers":
         return False
@@ -126,7 +128,7 @@ def _introduces_list(row: Sequence[Block], section: Section) -> bool:
 
 def _is_column_header(row: Sequence[Block]) -> bool:
     texts = [[s.text for s in block.lines[0].segments] if len(block.lines) == 1 else [block.text] for block in row]
-    return names_columns([text for piece_texts in texts for text in piece_texts])
+    return names_columns([text for block_texts in texts for text in block_texts])
 
 
 @dataclass
@@ -136,7 +138,7 @@ class _PaperList:
     found: list[ListedPaper] = field(default_factory=list)
     rest: list[Block] = field(default_factory=list)
 
-    def add_section(self, section: Section) -> None:
+    def add_section(self, section: ReportSection) -> None:
         has_header = False  # then only the first column is the title; the others say where the paper is kept
         for entry in _entries(section, self.rest):
             first, *others = entry

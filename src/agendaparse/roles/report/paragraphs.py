@@ -7,15 +7,15 @@ from collections.abc import Sequence
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.roles.report.flow_blocks import is_numbered
-from agendaparse.roles.report.structure import Paragraph
+from agendaparse.roles.report.structure import BodyParagraph
 
 _DECIMAL = regex.compile(r"\(?\d{1,3}(?:\.\d{1,3})+[a-z]?[.):]?")
 _INDENT_PT = 4.0  # from a number to the later paragraphs under it, at least
 
 
-def paragraphs_of(blocks: Sequence[Block]) -> list[Paragraph]:
+def paragraphs_of(blocks: Sequence[Block]) -> list[BodyParagraph]:
     """Group blocks into paragraphs, each with its bullets, lettered points and indented text."""
-    found: list[Paragraph] = []
+    found: list[BodyParagraph] = []
     numbering = _numbering(blocks)
     row: int | None = None
     for block in blocks:
@@ -24,21 +24,21 @@ def paragraphs_of(blocks: Sequence[Block]) -> list[Paragraph]:
         if beside:
             _append_beside(found[-1], block)
         elif block.label is not None and numbering is not None and _label_kind(block) == numbering:
-            found.append(Paragraph(block.numeral, [block.text], block, blocks=list(block.sources)))
+            found.append(BodyParagraph(block.numeral, [block.text], block, blocks=list(block.sources)))
         elif block.label is not None:
             if not found:
-                found.append(Paragraph(None, [], block))
+                found.append(BodyParagraph(None, [], block))
             found[-1].bullets.append(block.full_text)
             found[-1].blocks.extend(block.sources)
         elif found and _continues_paragraph(block, found, numbering):
             found[-1].texts.append(block.text)
             found[-1].blocks.extend(block.sources)
         else:
-            found.append(Paragraph(None, [block.text], block, blocks=list(block.sources)))
+            found.append(BodyParagraph(None, [block.text], block, blocks=list(block.sources)))
     return found
 
 
-def _append_beside(paragraph: Paragraph, block: Block) -> None:
+def _append_beside(paragraph: BodyParagraph, block: Block) -> None:
     """Append a block to the paragraph that is to its left in the same row."""
     if paragraph.bullets:
         paragraph.bullets[-1] = f"{paragraph.bullets[-1]} {block.full_text}"
@@ -68,7 +68,7 @@ def _label_kind(block: Block) -> str | None:
     return "number" if is_numbered(block) and not label.startswith("(") else "letter"
 
 
-def _continues_paragraph(block: Block, found: Sequence[Paragraph], numbering: str | None) -> bool:
+def _continues_paragraph(block: Block, found: Sequence[BodyParagraph], numbering: str | None) -> bool:
     """Whether text without a number continues the numbered paragraph above it.
 
     In a section whose every paragraph is numbered it does; where a list of numbers is among plain paragraphs, only
@@ -86,7 +86,7 @@ def _continues_paragraph(block: Block, found: Sequence[Paragraph], numbering: st
     return block.number_left > first.number_left + _INDENT_PT
 
 
-def text_of(blocks: Sequence[Block]) -> str:
+def running_text_of(blocks: Sequence[Block]) -> str:
     """The text of blocks with their list letters, without paragraph numbers and bullets."""
     return " ".join(
         text

@@ -17,7 +17,7 @@ from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.flow_blocks import has_all_lines, rows_of, working_copy
 from agendaparse.roles.report.list_tables import full_rows
-from agendaparse.roles.report.sections import Entry, Section, Segments
+from agendaparse.roles.report.sections import LabelledValue, ReportSection, Segmentation
 from agendaparse.roles.report.structure import TextLine
 
 _LINE_KINDS = {
@@ -34,7 +34,7 @@ _JOB_LABEL = regex.compile(r"(?<!\S)(?:(?:Job|Post) [Tt]itle|Post|Position|Desig
 _SEPARATOR = regex.compile(r"\s*(?:;|\n|\s/\s)\s*")
 
 
-def contact_lines(segments: Segments) -> list[list[TextLine]]:
+def contact_lines(segments: Segmentation) -> list[list[TextLine]]:
     """The lines that name contact officers: one group for the title block, and one for each column of a section."""
     groups = [list(_labelled_lines(segments.labels))]
     for section in segments.sections:
@@ -43,13 +43,13 @@ def contact_lines(segments: Segments) -> list[list[TextLine]]:
     return [group for group in groups if group]
 
 
-def closing_lines(sections: Sequence[Section]) -> list[TextLine]:
+def closing_lines(sections: Sequence[ReportSection]) -> list[TextLine]:
     """The last paragraphs of a report, such as "This report was written by Jo Reed, who ..."."""
     blocks = [block for section in sections[-_CLOSING_PARAGRAPHS:] for block in section.blocks]
     return [ContactLine(block.text, block.sources) for block in blocks[-_CLOSING_PARAGRAPHS:]]
 
 
-def _labelled_lines(labels: Sequence[Entry]) -> Iterator[TextLine]:
+def _labelled_lines(labels: Sequence[LabelledValue]) -> Iterator[TextLine]:
     """The values of the labels that name a contact, and of the job title, telephone and e-mail labels after them."""
     in_contact = about_others = False
     for entry, following in zip_longest(labels, labels[1:]):
@@ -67,7 +67,7 @@ def _labelled_lines(labels: Sequence[Entry]) -> Iterator[TextLine]:
                     kind = None
 
 
-def _names_contact(entry: Entry, following: Entry | None) -> bool:
+def _names_contact(entry: LabelledValue, following: LabelledValue | None) -> bool:
     """Whether a label names someone to ask. "Report of" does only with a telephone number or an address."""
     value = entry.value
     if fold(value).strip(" .") in EMPTY_VALUES | {"all"}:
@@ -92,12 +92,12 @@ def _value_parts(block: Block, text: str) -> Iterator[str]:
         yield from names if all(map(is_name, names)) else _SEPARATOR.split(line)
 
 
-def _section_columns(section: Section) -> Iterator[list[TextLine]]:
+def _section_columns(section: ReportSection) -> Iterator[list[TextLine]]:
     """The lines under a heading: in reading order if each row is one person, otherwise column by column."""
     rows = [values for row in _contact_rows(section) if (values := _without_label(row))]
     blocks = [block for row in rows for block in row]
     for column in [blocks] if all(map(_is_one_person, rows)) else _columns(rows):
-        yield [part for block in column for line in _printed_lines(block) for part in _split_fields(line, block)]
+        yield [part for block in column for line in _unlabelled_lines(block) for part in _split_fields(line, block)]
 
 
 def _columns(rows: Sequence[Sequence[Block]]) -> list[list[Block]]:
@@ -110,7 +110,7 @@ def _columns(rows: Sequence[Sequence[Block]]) -> list[list[Block]]:
     return [columns[index] for index in sorted(columns)]
 
 
-def _contact_rows(section: Section) -> Iterator[list[Block]]:
+def _contact_rows(section: ReportSection) -> Iterator[list[Block]]:
     """The rows of a section, without those about other people: advisers, consultees and whoever approved it."""
     about_others = False
     for row in (*rows_of(section.blocks), *_table_rows(section)):
@@ -128,7 +128,7 @@ def _contact_rows(section: Section) -> Iterator[list[Block]]:
             yield row
 
 
-def _table_rows(section: Section) -> Iterator[list[Block]]:
+def _table_rows(section: ReportSection) -> Iterator[list[Block]]:
     """The rows under a header such as "Name | Designation | Contact details"."""
     for table in (item for item in section.items if isinstance(item, Table)):
         header, *rows = full_rows(table) or [[]]
@@ -146,7 +146,7 @@ def _split_fields(line: str, block: Block) -> Iterator[TextLine]:
         yield ContactLine(line[match.end() :], block.sources)
 
 
-def _printed_lines(block: Block) -> list[str]:
+def _unlabelled_lines(block: Block) -> list[str]:
     lines = [line.text for line in block.lines] if has_all_lines(block) and block.lines else block.full_text.split("\n")
     return [lines[0].removeprefix(block.label or "").strip(), *lines[1:]]
 

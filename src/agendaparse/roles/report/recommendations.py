@@ -23,8 +23,8 @@ from agendaparse.grammar.reports.recommendations import (
 )
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.flow_blocks import is_numbered, with_text
-from agendaparse.roles.report.sections import Section
-from agendaparse.roles.report.structure import Passage, RecommendationText
+from agendaparse.roles.report.sections import ReportSection
+from agendaparse.roles.report.structure import LabelledText, RecommendationText
 
 _SUB_CLAUSE_INDENT_PT = 8.0
 _MAX_LEAD_IN_WORDS = 40
@@ -42,21 +42,24 @@ class _Draft:
     parts: list[Block] = field(default_factory=list)
 
 
-def split_narrative(section: Section, following: Section | None) -> list[Section]:
+def split_narrative(section: ReportSection, following: ReportSection | None) -> list[ReportSection]:
     """Split "Summary and Recommendations" or "Conclusions and Recommendations" where the recommendations start."""
     kind = combined_with_recommendations(section.title or "") if section.kind == "recommendations" else None
     if kind is None:
         return [section]
-    start = next((i for i, item in enumerate(section.items) if isinstance(item, Block) and _asks(item.text)), None)
+    start = next(
+        (i for i, item in enumerate(section.items) if isinstance(item, Block) and _starts_recommendations(item.text)),
+        None,
+    )
     if start is None and following is not None and following.kind == "recommendations":
         return [replace(section, kind=kind)]
     if not start:
         return [section]
     narrative = replace(section, kind=kind, items=section.items[:start])
-    return [narrative, Section("recommendations", to=section.to, items=section.items[start:])]
+    return [narrative, ReportSection("recommendations", to=section.to, items=section.items[start:])]
 
 
-def resolve_recommendations(sections: list[Section]) -> list[Section]:
+def resolve_recommendations(sections: list[ReportSection]) -> list[ReportSection]:
     """Decide which sections are the recommendations, where their headings do not settle it.
 
     In a report without any, a section such as "Proposal" that is worded like them is. A later section that restates
@@ -68,7 +71,7 @@ def resolve_recommendations(sections: list[Section]) -> list[Section]:
     return [replace(one, kind="body") if one is not first and _adds_conditions(one, first) else one for one in sections]
 
 
-def _adds_conditions(section: Section, first: Section) -> bool:
+def _adds_conditions(section: ReportSection, first: ReportSection) -> bool:
     """Whether "That permission be granted subject to these conditions:" repeats an earlier sentence in other order."""
     if section.kind != "recommendations" or not section.blocks or len(first.blocks) != 1:
         return False
@@ -78,7 +81,7 @@ def _adds_conditions(section: Section, first: Section) -> bool:
     )
 
 
-def _is_proposal(section: Section) -> bool:
+def _is_proposal(section: ReportSection) -> bool:
     if section.kind != "body" or not may_head_recommendations(section.title or "") or not section.blocks:
         return False
     text = section.blocks[0].text
@@ -86,11 +89,11 @@ def _is_proposal(section: Section) -> bool:
     return is_named or starts_with_lead_in(text) or text.startswith("That ")
 
 
-def _asks(text: str) -> bool:
+def _starts_recommendations(text: str) -> bool:
     return read_lead_in(text) is not None or reads_as_recommendation(text)
 
 
-def find_recommendations(sections: Sequence[Section], decision_maker: str | None) -> list[RecommendationText]:
+def find_recommendations(sections: Sequence[ReportSection], decision_maker: str | None) -> list[RecommendationText]:
     """Read every recommendation section, in printed order.
 
     Args:
@@ -115,7 +118,7 @@ def _starts_with_name(text: str, name: str) -> bool:
     return start.startswith(f"{fold(name).removeprefix('the ')} ")
 
 
-def _split_by_body(section: Section) -> list[_Draft]:
+def _split_by_body(section: ReportSection) -> list[_Draft]:
     """Split a section at each lead-in that addresses another body, and drop the lead-ins."""
     addressed = (body_name(section.to) or section.to) if section.to else read_lead_in(section.title or "")
     drafts = [_Draft(addressed or None)]
@@ -175,11 +178,11 @@ def _without_paragraph_number(parts: list[Block]) -> list[Block]:
     return [replace(first, text=first.text[inner.end :], label=inner.raw.strip(), position=position), *parts[1:]]
 
 
-def _clauses(parts: Sequence[Block]) -> list[Passage]:
+def _clauses(parts: Sequence[Block]) -> list[LabelledText]:
     """The clauses of the outermost series. A deeper clause belongs to the text of the one above it."""
     outer = _outermost(parts)
     if not outer and len(parts) == 1:  # a converter ran the clauses of a table cell together
-        return [Passage(one.label, one.text, parts[0].sources) for one in split_clauses(parts[0].text)]
+        return [LabelledText(one.label, one.text, parts[0].sources) for one in split_clauses(parts[0].text)]
     if len(outer) == 1 and outer[0] is not parts[0]:
         return []
     clauses: list[list[Block]] = []
@@ -189,7 +192,9 @@ def _clauses(parts: Sequence[Block]) -> list[Passage]:
         elif clauses and not _is_subheading(part, following):
             clauses[-1].append(part)
     return [
-        Passage(first.numeral or "", " ".join([first.text, *(p.full_text for p in rest)]), sources_of([first, *rest]))
+        LabelledText(
+            first.numeral or "", " ".join([first.text, *(p.full_text for p in rest)]), sources_of([first, *rest])
+        )
         for first, *rest in clauses
     ]
 

@@ -14,10 +14,10 @@ from agendaparse.roles.report.grids import is_data_table, lists_implications
 from agendaparse.roles.report.implications import equality_rows, find_implications, is_equality_form
 from agendaparse.roles.report.outline import choose_main_headings
 from agendaparse.roles.report.paper_lists import find_appendices, find_background_papers
-from agendaparse.roles.report.paragraphs import text_of
+from agendaparse.roles.report.paragraphs import running_text_of
 from agendaparse.roles.report.people import closing_lines, contact_lines
 from agendaparse.roles.report.recommendations import find_recommendations
-from agendaparse.roles.report.sections import Section
+from agendaparse.roles.report.sections import ReportSection
 from agendaparse.roles.report.segmenter import segment
 from agendaparse.roles.report.signatures import take_signatures
 from agendaparse.roles.report.structure import Caption, DataTable, ReportStructure
@@ -82,7 +82,7 @@ def label_tables(items: Sequence[Item]) -> list[DataTable]:
     return _data_tables(flow, [], find_captions(flow))
 
 
-def _data_tables(flow: Flow, sections: Sequence[Section], captions: dict[int, Caption]) -> list[DataTable]:
+def _data_tables(flow: Flow, sections: Sequence[ReportSection], captions: dict[int, Caption]) -> list[DataTable]:
     listed = {id(item) for section in sections if section.kind in _LISTING_SECTIONS for item in section.items}
     return [
         DataTable(item, captions.get(id(item)))
@@ -94,7 +94,7 @@ def _data_tables(flow: Flow, sections: Sequence[Section], captions: dict[int, Ca
     ]
 
 
-def _first_text(sections: Sequence[Section], kind: str) -> str | None:
+def _first_text(sections: Sequence[ReportSection], kind: str) -> str | None:
     """The text of the first section of a kind that has any."""
-    texts = (text_of(section.blocks) for section in sections if section.kind == kind)
+    texts = (running_text_of(section.blocks) for section in sections if section.kind == kind)
     return next(filter(None, texts), None)

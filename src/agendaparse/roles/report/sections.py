@@ -23,7 +23,7 @@ _UNDER_IMPLICATIONS = ("implication", "topic", "body")
 
 
 @dataclass
-class Entry:
+class LabelledValue:
     """A label with the texts and blocks of its value; `at_end` is true for one after the title block."""
 
     label: str
@@ -46,7 +46,7 @@ class Entry:
 
 
 @dataclass
-class Section:
+class ReportSection:
     """A heading and the items under it.
 
     Attributes:
@@ -80,7 +80,7 @@ class Section:
 
 
 @dataclass
-class Segments:
+class Segmentation:
     """The parts of a report, in printed order.
 
     Attributes:
@@ -91,23 +91,23 @@ class Segments:
         footnotes: Its footnotes.
     """
 
-    labels: list[Entry] = field(default_factory=list)
+    labels: list[LabelledValue] = field(default_factory=list)
     unlabelled: list[Block] = field(default_factory=list)
-    sections: list[Section] = field(default_factory=list)
+    sections: list[ReportSection] = field(default_factory=list)
     release: Block | None = None
     footnotes: list[Block] = field(default_factory=list)
 
     @property
-    def head_labels(self) -> list[Entry]:
+    def head_labels(self) -> list[LabelledValue]:
         """The labels of the title block, without those at the end of the report."""
         return [entry for entry in self.labels if not entry.at_end]
 
 
-def set_levels(sections: Sequence[Section]) -> None:
+def set_levels(sections: Sequence[ReportSection]) -> None:
     """Set the level of each section, and mark those that are under a heading such as "Implications"."""
     _set_levels_by_style([section for section in sections if section.heading is not None])
     _demote_topics(sections)
-    group: Section | None = None
+    group: ReportSection | None = None
     for section in sections:
         if section.kind == "implications":
             group = section
@@ -118,7 +118,7 @@ def set_levels(sections: Sequence[Section]) -> None:
             group = None
 
 
-def _set_levels_by_style(sections: Sequence[Section]) -> None:
+def _set_levels_by_style(sections: Sequence[ReportSection]) -> None:
     """Take a level from the heading's number, or else from the rank of its style."""
     standalone = [section for section in sections if not section.run_in]
     styles = sorted({_style_rank(section) for section in standalone}, reverse=True)
@@ -133,7 +133,7 @@ def _set_levels_by_style(sections: Sequence[Section]) -> None:
             section.level = 1 if _style_rank(section) >= min(main_styles) else 2
 
 
-def _demote_topics(sections: Sequence[Section]) -> None:
+def _demote_topics(sections: Sequence[ReportSection]) -> None:
     """Move under an empty "Implications" heading the sections in its style, for as long as topics recur."""
     for index, group in enumerate(sections):
         if group.kind != "implications" or group.items:
@@ -148,7 +148,7 @@ def _demote_topics(sections: Sequence[Section]) -> None:
             section.level += section.level == group.level
 
 
-def _style_rank(section: Section) -> tuple[float, ...]:
+def _style_rank(section: ReportSection) -> tuple[float, ...]:
     block = section.heading
     assert block is not None
     if not block.lines:  # converters assign heading levels unreliably, so capitals count first

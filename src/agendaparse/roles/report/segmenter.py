@@ -31,7 +31,7 @@ from agendaparse.roles.report.flow_blocks import (
 from agendaparse.roles.report.label_reader import LabelReader
 from agendaparse.roles.report.list_tables import entries_in, list_kind
 from agendaparse.roles.report.recommendations import resolve_recommendations, split_narrative
-from agendaparse.roles.report.sections import TITLE_BLOCK_SECTIONS, Section, SectionKind, Segments, set_levels
+from agendaparse.roles.report.sections import TITLE_BLOCK_SECTIONS, ReportSection, SectionKind, Segmentation, set_levels
 from agendaparse.roles.report.title_block.unlabelled import is_likely_title, may_be_title
 from agendaparse.roles.series import integers_in
 
@@ -57,7 +57,7 @@ _MAX_LINE_WORDS, _MAX_SENTENCE_WORDS = 30, 12  # of an unlabelled line of the ti
 _SAME_EDGE_PT = 3
 
 
-def segment(flow: Flow, main_headings: Collection[int] = ()) -> Segments:
+def segment(flow: Flow, main_headings: Collection[int] = ()) -> Segmentation:
     """Split the flow of a report into labels, unlabelled lines of the title block, and sections."""
     segmenter = _Segmenter(flow, main_headings)
     found = segmenter.found
@@ -113,7 +113,7 @@ class _Segmenter(LabelReader):
         """Add a table to the open section, or start the list of appendices or background papers that it holds."""
         kind = list_kind(table)
         if self.section is None or (kind is not None and self.section.kind not in _LISTS):
-            self.open_section(Section(kind or "body"))
+            self.open_section(ReportSection(kind or "body"))
         self.add_to_section(table)
         assert self.section is not None
         entries = entries_in(table, self.section.kind) if self.section.kind in _LISTS else ()
@@ -160,7 +160,9 @@ class _Segmenter(LabelReader):
         match = _SUPPORTS.match(block.text) if block.text[:4].casefold() in ("this", "the ") else None
         if match is not None:
             title = block.text[: match.start("text")].strip()
-            self.open_section(Section("supports", block, title=title, run_in=True), with_text(block, match["text"]))
+            self.open_section(
+                ReportSection("supports", block, title=title, run_in=True), with_text(block, match["text"])
+            )
         return match is not None
 
     def resume_recommendations(self, index: int, block: Block) -> bool:
@@ -181,7 +183,7 @@ class _Segmenter(LabelReader):
             return False
         return stays_in(section, block, self.found.sections, self._following(index)) and self.add_to_section(block)
 
-    def _is_next_main_heading(self, section: Section, block: Block) -> bool:
+    def _is_next_main_heading(self, section: ReportSection, block: Block) -> bool:
         """Whether the outline has both the open section and this block, with a higher number."""
         heading = section.heading
         if heading is None or id(heading) not in self.main_headings or id(block) not in self.main_headings:
@@ -201,7 +203,7 @@ class _Segmenter(LabelReader):
         )
         if not has_details or not starts_contact(block.text):
             return False
-        self.open_section(Section("contacts"), block)
+        self.open_section(ReportSection("contacts"), block)
         return True
 
     def read_heading_block(self, index: int, block: Block) -> bool:
@@ -218,7 +220,7 @@ class _Segmenter(LabelReader):
             self.found.unlabelled.append(block)
         else:
             to = known.to if known else None
-            self.open_section(Section(known.kind if known else "body", block, number, title, to))
+            self.open_section(ReportSection(known.kind if known else "body", block, number, title, to))
         return True
 
     def _is_subject(self, index: int, kind: SectionKind) -> bool:
@@ -281,7 +283,7 @@ class _Segmenter(LabelReader):
         is_sub_paragraph = self.section is not None and _SUB_NUMBER.fullmatch(block.numeral or "") is not None
         if is_sub_paragraph and heading.kind in ("implication", "topic", "implications"):
             return False
-        section = Section(heading.kind, block, block.numeral, split[0], heading.to, run_in=True)
+        section = ReportSection(heading.kind, block, block.numeral, split[0], heading.to, run_in=True)
         self.open_section(section, with_text(block, split[1]))
         return True
 
@@ -297,7 +299,7 @@ class _Segmenter(LabelReader):
             return False
         rest = block.text.removeprefix(lead).strip()
         if rest != block.text:
-            opened = Section("body", block, None, lead.rstrip(": "), run_in=True, level=section.level)
+            opened = ReportSection("body", block, None, lead.rstrip(": "), run_in=True, level=section.level)
             self.open_section(opened, with_text(block, rest))
         return rest != block.text
 
@@ -305,11 +307,11 @@ class _Segmenter(LabelReader):
         """Add a block to the open section, or start a section without a heading where it does not belong there."""
         section = self.section
         if block.position.grid == "contacts" and not self.in_contacts:
-            self.open_section(Section("contacts"))
+            self.open_section(ReportSection("contacts"))
         elif section is not None and self.in_title_block and _starts_next_row(section, block):
             self.section = None
         elif section is not None and _ends_section(section, block, self._following(index)):
-            self.open_section(Section("body"))
+            self.open_section(ReportSection("body"))
         if self.section is not None:
             return self.add_to_section(block)
         if index < self.title_block_end or not _is_body_text(block):
@@ -323,7 +325,9 @@ class _Segmenter(LabelReader):
         lines = self.found.unlabelled
         is_headed = len(lines) > 1 and is_heading(lines[-1]) and lines[-1].position.row + 1 >= block.position.row
         heading = lines.pop() if is_headed else None
-        self.open_section(Section("body", heading, *number_and_title(heading)) if heading else Section("body"), block)
+        self.open_section(
+            ReportSection("body", heading, *number_and_title(heading)) if heading else ReportSection("body"), block
+        )
 
 
 def _is_emphasised_start(block: Block, heading: str) -> bool:
@@ -337,13 +341,13 @@ def _is_body_text(block: Block) -> bool:
     return block.word_count > longest or is_numbered(block) or block.bullet
 
 
-def _ends_section(section: Section, block: Block, following: Flow) -> bool:
+def _ends_section(section: ReportSection, block: Block, following: Flow) -> bool:
     if block.position.grid == "form" and section.kind not in _MAY_HOLD_FORMS:
         return True
     return _follows_complete_recommendation(section, block) or closes_recommendations(section, block, following)
 
 
-def _follows_complete_recommendation(section: Section, block: Block) -> bool:
+def _follows_complete_recommendation(section: ReportSection, block: Block) -> bool:
     """Whether a plain paragraph follows a run-in recommendation that was complete in its first paragraph."""
     if not section.run_in or section.kind != "recommendations" or block.label is not None:
         return False
@@ -351,7 +355,7 @@ def _follows_complete_recommendation(section: Section, block: Block) -> bool:
     return complete and not block.text.casefold().startswith(("that ", "to "))
 
 
-def _starts_next_row(section: Section, block: Block) -> bool:
+def _starts_next_row(section: ReportSection, block: Block) -> bool:
     """Whether a section is one row of the title block, beside its heading, and a block starts the next row."""
     heading = section.heading
     if heading is None or not heading.position.grid == block.position.grid == "labels" or block.position.follows_in_row:

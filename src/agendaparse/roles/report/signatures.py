@@ -13,7 +13,7 @@ from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.labels import is_meeting_date_label, label_field, read_label
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.roles.report.flow_blocks import Flow, is_heading, rows_of, section_kind_of
-from agendaparse.roles.report.structure import Signature
+from agendaparse.roles.report.structure import ReportSignature
 
 _DOTTED_LINE = regex.compile(r"(?:signed|signature)?[\s:]*(?:(?:[._]\s*){6,}|(?:…\s*){2,}\.*\s*)", regex.IGNORECASE)
 _SIGNED = regex.compile(r"(?:signed(?:\s+by)?|signature)\s*:?\s*(?:\.{3,}|_{3,}|…+)?\s*(?P<who>.*)", regex.IGNORECASE)
@@ -24,7 +24,7 @@ _MAX_NAME_WORDS, _MAX_ROLE_WORDS, _MAX_NAME_AND_ROLE_WORDS = 6, 14, 18
 _MAX_ADDRESS_LINE_WORDS = 4
 
 
-def take_signatures(flow: Flow) -> list[Signature]:
+def take_signatures(flow: Flow) -> list[ReportSignature]:
     """Remove the signatures from the flow of a report and return them. Only its end matter may follow them."""
     lines = [item for item in flow if isinstance(item, Block) and _DOTTED_LINE.fullmatch(item.sources[0].text)]
     found, used = list(_under_dotted_lines(flow, lines)), lines
@@ -38,22 +38,22 @@ def take_signatures(flow: Flow) -> list[Signature]:
     return found
 
 
-def _under_dotted_lines(flow: Flow, lines: Sequence[Block]) -> Iterator[Signature]:
+def _under_dotted_lines(flow: Flow, lines: Sequence[Block]) -> Iterator[ReportSignature]:
     """The name, the job title or both under each dotted line."""
     for line in lines:
         index = next(i for i, item in enumerate(flow) if item is line)
         below = [item for item in flow[index + 1 : index + 3] if isinstance(item, Block)]
         if below and (both := _name_and_role(below[0])) is not None:
-            yield Signature(*both, below[:1])
+            yield ReportSignature(*both, below[:1])
             continue
-        name = below.pop(0) if below and _is_name(below[0]) else None
-        role = below[0] if below and _is_role(below[0]) and not is_heading(below[0]) else None
+        name = below.pop(0) if below and _is_signatory_name(below[0]) else None
+        role = below[0] if below and _is_signatory_role(below[0]) and not is_heading(below[0]) else None
         blocks = [block for block in (name, role) if block is not None]
         if blocks:
-            yield Signature(name.text if name else None, role.text if role else None, blocks)
+            yield ReportSignature(name.text if name else None, role.text if role else None, blocks)
 
 
-def _at_end(flow: Flow) -> tuple[list[Signature], list[Block]]:
+def _at_end(flow: Flow) -> tuple[list[ReportSignature], list[Block]]:
     """The signatures where the text of a report ends, and the lines around them, such as "Signed" or a date."""
     rows = list(rows_of([item for item in flow[-_CLOSING_ITEMS:] if isinstance(item, Block)]))
     ends = [index for index, row in enumerate(rows) if index and _starts_end_matter(row[0])]
@@ -64,12 +64,12 @@ def _at_end(flow: Flow) -> tuple[list[Signature], list[Block]]:
             return signed
         last = rows[end - 1]
         is_contact = end > 1 and heading_kind(rows[end - 2][-1].text) == "contacts"
-        if len(last) == 1 and not is_contact and _is_role(last[0]) and _repeats_author(last[0], flow):
-            return [Signature(None, last[0].text, last)], []
+        if len(last) == 1 and not is_contact and _is_signatory_role(last[0]) and _repeats_author(last[0], flow):
+            return [ReportSignature(None, last[0].text, last)], []
     return [], []
 
 
-def _signatures_before(rows: Sequence[Sequence[Block]]) -> tuple[list[Signature], list[Block]] | None:
+def _signatures_before(rows: Sequence[Sequence[Block]]) -> tuple[list[ReportSignature], list[Block]] | None:
     """The signatures that rows end with, allowing for a few lines below them; None if there are none."""
     for end in range(len(rows), max(0, len(rows) - _MAX_LINES_BELOW - 1), -1):
         if end < len(rows) and not _may_follow_signature(rows[end]):
@@ -83,17 +83,19 @@ def _signatures_before(rows: Sequence[Sequence[Block]]) -> tuple[list[Signature]
     return None
 
 
-def _closing_signatures(rows: Sequence[Sequence[Block]]) -> tuple[list[Signature], int]:
+def _closing_signatures(rows: Sequence[Sequence[Block]]) -> tuple[list[ReportSignature], int]:
     """The signatures that rows end with, and the index of the first. A job title is below its name or after it."""
-    found: list[Signature] = []
+    found: list[ReportSignature] = []
     index = len(rows)
     while index:
         row, above = rows[index - 1], rows[index - 2] if index > 1 else []
-        if len(row) == len(above) and all(_is_name(a) and _is_role(b) for a, b in zip(above, row, strict=True)):
-            found[:0] = [Signature(a.text, b.text.rstrip("."), (a, b)) for a, b in zip(above, row, strict=True)]
+        if len(row) == len(above) and all(
+            _is_signatory_name(a) and _is_signatory_role(b) for a, b in zip(above, row, strict=True)
+        ):
+            found[:0] = [ReportSignature(a.text, b.text.rstrip("."), (a, b)) for a, b in zip(above, row, strict=True)]
             index -= 2
         elif len(row) == 1 and (both := _name_and_role(row[0])) is not None:
-            found.insert(0, Signature(*both, row))
+            found.insert(0, ReportSignature(*both, row))
             index -= 1
         else:
             break
@@ -105,7 +107,7 @@ def _closing_signatures(rows: Sequence[Sequence[Block]]) -> tuple[list[Signature
         and last[0].word_count < _MAX_NAME_WORDS
         and starts_with_person(last[0].text)
     ):
-        return [Signature(last[0].text, None, last)], len(rows) - 1  # a member under their report
+        return [ReportSignature(last[0].text, None, last)], len(rows) - 1  # a member under their report
     return found, index
 
 
@@ -134,7 +136,7 @@ def _starts_end_matter(first: Block) -> bool:
     return kind in ("appendices", "background_papers", "contacts")
 
 
-def _is_name(block: Block) -> bool:
+def _is_signatory_name(block: Block) -> bool:
     return (
         block.label is None
         and block.position.grid != "labels"
@@ -143,7 +145,7 @@ def _is_name(block: Block) -> bool:
     )
 
 
-def _is_role(block: Block) -> bool:
+def _is_signatory_role(block: Block) -> bool:
     text = block.text
     if block.label is not None or block.word_count > _MAX_ROLE_WORDS or find_emails(text) or find_telephones(text):
         return False

@@ -14,7 +14,7 @@ from agendaparse.roles.applications import ApplicationText
 _FEW = 2  # labels or headings that are evidence of a report
 
 
-class Passage(NamedTuple):
+class LabelledText(NamedTuple):
     """Text with the label printed before it: a clause and its letter, an implication and its heading."""
 
     label: str
@@ -26,7 +26,7 @@ TextLine = ContactLine[Block]
 """A line that may name a person or a body, with its blocks."""
 
 
-class Signature(NamedTuple):
+class ReportSignature(NamedTuple):
     """The name or office of someone who signed the report, or both."""
 
     name: str | None
@@ -56,12 +56,12 @@ class RecommendationText(NamedTuple):
 
     to: str | None
     text: str
-    clauses: Sequence[Passage]
+    clauses: Sequence[LabelledText]
     sources: Sequence[Block]
 
 
 @dataclass
-class Paragraph:
+class BodyParagraph:
     """A paragraph of the body; `first` is its first block and `blocks` are the sources of its text and bullets."""
 
     number: str | None
@@ -77,7 +77,7 @@ class BodyPart(NamedTuple):
     number: str | None
     heading: str | None
     level: int
-    paragraphs: Sequence[Paragraph]
+    paragraphs: Sequence[BodyParagraph]
     sources: Sequence[Block]
 
 
@@ -153,13 +153,13 @@ class ReportStructure:
     reason: str | None
     recommendations: Sequence[RecommendationText]
     parts: Sequence[BodyPart]
-    implications: Sequence[Passage]
+    implications: Sequence[LabelledText]
     equality: Sequence[EqualityRow]
     appendices: Sequence[str]
     background_papers: Sequence[ListedPaper]
     contacts: Sequence[Sequence[TextLine]]
     closing_lines: Sequence[TextLine]
-    signatures: Sequence[Signature]
+    signatures: Sequence[ReportSignature]
     tables: Sequence[DataTable]
     applications: Sequence[ApplicationText]
 

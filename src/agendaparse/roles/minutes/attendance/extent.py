@@ -11,7 +11,7 @@ from agendaparse.grammar.attendance.labels import attendance_label, is_label, la
 from agendaparse.grammar.names.cells import is_prose
 from agendaparse.grammar.names.job_titles import separate_post
 from agendaparse.grammar.names.parse import is_job_title, names_somebody, starts_with_person
-from agendaparse.grammar.reports.nil_values import says_nobody
+from agendaparse.grammar.reports.nil_values import names_nobody
 from agendaparse.roles.minutes.attendance.list_lines import is_list
 
 MAX_ENTRY_LENGTH = 70  # characters in one line of a list
@@ -86,7 +86,7 @@ def _is_list_between_labels(blocks: Sequence[Block], at: int) -> bool:
 
 def _is_entry(text: str) -> bool:
     """Whether a line is one person, with or without a post, or a person's initials, or says that there is nobody."""
-    if _INITIALS.fullmatch(text) or says_nobody(text):
+    if _INITIALS.fullmatch(text) or names_nobody(text):
         return True
     return _is_name_with_post(text) or "\t" in separate_post(text) or _is_name(text)
 

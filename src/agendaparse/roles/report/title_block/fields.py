@@ -47,7 +47,7 @@ from agendaparse.grammar.reports.title_lines import (
 from agendaparse.grammar.text import fold
 from agendaparse.roles.report.flow_blocks import is_heading
 from agendaparse.roles.report.list_tables import full_rows
-from agendaparse.roles.report.sections import Entry, Section, Segments
+from agendaparse.roles.report.sections import LabelledValue, ReportSection, Segmentation
 from agendaparse.roles.report.structure import TextLine, TitleBlock
 from agendaparse.roles.report.title_block.unlabelled import choose_lines, full_title
 
@@ -76,7 +76,7 @@ class Identity:
     lines: Sequence[Block] = ()
 
 
-def read_identity(segments: Segments, listed_title: str | None) -> Identity:
+def read_identity(segments: Segmentation, listed_title: str | None) -> Identity:
     """Read the title, committee and date: from their labels if they have any, otherwise from unlabelled lines."""
     labels, loose = segments.head_labels, segments.unlabelled
     entry = next((e for e in labels if e.kind == "title" and e.value and not read_item_value(e.value)), None)
@@ -103,7 +103,7 @@ def read_identity(segments: Segments, listed_title: str | None) -> Identity:
     return Identity(title, committee, date, title_blocks, used)
 
 
-def _may_be_title(entry: Entry, labels: Sequence[Entry]) -> bool:
+def _may_be_title(entry: LabelledValue, labels: Sequence[LabelledValue]) -> bool:
     """Whether a heading that starts with a label may be the title: "Corporate Plan: Year 2", "Report of the Panel"."""
     if entry.blocks != [entry.label_block] or not is_heading(entry.label_block):
         return False
@@ -112,7 +112,7 @@ def _may_be_title(entry: Entry, labels: Sequence[Entry]) -> bool:
     return entry.kind in ("other", "portfolio_holder") and not find_people(entry.value)
 
 
-def read_fields(segments: Segments, running_heads: Sequence[str], listed_title: str | None) -> TitleBlock:
+def read_fields(segments: Segmentation, running_heads: Sequence[str], listed_title: str | None) -> TitleBlock:
     """Read all fields of the title block, with those that a report prints at its end or in a running head."""
     identity = _with_fallbacks(read_identity(segments, listed_title), segments, running_heads)
     not_title = [entry for entry in segments.labels if entry.label_block.text != identity.title]
@@ -143,7 +143,7 @@ def read_fields(segments: Segments, running_heads: Sequence[str], listed_title: 
     return _as_member_report(block, segments)
 
 
-def unused_lines(segments: Segments, block: TitleBlock) -> list[Block]:
+def unused_lines(segments: Segmentation, block: TitleBlock) -> list[Block]:
     """The unlabelled lines of the title block that no field holds."""
     return [line for line in segments.unlabelled if not _is_used(line, block)]
 
@@ -160,29 +160,29 @@ def _is_used(line: Block, block: TitleBlock) -> bool:
     return bool(committee) and committee in text.casefold() and len(text) < len(committee) + 60
 
 
-def _names_later_body(entry: Entry) -> bool:
+def _names_later_body(entry: LabelledValue) -> bool:
     """Whether a label names who decides in the end, which need not be the committee that the report goes to."""
     return entry.kind == "committee" and fold(entry.label).startswith("final")
 
 
-def _labelled_meeting(labels: Sequence[Entry]) -> tuple[str | None, dt.date | None]:
+def _labelled_meeting(labels: Sequence[LabelledValue]) -> tuple[str | None, dt.date | None]:
     """The committee and the date, each from the first label that gives it."""
     committee: str | None = None
     date: dt.date | None = None
     for entry in sorted(labels, key=_is_run_on_heading):
         value = _DOTTED_DATE.sub(r"\1/\2/\3", entry.value)
-        day = body_and_date(value)[1]
+        named_date = body_and_date(value)[1]
         if entry.kind == "committee":
-            committee, date = committee or read_decision_maker(value), date or day
+            committee, date = committee or read_decision_maker(value), date or named_date
         elif entry.kind == "date" or (entry.kind == "other" and _DATE_OF_BODY.fullmatch(entry.label)):
             named = read_meeting_line(value)[0] if _NAMES_MEETING.search(entry.label) else None
-            committee, date = committee or named, date or day
+            committee, date = committee or named, date or named_date
         elif _may_address_body(entry) and line_kind(value) == "meeting":
-            committee, date = committee or read_meeting_line(value)[0], date or day
+            committee, date = committee or read_meeting_line(value)[0], date or named_date
     return committee, date
 
 
-def _is_run_on_heading(entry: Entry) -> bool:
+def _is_run_on_heading(entry: LabelledValue) -> bool:
     """Whether a label is only the start of a heading such as "Report to Committee", which a form's field overrides."""
     return (
         entry.blocks == [entry.label_block]
@@ -191,7 +191,7 @@ def _is_run_on_heading(entry: Entry) -> bool:
     )
 
 
-def _may_address_body(entry: Entry) -> bool:
+def _may_address_body(entry: LabelledValue) -> bool:
     """Whether a label that usually has another value may name the committee: "Report for: Cabinet"."""
     label = fold(entry.label)
     if "type" in label:  # "Decision type: Executive"
@@ -208,11 +208,11 @@ def _unlabelled_date(lines: Sequence[Block], committee: str | None) -> dt.date |
     return None
 
 
-def _writing_date(labels: Sequence[Entry]) -> dt.date | None:
+def _writing_date(labels: Sequence[LabelledValue]) -> dt.date | None:
     return next((parse_date(entry.value) for entry in labels if fold(entry.label) in _WRITING_DATE_LABELS), None)
 
 
-def _with_fallbacks(identity: Identity, segments: Segments, running_heads: Sequence[str]) -> Identity:
+def _with_fallbacks(identity: Identity, segments: Segmentation, running_heads: Sequence[str]) -> Identity:
     """Fill a missing committee or date from the end of the report, its title or its running heads."""
     at_end = [entry for entry in segments.labels if entry.at_end and entry.kind == "date"]
     date = identity.date or _labelled_meeting(at_end)[1] or _signing_date(segments.sections)
@@ -223,13 +223,13 @@ def _with_fallbacks(identity: Identity, segments: Segments, running_heads: Seque
     if committee is None:
         meetings = [read_meeting_line(text) for text in running_heads]
         head_committee = next((body for body, _ in meetings if body), None)
-        head_date = next((day for _, day in meetings if day), None)
+        head_date = next((named_date for _, named_date in meetings if named_date), None)
         if head_committee is not None and date in (None, head_date):  # a date alone may be the date of printing
             committee, date = head_committee, head_date
     return replace(identity, committee=committee, date=date)
 
 
-def _signing_date(sections: Sequence[Section]) -> dt.date | None:
+def _signing_date(sections: Sequence[ReportSection]) -> dt.date | None:
     """The date on a line of its own at the end, where a decision is signed, or after "Decision made:"."""
     last = sections[-1].blocks[-_SIGNATURE_LINES:] if sections else []
     last += [block for section in sections[:1] if section.kind == "recommendations" for block in section.blocks[:1]]
@@ -237,7 +237,7 @@ def _signing_date(sections: Sequence[Section]) -> dt.date | None:
     return dates.pop() if len(dates) == 1 else None
 
 
-def _as_member_report(block: TitleBlock, segments: Segments) -> TitleBlock:
+def _as_member_report(block: TitleBlock, segments: Segmentation) -> TitleBlock:
     """Complete the fields of a councillor's written report, whose heading names its author and the meeting."""
     if len(segments.head_labels) > _MAX_MEMBER_REPORT_LABELS:
         return block
@@ -255,7 +255,7 @@ def _as_member_report(block: TitleBlock, segments: Segments) -> TitleBlock:
     )
 
 
-def _first(labels: Sequence[Entry], kind: Field) -> str | None:
+def _first(labels: Sequence[LabelledValue], kind: Field) -> str | None:
     """The first value of a kind that is not "None" or "N/A"."""
     values = (ticked_option(entry.value) or entry.value for entry in labels if entry.kind == kind)
     return next((value for value in values if fold(value).strip(EDGE_PUNCTUATION) not in EMPTY_VALUES), None)
@@ -265,7 +265,7 @@ def _printed_lines(blocks: Sequence[Block]) -> list[str]:
     return [text for block in blocks for text in ([line.text for line in block.lines] or [block.text])]
 
 
-def _reference(segments: Segments) -> str | None:
+def _reference(segments: Segmentation) -> str | None:
     in_key_decision = (find_reference(entry.value) for entry in segments.labels if entry.kind == "key_decision")
     in_lines = (find_reference(line.full_text) for line in segments.unlabelled)
     paper_numbers = map(read_paper_number, _printed_lines(segments.unlabelled))
@@ -273,12 +273,12 @@ def _reference(segments: Segments) -> str | None:
     return next(filter(None, found), None)
 
 
-def _item_value(labels: Sequence[Entry]) -> tuple[str, str] | None:
+def _item_value(labels: Sequence[LabelledValue]) -> tuple[str, str] | None:
     """The number and release status after the label "Item", which otherwise gives the title."""
     return next(filter(None, (read_item_value(entry.value) for entry in labels if entry.kind == "title")), None)
 
 
-def _agenda_item(segments: Segments, identity: Identity) -> str | None:
+def _agenda_item(segments: Segmentation, identity: Identity) -> str | None:
     labelled = _item_value(segments.head_labels)
     before_title = (block.numeral for block in identity.title_blocks[:1] if not block.value_of)
     stamps = map(item_stamp, _printed_lines(segments.unlabelled))
@@ -286,14 +286,14 @@ def _agenda_item(segments: Segments, identity: Identity) -> str | None:
     return next(filter(None, found), None)
 
 
-def _author(segments: Segments, title: str | None) -> str | None:
+def _author(segments: Segmentation, title: str | None) -> str | None:
     labels = segments.head_labels
     authors = [entry for entry in labels if not (_may_address_body(entry) and line_kind(entry.value) == "meeting")]
     value = _first(authors, "author") or _first(labels, "report_author")
     if value is not None:
-        whole = _before_contact_details(parse_author_line(value).author)
-        author, subject = split_subject(whole)
-        return author if subject == title else whole
+        full_text = _before_contact_details(parse_author_line(value).author)
+        author, subject = split_subject(full_text)
+        return author if subject == title else full_text
     people = (line.text for line in segments.unlabelled if not labels and starts_with_person(line.text))
     posts = (line.text for line in segments.unlabelled if line_kind(line.text) == "post" and not line.has_role("title"))
     return next(people, None) or next((post for post in posts if not names_portfolio_holder(post)), None)
@@ -305,7 +305,7 @@ def _before_contact_details(text: str) -> str:
     return text[:start].rstrip(" ,;-–") if start and text[:start].rstrip()[-1] not in ":(." else text
 
 
-def _status(labels: Sequence[Entry], committee: str | None) -> tuple[str | None, str | None]:
+def _status(labels: Sequence[LabelledValue], committee: str | None) -> tuple[str | None, str | None]:
     """What the report is for ("For decision"), and who may read it if the label "Status" says that instead."""
     labels = [entry for entry in labels if committee is None or body_and_date(entry.value)[0] != committee]
     release = next((e.value for e in labels if e.kind == "status" and is_release_status(e.value)), None)
@@ -314,7 +314,7 @@ def _status(labels: Sequence[Entry], committee: str | None) -> tuple[str | None,
     return _first(labels, "status") or (purpose if purpose and is_status(purpose) else None), release
 
 
-def _classification(segments: Segments, release_in_status: str | None) -> str | None:
+def _classification(segments: Segmentation, release_in_status: str | None) -> str | None:
     after_item = _item_value(segments.head_labels)
     return (
         _first(segments.labels, "classification")
@@ -325,7 +325,7 @@ def _classification(segments: Segments, release_in_status: str | None) -> str | 
     )
 
 
-def _key_decision(segments: Segments) -> bool | None:
+def _key_decision(segments: Segmentation) -> bool | None:
     """The answer after a label; failing that, a line such as "Key Decision No. 7/24"; failing that, the body."""
     entries = sorted(segments.labels, key=lambda entry: (entry.kind != "key_decision", _may_label_number(entry)))
     answers = (
@@ -343,7 +343,7 @@ def _key_decision(segments: Segments) -> bool | None:
     return stated.pop() if len(stated) == 1 else None
 
 
-def _may_label_number(entry: Entry) -> bool:
+def _may_label_number(entry: LabelledValue) -> bool:
     """Whether "Key Decision No" may be the label of a number, and not an answer."""
     return fold(entry.label_block.text) == "key decision no"
 
@@ -355,7 +355,7 @@ def _key_decision_rows(table: Table) -> Iterator[bool]:
             yield from [] if (answer := parse_yes_no(row[1].text)) is None else [answer]
 
 
-def _header(labels: Sequence[Entry]) -> dict[str, str]:
+def _header(labels: Sequence[LabelledValue]) -> dict[str, str]:
     header: dict[str, str] = {}
     for entry in labels:
         key = " ".join(entry.label.split()).rstrip(" :")
@@ -363,25 +363,25 @@ def _header(labels: Sequence[Entry]) -> dict[str, str]:
     return header
 
 
-def site_of(labels: Sequence[Entry]) -> str | None:
+def site_of(labels: Sequence[LabelledValue]) -> str | None:
     """The address in the title block of a report on an application."""
     if not any(entry.kind == "reference" for entry in labels):
         return None
     return next((entry.value for entry in labels if fold(entry.label) in _SITE_LABELS and entry.value), None)
 
 
-def _also_considered(labels: Sequence[Entry]) -> Iterator[TextLine]:
+def _also_considered(labels: Sequence[LabelledValue]) -> Iterator[TextLine]:
     for entry in labels:
         for text in entry.texts if entry.kind == "also_considered_by" else ():
             if fold(text).strip(EDGE_PUNCTUATION) not in EMPTY_VALUES:
                 yield ContactLine(text, sources_of(entry.blocks))
 
 
-def _is_by_member(entry: Entry) -> bool:
+def _is_by_member(entry: LabelledValue) -> bool:
     return entry.kind == "author" and fold(entry.label).endswith("cabinet member")
 
 
-def _portfolio_holders(segments: Segments) -> Iterator[TextLine]:
+def _portfolio_holders(segments: Segmentation) -> Iterator[TextLine]:
     """The values of the portfolio holder's labels; failing those, lines that give a councillor such a post."""
     entries = [e for e in segments.labels if e.kind == "portfolio_holder" or _is_by_member(e)]
     lines = [ContactLine(entry.value, sources_of(entry.blocks)) for entry in entries]

@@ -51,7 +51,7 @@ class Fragment:
             return ""
         runs = list(self.lines[0].runs)
         end = next((i for i, run in enumerate(runs) if run.text.strip() and not run.style.bold), len(runs))
-        return _text_of(runs[:end])
+        return _normalised_text(runs[:end])
 
     def is_left_of(self, other: Fragment) -> bool:
         """Whether another fragment starts to the right of this one, at the height of one of its lines."""
@@ -112,8 +112,8 @@ def in_reading_order(fragments: Sequence[Fragment]) -> list[Fragment]:
 def _cut(line: Line) -> Iterator[Line]:
     """Cut a line at the gaps beside labels, dates and item numbers. Other gaps come from tabs and justified text."""
     group: list[Segment] = []
-    for segment in (part for whole in line.segments if whole.text for part in _split_after_label(whole)):
-        if group and (_is_bare_label(" ".join(one.text for one in group)) or _starts_field(segment.text)):
+    for segment in (part for unsplit in line.segments if unsplit.text for part in _split_after_label(unsplit)):
+        if group and (_is_label_without_value(" ".join(one.text for one in group)) or _starts_field(segment.text)):
             yield Line(line.page, group)
             group = []
         group.append(segment)
@@ -121,7 +121,7 @@ def _cut(line: Line) -> Iterator[Line]:
         yield Line(line.page, group)
 
 
-def _is_bare_label(text: str) -> bool:
+def _is_label_without_value(text: str) -> bool:
     return text.endswith((":", "?")) or label_field(text) is not None
 
 
@@ -135,12 +135,12 @@ def _split_after_label(segment: Segment) -> list[Segment]:
     runs = [run for run in segment.runs if run.text.strip()]
     for index in range(1, min(len(runs), 4)):
         gap = runs[index].box.x0 - runs[index - 1].box.x1
-        label = _text_of(runs[:index])
+        label = _normalised_text(runs[:index])
         if gap > _CELL_GAP * runs[index].style.size and segment.text.startswith(label) and label_field(label):
             parts = ((label, runs[:index]), (segment.text[len(label) :].strip(), runs[index:]))
             return [replace(segment, text=text, runs=own, box=Box.around([r.box for r in own])) for text, own in parts]
     return [segment]
 
 
-def _text_of(runs: Sequence[Run]) -> str:
+def _normalised_text(runs: Sequence[Run]) -> str:
     return normalise("".join(run.text for run in runs))

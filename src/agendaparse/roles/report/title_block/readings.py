@@ -11,7 +11,7 @@ from agendaparse.grammar.reports.answers import read_key_decision
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.title_lines import is_cut_off, line_kind, read_decision_maker
 from agendaparse.roles.report.flow_blocks import Flow
-from agendaparse.roles.report.sections import Entry
+from agendaparse.roles.report.sections import LabelledValue
 from agendaparse.roles.report.segmenter import segment
 from agendaparse.roles.report.structure import Contest
 from agendaparse.roles.report.title_block.extent import find_extent
@@ -35,7 +35,7 @@ _CONTEXT_ITEMS = 2  # of the body, which show whether the last heading is a titl
 
 
 @dataclass(frozen=True)
-class _Reading:
+class _TitleBlockReading:
     """One way to read the head of a report; `values` identifies readings that agree."""
 
     name: str
@@ -71,7 +71,7 @@ def _by_position(head: Flow) -> Iterator[tuple[str, Flow]]:
         yield f"labels by {style}", list(pair_by_position(fragments, style))
 
 
-def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> _Reading:
+def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> _TitleBlockReading:
     """Score a reading by the fields it finds and the text it cannot explain."""
     segments = segment([*head, *context])
     identity = read_identity(segments, listed_title)
@@ -96,7 +96,7 @@ def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> _R
         + _MISFIT * (is_cut_off(identity.title or "") + sum(map(_starts_with_council, identity.lines)))
     )
     score = _MAIN_FIELD * sum(map(bool, main)) + _OTHER_FIELD * len(fields) - penalty
-    return _Reading(name, head, score, flawless=all(main) and not penalty, values=main)
+    return _TitleBlockReading(name, head, score, flawless=all(main) and not penalty, values=main)
 
 
 def _starts_with_council(block: Block) -> bool:
@@ -111,7 +111,7 @@ def _needs_no_label(item: object) -> bool:
     return not item.full_text or (line_kind(item.text) not in _NEEDS_LABEL and "@" not in item.text)
 
 
-def _fits(entry: Entry) -> bool:
+def _fits(entry: LabelledValue) -> bool:
     """Whether a value is of the type that its label calls for."""
     value = entry.value
     if not value or is_cut_off(value) or (value.startswith("(") and value.endswith(")") and entry.kind != "wards"):

@@ -45,7 +45,7 @@ _SITE_SCORE = 2.8  # what a line must beat if the site of an application can nam
 _EDGE_PT = 4.0
 
 
-class Choice(NamedTuple):
+class ChosenLines(NamedTuple):
     """The line that is the title and the line that names the committee."""
 
     title: Block | None
@@ -54,7 +54,7 @@ class Choice(NamedTuple):
 
 def choose_lines(
     lines: Sequence[Block], *, need_title: bool, committee: str | None, listed_title: str | None, has_site: bool
-) -> Choice:
+) -> ChosenLines:
     """Find the best pair of a title line and a committee line.
 
     Args:
@@ -74,7 +74,7 @@ def choose_lines(
     meetings: list[tuple[Block | None, float]] = list(_meeting_lines(lines)) if committee is None else []
     meetings.append((None, 0.0))
     pairs = (
-        (Choice(title, meeting), title_score + meeting_score)
+        (ChosenLines(title, meeting), title_score + meeting_score)
         for meeting, meeting_score in meetings
         for title, title_score in titles
         if title is None or title is not meeting

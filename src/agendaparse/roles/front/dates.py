@@ -14,7 +14,7 @@ from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.unlabelled import parse_standalone_name
-from agendaparse.roles.front.lines import Front, is_before_items
+from agendaparse.roles.front.lines import FrontMatter, is_before_items
 from agendaparse.roles.front.statements import statements_of
 from agendaparse.roles.front.years import dates_in_paper, with_likeliest_year
 
@@ -111,7 +111,7 @@ class MeetingDate:
     weight: float
 
 
-def find_meeting_dates(front: Front, properties: Mapping[str, str]) -> list[MeetingDate]:
+def find_meeting_dates(front: FrontMatter, properties: Mapping[str, str]) -> list[MeetingDate]:
     """Every date before the items that may be the meeting's, the likeliest first.
 
     A date without a year is used only if no full date is tied to a meeting, since a letter has its own date.
@@ -137,14 +137,14 @@ def announced(mentions: list[MeetingDate]) -> MeetingDate | None:
     return max((one for one in mentions if one.weight == mentions[0].weight), key=lambda one: one.date.date)
 
 
-def _of_running_heads(front: Front) -> Iterator[MeetingDate]:
+def _of_running_heads(front: FrontMatter) -> Iterator[MeetingDate]:
     """The dates in the running head."""
     for line in front.head_lines:
         for date in find_dates(line.text):
             yield MeetingDate(date, line, line.text, [line], IN_RUNNING_HEAD)
 
 
-def _weighted_dates(front: Front, default_year: int | None = None) -> list[MeetingDate]:
+def _weighted_dates(front: FrontMatter, default_year: int | None = None) -> list[MeetingDate]:
     found: list[MeetingDate] = []
     for statement in statements_of(front):
         if (not statement.before_items and not front.letter) or len(statement.text) > MAX_STATEMENT_CHARS:
@@ -193,10 +193,12 @@ def _weight_by_position(date: DateText, text: str, line: Block) -> float:
     return ON_SHORT_LINE if len(line.text) - len(date.raw) < NEAR_CHARS else 0.0
 
 
-def time_of(front: Front, mentions: list[MeetingDate], chosen: MeetingDate | None) -> tuple[TimeText, Block] | None:
+def time_of(
+    front: FrontMatter, mentions: list[MeetingDate], chosen: MeetingDate | None
+) -> tuple[TimeText, Block] | None:
     """The start time of the meeting, and its line."""
-    same_day = [one for one in mentions if chosen is not None and one.date.date == chosen.date.date]
-    return next(chain(_times_with_date(same_day), _labelled_times(front), _other_times(front, same_day)), None)
+    same_date = [one for one in mentions if chosen is not None and one.date.date == chosen.date.date]
+    return next(chain(_times_with_date(same_date), _labelled_times(front), _other_times(front, same_date)), None)
 
 
 def _times_with_date(mentions: list[MeetingDate]) -> Iterator[tuple[TimeText, Block]]:
@@ -205,14 +207,14 @@ def _times_with_date(mentions: list[MeetingDate]) -> Iterator[tuple[TimeText, Bl
             yield time, next((line for line in mention.lines if time.raw in line.text), mention.line)
 
 
-def _labelled_times(front: Front) -> Iterator[tuple[TimeText, Block]]:
+def _labelled_times(front: FrontMatter) -> Iterator[tuple[TimeText, Block]]:
     for line in front.before_items:
         label = _TIME_LABEL.match(line.text)
         for text, value in front.values_of(line, label.end()) if label is not None else ():
             yield from ((time, value) for time in find_meeting_times(text) or find_meeting_times(f"at {text}"))
 
 
-def _other_times(front: Front, mentions: list[MeetingDate]) -> Iterator[tuple[TimeText, Block]]:
+def _other_times(front: FrontMatter, mentions: list[MeetingDate]) -> Iterator[tuple[TimeText, Block]]:
     """Times under the date ("Village Hall at 7.30 pm"), alone on a line, or with a word such as "commencing"."""
     under_date = [below for mention in mentions if (below := front.below(mention.line)) is not None]
     for index, line in enumerate((*under_date, *front.before_items)):
@@ -241,7 +243,7 @@ def _times_before(mention: MeetingDate) -> Iterator[TimeText]:
             yield time
 
 
-def published_on(front: Front, meeting: dt.date | None) -> tuple[DateText, Block] | None:
+def published_on(front: FrontMatter, meeting: dt.date | None) -> tuple[DateText, Block] | None:
     """The date on which the agenda was published, and its line."""
     for line in front.lines:
         for date in find_dates(line.text):
@@ -256,7 +258,7 @@ def published_on(front: Front, meeting: dt.date | None) -> tuple[DateText, Block
     return _unlabelled_date(front, meeting)
 
 
-def _unlabelled_date(front: Front, meeting: dt.date | None) -> tuple[DateText, Block] | None:
+def _unlabelled_date(front: FrontMatter, meeting: dt.date | None) -> tuple[DateText, Block] | None:
     """A date on its own line that is not the meeting's: by the signature, or else above the address."""
     for line in (*front.after_items, *front.before_items):
         dates = find_dates(line.text)

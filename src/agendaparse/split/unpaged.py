@@ -11,24 +11,24 @@ from itertools import pairwise
 
 from agendaparse.document import Block, DocumentLayout, Item, PageLayout
 from agendaparse.layout.conversion.pages import on_page
-from agendaparse.roles.papers.openings import openings_in
+from agendaparse.roles.papers.unpaged_starts import find_paper_starts
 
 
-def cut_openings(laid: DocumentLayout) -> None:
+def break_pages_at_papers(layout: DocumentLayout) -> None:
     """Start a new page at each paper of a source without pages, and renumber the pages."""
-    if laid.paged:
+    if layout.paged:
         return
-    items = [item for page in laid.pages for item in page.items]
-    first_items = {id(items[index]) for index in openings_in(items)}
+    items = [item for page in layout.pages for item in page.items]
+    first_items = {id(items[index]) for index in find_paper_starts(items)}
     first_items.update(id(item) for item in items if isinstance(item, Block) and item.tag == "Document")
     pages: list[PageLayout] = []
-    for page in laid.pages:
+    for page in layout.pages:
         starts = [index for index, item in enumerate(page.items) if index and id(item) in first_items]
         for first, last in pairwise([0, *starts, len(page.items)]):
             part = page if first == 0 else PageLayout(0, page.width, page.height)
             starts_paper = first < last and id(page.items[first]) in first_items
             pages.append(_numbered(part, page.items[first:last], len(pages) + 1, starts_paper))
-    laid.pages = pages
+    layout.pages = pages
 
 
 def _numbered(page: PageLayout, items: Sequence[Item], number: int, starts_paper: bool) -> PageLayout:

@@ -35,7 +35,7 @@ MAX_OPENING_SENTENCE_WORDS = 60
 _CLOSING_LINE = regex.compile(rf"^(?:{CHAIR}|signed|dated?|the meeting|{NOTHING})\b", regex.IGNORECASE)
 
 
-def openings_in(items: Sequence[Item]) -> Iterator[int]:
+def find_paper_starts(items: Sequence[Item]) -> Iterator[int]:
     """The indices at which a paper starts, in order."""
     previous_end = 0
     for index in range(len(items)):
@@ -49,24 +49,24 @@ def openings_in(items: Sequence[Item]) -> Iterator[int]:
 def is_title_block_only(pages: Sequence[PageLayout]) -> bool:
     """Whether pages hold only the first lines of a title block, such as a committee and a date, without any title."""
     items = [item for page in pages for item in page.items]
-    titles = (text for text in _texts(items) if title_label(text) is None and line_kind(text) == "subject")
+    titles = (text for text in _block_texts(items) if title_label(text) is None and line_kind(text) == "subject")
     return _is_letterhead(items) and not any(titles)
 
 
 def _is_letterhead(items: Sequence[Item]) -> bool:
     """Whether the items above the first title block belong to it: a few short lines and no section heading."""
-    if len(items) > MAX_LETTERHEAD_LINES or len(lines := list(_texts(items))) > MAX_LETTERHEAD_LINES:
+    if len(items) > MAX_LETTERHEAD_LINES or len(lines := list(_block_texts(items))) > MAX_LETTERHEAD_LINES:
         return False
     return all(len(line.split()) <= MAX_LINE_WORDS and read_heading(line) is None for line in lines)
 
 
 def _title_block_end(items: Sequence[Item], start: int) -> int:
     """The index after the last label of a title block, or that of the attendance under a heading of minutes."""
-    last, is_minutes = start, heads_minutes(_text(items[start]))
+    last, is_minutes = start, heads_minutes(_first_text(items[start]))
     for index in range(start + 1, len(items)):
         if index - last > LABEL_ITEMS:
             break
-        if is_minutes and any(map(starts_present_list, _texts([items[index]]))):
+        if is_minutes and any(map(starts_present_list, _block_texts([items[index]]))):
             return index
         if _is_label(items[index]):
             last = index
@@ -81,12 +81,12 @@ def _starts_paper(items: Sequence[Item], index: int) -> bool:
     if not isinstance(item, Block) or item.label is not None:
         return False
     if 1 < item.word_count < MAX_OPENING_SENTENCE_WORDS and heads_minutes(item.text):
-        return any(map(starts_present_list, _texts(items[index + 1 : index + ATTENDANCE_ITEMS])))
+        return any(map(starts_present_list, _block_texts(items[index + 1 : index + ATTENDANCE_ITEMS])))
     if not _is_emphasised(item):
         return False
     if heads_appendix(item.text):
         around = (*items[max(0, index - LIST_DISTANCE) : index], *items[index + 1 : index + 1 + LIST_DISTANCE])
-        return index + 1 < len(items) and not any(heads_appendix(_text(other).lstrip("• ")) for other in around)
+        return index + 1 < len(items) and not any(heads_appendix(_first_text(other).lstrip("• ")) for other in around)
     return names_plan(item.text) and any(isinstance(other, Table) for other in items[index + 1 : index + 3])
 
 
@@ -94,7 +94,7 @@ def _starts_labels(items: Sequence[Item], index: int) -> bool:
     if not _is_label(items[index]) or (index > 0 and _is_label(items[index - 1])):
         return False
     unnumbered = takewhile(lambda item: not _is_numbered_item(item), items[index : index + LABEL_ITEMS])
-    return len(set(map(title_label, _texts(unnumbered))) - {None}) >= MIN_LABELS
+    return len(set(map(title_label, _block_texts(unnumbered))) - {None}) >= MIN_LABELS
 
 
 def _is_numbered_item(item: Item) -> bool:
@@ -102,7 +102,7 @@ def _is_numbered_item(item: Item) -> bool:
 
 
 def _is_label(item: Item) -> bool:
-    return title_label(_text(item)) is not None
+    return title_label(_first_text(item)) is not None
 
 
 def _title_start(items: Sequence[Item], below: int, limit: int) -> int:
@@ -111,7 +111,7 @@ def _title_start(items: Sequence[Item], below: int, limit: int) -> int:
     A plain line that names the committee or the date may be among them.
     """
     first = below
-    has_title_above = REPORT_OF.match(_text(items[below])) is not None  # even if that title looks like a name
+    has_title_above = REPORT_OF.match(_first_text(items[below])) is not None  # even if that title looks like a name
     for index in range(below - 1, max(limit, below - MAX_TITLE_ITEMS) - 1, -1):
         item = items[index]
         if not isinstance(item, Block) or item.label is not None:
@@ -127,19 +127,19 @@ def _title_start(items: Sequence[Item], below: int, limit: int) -> int:
 
 def _is_signature(items: Sequence[Item], index: int) -> bool:
     """Whether a line closes a paper: who signed it, or the job title under that name."""
-    text = _text(items[index])
+    text = _first_text(items[index])
     if _CLOSING_LINE.match(text) or is_person_name(text):
         return True
-    return index > 0 and is_job_title(text) and is_person_name(_text(items[index - 1]))
+    return index > 0 and is_job_title(text) and is_person_name(_first_text(items[index - 1]))
 
 
 def _is_emphasised(block: Block) -> bool:
     return (block.kind == "heading" or block.bold or block.capitals) and block.word_count <= MAX_HEADING_WORDS
 
 
-def _text(item: Item) -> str:
-    return next(_texts([item]), "")
+def _first_text(item: Item) -> str:
+    return next(_block_texts([item]), "")
 
 
-def _texts(items: Iterable[Item]) -> Iterator[str]:
+def _block_texts(items: Iterable[Item]) -> Iterator[str]:
     return (f"{block.label} {block.text}" if block.label else block.text for block in blocks_in(list(items)))
