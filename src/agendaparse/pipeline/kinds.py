@@ -131,7 +131,7 @@ def resolve_kinds(
         papers: The papers after the split.
         ctx: Collects the diagnostics.
         has_agenda: Whether agenda items were found. A lone front sheet without any must name the body that meets.
-        front: The evidence on the first pages, if they were weighed before the split.
+        front: The evidence on the first pages, if they were classified before the split.
     """
     standalone = sum(paper.kind != "blank" for paper in papers) == 1
 
@@ -150,7 +150,7 @@ def resolve_kinds(
 
 
 def _is_same_paper(one: Paper, other: Paper) -> bool:
-    """Whether the split left the first pages as they were weighed before it."""
+    """Whether the split left the first pages as they were classified before it."""
     same_pages = [page.number for page in one.pages if page.items] == [p.number for p in other.pages if p.items]
     return same_pages and one.kind == other.kind and one.kind_probabilities.keys() == other.kind_probabilities.keys()
 

@@ -56,7 +56,7 @@ def assign_items(
 
 
 def _shares_item(paper: Paper, previous: Paper, is_stamped: bool) -> bool:
-    """Whether a paper with no sign of an item of its own belongs to that of the previous paper."""
+    """Whether a paper that names no item of its own belongs to that of the previous paper."""
     if paper.bookmarked and fold(paper.title or "") in ("blank", "blank page") and not paper.pages[0].items:
         return False  # a filler that was bound in like a paper
     is_enclosure = (

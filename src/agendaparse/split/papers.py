@@ -128,15 +128,14 @@ def _paper(pages: list[PageLayout], starts: Sequence[Start], *, first: bool, pag
     kinds = _as_front_sheet(kinds) if has_agenda else kinds
     follows_first_paper = any(start.child for start in own_starts)
     kind = _kind_in_context(next(iter(kinds)), sample, bookmark, first=first, follows_first_paper=follows_first_paper)
+    is_certain_report = kind == "report" and ("work_plan" in kinds or kind != next(iter(kinds)))
     return Paper(
         kind,
         bookmark or main_heading(sample, kind, ranked=paged),
         None if first and kind in _FRONT_KINDS else _marked_item(pages, own_starts, first=first),
         pages,
         bookmarked=bookmark is not None,
-        kind_probabilities={kind: 1.0}
-        if kind == "report" and ("work_plan" in kinds or kind != next(iter(kinds)))
-        else kinds,
+        kind_probabilities={kind: 1.0} if is_certain_report else kinds,
     )
 
 

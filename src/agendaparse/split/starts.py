@@ -15,12 +15,16 @@ from agendaparse.split.paging import Paging
 StartSource = Literal["agenda", "stamp", "outline", "title"]
 
 _ITEM_TITLE = regex.compile(
-    r"^(?:(?:agenda )?item )?(?P<number>\d{1,3}(?:\.\d+)?(?:[a-z]|\s?\([a-z]{1,4}\))?)[.:)]?"
-    r"(?:\s+[-–])?\s+(?P<title>\S.*)$",
-    regex.IGNORECASE,
+    r"""
+    ^ (?:(?:agenda\ )?item\ )?
+    (?P<number> \d{1,3} (?:\.\d+)? (?:[a-z]|\s?\([a-z]{1,4}\))? ) [.:)]?     # 5, 5.1, 5a, 5(ii)
+    (?:\s+[-–])? \s+ (?P<title>\S.*) $
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _AGENDA_FILE = regex.compile(r"^(?:\d+\W+)?(?:public |draft )?agenda\b", regex.IGNORECASE)
 _PACK_TITLE = regex.compile(r"^\((?:public|private|members?)[ -]?pack\)|\bagenda\b", regex.IGNORECASE)
+MAX_FILE_NAME_WORDS = 8
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,12 +90,15 @@ def _belongs_to(number: str, item: str | None, keys: Collection[str]) -> bool:
 
 
 def _is_pack_outline(top: Sequence[OutlineEntry], layout: DocumentLayout, known: Collection[str]) -> bool:
+    """Whether the top bookmarks are papers: the first is the agenda, or most have an item's number or title."""
     titles = [entry.title.strip() for entry in top]
     if titles[0].casefold() in ("agenda", "rhaglen", "agenda frontsheet", "agenda front sheet"):
         return True
     if 2 * len({entry.page for entry in top}) <= len(top):
         return False  # several to a page, so they are the headings of one paper
-    lists_files = len(top) > 2 and len(titles[0].split()) < 9 and _AGENDA_FILE.match(titles[0]) is not None
+    lists_files = (
+        len(top) > 2 and len(titles[0].split()) <= MAX_FILE_NAME_WORDS and _AGENDA_FILE.match(titles[0]) is not None
+    )
     numbered = sum(bool(_ITEM_TITLE.match(title)) for title in titles)
     named = sum(fold(title) in known for title in titles)
     packed = bool(_PACK_TITLE.search(layout.source.properties.get("Title", "")))

@@ -55,6 +55,9 @@ EITHER: frozenset[str] = frozenset(["item", "agenda item", "items"])
 """Headings of either the number or the title, depending on the cells below them."""
 
 
+_MAX_HEADING_CHARS = 60  # of the heading of an agenda or a supplement, and of a signatory's job title
+_MAX_STANDING_TITLE_CHARS = 140
+_MAX_CHARS_BESIDE_DATE = 12  # on the line that dates the agenda
 _SUPPLEMENT = regex.compile(
     r"""
     (?:\p{L}+[ ,–-]+){0,6}?                                                                  # Planning Committee -
@@ -136,14 +139,14 @@ def ends_agenda(text: str) -> bool:
     if find_telephones(words) or find_emails(words):
         return True
     dates = find_dates(words)
-    if len(dates) == 1 and len(words) - (dates[0].end - dates[0].start) < 12:
+    if len(dates) == 1 and len(words) - (dates[0].end - dates[0].start) < _MAX_CHARS_BESIDE_DATE:
         return True
-    return len(words) < 60 and is_job_title(words) and not _REPORT_OF.search(words)
+    return len(words) < _MAX_HEADING_CHARS and is_job_title(words) and not _REPORT_OF.search(words)
 
 
 def is_standing_title(text: str) -> bool:
     """Whether a text is the title of an item that every agenda has ("Apologies for Absence")."""
-    return _STANDING.match(text) is not None and len(text) < 140
+    return _STANDING.match(text) is not None and len(text) < _MAX_STANDING_TITLE_CHARS
 
 
 def is_last_title(text: str) -> bool:
@@ -163,7 +166,7 @@ def is_note(text: str) -> bool:
 
 def is_agenda_heading(text: str) -> bool:
     """Whether a text is the heading of the list of items ("AGENDA", "A G E N D A")."""
-    if len(text) > 60:
+    if len(text) > _MAX_HEADING_CHARS:
         return False
     return "".join(c for c in text if c.isalnum()).casefold() in AGENDA_HEADINGS
 
@@ -181,7 +184,7 @@ def is_column_heading(text: str) -> str | None:
 
 def is_supplement_heading(text: str) -> bool:
     """Whether a text is the heading of a supplement ("Agenda Supplement 2", "SUPPLEMENTARY AGENDA")."""
-    return len(text) < 60 and _SUPPLEMENT.fullmatch(text.strip(" .:()*")) is not None
+    return len(text) < _MAX_HEADING_CHARS and _SUPPLEMENT.fullmatch(text.strip(" .:()*")) is not None
 
 
 def is_interests_title(text: str) -> bool:

@@ -51,7 +51,7 @@ _NO_PLACE = (  # words that may follow the name of a place in a longer heading
     r"(?i:and|upon|council|corporation|cabinet|committee|agenda|minutes|planning|scrutiny|overview|licensing|audit"
     r"|pensions?|policy|civic|town|supplement\p{L}*|public|health|report|housing)\b"
 )
-_PLACES = (  # "Barking and Dagenham", "King's Lynn & West Norfolk"
+_PLACES = (  # "Elm and Ashham", "Queen's Elm & West Ashby"
     rf"\p{{Lu}}[\p{{L}}'’\-]+(?:\s+(?!{_NO_PLACE})\p{{Lu}}[\p{{L}}'’\-]+)?"
     rf"(?:\s+(?i:and|upon|with|&)\s+(?!{_NO_PLACE})\p{{Lu}}[\p{{L}}'’\-]+(?:\s+(?!{_NO_PLACE})\p{{Lu}}[\p{{L}}'’\-]+)?){{0,2}}"
 )

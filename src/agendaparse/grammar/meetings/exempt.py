@@ -25,13 +25,17 @@ GROUP_HEADINGS: tuple[tuple[bool, str, str, str], ...] = (
 """Rows for `Phrases`, whose meaning is whether the items under the heading are exempt."""
 
 _CLOSED_WORD = (
-    r"(?<!un|non[- ]?)(?:exempt|private|confidential|closed|restricted|exclu(?:ded|sion)"
+    r"(?<!un|non[-\ ]?)(?:exempt|private|confidential|closed|restricted|exclu(?:ded|sion)"
     r"|not\s+(?:open|for\s+publication)|in\s+camera)"
 )
 _PART_OF = regex.compile(
-    r"(?P<kind>part|section)\s+(?P<number>[1-4]|i{1,3}|iv|[a-d]|one|two|three|four)(?:\s+(?:items?|business))?"
-    rf"(?P<rest>\s*[:(–—-].{{0,120}}|\s(?:.{{0,90}}\b)?{_CLOSED_WORD}.{{0,80}})?",
-    regex.IGNORECASE,
+    rf"""
+    (?P<kind>part|section) \s+ (?P<number>[1-4]|i{{1,3}}|iv|[a-d]|one|two|three|four)    # Part II
+    (?:\s+(?:items?|business))?
+    (?P<rest> \s*[:(–—-].{{0,120}}                                                       # ... - Open to the public
+            | \s(?:.{{0,90}}\b)? {_CLOSED_WORD} .{{0,80}} )?                             # ... Items that are exempt
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _ITEMS = regex.compile(r"(?<=items?)\s+\d+(?:\s*(?:[-–,&]|to|and)\s*\d+)*", regex.IGNORECASE)
 _CLOSED = regex.compile(_CLOSED_WORD, regex.IGNORECASE)
@@ -124,6 +128,9 @@ _EXEMPTION_WORD = regex.compile(
 )
 _GROUPS = Phrases(GROUP_HEADINGS)
 _NOTE = regex.compile(r"\s*\(.*$", regex.DOTALL)
+_MAX_GROUP_CHARS = 140
+_MAX_PLAIN_TITLE_CHARS = 60  # of an item whose description alone excludes the public
+_WHOLE_TEXT_SHARE = 0.98  # from which a sentence is all of its paragraph
 
 
 @dataclass(frozen=True, slots=True)
@@ -164,7 +171,7 @@ def group_heading(text: str) -> tuple[str, bool] | None:
         where the text is no such heading.
     """
     heading = " ".join(text.split()).strip(" .:*")
-    if not 3 < len(heading) < 140:
+    if not 3 < len(heading) < _MAX_GROUP_CHARS:
         return None
     without_note = _NOTE.sub("", heading).strip(" .:-–") or heading
     exempt = _GROUPS.read(words_of(_ITEMS.sub("", without_note)))
@@ -200,7 +207,7 @@ def find_ground(text: str) -> Ground | None:
     if found.text and sentence is not None:
         words = sentence.group().strip()
         if _EXEMPTION_WORD.search(words) and (
-            sentence.start() or len(words) < 0.98 * len(text) or _EXEMPTION_WORD.match(words)
+            sentence.start() or len(words) < _WHOLE_TEXT_SHARE * len(text) or _EXEMPTION_WORD.match(words)
         ):
             return Ground(words if sentence.start() else words.strip(" ."), words)
     return found
@@ -218,7 +225,7 @@ def resolves_exclusion(title: str) -> bool:
 
 def closes_meeting(title: str, description: str) -> bool:
     """Whether an item excludes the public for the items that follow it."""
-    if not resolves_exclusion(title) and not (_EXCLUSION.search(description) and len(title) < 60):
+    if not resolves_exclusion(title) and not (_EXCLUSION.search(description) and len(title) < _MAX_PLAIN_TITLE_CHARS):
         return False
     if _ANY.search(title) or _ANY.search(description):
         return False

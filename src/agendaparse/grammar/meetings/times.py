@@ -1,4 +1,4 @@
-"""Times in the headings of meetings, where even a bare number can only be a time of day."""
+"""Times in the headings of meetings, where even a number without "am" or "pm" is a time of day."""
 
 from __future__ import annotations
 

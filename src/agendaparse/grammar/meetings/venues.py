@@ -20,8 +20,11 @@ PLACE_WORDS: tuple[str, ...] = (
 """Words of a place where a council meets."""
 
 _PLACE = regex.compile(rf"\b(?:{'|'.join(PLACE_WORDS)})\b", regex.IGNORECASE)
+_MAX_PLACE_WORDS = 22
 
 
 def is_place(text: str) -> bool:
     """Whether a text names a place: a room, a building, a street, a postcode."""
-    return len(text.split()) <= 22 and (_PLACE.search(text) is not None or POSTCODE.search(text) is not None)
+    return len(text.split()) <= _MAX_PLACE_WORDS and (
+        _PLACE.search(text) is not None or POSTCODE.search(text) is not None
+    )

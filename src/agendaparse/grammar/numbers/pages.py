@@ -114,6 +114,7 @@ _COUNTED = regex.compile(
     r"\b(?:page|tudalen)\s*(?:\|\s*)?(?P<number>\d{1,4})\s*(?:of|o|/)\s*(?P<of>\d{1,4})\b", regex.IGNORECASE
 )
 _P_NUMBER = regex.compile(r"\bp\.?\s?\d")
+_MAX_NOTICE_CHARS = 200
 _CUES = ("page", "pp", "pg", "tud", "follow", "tabled", "ddilyn", "verbal", "oral")
 _QUOTES = str.maketrans({"’": "'", "‘": "'"})
 
@@ -195,7 +196,7 @@ def counted_page(text: str) -> tuple[int, int] | None:
 
 def is_blank_notice(text: str) -> bool:
     """Whether a text is the notice on a page left blank, in English, Welsh or both."""
-    if len(text) > 200 or not contains_any(text.lower(), ("blank", "wag")):
+    if len(text) > _MAX_NOTICE_CHARS or not contains_any(text.lower(), ("blank", "wag")):
         return False
     folded = " ".join(text.translate(_QUOTES).casefold().split()).strip(" .()[]*-")
     return not _BLANK_NOTICE.sub("", folded)

@@ -7,6 +7,7 @@ from agendaparse.grammar.reports.labels import LabelText, label_field, opening_f
 from agendaparse.grammar.text import fold
 
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
+_MAX_TYPE_WORDS = 3  # "For Key Decision"
 _BOXES = str.maketrans(  # those from U+F000 are Wingdings characters
     dict.fromkeys("☑✓✔√✗✘⊠\uf078\uf0fb\uf0fc\uf0fd\uf0fe", "☒") | dict.fromkeys("□▢◻\uf06f\uf071\uf0a8", "☐")
 )
@@ -112,9 +113,14 @@ def read_key_decision(label: str, value: str) -> bool | None:
         return None
     if _KEY_NUMBER.match(f"{label} {value}".strip()):
         return True
-    names_type = field in ("status", "classification", "key_decision") or (
-        field == "purpose" and len(value.split()) <= 3
-    )
+    by_type = _key_by_type(field, label, value)
+    return states_key_decision(value) if by_type is None else by_type
+
+
+def _key_by_type(field: str | None, label: str, value: str) -> bool | None:
+    """Read a type of decision, printed ("Non-Key") or ticked; None if the value names neither type or both."""
+    is_short_purpose = field == "purpose" and len(value.split()) <= _MAX_TYPE_WORDS
+    names_type = field in ("status", "classification", "key_decision") or is_short_purpose
     if names_type and _UNTICKED_KEY.search(value.translate(_BOXES)) and ticked_option(value):
         return False
     if names_type or fold(label or value).endswith("key decision"):
@@ -122,7 +128,7 @@ def read_key_decision(label: str, value: str) -> bool | None:
         may_be_label = not label and types == {True} and len(value.split()) <= 2  # "Key Decision" without its answer
         if len(types) == 1 and not may_be_label:
             return types.pop()
-    return states_key_decision(value)
+    return None
 
 
 def is_key_decision_mark(text: str) -> bool:

@@ -11,29 +11,37 @@ _FILLER = (  # optional words in a label such as "For further enquiries on this 
 )
 _SERVICE = r"(?:parish|town|committee|democratic|governance|member|support|services|scrutiny|proper|chief)"
 KINDS: dict[str, str] = {
-    "name": rf"(?:{_FILLER}\s+){{0,7}}(?:contacts?|ask\s+for|reply\s+to|enquiries|queries\s+to|further\s+information)"
-    rf"(?:\s+{_FILLER}){{0,5}}|(?:officer\s+)?name|report(?:\s+author|ing\s+officer)|(?:swyddog\s+)?cyswllt|gofynnwch\s+am",
-    "role": rf"(?:(?:(?:locum|acting|deputy|assistant|parish|town|committee)\s+){{0,3}}(?:clerk|clerc)"
-    rf"|(?:{_SERVICE}\s+){{1,4}}(?:officer|administrator|co-?ordinator|manager|executive))"
-    r"(?:\s+to\s+the\s+(?:\p{L}+\s+)?council|\s*(?:/|&|and)\s*(?:rfo|responsible\s+financial\s+officer))?"
-    r"|(?:democratic|committee)\s+services|swyddog\s+pwyllgor",
+    "name": rf"""
+          (?:{_FILLER}\s+){{0,7}} (?:contacts?|ask\s+for|reply\s+to|enquiries|queries\s+to|further\s+information)
+          (?:\s+{_FILLER}){{0,5}}                                                          # For details please contact
+        | (?:officer\s+)?name | report(?:\s+author|ing\s+officer) | (?:swyddog\s+)?cyswllt | gofynnwch\s+am
+    """,
+    "role": rf"""
+          (?: (?:(?:locum|acting|deputy|assistant|parish|town|committee)\s+){{0,3}} (?:clerk|clerc)       # Town Clerk
+            | (?:{_SERVICE}\s+){{1,4}} (?:officer|administrator|co-?ordinator|manager|executive) )   # Scrutiny Officer
+          (?: \s+to\s+the\s+(?:\p{{L}}+\s+)?council                                          # ... to the Council
+            | \s*(?:/|&|and)\s*(?:rfo|responsible\s+financial\s+officer) )?                # ... and RFO
+        | (?:democratic|committee)\s+services | swyddog\s+pwyllgor
+    """,
     "telephone": regex.any_of(TELEPHONE_LABELS),
     "email": regex.any_of(EMAIL_LABELS),
-    "other": r"date|dyddiad|time|amser|venue|location|lleoliad|place|address|web(?:site)?|fax|minicom|textphone|dx"
-    r"|(?:(?:our|your|my)\s+)?ref",
+    "other": r"""
+          date | dyddiad | time | amser | venue | location | lleoliad | place | address
+        | web(?:site)? | fax | minicom | textphone | dx | (?:(?:our|your|my)\s+)?ref
+    """,
 }
-"""The pattern for the labels of each kind of field."""
+"""The verbose pattern for the labels of each kind of field."""
 
 _ANY = "|".join(KINDS.values())
-_PATTERN_OF_KIND = {kind: regex.compile(pattern, regex.IGNORECASE) for kind, pattern in KINDS.items()}
+_PATTERN_OF_KIND = {kind: regex.compile(pattern, regex.IGNORECASE | regex.VERBOSE) for kind, pattern in KINDS.items()}
 LABEL = regex.compile(
     rf"(?<![\p{{L}}\-@.])(?P<label>(?:{_ANY})(?:\s*/\s*(?:{_ANY}))?)(?:\s+(?:no|number|address))?"
     r"\s*(?:\.?\s*[:;]|\.(?=\s)|\s[-–]\s)\s*[-–]?\s*",
-    regex.IGNORECASE,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 LABEL_ALONE = regex.compile(
     rf"(?P<label>(?:{_ANY})(?:\s*/\s*(?:{_ANY}))?)(?:\s+(?:no|number|address))?\s*\.?\s*(?:[:;][-–—]*)?",
-    regex.IGNORECASE,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _TEAM = regex.compile(r"(?:\p{Lu}[\p{L}&'’\-]*|and|&|of|the|for)(?:\s+(?:\p{Lu}[\p{L}&'’\-]*|and|&|of|the|for)){0,6}")
 _TEAM_WORDS = regex.compile(

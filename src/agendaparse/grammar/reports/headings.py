@@ -122,11 +122,15 @@ ONE_WORD_HEADINGS = (
 )
 """Words that are a heading by themselves."""
 
-IMPLICATIONS = (
-    r"(?!.*\b(?:options?|(?:is|are)\s+(?:in|set|given|shown|contained))\b)(?:[^:]{0,110}\s)?implications?"
-    r"(?:\s+(?:of|for|on|or|and|&|/|\(|from|in|arising|with)\b?[^:]{0,90}|/[^:]{2,90}|,\s+including\s+[^:]{0,90}"
-    r"|\s*[-–—]\s+(?:monitoring|legal|finance|section|s\.?151|chief|head|director|treasurer|solicitor)\b[^:]{0,60})?"
-)
+IMPLICATIONS = r"""
+    (?! .* \b (?: options? | (?:is|are) \s+ (?:in|set|given|shown|contained) ) \b )    # not "Implications are set out"
+    (?:[^:]{0,110}\s)? implications?                                                  # Legal Implications
+    (?: \s+ (?:of|for|on|or|and|&|/|\(|from|in|arising|with) \b? [^:]{0,90}           # ... of the Decision
+      | /[^:]{2,90} | ,\s+including\s+[^:]{0,90}                                      # ..., including Equality
+      | \s*[-–—]\s+ (?:monitoring|legal|finance|section|s\.?151|chief|head|director   # ... - Monitoring Officer
+                      |treasurer|solicitor)\b [^:]{0,60}
+    )?
+"""
 """Headings that contain the word "implications" and head only one."""
 GROUPS = (
     r"implications\s+and\s+(?:risks?|considerations|comments).{0,30}"
@@ -135,7 +139,8 @@ GROUPS = (
 """Headings that group implications, besides those composed of the usual words."""
 
 CASE_PARTS: tuple[str, ...] = (
-    r"(?:the\s+)?(?:application\s+)?sites?(?:\s+(?:and\s+(?:its\s+)?(?:surroundings?|proposal|location)|description|location|details))?",
+    r"(?:the\s+)?(?:application\s+)?sites?"
+    r"(?:\s+(?:and\s+(?:its\s+)?(?:surroundings?|proposal|location)|description|location|details))?",
     r"(?:the\s+)?(?:proposals?|proposed\s+development|application)(?:\s+details)?",
     r"description(?:\s+of\s+(?:the\s+)?(?:site|proposal|development).{0,30})?",
     r"(?:relevant\s+)?(?:planning|site)\s+(?:history|polic(?:y|ies)|considerations)",
@@ -146,12 +151,17 @@ _KINDS = Phrases(COMPOSED, f"{ONE_WORD_HEADINGS} {TOPICS} eqia eqla")
 _TOPICS = frozenset(words_of(TOPICS))
 _ANY_TOPIC = Phrases([(True, f"{TOPICS} {WIDER_TOPICS}", f"{TOPIC_MODIFIERS} and the", "")], f"{TOPICS} {WIDER_TOPICS}")
 _GROUP_HEADING = regex.compile(GROUPS, regex.IGNORECASE)
-_IMPLICATION_HEADING = regex.compile(IMPLICATIONS, regex.IGNORECASE)
+_IMPLICATION_HEADING = regex.compile(IMPLICATIONS, regex.IGNORECASE | regex.VERBOSE)
 _ADDRESSED = regex.compile(
-    r"(?P<head>.*?\brecommend\w*)\s+(?:(?:to|for)\s+(?:the\s+)?(?P<to>(?!be\b|this\b)[^:]{3,120}?)(?:\s+to)?"
-    r"|that\s+(?:the\s+)?(?P<to>(?:\S+\s+){0,5}"
-    r"(?:\w*(?:committee|council|cabinet)|executive|panel|board|authority|leader|portfolio\s+holder|cabinet\s+member)))",
-    regex.IGNORECASE,
+    r"""
+    (?P<head> .*? \brecommend\w* ) \s+
+    (?: (?:to|for) \s+ (?:the\s+)? (?P<to> (?!be\b|this\b) [^:]{3,120}? ) (?:\s+to)?    # Recommendation to Cabinet
+      | that \s+ (?:the\s+)?                                                            # Recommended that the Panel
+        (?P<to> (?:\S+\s+){0,5} (?: \w*(?:committee|council|cabinet) | executive | panel | board | authority | leader
+                                  | portfolio\s+holder | cabinet\s+member ) )
+    )
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _LAW = regex.compile(  # that requires the list of background papers
     r"(?:\bunder\s+)?\bsection\s+100\s*\w?\b|(?:\bof\s+)?(?:\bthe\s+)?\blocal\s+government\b.*?\bact\b(?:\s+19\d\d)?",
@@ -178,6 +188,9 @@ _CAPITALS = regex.compile(r"\p{Lu}{4}[\p{Lu} ()/&]{1,60}?(?= (?:\p{Lu}\p{Ll}|\d\
 _SENTENCE_BREAK = regex.compile(r"(?<=[.?])\s+(?=\p{Lu})")
 _MERGED_KINDS = ("recommendations", "reason", "summary", "purpose", "contacts", "background_papers")
 _MIN_MERGED_CHARS, _MAX_MERGED_HEADING_CHARS = 60, 50
+_MAX_HEADING_WORDS, _MAX_HEADING_CHARS = 18, 150
+_MAX_KIND_CHARS = 100  # of the name of a kind of implication
+_MAX_CASE_PART_CHARS = 70
 _PROPOSAL = regex.compile(
     r"""
       (?:the\s+|description\s+of\s+(?:the\s+)?)?(?:proposal|decision|conclusion|action|request)s?    # The Proposal
@@ -210,10 +223,10 @@ def read_heading(text: str) -> HeadingText | None:
         text: The heading without its number; a colon or full stop at its end does not matter.
     """
     tidied = tidy_heading(_REMARK.sub("", text) if ")" in text[-2:] else text)
-    if len(tidied.split()) > 18:
+    if len(tidied.split()) > _MAX_HEADING_WORDS:
         return None
     tidied = _MISSPELT.sub("recommend", tidied)
-    if not 1 < len(tidied) <= 150:
+    if not 1 < len(tidied) <= _MAX_HEADING_CHARS:
         return None
     if tidied.casefold() == "proposal(s)":  # a form's prompt, unlike the "Proposal" of a planning report
         return HeadingText("recommendations")
@@ -242,7 +255,7 @@ def heading_kind(text: str) -> PartKind | None:
 def is_implication_kind(text: str) -> bool:
     """Whether a cell names a kind of implication, as tables do: "Legal, Statutory and Procurement"."""
     tidied = tidy_heading(text)
-    if not 1 < len(tidied) < 100:
+    if not 1 < len(tidied) < _MAX_KIND_CHARS:
         return False
     return heading_kind(tidied) in ("implication", "topic") or _ANY_TOPIC.read(words_of(tidied)) is not None
 
@@ -319,4 +332,4 @@ def is_opening_heading(text: str) -> bool:
 
 def heads_case_part(text: str) -> bool:
     """Whether a heading is that of a part of a report on an application: "Site description"."""
-    return len(text) < 70 and _CASE_PART.fullmatch(text.strip(" .:")) is not None
+    return len(text) < _MAX_CASE_PART_CHARS and _CASE_PART.fullmatch(text.strip(" .:")) is not None

@@ -13,46 +13,50 @@ from agendaparse.grammar.reports.label_words import COMPOSED, LABELS, RUN_ON_LAB
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import WordList, cached
 
-RELEASE_STATUSES: tuple[str, ...] = (
-    r"(?:un|non-?)?restricted", r"not\s+exempt", r"(?:for\s+)?(?:general|public)\s+(?:release|publication)",
-    r"for\s+publication", r"(?:not|strictly\s+not)\s+for\s+publication.{0,160}",
-    r"(?:an?\s+)?(?:(?:public|open|exempt|private|closed)\b\s*)+(?:report|item|paper|document)?",
-    r"(?:part|section)\s+(?:1|2|i{1,2}|a|b|one|two)(?:\s*[-–—:(].{0,80})?",
-    r"confidential(?:\s+(?:report|item))?", r"(?:part(?:ly|ially)?\s+exempt|exempt\s+in\s+part).{0,80}",
-    r"unclassified",
-    r"(?:non-?|not\s+)confidential", r"(?:this\s+(?:report|item)\s+is\s+)(?:public|exempt|open|confidential).{0,60}",
-    r"publicly\s+available", r"open\s+to\s+(?:the\s+)?public", r"exempt\s+from\s+publication.{0,160}",
-)  # fmt: skip
-"""Patterns for the words that say who may read a report, with or without a label."""
+RELEASE_STATUSES = r"""
+      (?:un|non-?)?restricted | unclassified | not\s+exempt | (?:non-?|not\s+)confidential
+    | (?:for\s+)?(?:general|public)\s+(?:release|publication) | for\s+publication     # For General Release
+    | publicly\s+available | open\s+to\s+(?:the\s+)?public
+    | (?:strictly\s+)?not\s+for\s+publication.{0,160} | exempt\s+from\s+publication.{0,160}
+    | (?:an?\s+)?(?:(?:public|open|exempt|private|closed)\b\s*)+(?:report|item|paper|document)?     # Open Report
+    | confidential(?:\s+(?:report|item))?
+    | (?:part|section)\s+(?:1|2|i{1,2}|a|b|one|two)(?:\s*[-–—:(].{0,80})?             # Part I - Public
+    | (?:part(?:ly|ially)?\s+exempt|exempt\s+in\s+part).{0,80}                        # Partly exempt: Appendix B
+    | this\s+(?:report|item)\s+is\s+(?:public|exempt|open|confidential).{0,60}        # This report is public
+"""
+"""A pattern for the words that say who may read a report, with or without a label."""
 
-PROTECTIVE_MARKINGS: tuple[str, ...] = (
-    r"official(?:\s*[-–:]*\s*sensitive(?:\s*[-–:].{0,40})?)?", r"not\s+protectively\s+marked",
-    r"protect(?:\s*[-–:].{0,40})?",
-    r"data\s+label\s*:\s*(?:public|official.{0,20})", r"internal\s+use\s+only", r"(?:unclassified|nprotect)",
-)  # fmt: skip
+PROTECTIVE_MARKINGS = r"""
+      official(?:\s*[-–:]*\s*sensitive(?:\s*[-–:].{0,40})?)?      # OFFICIAL - SENSITIVE: Commercial
+    | protect(?:\s*[-–:].{0,40})? | nprotect | not\s+protectively\s+marked | unclassified | internal\s+use\s+only
+    | data\s+label\s*:\s*(?:public|official.{0,20})               # DATA LABEL: PUBLIC
+"""
 """Markings of the government's security classification, which many councils print on every page."""
 
-GENERIC_TITLES: tuple[str, ...] = (
-    r"(?:(?:committee|cabinet|council|officer'?s?|executive|decision|public|open|full|covering|cover|key|delegated"
-    r"|joint|agenda|member|scrutiny|overview|planning|board|report)\s+)*(?:report|paper|decision|item)s?"
-    r"(?:\s+(?:sheet|form|template))?",
-    r"(?:public|open|exempt|private)?\s*report\s+to\s+.{3,100}", r"agenda\s+(?:item|no)\b.{0,12}",
-    r"report\s+(?:of|by|from)\s+.{3,200}",
-    rf"(?:item|{APPENDIX}|paper)\s+(?:no\.?\s*)?\w{{1,4}}", r"adroddiad.{0,20}", r"page\s+\d+.{0,10}",
-    r"reports?\s+for\s+(?:decision|information|noting|discussion|resolution|approval).{0,20}",
-    r"for\s+(?:decision|information|noting|discussion)", r"decision\s+details",
-    r"applications\s+for\s+(?:determination|decision)",
-    r"non-executive\s+report(?:\s+of\s+the)?", r"(?:corporate\s+)?report\s+(?:format|cover\s+sheet)",
-    r"(?:record|notice)\s+of\s+(?:an?\s+|the\s+)?(?:[\p{L}’'-]+\s+){0,4}?"
-    r"(?:executive|officer|delegated|individual|portfolio|cabinet|key)\s+"
-    r"(?:[\p{L}’'-]+\s+){0,3}?decisions?(?:\s+(?:taken\s+)?by\s+.{3,80})?",
-    r"(?:[\p{L}’'-]+\s+){0,4}?decision\s+(?:record|notice|report)(?:\s+form)?",
-    r"(?:proposed\s+)?(?:record|notice)\s+of\s+decisions?.{0,60}",
-)  # fmt: skip
+GENERIC_TITLES = rf"""
+      (?:(?:committee|cabinet|council|officer'?s?|executive|decision|public|open|full|covering|cover|key|delegated
+           |joint|agenda|member|scrutiny|overview|planning|board|report)\s+)*
+      (?:report|paper|decision|item)s? (?:\s+(?:sheet|form|template))?                    # Cabinet Decision Form
+    | (?:corporate\s+)?report\s+(?:format|cover\s+sheet) | non-executive\s+report(?:\s+of\s+the)?
+    | (?:public|open|exempt|private)?\s*report\s+to\s+.{{3,100}}                          # Open Report to Cabinet
+    | report\s+(?:of|by|from)\s+.{{3,200}} | adroddiad.{{0,20}}                           # Report of the Treasurer
+    | reports?\s+for\s+(?:decision|information|noting|discussion|resolution|approval).{{0,20}}
+    | for\s+(?:decision|information|noting|discussion) | decision\s+details
+    | applications\s+for\s+(?:determination|decision)
+    | agenda\s+(?:item|no)\b.{{0,12}} | page\s+\d+.{{0,10}}
+    | (?:item|{APPENDIX}|paper)\s+(?:no\.?\s*)?\w{{1,4}}                                  # Paper No. 4
+    | (?:record|notice)\s+of\s+(?:an?\s+|the\s+)?(?:[\p{{L}}’'-]+\s+){{0,4}}?     # Record of an Officer Decision
+      (?:executive|officer|delegated|individual|portfolio|cabinet|key)\s+
+      (?:[\p{{L}}’'-]+\s+){{0,3}}?decisions?(?:\s+(?:taken\s+)?by\s+.{{3,80}})?
+    | (?:proposed\s+)?(?:record|notice)\s+of\s+decisions?.{{0,60}}                        # Notice of Decision
+    | (?:[\p{{L}}’'-]+\s+){{0,4}}?decision\s+(?:record|notice|report)(?:\s+form)?         # Leader's Decision Notice
+"""
 """Headings that name the form and not the report."""
 
 _OPEN_ENDED = ("committee", "title", "key_decision", "wards", "contact", "portfolio_holder")
 _MAX_STATUS_WORDS = 6
+_MAX_UNKNOWN_LABEL_WORDS = 9
+_MAX_RELEASE_CHARS, _MAX_MARKING_CHARS = 260, 60
 _ARTICLES = frozenset(("the", "a", "of"))
 _JOINING = frozenset(("and", "or", "(", "."))
 _PLURAL = regex.compile(
@@ -82,15 +86,19 @@ _WORD_END = regex.compile(r"\s+|\.(?=\d)|_+|$")
 _COLON = regex.compile(r"\s*:\s*(?=\S|$)")
 _CAPITAL = regex.compile(r"(?<=[\s)])\p{Lu}")
 _FIELD_SEPARATORS = " ,;|"  # between a value and the next label on its line
-_RELEASE = regex.compile("|".join(rf"(?:{source})" for source in RELEASE_STATUSES), regex.IGNORECASE)
+_RELEASE = regex.compile(RELEASE_STATUSES, regex.IGNORECASE | regex.VERBOSE)
 _REMARK = regex.compile(r"(?<=\w)\s*[\[(][^\])]*[\])]\s*$")  # advice to whoever fills in the form
-_MARKING = regex.compile("|".join(rf"(?:{source})" for source in PROTECTIVE_MARKINGS), regex.IGNORECASE)
-_GENERIC = regex.compile("|".join(rf"(?:{source})" for source in GENERIC_TITLES), regex.IGNORECASE)
+_MARKING = regex.compile(PROTECTIVE_MARKINGS, regex.IGNORECASE | regex.VERBOSE)
+_GENERIC = regex.compile(GENERIC_TITLES, regex.IGNORECASE | regex.VERBOSE)
 _UNKNOWN = regex.compile(r"(?P<label>\p{Lu}[^:;.!?\n]{1,70}?)\s*:\s*(?P<value>.*)", regex.DOTALL)
 _CONDITION = regex.compile(
-    r"if\s+(?:yes|so|no|not|relevant|applicable|key)\s*,?\s+(?:please\s+)?(?:(?:add|state|give|list|name|insert|provide)\s+)?(?:the\s+)?",
-    regex.IGNORECASE,
+    r"""
+    if \s+ (?:yes|so|no|not|relevant|applicable|key) \s* ,? \s+                   # If yes,
+    (?:please\s+)? (?:(?:add|state|give|list|name|insert|provide)\s+)? (?:the\s+)?  # ... please state the
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
+_IF_YES = regex.compile(r"^\s*if\s+(?:yes|so)\b[^:]{0,60}:-?", regex.IGNORECASE)  # an instruction before the answer
 _INSTRUCTION = regex.compile(
     r"""
       \([^()]*(?:\([^()]*\)[^()]*)*\):?       # (name and telephone)
@@ -222,7 +230,7 @@ def is_instruction(text: str) -> bool:
 def read_unknown_label(text: str) -> LabelText | None:
     """Read a short opening with a colon that the vocabulary does not have; the caller must know that it is a label."""
     match = _UNKNOWN.match(text)
-    if match is None or len(match["label"].split()) > 9:
+    if match is None or len(match["label"].split()) > _MAX_UNKNOWN_LABEL_WORDS:
         return None
     label = match["label"].strip()
     return LabelText(label, label_field(_CONDITION.sub("", label)) or "other", match["value"].strip(), known=False)
@@ -265,12 +273,12 @@ def _label_starts(text: str, minimum: int) -> list[int]:
 def is_release_status(text: str) -> bool:
     """Whether a text only says who may read the paper: "Unrestricted", "FOR GENERAL RELEASE"."""
     text = _REMARK.sub("", text).strip(" .:*()[]")
-    return len(text) < 260 and _RELEASE.fullmatch(text) is not None
+    return len(text) < _MAX_RELEASE_CHARS and _RELEASE.fullmatch(text) is not None
 
 
 def is_protective_marking(text: str) -> bool:
     """Whether a text is a security marking and nothing else: "OFFICIAL"."""
-    return len(text) < 60 and _MARKING.fullmatch(text.strip(" .:-–[]()")) is not None
+    return len(text) < _MAX_MARKING_CHARS and _MARKING.fullmatch(text.strip(" .:-–[]()")) is not None
 
 
 def is_generic_title(text: str) -> bool:
@@ -286,6 +294,3 @@ def is_meeting_date_label(label: str) -> bool:
 def is_status(text: str) -> bool:
     """Whether the text after "Purpose" says what the report is for ("For decision") and not why it was written."""
     return len(text.split()) <= _MAX_STATUS_WORDS and not text.casefold().startswith("to ")
-
-
-_IF_YES = regex.compile(r"^\s*if\s+(?:yes|so)\b[^:]{0,60}:-?", regex.IGNORECASE)  # an instruction before the answer

@@ -10,6 +10,8 @@ from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.reports.contacts import find_emails, find_telephones
 
+_MAX_NO_PAPERS_WORDS = 45  # of a sentence that only says that there are none
+_MIN_DESCRIPTION_WORDS = 10
 NONE_LISTED = regex.compile(
     rf"""
     (?:there\s+(?:are|were|is)\s+)? (?:no(?:ne|t\s+applicable|t\s+attached|thing)?|n/a|nil|dim)     # There are no
@@ -80,7 +82,7 @@ def starts_with_appendix_word(text: str) -> bool:
 def lists_nothing(text: str) -> bool:
     """Whether an entry says that there are no papers."""
     return NONE_LISTED.fullmatch(text) is not None or (
-        _NO_PAPERS.fullmatch(text) is not None and len(text.split()) < 45
+        _NO_PAPERS.fullmatch(text) is not None and len(text.split()) < _MAX_NO_PAPERS_WORDS
     )
 
 
@@ -98,4 +100,4 @@ def names_the_law(text: str) -> bool:
 
 def describes_list(text: str) -> bool:
     """Whether a sentence says what the list is: "The following papers were relied upon …"."""
-    return len(text.split()) > 9 and _STATEMENT.fullmatch(text) is not None
+    return len(text.split()) >= _MIN_DESCRIPTION_WORDS and _STATEMENT.fullmatch(text) is not None

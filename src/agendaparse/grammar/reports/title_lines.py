@@ -39,6 +39,7 @@ _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _NAMELESS_BODIES = ("committee", "committees", "sub-committee", "board", "panel", "forum", "authority", "pwyllgor")
 _MAX_LINE_CHARS = 300
 _MAX_BODY_WORDS = 10
+_MAX_SHORT_NAME_WORDS = 5  # of a body whose name has no word such as "Committee"
 _MAX_DECISION_MAKER_WORDS = 20
 
 _COUNCIL_STYLE = regex.compile(
@@ -249,7 +250,11 @@ def read_decision_maker(value: str) -> str | None:
         return None
     if body.endswith(":") or _STATUS.fullmatch(body) or is_release_status(body):
         return None
-    short_name = len(body.split()) <= 5 and body[:1].isupper() and not (is_name(body) or any(map(str.isdecimal, body)))
+    short_name = (
+        len(body.split()) <= _MAX_SHORT_NAME_WORDS
+        and body[:1].isupper()
+        and not (is_name(body) or any(map(str.isdecimal, body)))
+    )
     return body if short_name or _DECIDES.search(body) else None
 
 

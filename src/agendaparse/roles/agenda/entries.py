@@ -33,6 +33,7 @@ _LETTERED_CASE = regex.compile(  # "c. 31/0044 Mill House", "c. 19 Mill Lane"
 _LEADER = regex.compile(r"\s*(?:[.…]\s?){4,}+(?P<pages>\d{1,4}(?:\s*[-–]\s*\d{1,4})?)?$")
 _RANGE_ONLY = regex.compile(r"([0-9]{1,3})\s*[-–—]\s*([0-9]{1,3})")
 SAME_ROW_PT = 7.0  # tops that differ by less are in one row
+SAME_TOP_PT = 2.0  # and by less than this, on one line
 
 
 ITEM, SUB_ITEM, DESCRIPTION = "item heading", "sub-item heading", "description"
@@ -261,7 +262,7 @@ def _owner(found: Sequence[Block], part: Block) -> Block | None:
         first_line = entry.first_line_box
         if first_line is None or box is None or entry.pages[0] != part.pages[0]:
             continue
-        if first_line.top <= box.mid_y and (entry.label or best is None or first_line.top > box.top - 2):
+        if first_line.top <= box.mid_y and (entry.label or best is None or first_line.top > box.top - SAME_TOP_PT):
             best = entry
     if best is None and box is not None:
         best = next((entry for entry in reversed(found) if entry.pages[0] != part.pages[0]), None)

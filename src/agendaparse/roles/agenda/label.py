@@ -39,6 +39,7 @@ from agendaparse.roles.series import Numbered, missing_between
 
 MASTHEAD_ENTRIES = 15  # in which a supplement says that it is one
 MIN_TITLES = 2  # numbered standing titles that make an agenda
+MIN_REPEATED_SHARE = 0.75  # of the items in a second pass through the agenda
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,26 +136,29 @@ def _without_repeat(entries: Sequence[Block]) -> Sequence[Block]:
     for position, (index, text) in enumerate(printed):
         if text in before:
             again = [one in before for _, one in printed[position:]]
-            return entries[:index] if len(again) > MIN_TITLES and 4 * sum(again) >= 3 * len(again) else entries
+            return (
+                entries[:index]
+                if len(again) > MIN_TITLES and sum(again) >= MIN_REPEATED_SHARE * len(again)
+                else entries
+            )
         before.add(text)
     return entries
 
 
 def _in_one_language(entries: Sequence[Block]) -> Sequence[Block]:
     """Keep the English half of an agenda that is printed once in Welsh and once in English."""
-    printed = [index for index, one in enumerate(entries) if (one.label or "")[:1].isdecimal()]
-    halves = printed[: len(printed) // 2], printed[len(printed) // 2 :]
-    if len(printed) <= 2 * MIN_TITLES or [entries[index].label for index in halves[0]] != [
-        entries[index].label for index in halves[1]
-    ]:
+    numbered = [index for index, one in enumerate(entries) if (one.label or "")[:1].isdecimal()]
+    halves = numbered[: len(numbered) // 2], numbered[len(numbered) // 2 :]
+    first_labels, second_labels = ([entries[index].label for index in half] for half in halves)
+    if len(numbered) <= 2 * MIN_TITLES or first_labels != second_labels:
         return entries
-    first, second = (welsh_words(" ".join(entries[index].text for index in half)) for half in halves)
-    if (first > 0) == (second > 0):
+    first_is_welsh, second_is_welsh = (welsh_words(" ".join(entries[i].text for i in half)) > 0 for half in halves)
+    if first_is_welsh == second_is_welsh:
         return entries
     between = range(halves[0][-1] + 1, halves[1][0])
     on_new_page = (index for index in between if entries[index].pages[0] != entries[index - 1].pages[-1])
     second_start = next(on_new_page, halves[1][0])  # the second agenda's heading is on its page
-    return entries[second_start:] if first > 0 else entries[:second_start]
+    return entries[second_start:] if first_is_welsh else entries[:second_start]
 
 
 def _find_heading(entries: Sequence[Block]) -> int | None:

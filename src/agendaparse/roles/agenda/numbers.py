@@ -30,18 +30,22 @@ from agendaparse.roles.series import (
     with_gaps_filled,
 )
 
-LABELLED_WEIGHT, UNLABELLED_WEIGHT = (
-    0.1,
-    -0.4,
-)  # the weight of an entry with a label, and of one that starts with bare digits
+LABELLED_WEIGHT, UNLABELLED_WEIGHT = 0.1, -0.4  # of an entry with a label, and of one that only starts with digits
 TYPICAL_WEIGHT = 1.0  # what a standing title or a page range adds
 CERTAIN_SCORE = 4.0  # the score at which a list is the agenda, whatever follows it
 NOTE_WEIGHT = -1.5  # the penalty for a note
 NUMBER_GAP_PT = 8.0  # points between a number and its title that make a column of numbers
+MAX_PART_VALUE = 49  # "(l)" and "(c)" are letters, not the Roman numerals 50 and 100
 
 _ITEM_WORD = regex.compile(r"^(?:agenda\s+)?(?:item|eitem)\s+|^E\d?\s+(?=\d)", regex.IGNORECASE)
 _UNPUNCTUATED_NUMBER = regex.compile(
-    r"(\d{1,4}(?:\([a-z]{1,4}\))?),?\s+(?:[-–]\s+)?(?=\d{2,4}/\d|\d{1,3}\p{L}?\s+\p{Lu}|\p{L}{2}|[\"“‘'(])"
+    r"""
+    (\d{1,4} (?:\([a-z]{1,4}\))?) ,? \s+ (?:[-–]\s+)?    # "4 ", "4(a) ", "4 - ", before ...
+    (?= \d{2,4}/\d                                       # ... an application number: 31/0044
+      | \d{1,3}\p{L}?\s+\p{Lu}                           # ... an address: 19a Mill Lane
+      | \p{L}{2} | [\"“‘'(] )                            # ... a word or a quotation
+    """,
+    regex.VERBOSE,
 )
 _BRACKETED_PART = regex.compile(r"(\d{1,3})\s*\((\w{1,4})\)[.:]?")
 _INITIAL = regex.compile(r"([IVX]\.)\s+(?=\p{Lu})")
@@ -61,10 +65,8 @@ def read_number(raw: str) -> tuple[Label, str] | None:
     """
     text = _ITEM_WORD.sub("", raw.strip().strip("*").strip())
     if part := _BRACKETED_PART.fullmatch(text):
-        part_value = parse_int(part[2]) or roman_value(
-            part[2]
-        )  # "3(ii)"; "(c)" is a letter, of which no list has a hundred
-        label = parse_label(f"{part[1]}.{part_value}" if 0 < part_value < 50 else f"{part[1]}{part[2]}")
+        value = parse_int(part[2]) or roman_value(part[2])  # "3(ii)" counts as 3.2
+        label = parse_label(f"{part[1]}.{value}" if 0 < value <= MAX_PART_VALUE else f"{part[1]}{part[2]}")
         return (label, f"{part[1]}({part[2]})") if label else None
     if match := _LETTERED.fullmatch(text):
         number = text[: match.end(2)]
@@ -165,10 +167,21 @@ def _numbered(entries: Sequence[Block], parsed: Sequence[tuple[int, Label, str]]
 
 
 def _weighted(entries: Sequence[Block], numbered: Sequence[Numbered], breaks: Collection[int]) -> list[Numbered]:
-    """Weight each number by the text after it.
+    """Weight each number by the text after it. If some lists are notes and others are not, the notes are penalised."""
+    lists = _separate_lists(numbered)
+    are_notes = [_is_notes(entries, listed, breaks, is_first=listed is lists[0]) for listed in lists]
+    found: list[Numbered] = []
+    for listed, is_notes in zip(lists, are_notes, strict=True):
+        for one in listed:
+            entry = entries[one.index]
+            weight = one.weight + TYPICAL_WEIGHT * (is_standing_title(entry.text) + has_page_range(entry))
+            weight += NOTE_WEIGHT * (is_notes and not all(are_notes))
+            found.append(replace(one, weight=weight, part=sum(index <= one.index for index in breaks)))
+    return sorted(found, key=attrgetter("index"))
 
-    A later list introduced by a colon, or one made only of sentences, is probably notes.
-    """
+
+def _separate_lists(numbered: Sequence[Numbered]) -> list[list[Numbered]]:
+    """Group numbers into lists. A new list starts where the count does not rise and no outer list resumes."""
     lists: list[list[Numbered]] = []
     for one in numbered:
         resumed = (listed for listed in reversed(lists) if _resumes(listed[-1], one, lists[-1][-1]))
@@ -178,23 +191,14 @@ def _weighted(entries: Sequence[Block], numbered: Sequence[Numbered], breaks: Co
             lists[-1].append(one)
         else:
             lists.append([one])
-    led = {
-        one.index
-        for one in numbered
-        if one.index and one.index - 1 not in breaks and entries[one.index - 1].text.endswith(":")
-    }
-    notes = [
-        (listed is not lists[0] and listed[0].index in led)
-        or all(_is_sentence(entries[one.index].text) for one in listed)
-        for listed in lists
-    ]
-    found: list[Numbered] = []
-    for one, noted in ((one, noted) for listed, noted in zip(lists, notes, strict=True) for one in listed):
-        entry = entries[one.index]
-        weight = one.weight + TYPICAL_WEIGHT * (is_standing_title(entry.text) + has_page_range(entry))
-        weight += NOTE_WEIGHT * (noted and not all(notes))
-        found.append(replace(one, weight=weight, part=sum(index <= one.index for index in breaks)))
-    return sorted(found, key=attrgetter("index"))
+    return lists
+
+
+def _is_notes(entries: Sequence[Block], listed: Sequence[Numbered], breaks: Collection[int], *, is_first: bool) -> bool:
+    """Whether a list is probably notes: it has only sentences, or is a later list that a colon introduces."""
+    above = listed[0].index - 1
+    is_introduced = not is_first and above not in breaks and entries[above].text.endswith(":")
+    return is_introduced or all(_is_sentence(entries[one.index].text) for one in listed)
 
 
 def _resumes(last: Numbered, one: Numbered, previous: Numbered) -> bool:

@@ -18,10 +18,16 @@ MAX_LEADING = 1.5  # baseline to baseline, in type sizes, within one paragraph
 ALIGNED_PT = 4.0  # points by which two left edges may differ
 MIN_TAB_PT = 30.0  # from the start of a title to a tab stop inside it
 TAB_STOP_PT = 3.0  # by which text may miss a tab stop
+MIN_TITLE_PT, MIN_POINT_PT = 10.0, 5.0  # of one run, left and right of a tab stop inside it
+MAX_DASH_OFFSET_CHARS = 3  # from the dash to the estimated position of the tab stop
 DASHES = "-–—•"
 _PURPOSE = regex.compile(
-    r"(?:Joint\s+)?Reports?\s+(?:of|by|from)\s+\p{L}"
-    r"|To\s+(?:consider|receive|approve|note|agree|confirm|discuss|review|resolve|appoint|elect|report|hear|answer|decide|sign|adopt)\b"
+    r"""
+      (?:Joint\s+)? Reports? \s+ (?:of|by|from) \s+ \p{L}                    # Report of the Treasurer
+    | To \s+ (?:consider|receive|approve|note|agree|confirm|discuss|review   # To consider the budget
+               |resolve|appoint|elect|report|hear|answer|decide|sign|adopt)\b
+    """,
+    regex.VERBOSE,
 )
 _DASH_BEFORE_NAME = regex.compile(r"\s[-–—]\s*(?=\p{Lu})")
 
@@ -148,12 +154,12 @@ def tabbed_at(block: Block, left: float) -> tuple[Block, Block] | None:
 
 def _cut_at_dash(run: Run, left: float) -> list[Run]:
     """Split a run after a dash at the tab stop ("Policies -Standing Orders" drawn as one run)."""
-    if not run.box.x0 + 10 < left < run.box.x1 - 5:
+    if not run.box.x0 + MIN_TITLE_PT < left < run.box.x1 - MIN_POINT_PT:
         return [run]
     near = (left - run.box.x0) / run.box.width * len(run.text)
     ends = [match.end() for match in _DASH_BEFORE_NAME.finditer(run.text)]
     index = min(ends, key=lambda end: abs(end - near), default=0)
-    if not index or abs(index - near) > 3:
+    if not index or abs(index - near) > MAX_DASH_OFFSET_CHARS:
         return [run]
     return [
         replace(run, text=run.text[:index], box=run.box._replace(x1=left)),

@@ -77,8 +77,16 @@ def choose_items(
     paged = [position for position, entry in enumerate(entries) if has_page_range(entry)]
     proposals = [_scored(entries, reading, paged) for reading in readings]
     proposals = [replace(one, score=one.score + example_bonus(one.headings, by_example)) for one in proposals]
+    return _best_reading(readings, proposals)
+
+
+def _best_reading(
+    readings: Sequence[AgendaReading], proposals: Sequence[Proposal]
+) -> tuple[Sequence[Numbered], Choice]:
+    """Keep the first reading, which is that of the rules, unless another beats it by the required lead."""
+    rules = readings[0]
     ranked = sorted(range(len(readings)), key=lambda index: -proposals[index].score)
-    lead = MIN_LEAD_OF_SUPERSET if series and rules.indices < readings[ranked[0]].indices else MIN_LEAD
+    lead = MIN_LEAD_OF_SUPERSET if rules.series and rules.indices < readings[ranked[0]].indices else MIN_LEAD
     best = ranked[0] if proposals[ranked[0]].score >= proposals[0].score + lead else 0
     runner_up = next((proposals[index] for index in ranked if index != best), None)
     return readings[best].series, Choice(proposals[best], runner_up, proposals[0])

@@ -111,6 +111,7 @@ def _lettered(entries: list[Block], *, partial: bool) -> list[int]:
 
 
 def _are_items(entries: list[Block], series: list[int]) -> bool:
+    """Whether the points at the indices in `series` are sub-items, and not clauses or notes."""
     points = [entries[index] for index in series]
     if any(entry.attached(PAGES) or find_page_range(entry.text) or find_reference(entry.text) for entry in points):
         return True
@@ -127,8 +128,12 @@ def _are_items(entries: list[Block], series: list[int]) -> bool:
         return False
     if all(below > index + 1 for index, below in pairwise([*series, len(entries)])):
         return True  # titles, each with its own text
-    lead = entries[series[0] - 1].text.rstrip()
-    if series[0] > 1:
+    return _introduces_items(entries[series[0] - 1].text.rstrip(), texts, is_title=series[0] == 1)
+
+
+def _introduces_items(lead: str, texts: Sequence[str], *, is_title: bool) -> bool:
+    """Whether the text above some points introduces items, and does not start a sentence that they complete."""
+    if not is_title:
         return not lead.endswith(LEAD_ENDS) or _REPORTS_FOLLOW.search(lead) is not None or _moves_titles(lead, texts)
     return not lead.endswith((" that", " to", " the", " of", " and", " if", ";", ","))
 

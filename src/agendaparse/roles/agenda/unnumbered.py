@@ -12,6 +12,7 @@ from agendaparse.roles.agenda.entries import has_page_range
 MIN_TITLES = 3  # titles that show an agenda
 MAX_TITLE_WORDS = 24  # words of a title
 MAX_UNCERTAIN_WORDS = 12  # words of one that is recognised only by its position
+SAME_EDGE_PT = 2.0
 
 
 def unnumbered_titles(entries: Sequence[Block], start: int, names_part: Callable[[Block], bool]) -> Sequence[int]:
@@ -63,7 +64,11 @@ def _has_style_of(entry: Block, first: Block) -> bool:
         or text.startswith("To ")
     ):
         return False
-    if entry.position.table is not None or abs(entry.left - first.left) > 2 or bool(entry.label) != bool(first.label):
+    if (
+        entry.position.table is not None
+        or abs(entry.left - first.left) > SAME_EDGE_PT
+        or bool(entry.label) != bool(first.label)
+    ):
         return False
     return (entry.bold, entry.capitals) == (first.bold, first.capitals)
 

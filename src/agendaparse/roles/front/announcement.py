@@ -35,14 +35,20 @@ KINDS: dict[str, MeetingKind] = {
     "ordinary": "ordinary", "annual": "annual", "extraordinary": "extraordinary", "extra-ordinary": "extraordinary",
     "special": "special", "emergency": "emergency", "budget": "budget", "adjourned": "adjourned",
 }  # fmt: skip
-"""Words before "meeting" and the kind of meeting they stand for."""
+"""The words before "meeting", each with the kind of meeting that it means."""
 
 PROSE_WORDS_PER_LINE = 8  # a block with fewer is a form, which is read line by line
+MAX_HEADING_WORDS = 12  # a longer text gives the kind of meeting only if it announces one
+KIND_SEARCH_CHARS = 300
 
 _KIND = regex.compile(
-    rf"\b(?P<kind>{'|'.join(KINDS)})\s+(?:(?:full|parish|town|county|city|district|borough|general|council|committee|public"
-    r"|virtual|remote|statutory|budget)\s+){0,3}(?:meeting|assembly|council|cabinet)\b",
-    regex.IGNORECASE,
+    rf"""
+    \b (?P<kind>{"|".join(KINDS)}) \s+                                                       # Annual
+    (?: (?:full|parish|town|county|city|district|borough|general|council|committee|public    # ... Full Council
+          |virtual|remote|statutory|budget) \s+ ){{0,3}}
+    (?:meeting|assembly|council|cabinet) \b                                                  # ... Meeting
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 
 
@@ -133,8 +139,8 @@ def _assign_roles(found: Announcement) -> None:
 
 
 def _kind(front: FrontMatter) -> MeetingKind | None:
-    for text in (lines[0].sources[0].text[:300] for lines in front.blocks if is_before_items(lines[0])):
-        match = _KIND.search(text) if len(text.split()) <= 12 or MEETING_WORDS.search(text) else None
+    for text in (lines[0].sources[0].text[:KIND_SEARCH_CHARS] for lines in front.blocks if is_before_items(lines[0])):
+        match = _KIND.search(text) if len(text.split()) <= MAX_HEADING_WORDS or MEETING_WORDS.search(text) else None
         if match is not None:
             return look_up(KINDS, match["kind"])
     return None

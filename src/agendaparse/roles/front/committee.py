@@ -49,6 +49,7 @@ GENERIC_NAME = -6.0  # "Committee" in "Committee Agenda"
 MAX_HEADING_LINES = 4
 MAX_HEADING_STEP = 1.9  # line heights from one line of a heading to the next
 MAX_STATEMENT_CHARS = 900
+SAME_SIZE_PT = 0.5
 
 
 class _CommitteeCandidate(NamedTuple):
@@ -140,7 +141,9 @@ def _in_headings(front: FrontMatter, council: NamedBody | None) -> Iterator[_Com
             yield _CommitteeCandidate(LABELLED, labelled)
         if (body := _heading_at(lines[position : position + MAX_HEADING_LINES], english=english)) is not None:
             weight = HEADING + PER_LINE * len(body.lines) + PER_POSITION * position
-            weight += LARGEST_TYPE * (0 < largest <= _size(line) + 0.5) + HEADING_STYLE * (line.kind == "heading")
+            weight += LARGEST_TYPE * (0 < largest <= _size(line) + SAME_SIZE_PT) + HEADING_STYLE * (
+                line.kind == "heading"
+            )
             yield _CommitteeCandidate(weight + LATER_PAGE * (line.first_page != lines[0].first_page), body)
 
 

@@ -86,6 +86,8 @@ WITH_TIME, IN_TITLE, IN_PROSE = 2.0, 0.5, -3.0  # added to those
 
 NEAR_CHARS = 40  # from a date to a word that it belongs with
 TIME_AFTER_CHARS = 60
+TIME_SEARCH_BEFORE_CHARS, TIME_SEARCH_AFTER_CHARS = 160, 110  # around the date, in its statement
+MAX_LABEL_CHARS = 40
 MAX_HEADING_EXTRA_CHARS, MAX_HEADING_WORDS = 70, 25
 MAX_SENTENCE_CHARS, MAX_STATEMENT_CHARS = 200, 1500
 MAX_EXTRA_CHARS = 8  # beside a date that still counts as alone on its line
@@ -131,7 +133,7 @@ def find_meeting_dates(front: FrontMatter, properties: Mapping[str, str]) -> lis
 
 
 def announced(mentions: list[MeetingDate]) -> MeetingDate | None:
-    """The date that a notice announces. Of bare dates it is the latest, since a letter predates its meeting."""
+    """The date that a notice announces. Of dates on their own it is the latest, since a letter predates its meeting."""
     if not mentions or mentions[0].weight >= OF_MEETING:
         return mentions[0] if mentions else None
     return max((one for one in mentions if one.weight == mentions[0].weight), key=lambda one: one.date.date)
@@ -229,14 +231,14 @@ def _other_times(front: FrontMatter, mentions: list[MeetingDate]) -> Iterator[tu
 
 def _times_after(mention: MeetingDate) -> Iterator[TimeText]:
     year = 4 if mention.text[: mention.date.end][-4:].isdecimal() else 0  # "5 May 2031 19.00"
-    rest = mention.text[mention.date.end - year : mention.date.end + 110]
+    rest = mention.text[mention.date.end - year : mention.date.end + TIME_SEARCH_AFTER_CHARS]
     for time in find_meeting_times(rest):
         if not _END_TIME.search(rest[: time.start]):
             yield time
 
 
 def _times_before(mention: MeetingDate) -> Iterator[TimeText]:
-    sentence = mention.text[max(0, mention.date.start - 160) : mention.date.start]
+    sentence = mention.text[max(0, mention.date.start - TIME_SEARCH_BEFORE_CHARS) : mention.date.start]
     cut = max((m.end() for m in _FULL_STOP.finditer(sentence)), default=0)
     for time in reversed(find_meeting_times(sentence[cut:])):
         if not _END_TIME.search(sentence[cut:][: time.start]):
@@ -251,7 +253,11 @@ def published_on(front: FrontMatter, meeting: dt.date | None) -> tuple[DateText,
             if PUBLISHED.search(before):
                 return date, line
     for line in front.lines:
-        if len(line.text) < 40 and PUBLISHED.search(line.text.rstrip(" :") + " ") and not find_dates(line.text):
+        if (
+            len(line.text) < MAX_LABEL_CHARS
+            and PUBLISHED.search(line.text.rstrip(" :") + " ")
+            and not find_dates(line.text)
+        ):
             for text, value in front.values_of(line, len(line.text)):
                 if dates := find_dates(text):
                     return dates[0], value

@@ -31,6 +31,7 @@ _DOTS = regex.compile(r"[.…_]{3,}")
 
 MAX_LINE_CHARS = 110  # of a line that holds a name and a job title
 MAX_JOB_TITLE_CHARS = 90
+CONTEXT_CHARS = 12  # of the line above, enough for "Enquiries to"
 
 
 class SummonsSignature(NamedTuple):
@@ -56,7 +57,9 @@ def _signature(front: FrontMatter, line: Block, *, summons: bool = False) -> Sum
     text = _without_dates(_DOTS.sub(" ", line.text[prefix.end() :] if prefix else line.text).strip(" .,:"))
     if (len(text) > MAX_LINE_CHARS and not prefix) or (is_contact_line(text) and not is_signed):
         return None
-    person = None if _SOMEBODY_ELSE.search(f"{above[-12:]} {text}") else _signatory(text, whole_line=not prefix)
+    person = (
+        None if _SOMEBODY_ELSE.search(f"{above[-CONTEXT_CHARS:]} {text}") else _signatory(text, whole_line=not prefix)
+    )
     if person is None:
         return None
     lines = [line]

@@ -16,12 +16,17 @@ from agendaparse.roles.front.dates import MEETING_WORDS, PUBLISHED, MeetingDate
 from agendaparse.roles.front.lines import FrontMatter, is_before_items, is_directly_below, join_line_texts
 from agendaparse.roles.front.statements import statements_of
 
-_WORDS = (
-    r"(?:meeting\s+(?:place|venue|location)|venue(?:\s+of\s+(?:the\s+)?meeting)?|place(?:\s+of\s+(?:the\s+)?meeting)?"
-    r"|location|where|lleoliad|man\s+cyfarfod|held\s+(?:at|in))"
-)
-_LABEL = regex.compile(  # "Lleoliad / Venue:", "Venue   Village Hall"
-    rf"{_WORDS}(?:\s*/\s*{_WORDS})?\s*(?:[:\-–]+\s*|$)|(?:venue|location)\s+(?-i:(?=\p{{Lu}}|\d))", regex.IGNORECASE
+_LABEL_WORDS = r"""
+    (?: meeting \s+ (?:place|venue|location)                       # Meeting place
+      | (?:venue|place) (?:\s+of\s+(?:the\s+)?meeting)?            # Venue of the meeting
+      | location | where | held \s+ (?:at|in) | lleoliad | man \s+ cyfarfod )
+"""
+_LABEL = regex.compile(
+    rf"""
+      {_LABEL_WORDS} (?:\s*/\s*{_LABEL_WORDS})? \s* (?:[:\-–]+\s*|$)     # Lleoliad / Venue:
+    | (?:venue|location) \s+ (?-i:(?=\p{{Lu}}|\d))                      # Venue Village Hall
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _LABEL_INSIDE = regex.compile(r"(?<=\S\s+)(?:venue|place|location|lleoliad)\s*:\s*(?=\S)", regex.IGNORECASE)
 _IN_SENTENCE = regex.compile(

@@ -27,6 +27,7 @@ from agendaparse.roles.papers.first_pages import has_report_title_block, head_fe
 MAX_PAGES_BEFORE_LIST = 8
 MIN_STANDING_TITLES = 2  # that show a list without page ranges
 COVER_HEAD = 12  # blocks in which a cover says what it is
+DATE_CHARS = 30  # in which a date that a line starts with has ended
 
 _NUMBER = regex.compile(r"\d{1,3}(?:\s?\.\d{1,2})?[a-z]?[.)]?(?:\s+|$)")
 
@@ -96,7 +97,7 @@ def _numbered_titles(page: PageLayout) -> Iterator[str]:
         number = _NUMBER.match(text)
         title = text[number.end() :] if number else text if after_number else ""
         after_number = number is not None and not title
-        if title and not (number and find_dates(text[:30]) and not find_dates(title[:30])):
+        if title and not (number and find_dates(text[:DATE_CHARS]) and not find_dates(title[:DATE_CHARS])):
             yield title
 
 

@@ -20,6 +20,7 @@ MAX_TITLE_CHARS = 400  # of a block at the top; the rest of it is not searched
 MIN_WORDS = 40  # a shorter paper counts as this long
 MAX_LIST_ENTRY_CHARS = 90
 SHORT_LINE_CHARS, LONG_PARAGRAPH_CHARS = 60, 300
+LITTLE_TEXT_CHARS = 400  # at which the feature "little text" is 0.5
 SAMPLE_PAGES = 4  # the first pages, which are read together with the last
 
 _NUMBERED = regex.compile(r"\(?(?:\d{1,3}|[a-z])[.):]?\s+\S", regex.IGNORECASE)
@@ -81,7 +82,7 @@ def _shape(pages: Sequence[PageLayout], texts: Sequence[str]) -> dict[str, float
         "long paragraphs": sum(len(text) > LONG_PARAGRAPH_CHARS for text in texts) / len(texts),
         "tables": _saturate(tables, 1),
         "figures": min(1.0, 5 * sum(map(body.count, "0123456789")) / (len(body) + 1)),
-        "little text": 1.0 / (1 + len(body) / 400),
+        "little text": 1.0 / (1 + len(body) / LITTLE_TEXT_CHARS),
     }
 
 

@@ -205,7 +205,7 @@ def running_heads(pages: Sequence[PageLayout]) -> list[str]:
 
 
 def has_report_wording(pages: Sequence[PageLayout]) -> bool:
-    """Whether a paper filed under an agenda item is a report: it names its author or makes a recommendation."""
+    """Whether a paper assigned to an agenda item is a report: it names its author or makes a recommendation."""
     first = next((page for page in pages if page.items), None)
     texts = _texts_for_labels(first) if first else []
     return any(map(_RECOMMENDS_OR_AUTHOR.search, texts)) and label_count(texts) >= FEW_LABELS

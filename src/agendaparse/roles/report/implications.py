@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from itertools import takewhile
 
 from agendaparse.document import Block, Cell, Table
@@ -79,10 +80,22 @@ def _subsections(sections: Sequence[ReportSection], index: int) -> list[ReportSe
     return under
 
 
+@dataclass
+class _ImplicationDraft:
+    """The kind of one implication, with the texts and blocks collected for it so far."""
+
+    kind: str
+    texts: list[str]
+    blocks: list[Block]
+
+
 def _from_paragraphs(section: ReportSection) -> list[LabelledText]:
-    """Paragraphs that start with the kind of implication, or have it to their left: "8.1 Financial: none"."""
-    found: list[tuple[str, list[str], list[Block]]] = []
-    known = 0
+    """Paragraphs that start with the kind of implication, or have it to their left: "8.1 Financial: none".
+
+    At least two must name a usual kind, or one if the section's heading announces implications.
+    """
+    drafts: list[_ImplicationDraft] = []
+    usual_kinds = 0
     in_list = section.kind == "implications"
     for row in rows_of(section.blocks):
         first, beside = row[0], " ".join(block.full_text for block in row[1:])
@@ -90,18 +103,19 @@ def _from_paragraphs(section: ReportSection) -> list[LabelledText]:
         split = (first.text, beside) if beside or in_cell else run_in_topic(first)
         listed = in_list and is_numbered(first)
         if split is not None and is_implication_kind(split[0]) and (beside or in_cell or is_numbered(first)):
-            known += 1
+            usual_kinds += 1
         elif listed and (other := _TOPIC_BEFORE.match(first.text)):  # an unusual kind: "3.4 Gaelic - none"
             split = (other["topic"], other["text"])
-        elif found and in_cell and first.text.endswith("?"):  # a question about the kind above, with its answer
-            found[-1][1].append(f"{first.text} {beside}".strip())
-            found[-1][2].extend(row)
+        elif drafts and in_cell and first.text.endswith("?"):  # a question about the kind above, with its answer
+            drafts[-1].texts.append(f"{first.text} {beside}".strip())
+            drafts[-1].blocks.extend(row)
             continue
         elif split is None or not (first.text.endswith(":") if beside else listed):
             continue
-        found.append((tidy_heading(split[0]), [split[1]] if split[1] else [], row))
-    implications = [LabelledText(kind, " ".join(texts), sources_of(blocks)) for kind, texts, blocks in found if texts]
-    return implications if known > 1 or (known and in_list) else []
+        drafts.append(_ImplicationDraft(tidy_heading(split[0]), [split[1]] if split[1] else [], row))
+    if usual_kinds < (1 if in_list else 2):
+        return []
+    return [LabelledText(one.kind, " ".join(one.texts), sources_of(one.blocks)) for one in drafts if one.texts]
 
 
 def _from_tables(section: ReportSection) -> list[LabelledText]:

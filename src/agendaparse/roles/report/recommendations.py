@@ -60,7 +60,7 @@ def split_narrative(section: ReportSection, following: ReportSection | None) -> 
 
 
 def resolve_recommendations(sections: list[ReportSection]) -> list[ReportSection]:
-    """Decide which sections are the recommendations, where their headings do not settle it.
+    """Decide which sections are the recommendations, where their headings leave it open.
 
     In a report without any, a section such as "Proposal" that is worded like them is. A later section that restates
     the first and adds its conditions is part of the body.

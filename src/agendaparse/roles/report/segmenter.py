@@ -48,6 +48,7 @@ _MAY_HOLD_FORMS = frozenset(("body", "implications", "implication", "contacts"))
 _MAY_HAVE_SUBHEADINGS = frozenset(("body", "implications", "implication", "topic"))
 _LISTS = frozenset(("appendices", "background_papers"))
 _LOOKAHEAD = 8  # items
+_MAX_SECTIONS_TO_CLAUSE = 3  # back from a reason to the recommendations that it interrupts
 _MAX_LETTERHEAD_ITEMS = 14
 _CLOSING_ITEMS = 16  # among which contacts without a heading may be printed
 _MAX_CONTACT_LINE_WORDS = 12
@@ -169,7 +170,8 @@ class _Segmenter(LabelReader):
         """Return to the recommendations where their next clause follows the reason for the previous one."""
         if self.section is None or self.section.kind != "reason" or not self.section.run_in or block.label is None:
             return False
-        recent = next((one for one in self.found.sections[:-4:-1] if one.kind == "recommendations"), None)
+        latest = reversed(self.found.sections[-_MAX_SECTIONS_TO_CLAUSE:])
+        recent = next((one for one in latest if one.kind == "recommendations"), None)
         clause = last_clause(recent) if recent is not None else None
         if clause is None or not is_next_label(clause.label, block.label):
             return False

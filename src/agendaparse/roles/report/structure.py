@@ -11,7 +11,7 @@ from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar.reports.contact_lines import ContactLine
 from agendaparse.roles.applications import ApplicationText
 
-_FEW = 2  # labels or headings that are evidence of a report
+_MIN_EVIDENCE = 2  # labels or headings that are evidence of a report
 
 
 class LabelledText(NamedTuple):
@@ -166,8 +166,8 @@ class ReportStructure:
     @property
     def evidence(self) -> float:
         """How many of the usual parts of a report were found, from 0 to 1."""
-        signed_prose = bool(self.signatures) and sum(part.heading is not None for part in self.parts) >= _FEW
-        has_form = len(self.title_block.header) >= _FEW or signed_prose
+        signed_prose = bool(self.signatures) and sum(part.heading is not None for part in self.parts) >= _MIN_EVIDENCE
+        has_form = len(self.title_block.header) >= _MIN_EVIDENCE or signed_prose
         others = (
             self.recommendations or self.tables,
             self.contacts or self.title_block.author,

@@ -59,6 +59,8 @@ _DATE_OF_BODY = regex.compile(  # "Scrutiny Panel meeting date"
 _NAMES_MEETING = regex.compile(r"committee|meeting|decision", regex.IGNORECASE)
 _MAX_MEMBER_REPORT_LABELS = 2  # more make it an officer report, even if a member presents it
 _SIGNATURE_LINES = 6
+_MAX_REFERENCE_LINE_WORDS = 4
+_MAX_CHARS_BESIDE_COMMITTEE = 60  # in a line that only names the meeting
 _WRITING_DATE_LABELS = frozenset(("date of report", "dated", "date written"))
 _SITE_LABELS = frozenset(
     ("site", "site address", "location", "address", "address of site", "site location", "application site")
@@ -91,16 +93,20 @@ def read_identity(segments: Segmentation, listed_title: str | None) -> Identity:
     if choice.meeting is not None:
         committee, line_date = read_meeting_line(choice.meeting.text)
         committee, date = committee or choice.meeting.text, date or line_date
-    date = date or _unlabelled_date(loose, committee)
+    used = [line for line in (*title_blocks, choice.meeting) if line is not None]
+    identity = Identity(title, committee, date or _unlabelled_date(loose, committee), title_blocks, used)
+    return _completed_from_other_labels(identity, labels)
+
+
+def _completed_from_other_labels(identity: Identity, labels: Sequence[LabelledValue]) -> Identity:
+    """Fill missing fields from the final decision maker, the date of writing, and "Report of the Clerk to Cabinet"."""
     later_committee, later_date = _labelled_meeting(labels)
-    committee, date = committee or later_committee, date or later_date or _writing_date(labels)
-    for author in (
-        parse_author_line(e.value) for e in labels if e.kind == "author"
-    ):  # "Report of the Clerk to Cabinet"
+    title, committee = identity.title, identity.committee or later_committee
+    date = identity.date or later_date or _writing_date(labels)
+    for author in (parse_author_line(entry.value) for entry in labels if entry.kind == "author"):
         committee, date = committee or author.committee, date or author.date
         title = title or split_subject(author.author)[1]
-    used = [line for line in (*title_blocks, choice.meeting) if line is not None]
-    return Identity(title, committee, date, title_blocks, used)
+    return replace(identity, title=title, committee=committee, date=date)
 
 
 def _may_be_title(entry: LabelledValue, labels: Sequence[LabelledValue]) -> bool:
@@ -154,10 +160,14 @@ def _is_used(line: Block, block: TitleBlock) -> bool:
         return True
     if line_kind(text) in ("council", "form", "release") or is_date_line(text) or item_stamp(text):
         return True
-    if block.reference is not None and block.reference in line.full_text and line.word_count <= 4:
+    if (
+        block.reference is not None
+        and block.reference in line.full_text
+        and line.word_count <= _MAX_REFERENCE_LINE_WORDS
+    ):
         return True
     committee = (block.committee or "").casefold()
-    return bool(committee) and committee in text.casefold() and len(text) < len(committee) + 60
+    return bool(committee) and committee in text.casefold() and len(text) < len(committee) + _MAX_CHARS_BESIDE_COMMITTEE
 
 
 def _names_later_body(entry: LabelledValue) -> bool:

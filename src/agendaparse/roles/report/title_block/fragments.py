@@ -14,6 +14,8 @@ from agendaparse.roles.report.flow_blocks import Flow
 
 ALIGNMENT_PT = 4.0
 _LINE_GAP = 0.42  # between the lines of one paragraph, at most, in type sizes
+_MAX_GAP_IN_BLOCK = 1.5  # the same for lines that layout put in one block
+_MAX_LABEL_RUNS = 3
 _CELL_GAP = 0.45  # between a label and its value in adjacent cells, at least, in type sizes
 
 
@@ -64,7 +66,12 @@ class Fragment:
         if middle(first) < last.bottom or abs(self.size - below.size) > 1:
             return False
         close = first.top - last.bottom < _LINE_GAP * self.size or below.blocks[0] is self.blocks[-1]
-        return close and first.x0 < last.x1 and last.x0 < first.x1 and first.top - last.bottom < 1.5 * self.size
+        return (
+            close
+            and first.x0 < last.x1
+            and last.x0 < first.x1
+            and first.top - last.bottom < _MAX_GAP_IN_BLOCK * self.size
+        )
 
     def to_block(self) -> Block:
         """The fragment as a block of the flow."""
@@ -133,7 +140,7 @@ def _starts_field(text: str) -> bool:
 def _split_after_label(segment: Segment) -> list[Segment]:
     """Split a label from its value where only the padding of two borderless cells separates them."""
     runs = [run for run in segment.runs if run.text.strip()]
-    for index in range(1, min(len(runs), 4)):
+    for index in range(1, min(len(runs), _MAX_LABEL_RUNS + 1)):
         gap = runs[index].box.x0 - runs[index - 1].box.x1
         label = _normalised_text(runs[:index])
         if gap > _CELL_GAP * runs[index].style.size and segment.text.startswith(label) and label_field(label):

@@ -24,7 +24,7 @@ from agendaparse.grammar.text import fold
 from agendaparse.roles.report.title_block.fragments import ALIGNMENT_PT, Fragment, in_reading_order, middle
 
 LabelStyle = Literal["bold", "left column", "wording", "colon"]
-"""What marks a label that has no colon: bold type, a place in the left column, known words, or nothing."""
+"""What marks a label that has no colon: bold type, a position in the left column, known words, or nothing."""
 LABEL_STYLES: tuple[LabelStyle, ...] = ("bold", "left column", "wording", "colon")
 
 _MAX_LABEL_LINES = 8

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from agendaparse.document import Block
@@ -23,6 +23,7 @@ LAYOUT = "layout"
 """The name of the reading that follows the tables and paragraphs found by layout."""
 
 _MAIN_FIELDS = ("title", "committee", "date")
+_UNSCORED_FIELDS = ("other", "also_considered_by")
 _MAIN_FIELD = 2.0  # for each of title, committee and date
 _OTHER_FIELD = 1.0  # for each other field whose value fits its label
 _MISFIT = 1.0  # for a value that does not fit its label
@@ -79,24 +80,33 @@ def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> _T
     in_head = {id(item) for item in head}
     entries = [entry for entry in segments.labels if id(entry.label_block) in in_head]
     misfits = [entry for entry in entries if not _fits(entry)]
-    fields = {entry.kind for entry in entries if entry not in misfits}.difference(
-        _MAIN_FIELDS, ["other", "also_considered_by"]
-    )
-    explained = {id(block) for entry in entries for block in (entry.label_block, *entry.blocks)}
-    explained.update(map(id, (*identity.lines, segments.release)))
-    unexplained = sum(id(item) not in explained and not _needs_no_label(item) for item in head)
-    repeated = [kind for kind in _MAIN_FIELDS if sum(entry.kind == kind for entry in entries) > 1]
+    fields = {entry.kind for entry in entries if entry not in misfits}.difference(_MAIN_FIELDS, _UNSCORED_FIELDS)
     penalty = (
-        _UNEXPLAINED * (unexplained + len(repeated))
-        + _UNKNOWN_LABEL
-        * sum(
-            entry.label_block.field_label is not None and not entry.label_block.field_label.known for entry in entries
-        )
+        _UNEXPLAINED
+        * (_count_unexplained(head, entries, (*identity.lines, segments.release)) + _count_repeated(entries))
+        + _UNKNOWN_LABEL * sum(map(_has_unknown_label, entries))
         + sum(_MISFIT if entry.value else _UNEXPLAINED for entry in misfits)
         + _MISFIT * (is_cut_off(identity.title or "") + sum(map(_starts_with_council, identity.lines)))
     )
     score = _MAIN_FIELD * sum(map(bool, main)) + _OTHER_FIELD * len(fields) - penalty
     return _TitleBlockReading(name, head, score, flawless=all(main) and not penalty, values=main)
+
+
+def _count_unexplained(head: Flow, entries: Sequence[LabelledValue], used_lines: Iterable[Block | None]) -> int:
+    """The number of items that need a label but are neither a label, a value nor one of the lines that were used."""
+    explained = {id(block) for entry in entries for block in (entry.label_block, *entry.blocks)}
+    explained.update(map(id, used_lines))
+    return sum(id(item) not in explained and not _needs_no_label(item) for item in head)
+
+
+def _count_repeated(entries: Sequence[LabelledValue]) -> int:
+    """The number of main fields that have more than one label."""
+    return sum(sum(entry.kind == kind for entry in entries) > 1 for kind in _MAIN_FIELDS)
+
+
+def _has_unknown_label(entry: LabelledValue) -> bool:
+    label = entry.label_block.field_label
+    return label is not None and not label.known
 
 
 def _starts_with_council(block: Block) -> bool:

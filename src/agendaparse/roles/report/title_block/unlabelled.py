@@ -32,6 +32,7 @@ _TITLE_SCORES: dict[LineKind, float] = {
 _MAIN_LABELS = ("title", "committee", "date", "author", "wards", "key_decision", "agenda_item", "reference")
 _LABELLED_SCORE = 1.0  # for a heading that starts with a label
 _PLAIN_PENALTY = 2.6  # for a line that is not set as a heading
+_MIN_PLAIN_SCORE = 0.1  # so that any candidate beats no title
 _IN_ROW_PENALTY = 0.3  # for a line beside the date or the committee
 _PER_POINT = 0.1  # for each point of type size above the smallest candidate, up to _MAX_SIZE_BONUS
 _MAX_SIZE_BONUS = 1.2
@@ -119,7 +120,7 @@ def full_title(first: Block, lines: Sequence[Block]) -> tuple[str, list[Block]]:
 def _title_score(line: Block, smallest_size: int, listed_title: str | None) -> float:
     score = _LABELLED_SCORE if line.field_label is not None else _TITLE_SCORES[line_kind(line.text)]
     if not is_heading(line) or line.text.startswith("("):
-        score = max(score - _PLAIN_PENALTY, 0.1)
+        score = max(score - _PLAIN_PENALTY, _MIN_PLAIN_SCORE)
     if listed_title and _overlap(line.text, listed_title) >= _MIN_LISTED_OVERLAP:
         score += _LISTED_BONUS
     return score + min(_PER_POINT * (line.size - smallest_size), _MAX_SIZE_BONUS)
