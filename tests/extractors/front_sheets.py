@@ -1,11 +1,13 @@
-"""Front sheets of invented councils, each a text file in `sheets/`, set in one of two ways.
+"""Front sheets of invented councils, one to a text file in `sheets/`, in either of two notations.
 
-A part `--- sheet` holds paragraphs without geometry: one line is one paragraph, `# ` opens a heading, `**...**` is
-bold, `~~...~~` struck through, `| a | b |` a table row (`//` parts paragraphs in a cell; a row of one cell reaches
-across). A part `--- printed` holds lines set on a page: left edge, baseline, words; `--- page` begins the next page.
-Layout makes of them what it makes of a PDF without tags.
+A part `--- sheet` has paragraphs without geometry, one to a line. `# ` starts a heading, `**...**` is bold and
+`~~...~~` is struck through. `| a | b |` is a table row; `//` separates the paragraphs of a cell, and a row of one cell
+spans the table.
 
-The parts `--- agenda`, `--- meeting` and `--- membership` hold what must be read from it, one record or value a line.
+A part `--- printed` has the lines of an untagged PDF page, each as its left edge, baseline and text. `--- page` starts
+the next page.
+
+The parts `--- agenda`, `--- meeting` and `--- membership` have the expected results, one record or value to a line.
 """
 
 from __future__ import annotations
@@ -35,7 +37,7 @@ STYLES = {bold: Style("Arial-BoldMT" if bold else "ArialMT", SIZE, bold, False, 
 
 @dataclass
 class Sheet:
-    """One file: the paper it describes and the lines that must be read from it, by part."""
+    """The paper that one file describes, and the expected lines of each part."""
 
     paper: Paper
     expected: dict[str, list[str]] = field(default_factory=dict)
@@ -113,18 +115,18 @@ def _table(rows: list[list[str]]) -> Table:
 
 
 def printed(*pages: Iterable[str], kind: SectionKind = "front_sheet") -> Paper:
-    """A paper of untagged pages, laid out."""
+    """A paper of untagged pages, after layout."""
     document = Document("test.pdf", "", "application/pdf", page_count=len(pages))
     document.pages = [
         Page(number, 595.0, 842.0, [_run(line) for line in lines if line.strip()])
         for number, lines in enumerate(pages, 1)
     ]
-    laid = lay_out(document)
-    return Paper(kind, None, None, laid.pages, [item for page in laid.pages for item in page.items])
+    layout = lay_out(document)
+    return Paper(kind, None, None, layout.pages, [item for page in layout.pages for item in page.items])
 
 
 def _run(line: str) -> Run:
-    """The run of words set at a place; letters are as wide as Arial's on the average."""
+    """The run for one line of the notation, with the approximate widths of Arial."""
     left, baseline, words = line.split(" ", 2)
     text = words.replace("**", "")
     x, y = float(left), float(baseline)
@@ -158,7 +160,7 @@ def fixture_cases() -> list[tuple[Path, Path]]:
 
 
 def without_styles(path: Path) -> Paper | None:
-    """The front paper of a file as recognition of a scan gives it: words and places, no weight, tags or links."""
+    """The front sheet of a file as OCR would give it: words and positions, but no bold type, tags or links."""
     document = read(path)
     document.tags = []
     for page in document.pages:
@@ -171,12 +173,12 @@ def without_styles(path: Path) -> Paper | None:
 
 def item_line(item: AgendaItem) -> str:
     """An agenda item in one line: number, title, and what else it has."""
-    told = [f"{'  ' * item.level}{item.number or '-'} {item.title}"]
-    told += [f"{name}: {value}" for name in ("description", "group", "exemption") if (value := getattr(item, name))]
-    told += [str(item.pages)] if item.pages else []
-    told += [f"ref {item.reference}"] if item.reference else []
-    told += [name for name in ("exempt", "withdrawn") if getattr(item, name)]
-    return " | ".join([*told, *(f"contact: {contact_line(contact)}" for contact in item.contacts)])
+    fields = [f"{'  ' * item.level}{item.number or '-'} {item.title}"]
+    fields += [f"{name}: {value}" for name in ("description", "group", "exemption") if (value := getattr(item, name))]
+    fields += [str(item.pages)] if item.pages else []
+    fields += [f"ref {item.reference}"] if item.reference else []
+    fields += [name for name in ("exempt", "withdrawn") if getattr(item, name)]
+    return " | ".join([*fields, *(f"contact: {contact_line(contact)}" for contact in item.contacts)])
 
 
 def contact_line(contact: Contact) -> str:

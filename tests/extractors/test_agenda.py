@@ -1,4 +1,4 @@
-"""The agenda: by a table of house styles, by the rules one at a time, and on the rendered fixtures."""
+"""The agenda items of invented house styles, of short texts that test one rule each, and of the fixtures."""
 
 from __future__ import annotations
 
@@ -91,12 +91,12 @@ def test_numbers(raw: str, number: str | None) -> None:
     assert (read[1] if read else None) == number
 
 
-def test_a_statute_or_a_year_at_a_line_start_is_no_item() -> None:
+def test_a_year_or_a_count_at_the_start_of_a_line_is_not_an_item() -> None:
     found = items("1. Apologies\n2. Bylaws\n1972 Act, section 100A\n12 Members must be present\n3. Close")
     assert [item.number for item in found] == ["1", "2", "3"]
 
 
-def test_a_missing_number_is_noted_and_no_item_is_invented() -> None:
+def test_a_missing_number_is_reported_and_no_item_is_invented() -> None:
     ctx = context()
     found = read_agenda([paper_of("# AGENDA\n1. Apologies\n2. Minutes\n4. Budget\n5. Close")], ctx)
     assert [item.number for item in found] == ["1", "2", "4", "5"]
@@ -104,14 +104,14 @@ def test_a_missing_number_is_noted_and_no_item_is_invented() -> None:
     assert "no item 3" in ctx.diagnostics[0].message
 
 
-def test_what_a_supplement_leaves_out_is_no_gap() -> None:
+def test_numbers_missing_from_a_supplement_are_not_reported() -> None:
     ctx = context()
     found = read_agenda([paper_of("# AGENDA SUPPLEMENT\n# AGENDA\n4. Budget (Pages 9 - 12)\n9. Close")], ctx)
     assert [item.number for item in found] == ["4", "9"]
     assert not ctx.diagnostics
 
 
-def test_numbers_that_papers_are_filed_by() -> None:
+def test_full_numbers_of_sub_items() -> None:
     found = items("1. Apologies\n5. Applications\n(a) 30/0418/OUT - Priory Farm\n(b) 30/0502/FUL - Quay Hill\n6. Close")
     assert [item.number for item in found] == ["1", "5", "a", "b", "6"]
     assert full_numbers(found) == ["1", "5", "5a", "5b", "6"]
@@ -143,20 +143,20 @@ def test_page_ranges_in_titles(title: str, pages: tuple[int, int] | None, rest: 
     assert (item.title, item.pages and (item.pages.first, item.pages.last)) == (rest, pages)
 
 
-def test_whose_report_it_is_describes_the_last_item_too() -> None:
+def test_a_report_author_under_the_last_item_is_its_description() -> None:
     found = items(
         "1. Apologies\n2. Budget\nReport of the Treasurer\n3. Licence\nReport of the Licensing Manager\nTown Clerk"
     )
     assert [item.description for item in found] == [None, "Report of the Treasurer", "Report of the Licensing Manager"]
 
 
-def test_points_carried_on_from_a_sentence_are_clauses() -> None:
+def test_points_that_complete_a_sentence_are_clauses() -> None:
     found = items("1. Interests\nMembers must declare\n(a) any interest; and\n(b) any gift.\n2. Close")
     assert [item.number for item in found] == ["1", "2"]
     assert found[0].description == "Members must declare (a) any interest; and (b) any gift."
 
 
-def test_lettered_points_set_as_titles_are_sub_items() -> None:
+def test_lettered_titles_are_sub_items() -> None:
     found = items("1. Reports\n(a) Allotments\n(b) Burial ground\n2. Close")
     assert [(item.number, item.level) for item in found] == [("1", 0), ("a", 1), ("b", 1), ("2", 0)]
 
@@ -171,12 +171,12 @@ def test_titles_in_the_style_of_the_standing_items_are_items_too() -> None:
     assert [item.title for item in found] == ["APOLOGIES", "HARVEST SUPPER", "MINUTES", "DECLARATIONS"]
 
 
-def test_a_list_without_numbers_holds_all_that_is_set_alike() -> None:
+def test_an_unnumbered_list_includes_all_lines_in_the_same_style() -> None:
     found = items("Apologies\nDeclarations\nMinutes\nPlayground repairs\nDate of next meeting\nJ Fern, Clerk")
     assert [item.title for item in found][3:] == ["Playground repairs", "Date of next meeting"]
 
 
-def test_a_title_that_could_be_a_name_is_one_between_others() -> None:
+def test_a_name_like_title_is_an_item_unless_it_is_last() -> None:
     titles = ("APOLOGIES", "DECLARATIONS OF INTEREST", "MINUTES", "PLAYGROUND REPAIRS", "GRASS CUTTING", "ANN ASH")
     text = "\n".join(f"# {title}\nTo consider the matter." for title in titles[:-1])
     assert [item.title for item in items(f"# AGENDA\n{text}\n# {titles[-1]}")] == list(titles[:-1])
@@ -191,7 +191,7 @@ def test_items_above_a_later_agenda_heading() -> None:
     first = "1. Apologies\n2. Declarations of interest\n3. Trees\nThe oak\n# Ashby Parish Council\n# Annual Meeting"
     found = read_agenda([paper_of(f"Ashby\n{first}\n# AGENDA\n1. Election of Chair\n2. Apologies\n3. Bank")], context())
     assert [item.number for item in found] == ["1", "2", "3", "1", "2", "3"]
-    assert found[2].description == "The oak"  # and not what stands over the second agenda
+    assert found[2].description == "The oak"  # without the masthead of the second agenda
 
 
 def test_text_under_a_lettered_point_is_not_an_item() -> None:
@@ -205,13 +205,13 @@ def test_a_group_that_is_not_open_makes_its_items_exempt() -> None:
     assert [(item.group, item.exempt) for item in found] == [("UNRESTRICTED ITEMS", False), ("EXEMPT ITEMS", True)]
 
 
-def test_a_question_whether_anything_is_exempt_closes_nothing() -> None:
+def test_an_exclusion_if_required_makes_no_item_exempt() -> None:
     found = items("1. Apologies\n2. To consider whether to exclude the public, if required\n3. Dates")
     assert not any(item.exempt for item in found)
 
 
 @pytest.mark.parametrize(("rest", "exempt"), [("", False), (": to exclude the public for the following item", True)])
-def test_a_possible_exclusion_closes_what_it_names(rest: str, exempt: bool) -> None:
+def test_a_possible_exclusion_applies_only_to_the_items_it_names(rest: str, exempt: bool) -> None:
     found = items(f"1. Apologies\n2. Possible exclusion of the public{rest}\n3. Land")
     assert found[2].exempt is exempt
 
@@ -232,16 +232,16 @@ def test_after_an_exclusion_only_the_date_of_the_next_meeting_is_open(title: str
 
 
 @pytest.mark.parametrize(
-    ("text", "told"),
+    ("text", "reported"),
     [
         ("# AGENDA\n1. Apologies\n2. Late items\n4. Close", True),
         ("Agenda Supplement\n2. Minutes\n4. Land\n5. Close", False),
     ],
 )
-def test_only_a_supplement_may_leave_numbers_out(text: str, told: bool) -> None:
+def test_only_a_supplement_may_leave_numbers_out(text: str, reported: bool) -> None:
     ctx = context()
     read_agenda([paper_of(text)], ctx)
-    assert [note.code for note in ctx.diagnostics] == (["agenda-number-gap"] if told else [])
+    assert [note.code for note in ctx.diagnostics] == (["agenda-number-gap"] if reported else [])
 
 
 def test_every_item_cites_its_source() -> None:
@@ -252,18 +252,18 @@ def test_every_item_cites_its_source() -> None:
             assert all((where.bbox is not None) == name.startswith("printed") for where in item.where)
 
 
-def test_an_address_over_the_first_item_is_none() -> None:
-    told = (
+def test_contact_details_above_the_first_item_are_not_items() -> None:
+    text = (
         "# Contacts\nEmail: a.ash@hazelmoor.gov.example\nTel: 01632 960107\n1. Order of Business\n2. Minutes\n3. Close"
     )
-    assert [item.number for item in items(told)] == ["1", "2", "3"]
+    assert [item.number for item in items(text)] == ["1", "2", "3"]
 
 
 def test_a_heading_alone_in_a_row_of_the_table_is_a_group() -> None:
     found = items(
         "| 1. | **Minutes** | 1 - 3 |\n|  | Decisions |  |\n| 2. | **Budget** | 4 - 9 |\n| 3. | **Close** |  |"
     )
-    assert [item.group for item in found] == [None, None, None]  # not set apart
+    assert [item.group for item in found] == [None, None, None]  # not emphasised
     found = items("| 1. | Minutes | 1 - 3 |\n|  | **Decisions** |  |\n| 2. | Budget | 4 - 9 |\n| 3. | Close |  |")
     assert [item.group for item in found] == [None, "Decisions", "Decisions"]
 
@@ -273,23 +273,23 @@ def test_the_date_under_the_item_for_the_next_meeting_is_its_description() -> No
     assert (found[-1].title, found[-1].description) == ("Date of next meeting", "13 March 2025")
 
 
-def test_the_heading_of_a_list_in_an_item_is_no_item() -> None:
+def test_the_header_of_a_table_inside_an_item_is_not_an_item() -> None:
     rows = "| **Ref** | **Address** | **Proposal** |\n| 25/00031/HHA | 9 Fore Street | A porch |"
     found = items(f"1. **Minutes**\n2. **Planning applications**\n{rows}\n3. **Close**")
     assert [item.number for item in found] == ["1", "2", "3"]
 
 
-def test_a_roman_number_is_no_initial() -> None:
+def test_a_roman_numeral_is_not_an_initial() -> None:
     found = items("I. Apologies\nII. Minutes\nIII. Planning\nIV. Finance\nV. Ash Lane")
     assert [(item.number, item.title) for item in found][::4] == [("I", "Apologies"), ("V", "Ash Lane")]
 
 
-def test_a_closing_item_without_a_number_is_set_as_the_others() -> None:
+def test_an_unnumbered_closing_item_in_the_style_of_the_titles() -> None:
     found = items("**1. Apologies**\n**2. Planning**\n**Date of next meeting**")
     assert [item.title for item in found] == ["Apologies", "Planning", "Date of next meeting"]
 
 
-def test_numbers_in_lines_of_their_own_count_up() -> None:
+def test_consecutive_numbers_on_lines_of_their_own() -> None:
     found = items("\n".join(f"{2708 + n}.\nItem {n} of the council" for n in range(1, 5)))
     assert [(item.number, item.title) for item in found][::3] == [
         ("2709", "Item 1 of the council"),
@@ -304,7 +304,7 @@ def test_letters_listed_after_an_agenda_are_not_items() -> None:
     assert [item.number for item in found] == ["1", "2", "3", "4"]
 
 
-def test_a_list_inside_an_item_ends_no_agenda() -> None:
+def test_a_list_inside_an_item_does_not_end_the_agenda() -> None:
     inner = "1. To note the exempt annex\n2. To consider the advice\n3. To pass the motion:"
     found = items(f"**1. Apologies**\n**2. Interests**\n**3. Exempt matters**\n{inner}\n**4. Minutes**\n**5. Tolls**")
     assert [item.number for item in found if not item.level] == ["1", "2", "3", "4", "5"]
@@ -316,13 +316,13 @@ def test_a_list_introduced_after_the_agenda_has_no_items() -> None:
     assert [item.number for item in found] == ["1", "2", "3", "4", "5"]
 
 
-def test_members_with_numbers_over_the_agenda_are_no_items() -> None:
+def test_numbered_members_above_the_agenda_are_not_items() -> None:
     members = "Reserve members:\n1. Ann Ash\n2. Tom Birch\n3. Olu Cedar"
     found = items(f"{members}\n# AGENDA - PART I\n1. Apologies\n2. Minutes\n3. The ferry")
     assert [item.title for item in found] == ["Apologies", "Minutes", "The ferry"]
 
 
-def test_contents_gone_through_again_are_listed_once() -> None:
+def test_items_printed_twice_are_listed_once() -> None:
     contents, again = (
         "1. Apologies\n2. Minutes\n3. The ferry\n4. Close",
         "1. APOLOGIES\n2. MINUTES\nTo sign them.\n3. THE FERRY",
@@ -330,10 +330,12 @@ def test_contents_gone_through_again_are_listed_once() -> None:
     assert [item.number for item in items(f"{contents}\n{again}")] == ["1", "2", "3", "4"]
 
 
-def test_explaining_sentences_are_no_sub_items() -> None:
-    said = "To invite members of the public to say whether they wish to speak on any matter today."
+def test_explanatory_sentences_are_not_sub_items() -> None:
+    sentence = "To invite members of the public to say whether they wish to speak on any matter today."
     motions = "(a) Bridge\nIt will be moved.\n(b) Buses\nIt will be moved."
-    found = items(f"1. Apologies\n2. Questions\n(a) {said}\n(b) {said}\n3. Motions, as follows:\n{motions}\n4. Close")
+    found = items(
+        f"1. Apologies\n2. Questions\n(a) {sentence}\n(b) {sentence}\n3. Motions, as follows:\n{motions}\n4. Close"
+    )
     assert [item.number for item in found] == ["1", "2", "3", "a", "b", "4"]
 
 
@@ -344,7 +346,7 @@ def test_a_last_item_after_a_note() -> None:
     assert [item.title for item in found][2:] == ["Other matters", "Date of next meetings"]
 
 
-def test_wards_beside_the_numbers_are_no_titles() -> None:
+def test_wards_beside_the_numbers_are_not_titles() -> None:
     head = "| Item No | Ward | Not Op en |  | Page No |"
     found = items(f"{head}\n| 1 |  |  | **Apologies** |  |\n| 2 | Quay |  | **The ferry** | 9 - 24 |")
     assert [(item.title, item.pages and item.pages.first) for item in found] == [("Apologies", None), ("The ferry", 9)]
@@ -355,7 +357,7 @@ def test_a_misprinted_number_keeps_its_item() -> None:
     assert [item.number for item in found] == ["1", "2", "3", "4", "5"]
 
 
-def test_a_number_that_touches_its_title() -> None:
+def test_a_number_without_a_space_before_its_title() -> None:
     found = items("1. Apologies\n2. Finance\n2.1.To approve payments\n2.2.To note the balance\n3. Close")
     assert [item.number for item in found] == ["1", "2", "2.1", "2.2", "3"]
 
@@ -439,5 +441,5 @@ def test_points_that_a_councillor_moves_are_sub_items_only_if_they_are_titles(
     assert len(items(f"1. Apologies\n\n2. Cabinet Reports\n\n{moved}\n\n3. Questions")) == count
 
 
-def test_a_lettered_number_keeps_its_point() -> None:
+def test_a_lettered_number_keeps_its_inner_full_stop() -> None:
     assert [number for _, number in filter(None, map(read_number, ("E.1", "E1.")))] == ["E.1", "E1"]

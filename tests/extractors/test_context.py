@@ -1,4 +1,4 @@
-"""Citing where a value stands, and saying what is doubtful."""
+"""Citations and diagnostics that extractors make through their context."""
 
 from __future__ import annotations
 
@@ -18,17 +18,17 @@ def paragraph(*texts: str, page: int = 3) -> Block:
     return block
 
 
-WHOLE = paragraph(
+PARAGRAPH = paragraph(
     "The Chief Officer presented the report on", "the costs of the new self-", "financing scheme for parks"
 )
 
 
-def rows(text: str | None) -> list[int]:
-    """Which lines of the paragraph are cited for a text."""
-    (where,) = CTX.where(WHOLE, text=text)
+def cited_lines(text: str | None) -> list[int]:
+    """The indices of the lines of the paragraph that are cited for a text."""
+    (where,) = CTX.where(PARAGRAPH, text=text)
     assert where.bbox is not None
-    tops = [line.box.top for line in WHOLE.lines]
-    bottoms = [line.box.bottom for line in WHOLE.lines]
+    tops = [line.box.top for line in PARAGRAPH.lines]
+    bottoms = [line.box.bottom for line in PARAGRAPH.lines]
     return list(range(tops.index(where.bbox[1]), bottoms.index(where.bbox[3]) + 1))
 
 
@@ -45,8 +45,8 @@ def rows(text: str | None) -> list[int]:
         (None, [0, 1, 2]),
     ],
 )
-def test_the_lines_that_hold_a_text(text: str | None, cited: list[int]) -> None:
-    assert rows(text) == cited
+def test_only_the_lines_with_the_text_are_cited(text: str | None, cited: list[int]) -> None:
+    assert cited_lines(text) == cited
 
 
 def test_pages_carry_their_printed_label() -> None:
@@ -55,7 +55,7 @@ def test_pages_carry_their_printed_label() -> None:
     assert (there.page, there.label) == (4, None)
 
 
-def test_one_entry_a_page() -> None:
+def test_locations_on_one_page_are_merged() -> None:
     (where,) = CTX.where([paragraph("one"), [paragraph("two")]], paragraph("three"))
     assert where.page == 3
 
@@ -71,9 +71,9 @@ def test_cells_and_tables() -> None:
     assert where.bbox == tuple(block.lines[0].box)
 
 
-def test_a_line() -> None:
-    (where,) = CTX.where(WHOLE.lines[1])
-    assert where.bbox == tuple(WHOLE.lines[1].box)
+def test_a_line_is_cited_by_its_box() -> None:
+    (where,) = CTX.where(PARAGRAPH.lines[1])
+    assert where.bbox == tuple(PARAGRAPH.lines[1].box)
 
 
 def test_nothing_cited() -> None:
@@ -81,13 +81,17 @@ def test_nothing_cited() -> None:
     assert CTX.where([]) == ()
 
 
-def test_notes() -> None:
+def test_a_diagnostic_cites_its_source() -> None:
     ctx = Context()
-    ctx.add_diagnostic("unclaimed-text", "Nobody read this.", WHOLE)
+    ctx.add_diagnostic("unclaimed-text", "This text was not used.", PARAGRAPH)
     (diagnostic,) = ctx.diagnostics
-    assert (diagnostic.code, diagnostic.message, diagnostic.where[0].page) == ("unclaimed-text", "Nobody read this.", 3)
+    assert (diagnostic.code, diagnostic.message, diagnostic.where[0].page) == (
+        "unclaimed-text",
+        "This text was not used.",
+        3,
+    )
 
 
 def test_an_unknown_code_is_refused() -> None:
     with pytest.raises(ValidationError):
-        Context().add_diagnostic("no-such-code", "Oh.")
+        Context().add_diagnostic("no-such-code", "A message.")

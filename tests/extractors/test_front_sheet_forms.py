@@ -112,7 +112,7 @@ def test_membership(text, expected):
         ("| Meeting | Environment Committee |\n| Date | Wednesday 27 March 2030 |", None, "Environment Committee"),
     ],
 )  # fmt: skip
-def test_who_meets(text, council, committee):
+def test_council_and_committee(text, council, committee):
     meeting = read_meeting([paper_of(text + ITEMS)], context())
     assert (meeting.council, meeting.committee, meeting.date) == (council, committee, dt.date(2030, 3, 27))
 
@@ -175,5 +175,5 @@ def test_dates_in_words(text, day):
     assert parse_date(text) == (day and dt.date(2030, 3, day))
 
 
-def test_the_heading_of_the_list_is_no_item_stamp():
+def test_the_agenda_heading_is_not_an_item_stamp():
     assert (item_stamp("AGENDA ITEMS"), item_stamp("Agenda Item B")) == (None, "B")

@@ -1,4 +1,4 @@
-"""The meeting: by a table of house styles, by the rules one at a time, and on the rendered fixtures."""
+"""The meeting in invented house styles, in short texts that test one rule each, and in the fixtures."""
 
 from __future__ import annotations
 
@@ -124,7 +124,7 @@ def test_a_time_in_words(words: str, time: str) -> None:
     assert meeting.time.strftime("%H:%M") == time
 
 
-def test_the_council_of_a_letterhead_in_two_languages_is_named_in_that_of_the_paper() -> None:
+def test_a_bilingual_letterhead_gives_the_name_in_the_language_of_the_summons() -> None:
     heads = "Cyngor Tref Elmfan\nElmvale Town Council\n"
     english = meeting_of(f"{heads}A meeting of the Planning Committee will be held on 4 June 2024 at 7 pm.")
     both = meeting_of(f"{heads}Cynhelir cyfarfod ar 4 Mehefin 2024.\nA meeting will be held on 4 June 2024.")
@@ -138,24 +138,29 @@ def test_fields_in_columns_are_read_down_each_column() -> None:
         ("2031 at 10 am", "Tel: 01632 960333"),
     ]
     lines = [
-        _set(text, x, 100 + 13 * row) for row, pair in enumerate(rows) for x, text in zip((60, 300), pair, strict=True)
+        line_at(text, x, 100 + 13 * row)
+        for row, pair in enumerate(rows)
+        for x, text in zip((60, 300), pair, strict=True)
     ]
     assert [line.text for line in by_columns(lines)] == [*(left for left, _ in rows), *(right for _, right in rows)]
-    forms = [_set("Tel:", 60, 100), _set("01632 960333", 150, 100)]
+    forms = [line_at("Tel:", 60, 100), line_at("01632 960333", 150, 100)]
     assert list(by_columns(forms)) == forms
 
 
-def test_a_label_at_half_the_height_of_its_value() -> None:
+def test_a_label_centred_vertically_beside_its_value() -> None:
     value = [
-        _set(text, 200, 100 + 13 * at) for at, text in enumerate(("Council Chamber, Town Hall", "Elm Square", "Elmby"))
+        line_at(text, 200, 100 + 13 * row)
+        for row, text in enumerate(("Council Chamber, Town Hall", "Elm Square", "Elmby"))
     ]
-    label = _set("Venue:", 60, 113)
-    found = venue_of(FrontMatter([_set("Time:", 60, 70), _set("6.00 pm", 200, 70), value[0], label, *value[1:]]), [])
+    label = line_at("Venue:", 60, 113)
+    found = venue_of(
+        FrontMatter([line_at("Time:", 60, 70), line_at("6.00 pm", 200, 70), value[0], label, *value[1:]]), []
+    )
     assert found is not None
     assert found[0] == "Council Chamber, Town Hall Elm Square Elmby"
 
 
-def _set(text: str, x: float, y: float) -> Block:
+def line_at(text: str, x: float, y: float) -> Block:
     box = Box(x, y, x + 5 * len(text), y + 10)
     return replace(Block("paragraph", text, lines=[Line(1, [Segment(text, box, [])])]).copy(), role=BEFORE_ITEMS)
 
@@ -197,7 +202,7 @@ def test_a_deadline_is_neither_the_meeting_nor_its_publication() -> None:
     assert (str(meeting.date), meeting.published) == ("2024-06-04", None)
 
 
-def test_the_end_of_a_meeting_is_not_its_beginning() -> None:
+def test_the_end_time_is_not_the_start_time() -> None:
     meeting = meeting_of("# Ashby Borough Council\nTuesday, 4 June 2024\nThe meeting is expected to end by 9.30 pm.")
     assert meeting.time is None
 
@@ -265,7 +270,7 @@ def test_a_printed_date_overrides_the_properties() -> None:
     assert "meeting-conflict" in [note.code for note in ctx.diagnostics]
 
 
-def test_a_wrong_weekday_is_noted() -> None:
+def test_a_wrong_weekday_is_reported() -> None:
     ctx = context()
     read_meeting([paper_of(f"Ashby Parish Council\nMonday 4 June 2024 at 7 pm\n{ITEMS}")], ctx)
     assert [note.code for note in ctx.diagnostics] == ["date-weekday-mismatch"]
@@ -307,7 +312,7 @@ def test_a_council_named_only_in_the_text_gets_a_diagnostic() -> None:
         ("Ann Ash\nChief Executive\nDemocratic Services Officer Contact Details", "Ann Ash", "Chief Executive", None),
     ],
 )
-def test_who_signed(text: str, name: str, role: str | None, email: str | None) -> None:
+def test_signatory(text: str, name: str, role: str | None, email: str | None) -> None:
     meeting = meeting_of(f"# Ashby Parish Council\nA meeting will be held on 4 June 2024 at 7 pm.\n{text}")
     assert [(one.name, one.role) for one in meeting.signatories] == [(name, role)]
     assert [one.email for one in meeting.contacts] == ([email] if email else [])
@@ -332,5 +337,5 @@ def test_a_covering_letter() -> None:
     ]
 
 
-def test_lone_minutes_announce_no_meeting() -> None:
+def test_standalone_minutes_have_no_meeting() -> None:
     assert read_meeting([paper_of("Minutes of the meeting held on 4 June 2024", "minutes")], context()) is None

@@ -1,4 +1,4 @@
-"""Laid-out pages made by hand, for tests of the split."""
+"""Build pages after layout, for tests of the split."""
 
 from __future__ import annotations
 
@@ -43,20 +43,20 @@ def page(
     own: int | None = None,
     running_head: str | None = None,
 ) -> PageLayout:
-    """One page: its texts, the stamps on it, and the furniture taken off it."""
+    """One page with its paragraphs, stamps and furniture. `own` is the page number that the paper itself prints."""
     items = [block(heading, heading=True)] if heading else []
     items += [block(text) for text in texts]
-    made = PageLayout(
+    built = PageLayout(
         number, 595, 842, list(items), printed_number=None if stamp is None else str(stamp), stamped_item=item
     )
     if notice:
-        made.furniture.append(Furniture("blank_notice", "This page is intentionally left blank", number, BOX))
+        built.furniture.append(Furniture("blank_notice", "This page is intentionally left blank", number, BOX))
     if own is not None:
-        made.furniture.append(Furniture("page_number", str(own), number, BOX, value=str(own)))
+        built.furniture.append(Furniture("page_number", str(own), number, BOX, value=str(own)))
     if running_head is not None:
-        made.furniture.append(Furniture("running_head", running_head, number, BOX))
-    made.blank = not items
-    return made
+        built.furniture.append(Furniture("running_head", running_head, number, BOX))
+    built.blank = not items
+    return built
 
 
 def document(

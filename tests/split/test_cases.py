@@ -33,20 +33,20 @@ def test_case(texts: tuple[str, ...], case: str | None) -> None:
     assert case_of(page(1, *texts)) == case
 
 
-def test_each_application_of_a_schedule_is_a_report_though_its_pages_count_on() -> None:
+def test_each_application_is_a_report_although_the_page_numbers_continue() -> None:
     schedule = page(1, "Schedule of applications", *TEXT, own=1)
     pages = [schedule, page(2, *FIRST, own=2), page(3, *TEXT, own=3), page(4, *SECOND, own=4), page(5, *SECOND, own=5)]
-    cut = split(document(*pages), {})
-    assert [(paper.kind, paper.first_page) for paper in cut.papers] == [("other", 1), ("report", 2), ("report", 4)]
+    result = split(document(*pages), {})
+    assert [(paper.kind, paper.first_page) for paper in result.papers] == [("other", 1), ("report", 2), ("report", 4)]
 
 
-def test_applications_are_filed_by_their_number_and_not_by_their_place_in_the_schedule() -> None:
+def test_applications_are_assigned_by_their_reference_not_their_position() -> None:
     titles = {"1": "Apologies for absence", "4a": "31/0005/FUL – Station Road", "4b": "31/0007/OUT – Mill Lane"}
-    cut = split(document(page(1, *AGENDA), page(2, *FIRST), page(3, *SECOND)), {}, titles)
-    assert [paper.agenda_item for paper in cut.papers] == [None, "4a", "4b"]
+    result = split(document(page(1, *AGENDA), page(2, *FIRST), page(3, *SECOND)), {}, titles)
+    assert [paper.agenda_item for paper in result.papers] == [None, "4a", "4b"]
     named = [page(1, *AGENDA), page(2, "Agenda Item No: 6", *FIRST[1:]), page(3, "Agenda Item No: 7", *SECOND[1:])]
-    cut = split(document(*named), {}, {"6": "Land at Station Road", "7": "Land at Mill Lane"})
-    assert [paper.agenda_item for paper in cut.papers] == [None, "6", "7"]
+    result = split(document(*named), {}, {"6": "Land at Station Road", "7": "Land at Mill Lane"})
+    assert [paper.agenda_item for paper in result.papers] == [None, "6", "7"]
 
 
 def test_an_application_may_begin_in_the_middle_of_a_page() -> None:

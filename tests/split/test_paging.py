@@ -1,4 +1,4 @@
-"""Printed pages against physical ones."""
+"""The mapping from printed pages to PDF pages."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def test_shift(stamps: list[int | None], shift: int | None) -> None:
     assert read_paging([page(n, stamp=s) for n, s in enumerate(stamps, 1)]).shift == shift
 
 
-def test_physical() -> None:
+def test_printed_pages_map_to_pdf_pages() -> None:
     paging = read_paging([page(n, stamp=n - 2 if n > 2 and n != 4 else None) for n in range(1, 7)])
     assert paging.pdf_page(1) == 3
     assert paging.pdf_page(2) == 4  # a blank verso carries no stamp but counts
@@ -34,7 +34,7 @@ def test_physical() -> None:
 
 
 def test_roman_stamps_are_labels_only() -> None:
-    made = page(1)
-    made.printed_number = "iv"
-    paging = read_paging([made])
+    built = page(1)
+    built.printed_number = "iv"
+    paging = read_paging([built])
     assert (paging.shift, paging.pdf_page(1)) == (None, None)

@@ -13,8 +13,8 @@ from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, block, document, pa
 Ranges = dict[str, tuple[int, int]]
 
 
-def shape(papers: list[Paper]) -> list[tuple[str, str | None, int, int]]:
-    """Kind, item and physical pages of each paper."""
+def summary(papers: list[Paper]) -> list[tuple[str, str | None, int, int]]:
+    """The kind, agenda item and PDF pages of each paper."""
     return [(p.kind, p.agenda_item, p.first_page, p.last_page) for p in papers]
 
 
@@ -34,7 +34,7 @@ def pack() -> list[PageLayout]:
 
 RANGES: Ranges = {"1": (1, 2), "5": (3, 6)}
 OUTLINE = [("Agenda", 0, 1), ("1 Minutes", 0, 3), ("5 Flood Relief", 0, 5), ("Appendix A", 1, 7)]
-WHOLE = [
+ALL_PAPERS = [
     ("front_sheet", None, 1, 2),
     ("minutes", "1", 3, 3),
     ("blank", None, 4, 4),
@@ -47,29 +47,29 @@ WHOLE = [
 class TestSourcesOfStarts:
     """Each of the four sources alone, and all together."""
 
-    def test_all_of_them(self) -> None:
-        cut = split(document(*pack(), outline=OUTLINE), RANGES)
-        assert shape(cut.papers) == WHOLE
-        assert cut.notes == []
-        report, appendix = cut.papers[3], cut.papers[4]
+    def test_all_sources_together(self) -> None:
+        result = split(document(*pack(), outline=OUTLINE), RANGES)
+        assert summary(result.papers) == ALL_PAPERS
+        assert result.notes == []
+        report, appendix = result.papers[3], result.papers[4]
         assert (report.title, report.bookmarked) == ("Flood Relief", True)
         assert appendix.parent is report
 
     def test_outline_alone(self) -> None:
         pages = pack()
-        for each in pages:
-            each.printed_number = each.stamped_item = None
-        assert shape(split(document(*pages, outline=OUTLINE), {}).papers) == WHOLE
+        for one in pages:
+            one.printed_number = one.stamped_item = None
+        assert summary(split(document(*pages, outline=OUTLINE), {}).papers) == ALL_PAPERS
 
     def test_stamps_alone(self) -> None:
         """Stamps separate items. The papers of one item are separated by their title blocks."""
-        assert shape(split(document(*pack()), {}).papers) == WHOLE
+        assert summary(split(document(*pack()), {}).papers) == ALL_PAPERS
 
     def test_ranges_alone(self) -> None:
         pages = pack()
-        for each in pages:
-            each.stamped_item = None
-        assert shape(split(document(*pages), RANGES).papers) == WHOLE
+        for one in pages:
+            one.stamped_item = None
+        assert summary(split(document(*pages), RANGES).papers) == ALL_PAPERS
 
     def test_title_blocks_alone(self) -> None:
         pages = [page(1, *MINUTES), page(2, *TEXT), page(3, *REPORT), page(4, *TEXT)]
@@ -92,12 +92,12 @@ class TestSourcesOfStarts:
         ],
         ids=["file names", "titles of items"],
     )
-    def test_bookmarks_of_files_put_together(self, outline: list[tuple[str, int, int]]) -> None:
+    def test_bookmarks_of_concatenated_files(self, outline: list[tuple[str, int, int]]) -> None:
         pages = pack()
-        for each in pages:
-            each.printed_number = each.stamped_item = None
+        for one in pages:
+            one.printed_number = one.stamped_item = None
         titles = {"1": "Minutes of 1 July", "5": "Flood Relief"}
-        assert shape(split(document(*pages, outline=outline), {}, titles).papers) == WHOLE
+        assert summary(split(document(*pages, outline=outline), {}, titles).papers) == ALL_PAPERS
 
     def test_papers_headed_with_item_or_title(self) -> None:
         pages = [
@@ -106,24 +106,26 @@ class TestSourcesOfStarts:
             page(3, *TEXT),
             page(4, "Letting of the Old Mill", "A page of figures."),
         ]
-        cut = split(document(*pages), {}, {"4": "Other business", "5": "Letting of the Old Mill"})
-        found = [(p.agenda_item, p.first_page, p.last_page) for p in cut.papers]
+        result = split(document(*pages), {}, {"4": "Other business", "5": "Letting of the Old Mill"})
+        found = [(p.agenda_item, p.first_page, p.last_page) for p in result.papers]
         assert found == [(None, 1, 1), ("4", 2, 3), ("5", 4, 4)]
 
-    def test_a_page_of_the_agenda_is_headed_with_its_own_item(self) -> None:
+    def test_a_page_of_the_agenda_that_names_an_item_starts_no_paper(self) -> None:
         pages = [page(1, *AGENDA), page(2, "Order of business", "5.1 Urgent matters"), page(3, *REPORT)]
         titles = {"5": "Order of business", "6": "Flood Relief"}
         assert [p.first_page for p in split(document(*pages), {}, titles, agenda_end=2).papers] == [1, 3]
         assert [p.first_page for p in split(document(*pages), {}, titles).papers] == [1, 2, 3]
 
     def test_a_paper_of_an_item_needs_two_features_of_a_report(self) -> None:
-        signs = ("Item 4", "Letting of the Mill", "Report of the Steward", "Recommendation: that it be let")
-        cut = split(document(page(1, *AGENDA), page(2, *signs), page(3, *TEXT), page(4, "Item 5", signs[1])), {})
-        assert shape(cut.papers)[1:] == [("report", "4", 2, 3), ("other", "5", 4, 4)]
+        texts = ("Item 4", "Letting of the Mill", "Report of the Steward", "Recommendation: that it be let")
+        result = split(document(page(1, *AGENDA), page(2, *texts), page(3, *TEXT), page(4, "Item 5", texts[1])), {})
+        assert summary(result.papers)[1:] == [("report", "4", 2, 3), ("other", "5", 4, 4)]
 
     def test_a_heading_that_repeats_its_own_item_starts_no_paper(self) -> None:
-        cut = split(document(page(1, *AGENDA), page(2, "Item 4", "Letting of the Mill"), page(3, "Item 4", *TEXT)), {})
-        assert shape(cut.papers)[1:] == [("other", "4", 2, 3)]
+        result = split(
+            document(page(1, *AGENDA), page(2, "Item 4", "Letting of the Mill"), page(3, "Item 4", *TEXT)), {}
+        )
+        assert summary(result.papers)[1:] == [("other", "4", 2, 3)]
 
     def test_page_numbers_that_start_after_the_front_sheet_are_printed_pages(self) -> None:
         minutes = (
@@ -134,11 +136,11 @@ class TestSourcesOfStarts:
         )
         pages = [page(1, *AGENDA), page(2, *minutes, own=1), page(3, *REPORT, own=2), page(4, *TEXT, own=3)]
         infer_printed_pages(pages)
-        assert [each.printed_number for each in pages] == [None, "1", "2", "3"]
+        assert [one.printed_number for one in pages] == [None, "1", "2", "3"]
         assert [p.first_page for p in split(document(*pages), {}).papers] == [1, 2, 3]
 
-    def test_what_follows_the_end_of_a_paper(self) -> None:
-        """Minutes that closed, an appendix that was listed, a sheet for a paper that is held back."""
+    def test_papers_start_after_closed_minutes_a_listed_appendix_and_a_placeholder(self) -> None:
+        """None of these pages has a title block; the agenda and the previous page show where they start."""
         titles = {"3": "Minutes of the last meeting", "5": "Letting of the Old Mill"}
         pages = [
             page(1, *AGENDA),
@@ -148,7 +150,7 @@ class TestSourcesOfStarts:
             page(5, "Plan of the mill and its yard", "Drawn to a scale of 1:100."),
             page(6, "Document is Restricted", "By virtue of paragraph(s) 3 of Part 1 of Schedule 12A."),
         ]
-        assert shape(split(document(*pages), {}, titles).papers)[1:] == [
+        assert summary(split(document(*pages), {}, titles).papers)[1:] == [
             ("minutes", None, 2, 3),
             ("report", "5", 4, 4),
             ("appendix", "5", 5, 5),
@@ -156,21 +158,21 @@ class TestSourcesOfStarts:
         ]
 
     @pytest.mark.parametrize(
-        ("head", "item"),
+        ("heading", "item"),
         [("Report on 30/00418/OUT", "5b"), ("List of Payments - October", "6"), ("Grant Applications 2031", "7")],
     )
-    def test_papers_filed_by_their_words(self, head: str, item: str) -> None:
+    def test_papers_are_assigned_by_their_title_or_reference(self, heading: str, item: str) -> None:
         titles = {"5b": "30/00418/OUT - Priory Farm", "6": "Payments", "7": "Grant Applications"}
         pages = [page(1, *AGENDA), page(2, "A list.", heading="Appendix A"), page(3, notice=True)]
-        pages.append(page(4, *TEXT, heading=head))
+        pages.append(page(4, *TEXT, heading=heading))
         assert split(document(*pages), {}, titles).papers[-1].agenda_item == item
 
-    def test_sheets_of_a_pack_are_papers_each(self) -> None:
-        """A clerk's lists: a heading and a table a page, behind the minutes that closed."""
+    def test_each_one_page_schedule_is_a_paper(self) -> None:
+        """After the minutes come three pages, each with a heading and a table."""
         titles = {"3": "Minutes of the last meeting", "5": "Planning", "6": "Finance"}
         pages = [page(1, *AGENDA), page(2, *MINUTES, "The meeting closed at 9.05 pm.")]
-        for number, head in enumerate(("Planning Applications", "Schedule of Payments", "Bank Reconciliation"), 3):
-            pages.append(page(number, heading=head))
+        for number, heading in enumerate(("Planning Applications", "Schedule of Payments", "Bank Reconciliation"), 3):
+            pages.append(page(number, heading=heading))
             pages[-1].items.append(table(("Ref", "Sum"), ("1", "£2")))
         found = split(document(*pages), {}, titles).papers[2:]
         assert [(p.kind, p.agenda_item, p.title) for p in found] == [
@@ -181,42 +183,42 @@ class TestSourcesOfStarts:
 
     def test_a_pack_outline_without_an_agenda_entry(self) -> None:
         outline = [("5 Flood Relief", 0, 1), ("6 Work Plan", 0, 2)]
-        cut = split(document(page(1, *REPORT), page(2, *TEXT), outline=outline, title="(Public Pack) Cabinet"), {})
-        assert [p.agenda_item for p in cut.papers] == ["5", "6"]
+        result = split(document(page(1, *REPORT), page(2, *TEXT), outline=outline, title="(Public Pack) Cabinet"), {})
+        assert [p.agenda_item for p in result.papers] == ["5", "6"]
 
     @pytest.mark.parametrize("target", [None, 99])
-    def test_bookmarks_that_lead_nowhere(self, target: int | None) -> None:
+    def test_bookmarks_without_a_valid_page_are_ignored(self, target: int | None) -> None:
         outline = [("Agenda", 0, 1), ("5 Flood Relief", 0, target)]
-        assert shape(split(document(page(1, *AGENDA), page(2, *TEXT), outline=outline), {}).papers) == [
+        assert summary(split(document(page(1, *AGENDA), page(2, *TEXT), outline=outline), {}).papers) == [
             ("front_sheet", None, 1, 2)
         ]
 
 
-class TestLoneDocuments:
-    """A document may be one part of a pack."""
+class TestStandalonePapers:
+    """A file may hold just one paper of a pack."""
 
     @pytest.mark.parametrize(
         ("texts", "kind"), [(AGENDA, "front_sheet"), (MINUTES, "minutes"), (REPORT, "report"), (TEXT, "other")]
     )
     def test_one_paper(self, texts: tuple[str, ...], kind: str) -> None:
-        assert shape(split(document(page(1, *texts), page(2, *TEXT)), {}).papers) == [(kind, None, 1, 2)]
+        assert summary(split(document(page(1, *texts), page(2, *TEXT)), {}).papers) == [(kind, None, 1, 2)]
 
-    def test_a_front_sheet_announces_pages_that_are_elsewhere(self) -> None:
-        cut = split(document(page(1, *AGENDA), page(2, *TEXT)), {"1": (1, 14), "3": (15, 30)})
-        assert shape(cut.papers) == [("front_sheet", None, 1, 2)]
-        assert cut.notes == []
+    def test_page_ranges_of_a_standalone_front_sheet_are_not_checked(self) -> None:
+        result = split(document(page(1, *AGENDA), page(2, *TEXT)), {"1": (1, 14), "3": (15, 30)})
+        assert summary(result.papers) == [("front_sheet", None, 1, 2)]
+        assert result.notes == []
 
     def test_empty_pages_belong_to_their_document(self) -> None:
-        assert shape(split(document(page(1, *AGENDA), page(2), page(3, *TEXT)), {}).papers) == [
+        assert summary(split(document(page(1, *AGENDA), page(2), page(3, *TEXT)), {}).papers) == [
             ("front_sheet", None, 1, 3)
         ]
 
-    def test_a_page_left_blank_by_the_publisher_is_its_own(self) -> None:
-        cut = split(document(page(1, *TEXT), page(2, notice=True), page(3, *TEXT)), {})
-        assert [p.kind for p in cut.papers] == ["other", "blank", "other"]
+    def test_a_page_with_a_blank_notice_is_a_separate_section(self) -> None:
+        result = split(document(page(1, *TEXT), page(2, notice=True), page(3, *TEXT)), {})
+        assert [p.kind for p in result.papers] == ["other", "blank", "other"]
 
     def test_an_empty_page_alone(self) -> None:
-        assert shape(split(document(page(1)), {}).papers) == [("other", None, 1, 1)]
+        assert summary(split(document(page(1)), {}).papers) == [("other", None, 1, 1)]
 
     def test_a_source_without_pages(self) -> None:
         (paper,) = split(document(page(1, *MINUTES, heading="Minutes")), {}).papers
@@ -227,20 +229,20 @@ def test_a_supplement() -> None:
     letter = ("Dear Member", "Enclosed is a supplementary agenda pack", "Yours sincerely")
     pages = [page(1, *letter), page(2, *REPORT, stamp=151, item="9"), page(3, *TEXT, stamp=152, item="9")]
     outline = [("Agenda", 0, 1), ("9 Budget", 0, 2)]
-    assert shape(split(document(*pages, outline=outline), {}).papers) == [
+    assert summary(split(document(*pages, outline=outline), {}).papers) == [
         ("supplement_letter", None, 1, 1),
         ("report", "9", 2, 3),
     ]
 
 
 class TestReconciling:
-    """The agenda's ranges against the pages, seen from both sides."""
+    """The agenda's page ranges are compared with the pages on which each item's papers were found."""
 
     @pytest.mark.parametrize(
-        ("ranges", "said"),
+        ("ranges", "expected"),
         [
             pytest.param({"1": (1, 2), "5": (3, 6)}, [], id="agree"),
-            pytest.param({"1": (1, 2), "5": (3, 5)}, [], id="a blank verso counts or not"),
+            pytest.param({"1": (1, 2), "5": (3, 5)}, [], id="the blank verso may be left out"),
             pytest.param({"1": (1, 1), "5": (3, 3)}, [], id="only start pages are printed"),
             pytest.param({"1": (1, 2), "5": (3, 9)}, ["ends before printed page 9"], id="beyond the document"),
             pytest.param({"1": (1, 2), "5": (4, 6)}, ["its papers are on printed pages 3 to"], id="begins later"),
@@ -248,15 +250,15 @@ class TestReconciling:
             pytest.param({"1": (1, 2), "4": (3, 6)}, ["for item 4", "Item 5 has papers"], id="another item"),
         ],
     )
-    def test_notes(self, ranges: Ranges, said: list[str]) -> None:
-        cut = split(document(*pack()), ranges)
-        messages = [note.message for note in cut.notes]
-        assert all(note.code == "page-range-mismatch" and note.page is not None for note in cut.notes)
-        assert len(messages) >= len(said)
-        assert all(any(part in message for message in messages) for part in said)
-        assert bool(messages) == bool(said)
+    def test_notes(self, ranges: Ranges, expected: list[str]) -> None:
+        result = split(document(*pack()), ranges)
+        messages = [note.message for note in result.notes]
+        assert all(note.code == "page-range-mismatch" and note.page is not None for note in result.notes)
+        assert len(messages) >= len(expected)
+        assert all(any(part in message for message in messages) for part in expected)
+        assert bool(messages) == bool(expected)
 
-    def test_a_lettered_item_is_the_same_however_it_is_printed(self) -> None:
+    def test_lettered_item_numbers_match_with_or_without_brackets(self) -> None:
         pages = [page(1, *AGENDA), page(2, *REPORT, stamp=1, item="5(b)"), page(3, *TEXT, stamp=2, item="5(b)")]
         assert split(document(*pages), {"5b": (1, 2)}).notes == []
 
@@ -278,11 +280,11 @@ def test_front_paper() -> None:
 
 
 def test_a_pack_may_start_with_a_blank_page() -> None:
-    laid = document(page(1), page(2, *AGENDA), page(3, *MINUTES), outline=[("Agenda", 0, 2), ("2 Minutes", 0, 3)])
-    front = front_paper(laid)
+    layout = document(page(1), page(2, *AGENDA), page(3, *MINUTES), outline=[("Agenda", 0, 2), ("2 Minutes", 0, 3)])
+    front = front_paper(layout)
     assert front is not None
     assert front.last_page == 2
-    assert [paper.kind for paper in split(laid, {}).papers][1:] == ["front_sheet", "minutes"]
+    assert [paper.kind for paper in split(layout, {}).papers][1:] == ["front_sheet", "minutes"]
 
 
 def test_no_page_at_all() -> None:
@@ -298,16 +300,16 @@ OUTLINES = st.lists(
     max_size=6,
 )
 NUMBERS = st.integers(-3, 50)
-RANGES_AT_ALL = st.dictionaries(st.sampled_from(["1", "2", "5a", "7"]), st.tuples(NUMBERS, NUMBERS), max_size=4)
+ANY_RANGES = st.dictionaries(st.sampled_from(["1", "2", "5a", "7"]), st.tuples(NUMBERS, NUMBERS), max_size=4)
 
 
 @st.composite
 def pages(draw: st.DrawFn) -> list[PageLayout]:
     count = draw(st.integers(1, 8))
-    made = []
+    built = []
     for number in range(1, count + 1):
         texts = draw(st.sampled_from([(), TEXT, AGENDA, MINUTES, REPORT, ("Appendix A",), ("Dear Member",)]))
-        made.append(
+        built.append(
             page(
                 number,
                 *texts,
@@ -317,20 +319,20 @@ def pages(draw: st.DrawFn) -> list[PageLayout]:
                 own=draw(st.none() | st.integers(0, 5)),
             )
         )
-    return made
+    return built
 
 
-@given(pages(), OUTLINES, RANGES_AT_ALL)
+@given(pages(), OUTLINES, ANY_RANGES)
 @settings(max_examples=300)
 def test_every_page_is_in_exactly_one_paper(
-    made: list[PageLayout], outline: list[tuple[str, int, int | None]], ranges: Ranges
+    built: list[PageLayout], outline: list[tuple[str, int, int | None]], ranges: Ranges
 ) -> None:
-    laid = document(*made, outline=outline)
-    front_paper(laid)
-    cut = split(laid, ranges)
-    assert [p.number for paper in cut.papers for p in paper.pages] == [p.number for p in made]
-    assert all(paper.pages for paper in cut.papers)
-    assert all(paper.parent is None or paper.parent in cut.papers for paper in cut.papers)
+    layout = document(*built, outline=outline)
+    front_paper(layout)
+    result = split(layout, ranges)
+    assert [p.number for paper in result.papers for p in paper.pages] == [p.number for p in built]
+    assert all(paper.pages for paper in result.papers)
+    assert all(paper.parent is None or paper.parent in result.papers for paper in result.papers)
 
 
 class TestFalseStarts:
@@ -350,11 +352,11 @@ class TestFalseStarts:
             "Key Decision?",
             "Status",
         )
-        assert shape(split(document(page(1, *REPORT), page(2, *trail)), {}).papers) == [("report", None, 1, 2)]
+        assert summary(split(document(page(1, *REPORT), page(2, *trail)), {}).papers) == [("report", None, 1, 2)]
 
-    def test_an_application_in_minutes_is_no_report(self) -> None:
+    def test_an_application_in_minutes_is_not_a_report(self) -> None:
         case = ("Application No: 31/00418/FUL", "Applicant: Ann Vale", "Proposal: A porch", "Location: 3 Mill Lane")
-        assert shape(split(document(page(1, *MINUTES), page(2, *case)), {}).papers) == [("minutes", None, 1, 2)]
+        assert summary(split(document(page(1, *MINUTES), page(2, *case)), {}).papers) == [("minutes", None, 1, 2)]
 
     def test_an_appendix_may_repeat_its_label_on_every_page(self) -> None:
         pages = [page(1, *REPORT), *(page(n, f"Appendix {label}", f"Table {n}") for n, label in enumerate("AAB", 2))]
@@ -364,7 +366,7 @@ class TestFalseStarts:
 def test_a_distribution_list_belongs_to_no_item() -> None:
     pages = [*pack(), page(9, "Councillor Ash 1", heading="Distribution list")]
     papers = split(document(*pages, outline=[*OUTLINE, ("Open distribution list", 0, 9)]), RANGES).papers
-    assert shape(papers)[-1] == ("other", None, 9, 9)
+    assert summary(papers)[-1] == ("other", None, 9, 9)
 
 
 def test_the_cover_report_of_a_work_programme_is_a_report() -> None:
@@ -381,9 +383,9 @@ def test_minutes_bound_into_the_front_sheets_file_are_a_paper() -> None:
 
 
 def test_a_heading_without_a_title_block_needs_a_break_in_the_page_numbers() -> None:
-    head = ("4 June 2031", "Minutes of a meeting of the Drains Committee")
+    heading = ("4 June 2031", "Minutes of a meeting of the Drains Committee")
     for own, starts in ((1, [1, 2]), (None, [1])):
-        pages = [page(1, *REPORT), page(2, *head[1:], heading=head[0], own=own)]
+        pages = [page(1, *REPORT), page(2, *heading[1:], heading=heading[0], own=own)]
         assert [p.first_page for p in split(document(*pages), {}).papers] == starts
 
 
@@ -402,20 +404,20 @@ def test_appendix_in_the_file_of_its_report(before: str, first: str, starts: boo
     pages = [page(1, *AGENDA), page(2, *REPORT, before, item="5"), page(3, first, *TEXT)]
     papers = split(document(*pages, outline=[("Agenda", 0, 1), ("5 Flood Relief", 0, 2)]), {}).papers
     wanted = [("report", "5", 2, 2), ("appendix", "5", 3, 3)] if starts else [("report", "5", 2, 3)]
-    assert shape(papers[1:]) == wanted
+    assert summary(papers[1:]) == wanted
 
 
 def test_briefing_addressed_to_the_meeting_is_the_report_of_its_item() -> None:
     briefing = page(2, "Housing Scrutiny Commission", "4 May 2031", PROSE, item="5", heading="Briefing: Play areas")
-    laid = document(page(1, *AGENDA), briefing, outline=[("Agenda", 0, 1), ("5 Play areas", 0, 2)])
-    assert shape(split(laid, {}).papers)[1] == ("report", "5", 2, 2)
+    layout = document(page(1, *AGENDA), briefing, outline=[("Agenda", 0, 1), ("5 Play areas", 0, 2)])
+    assert summary(split(layout, {}).papers)[1] == ("report", "5", 2, 2)
 
 
 def test_summons_with_long_questions_is_a_front_sheet() -> None:
     first = page(1, "To: each Member", "You are requested to attend a meeting on 4 May 2031.", "A G E N D A")
     for number in range(1, 9):
         first.items += [Block("heading", "Report on a question from a councillor", f"{number}."), block(PROSE * 4)]
-    assert shape(split(document(first), {}).papers) == [("front_sheet", None, 1, 1)]
+    assert summary(split(document(first), {}).papers) == [("front_sheet", None, 1, 1)]
 
 
 def test_advice_on_declaring_interests_is_not_a_report() -> None:

@@ -15,7 +15,7 @@ from agendaparse.roles.papers.features import features
 from agendaparse.roles.papers.kinds import ranked
 from tests.conftest import ROOT
 from tests.training.blocks import compare, labelled_blocks, mean_of, weights_win
-from tests.training.labelled import Labelled, labelled
+from tests.training.labelled import LabelledPaper, labelled
 from tests.training.regression import Weights, even_shares, fit
 
 WEIGHTS = ROOT / "src/agendaparse/roles/papers/kinds.json"
@@ -26,49 +26,49 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("task", choices=("fit", "compare"))
     parser.add_argument("--only", choices=("kinds", "blocks"), help="compare one of the two")
-    parser.add_argument("--keep", type=Path, help="folder for laid-out files: the next run is then quick")
+    parser.add_argument("--keep", type=Path, help="folder in which to cache the layout of each file between runs")
     args = parser.parse_args()
     if args.task == "fit":
-        kinds = Kinds(list(labelled(args.keep)))
+        kinds = KindSamples(list(labelled(args.keep)))
         WEIGHTS.write_text(json.dumps(kinds.fitted(), indent=1, sort_keys=True) + "\n", "utf8")
         print(f"{len(kinds.papers)} papers of {len({paper.body for paper in kinds.papers})} bodies")
         return
     if args.only != "blocks":
-        Kinds(list(labelled(args.keep))).compare()
+        KindSamples(list(labelled(args.keep))).compare()
     if args.only != "kinds":
         compare_blocks(args.keep)
 
 
-class Kinds:
+class KindSamples:
     """Papers whose kind is known, with their features."""
 
-    def __init__(self, papers: list[Labelled]) -> None:
+    def __init__(self, papers: list[LabelledPaper]) -> None:
         self.papers = papers
         self.samples = [(features(one.pages, first=one.first, title=one.title), one.kind) for one in papers]
         self.shares = even_shares([(one.body, one.kind) for one in papers])
 
     def fitted(self, left_out: str | None = None) -> Weights:
-        seen = [at for at, paper in enumerate(self.papers) if paper.body != left_out]
-        return fit([self.samples[at] for at in seen], [self.shares[at] for at in seen])
+        seen = [index for index, paper in enumerate(self.papers) if paper.body != left_out]
+        return fit([self.samples[index] for index in seen], [self.shares[index] for index in seen])
 
     def compare(self) -> None:
-        right: dict[str, Counter[bool]] = defaultdict(Counter)
+        correct: dict[str, Counter[bool]] = defaultdict(Counter)
         for left_out in sorted({paper.body for paper in self.papers}):
             weights = self.fitted(left_out)
             for paper, (found, kind) in zip(self.papers, self.samples, strict=True):
                 if paper.body == left_out:
-                    told = ranked(found, weights)
-                    right[kind][told[0][0] == kind] += 1
-                    if told[0][0] != kind:
-                        best = ", ".join(f"{name} {share:.2f}" for name, share in told[:3])
-                        print(f"{paper.name} page {paper.pages[0].number}: {kind}, told {best}")
-        for kind, counts in sorted(right.items()):
-            print(f"{kind:18} {counts[True]:4} of {counts.total():4} right")
+                    predicted = ranked(found, weights)
+                    correct[kind][predicted[0][0] == kind] += 1
+                    if predicted[0][0] != kind:
+                        best = ", ".join(f"{name} {share:.2f}" for name, share in predicted[:3])
+                        print(f"{paper.name} page {paper.pages[0].number}: {kind}, predicted {best}")
+        for kind, counts in sorted(correct.items()):
+            print(f"{kind:18} {counts[True]:4} of {counts.total():4} correct")
 
 
-def compare_blocks(keep: Path | None) -> None:
+def compare_blocks(cache: Path | None) -> None:
     """Print the F1 for each role and council, and whether rules or weights should decide that role."""
-    for role, samples in labelled_blocks(keep).items():
+    for role, samples in labelled_blocks(cache).items():
         scores = compare(samples)
         print(f"\n{role}: {sum(sample.gold for sample in samples)} of {len(samples)} blocks")
         print(f"{'':24} {'rules':>9} {'left out':>9} {'seen':>9}")

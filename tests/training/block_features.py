@@ -23,75 +23,84 @@ from agendaparse.roles.series import INDENT_TOLERANCE, Numbered, find_series, pa
 
 Features = dict[str, float]
 
-LOOKS = ("bold", "italic", "underlined", "capitals", "centred", "bullet", "lead")
+STYLE_FLAGS = ("bold", "italic", "underlined", "capitals", "centred", "bullet", "lead")
 LENGTHS = (3, 8, 16, 40)  # words
 SHARED = ("standing", "in the series", "sentence", "numbered")
-"""What counts for a block when others that are set like it have it."""
+"""The features whose mean over all blocks in one style is a feature of each of them."""
 
 
 def block_features(blocks: Sequence[Block]) -> list[Features]:
     """Return the features of each block: its own, its neighbours', and those of blocks with the same style."""
     series = _series(blocks)
     size, left = median(block.size for block in blocks), median(block.left for block in blocks)
-    own = [_own(block, size, left) | {"in the series": float(at in series)} for at, block in enumerate(blocks)]
-    alike: dict[object, list[Features]] = defaultdict(list)
+    own = [
+        _own_features(block, size, left) | {"in the series": float(index in series)}
+        for index, block in enumerate(blocks)
+    ]
+    by_style: dict[object, list[Features]] = defaultdict(list)
     for block, found in zip(blocks, own, strict=True):
-        alike[_setting(block)].append(found)
+        by_style[_style_key(block)].append(found)
     shared = {
-        setting: {f"alike: {name}": fmean(one.get(name, 0.0) for one in group) for name in SHARED}
-        | {"alike: few": float(len(group) < 3), "alike: most": len(group) / len(blocks)}
-        for setting, group in alike.items()
+        style: {f"same style: {name}": fmean(one.get(name, 0.0) for one in group) for name in SHARED}
+        | {"same style: few": float(len(group) < 3), "same style: most": len(group) / len(blocks)}
+        for style, group in by_style.items()
     }
-    made: list[Features] = []
+    features: list[Features] = []
     under = None
-    for at, block in enumerate(blocks):
-        found = {"always": 1.0, "place": at / len(blocks), f"under {under}": 1.0} | own[at] | shared[_setting(block)]
-        for side, other in (("above", at - 1), ("below", at + 1)):
+    for index, block in enumerate(blocks):
+        found = (
+            {"always": 1.0, "position": index / len(blocks), f"under {under}": 1.0}
+            | own[index]
+            | shared[_style_key(block)]
+        )
+        for side, other in (("above", index - 1), ("below", index + 1)):
             if 0 <= other < len(blocks):
                 found |= {f"{side}: {name}": value for name, value in own[other].items()}
-        made.append(found)
+        features.append(found)
         kind = heading_kind(split_number(block.text)[1].partition(":")[0])
         under = kind or (None if block.kind == "heading" else under)
-    return made
+    return features
 
 
-def _own(block: Block, size: float, left: float) -> Features:
+def _own_features(block: Block, size: float, left: float) -> Features:
     text = block.text
     label = parse_label(block.label or "")
-    holds = {name: bool(getattr(block, name)) for name in LOOKS} | {
+    flags = {name: bool(getattr(block, name)) for name in STYLE_FLAGS} | {
         block.kind: True,
         f"label {label.kind}{label.style}" if label else "no label": True,
         "numbered": block.numeral is not None or text[:1].isdecimal(),
         "larger": block.size > size,
         "smaller": block.size < size,
-        "set in": block.left > left + INDENT_TOLERANCE,
-        "set out": block.left < left - INDENT_TOLERANCE,
+        "indented": block.left > left + INDENT_TOLERANCE,
+        "outdented": block.left < left - INDENT_TOLERANCE,
         f"ends in {text[-1] if text[-1] in '.:;,' else 'a word'}": True,
-        "opens small": text[0].islower(),
+        "starts in lower case": text[0].islower(),
         "standing": STANDING_ITEMS.search(text[:60]) is not None,
         "sentence": SENTENCE_WORD.search(text[:80]) is not None,
         "person": starts_with_person(text),
         "attendance": attendance_label(text) is not None,
         "pages": find_page_range(text) is not None,
-        "opens a decision": opening_cue(text, set_apart=block.emphasised) is not None,
-        "holds a decision": bool(find_cues(text, set_apart=block.emphasised)),
+        "starts with a decision cue": opening_cue(text, set_apart=block.emphasised) is not None,
+        "has a decision cue": bool(find_cues(text, set_apart=block.emphasised)),
     }
-    holds |= {f"up to {most} words": block.word_count <= most for most in LENGTHS} | dict.fromkeys(cues_in(text), True)
-    return {name: 1.0 for name, so in holds.items() if so}
+    flags |= {f"up to {most} words": block.word_count <= most for most in LENGTHS} | dict.fromkeys(cues_in(text), True)
+    return {name: 1.0 for name, is_set in flags.items() if is_set}
 
 
-def _setting(block: Block) -> object:
+def _style_key(block: Block) -> object:
     return block.emphasis, bool(block.lead), block.numeral is not None, round(block.left / INDENT_TOLERANCE)
 
 
 def _series(blocks: Sequence[Block]) -> set[int]:
     """The blocks whose numbers are the longest series of the paper."""
     lines: list[Numbered] = []
-    for at, block in enumerate(blocks):
+    for index, block in enumerate(blocks):
         label = parse_label(block.full_text)
         if label is not None and label.kind != "bullet":
-            marks = frozenset(["apart"] if block.emphasised or block.lead else [])
+            emphasis = frozenset(["emphasised"] if block.emphasised or block.lead else [])
             lines.append(
-                Numbered(at, label.value, *pattern_and_count(label), marks, block.left, block.size, 0.1 + len(marks))
+                Numbered(
+                    index, label.value, *pattern_and_count(label), emphasis, block.left, block.size, 0.1 + len(emphasis)
+                )
             )
     return {line.index for line in find_series(lines)[0]}

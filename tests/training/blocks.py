@@ -15,7 +15,7 @@ from agendaparse.roles.papers.kinds import ranked
 from tests.gate.papers import papers
 from tests.training.block_features import Features, block_features
 from tests.training.gold_roles import TASKS, Gold
-from tests.training.labelled import laid_out
+from tests.training.labelled import cached_layout
 from tests.training.regression import Weights, fit
 
 PENALTY, STEPS = 0.0002, 500
@@ -27,7 +27,7 @@ class Sample(NamedTuple):
     council: str
     features: Features
     gold: bool
-    ruled: bool
+    by_rules: bool
 
 
 class Scores(NamedTuple):
@@ -38,31 +38,37 @@ class Scores(NamedTuple):
     seen: float
 
 
-def labelled_blocks(keep: Path | None = None) -> dict[str, list[Sample]]:
+def labelled_blocks(cache: Path | None = None) -> dict[str, list[Sample]]:
     """Return, for each role, the blocks of all real papers whose gold covers it. No text is stored."""
     found: dict[str, list[Sample]] = {role: [] for role in TASKS}
     for paper in papers():
-        if paper.wide or paper.body == paper.suite or (laid := laid_out(paper.path, keep)) is None:
+        if paper.wide or paper.body == paper.suite or (layout := cached_layout(paper.path, cache)) is None:
             continue
-        for role, samples in samples_of(paper.body, laid, paper.gold):
+        for role, samples in samples_of(paper.body, layout, paper.gold):
             found[role] += samples
     return found
 
 
-def samples_of(council: str, laid: DocumentLayout, gold: Gold) -> Iterator[tuple[str, list[Sample]]]:
+def samples_of(council: str, layout: DocumentLayout, gold: Gold) -> Iterator[tuple[str, list[Sample]]]:
     """Return the blocks of one file for each role that its gold covers."""
-    sections = gather(laid).sections  # this sets each block's role
+    sections = gather(layout).sections  # this sets each block's role
     for role, task in TASKS.items():
         spans = [(one.first_page, one.last_page) for one in sections if one.kind == task.kind]
         pages = [
             page
-            for page in laid.pages
+            for page in layout.pages
             if any(first <= page.number <= last if first and last else len(sections) == 1 for first, last in spans)
         ]
         blocks = [block for page in pages for block in blocks_in(page.items) if sum(map(str.isalpha, block.text)) > 2]
         if blocks and (labels := task.label(gold, blocks)):
             found = block_features(blocks)
-            yield role, [Sample(council, found[at], so, blocks[at].has_role(*task.roles)) for at, so in labels.items()]
+            yield (
+                role,
+                [
+                    Sample(council, found[index], is_gold, blocks[index].has_role(*task.roles))
+                    for index, is_gold in labels.items()
+                ],
+            )
 
 
 def compare(samples: Sequence[Sample]) -> dict[str, Scores]:
@@ -72,8 +78,11 @@ def compare(samples: Sequence[Sample]) -> dict[str, Scores]:
     for council in sorted({sample.council for sample in samples if sample.gold}):
         own = [sample for sample in samples if sample.council == council]
         others = fitted([sample for sample in samples if sample.council != council])
-        answers = ([one.ruled for one in own], *([says(by, one.features) for one in own] for by in (others, seen)))
-        found[council] = Scores(*(_f1(own, told) for told in answers))
+        answers = (
+            [one.by_rules for one in own],
+            *([predicts(by, one.features) for one in own] for by in (others, seen)),
+        )
+        found[council] = Scores(*(_f1(own, predictions) for predictions in answers))
     return found
 
 
@@ -94,10 +103,10 @@ def fitted(samples: Sequence[Sample]) -> Weights:
     return fit([(sample.features, "yes" if sample.gold else "no") for sample in samples], shares, PENALTY, STEPS)
 
 
-def says(weights: Weights, features: Features) -> bool:
+def predicts(weights: Weights, features: Features) -> bool:
     return str(ranked(features, weights)[0][0]) == "yes"
 
 
-def _f1(samples: Sequence[Sample], told: Sequence[bool]) -> float:
-    right = sum(sample.gold and answer for sample, answer in zip(samples, told, strict=True))
-    return 2 * right / (sum(told) + sum(sample.gold for sample in samples))
+def _f1(samples: Sequence[Sample], predictions: Sequence[bool]) -> float:
+    correct = sum(sample.gold and answer for sample, answer in zip(samples, predictions, strict=True))
+    return 2 * correct / (sum(predictions) + sum(sample.gold for sample in samples))

@@ -10,15 +10,15 @@ import regex
 
 from agendaparse.document import Block
 
-OPENING = 5  # words by which a title is found
-BEFORE_ITEMS = 3  # words of a number that may precede it
-PHRASE = 4  # words in a row that a block shares with a text
-FEWEST = 6  # words of a block that shows whether it belongs to a text
+TITLE_WORDS = 5  # words by which a title is found
+MAX_NUMBER_WORDS = 3  # words of a number that may precede it
+PHRASE_WORDS = 4  # words in a row that a block shares with a text
+MIN_WORDS = 6  # words of a block that shows whether it belongs to a text
 
 Gold = Mapping[str, Any]
 Words = tuple[str, ...]
 Labels = dict[int, bool]
-"""Whether a block has a role, by its place; those of which the gold does not tell are left out."""
+"""Whether each block has a role, by index. Blocks that the gold does not cover are left out."""
 
 
 class Task(NamedTuple):
@@ -33,23 +33,23 @@ def words_of(text: str) -> Words:
     return tuple(regex.findall(r"[^\W_]+", text.casefold().replace("&", " and ")))
 
 
-def headed(titles: Sequence[str], blocks: Sequence[Block]) -> dict[int, int]:
+def align_titles(titles: Sequence[str], blocks: Sequence[Block]) -> dict[int, int]:
     """Find the block that starts with each title, aligning as many titles as possible in order."""
     texts = [words_of(block.text) for block in blocks]
     best: list[tuple[float, dict[int, int]]] = [(0.0, {})] * (len(texts) + 1)  # among the first so many blocks
     for number, title in enumerate(map(words_of, titles)):
         before, best = best, best[:1]
-        for at, text in enumerate(texts):
-            worth = _opens(title, text)
-            found = [(before[at][0] + worth, before[at][1] | {number: at})] if worth else []
-            best.append(max([best[at], before[at + 1], *found], key=lambda one: one[0]))
+        for index, text in enumerate(texts):
+            score = _match_score(title, text)
+            found = [(before[index][0] + score, before[index][1] | {number: index})] if score else []
+            best.append(max([best[index], before[index + 1], *found], key=lambda one: one[0]))
     return best[-1][1]
 
 
-def _opens(title: Words, text: Words) -> float:
+def _match_score(title: Words, text: Words) -> float:
     """Score above 1 if a text starts with a title, ignoring its number, and higher the more it covers; else 0."""
-    for start, word in enumerate(text[: BEFORE_ITEMS + 1]):
-        head = text[start : start + min(OPENING, len(title))]
+    for start, word in enumerate(text[: MAX_NUMBER_WORDS + 1]):
+        head = text[start : start + min(TITLE_WORDS, len(title))]
         if head and head == title[: len(head)] and (len(head) > 1 or len(title) == 1):
             return 1 + min(len(title), len(text) - start) / max(len(title), len(text) - start) / 2
         if word.isalpha() and len(word) > 4:
@@ -57,27 +57,27 @@ def _opens(title: Words, text: Words) -> float:
     return 0.0
 
 
-def chunks_with(texts: Sequence[str], blocks: Sequence[Block], places: range) -> Labels:
+def chunks_with(texts: Sequence[str], blocks: Sequence[Block], indices: range) -> Labels:
     """Whether each block is mostly one of the texts or contains most of one. Lead-ins and short lines are skipped."""
     quoted = [_phrases(text) for text in texts]
     every = set().union(*quoted)
     found: Labels = {}
-    for at in places:
-        own = _phrases(blocks[at].text)
-        if blocks[at].word_count >= FEWEST and not blocks[at].text.rstrip(" -–").endswith(":"):
-            found[at] = 2 * len(own & every) > len(own) or any(2 * len(own & one) > len(one) for one in quoted)
+    for index in indices:
+        own = _phrases(blocks[index].text)
+        if blocks[index].word_count >= MIN_WORDS and not blocks[index].text.rstrip(" -–").endswith(":"):
+            found[index] = 2 * len(own & every) > len(own) or any(2 * len(own & one) > len(one) for one in quoted)
     return found
 
 
 def _phrases(text: str) -> set[Words]:
     words = words_of(text)
-    return {words[at : at + PHRASE] for at in range(len(words) - PHRASE + 1)}
+    return {words[index : index + PHRASE_WORDS] for index in range(len(words) - PHRASE_WORDS + 1)}
 
 
 def _texts(record: Gold, field: str) -> list[str] | None:
     """The texts of a record's decisions or recommendations; None where the gold does not quote them all."""
-    told = record.get(field)
-    return [one["text"] for one in told] if told is not None and all(one.get("text") for one in told) else None
+    records = record.get(field)
+    return [one["text"] for one in records] if records is not None and all(one.get("text") for one in records) else None
 
 
 def _items(gold: Gold) -> list[Gold]:
@@ -87,26 +87,26 @@ def _items(gold: Gold) -> list[Gold]:
 def _titles(items: Sequence[Gold], blocks: Sequence[Block]) -> Labels:
     if not items or not all("title" in item for item in items):
         return {}
-    places = set(headed([item["title"] or "" for item in items], blocks).values())
-    return {at: at in places for at, block in enumerate(blocks) if block.text[0] + block.text[-1] != "()"}
+    indices = set(align_titles([item["title"] or "" for item in items], blocks).values())
+    return {index: index in indices for index, block in enumerate(blocks) if block.text[0] + block.text[-1] != "()"}
 
 
 def _decisions(gold: Gold, blocks: Sequence[Block]) -> Labels:
     """Label the blocks between two matched headings, if the gold has that item's decisions."""
     items = _items(gold)
-    places = headed([item.get("title") or "" for item in items], blocks) | {len(items): len(blocks)}
+    indices = align_titles([item.get("title") or "" for item in items], blocks) | {len(items): len(blocks)}
     found: Labels = {}
-    for (number, start), (following, end) in pairwise(places.items()):
+    for (number, start), (following, end) in pairwise(indices.items()):
         if following == number + 1 and (texts := _texts(items[number], "resolutions")) is not None:
             found |= chunks_with(texts, blocks, range(start + 1, end))
     return found
 
 
 def _recommendations(gold: Gold, blocks: Sequence[Block]) -> Labels:
-    told = [_texts(report, "recommendations") for report in gold.get("reports") or ()]
-    if not told or None in told:
+    quoted = [_texts(report, "recommendations") for report in gold.get("reports") or ()]
+    if not quoted or None in quoted:
         return {}
-    return chunks_with([text for texts in told for text in texts or ()], blocks, range(len(blocks)))
+    return chunks_with([text for texts in quoted for text in texts or ()], blocks, range(len(blocks)))
 
 
 TASKS = {

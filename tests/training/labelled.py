@@ -19,23 +19,23 @@ from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
 from tests.gate.papers import Paper, papers
 
-KNOWN = {"appendix": "other"}  # an appendix is identified by its position and title
+TRAINED_AS = {"appendix": "other"}  # an appendix is identified by its position and title
 SKETCHES = Path(__file__).with_name("sketches.txt")
 PARTS = {"agenda": "front_sheet", "meeting": "front_sheet", "minutes": "minutes", "reports": "report"}
-"""The kind of a lone paper by the one part of the result that its gold fills."""
+"""The kind of a standalone paper, by the one part of the result that its gold fills."""
 
 
 @dataclass(frozen=True)
-class Labelled:
-    """A paper and what it is.
+class LabelledPaper:
+    """A paper with its known kind.
 
     Attributes:
         name: The file it was cut from.
-        body: Whose it is: all papers of one body are left out together.
-        kind: What it is.
+        body: Its council. All papers of one council are held out together.
+        kind: Its section kind.
         pages: Its pages after layout.
-        first: Whether it opens its file.
-        title: Its title in the outline, or None.
+        first: Whether it is the first paper of its file.
+        title: Its bookmark, or None.
     """
 
     name: str
@@ -46,35 +46,35 @@ class Labelled:
     title: str | None = None
 
 
-def labelled(keep: Path | None = None) -> Iterator[Labelled]:
+def labelled(cache: Path | None = None) -> Iterator[LabelledPaper]:
     """Every paper whose kind is known.
 
     Args:
-        keep: Folder in which laid-out files are kept from one run to the next, for scans take minutes.
+        cache: A folder for the layout of each file between runs, because scans take minutes.
     """
     for name, body, path, facts in _files():
-        if not (cuts := _cuts(facts)):
+        if not (spans := _page_spans(facts)):
             continue
-        laid = laid_out(path, keep)
-        if laid is None:
+        layout = cached_layout(path, cache)
+        if layout is None:
             continue
-        break_pages_at_papers(laid)
-        for at, (kind, first, last) in enumerate(cuts):
-            pages = [page for page in laid.pages if first <= page.number <= (last or page.number)]
+        break_pages_at_papers(layout)
+        for index, (kind, first, last) in enumerate(spans):
+            pages = [page for page in layout.pages if first <= page.number <= (last or page.number)]
             if kind != "blank" and any(page.items for page in pages):
-                yield Labelled(name, body, KNOWN.get(kind, kind), pages, first=at == 0)
+                yield LabelledPaper(name, body, TRAINED_AS.get(kind, kind), pages, first=index == 0)
     yield from sketches()
 
 
-def sketches() -> Iterator[Labelled]:
+def sketches() -> Iterator[LabelledPaper]:
     """Return short invented examples of the rare kinds."""
     _, *parts = f"\n{SKETCHES.read_text('utf8')}".split("\n= ")
-    for at, part in enumerate(parts, 1):
-        (said, *lines) = part.strip().split("\n")
-        kind, _, place = said.partition(", ")
+    for index, part in enumerate(parts, 1):
+        (header, *lines) = part.strip().split("\n")
+        kind, _, position = header.partition(", ")
         page = PageLayout(1, 595, 842, [Block("paragraph", line) for line in lines])
-        title = place.partition(" outlined ")[2] or None
-        yield Labelled(f"sketch {at}", f"sketch {at}", kind, [page], place.startswith("first"), title)
+        title = position.partition(" outlined ")[2] or None
+        yield LabelledPaper(f"sketch {index}", f"sketch {index}", kind, [page], position.startswith("first"), title)
 
 
 def _files() -> Iterator[tuple[str, str, Path, Mapping[str, Any]]]:
@@ -92,7 +92,7 @@ def _files() -> Iterator[tuple[str, str, Path, Mapping[str, Any]]]:
                 )
 
 
-def _cuts(facts: Mapping[str, Any]) -> list[tuple[str, int, int | None]]:
+def _page_spans(facts: Mapping[str, Any]) -> list[tuple[str, int, int | None]]:
     """Return the kind, first page and last page of each paper in a file; none if the gold does not have them."""
     if facts.get("sections"):
         return [(cut["kind"], cut.get("first_page") or 1, cut.get("last_page")) for cut in facts["sections"]]
@@ -102,21 +102,21 @@ def _cuts(facts: Mapping[str, Any]) -> list[tuple[str, int, int | None]]:
     return [(filled.pop() if filled else "other", 1, None)]
 
 
-def laid_out(path: Path, keep: Path | None) -> DocumentLayout | None:
-    """Return a file after layout, cached in the folder `keep`; None if it cannot be read."""
-    kept = keep / hashlib.sha256(path.read_bytes()).hexdigest()[:16] if keep else None
-    if kept is not None and kept.exists():
-        found: DocumentLayout = pickle.loads(kept.read_bytes())
+def cached_layout(path: Path, cache: Path | None) -> DocumentLayout | None:
+    """Return a file after layout, cached in the folder `cache`; None if it cannot be read."""
+    cached = cache / hashlib.sha256(path.read_bytes()).hexdigest()[:16] if cache else None
+    if cached is not None and cached.exists():
+        found: DocumentLayout = pickle.loads(cached.read_bytes())
         return found
     try:
-        laid = lay_out(read(path))
+        layout = lay_out(read(path))
     except Exception as error:  # a file that cannot be read costs one paper, not the run
         print(f"not read: {path}: {error}", file=sys.stderr)
         return None
-    if kept is not None:
-        kept.parent.mkdir(parents=True, exist_ok=True)
-        kept.write_bytes(pickle.dumps(laid))
-    return laid
+    if cached is not None:
+        cached.parent.mkdir(parents=True, exist_ok=True)
+        cached.write_bytes(pickle.dumps(layout))
+    return layout
 
 
 def _body(paper: Paper) -> str:

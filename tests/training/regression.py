@@ -38,9 +38,9 @@ def fit(
     rate = 1.0 / (0.5 * float(np.linalg.norm(x * np.sqrt(share), 2)) ** 2 + penalty)
     for step in range(steps):  # Nesterov's accelerated descent
         scores = x @ ahead
-        likely = np.exp(scores - scores.max(axis=1, keepdims=True))
-        likely /= likely.sum(axis=1, keepdims=True)
-        moved = ahead - rate * (x.T @ ((likely - y) * share) + penalty * ahead)
+        probabilities = np.exp(scores - scores.max(axis=1, keepdims=True))
+        probabilities /= probabilities.sum(axis=1, keepdims=True)
+        moved = ahead - rate * (x.T @ ((probabilities - y) * share) + penalty * ahead)
         ahead = moved + (step / (step + 3)) * (moved - weights)
         if np.abs(moved - weights).max() < 1e-7:
             break

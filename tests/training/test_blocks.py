@@ -8,8 +8,8 @@ from agendaparse.document import Block
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored
 from tests.training.blocks import Sample, Scores, compare, fitted, samples_of, weights_win
-from tests.training.gold_roles import TASKS, headed
-from tests.training.labelled import laid_out
+from tests.training.gold_roles import TASKS, align_titles
+from tests.training.labelled import cached_layout
 
 LINES = [
     "Present: Councillors Ash and Elm",
@@ -25,28 +25,31 @@ BLOCKS = [Block(text=line) for line in LINES]
 
 
 def test_titles_are_matched_in_order_after_their_numbers() -> None:
-    assert headed(["Apologies", "Planning", "Finance", "Trees"], BLOCKS) == {0: 1, 2: 3, 3: 6}
+    assert align_titles(["Apologies", "Planning", "Finance", "Trees"], BLOCKS) == {0: 1, 2: 3, 3: 6}
 
 
-def test_blocks_of_an_item_whose_decisions_the_gold_leaves_open_have_no_label() -> None:
+def test_blocks_are_unlabelled_if_the_gold_omits_their_decisions() -> None:
     items = [{"title": "Finance", "resolutions": [{"text": "that the bill for the pond be paid."}]}, {"title": "Trees"}]
     assert TASKS["decision"].label({"minutes": [{"items": items}]}, BLOCKS) == {4: True, 5: False}
 
 
-def test_the_rules_agree_with_the_labels_of_a_pack_that_is_read_right() -> None:
+def test_the_rules_agree_with_the_labels_of_a_correctly_parsed_pack() -> None:
     pack = load("brackenshire-scrutiny")
-    laid = laid_out(stored(pack, "pack.pdf"), None)
-    assert laid is not None
-    found = dict(samples_of("brackenshire", laid, json.loads(pack.expected("pack.pdf").read_text("utf8"))))
+    layout = cached_layout(stored(pack, "pack.pdf"), None)
+    assert layout is not None
+    found = dict(samples_of("brackenshire", layout, json.loads(pack.expected("pack.pdf").read_text("utf8"))))
     assert set(found) == set(TASKS)
     for role, samples in found.items():
         assert any(one.gold for one in samples), role
-        assert sum(one.gold != one.ruled for one in samples) <= 1, role
+        assert sum(one.gold != one.by_rules for one in samples) <= 1, role
 
 
-def council(name: str, mark: str) -> list[Sample]:
+def council(name: str, feature: str) -> list[Sample]:
     """Return headings that one feature identifies and the rules all miss, and body text."""
-    return [Sample(name, {"always": 1.0, mark: 1.0}, True, False), *[Sample(name, {"always": 1.0}, False, False)] * 3]
+    return [
+        Sample(name, {"always": 1.0, feature: 1.0}, True, False),
+        *[Sample(name, {"always": 1.0}, False, False)] * 3,
+    ]
 
 
 def test_a_council_is_scored_with_weights_fitted_on_the_others() -> None:

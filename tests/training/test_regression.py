@@ -17,11 +17,11 @@ def test_fitting_is_deterministic_and_separates_the_kinds() -> None:
     shares = even_shares([(paper.body, paper.kind) for paper in papers])
     fitted = fit(samples, shares)
     assert fit(samples, shares) == fitted
-    right = sum(ranked(found, fitted)[0][0] == kind for found, kind in samples)
-    assert right > 0.9 * len(samples)
+    correct = sum(ranked(found, fitted)[0][0] == kind for found, kind in samples)
+    assert correct > 0.9 * len(samples)
 
 
 def test_every_weighted_feature_is_in_the_vocabulary() -> None:
-    weighed = {name for by in weights().values() for name in by}
-    cues = {name.removesuffix(f" {form}") for name in weighed for form in CUE_FORMS if name.endswith(f" {form}")}
+    weighted = {name for by in weights().values() for name in by}
+    cues = {name.removesuffix(f" {form}") for name in weighted for form in CUE_FORMS if name.endswith(f" {form}")}
     assert cues - {"case", "date", "time"} <= set(CUES)

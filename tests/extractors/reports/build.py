@@ -1,4 +1,4 @@
-"""Papers written by hand, without geometry, as the readers of text conversions give them."""
+"""Build reports from short texts without geometry, as the readers of converted files do."""
 
 from __future__ import annotations
 
@@ -36,8 +36,8 @@ def table(*rows: list[str], header: bool = False, ruled: bool = True) -> Table:
 
 
 def items(text: str) -> list[Item]:
-    """Lines to blocks: "# " opens a heading, "| " a row of a table."""
-    made: list[Item] = []
+    """Convert lines to blocks and tables: "# " starts a heading and "| " a table row."""
+    built: list[Item] = []
     rows: list[list[str]] = []
     for line in [*text.strip().splitlines(), ""]:
         line = line.strip()
@@ -45,14 +45,14 @@ def items(text: str) -> list[Item]:
             rows.append([cell.strip() for cell in line.strip("|").split("|")])
             continue
         if rows:
-            made.append(table(*rows))
+            built.append(table(*rows))
             rows = []
         if line.startswith("#"):
             depth = len(line) - len(line.lstrip("#"))
-            made.append(heading(line.lstrip("# "), depth))
+            built.append(heading(line.lstrip("# "), depth))
         elif line:
-            made.append(para(line))
-    return made
+            built.append(para(line))
+    return built
 
 
 def report(text: str, *, item: str | None = None, title: str | None = None) -> Report:

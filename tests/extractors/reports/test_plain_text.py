@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import agendaparse
 from agendaparse.models.report import Report
-from tests.extractors.reports.build import report as made
+from tests.extractors.reports.build import report as report_without_geometry
 
 BODY = """
 1.    PURPOSE
@@ -21,7 +21,7 @@ def report(text: str) -> Report:
     return found
 
 
-def test_labels_in_a_row_over_their_values() -> None:
+def test_labels_in_a_row_above_their_values() -> None:
     found = report(f"""
  Item No.          Classification:        Date:                    Meeting Name:
  7                 Open                   18 May 2032              Streets Committee
@@ -85,8 +85,8 @@ def test_a_job_title_under_a_report_is_a_signature() -> None:
     assert report(f"{HEAD}{BODY}{tail.replace('Streets', 'Parks')}").signatories == ()
 
 
-def test_a_short_line_is_a_heading_where_paragraphs_count_on_below_its_number() -> None:
-    found = made("""
+def test_a_short_line_is_a_heading_if_paragraphs_are_numbered_under_it() -> None:
+    found = report_without_geometry("""
 Report of: Olive Tarn, Clerk of Works
 1. Where we are
 1.1 The Council keeps forty salt bins in the streets of the old town.
@@ -100,7 +100,7 @@ Report of: Olive Tarn, Clerk of Works
 
 def test_a_line_between_paragraphs_is_a_heading_where_the_known_headings_are_plain() -> None:
     long = "has been read by the officers of the works department, who found its figures right."
-    found = made(f"""
+    found = report_without_geometry(f"""
 Salt Bins on the Hill
 Purpose of report
 The survey {long}
@@ -118,14 +118,14 @@ Financial implications
 
 
 def test_a_name_above_a_telephone_number_at_the_end_is_a_contact() -> None:
-    found = made(f"""{BODY}For further information, contact the Works Unit:
+    found = report_without_geometry(f"""{BODY}For further information, contact the Works Unit:
 Olive Tarn, Clerk of Works
 01632 960217 olive.tarn@hill.gov.example""")
     assert [(one.name, one.telephone) for one in found.contact_officers] == [("Olive Tarn", "01632 960217")]
 
 
 def test_a_plain_title_is_the_line_that_names_no_council_body_date_or_author() -> None:
-    found = made("""
+    found = report_without_geometry("""
 Borough of Ambry
 Streets Committee
 4 May 2031
@@ -139,8 +139,8 @@ Report by the Clerk of Works
     assert [part.heading for part in found.content] == ["Background", "Conclusion"]
 
 
-def test_a_plain_topic_right_under_implications_is_one() -> None:
-    found = made("""
+def test_a_plain_topic_directly_under_implications_is_an_implication() -> None:
+    found = report_without_geometry("""
 Report of: Olive Tarn, Clerk of Works
 # Introduction
 Forty bins are worn.

@@ -3,16 +3,10 @@
 from __future__ import annotations
 
 import datetime as dt
-import importlib.util
-from pathlib import Path
 
 import pytest
 
-_SPEC = importlib.util.spec_from_file_location("report_build", Path(__file__).with_name("build.py"))
-assert _SPEC is not None
-assert _SPEC.loader is not None
-build = importlib.util.module_from_spec(_SPEC)
-_SPEC.loader.exec_module(build)
+from tests.extractors.reports import build
 
 LABELLED = """
 # Winter Gritting of Footways
@@ -60,7 +54,7 @@ Report to: Highways Committee Report by: Head of Streets Date: 4 November 2031
 # Introduction
 The Council grits 40 km of footway.
 """
-SPOKEN = """
+UNLABELLED = """
 AGENDA ITEM NO. 7
 # REPORT TO HIGHWAYS COMMITTEE
 4 NOVEMBER 2031
@@ -71,7 +65,7 @@ REPORT OF THE HEAD OF STREETS
 """
 
 
-@pytest.mark.parametrize("text", [LABELLED, FROM_TO, CAPITALS, GRID, ONE_LINE, SPOKEN])
+@pytest.mark.parametrize("text", [LABELLED, FROM_TO, CAPITALS, GRID, ONE_LINE, UNLABELLED])
 def test_every_style_gives_the_same_report(text: str) -> None:
     found = build.report(text)
     assert found.title is not None
@@ -111,7 +105,7 @@ def test_a_title_may_start_with_words_that_are_a_label_elsewhere() -> None:
     assert found.title == "Corporate Plan: Progress"
 
 
-def test_a_label_may_hang_on_the_answer_above_it() -> None:
+def test_a_label_may_depend_on_the_previous_answer() -> None:
     found = build.report(
         "| Subject: | Trees |\n| Report of: | Head |\n| Are wards affected? | Yes |\n"
         "| If yes, name(s) of ward(s): | Sallow Hill |\n# Introduction\nText."
@@ -135,14 +129,14 @@ def test_the_item_of_the_paper_overrides_a_printed_one() -> None:
     assert build.report(GRID, item="7a").agenda_item == "7a"
 
 
-def test_the_outline_titles_a_report_that_prints_no_title() -> None:
+def test_the_bookmark_is_the_title_if_none_is_printed() -> None:
     assert (
         build.report("Report of: Head of Streets\n# 1. Introduction\n1.1 Text.", title="Gritting").title == "Gritting"
     )
 
 
 @pytest.mark.parametrize(
-    ("printed", "said"),
+    ("printed", "expected"),
     [
         ("Yes - it affects two wards", True),
         ("No", False),
@@ -151,8 +145,8 @@ def test_the_outline_titles_a_report_that_prints_no_title() -> None:
         ("N/A", None),
     ],
 )
-def test_key_decision(printed: str, said: bool | None) -> None:
-    assert build.report(f"# Gritting\nKey Decision: {printed}\n# Introduction\nText.").key_decision is said
+def test_key_decision(printed: str, expected: bool | None) -> None:
+    assert build.report(f"# Gritting\nKey Decision: {printed}\n# Introduction\nText.").key_decision is expected
 
 
 def test_a_release_status_without_label_is_the_classification() -> None:
@@ -165,7 +159,7 @@ BODY = "# Gritting\nReport of: Head of Streets\n# 1. Introduction\n1.1 The Counc
 
 
 @pytest.mark.parametrize(
-    "back",
+    "end_matter",
     [
         "Wards affected: All",
         "# Background papers\nThe winter plan\nWards affected: All",
@@ -173,28 +167,28 @@ BODY = "# Gritting\nReport of: Head of Streets\n# 1. Introduction\n1.1 The Counc
         "Wards affected: All\nContact officer: Ada Brook, Head of Streets, ada.brook@example.gov.uk",
     ],
 )
-def test_wards_are_read_at_the_end_too(back: str) -> None:
-    found = build.report(BODY + back)
+def test_wards_are_read_at_the_end_too(end_matter: str) -> None:
+    found = build.report(BODY + end_matter)
     assert found.wards == "All"
     assert list(found.header) == ["Report of"]
     assert "All" not in [paper.title for paper in found.background_papers]
-    assert [contact.name for contact in found.contact_officers] == (["Ada Brook"] if "Ada" in back else [])
+    assert [contact.name for contact in found.contact_officers] == (["Ada Brook"] if "Ada" in end_matter else [])
 
 
 @pytest.mark.parametrize(
-    "back",
+    "end_matter",
     [
         "Ward: Abbey\nThe footbridge.\nWard: Canal\nThe towpath.",
         "Wards in the north wait longest.",
         "Local members: Councillor Ada Brook",
     ],
 )
-def test_wards_of_sites_and_their_members_are_not_the_reports(back: str) -> None:
-    assert build.report(BODY + back).wards is None
+def test_wards_of_sites_and_ward_members_are_not_the_wards_of_the_report(end_matter: str) -> None:
+    assert build.report(BODY + end_matter).wards is None
 
 
 @pytest.mark.parametrize(
-    ("line", "author", "committee", "day"),
+    ("line", "author", "committee", "date"),
     [
         (
             "Report of the Head of Streets to the Highways Committee, 4 November 2031",
@@ -220,10 +214,10 @@ def test_wards_of_sites_and_their_members_are_not_the_reports(back: str) -> None
     ],
 )
 def test_one_line_names_author_committee_and_date(
-    line: str, author: str, committee: str | None, day: dt.date | None
+    line: str, author: str, committee: str | None, date: dt.date | None
 ) -> None:
     found = build.report(f"{line}\n# Winter Gritting of Footways\n# 1. Purpose\n1.1 To agree the routes.")
-    assert (found.author, found.committee, found.date) == (author, committee, day)
+    assert (found.author, found.committee, found.date) == (author, committee, date)
     assert found.title == "Winter Gritting of Footways"
 
 
@@ -246,7 +240,7 @@ def test_the_meeting_date_under_labels_is_not_the_title() -> None:
         "# KEY DECISION\nThis is not a key one.\n# WARDS AFFECTED\nQuay and Moor\n# EXEMPT INFORMATION\nAppendix 2",
     ],
 )
-def test_decision_wards_and_exempt_matter_under_headings_at_the_end(end: str) -> None:
+def test_key_decision_wards_and_exemption_under_headings_at_the_end(end: str) -> None:
     found = build.report(f"Report of: Head of Streets\n# Gritting\n# 1. Introduction\n1.1 Text.\n{end}")
     assert (found.key_decision, found.wards, found.classification) == (False, "Quay and Moor", "Appendix 2")
 
@@ -256,7 +250,7 @@ def test_the_wards_of_each_site_are_not_those_of_the_report() -> None:
     assert build.report(f"Report of: Head of Streets\n# Gritting\n# 1. Quay Street\nText.\n{end}").wards is None
 
 
-def test_a_report_on_an_application_is_named_by_its_site_where_nothing_else_names_it() -> None:
+def test_an_application_report_without_a_title_is_named_by_its_site() -> None:
     block = "ITEM 1\nApplication reference: 31/0005/FUL\nSite: 12 Station Road\nProposal: Two dwellings\n"
     found = build.report(f"{block}# Site description\nA garden.\n# Planning considerations\nIt is acceptable.")
     assert (found.title, found.reference, found.implications) == ("12 Station Road", "31/0005/FUL", ())
@@ -265,7 +259,7 @@ def test_a_report_on_an_application_is_named_by_its_site_where_nothing_else_name
     assert named.title == "Two dwellings at the station"
 
 
-def test_lines_set_as_headings_over_the_title_are_no_title() -> None:
+def test_other_headings_above_the_title_are_not_the_title() -> None:
     found = build.report(
         "# Item No. 4\n# CABINET\n# 6 February 2025\n# Report of the Director - Place\n# Renewal of Library Vans\n"
         "# 1. Key Decision\n1.1 This is not a key decision.\n# 2. Background\n2.1 Text."
@@ -286,7 +280,7 @@ def test_a_label_may_be_followed_by_when_it_applies() -> None:
     assert [person.name for person in found.portfolio_holders] == ["Ada Brook"]
 
 
-def test_labels_put_together_from_the_usual_words() -> None:
+def test_labels_composed_of_the_usual_words() -> None:
     text = """
     Report title: Winter gritting
     Report to: Highways Committee
@@ -323,7 +317,7 @@ def test_a_record_of_a_decision() -> None:
     assert found.date == dt.date(2031, 1, 17)
 
 
-def test_a_letterhead_over_the_words_that_name_the_form() -> None:
+def test_a_letterhead_above_the_name_of_the_form() -> None:
     text = """
     # Township of Ambry
     # 45 Mill Street
@@ -340,7 +334,7 @@ def test_a_letterhead_over_the_words_that_name_the_form() -> None:
     assert [part.heading for part in found.content if part.heading] == ["Background"]
 
 
-def test_the_bare_item_number_may_precede_the_title() -> None:
+def test_the_item_number_alone_may_precede_the_title() -> None:
     found = build.report("""
 # STREETS COMMITTEE
 4 May 2031
@@ -351,7 +345,7 @@ To ask for salt bins.
     assert (found.title, found.agenda_item, found.committee) == ("SALT BINS ON THE HILL", "7", "STREETS COMMITTEE")
 
 
-def test_boxes_to_tick_answer_the_question_beside_them() -> None:
+def test_tick_boxes_answer_the_question_beside_them() -> None:
     found = build.report("""
 | Subject: | Salt Bins |
 | Are wards affected? | ☒ Yes | ☐ No |
@@ -362,7 +356,7 @@ Text.
     assert (found.wards, found.header["Are wards affected?"]) == ("Hill", "☒ Yes ☐ No")
 
 
-def test_a_bare_number_after_item_is_not_the_title() -> None:
+def test_a_number_after_the_label_item_is_not_the_title() -> None:
     found = build.report("""
 | Committee and Date | Item |
 | Streets Committee, 4 May 2031 | 7 Public |

@@ -95,7 +95,7 @@ def test_the_runner_up_and_the_margin_are_kept():
     assert contest.margin > 0
 
 
-def test_two_answers_in_adjacent_rows_stay_apart():
+def test_answers_in_adjacent_rows_are_not_joined():
     rows = [[(72, "*Subject:"), (260, TITLE)], [(72, "*Key decision:"), (260, "No")]]
     found = report_of(items(*rows, [(72, "*Full Council decision:"), (260, "No")]))
     assert (found.header["Key decision"], found.header["Full Council decision"]) == ("No", "No")

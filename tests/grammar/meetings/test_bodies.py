@@ -123,5 +123,5 @@ def test_a_meeting_may_say_in_brackets_how_it_was_held():
     assert "Parks Committee" in bodies_that_meet(text)
 
 
-def test_the_kind_of_meeting_is_not_part_of_a_heading_s_committee():
+def test_the_kind_of_meeting_is_not_part_of_the_committee_name():
     assert body_in_heading("Parks Committee – Blended Meeting") == "Parks Committee"

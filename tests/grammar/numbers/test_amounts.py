@@ -1,4 +1,4 @@
-"""Figures of tables as numbers."""
+"""Amounts in table cells."""
 
 from __future__ import annotations
 
@@ -41,13 +41,13 @@ def test_unit_of(text, unit):
     assert unit_of(text) == unit
 
 
-def test_the_column_tells_what_a_bare_figure_counts():
+def test_a_number_without_a_unit_takes_that_of_its_column():
     assert read_amount("(12.5)", "£000").pounds == -12500
     assert read_amount("£3", "£000").pounds == 3000
     assert read_amount("7").pounds is None
 
 
-def test_a_column_with_words_is_none_of_figures():
+def test_a_column_with_words_is_not_a_column_of_amounts():
     assert column_of_amounts(["1", "-", "", "(2)"]) == [Amount(1), None, None, Amount(-2)]
     assert column_of_amounts(["1", "two"]) is None
     assert column_of_amounts(["", "-"]) is None

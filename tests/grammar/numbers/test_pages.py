@@ -59,7 +59,7 @@ def test_page_range(text: str, first: int | None, last: int | None) -> None:
         ("Cofnodion / Minutes (Tudalennau / Pages 5 ymlaen)", "(Tudalennau / Pages 5 ymlaen)"),
     ],
 )
-def test_pages_that_go_on(text: str, raw: str) -> None:
+def test_open_ended_page_ranges(text: str, raw: str) -> None:
     found = find_page_range(text)
     assert found is not None
     assert (found.first, found.last, found.onwards, found.raw) == (5, 5, True, raw)
@@ -136,7 +136,7 @@ def test_blank_notice(text: str, want: bool) -> None:
 
 
 @given(st.integers(1, 4000), st.integers(0, 900))
-def test_a_range_printed_and_read_is_the_same(first: int, length: int) -> None:
+def test_ranges_and_stamps_round_trip(first: int, length: int) -> None:
     found = find_page_range("Work Plan 2024-25 " + f"(Pages {first} - {first + length})")
     assert found is not None
     assert (found.first, found.last) == (first, first + length)

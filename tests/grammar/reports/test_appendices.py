@@ -1,4 +1,4 @@
-"""What appendices are called."""
+"""The names and headings of appendices."""
 
 from __future__ import annotations
 

@@ -46,6 +46,6 @@ def test_emails() -> None:
 
 
 @given(st.from_regex(r"[a-z]{1,8}(\.[a-z]{1,8})?@[a-z]{2,9}\.gov\.uk", fullmatch=True), st.data())
-def test_an_address_broken_in_its_domain_is_whole_again(email: str, data: st.DataObject) -> None:
+def test_an_email_address_broken_in_its_domain_is_joined(email: str, data: st.DataObject) -> None:
     cut = data.draw(st.integers(email.index(".", email.index("@")), len(email) - 1))
     assert [found.value for found in find_emails(join_lines([email[:cut], email[cut:]]))] == [email]

@@ -75,5 +75,5 @@ def test_lead_ins(text: str, body: str | None) -> None:
     assert read_lead_in(text) == body
 
 
-def test_a_lead_in_that_runs_on() -> None:
+def test_a_lead_in_is_split_from_the_rest_of_its_sentence() -> None:
     assert split_lead_in("The Cabinet is asked to approve the plan.") == ("Cabinet", "approve the plan.")

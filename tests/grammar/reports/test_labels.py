@@ -43,7 +43,7 @@ def test_labels(text: str, field: str, value: str, marked: bool) -> None:
     "text",
     ["The report of the auditor was read.", "Wardens patrol the park.", "Totals: 4", "", "Cabinet Member for Parks"],
 )
-def test_no_labels(text: str) -> None:
+def test_text_that_is_not_a_label(text: str) -> None:
     found = read_label(text)
     assert found is None or not found.marked
 
@@ -53,7 +53,7 @@ def test_labels_inside_a_value() -> None:
     assert split_labels("Finance Committee Date: 7 May", ["Date:"]) == [(None, "Finance Committee"), ("Date", "7 May")]
 
 
-def test_words_of_one_kind() -> None:
+def test_labels_release_statuses_and_generic_titles() -> None:
     assert label_field("Portfolio Holder:") == "portfolio_holder"
     assert label_field("Lighthouse") is None
     assert is_release_status("FOR GENERAL RELEASE")
@@ -64,7 +64,7 @@ def test_words_of_one_kind() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "said"),
+    ("text", "expected"),
     [
         ("Yes", True),
         ("NO", False),
@@ -86,13 +86,13 @@ def test_words_of_one_kind() -> None:
         ("This report will not be a key decision", False),
     ],
 )
-def test_yes_and_no(text: str, said: bool | None) -> None:
-    assert parse_yes_no(text) is said
+def test_yes_and_no(text: str, expected: bool | None) -> None:
+    assert parse_yes_no(text) is expected
 
 
 @pytest.mark.parametrize(
     ("text", "answer"),
     [("Yes No X", False), ("Yes X No", True), ("Yes / No", None), ("[ ] Yes [x] No", False), ("Key or Non-Key", None)],
 )
-def test_answers_marked_with_a_cross_or_left_open(text: str, answer: bool | None) -> None:
+def test_answers_marked_with_a_cross_or_left_unanswered(text: str, answer: bool | None) -> None:
     assert parse_yes_no(text) is answer

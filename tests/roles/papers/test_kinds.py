@@ -30,7 +30,7 @@ from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, table
             True,
             None,
             "front_sheet",
-            id="what calls a meeting is not its minutes",
+            id="a notice of a meeting is not its minutes",
         ),
         pytest.param(
             (
@@ -41,7 +41,7 @@ from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, table
             True,
             None,
             "minutes",
-            id="minutes with their day in the title",
+            id="minutes with their date in the title",
         ),
         pytest.param(
             (
@@ -52,14 +52,14 @@ from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, table
             True,
             None,
             "minutes",
-            id="minutes behind their contents",
+            id="minutes after their contents",
         ),
         pytest.param(
             ("Parks", "Report to: Parks Committee", "Date: 4 May 2032", "Report of: Head of Parks", "Recommendations"),
             True,
             None,
             "report",
-            id="report to one and of another",
+            id="report with addressee and author",
         ),
         pytest.param(
             ("Rhaglen", "Aelodaeth", "1. Ymddiheuriadau", "2. Cofnodion (Tudalennau 1 - 4)"),
@@ -76,16 +76,16 @@ from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, table
             id="cofnodion",
         ),
         pytest.param(MINUTES, False, None, "minutes", id="minutes"),
-        pytest.param(MINUTES, True, None, "minutes", id="lone minutes"),
+        pytest.param(MINUTES, True, None, "minutes", id="standalone minutes"),
         pytest.param(
             ("PLANNING COMMITTEE", "At a meeting of the Planning Committee held on 4 May", "Present:", "It was agreed"),
             True,
             None,
             "minutes",
-            id="minutes that do not say so",
+            id="minutes without the word",
         ),
         pytest.param(REPORT, False, None, "report", id="report"),
-        pytest.param(REPORT, True, None, "report", id="lone report"),
+        pytest.param(REPORT, True, None, "report", id="standalone report"),
         pytest.param(
             ("From: Head of Parks", "To: Cabinet, 4 May 2032", "Subject: The green", "Classification: Unrestricted"),
             False,
@@ -138,7 +138,7 @@ from tests.split.build import AGENDA, MINUTES, REPORT, TEXT, page, table
         pytest.param(
             ("The Green Strategy", "1. Purpose", "2. Background", "3. Financial implications", "4. Appendices", "Date"),
             *(False, None, "other"),
-            id="a strategy with numbered headings is no report",
+            id="a strategy with numbered headings is not a report",
         ),
         pytest.param(TEXT, False, None, "other", id="text"),
         pytest.param((), False, None, "other", id="nothing"),
@@ -221,7 +221,7 @@ class TestPaperStarts:
 
 
 @pytest.mark.parametrize(
-    ("texts", "opens"),
+    ("texts", "starts"),
     [
         (("Streets Committee", "4 November 2031", "Winter gritting", "1. Purpose of report", "To agree."), True),
         (("Streets Team 4 November 2031", "Gritting", "Report of the Head of Streets", "Recommendation"), True),
@@ -229,8 +229,8 @@ class TestPaperStarts:
         (("The routes were agreed on 4 November 2031.", "Summary", "The Committee met."), False),
     ],
 )
-def test_a_report_may_start_without_labels(texts: tuple[str, ...], opens: bool) -> None:
-    assert starts_paper(page(2, *texts), page(1, *TEXT)) is opens
+def test_a_report_may_start_without_labels(texts: tuple[str, ...], starts: bool) -> None:
+    assert starts_paper(page(2, *texts), page(1, *TEXT)) is starts
 
 
 def test_a_repeated_title_block_starts_no_paper() -> None:
@@ -239,14 +239,14 @@ def test_a_repeated_title_block_starts_no_paper() -> None:
     assert not starts_paper(page(2, *head, "Purpose of Report"), page(1, *head, "Summary"))
 
 
-@pytest.mark.parametrize(("last", "opens"), [("7.1", False), ("2.1", True)])
-def test_a_page_whose_paragraph_numbers_continue_starts_no_paper(last: str, opens: bool) -> None:
+@pytest.mark.parametrize(("last", "starts"), [("7.1", False), ("2.1", True)])
+def test_a_page_whose_paragraph_numbers_continue_starts_no_paper(last: str, starts: bool) -> None:
     before, after = page(1, "The roads are salted."), page(2, "Decision", *REPORT)
     before.items[0].label, after.items[0].label = last, "8.0"  # type: ignore[union-attr]
-    assert starts_paper(after, before) is opens
+    assert starts_paper(after, before) is starts
 
 
-def test_a_plan_that_prints_a_form_for_each_decision_is_one() -> None:
+def test_a_plan_with_a_form_for_each_decision_is_one_paper() -> None:
     labels = ("Title", "Decision maker", "Date of decision", "Key decision", "Lead officer")
     first, second = (page(number) for number in (1, 2))
     for one in (first, second):

@@ -15,25 +15,29 @@ def test_main_heading() -> None:
     assert main_heading([]) is None
 
 
-def test_a_label_with_its_value_names_no_paper() -> None:
-    heads = [block(text, heading=True) for text in ("Cabinet – 4 May 2032", "Ward(s) affected: Quay", "Flood Relief")]
-    assert main_heading([PageLayout(1, 595, 842, [*heads])], "report") == "Flood Relief"
+def test_a_label_with_its_value_is_not_a_title() -> None:
+    headings = [
+        block(text, heading=True) for text in ("Cabinet – 4 May 2032", "Ward(s) affected: Quay", "Flood Relief")
+    ]
+    assert main_heading([PageLayout(1, 595, 842, [*headings])], "report") == "Flood Relief"
 
 
 def test_main_heading_of_a_report_and_of_minutes() -> None:
-    heads = [block(text, heading=True) for text in ("Brackenshire District Council", "Report of:", "Flood Relief")]
-    report = PageLayout(1, 595, 842, [*heads])
+    headings = [block(text, heading=True) for text in ("Brackenshire District Council", "Report of:", "Flood Relief")]
+    report = PageLayout(1, 595, 842, [*headings])
     assert main_heading([report], "report") == "Flood Relief"
     assert main_heading([report], "front_sheet") == "Brackenshire District Council"
-    heads = [block(text, heading=True) for text in ("COUNCIL - 23 JULY 2031", "REPORT OF THE STEWARD", "The Old Mill")]
-    assert main_heading([PageLayout(1, 595, 842, [*heads])], "report") == "The Old Mill"
-    assert main_heading([PageLayout(1, 595, 842, heads[:2])], "report") == "REPORT OF THE STEWARD"
+    headings = [
+        block(text, heading=True) for text in ("COUNCIL - 23 JULY 2031", "REPORT OF THE STEWARD", "The Old Mill")
+    ]
+    assert main_heading([PageLayout(1, 595, 842, [*headings])], "report") == "The Old Mill"
+    assert main_heading([PageLayout(1, 595, 842, headings[:2])], "report") == "REPORT OF THE STEWARD"
     minutes = PageLayout(1, 595, 842, [block("Present: Cllr. Collins"), block("Apologies", heading=True)])
     assert main_heading([minutes], "minutes") is None
 
 
-def test_a_title_that_is_no_heading() -> None:
-    """It heads a form, stands in a table made for layout, or runs over the pages of an appendix."""
+def test_title_in_a_form_a_layout_table_or_a_running_head() -> None:
+    """None of these titles is a heading block."""
 
     def grid(*rows: tuple[str, ...], ruled: bool = True, size: float = 11.0) -> Table:
         cells = [
@@ -53,6 +57,6 @@ def test_a_title_that_is_no_heading() -> None:
     assert main_heading(pages, "appendix") == "APPENDIX F: SAVINGS"
 
 
-def test_a_front_sheet_is_not_named_by_its_day() -> None:
-    heads = [block("Thursday, 13 March 2031", heading=True), block("Summons to a Meeting", heading=True, level=2)]
-    assert main_heading([PageLayout(1, 595, 842, [*heads])], "front_sheet") == "Summons to a Meeting"
+def test_a_front_sheet_is_not_named_by_its_date() -> None:
+    headings = [block("Thursday, 13 March 2031", heading=True), block("Summons to a Meeting", heading=True, level=2)]
+    assert main_heading([PageLayout(1, 595, 842, [*headings])], "front_sheet") == "Summons to a Meeting"

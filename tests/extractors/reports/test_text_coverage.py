@@ -18,15 +18,15 @@ from agendaparse.roles.report import label_report
 from agendaparse.split import Paper, front_paper, split
 
 _WORD = regex.compile(r"[^\W_]+")
-# Headings and lead-ins whose field says what they say, and marks that a field makes of them.
-HELD_BY_FIELDS = 0.06  # share of a report's words
+# Headings and lead-ins are not stored, because the name of their field replaces them.
+MAX_MISSING_SHARE = 0.06  # share of a report's words
 CASES = [
     "kent-report-24-00109/report.pdf", "kent-finance-2024-25/finance-monitoring.pdf",
     "bristol-report-wpl-2024-09-12/report.pdf", "gloucester-report-finance-team-2026-03-11/report.pdf",
     "sevenoaks-2019-12-10/pack.pdf",
 ]  # fmt: skip
-# Fields whose text stands in `content`, in `header` or in another field too, by the data model.
-TWICE = {
+# Fields whose text the data model also has in `content`, in `header` or in another field.
+REPEATED_FIELDS = {
     "title", "author", "status", "classification", "committee", "reference", "agenda_item", "wards", "purpose",
     "reason_for_recommendation", "implications", "executive_summary", "contact_officers", "portfolio_holders",
     "also_considered_by", "appendices", "background_papers",
@@ -34,9 +34,9 @@ TWICE = {
 
 
 def _reports(path: Path) -> Iterator[tuple[Paper, Report]]:
-    laid = lay_out(read(path))
-    front_paper(laid)
-    papers = split(laid, {}).papers
+    layout = lay_out(read(path))
+    front_paper(layout)
+    papers = split(layout, {}).papers
     for paper in papers:
         if paper.kind == "report":
             yield paper, extract_report(label_report(paper.items), paper, [], Context())
@@ -59,17 +59,17 @@ def _count(texts: Iterator[str]) -> Counter[str]:
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_words_of_the_section_and_of_the_record(shared_packs: Path, case: str) -> None:
+def test_no_words_are_lost_or_duplicated(shared_packs: Path, case: str) -> None:
     for paper, report in _reports(shared_packs / case):
         printed = _count(f"{block.label or ''} {block.text}" for block in paper.blocks)
         record = report.model_dump(mode="json")
         header = dict(record.pop("header"))
-        held = _count(_texts(record)) + _count(iter([*header, *header.values()]))
-        missing = sum((printed - held).values())
-        assert missing <= HELD_BY_FIELDS * sum(printed.values()) + 35, printed - held
+        stored = _count(_texts(record)) + _count(iter([*header, *header.values()]))
+        missing = sum((printed - stored).values())
+        assert missing <= MAX_MISSING_SHARE * sum(printed.values()) + 35, printed - stored
         for entry in record["tables"]:
-            entry["title"] = None  # the heading it stands under
-        once = _count(_texts({key: value for key, value in record.items() if key not in TWICE}))
+            entry["title"] = None  # the heading above it, which is in the content too
+        once = _count(_texts({key: value for key, value in record.items() if key not in REPEATED_FIELDS}))
         once.subtract(printed)
-        again = {word: n for word, n in once.items() if n > 0 and word not in ("yes", "no", "none")}
-        assert sum(again.values()) <= 12, again
+        duplicated = {word: n for word, n in once.items() if n > 0 and word not in ("yes", "no", "none")}
+        assert sum(duplicated.values()) <= 12, duplicated

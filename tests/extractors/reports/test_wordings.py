@@ -139,7 +139,7 @@ def test_headings_and_lead_ins(opening):
         ("# Recommendations\n(a) Buy bins.\n(b) Borrow.\nNote: This may be called in.", "(a) Buy bins. (b) Borrow."),
     ],
 )  # fmt: skip
-def test_recommendations_are_whole_and_no_more(printed, text):
+def test_recommendations_are_complete_and_exclude_what_follows(printed, text):
     assert [one.text for one in report(f"{HEAD}{printed}\nThe bins are old.").recommendations] == [text]
 
 

@@ -1,0 +1,74 @@
+"""The implications of a report, and the answers of its equality form."""
+
+from __future__ import annotations
+
+from agendaparse.roles.report.implications import equality_rows
+from tests.extractors.reports import build
+
+HEAD = "# Gritting\nReport of: Head of Streets\n"
+
+
+def test_only_numbered_implications_are_in_the_body_too() -> None:
+    plain = build.report(f"{HEAD}# Background\nText.\n# Key Implications\n## Financial\nNone.\n## Legal\nNone at all.")
+    assert [entry.kind for entry in plain.implications] == ["Financial", "Legal"]
+    assert [part.heading for part in plain.content] == ["Background"]
+    numbered = build.report(f"{HEAD}# 1. Background\n1.1 Text.\n# 2. Legal Implications\n2.1 None.")
+    assert numbered.implication("Legal") is not None
+    assert [part.heading for part in numbered.content] == ["Background", "Legal Implications"]
+
+
+def test_implications_with_one_word_headings() -> None:
+    short = build.report(f"{HEAD}# 5. Implications\n5.1 Legal - None\n5.2 HR - Two drivers.\n5.3 Gritters - None")
+    assert [(one.kind, one.text) for one in short.implications] == [
+        ("Legal", "None"), ("HR", "Two drivers."), ("Gritters", "None"),
+    ]  # fmt: skip
+    one_word = build.report(
+        f"{HEAD}# 3. Finance\n3.1 It costs £9.\n# 4. Legal and Democracy\n4.1 None.\n# 5. Risk\n5.1 Ice."
+    )
+    assert [one.kind for one in one_word.implications] == ["Finance", "Legal and Democracy", "Risk"]
+
+
+def test_implications_in_a_table() -> None:
+    rows = (
+        "| Issue | Implications |\n| Financial and Property | £9 |\n"
+        "| Legal, Statutory and Procurement | None |\n| Equality | None |"
+    )
+    found = build.report(f"{HEAD}# Background\nText.\n# Implications\n{rows}")
+    assert [entry.kind for entry in found.implications] == [
+        "Financial and Property", "Legal, Statutory and Procurement", "Equality",
+    ]  # fmt: skip
+    assert not found.tables
+
+
+def test_the_equality_form_continues_over_a_page_break() -> None:
+    form = [
+        build.table(["Question", "Answer", "Explanation / Evidence"], ["a. Does it harm?", "No", "It does not"]),
+        build.table(["b. Does it help?", "Yes", "It does"]),
+    ]
+    found = equality_rows(form)
+    assert [(entry.question, entry.answer) for entry in found] == [("Does it harm?", "No"), ("Does it help?", "Yes")]
+
+
+def test_a_question_can_be_the_heading_of_an_implication() -> None:
+    text = "# What are the legal implications?\nNone.\n# What is proposed?\nSalt."
+    assert [entry.kind for entry in build.report(f"{HEAD}{text}").implications] == ["What are the legal implications?"]
+
+
+def test_implications_in_a_table_with_follow_up_questions() -> None:
+    found = build.report("""
+        # 2. Policy and Resource Implications
+        | Resource Implications: | |
+        | Financial: | The crossings cost £90,000. |
+        | Personnel: | None. |
+        | Council Strategic Plan: | Mission 2. |
+        | Climate Impacts: | |
+        | Does it support the Climate Plan? | Yes, action 12. |
+        # 3. Next steps
+        3.1 Works begin in May.
+    """)
+    assert [(one.kind, one.text) for one in found.implications] == [
+        ("Financial", "The crossings cost £90,000."),
+        ("Personnel", "None."),
+        ("Council Strategic Plan", "Mission 2."),
+        ("Climate Impacts", "Does it support the Climate Plan? Yes, action 12."),
+    ]
