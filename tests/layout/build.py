@@ -26,12 +26,12 @@ ASCENT, DESCENT = 0.76, 0.22
 
 @cache
 def style(size: float = 12.0, bold: bool = False, italic: bool = False, font: str = "Arial", colour: int = 0) -> Style:
-    """Equal styles are one object, as readers give them."""
+    """A cached style: readers also share one object between equal styles."""
     return Style(font, size, bold, italic, colour)
 
 
 def width_of(text: str, size: float = 12.0) -> float:
-    """How wide a text is drawn, spaces at its ends left out as readers do."""
+    """The width of a text, without leading and trailing spaces."""
     return len(text.strip()) * size / 2
 
 
@@ -61,7 +61,7 @@ def run(
 def lines(
     *texts: str, x: float = 72.0, y: float = 100.0, leading: float = 14.0, size: float = 12.0, bold: bool = False
 ) -> list[Run]:
-    """One run a line, each below the other."""
+    """One run for each line, from top to bottom."""
     return [run(text, x, y + i * leading, size=size, bold=bold) for i, text in enumerate(texts)]
 
 
@@ -105,7 +105,7 @@ def document(*pages: Page, tags: Sequence[Tag] = ()) -> Document:
 
 
 def laid(*pages: Page, tags: Sequence[Tag] = ()) -> list[PageLayout]:
-    """The pages after layout."""
+    """Lay out the pages."""
     return lay_out(document(*pages, tags=tags)).pages
 
 
@@ -115,12 +115,12 @@ def blocks(laid_page: PageLayout) -> list[Block]:
 
 
 def texts(laid_page: PageLayout) -> list[str]:
-    """Its blocks as texts, label first."""
+    """The text of each block outside tables, with its label."""
     return [f"{b.label} {b.text}".strip() if b.label else b.text for b in blocks(laid_page)]
 
 
 def every_block(laid_page: PageLayout) -> list[Block]:
-    """All its blocks, those in cells included."""
+    """All blocks of a page, including those in table cells."""
     found: list[Block] = []
     for item in laid_page.items:
         if isinstance(item, Table):

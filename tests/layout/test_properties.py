@@ -1,4 +1,4 @@
-"""What holds for any page: layout never fails, and no character is lost or doubled."""
+"""Properties of layout for any page: it never raises, and no character is lost or duplicated."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ TEXTS = st.one_of(WORDS, st.text(min_size=0, max_size=30))
 
 @st.composite
 def runs(draw: st.DrawFn, upright: bool = False) -> Run:
-    made = run(
+    result = run(
         draw(TEXTS),
         x=draw(st.sampled_from([20, 72, 90, 300, 400, 560]) | st.floats(-50, 900)),
         y=draw(st.sampled_from([30, 50, 100, 114, 128, 142, 400, 800]) | st.floats(-50, 900)),
@@ -35,8 +35,8 @@ def runs(draw: st.DrawFn, upright: bool = False) -> Run:
         mark=draw(st.none() | st.integers(0, 6)),
         form=draw(st.booleans()),
     )
-    made.hidden = draw(st.integers(0, 9)) == 0
-    return made
+    result.hidden = draw(st.integers(0, 9)) == 0
+    return result
 
 
 @st.composite
@@ -65,56 +65,56 @@ def documents(draw: st.DrawFn) -> list[Page]:
 def trees(draw: st.DrawFn) -> Tag:
     roles = ["Document", "P", "H1", "L", "LI", "Lbl", "LBody", "Link", "Table", "TR", "TD", "Div"]
 
-    def grow(depth: int) -> Tag:
+    def subtree(depth: int) -> Tag:
         role = draw(st.sampled_from(roles))
         leaf = st.tuples(st.integers(1, 3), st.integers(0, 7))
         children: list[Tag | tuple[int, int]] = []
         for _ in range(draw(st.integers(0, 3))):
-            children.append(grow(depth - 1) if depth and draw(st.booleans()) else draw(leaf))
+            children.append(subtree(depth - 1) if depth and draw(st.booleans()) else draw(leaf))
         return Tag(role, children)
 
-    return grow(4)
+    return subtree(4)
 
 
-def letters(text: str) -> Counter[str]:
-    """Letters and figures; spaces, hyphens at line ends and forms of letters may change."""
+def character_counts(text: str) -> Counter[str]:
+    """Count ASCII letters and digits. Layout may change spaces, line-end hyphens and ligatures."""
     return Counter(c for c in text if c.isascii() and c.isalnum())
 
 
-def in_runs(found: list[Run]) -> Counter[str]:
-    return sum((letters(r.text) for r in found), Counter())
+def characters_in_runs(found: list[Run]) -> Counter[str]:
+    return sum((character_counts(r.text) for r in found), Counter())
 
 
 def runs_of(blocks: list[Block]) -> list[Run]:
     return [r for block in blocks for line in block.lines for r in line.runs]
 
 
-def in_page(laid_page: PageLayout) -> Counter[str]:
-    found = in_runs(runs_of(every_block(laid_page)))
-    for furniture in laid_page.furniture:
-        found.update(letters(furniture.text))
+def characters_in_page(page_layout: PageLayout) -> Counter[str]:
+    found = characters_in_runs(runs_of(every_block(page_layout)))
+    for furniture in page_layout.furniture:
+        found.update(character_counts(furniture.text))
     return found
 
 
 @given(st.lists(runs(upright=True), max_size=30))
 @settings(max_examples=150)
 def test_every_run_is_in_exactly_one_line(drawn: list[Run]) -> None:
-    held = [id(r) for line in lines_of(drawn, 1) for r in line.runs]
-    assert sorted(held) == sorted(map(id, drawn))
+    found = [id(r) for line in lines_of(drawn, 1) for r in line.runs]
+    assert sorted(found) == sorted(map(id, drawn))
 
 
 @given(st.lists(runs(upright=True), max_size=30))
 @settings(max_examples=150)
 def test_every_character_is_in_exactly_one_block(drawn: list[Run]) -> None:
-    expected = in_runs(drawn)
+    expected = characters_in_runs(drawn)
     found = blocks_of(drawn, 1)
-    assert in_runs(runs_of(found)) == expected
-    said = sum((letters(f"{b.label or ''}{b.text}") for b in found), Counter())
-    # Letters may take another form (ligatures, raised figures); none is made up.
-    assert not {c: n for c, n in said.items() if n > sum((letters(_plain(r)) for r in drawn), Counter())[c]}
+    assert characters_in_runs(runs_of(found)) == expected
+    in_text = sum((character_counts(f"{b.label or ''}{b.text}") for b in found), Counter())
+    # Characters may be normalised (ligatures, superscripts), but none is invented.
+    assert not {c: n for c, n in in_text.items() if n > sum((character_counts(without_ligatures(r)) for r in drawn), Counter())[c]}
 
 
-def _plain(r: Run) -> str:
+def without_ligatures(r: Run) -> str:
     ligatures = str.maketrans({"ﬀ": "ff", "ﬁ": "fi", "ﬂ": "fl", "ﬃ": "ffi", "ﬄ": "ffl", "ﬅ": "st", "ﬆ": "st"})
     return r.text.translate(ligatures)
 
@@ -122,33 +122,33 @@ def _plain(r: Run) -> str:
 @given(st.lists(runs(upright=True), max_size=30))
 @settings(max_examples=100)
 def test_columns_lose_no_line(drawn: list[Run]) -> None:
-    expected = in_runs(drawn)
-    assert in_runs(runs_of(blocks_in_columns(find_columns(lines_of(drawn, 1)), 1))) == expected
+    expected = characters_in_runs(drawn)
+    assert characters_in_runs(runs_of(blocks_in_columns(find_columns(lines_of(drawn, 1)), 1))) == expected
 
 
 @given(documents())
 @settings(max_examples=150)
-def test_untagged_documents(pages: list[Page]) -> None:
-    expected = [in_runs([r for r in p.runs if not r.hidden] or p.runs) for p in pages]
-    for laid_page, printed in zip(laid(*pages), expected, strict=True):
-        assert in_page(laid_page) == printed
-        assert laid_page.blank is not bool(laid_page.items)
+def test_untagged_layout_keeps_every_character(pages: list[Page]) -> None:
+    expected = [characters_in_runs([r for r in p.runs if not r.hidden] or p.runs) for p in pages]
+    for page_layout, printed in zip(laid(*pages), expected, strict=True):
+        assert characters_in_page(page_layout) == printed
+        assert page_layout.blank is not bool(page_layout.items)
 
 
 @given(documents(), st.lists(trees(), max_size=3))
 @settings(max_examples=200)
-def test_tagged_documents(pages: list[Page], tags: list[Tag]) -> None:
-    """Any tree, leading anywhere: no failure, and no letter more than was drawn."""
-    printed = sum((in_runs(p.runs) for p in pages), Counter())
-    held = sum((in_page(laid_page) for laid_page in laid(*pages, tags=tags)), Counter())
-    assert not held - printed
+def test_tagged_layout_duplicates_no_character(pages: list[Page], tags: list[Tag]) -> None:
+    """The structure tree is random, so it may refer to any content or to none."""
+    printed = sum((characters_in_runs(p.runs) for p in pages), Counter())
+    found = sum((characters_in_page(page_layout) for page_layout in laid(*pages, tags=tags)), Counter())
+    assert not found - printed
 
 
 @given(documents())
 @settings(max_examples=50)
-def test_blocks_have_their_positions(pages: list[Page]) -> None:
-    for laid_page in laid(*pages):
-        for item in laid_page.items:
+def test_items_have_positions_on_their_own_page(pages: list[Page]) -> None:
+    for page_layout in laid(*pages):
+        for item in page_layout.items:
             assert item.where
-            assert all(number == laid_page.number for number, _ in item.where)
-            assert isinstance(item, Table) or item.first_page == laid_page.number
+            assert all(number == page_layout.number for number, _ in item.where)
+            assert isinstance(item, Table) or item.first_page == page_layout.number

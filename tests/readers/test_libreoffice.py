@@ -1,4 +1,4 @@
-"""Old Word files, rich text and OpenDocument, read through LibreOffice; tested with the real one."""
+"""Reading .doc, .rtf and .odt files through LibreOffice."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from agendaparse.readers import libreoffice
 from agendaparse.readers.libreoffice import find_libreoffice
 from tests.readers.word.build import packed
 
-installed = pytest.mark.skipif(find_libreoffice() is None, reason="LibreOffice is not installed")
+needs_libreoffice = pytest.mark.skipif(find_libreoffice() is None, reason="LibreOffice is not installed")
 
 RTF = rb"""{\rtf1\ansi{\fonttbl{\f0 Arial;}}\f0\fs22
 {\b Elmbury Parish Council}\par {\b AGENDA}\par Meeting on 4 March 2025 at 7.30 pm in the Village Hall\par
@@ -28,7 +28,7 @@ MANIFEST = "urn:oasis:names:tc:opendocument:xmlns:manifest:1.0"
 
 
 def odt(*paragraphs: str) -> bytes:
-    """An OpenDocument text."""
+    """Build an OpenDocument text file."""
     kind = "application/vnd.oasis.opendocument.text"
     content = "".join(f"<text:p>{paragraph}</text:p>" for paragraph in paragraphs)
     return packed(
@@ -44,9 +44,9 @@ def odt(*paragraphs: str) -> bytes:
     )
 
 
-@installed
-def test_rich_text_gives_its_agenda(tmp_path: Path) -> None:
-    file = tmp_path / "agenda.doc"  # names lie
+@needs_libreoffice
+def test_the_agenda_of_an_rtf_file_is_parsed(tmp_path: Path) -> None:
+    file = tmp_path / "agenda.doc"  # the extension is wrong
     file.write_bytes(RTF)
     pack = agendaparse.parse(file)
     assert (pack.source.name, pack.source.media_type) == ("agenda.doc", "application/rtf")
@@ -59,50 +59,50 @@ def test_rich_text_gives_its_agenda(tmp_path: Path) -> None:
 
 @pytest.fixture
 def server() -> Iterator[tuple[str, list[str]]]:
-    """A server of our own, and what it was asked for."""
-    asked: list[str] = []
+    """The address of a local HTTP server, and the paths requested from it."""
+    requests: list[str] = []
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
-            asked.append(self.path)
+            requests.append(self.path)
             self.send_error(404)
 
         do_HEAD = do_OPTIONS = do_PROPFIND = do_GET
 
         def log_message(self, format: str, *args: object) -> None:
-            """Say nothing."""
+            """Suppress logging."""
 
-    here = HTTPServer(("127.0.0.1", 0), Handler)
-    threading.Thread(target=here.serve_forever, daemon=True).start()
-    yield f"http://127.0.0.1:{here.server_port}", asked
-    here.shutdown()
-    here.server_close()
+    http_server = HTTPServer(("127.0.0.1", 0), Handler)
+    threading.Thread(target=http_server.serve_forever, daemon=True).start()
+    yield f"http://127.0.0.1:{http_server.server_port}", requests
+    http_server.shutdown()
+    http_server.server_close()
 
 
-@installed
-def test_opendocument_is_read_and_nothing_is_fetched_for_it(server: tuple[str, list[str]]) -> None:
-    address, asked = server
+@needs_libreoffice
+def test_opendocument_is_read_without_fetching_linked_images(server: tuple[str, list[str]]) -> None:
+    address, requests = server
     picture = f'<draw:frame><draw:image xlink:href="{address}/logo.png" xlink:type="simple"/></draw:frame>'
     pack = agendaparse.parse(odt("Elmbury Parish Council", "AGENDA", "1. Apologies", f"2. Finance{picture}"))
     assert [item.title for item in pack.agenda] == ["Apologies", "Finance"]
-    assert asked == []
+    assert requests == []
 
 
-@installed
-def test_what_it_cannot_read_is_damaged() -> None:
+@needs_libreoffice
+def test_a_file_that_libreoffice_cannot_convert_raises_damaged_error() -> None:
     broken = b"\xd0\xcf\x11\xe0".ljust(2000, b"\0") + "WordDocument".encode("utf-16-le")
     with pytest.raises(DamagedError, match="LibreOffice"):
         agendaparse.parse(broken)
 
 
-def test_without_it_the_file_is_named_with_what_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_without_libreoffice_the_error_names_the_format_and_the_package(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(libreoffice, "find_libreoffice", lambda: None)
-    with pytest.raises(NotAPdfError, match=r"a rich-text document \(\.rtf\)") as told:
+    with pytest.raises(NotAPdfError, match=r"a rich-text document \(\.rtf\)") as raised:
         agendaparse.parse(RTF)
-    assert "libreoffice-writer" in told.value.remedy
+    assert "libreoffice-writer" in raised.value.remedy
 
 
-def test_a_locked_file_is_not_tried(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_an_encrypted_file_is_rejected_without_running_libreoffice(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(libreoffice, "find_libreoffice", lambda: "no such command")
     block = b"\xec\xa5" + bytes(8) + b"\x00\x01" + bytes(500)
     with pytest.raises(EncryptedError):

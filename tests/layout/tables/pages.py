@@ -14,7 +14,7 @@ ROWS = [["Ref", "Measure", "Status"], ["1.1", "Homes built", "Green"], ["1.2", "
 
 
 class Paper:
-    """A page to draw on."""
+    """A page on which to draw text, rules and fills."""
 
     def __init__(self, number: int = 1, width: float = 595.0, height: float = 842.0) -> None:
         self.page = Page(number, width, height)
@@ -59,5 +59,5 @@ class Paper:
 
 
 def texts_of(table: Table) -> list[list[str]]:
-    """Texts by row."""
+    """The texts of a table's cells, by row."""
     return [[cell.text for cell in row] for row in table.rows]

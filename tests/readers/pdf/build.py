@@ -57,7 +57,7 @@ def pdf_of(content, *, rotate=0, form="", form_matrix=(), picture=None, size=(60
 
 
 def page_of(content: str, **options) -> Page:
-    """The page that `pdf_of` makes, read."""
+    """Read the page that `pdf_of` builds."""
     return read(pdf_of(content, **options), ocr=False).pages[0]
 
 
@@ -67,5 +67,5 @@ def segments_of(content: str, **options) -> list[str]:
 
 
 def text(words: str, x: float = 100, y: float = 700, more: str = "") -> str:
-    """Content that shows some words in 10-point Helvetica."""
+    """A content stream that shows text in 10-point Helvetica."""
     return f"BT /F1 10 Tf {more} 1 0 0 1 {x} {y} Tm ({words}) Tj ET\n"

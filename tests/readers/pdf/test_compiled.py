@@ -1,4 +1,4 @@
-"""The C library gives the same results as Python on every paper at hand, and is memory-safe on random input."""
+"""The C library gives the same results as Python on every available paper, and is memory-safe on random input."""
 
 from __future__ import annotations
 
@@ -40,7 +40,7 @@ def suites() -> dict[str, list[Path]]:
 SUITES = suites()
 
 
-def pages(scanner: PageScanner, count: int) -> list[Page | str]:
+def read_pages(scanner: PageScanner, count: int) -> list[Page | str]:
     found: list[Page | str] = []
     for index in range(count):
         try:
@@ -51,15 +51,15 @@ def pages(scanner: PageScanner, count: int) -> list[Page | str]:
 
 
 @pytest.mark.parametrize("suite", SUITES)
-def test_pages_are_the_same(suite: str) -> None:
+def test_c_and_python_read_the_same_pages(suite: str) -> None:
     for path in SUITES[suite]:
         try:
             document = pypdfium2.PdfDocument(path)
         except pypdfium2.PdfiumError:  # another format, or damaged
             continue
         try:
-            by_python = pages(PageScanner(document), len(document))
-            assert pages(CompiledScanner(document, library()), len(document)) == by_python, path
+            by_python = read_pages(PageScanner(document), len(document))
+            assert read_pages(CompiledScanner(document, library()), len(document)) == by_python, path
         finally:
             document.close()
 
@@ -73,44 +73,44 @@ def tags_of(file: Path | bytes, *, compiled: bool = True) -> list[Tag]:
 
 
 @pytest.fixture
-def python_walks(monkeypatch: pytest.MonkeyPatch) -> list[object]:
-    """Gains an entry whenever a tree is read by Python."""
-    walks: list[object] = []
+def python_reads(monkeypatch: pytest.MonkeyPatch) -> list[object]:
+    """A list with an entry for each structure tree that the Python reader reads."""
+    reads: list[object] = []
     read = tagtree._TreeReader.read
-    monkeypatch.setattr(tagtree._TreeReader, "read", lambda self: walks.append(self) or read(self))
-    return walks
+    monkeypatch.setattr(tagtree._TreeReader, "read", lambda self: reads.append(self) or read(self))
+    return reads
 
 
 @pytest.mark.parametrize("suite", SUITES)
-def test_structure_trees_are_the_same(suite: str, python_walks: list[object]) -> None:
-    left_to_python = 0
+def test_c_and_python_read_the_same_structure_trees(suite: str, python_reads: list[object]) -> None:
+    fallbacks = 0
     for path in SUITES[suite]:
-        python_walks.clear()
+        python_reads.clear()
         try:
             found = tags_of(path)
         except (*STRUCTURE_ERRORS, pikepdf.PasswordError, SourceError):
             continue
-        left_to_python += len(python_walks)
+        fallbacks += len(python_reads)
         assert found == tags_of(path, compiled=False), path
-    assert left_to_python <= 1 + len(SUITES[suite]) // 20
+    assert fallbacks <= 1 + len(SUITES[suite]) // 20
 
 
 @pytest.mark.parametrize("object_streams", [False, True])
-def test_c_reads_role_maps_spans_and_alternative_text(object_streams: bool, python_walks: list[object]) -> None:
+def test_c_reads_role_maps_spans_and_alternative_text(object_streams: bool, python_reads: list[object]) -> None:
     cells = [Tag("TH", [(1, 1), (1, 2)], rowspan=2, colspan=3), Tag("TD")]
     figure = Tag("Figure", [(1, 3)], alt="A (green) tick")
     expected = [Tag("H1", [(1, 0)]), Tag("Table", [Tag("TR", cells)]), figure]
     assert tags_of(tagged_pdf(object_streams=object_streams)) == expected
-    assert not python_walks
+    assert not python_reads
 
 
-def test_an_unusual_tree_is_left_to_python(python_walks: list[object]) -> None:
+def test_an_unusual_tree_falls_back_to_python(python_reads: list[object]) -> None:
     with_comment = tagged_pdf().replace(b"/Note (unused)", b"%a comment   \n")
     assert tags_of(with_comment) == tags_of(tagged_pdf())
-    assert len(python_walks) == 1
+    assert len(python_reads) == 1
 
 
-def test_an_interrupt_while_the_file_is_mapped_stays_an_interrupt(
+def test_keyboard_interrupt_propagates_while_the_file_is_mapped(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def interrupted(*_: object) -> None:
@@ -145,7 +145,7 @@ def test_random_input_under_address_and_undefined_behaviour_sanitizers(tmp_path:
     subprocess.run(["gcc", *flags, "-o", built, *HERE.glob("*.c"), "-lm"], check=True)
     environment = os.environ | {"LD_PRELOAD": " ".join(runtimes), "ASAN_OPTIONS": "detect_leaks=0"}
     command = [sys.executable, "-m", "tests.readers.pdf.fuzz", "--library", built]
-    done = subprocess.run(
+    result = subprocess.run(
         command, cwd=ROOT, env=environment | {"PYTHONMALLOC": "malloc"}, capture_output=True, text=True
     )
-    assert done.returncode == 0, done.stderr
+    assert result.returncode == 0, result.stderr

@@ -23,34 +23,35 @@ EXCEPTIONS: dict[tuple[str, int], str] = {
     ("sutton-coldfield-minutes-2018-03-13/minutes", 1): "pdfplumber does not read annotations",
 }
 
-SAME_WORDS = 0.99
+MIN_AGREEMENT = 0.99
 
 
-def fold(text: str) -> list[str]:
-    """Words as compared: compatibility forms, no soft hyphens, no leaders.
+def normalised_words(text: str) -> list[str]:
+    """Split text into words, after NFKC normalisation and without soft hyphens or dot leaders.
 
-    Digits are split from letters, because pdfplumber does not detect footnote marks whose ink alone is raised.
+    Digits are split from letters, because pdfplumber does not detect footnote marks that are raised only within the
+    glyph.
     """
     plain = re.sub(r"\.{3,}|\xad", " ", unicodedata.normalize("NFKC", text)).lower()
     return re.sub(r"(?<=[^\W\d_])([.,;:]?)(?=\d)|(?<=\d)(?=[^\W\d_])", r"\1 ", plain).split()
 
 
-def words(page: Page) -> Counter[str]:
-    return Counter(word for run in page.runs if not run.hidden for word in fold(run.text))
+def word_counts(page: Page) -> Counter[str]:
+    return Counter(word for run in page.runs if not run.hidden for word in normalised_words(run.text))
 
 
-def near(run: Run, others: list[Run]) -> bool:
+def is_covered(run: Run, others: list[Run]) -> bool:
     """Whether the other engine's runs on the same baseline cover this run, within two points.
 
     PDFium measures ink and pdfplumber advance widths, so large type needs more slack: a fifth of an em beside a "1".
     """
-    slack = max(2.0, 0.22 * run.style.size)
+    tolerance = max(2.0, 0.22 * run.style.size)
     line = [o for o in others if o.rotation == run.rotation and abs(o.baseline - run.baseline) <= 1]
     if run.rotation in (90, 270):
-        starts = any(o.box.top - slack <= run.box.top <= o.box.bottom for o in line)
-        return starts and any(o.box.top <= run.box.bottom <= o.box.bottom + slack for o in line)
-    starts = any(o.box.x0 - slack <= run.box.x0 <= o.box.x1 for o in line)
-    return starts and any(o.box.x0 <= run.box.x1 <= o.box.x1 + slack for o in line)
+        starts = any(o.box.top - tolerance <= run.box.top <= o.box.bottom for o in line)
+        return starts and any(o.box.top <= run.box.bottom <= o.box.bottom + tolerance for o in line)
+    starts = any(o.box.x0 - tolerance <= run.box.x0 <= o.box.x1 for o in line)
+    return starts and any(o.box.x0 <= run.box.x1 <= o.box.x1 + tolerance for o in line)
 
 
 @pytest.mark.parametrize("path", FILES, ids=lambda p: f"{p.parent.name}/{p.stem}")
@@ -68,13 +69,13 @@ def test_engines_agree(path: Path) -> None:
             continue
         assert (one.width, one.height) == pytest.approx((two.width, two.height), abs=0.1)
         assert one.label == two.label
-        mine, theirs = words(one), words(two)
+        mine, theirs = word_counts(one), word_counts(two)
         shared, total = (mine & theirs).total(), max(mine.total(), theirs.total())
-        assert shared >= SAME_WORDS * total, f"page {one.number}: {mine - theirs} {theirs - mine}"
+        assert shared >= MIN_AGREEMENT * total, f"page {one.number}: {mine - theirs} {theirs - mine}"
         for ours, others in ((one.runs, two.runs), (two.runs, one.runs)):
-            seen = [run for run in ours if not run.hidden]
-            far = [run for run in seen if not near(run, others)]
-            assert len(far) <= (1 - SAME_WORDS) * len(seen), f"page {one.number}: {far[:5]}"
+            visible = [run for run in ours if not run.hidden]
+            uncovered = [run for run in visible if not is_covered(run, others)]
+            assert len(uncovered) <= (1 - MIN_AGREEMENT) * len(visible), f"page {one.number}: {uncovered[:5]}"
         assert len(one.images) == pytest.approx(len(two.images), abs=1)
         assert len(one.links) == len(two.links)
 
@@ -83,14 +84,14 @@ def test_marked_content_ids_and_styles_agree() -> None:
     path = next(path for path in FILES if read(path, pages=range(1, 2)).tags)
     one, two = (read(path, engine=engine, pages=range(1, 2)).pages[0] for engine in ("pdfium", "pdfplumber"))
 
-    def facts(page: Page) -> set[tuple[object, ...]]:
+    def styled_words(page: Page) -> set[tuple[object, ...]]:
         return {
             (word, run.mcid, run.style.font, round(run.style.size), run.style.bold, run.style.colour)
             for run in page.runs
-            for word in fold(run.text)
+            for word in normalised_words(run.text)
         }
 
-    mine, theirs = facts(one), facts(two)
+    mine, theirs = styled_words(one), styled_words(two)
     assert len(mine & theirs) >= 0.98 * len(mine | theirs)
 
 
@@ -107,4 +108,4 @@ def test_engines_agree_on_rotated_and_cropped_pages(rotate: int) -> None:
         pdf.save(out)
     one, two = (read(out.getvalue(), engine=engine).pages[0] for engine in ("pdfium", "pdfplumber"))
     assert (one.width, one.height) == pytest.approx((two.width, two.height), abs=0.1)
-    assert [run for run in one.runs if not near(run, two.runs)] == []
+    assert [run for run in one.runs if not is_covered(run, two.runs)] == []

@@ -10,7 +10,7 @@ from agendaparse.readers import read
 from agendaparse.readers.scan import availability
 from tests.readers.pdf.build import pdf_of, text
 
-needs_engine = pytest.mark.skipif(availability.ocr_missing() is not None, reason="OCR is not installed")
+needs_ocr_engine = pytest.mark.skipif(availability.ocr_missing() is not None, reason="OCR is not installed")
 
 ROWS = [
     ("Ref", "Action", "RAG", "Progress"),
@@ -33,7 +33,7 @@ def picture_of(content: str, size: tuple[int, int]):
     return picture
 
 
-def table():
+def table_picture():
     content = ""
     for row, cells in enumerate(ROWS):
         for left, right, cell in zip(EDGES, EDGES[1:], cells, strict=False):
@@ -41,7 +41,7 @@ def table():
     return picture_of(content, (440, 100))
 
 
-def chart():
+def chart_picture():
     axis = "".join(
         text(str(20 * i), 5, 25 + 20 * i) + f"0.8 G 25 {28 + 20 * i} m 430 {28 + 20 * i} l S " for i in range(4)
     )
@@ -56,9 +56,9 @@ def report_with(picture) -> bytes:
     return pdf_of(prose + "q 440 0 0 100 80 560 cm /P Do Q", picture=picture)
 
 
-def scan(more: str = "") -> bytes:
+def scan(extra_content: str = "") -> bytes:
     page = picture_of("".join(text(line, 80, 650 - 30 * i) for i, line in enumerate(MINUTES)), (600, 800))
-    return pdf_of("q 600 0 0 800 0 0 cm /P Do Q " + STAMPS + more, picture=page)
+    return pdf_of("q 600 0 0 800 0 0 cm /P Do Q " + STAMPS + extra_content, picture=page)
 
 
 def codes(pack) -> list[str]:
@@ -82,7 +82,7 @@ def test_a_title_on_a_cover_picture_is_native_text():
     assert read(scan(text("Annual Report", 250, 400))).text_layer == "native"
 
 
-@needs_engine
+@needs_ocr_engine
 def test_a_scan_with_typed_stamps_is_recognised():
     document = read(scan())
     texts = [run.text.strip() for run in document.pages[0].runs]
@@ -92,17 +92,17 @@ def test_a_scan_with_typed_stamps_is_recognised():
 
 
 def test_a_pasted_table_is_reported_without_ocr():
-    (note,) = read(report_with(table()), ocr=False).notes
+    (note,) = read(report_with(table_picture()), ocr=False).notes
     assert (note.code, note.page, note.box) == ("picture-not-read", 1, (80, 140, 520, 240))
 
 
-def test_a_pasted_chart_is_left_alone():
-    assert read(report_with(chart())).notes == []
+def test_a_pasted_chart_is_not_reported():
+    assert read(report_with(chart_picture())).notes == []
 
 
-@needs_engine
+@needs_ocr_engine
 def test_a_pasted_table_is_recognised():
-    pack = agendaparse.parse(report_with(table()))
+    pack = agendaparse.parse(report_with(table_picture()))
     assert [(row.ref, row.status) for row in pack.rag_tables[0].rows] == [
         ("B1", "red"),
         ("B2", "green"),

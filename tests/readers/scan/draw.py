@@ -1,4 +1,4 @@
-"""Small pictures and words to try the scan reader on."""
+"""Builders of small page images and OCR words for the tests of the scan reader."""
 
 from __future__ import annotations
 
@@ -20,20 +20,20 @@ def blank(width: int = 900, height: int = 700) -> Pixels:
     return np.full((height, width, 3), 255, np.uint8)
 
 
-def grid(page: Pixels, xs: list[int], ys: list[int], thick: int = 2) -> None:
-    """Rule a table."""
+def grid(page: Pixels, xs: list[int], ys: list[int], thickness: int = 2) -> None:
+    """Draw the rules of a table."""
     for x in xs:
-        cv2.line(page, (x, ys[0]), (x, ys[-1]), (0, 0, 0), thick)
+        cv2.line(page, (x, ys[0]), (x, ys[-1]), (0, 0, 0), thickness)
     for y in ys:
-        cv2.line(page, (xs[0], y), (xs[-1], y), (0, 0, 0), thick)
+        cv2.line(page, (xs[0], y), (xs[-1], y), (0, 0, 0), thickness)
 
 
-def write(page: Pixels, text: str, x: int, y: int, scale: float = 0.9, thick: int = 2) -> None:
-    """Write on the page, the baseline at `y`."""
-    cv2.putText(page, text, (x, y), cv2.FONT_HERSHEY_SIMPLEX, scale, (0, 0, 0), thick, cv2.LINE_AA)
+def write(page: Pixels, text: str, x: int, y: int, scale: float = 0.9, thickness: int = 2) -> None:
+    """Draw text with its baseline at `y`."""
+    cv2.putText(page, text, (x, y), cv2.FONT_HERSHEY_SIMPLEX, scale, (0, 0, 0), thickness, cv2.LINE_AA)
 
 
 def word(text: str, x0: float = 0, *, y: float = 100, confidence: float = 95, line: int = 1, size: float = 30) -> Word:
-    """A word whose letters are half as wide as its size."""
-    wide = 0.5 * size * len(text)
-    return Word(text, x0, y - 0.72 * size, x0 + wide, y, y, size, confidence, line)
+    """An OCR word whose characters are half an em wide."""
+    width = 0.5 * size * len(text)
+    return Word(text, x0, y - 0.72 * size, x0 + width, y, y, size, confidence, line)

@@ -12,24 +12,24 @@ RULE = Rect(50, 106, 400, 108)
 def test_underlined_words_get_their_own_baseline() -> None:
     page = blank()
     write(page, "Minutes", 60, 100)
-    found = word("Minutes", 60, y=108)
-    find_components(to_grey(page)).remove_underlines([found], [RULE])
-    assert found.baseline == pytest.approx(100, abs=2)
-    assert found.bottom == found.baseline
+    underlined = word("Minutes", 60, y=108)
+    find_components(to_grey(page)).remove_underlines([underlined], [RULE])
+    assert underlined.baseline == pytest.approx(100, abs=2)
+    assert underlined.bottom == underlined.baseline
 
 
 def test_words_with_descenders_follow_their_line() -> None:
     page = blank()
     write(page, "Minutes", 60, 100)
-    words = [word("Minutes", 60, y=108), word("paying,", 200, y=110), word("apart", 60, y=300, line=2)]
+    words = [word("Minutes", 60, y=108), word("paying,", 200, y=110), word("other", 60, y=300, line=2)]
     find_components(to_grey(page)).remove_underlines(words, [RULE])
     assert words[1].baseline == words[0].baseline
     assert words[2].baseline == 300
 
 
-def test_words_without_a_line_under_them_stay() -> None:
+def test_words_without_an_underline_keep_their_baseline() -> None:
     page = blank()
     write(page, "Minutes", 60, 100)
-    found = word("Minutes", 60, y=104)
-    find_components(to_grey(page)).remove_underlines([found], [Rect(500, 106, 800, 108), Rect(50, 300, 400, 302)])
-    assert found.baseline == 104
+    underlined = word("Minutes", 60, y=104)
+    find_components(to_grey(page)).remove_underlines([underlined], [Rect(500, 106, 800, 108), Rect(50, 300, 400, 302)])
+    assert underlined.baseline == 104

@@ -16,12 +16,12 @@ def text_page() -> Pixels:
     return page
 
 
-def grained(page: Pixels, shades: float) -> Pixels:
-    grain = np.random.default_rng(1).normal(0, shades, page.shape[:2])[:, :, None]
-    return np.asarray(np.clip(page * 0.95 + grain, 0, 255), np.uint8)
+def with_noise(page: Pixels, sigma: float) -> Pixels:
+    noise = np.random.default_rng(1).normal(0, sigma, page.shape[:2])[:, :, None]
+    return np.asarray(np.clip(page * 0.95 + noise, 0, 255), np.uint8)
 
 
-def test_dots_of_letters_and_stops_stay() -> None:
+def test_dots_of_letters_and_punctuation_are_kept() -> None:
     page = text_page()
     assert not find_specks(to_grey(page), DPI).any()
     assert denoise(page, DPI) is page
@@ -34,26 +34,26 @@ def test_isolated_dots_are_removed() -> None:
     assert (cv2.absdiff(denoise(page, DPI), text_page()) > 40).sum() == 0
 
 
-def test_leaders_to_a_page_number_stay() -> None:
+def test_dot_leaders_are_kept() -> None:
     page = text_page()
     for i in range(12):
         cv2.circle(page, (400 + 18 * i, 500), 1, (0, 0, 0), -1)
     assert not find_specks(to_grey(page), DPI).any()
 
 
-def test_a_page_without_text_is_left_alone() -> None:
+def test_a_page_without_text_is_not_denoised() -> None:
     page = blank()
     cv2.circle(page, (300, 300), 2, (0, 0, 0), -1)
     assert denoise(page, DPI) is page
 
 
-@pytest.mark.parametrize(("shades", "grainy"), [(0, False), (2, False), (12, True)])
-def test_noise_is_measured(shades: float, grainy: bool) -> None:
-    assert (noise_level(to_grey(grained(text_page(), shades))) > MAX_NOISE) is grainy
+@pytest.mark.parametrize(("sigma", "noisy"), [(0, False), (2, False), (12, True)])
+def test_noise_is_measured(sigma: float, noisy: bool) -> None:
+    assert (noise_level(to_grey(with_noise(text_page(), sigma))) > MAX_NOISE) is noisy
 
 
 def test_noise_is_removed_and_letters_are_kept() -> None:
-    plain, worn = to_grey(text_page()), to_grey(denoise(grained(text_page(), 12), DPI))
-    assert noise_level(worn) < 0.5 * noise_level(to_grey(grained(text_page(), 12)))
-    assert np.array_equal(worn[90:130, 60:800].min() < 100, plain[90:130, 60:800].min() < 100)
-    assert (worn < 128).sum() == pytest.approx((plain < 128).sum(), rel=0.15)
+    clean, denoised = to_grey(text_page()), to_grey(denoise(with_noise(text_page(), 12), DPI))
+    assert noise_level(denoised) < 0.5 * noise_level(to_grey(with_noise(text_page(), 12)))
+    assert np.array_equal(denoised[90:130, 60:800].min() < 100, clean[90:130, 60:800].min() < 100)
+    assert (denoised < 128).sum() == pytest.approx((clean < 128).sum(), rel=0.15)

@@ -8,18 +8,18 @@ from agendaparse.readers.scan.stamps import find_emblems, without_emblems
 from tests.readers.scan.draw import DPI, blank, word, write
 
 
-def test_letters_read_into_a_crest_are_left_out() -> None:
+def test_characters_recognised_inside_a_crest_are_dropped() -> None:
     page = blank()
     write(page, "Parish Council", 60, 100)
     write(page, "Ward", 690, 320)
     cv2.ellipse(page, (700, 120), (50, 60), 0, 0, 360, (0, 0, 0), 8)
     text = [word("Parish", 60, size=30), word("Council", 180, size=30)]
     rim, inside = word("S", 630, y=90, confidence=86, line=2), word("<", 690, y=130, confidence=71, line=3)
-    below, sure = word("Wand", 690, y=320, confidence=80, line=4), word("Parish", 660, y=130, line=5)
-    words = [*text, rim, inside, below, sure]
+    below, confident = word("Wand", 690, y=320, confidence=80, line=4), word("Parish", 660, y=130, line=5)
+    words = [*text, rim, inside, below, confident]
     emblems = find_emblems(words, find_components(to_grey(page)), DPI)
     assert len(emblems) == 1
-    assert without_emblems(words, emblems) == [*text, below, sure]
+    assert without_emblems(words, emblems) == [*text, below, confident]
 
 
 def test_titles_and_page_borders_are_not_emblems() -> None:

@@ -4,6 +4,7 @@ import cv2
 import numpy as np
 import pytest
 
+from agendaparse.extractors.rag.arrows import arrow_of
 from agendaparse.readers.scan.components import Rect, find_components
 from agendaparse.readers.scan.fills import fill_colour, find_fills, paper_colour, whitened
 from agendaparse.readers.scan.icons import find_icons
@@ -24,8 +25,8 @@ def text_page() -> Pixels:
 
 def skewed(page: Pixels, degrees: float) -> Pixels:
     height, width = page.shape[:2]
-    turn = cv2.getRotationMatrix2D((width / 2, height / 2), degrees, 1.0)
-    return np.asarray(cv2.warpAffine(page, turn, (width, height), borderValue=(255, 255, 255)), np.uint8)
+    matrix = cv2.getRotationMatrix2D((width / 2, height / 2), degrees, 1.0)
+    return np.asarray(cv2.warpAffine(page, matrix, (width, height), borderValue=(255, 255, 255)), np.uint8)
 
 
 @pytest.mark.parametrize("degrees", [-3.0, -0.7, 0.0, 1.4, 4.0])
@@ -42,27 +43,27 @@ def test_a_sideways_page_is_detected(degrees: int) -> None:
     page = rotate(skewed(text_page(), 1.0), degrees)
     sideways, skew = detect_skew(to_grey(page), DPI)
     assert sideways
-    again = rotate(deskew(page, skew), 90)
-    assert detect_skew(to_grey(again), DPI)[0] is False
-    assert detect_skew(to_grey(again), DPI)[1] == pytest.approx(0, abs=0.15)
+    upright = rotate(deskew(page, skew), 90)
+    assert detect_skew(to_grey(upright), DPI)[0] is False
+    assert detect_skew(to_grey(upright), DPI)[1] == pytest.approx(0, abs=0.15)
 
 
-def test_a_blank_page_has_no_direction() -> None:
+def test_a_blank_page_has_no_skew() -> None:
     assert detect_skew(to_grey(blank()), DPI) == (False, 0.0)
 
 
-def test_cells_of_a_ruled_table() -> None:
+def test_cells_and_fills_of_a_ruled_table_are_found() -> None:
     page = blank()
     grid(page, [50, 250, 600, 800], [60, 110, 200, 300])
     cv2.rectangle(page, (253, 113), (597, 197), (80, 180, 255), -1)  # amber
-    drawn = find_rules(ink_of(to_grey(page), DPI), DPI)
-    assert len(drawn.cells) == 9
-    fills = [fill_colour(page, cell, (255, 255, 255)) for cell in drawn.cells]
+    rules = find_rules(ink_of(to_grey(page), DPI), DPI)
+    assert len(rules.cells) == 9
+    fills = [fill_colour(page, cell, (255, 255, 255)) for cell in rules.cells]
     assert [i for i, fill in enumerate(fills) if fill is not None] == [4]
     assert fills[4] == 0xFFB450
 
 
-def test_merged_cells_and_low_rows() -> None:
+def test_merged_cells_and_short_rows_are_found() -> None:
     page = blank()
     grid(page, [50, 250, 600], [60, 90])
     cv2.rectangle(page, (50, 90), (600, 120), (0, 0, 0), 2)
@@ -72,15 +73,15 @@ def test_merged_cells_and_low_rows() -> None:
 
 def test_letters_are_not_rules() -> None:
     page = text_page()
-    drawn = find_rules(ink_of(to_grey(page), DPI), DPI)
-    assert (drawn.vertical, drawn.cells) == ([], [])
+    rules = find_rules(ink_of(to_grey(page), DPI), DPI)
+    assert (rules.vertical, rules.cells) == ([], [])
     page = blank()
     grid(page, [50, 300, 600], [60, 96, 132])
     write(page, "Illicit llama", 60, 88, 0.8)
     assert len(find_rules(ink_of(to_grey(page), DPI), DPI).cells) == 4
 
 
-def test_filled_areas_without_lines_and_the_shadow_of_the_lid() -> None:
+def test_unruled_fills_are_found_but_not_the_scanner_shadow() -> None:
     page = blank()
     page[:, :60] = 200
     page[200:280, 300:500] = (0, 0, 220)
@@ -88,13 +89,13 @@ def test_filled_areas_without_lines_and_the_shadow_of_the_lid() -> None:
     assert [fill for _, fill in found] == [0xDC0000]
 
 
-@pytest.mark.parametrize(("back", "ink"), [(60, 255), (110, 0), (200, 0), (255, 0)])
-def test_words_on_fills_become_dark_on_white(back: int, ink: int) -> None:
-    grey = np.full((60, 200), back, np.uint8)
+@pytest.mark.parametrize(("background", "ink"), [(60, 255), (110, 0), (200, 0), (255, 0)])
+def test_words_on_fills_become_dark_on_white(background: int, ink: int) -> None:
+    grey = np.full((60, 200), background, np.uint8)
     cv2.putText(grey, "Green", (20, 45), cv2.FONT_HERSHEY_SIMPLEX, 1.2, ink, 3)
-    made = whitened(grey, Rect(0, 0, 200, 60))
-    assert np.median(made) > 240
-    assert made.min() < 40
+    result = whitened(grey, Rect(0, 0, 200, 60))
+    assert np.median(result) > 240
+    assert result.min() < 40
 
 
 def test_icons_are_traced_and_not_read_as_words() -> None:
@@ -110,8 +111,6 @@ def test_icons_are_traced_and_not_read_as_words() -> None:
     shapes, rest = find_icons(page, find_components(to_grey(page)), words, [cell, other, third], (255, 255, 255), DPI)
     assert [(shape.kind, shape.fill) for shape in shapes] == [("drawing", 0x00A000), ("drawing", 0)]
     assert [w.text for w in rest] == ["A"]
-    from agendaparse.extractors.rag.arrows import arrow_of
-
     assert arrow_of([shapes[1]]) == "up"
 
 

@@ -20,7 +20,7 @@ def texts(words: list[Word]) -> list[str]:
 
 
 @pytest.mark.parametrize(
-    ("printed", "meant"),
+    ("recognised", "expected"),
     [
         (("1*", "July", "2031"), ["1st", "July", "2031"]),
         (('30"', "Sept"), ["30th", "Sept"]),
@@ -40,46 +40,46 @@ def texts(words: list[Word]) -> list[str]:
         (("O1632", "96O531"), ["01632", "960531"]),
         (("IO", "Ill"), ["IO", "Ill"]),
         (("that", "|", "agree"), ["that", "I", "agree"]),
-        (("|", "Total"), ["Total"]),  # the trace of a line
+        (("|", "Total"), ["Total"]),  # part of a rule
         (("|tem", "ﬁve"), ["Item", "five"]),
         (("Clirs", "Foster"), ["Cllrs", "Foster"]),
     ],
 )
-def test_common_ocr_errors_are_corrected(printed: tuple[str, ...], meant: list[str]) -> None:
-    assert texts(correct_words(line(*printed))) == meant
+def test_common_ocr_errors_are_corrected(recognised: tuple[str, ...], expected: list[str]) -> None:
+    assert texts(correct_words(line(*recognised))) == expected
 
 
 def test_an_uncertain_word_is_corrected_to_one_on_the_page() -> None:
     words = [*line("Councillor", "Hill"), *line("Counci1lor", y=140, number=2, confidence=60)]
     assert texts(correct_words(words))[-1] == "Councillor"
-    sure = [*line("Councillor"), *line("Counci1lor", y=140, number=2, confidence=95)]
-    assert texts(correct_words(sure))[-1] == "Counci1lor"
+    confident = [*line("Councillor"), *line("Counci1lor", y=140, number=2, confidence=95)]
+    assert texts(correct_words(confident))[-1] == "Counci1lor"
 
 
-def test_the_stop_of_a_list_number() -> None:
+def test_the_full_stop_of_a_list_number_is_restored() -> None:
     words = [*line("1,"), *line("2.", y=140, number=2), *line("3.", y=180, number=3)]
     assert texts(correct_words(words)) == ["1.", "2.", "3."]
-    assert texts(correct_words(line("1,"))) == ["1,"]  # nothing tells how lists are numbered here
+    assert texts(correct_words(line("1,"))) == ["1,"]  # no other number shows the list's style
     words = [*line("1."), *line("2", y=140, number=2), *line("3,", y=180, number=3), *line("7", y=220, number=4)]
     assert texts(correct_words(words)) == ["1.", "2.", "3.", "7"]
 
 
-def test_dashes_by_their_length() -> None:
+def test_en_and_em_dashes_are_distinguished_by_width() -> None:
     short, long = word("—", 0), word("—", 60, line=2)
     long.x1 = long.x0 + 30
     assert texts(correct_words([short, long])) == ["–", "—"]
 
 
 @pytest.mark.parametrize(
-    ("printed", "meant"),
+    ("recognised", "expected"),
     [
         (("NFA‘d", "it’s"), ["NFA’d", "it’s"]),
         (("i'’r",), ["i’r"]),
         (("‘Silver", "Sundays'", "the", "town’s", "bee’s"), ["‘Silver", "Sundays’", "the", "town’s", "bee’s"]),
         (("'Silver", "Sunday’", "‘or’", "‘no’"), ["‘Silver", "Sunday’", "‘or’", "‘no’"]),
-        (("Members'", "'view'"), ["Members'", "'view'"]),  # a page of straight ones
+        (("Members'", "'view'"), ["Members'", "'view'"]),  # a page with straight quotes
         (("Members'", "‘view"), ["Members'", "‘view"]),
     ],
 )
-def test_quotation_marks_are_those_of_the_page(printed: tuple[str, ...], meant: list[str]) -> None:
-    assert texts(correct_words(line(*printed))) == meant
+def test_quotation_marks_follow_the_style_of_the_page(recognised: tuple[str, ...], expected: list[str]) -> None:
+    assert texts(correct_words(line(*recognised))) == expected

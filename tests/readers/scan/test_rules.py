@@ -16,8 +16,8 @@ def test_a_black_rule_separates_dark_red_cells() -> None:
 
 
 @pytest.mark.parametrize("seed", range(40))
-def test_lines_along_the_edge_of_the_picture(seed: int) -> None:
-    """A scanner's dark edge, and a table that runs off the paper."""
+def test_rules_at_the_image_edge_stay_within_bounds(seed: int) -> None:
+    """Such rules come from a scanner's dark edge, or from a table that runs off the paper."""
     random = np.random.default_rng(seed)
     height, width = 330, 250
     ink = np.zeros((height, width), np.uint8)
@@ -28,6 +28,6 @@ def test_lines_along_the_edge_of_the_picture(seed: int) -> None:
         )
         ink[y : y + 2, random.choice([0, 90]) :] = 255
         ink[random.choice([0, 200]) :, x : x + 2] = 255
-    drawn = find_rules(ink, 100)
-    assert all(0 <= line.top < line.bottom <= height for line in (*drawn.horizontal, *drawn.vertical))
-    assert all(0 <= line.x0 < line.x1 <= width for line in (*drawn.horizontal, *drawn.vertical))
+    rules = find_rules(ink, 100)
+    assert all(0 <= line.top < line.bottom <= height for line in (*rules.horizontal, *rules.vertical))
+    assert all(0 <= line.x0 < line.x1 <= width for line in (*rules.horizontal, *rules.vertical))

@@ -1,4 +1,4 @@
-"""Scans from file to pack: with the engine, without it, and with one that fails."""
+"""Scans from file to pack: with Tesseract, without it, and with an engine that fails."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ import pytest
 from pikepdf import Dictionary, Name, Pdf
 
 import agendaparse
+from agendaparse.diagnostics import entry_for
 from agendaparse.errors import UsageError
 from agendaparse.readers import read
 from agendaparse.readers.scan import availability
@@ -24,7 +25,7 @@ from fixtures.render.manifest import load
 from fixtures.render.stored import stored
 from tests.readers.scan.draw import GOOD, POOR, word
 
-needs_engine = pytest.mark.skipif(
+needs_ocr_engine = pytest.mark.skipif(
     availability.ocr_missing() is not None, reason=f"{availability.ocr_missing()} is not installed"
 )
 
@@ -37,7 +38,7 @@ def untagged(name: str) -> bytes:
 
 
 def with_page(pack: bytes, scan: bytes, *, stamp: str = "", layer: str = "") -> bytes:
-    """A pack with a scanned page at its end; stamped by a publishing system, or with hidden text under its picture."""
+    """Append a scanned page to a pack, optionally with a typed stamp or a hidden text layer."""
     out = io.BytesIO()
     with Pdf.open(io.BytesIO(pack)) as target, Pdf.open(io.BytesIO(scan)) as source:
         target.pages.append(source.pages[0])
@@ -60,41 +61,39 @@ def with_page(pack: bytes, scan: bytes, *, stamp: str = "", layer: str = "") -> 
     return out.getvalue()
 
 
-@needs_engine
-def test_only_the_scanned_page_of_a_pack_is_read_and_its_stamp_stays_one() -> None:
+@needs_ocr_engine
+def test_only_the_scanned_page_gets_ocr_and_its_stamp_is_not_duplicated() -> None:
     pack = untagged("harrowden-frontsheet")
     document = read(with_page(pack, image_only(untagged("wickmere-parish"), dpi=150), stamp="Page 17"))
     assert document.text_layer == "mixed"
     assert [page.confidence is not None for page in document.pages] == [False, False, True]
     assert [note.page for note in document.notes if note.code == "ocr-used"] == [3]
-    said = "".join(run.text for run in document.pages[2].runs)
-    assert said.count("Page 17") == 1
-    assert "WICKMERE PARISH COUNCIL" in said
+    text = "".join(run.text for run in document.pages[2].runs)
+    assert text.count("Page 17") == 1
+    assert "WICKMERE PARISH COUNCIL" in text
 
 
-@needs_engine
+@needs_ocr_engine
 @pytest.mark.parametrize(("layer", "kept"), [(POOR, False), (GOOD, True)])
 def test_a_usable_text_layer_is_kept(layer: str, kept: bool) -> None:
     scan = with_page(untagged("harrowden-frontsheet"), image_only(untagged("wickmere-parish"), dpi=150), layer=layer)
     document = read(scan, pages=range(3, 4))
-    said = "".join(run.text for run in document.pages[0].runs)
-    assert ("WICKMERE PARISH COUNCIL" in said) is not kept
-    assert (" ".join(layer.split()[:4]) in said) is kept
+    text = "".join(run.text for run in document.pages[0].runs)
+    assert ("WICKMERE PARISH COUNCIL" in text) is not kept
+    assert (" ".join(layer.split()[:4]) in text) is kept
     assert document.text_layer == "ocr"
 
 
-def test_a_scan_of_the_same_pages_is_the_same_bytes() -> None:
+def test_simulated_scans_are_deterministic() -> None:
     assert scanned(untagged("wickmere-parish"), dpi=60) == scanned(untagged("wickmere-parish"), dpi=60)
 
 
-def test_without_the_engine_the_pack_says_what_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_without_the_engine_the_diagnostic_names_what_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(availability.shutil, "which", lambda _: None)
     data = image_only(untagged("wickmere-parish"), dpi=60)
     pack = agendaparse.parse(data)
     assert pack.source.text_layer == "none"
     assert [d.code for d in pack.diagnostics if "text" in d.code] == ["no-text-layer"]
-    from agendaparse.diagnostics import entry_for
-
     assert "opencv-python-headless" in entry_for("no-text-layer").remedy
     with pytest.raises(UsageError, match="tesseract"):
         agendaparse.parse(data, ocr=True)
@@ -105,7 +104,7 @@ def test_ocr_can_be_switched_off() -> None:
     assert (document.text_layer, document.pages[0].runs) == ("none", [])
 
 
-class Fails:
+class FailingEngine:
     name = "Broken"
 
     def read(self, pictures: Sequence[Pixels], shape: Shape, dpi: int) -> list[list[Word]]:
@@ -115,30 +114,30 @@ class Fails:
 class FakeEngine:
     """Reads the same line on every page."""
 
-    name = "Parrot"
+    name = "Fake"
 
     def read(self, pictures: Sequence[Pixels], shape: Shape, dpi: int) -> list[list[Word]]:
-        said = [word("Present", 100, y=300), word("Cllr", 260, y=300, confidence=85)]
-        return [said if shape == "page" else [] for _ in pictures]
+        words = [word("Present", 100, y=300), word("Cllr", 260, y=300, confidence=85)]
+        return [words if shape == "page" else [] for _ in pictures]
 
 
-class Stumbles(Fails):
+class CrashingEngine(FailingEngine):
     def read(self, pictures: Sequence[Pixels], shape: Shape, dpi: int) -> list[list[Word]]:
         raise IndexError("index 250 is out of bounds")
 
 
-@pytest.mark.parametrize("engine", [Fails(), Stumbles()])
-def test_an_engine_failure_loses_only_its_page(engine: Fails) -> None:
+@pytest.mark.parametrize("engine", [FailingEngine(), CrashingEngine()])
+def test_an_engine_failure_loses_only_its_page(engine: FailingEngine) -> None:
     data = image_only(untagged("wickmere-parish"), dpi=60)
     document = read(data, ocr=False)
-    with_pdfium = pypdfium2.PdfDocument(data)
-    notes = list(read_scans(with_pdfium, document.pages, engine))
-    with_pdfium.close()
+    pdf = pypdfium2.PdfDocument(data)
+    notes = list(read_scans(pdf, document.pages, engine))
+    pdf.close()
     assert [(note.code, note.page) for note in notes] == [("ocr-failed", 1)]
     assert document.pages[0].problem is None
 
 
-@needs_engine
+@needs_ocr_engine
 def test_a_missing_language_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("AGENDAPARSE_OCR_LANGUAGES", "eng+xxx")
     notes = read(image_only(untagged("wickmere-parish"), dpi=100)).notes
@@ -148,18 +147,18 @@ def test_a_missing_language_is_reported(monkeypatch: pytest.MonkeyPatch) -> None
 def test_another_engine_can_be_given() -> None:
     data = image_only(untagged("wickmere-parish"), dpi=60)
     page = read(data, ocr=False).pages[0]
-    with_pdfium = pypdfium2.PdfDocument(data)
-    (note,) = read_scans(with_pdfium, [page], FakeEngine())
-    with_pdfium.close()
+    pdf = pypdfium2.PdfDocument(data)
+    (note,) = read_scans(pdf, [page], FakeEngine())
+    pdf.close()
     assert "".join(run.text for run in page.runs).split() == ["Present", "Cllr"]
     assert page.confidence is not None
     assert 85 < page.confidence < 95
-    assert "Parrot" in note.message
+    assert "Fake" in note.message
 
 
 def test_born_digital_pages_start_no_engine(monkeypatch: pytest.MonkeyPatch) -> None:
-    def called(*_: object) -> None:
+    def fail(*_: object) -> None:
         raise AssertionError("an engine was started")
 
-    monkeypatch.setattr("agendaparse.readers.scan.runner.read_scans", called)
+    monkeypatch.setattr("agendaparse.readers.scan.runner.read_scans", fail)
     assert agendaparse.parse(untagged("wickmere-parish")).source.text_layer == "native"

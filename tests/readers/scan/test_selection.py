@@ -8,14 +8,14 @@ from tests.readers.scan.draw import GOOD, POOR
 
 MOJIBAKE = "7KH&RXQFLO UHVROYHG WKDW W#H UHS%RUW EH QR$WHG DQG WK*H EX+GJHW DS)SURYHG " * 6
 CIPHER = "388+3*'3)+ 5414-/+7,46(7 +3)+ ..445. 116'9*;+11 6',8 /398+7 4,8.+ 2++8/3-.+ 1*43 " * 6
-FIGURES = "Service Budget Actual 1,200 1,180 -20 3,400 3,395 -5 Schools Roads Libraries 45.2% 78 " * 6
+NUMBERS = "Service Budget Actual 1,200 1,180 -20 3,400 3,395 -5 Schools Roads Libraries 45.2% 78 " * 6
 WELSH = "Penderfynodd y Cyngor fod yr adroddiad yn cael ei dderbyn ac i'w gymeradwyo gan y Cadeirydd. " * 6
-PRIVATE = "".join(chr(0xE000 + i % 90) for i in range(400))
+PRIVATE_USE = "".join(chr(0xE000 + i % 90) for i in range(400))
 
 
-def page(text: str = "", *, picture: bool = True, hidden: bool = False, form: bool = False) -> Page:
+def page(text: str = "", *, picture: bool = True, hidden: bool = False, in_xobject: bool = False) -> Page:
     box = Box(0, 0, 595, 842)
-    runs = [Run(text, Box(50, 50, 500, 62), 60, Style("Arial", 11, False, False, 0), hidden=hidden, in_xobject=form)]
+    runs = [Run(text, Box(50, 50, 500, 62), 60, Style("Arial", 11, False, False, 0), hidden=hidden, in_xobject=in_xobject)]
     return Page(1, 595, 842, runs if text else [], images=[Image(box)] if picture else [])
 
 
@@ -23,36 +23,36 @@ def page(text: str = "", *, picture: bool = True, hidden: bool = False, form: bo
     ("found", "needed"),
     [
         (page(), True),
-        (page("Page 3", form=True), True),  # a stamp on a scan
+        (page("Page 3", in_xobject=True), True),  # a stamp on a scan
         (page(picture=False), False),  # blank
         (page(GOOD), False),
         (page(GOOD, picture=False), False),
         (page(GOOD, hidden=True), False),
         (page(POOR, hidden=True), True),
         (page(MOJIBAKE, picture=False), True),
-        (page(CIPHER, picture=False), True),  # its letters are named as figures and signs
-        (page(FIGURES, picture=False), False),
-        (page(FIGURES, hidden=True), False),
+        (page(CIPHER, picture=False), True),  # the font maps letters to digits and punctuation
+        (page(NUMBERS, picture=False), False),
+        (page(NUMBERS, hidden=True), False),
         (page(WELSH, picture=False), False),
         (page(WELSH, hidden=True), False),
     ],
 )
-def test_which_pages_need_reading(found: Page, needed: bool) -> None:
+def test_pages_without_usable_text_need_ocr(found: Page, needed: bool) -> None:
     assert needs_ocr(found) is needed
 
 
 def test_unmapped_characters_need_ocr() -> None:
-    private = page(PRIVATE, picture=False)
+    private = page(PRIVATE_USE, picture=False)
     assert needs_ocr(private, garbled=is_garbled(private))
     assert not is_garbled(page(GOOD))
-    assert not is_garbled(page(PRIVATE[:20]))
+    assert not is_garbled(page(PRIVATE_USE[:20]))
 
 
 @pytest.mark.parametrize(
     ("picture", "layer", "better"),
-    [(GOOD, POOR, True), (POOR, GOOD, False), (GOOD, GOOD, False), (GOOD, PRIVATE, True)],
+    [(GOOD, POOR, True), (POOR, GOOD, False), (GOOD, GOOD, False), (GOOD, PRIVATE_USE, True)],
 )
-def test_the_better_reading_is_chosen(picture: str, layer: str, better: bool) -> None:
+def test_ocr_text_replaces_a_layer_only_if_it_is_better(picture: str, layer: str, better: bool) -> None:
     assert reads_better(page(picture).runs, page(layer).runs) is better
 
 
@@ -69,7 +69,7 @@ def test_outlined_text_needs_ocr() -> None:
     assert not needs_ocr(drawn)
 
 
-def test_a_damaged_page_is_left_alone() -> None:
+def test_a_damaged_page_gets_no_ocr() -> None:
     damaged = page()
     damaged.problem = "cannot be read"
     assert not needs_ocr(damaged)

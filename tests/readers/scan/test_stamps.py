@@ -12,15 +12,15 @@ from tests.readers.scan.draw import Pixels, blank, word, write
 BODY = [word(text, x, y=100) for text, x in (("Minutes", 60), ("of", 200), ("the", 250), ("Cabinet", 310))]
 
 
-def pressed(degrees: float, *, framed: bool) -> Pixels:
+def stamped_page(degrees: float, *, framed: bool) -> Pixels:
     """A page stamped at an angle; the frame's lines are close to the letters."""
     page = blank()
     write(page, "RECEIVED", 300, 420, 1.4, 3)
     if framed:
         cv2.line(page, (290, 432), (520, 432), (0, 0, 0), 3)
         cv2.line(page, (530, 360), (530, 440), (0, 0, 0), 3)
-    turn = cv2.getRotationMatrix2D((410, 400), degrees, 1.0)
-    return np.asarray(cv2.warpAffine(page, turn, (900, 700), borderValue=(255, 255, 255)), np.uint8)
+    matrix = cv2.getRotationMatrix2D((410, 400), degrees, 1.0)
+    return np.asarray(cv2.warpAffine(page, matrix, (900, 700), borderValue=(255, 255, 255)), np.uint8)
 
 
 @pytest.mark.parametrize("framed", [False, True])
@@ -28,6 +28,6 @@ def pressed(degrees: float, *, framed: bool) -> Pixels:
 def test_slanted_words_are_a_stamp_with_and_without_their_frame(degrees: float, stamped: bool, framed: bool) -> None:
     found = word("RECEIVED|", 290, y=450, line=2)
     found.top, found.x1 = 345, 545
-    words, stamps = separate_stamps([*BODY, found], find_components(to_grey(pressed(degrees, framed=framed))))
+    words, stamps = separate_stamps([*BODY, found], find_components(to_grey(stamped_page(degrees, framed=framed))))
     assert stamps == ([[found]] if stamped else [])
     assert (found in words) != stamped

@@ -10,13 +10,13 @@ from agendaparse.readers.scan.styles import build_runs
 from tests.readers.scan.draw import DPI, Pixels, blank, word, write
 
 
-def seen(page: Pixels) -> tuple[Pixels, Components]:
+def grey_and_components(page: Pixels) -> tuple[Pixels, Components]:
     return to_grey(page), find_components(to_grey(page))
 
 
 def test_words_join_into_runs_except_at_wide_gaps() -> None:
     words = [word("The", 60), word("Mayor", 115), word("Page", 500)]
-    runs = build_runs(words, *seen(blank()), DPI)
+    runs = build_runs(words, *grey_and_components(blank()), DPI)
     assert [run.text for run in runs] == ["The Mayor ", "Page "]
     assert runs[0].baseline == pytest.approx(100 * 72 / DPI, abs=0.01)
 
@@ -29,7 +29,7 @@ def test_bold_is_detected_from_stroke_width() -> None:
         words.append(word("Members", 60, y=100 + 60 * i, line=i + 1, size=28))
         words[-1].x1 = 200
     page[250:300] = cv2.erode(page[250:300], np.ones((1, 3), np.uint8))
-    assert [run.style.bold for run in build_runs(words, *seen(page), DPI)] == [False, False, False, True]
+    assert [run.style.bold for run in build_runs(words, *grey_and_components(page), DPI)] == [False, False, False, True]
 
 
 def page_of(*speck: int) -> Pixels:
@@ -45,7 +45,7 @@ def test_a_speck_over_a_heading_does_not_make_it_larger() -> None:
     def sizes(page: Pixels, top: float) -> list[float]:
         words = [word("Resolved", 60, y=100 + 60 * i, line=i + 1, size=28) for i in range(4)]
         words[0].top = top
-        return [run.style.size for run in build_runs(words, *seen(page), DPI)]
+        return [run.style.size for run in build_runs(words, *grey_and_components(page), DPI)]
 
     assert sizes(page_of(90, 68), 66) == sizes(page_of(), 80)
     assert len(set(sizes(page_of(90, 68), 66))) == 1

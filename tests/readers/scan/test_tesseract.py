@@ -22,9 +22,9 @@ HOCR = """<html xmlns='http://www.w3.org/1999/xhtml'><body><div class='ocr_page'
 
 @pytest.fixture
 def engine(tmp_path: Path) -> Tesseract:
-    """A command that answers as Tesseract does, and keeps what it was asked."""
+    """An engine whose command prints fixed hOCR and saves its arguments to a file."""
     command = tmp_path / "tesseract"
-    command.write_text(f"#!/bin/sh\necho \"$@\" > {tmp_path}/asked\ncat <<'END'\n{HOCR}\nEND\n")
+    command.write_text(f"#!/bin/sh\necho \"$@\" > {tmp_path}/arguments\ncat <<'END'\n{HOCR}\nEND\n")
     command.chmod(command.stat().st_mode | stat.S_IXUSR)
     return Tesseract(str(command), "eng+cym")
 
@@ -32,25 +32,25 @@ def engine(tmp_path: Path) -> Tesseract:
 def test_words_have_position_baseline_and_confidence(engine: Tesseract) -> None:
     ((minutes, of),) = engine.read([PICTURE], "block", 200)
     assert (minutes.text, minutes.x1, minutes.confidence, minutes.size) == ("Minutes", 40, 93, 20)
-    assert (minutes.baseline, of.baseline) == (18, 23.5)  # it falls by a tenth
+    assert (minutes.baseline, of.baseline) == (18, 23.5)  # the baseline has a slope of 0.1
     assert (of.text, of.line) == ("of", minutes.line)
 
 
 @pytest.mark.parametrize(("shape", "mode"), [("page", "--psm 3"), ("block", "--psm 6"), ("line", "--psm 7")])
-def test_the_command_line(engine: Tesseract, tmp_path: Path, shape: tesseract.Shape, mode: str) -> None:
+def test_the_command_line_has_the_segmentation_mode_languages_and_dpi(engine: Tesseract, tmp_path: Path, shape: tesseract.Shape, mode: str) -> None:
     engine.read([PICTURE], shape, 240)
-    asked = (tmp_path / "asked").read_text()
-    assert mode in asked
-    assert "-l eng+cym --dpi 240" in asked
+    arguments = (tmp_path / "arguments").read_text()
+    assert mode in arguments
+    assert "-l eng+cym --dpi 240" in arguments
 
 
-def test_an_answer_for_fewer_pictures_is_an_error(engine: Tesseract) -> None:
+def test_output_for_too_few_pictures_is_an_error(engine: Tesseract) -> None:
     with pytest.raises(EngineError, match="1 of 2"):
         engine.read([PICTURE, PICTURE], "block", 200)
     assert engine.read([], "block", 200) == []
 
 
-def test_a_command_that_fails_says_why(tmp_path: Path) -> None:
+def test_a_failed_command_reports_its_error_output(tmp_path: Path) -> None:
     command = tmp_path / "tesseract"
     command.write_text("#!/bin/sh\necho 'Failed loading language' >&2\nexit 1\n")
     command.chmod(0o755)
@@ -60,15 +60,15 @@ def test_a_command_that_fails_says_why(tmp_path: Path) -> None:
         Tesseract(str(tmp_path / "none")).read([PICTURE], "block", 200)
 
 
-@pytest.mark.parametrize(("ends", "languages"), [(0, "eng+cym"), (1, "cym")])
-def test_a_language_that_is_missing_is_named(tmp_path: Path, ends: int, languages: str) -> None:
+@pytest.mark.parametrize(("exit_code", "languages"), [(0, "eng+cym"), (1, "cym")])
+def test_a_missing_language_is_recorded(tmp_path: Path, exit_code: int, languages: str) -> None:
     command = tmp_path / "tesseract"
     command.write_text(
-        f"#!/bin/sh\necho \"Failed loading language 'cym'\" >&2\ncat <<'END'\n{HOCR}\nEND\nexit {ends}\n"
+        f"#!/bin/sh\necho \"Failed loading language 'cym'\" >&2\ncat <<'END'\n{HOCR}\nEND\nexit {exit_code}\n"
     )
     command.chmod(0o755)
     engine = Tesseract(str(command), languages)
-    if ends:
+    if exit_code:
         with pytest.raises(EngineError, match="cym"):
             engine.read([PICTURE], "block", 200)
     else:
@@ -76,13 +76,13 @@ def test_a_language_that_is_missing_is_named(tmp_path: Path, ends: int, language
     assert engine.missing_languages == {"cym"}
 
 
-def test_the_languages_are_those_of_the_environment(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_languages_come_from_the_environment(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(tesseract.shutil, "which", lambda _: "/bin/tesseract")
-    asked: list[str] = []
-    monkeypatch.setattr(Tesseract, "__init__", lambda self, command, languages: asked.append(languages))
+    arguments: list[str] = []
+    monkeypatch.setattr(Tesseract, "__init__", lambda self, command, languages: arguments.append(languages))
     find_tesseract()
     monkeypatch.setenv("AGENDAPARSE_OCR_LANGUAGES", "eng+cym")
     find_tesseract()
-    assert asked == ["eng", "eng+cym"]
+    assert arguments == ["eng", "eng+cym"]
     monkeypatch.setattr(tesseract.shutil, "which", lambda _: None)
     assert find_tesseract() is None

@@ -1,4 +1,4 @@
-"""Small Word files, made part by part as Word writes them."""
+"""Builders for small Word files."""
 
 from __future__ import annotations
 
@@ -27,24 +27,24 @@ STYLES = """
 
 
 def part(name: str, content: str) -> str:
-    """One part of a file with the names that Word declares."""
+    """An XML part with Word's namespace declarations."""
     return f'<?xml version="1.0"?><w:{name} xmlns:w="{W}" xmlns:r="{R}" xmlns:mc="{MC}">{content}</w:{name}>'
 
 
 def docx(
     body: str, parts: Parts | None = None, *, links: Parts | None = None, files: dict[str, bytes] | None = None
 ) -> bytes:
-    """A Word file.
+    """Build a Word file.
 
     Args:
-        body: What stands in its body.
-        parts: Content of other parts by kind: "styles", "numbering", "footnotes", "header", "footer".
-        links: Addresses by the id that the body names them by.
-        files: Other parts, by their name, which is also the id that the body names them by.
+        body: The XML of the document body.
+        parts: The content of other parts by kind: "styles", "numbering", "footnotes", "header", "footer".
+        links: URLs by relationship id.
+        files: Embedded files by name. The name is also the relationship id.
     """
-    held = {"styles": STYLES, **(parts or {})}
+    contents = {"styles": STYLES, **(parts or {})}
     roots = {"header": "hdr", "footer": "ftr"}
-    relations = [f'<Relationship Id="{kind}" Type="{R}/{kind}" Target="{kind}.xml"/>' for kind in held]
+    relations = [f'<Relationship Id="{kind}" Type="{R}/{kind}" Target="{kind}.xml"/>' for kind in contents]
     relations += [
         f'<Relationship Id="{name}" Type="{R}/hyperlink" Target="{address}" TargetMode="External"/>'
         for name, address in (links or {}).items()
@@ -59,18 +59,18 @@ def docx(
             ),
             "word/document.xml": part("document", f"<w:body>{body}</w:body>"),
             "word/_rels/document.xml.rels": relationships("".join(relations)),
-            **{f"word/{kind}.xml": part(roots.get(kind, kind), content) for kind, content in held.items()},
+            **{f"word/{kind}.xml": part(roots.get(kind, kind), content) for kind, content in contents.items()},
         }
     )
 
 
 def relationships(content: str) -> str:
-    """A part that names others."""
+    """A relationships part."""
     return f'<Relationships xmlns="{_RELATIONS}">{content}</Relationships>'
 
 
 def packed(parts: dict[str, str] | dict[str, bytes]) -> bytes:
-    """Parts as a zip."""
+    """Zip the parts."""
     out = io.BytesIO()
     with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
         for name, content in parts.items():
@@ -78,9 +78,9 @@ def packed(parts: dict[str, str] | dict[str, bytes]) -> bytes:
     return out.getvalue()
 
 
-def p(text: str = "", properties: str = "", look: str = "") -> str:
-    """A paragraph of one run; `text` may hold markup of runs."""
-    run = text if text.startswith("<w:") else f'<w:r><w:rPr>{look}</w:rPr><w:t xml:space="preserve">{text}</w:t></w:r>'
+def p(text: str = "", properties: str = "", run_properties: str = "") -> str:
+    """A paragraph of one run. `text` may also be the XML of runs."""
+    run = text if text.startswith("<w:") else f'<w:r><w:rPr>{run_properties}</w:rPr><w:t xml:space="preserve">{text}</w:t></w:r>'
     return f"<w:p><w:pPr>{properties}</w:pPr>{run if text else ''}</w:p>"
 
 
@@ -89,10 +89,10 @@ def numbered(text: str, name: int = 1, depth: int = 0) -> str:
     return p(text, f'<w:numPr><w:ilvl w:val="{depth}"/><w:numId w:val="{name}"/></w:numPr>')
 
 
-def level(depth: int, written: str, text: str, more: str = "") -> str:
+def level(depth: int, number_format: str, text: str, more: str = "") -> str:
     """One level of a list."""
     return (
-        f'<w:lvl w:ilvl="{depth}"><w:start w:val="1"/><w:numFmt w:val="{written}"/>{more}<w:lvlText w:val="{text}"/>'
+        f'<w:lvl w:ilvl="{depth}"><w:start w:val="1"/><w:numFmt w:val="{number_format}"/>{more}<w:lvlText w:val="{text}"/>'
         f'<w:pPr><w:ind w:left="{720 * (depth + 1)}" w:hanging="360"/></w:pPr></w:lvl>'
     )
 

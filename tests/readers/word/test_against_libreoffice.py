@@ -1,4 +1,4 @@
-"""Seeded random Word files: their list numbers and text must be what LibreOffice prints."""
+"""Seeded random Word files: list numbers and text must match LibreOffice's text export."""
 
 from __future__ import annotations
 
@@ -44,26 +44,26 @@ INLINE = [
 ]
 
 
-def random_level(chance: random.Random, depth: int, start: int) -> str:
-    written = chance.choice(FORMATS)
-    number_format = PADDED if written == "padded" else f'<w:numFmt w:val="{written}"/>'
+def random_level(rng: random.Random, depth: int, start: int) -> str:
+    format_name = rng.choice(FORMATS)
+    number_format = PADDED if format_name == "padded" else f'<w:numFmt w:val="{format_name}"/>'
     full = ".".join(f"%{at + 1}" for at in range(depth + 1))
-    template = chance.choice([f"%{depth + 1}.", f"(%{depth + 1})", full, f"27/{full}"])
+    template = rng.choice([f"%{depth + 1}.", f"(%{depth + 1})", full, f"27/{full}"])
     return (
         f'<w:lvl w:ilvl="{depth}"><w:start w:val="{start}"/>{number_format}<w:suff w:val="space"/>'
         f'<w:lvlText w:val="{template}"/></w:lvl>'
     )
 
 
-def random_numbering(chance: random.Random) -> str:
+def random_numbering(rng: random.Random) -> str:
     """Two definitions. List 3 shares the first, list 4 restarts it, and list 5 reaches the second through a style."""
     # An override keeps the start of its level: where a skipped level has two starts, LibreOffice takes the other
     # list's, and the standard does not say which is right.
-    starts = chance.choices([1, 1, 1, 4, 19, 26], k=LEVELS)
-    first, second = ("".join(random_level(chance, depth, starts[depth]) for depth in range(LEVELS)) for _ in range(2))
-    restart = f'<w:lvlOverride w:ilvl="0"><w:startOverride w:val="{chance.choice([1, 41])}"/></w:lvlOverride>'
-    override = f'<w:lvlOverride w:ilvl="1">{random_level(chance, 1, starts[1])}</w:lvlOverride>'
-    lists = [(1, 0, ""), (2, 1, ""), (3, 0, chance.choice(["", override])), (4, 0, restart), (5, 2, "")]
+    starts = rng.choices([1, 1, 1, 4, 19, 26], k=LEVELS)
+    first, second = ("".join(random_level(rng, depth, starts[depth]) for depth in range(LEVELS)) for _ in range(2))
+    restart = f'<w:lvlOverride w:ilvl="0"><w:startOverride w:val="{rng.choice([1, 41])}"/></w:lvlOverride>'
+    override = f'<w:lvlOverride w:ilvl="1">{random_level(rng, 1, starts[1])}</w:lvlOverride>'
+    lists = [(1, 0, ""), (2, 1, ""), (3, 0, rng.choice(["", override])), (4, 0, restart), (5, 2, "")]
     return (
         f'<w:abstractNum w:abstractNumId="0">{first}</w:abstractNum>'
         f'<w:abstractNum w:abstractNumId="1"><w:styleLink w:val="Shared"/>{second}</w:abstractNum>'
@@ -72,15 +72,15 @@ def random_numbering(chance: random.Random) -> str:
 
 
 def random_document(seed: int) -> bytes:
-    chance, words = random.Random(seed), (f"w{n}" for n in count())
+    rng, words = random.Random(seed), (f"w{n}" for n in count())
     body = ""
     for _ in range(14):
-        name = chance.choice([0, 1, 1, 2, 3, 4, 5])
-        depth = 0 if name == 4 else chance.choice([0, 0, 1, 1, 2])
+        name = rng.choice([0, 1, 1, 2, 3, 4, 5])
+        depth = 0 if name == 4 else rng.choice([0, 0, 1, 1, 2])
         direct = f'<w:numPr><w:ilvl w:val="{depth}"/><w:numId w:val="{name}"/></w:numPr>'
-        properties = chance.choice([direct] * 4 + ['<w:pStyle w:val="Item"/>', '<w:pStyle w:val="Sub"/>', ""])
-        body += p("".join(chance.choice(INLINE).format(next(words)) for _ in range(chance.randint(1, 3))), properties)
-    return docx(body, {"styles": STYLES + LIST_STYLES, "numbering": random_numbering(chance)})
+        properties = rng.choice([direct] * 4 + ['<w:pStyle w:val="Item"/>', '<w:pStyle w:val="Sub"/>', ""])
+        body += p("".join(rng.choice(INLINE).format(next(words)) for _ in range(rng.randint(1, 3))), properties)
+    return docx(body, {"styles": STYLES + LIST_STYLES, "numbering": random_numbering(rng)})
 
 
 def our_lines(data: bytes) -> list[str]:
@@ -89,8 +89,8 @@ def our_lines(data: bytes) -> list[str]:
 
 
 @pytest.fixture(scope="module")
-def printed(tmp_path_factory):
-    """The folder in which LibreOffice has saved every document as text, in one run."""
+def exported(tmp_path_factory):
+    """The folder to which one run of LibreOffice has exported every document as text."""
     command = find_libreoffice()
     if command is None:
         pytest.skip("LibreOffice is not installed")
@@ -107,6 +107,6 @@ def printed(tmp_path_factory):
 
 
 @pytest.mark.parametrize("seed", range(DOCUMENTS))
-def test_numbers_and_text_are_those_of_libreoffice(printed, seed):
-    theirs = (printed / f"{seed}.txt").read_text("utf-8-sig").splitlines()
-    assert our_lines(random_document(seed)) == ["".join(line.split()) for line in theirs if line.strip()]
+def test_list_numbers_and_text_match_libreoffice(exported, seed):
+    expected = (exported / f"{seed}.txt").read_text("utf-8-sig").splitlines()
+    assert our_lines(random_document(seed)) == ["".join(line.split()) for line in expected if line.strip()]

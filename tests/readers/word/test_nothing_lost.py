@@ -133,7 +133,7 @@ def test_a_drop_cap_starts_its_word():
 
 def test_white_text_on_white_paper_is_left_out():
     white = '<w:color w:val="FFFFFF"/>'
-    data = docx(p("Sale of the pound", look=white) + p("Agenda", '<w:shd w:fill="003366"/>', white))
+    data = docx(p("Sale of the pound", run_properties=white) + p("Agenda", '<w:shd w:fill="003366"/>', white))
     assert texts(data) == ["Agenda"]
     assert [note.code for note in read(data).notes] == ["invisible-text-removed"]
 
@@ -161,6 +161,6 @@ def test_nesting_beyond_the_xml_parser_is_reported():
 def test_a_report_inside_a_frame_keeps_its_title_block():
     lines = ["Report to: Harbour Committee", "Date: 9 March 2027", "Report of: Harbour Master", "Subject: Moorings"]
     lines += ["1. Purpose", "To set the fees.", "2. Recommendation", "That the fees be raised."]
-    body = "".join(p(line, look="<w:b/>" * line[0].isdigit()) for line in lines)
+    body = "".join(p(line, run_properties="<w:b/>" * line[0].isdigit()) for line in lines)
     (report,) = agendaparse.parse(docx(framed(body) + p())).reports
     assert (report.title, str(report.date)) == ("Moorings", "2027-03-09")

@@ -176,7 +176,7 @@ def test_links_fields_and_content_controls() -> None:
 
 
 def test_hidden_words_are_not_printed_and_capitals_are() -> None:
-    assert texts(docx(p("secret", look="<w:vanish/>") + p("Agenda for all", look="<w:caps/>"))) == ["AGENDA FOR ALL"]
+    assert texts(docx(p("secret", run_properties="<w:vanish/>") + p("Agenda for all", run_properties="<w:caps/>"))) == ["AGENDA FOR ALL"]
 
 
 def test_characters_of_symbol_fonts() -> None:
