@@ -115,7 +115,7 @@ class TestAssembling:
         assert (diagnostic.message, diagnostic.where[0].page) == ("it is damaged", 2)
 
     def test_stamps_label_the_evidence(self) -> None:
-        stamped = [page([run(f"Page {n}", 275, 803, form=True), *wrapped(BODY)], number=n - 15) for n in (16, 17)]
+        stamped = [page([run(f"Page {n}", 275, 803, in_xobject=True), *wrapped(BODY)], number=n - 15) for n in (16, 17)]
         (section,) = api.assemble(document(*stamped)).sections
         assert [(where.page, where.label) for where in section.where] == [(1, "16"), (2, "17")]
 

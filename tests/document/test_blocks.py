@@ -14,8 +14,8 @@ def segment(text: str, x: float = 72.0, y: float = 100.0) -> Segment:
     return Segment(text, drawn.box, [drawn])
 
 
-def cell(text: str, row: int, column: int, **more: object) -> Cell:
-    return Cell(row, column, [Block("paragraph", text)] if text else [], **more)
+def cell(text: str, row: int, column: int, **options: object) -> Cell:
+    return Cell(row, column, [Block("paragraph", text)] if text else [], **options)
 
 
 def test_a_line() -> None:
@@ -30,14 +30,14 @@ def test_a_line_of_one_segment() -> None:
     assert (Line(1, [only]).text, Line(1, [only]).box) == ("alone", only.box)
 
 
-def test_segments_without_words_leave_no_gap() -> None:
+def test_empty_segments_add_no_space() -> None:
     assert Line(1, [segment("left"), segment(""), segment("right")]).text == "left right"
 
 
 class TestBlock:
     """The location of a block."""
 
-    def test_one_box_a_page(self) -> None:
+    def test_one_box_for_each_page(self) -> None:
         lines = [Line(1, [segment("a", y=100)]), Line(1, [segment("b", y=114)]), Line(2, [segment("c")])]
         block = Block("paragraph", "a b c", lines=lines, pages=(1, 2))
         assert [page for page, _ in block.where] == [1, 2]
@@ -68,7 +68,7 @@ class TestTable:
         cells = [cell("a", 0, 0, page=1, box=Box(0, 0, 5, 5)), cell("b", 1, 0, page=2, box=Box(1, 1, 6, 6))]
         assert Table(cells, "ruled", pages=(1, 2)).where == [(1, Box(0, 0, 5, 5)), (2, Box(1, 1, 6, 6))]
 
-    def test_a_cells_text(self) -> None:
+    def test_cell_text_joins_blocks_with_their_labels(self) -> None:
         blocks = [Block("list_item", "to note", label="(a)"), Block("paragraph", ""), Block("list_item", "", label="4")]
         assert Cell(0, 0, blocks).text == "(a) to note 4"
 

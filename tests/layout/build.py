@@ -44,18 +44,18 @@ def run(
     bold: bool = False,
     italic: bool = False,
     rotation: int = 0,
-    mark: int | None = None,
-    form: bool = False,
-    **more: bool,
+    mcid: int | None = None,
+    in_xobject: bool = False,
+    **flags: bool,
 ) -> Run:
     """A run whose baseline is `y` points below the top of the page, or right of its left edge if it is rotated."""
     length = width_of(text, size)
     if rotation in (90, 270):
-        across = (y - ASCENT * size, y + DESCENT * size)
-        box = Box(min(across), x, max(across), x + length)
+        x_range = (y - ASCENT * size, y + DESCENT * size)
+        box = Box(min(x_range), x, max(x_range), x + length)
     else:
         box = Box(x, y - ASCENT * size, x + length, y + DESCENT * size)
-    return Run(text, box, y, style(size, bold, italic), rotation, mark, form, **more)
+    return Run(text, box, y, style(size, bold, italic), rotation, mcid, in_xobject, **flags)
 
 
 def lines(
@@ -81,7 +81,7 @@ def rule(x0: float, x1: float, y: float, thickness: float = 0.7) -> Shape:
     return Shape("rule", Box(x0, y, x1, y + thickness), fill=0)
 
 
-def upright(x: float, y0: float, y1: float) -> Shape:
+def vertical_rule(x: float, y0: float, y1: float) -> Shape:
     """A vertical rule."""
     return Shape("rule", Box(x, y0, x + 0.5, y1), stroke=0)
 
@@ -104,25 +104,25 @@ def document(*pages: Page, tags: Sequence[Tag] = ()) -> Document:
     return Document("test.pdf", "0" * 64, "application/pdf", pages=list(pages), tags=list(tags), page_count=len(pages))
 
 
-def laid(*pages: Page, tags: Sequence[Tag] = ()) -> list[PageLayout]:
+def layout_pages(*pages: Page, tags: Sequence[Tag] = ()) -> list[PageLayout]:
     """Lay out the pages."""
     return lay_out(document(*pages, tags=tags)).pages
 
 
-def blocks(laid_page: PageLayout) -> list[Block]:
+def blocks(layout: PageLayout) -> list[Block]:
     """The blocks of a page that are outside tables."""
-    return [item for item in laid_page.items if isinstance(item, Block)]
+    return [item for item in layout.items if isinstance(item, Block)]
 
 
-def texts(laid_page: PageLayout) -> list[str]:
+def texts(layout: PageLayout) -> list[str]:
     """The text of each block outside tables, with its label."""
-    return [f"{b.label} {b.text}".strip() if b.label else b.text for b in blocks(laid_page)]
+    return [f"{b.label} {b.text}".strip() if b.label else b.text for b in blocks(layout)]
 
 
-def every_block(laid_page: PageLayout) -> list[Block]:
+def every_block(layout: PageLayout) -> list[Block]:
     """All blocks of a page, including those in table cells."""
     found: list[Block] = []
-    for item in laid_page.items:
+    for item in layout.items:
         if isinstance(item, Table):
             found.extend(block for cell in item.cells for block in cell.blocks)
         else:
@@ -139,3 +139,6 @@ BODY = (
     "The Committee considered the report of the Head of Service and thanked the officers for the work that had been "
     "done since the last meeting of the Committee in the spring of the year before."
 )
+
+
+laid = layout_pages

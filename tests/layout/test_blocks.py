@@ -16,8 +16,8 @@ def texts(*runs: Run) -> list[str]:
     return [f"{b.label} {b.text}".strip() if b.label else b.text for b in blocks_of(runs, 1)]
 
 
-def one(*runs: Run) -> Block:
-    """The only block there is."""
+def only_block(*runs: Run) -> Block:
+    """The block that the runs form. Fails if there are several."""
     (block,) = blocks_of(runs, 1)
     return block
 
@@ -35,8 +35,10 @@ class TestJoining:
             pytest.param(lines(FULL, "goes on here", leading=26), 2, id="space between"),
             pytest.param(lines(FULL, "short", "goes on here"), 2, id="the author broke the line"),
             pytest.param([run(FULL), *lines("in a measure of ", "its own", x=90, y=200)], 2, id="wrapped at a space"),
-            pytest.param([run(FULL), *lines("Grants for young", "people", x=90, y=200)], 2, id="goes on in lower case"),
-            pytest.param([run(FULL), *lines("Home Farm", "Mill Lane", x=90, y=200)], 3, id="names that never run on"),
+            pytest.param(
+                [run(FULL), *lines("Grants for young", "people", x=90, y=200)], 2, id="continues in lower case"
+            ),
+            pytest.param([run(FULL), *lines("Home Farm", "Mill Lane", x=90, y=200)], 3, id="names on separate lines"),
             pytest.param(lines(f"{FULL} ", "ends here, or nearly so", "RESOLVED: That"), 2, id="no space at its end"),
             pytest.param([*lines(FULL, "on to the margin but stops just short", "Next")], 1, id="ends near the margin"),
             pytest.param([*lines(FULL, bold=True), *lines("goes on here", y=114)], 2, id="weight changes"),
@@ -52,7 +54,7 @@ class TestJoining:
             pytest.param([run("•"), run(FULL, x=100), run("goes on at the margin", y=114)], 1, id="only a tab"),
             pytest.param(lines(f"1. {FULL}", f"2. {FULL}"), 2, id="numbers"),
             pytest.param(lines(f"• {FULL}", f"• {FULL}"), 2, id="bullets"),
-            pytest.param(lines(FULL, "2019. It goes on"), 1, id="a year is no label"),
+            pytest.param(lines(FULL, "2019. It goes on"), 1, id="a year is not a label"),
             pytest.param(lines(FULL, "agreed with a vote by Cllr. D. ", "Jones"), 1, id="a name without its surname"),
         ],
     )
@@ -68,15 +70,15 @@ class TestJoining:
         assert len(texts(*vote, *lines("received three votes.", y=114))) == 1
 
     def test_a_bold_lead_does_not_split_a_paragraph(self) -> None:
-        opening = [run("Resolved:", bold=True), run("That the minutes be approved", x=132)]
-        assert texts(*opening, run("and signed by the Chair.", y=114)) == [
+        lead_in = [run("Resolved:", bold=True), run("That the minutes be approved", x=132)]
+        assert texts(*lead_in, run("and signed by the Chair.", y=114)) == [
             "Resolved: That the minutes be approved and signed by the Chair."
         ]
 
     def test_a_second_paragraph_of_a_value_ends_where_the_next_label_begins(self) -> None:
         labels = [run("From:", bold=True), run("To:", y=132, bold=True)]
-        values = [run(text, x=200, y=y) for text, y in (("Mrs Carbery,", 100), (f"{FULL} ab", 114), ("Cabinet", 132))]
-        assert texts(*labels, *values) == ["From:", "Mrs Carbery,", f"{FULL} ab", "To:", "Cabinet"]
+        values = [run(text, x=200, y=y) for text, y in (("Mrs Ashdale,", 100), (f"{FULL} ab", 114), ("Cabinet", 132))]
+        assert texts(*labels, *values) == ["From:", "Mrs Ashdale,", f"{FULL} ab", "To:", "Cabinet"]
 
     def test_a_note_under_the_line_of_its_item_does_not_run_into_the_next(self) -> None:
         items = lines("9 Playground", "10 Trees by the canal", "", "11 Drainage", bold=True)
@@ -131,19 +133,19 @@ class TestJoining:
         ],
     )
     def test_words_split_at_a_line_end(self, first: str, second: str, joined: str) -> None:
-        """Joined although there was room: other lines of the column are longer."""
+        """The lines are joined even though the next word would have fitted on the first."""
         above = lines("Another paragraph, as wide as the column is")
         assert texts(*above, *lines(first, second, y=130))[1:] == [joined]
 
-    def test_lines_set_wide_apart_are_one_paragraph(self) -> None:
+    def test_double_spaced_lines_are_one_paragraph(self) -> None:
         words = (
             "The clerk told of a letter from",
             "the school that asks for a safer",
             "crossing at the mill and of one",
             "from the hall about its roof.",
         )
-        apart = [run for at, text in enumerate(words) for run in lines(text, y=100 + 24 * at)]
-        assert texts(*apart) == [" ".join(words)]
+        spaced = [run for at, text in enumerate(words) for run in lines(text, y=100 + 24 * at)]
+        assert texts(*spaced) == [" ".join(words)]
 
     def test_a_number_in_a_sentence_is_not_a_label(self) -> None:
         assert texts(*lines("Cllr Inch declared an interest in item", "19.03.5 as a member of the club.")) == [
@@ -156,19 +158,19 @@ class TestLabels:
 
     @pytest.mark.parametrize("label", ["1.", "12", "3.1", "(a)", "iv.", "•", "-", "F/12/26"])
     def test_a_label_in_the_margin(self, label: str) -> None:
-        block = one(run(label, x=72), *wrapped(BODY, x=120))
+        block = only_block(run(label, x=72), *wrapped(BODY, x=120))
         assert (block.kind, block.label, block.text) == ("list_item", label, BODY)
         assert block.indent == 120
 
     def test_a_label_in_the_line(self) -> None:
-        block = one(run("1. "), run("Apologies for Absence", x=87))
+        block = only_block(run("1. "), run("Apologies for Absence", x=87))
         assert (block.label, block.text, block.indent) == ("1.", "Apologies for Absence", 87)
 
     def test_a_label_in_the_run(self) -> None:
-        block = one(run("1. To receive apologies from those who are not here"), run("and so on", x=90, y=114))
+        block = only_block(run("1. To receive apologies from those who are not here"), run("and so on", x=90, y=114))
         assert (block.label, block.indent) == ("1.", 90)
 
-    def test_a_label_too_far_away_is_a_text(self) -> None:
+    def test_a_number_far_from_the_text_is_not_a_label(self) -> None:
         assert texts(run("4"), run("Far away", x=260)) == ["4", "Far away"]
 
     def test_nested_lists(self) -> None:
@@ -205,7 +207,7 @@ class TestSideBySide:
         ]
 
     def test_labels_and_values(self) -> None:
-        """Values stay apart although each line of theirs is as full as the longest."""
+        """Values are not joined, although their lines are as long as the longest in the column."""
         runs = [
             *lines("Report of", "Status", "Key Decision"),
             *lines("Head of Neighbourhoods", "For Information Only", "No", x=190),
@@ -216,19 +218,19 @@ class TestSideBySide:
             *("Key Decision", "No"),
         ]
 
-    def test_labels_with_a_colon_stay_apart(self) -> None:
+    def test_labels_with_a_colon_are_not_joined(self) -> None:
         runs = [
             *lines("Members present:", "Apologies:", bold=True),
             *lines("Cllr Brack (Chair)", "Cllr Wick", x=190),
         ]
         assert texts(*runs) == ["Members present:", "Cllr Brack (Chair)", "Apologies:", "Cllr Wick"]
 
-    def test_a_label_of_two_lines_beside_one_of_its_value(self) -> None:
+    def test_a_two_line_label_beside_a_one_line_value(self) -> None:
         value = lines("A Brack, J Wick and R Tarrow", "6.30 pm - 9.05 pm", x=142, leading=28)
         runs = [*lines("In", "Attendance:"), *lines("Start/End", "Time:", y=128), *value, run(FULL, y=200)]
         assert texts(*runs)[:-1] == ["In Attendance:", value[0].text, "Start/End Time:", value[1].text]
 
-    def test_names_in_a_narrow_column_stay_apart(self) -> None:
+    def test_names_in_a_narrow_column_are_not_joined(self) -> None:
         names = lines("Ann Brack (AB)", "Joe Wick (JW)", "Ida Tarrow (IT)")
         assert len(texts(*names, run("Apologies were received from two.", x=300))) == 4
 
@@ -260,26 +262,28 @@ class TestSideBySide:
 
 
 def test_styles_of_a_block() -> None:
-    block = one(run("AGENDA 2032", bold=True, italic=True, underlined=True))
+    block = only_block(run("AGENDA 2032", bold=True, italic=True, underlined=True))
     assert (block.bold, block.italic, block.underlined, block.capitals) == (True, True, True, True)
-    assert one(run("Agenda", bold=True), run("plain words after", x=112)).bold is False
-    assert one(run("An EU and UN matter")).capitals is False
+    assert only_block(run("Agenda", bold=True), run("plain words after", x=112)).bold is False
+    assert only_block(run("An EU and UN matter")).capitals is False
 
 
-def test_struck_words_are_kept_beside_the_text() -> None:
-    block = one(run("That "), run("£840", x=102, struck=True), run("£910 be spent", x=132))
+def test_struck_words_are_kept_separately_from_the_text() -> None:
+    block = only_block(run("That "), run("£840", x=102, struck=True), run("£910 be spent", x=132))
     assert (block.text, block.struck) == ("That £910 be spent", ("£840",))
 
 
 def test_a_paragraph_that_is_struck_out_keeps_its_words_as_evidence() -> None:
-    block = one(*[run(text, y=100 + 14 * i, struck=True) for i, text in enumerate(("(2) Endorse the", "decision"))])
+    block = only_block(
+        *[run(text, y=100 + 14 * i, struck=True) for i, text in enumerate(("(2) Endorse the", "decision"))]
+    )
     assert (block.text, block.label, block.struck) == ("", None, ("(2) Endorse the decision",))
 
 
 def test_links_of_a_block() -> None:
     words = run("the survey", x=102)
     words.link = "https://example.org"
-    assert one(run("See "), words).links == ("https://example.org",)
+    assert only_block(run("See "), words).links == ("https://example.org",)
 
 
 def test_a_line_that_starts_with_an_ampersand_continues() -> None:
@@ -310,7 +314,7 @@ def test_a_full_centred_title_wraps_without_a_trailing_space() -> None:
     assert texts(*title, *below)[0] == " ".join(line.text for line in title)
 
 
-def test_names_in_three_columns_stay_apart() -> None:
+def test_names_in_three_columns_are_not_joined() -> None:
     rows = [
         run(text, x=x, y=100 + 14 * at)
         for at, row in enumerate((("A Smith", "B Jones", "C Brown"), ("D Black", "E Green", "F White")))

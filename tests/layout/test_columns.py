@@ -1,4 +1,4 @@
-"""Prose in columns, and what only looks like it."""
+"""Prose in columns, and other side-by-side text that must not be read as columns."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import pytest
 from agendaparse.document import Run, Table
 from agendaparse.layout.columns import find_columns
 from agendaparse.layout.lines import lines_of
-from tests.layout.build import BODY, laid, lines, page, run, texts, wrapped
+from tests.layout.build import BODY, layout_pages, lines, page, run, texts, wrapped
 
 LEFT, RIGHT, WIDTH = 60.0, 310.0, 230.0
 SECOND = BODY.replace("The Committee considered", "Members then asked about").replace("spring", "autumn")
@@ -24,7 +24,7 @@ def column(*paragraphs: str, x: float, y: float = 150.0, width: float = WIDTH) -
 
 
 def read(*runs: Run) -> list[str]:
-    (only,) = laid(page(list(runs)))
+    (only,) = layout_pages(page(list(runs)))
     assert not any(isinstance(item, Table) for item in only.items)
     return texts(only)
 
@@ -64,9 +64,9 @@ def test_three_columns() -> None:
     assert read(*runs) == [BODY, SECOND, THIRD]
 
 
-def test_a_date_beside_nothing_stays_above() -> None:
+def test_a_date_above_the_right_column_is_read_first() -> None:
     date = run("Tuesday, 4 May 2032", x=RIGHT, y=80)
-    (only,) = laid(page([date, *column(BODY, SECOND, x=LEFT), *column(THIRD, x=RIGHT)]))
+    (only,) = layout_pages(page([date, *column(BODY, SECOND, x=LEFT), *column(THIRD, x=RIGHT)]))
     assert texts(only)[0] == date.text
 
 
@@ -112,13 +112,13 @@ def test_a_date_beside_nothing_stays_above() -> None:
     ],
 )
 def test_columns_that_are_not_prose(runs: list[Run]) -> None:
-    (stretch,) = find_columns(lines_of(runs, 1))
-    assert not stretch.right
-    assert len(stretch.left) == len(lines_of(runs, 1))
+    (band,) = find_columns(lines_of(runs, 1))
+    assert not band.right
+    assert len(band.left) == len(lines_of(runs, 1))
 
 
-def test_no_line_is_lost_or_doubled() -> None:
+def test_no_line_is_lost_or_duplicated() -> None:
     runs = [*column(BODY, SECOND, x=LEFT), *column(THIRD, x=RIGHT), run("A foot", x=RIGHT, y=700)]
     found = find_columns(lines_of(runs, 1))
-    held = [id(r) for stretch in found for line in (*stretch.left, *stretch.right) for r in line.runs]
-    assert sorted(held) == sorted(id(r) for r in runs)
+    found_ids = [id(r) for band in found for line in (*band.left, *band.right) for r in line.runs]
+    assert sorted(found_ids) == sorted(id(r) for r in runs)

@@ -5,14 +5,14 @@ from __future__ import annotations
 import pytest
 
 from agendaparse.document import Block, Link, Run
-from tests.layout.build import BODY, blocks, laid, page, run, wrapped
+from tests.layout.build import BODY, blocks, layout_pages, page, run, wrapped
 
 
-def set_over_text(*runs: Run, links: list[Link] | None = None) -> Block:
-    """The block these runs make on a page that has three paragraphs below."""
+def first_block(*runs: Run, links: list[Link] | None = None) -> Block:
+    """The block that the runs form at the top of a page with three paragraphs."""
     text = [r for i in range(3) for r in wrapped(BODY, y=300 + 80 * i, width=430)]
-    (laid_page,) = laid(page([*runs, *text], links=links or ()))
-    return blocks(laid_page)[0]
+    (layout,) = layout_pages(page([*runs, *text], links=links or ()))
+    return blocks(layout)[0]
 
 
 @pytest.mark.parametrize(
@@ -26,34 +26,34 @@ def set_over_text(*runs: Run, links: list[Link] | None = None) -> Block:
         pytest.param([run("Key Implications", italic=True)], False, id="italic"),
         pytest.param([run("Key Implications", size=12.5)], False, id="hardly larger"),
         pytest.param([run("NHS")], False, id="an abbreviation"),
-        pytest.param([run("Resolved:", bold=True), run("that it be noted", x=132)], False, id="bold opening"),
+        pytest.param([run("Resolved:", bold=True), run("that it be noted", x=132)], False, id="bold lead-in"),
         pytest.param([run("The minutes be approved.", bold=True)], False, id="a bold sentence"),
-        pytest.param([run("Legal Implications Statement.", underlined=True)], True, id="underlined, with a stop"),
+        pytest.param([run("Legal Implications Statement.", underlined=True)], True, id="underlined, with a full stop"),
         pytest.param([run("https://example.gov.uk/a", underlined=True)], False, id="an address"),
         pytest.param([run("clerk@example.gov.uk", bold=True)], False, id="an e-mail address"),
-        pytest.param([run("2,300", bold=True)], False, id="a figure"),
+        pytest.param([run("2,300", bold=True)], False, id="a number"),
         pytest.param([run(" ".join(["word"] * 40), size=6, bold=True)], False, id="too long"),
     ],
 )
-def test_what_is_a_heading(runs: list[Run], is_heading: bool) -> None:
-    assert (set_over_text(*runs).kind == "heading") is is_heading
+def test_headings_are_detected_by_style(runs: list[Run], is_heading: bool) -> None:
+    assert (first_block(*runs).kind == "heading") is is_heading
 
 
 def test_a_link_is_not_a_heading() -> None:
     words = run("The 2018 Assessment", underlined=True)
-    block = set_over_text(words, links=[Link(words.box, "https://example.org")])
+    block = first_block(words, links=[Link(words.box, "https://example.org")])
     assert (block.kind, block.links) == ("paragraph", ("https://example.org",))
 
 
 def test_a_numbered_heading_keeps_its_label() -> None:
-    block = set_over_text(run("3.", bold=True), run("Minutes", x=100, bold=True))
+    block = first_block(run("3.", bold=True), run("Minutes", x=100, bold=True))
     assert (block.kind, block.label, block.text) == ("heading", "3.", "Minutes")
 
 
-def test_levels_count_over_the_document() -> None:
-    looks = [("Title", 20, True), ("PART ONE", 12, True), ("Section", 12, True)]
-    runs = [run(text, y=100 + 40 * i, size=size, bold=bold) for i, (text, size, bold) in enumerate(looks)]
-    (first, second) = laid(page([*runs, *wrapped(BODY, y=300)]), page([run("Annex", bold=True)], number=2))
+def test_heading_levels_are_consistent_across_pages() -> None:
+    styles = [("Title", 20, True), ("PART ONE", 12, True), ("Section", 12, True)]
+    runs = [run(text, y=100 + 40 * i, size=size, bold=bold) for i, (text, size, bold) in enumerate(styles)]
+    (first, second) = layout_pages(page([*runs, *wrapped(BODY, y=300)]), page([run("Annex", bold=True)], number=2))
     assert [b.level for b in blocks(first)[:3]] == [1, 2, 3]
     assert blocks(second)[0].level == 3
 
@@ -70,4 +70,4 @@ def test_levels_count_over_the_document() -> None:
     ],
 )
 def test_centred(runs: list[Run], centred: bool) -> None:
-    assert set_over_text(*runs).centred is centred
+    assert first_block(*runs).centred is centred

@@ -23,7 +23,7 @@ def after(text: str, x: float = 72.0, gap: float = 0.0, size: float = 12.0) -> f
     ("runs", "expected"),
     [
         pytest.param([run("one"), run("two", y=114)], [["one"], ["two"]], id="two lines"),
-        pytest.param([run("two", y=114), run("one")], [["one"], ["two"]], id="drawn upside down"),
+        pytest.param([run("two", y=114), run("one")], [["one"], ["two"]], id="drawn bottom to top"),
         pytest.param([run("right", x=68), run("left", x=40)], [["left right"]], id="drawn right to left"),
         pytest.param([run("1.", bold=True), run("Item", x=90, y=101)], [["1. Item"]], id="a point off the baseline"),
         pytest.param([run("fore"), run("shore", x=after("fore"))], [["foreshore"]], id="runs that touch"),
@@ -34,7 +34,7 @@ def after(text: str, x: float = 72.0, gap: float = 0.0, size: float = 12.0) -> f
         pytest.param(
             [run(c, x=72 + 12 * i) for i, c in enumerate("AGENDA")], [["A G E N D A"]], id="letters spaced out"
         ),
-        pytest.param([run("down", rotation=90)], [], id="turned runs are passed over"),
+        pytest.param([run("down", rotation=90)], [], id="rotated runs are skipped"),
         pytest.param([run("ﬁre  drill")], [["fire drill"]], id="ligature and spaces"),
         pytest.param([], [], id="nothing"),
     ],
@@ -83,8 +83,8 @@ def test_a_full_column_ends_at_the_tab_stop_of_other_lines() -> None:
     """The gap after "(Pages 37 - 38)" is narrow, but the next run begins where other lines have their column."""
     full = "(Pages 3700 - 3899)"
     x = after(full, gap=14)
-    runs = [run(full), run("Lesley Bowles", x=x), run("(Pages 1 - 4)", y=130), run("Kelly Webb", x=x, y=130)]
-    assert texts(*runs) == [[full, "Lesley Bowles"], ["(Pages 1 - 4)", "Kelly Webb"]]
+    runs = [run(full), run("Imogen Tarrow", x=x), run("(Pages 1 - 4)", y=130), run("Ada Brooke", x=x, y=130)]
+    assert texts(*runs) == [[full, "Imogen Tarrow"], ["(Pages 1 - 4)", "Ada Brooke"]]
 
 
 def test_a_gap_of_that_width_elsewhere_is_a_space() -> None:
@@ -96,7 +96,7 @@ def test_struck_words_are_left_out_of_the_text() -> None:
     assert text_of(runs) == "That £910,000 be spent"
 
 
-def test_every_line_knows_its_page_and_box() -> None:
+def test_a_line_has_its_page_and_box() -> None:
     (line,) = lines_of([run("left"), run("right", x=300)], 7)
     assert line.page == 7
     assert (line.box.x0, line.box.x1) == (72, 330)
@@ -110,7 +110,7 @@ def test_an_ordinal_that_is_only_slightly_smaller(words: str, joined: bool) -> N
     assert lines == ([[f"1{words} October"]] if joined else [[words], ["1 October"]])
 
 
-def stretched(*texts: str) -> list[Run]:
+def justified(*texts: str) -> list[Run]:
     """The words of each line, evenly spaced up to the same right margin."""
     runs: list[Run] = []
     for row, text in enumerate(texts):
@@ -124,7 +124,7 @@ def stretched(*texts: str) -> list[Run]:
 
 
 def test_justified_words_are_one_segment() -> None:
-    lines = lines_of(stretched("12: Election of Chairman:", "In attendance:"), 1)
+    lines = lines_of(justified("12: Election of Chairman:", "In attendance:"), 1)
     assert [line.text for line in lines] == ["12: Election of Chairman:", "In attendance:"]
     assert [len(line.segments) for line in lines] == [1, 1]
     assert lines[0].box.x1 < 300  # where its words would have ended
@@ -139,16 +139,16 @@ def test_a_justified_line_is_not_split_at_a_tab_stop() -> None:
 
 
 def test_the_number_of_a_justified_heading_stays_separate() -> None:
-    label, *words = stretched("62. DECLARATIONS OF ALL INTERESTS")
+    label, *words = justified("62. DECLARATIONS OF ALL INTERESTS")
     label.box = label.box._replace(x0=label.box.x0 - 40, x1=label.box.x1 - 40)
     assert texts(label, *words) == [["62.", "DECLARATIONS OF ALL INTERESTS"]]
 
 
 def test_words_and_numbers_in_columns_stay_separate() -> None:
-    heads = [run(text, x=72 + 100 * i) for i, text in enumerate(("Ref", "Action", "By", "Status"))]
-    assert texts(*heads) == [["Ref", "Action", "By", "Status"]]
-    assert texts(*stretched("2030 31 2032-33 4")) == [["2030", "31", "2032-33", "4"]]
-    assert texts(*stretched("Chairman Smith")) == [["Chairman", "Smith"]]
+    headers = [run(text, x=72 + 100 * i) for i, text in enumerate(("Ref", "Action", "By", "Status"))]
+    assert texts(*headers) == [["Ref", "Action", "By", "Status"]]
+    assert texts(*justified("2030 31 2032-33 4")) == [["2030", "31", "2032-33", "4"]]
+    assert texts(*justified("Chairman Smith")) == [["Chairman", "Smith"]]
 
 
 def test_names_in_a_justified_list_are_not_columns() -> None:

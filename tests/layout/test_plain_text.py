@@ -17,16 +17,16 @@ from the quarry. The chair thanked the clerk, and said that the parish would be 
 
 
 def blocks(text: str) -> list[str]:
-    laid = lay_out(read_text(text + "\f"))
-    return [item.text for page in laid.pages for item in page.items if isinstance(item, Block)]
+    layout = lay_out(read_text(text + "\f"))
+    return [item.text for page in layout.pages for item in page.items if isinstance(item, Block)]
 
 
 @pytest.mark.parametrize(
-    ("text", "begins"),
+    ("text", "starts"),
     [
         # A short line on which the next word would have fitted.
         ("It was left there.\nThe clerk will write again.\n", ["It was left", "The clerk"]),
-        # A sentence in the middle continues, though a word might just have fitted.
+        # An unfinished sentence continues, although the next word might just have fitted.
         (
             "The chair asked whether anyone would take the papers to the office in the town, and Mrs Ann\n"
             "Lovelace said that she would.\n",
@@ -45,7 +45,7 @@ def blocks(text: str) -> list[str]:
         ),
         # A title in capitals continues in capitals only.
         ("EXEMPT ITEMS\n(Open to the public)\n", ["EXEMPT ITEMS", "(Open"]),
-        # On a grid the gap after a label may be wider than in print.
+        # In monospaced text the gap after a label may be wider than in print.
         (
             "1.     That the Council notes the report and the further details of the bridge that were supplied\n"
             "    in the appendix, and approves\n    the terms.\n",
@@ -58,14 +58,14 @@ def blocks(text: str) -> list[str]:
             "Minutes of the meeting held on Wednesday 14 April 2032 at 6:30pm in the Council\nChamber, The Guildhall\n",
             ["Minutes"],
         ),
-        # What is left of a labelled line is not its second line.
+        # A line that starts left of the label is not part of the list item.
         ("    iii) the hedge be left.\nProposed by Mr Ash.\n", ["the hedge", "Proposed"]),
     ],
 )
-def test_paragraphs(text: str, begins: list[str]) -> None:
+def test_paragraphs(text: str, starts: list[str]) -> None:
     found = blocks(PROSE + "\n" + text)[1:]
-    assert len(found) == len(begins)
-    assert all(block.startswith(begin) for block, begin in zip(found, begins, strict=True))
+    assert len(found) == len(starts)
+    assert all(block.startswith(start) for block, start in zip(found, starts, strict=True))
 
 
 def test_capitals_centred_under_a_full_line_are_another_block() -> None:

@@ -11,7 +11,7 @@ from agendaparse.document import Block, Box, Link, Page, PageLayout, Run, Shape,
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.columns import blocks_in_columns, find_columns
 from agendaparse.layout.lines import lines_of
-from tests.layout.build import every_block, laid, page, run
+from tests.layout.build import every_block, layout_pages, page, run
 
 WORDS = st.sampled_from(
     [
@@ -32,8 +32,8 @@ def runs(draw: st.DrawFn, upright: bool = False) -> Run:
         size=draw(st.sampled_from([0.5, 6, 7, 12, 24, 80])),
         bold=draw(st.booleans()),
         rotation=0 if upright else draw(st.sampled_from([0, 0, 0, 0, 90, 180, 270])),
-        mark=draw(st.none() | st.integers(0, 6)),
-        form=draw(st.booleans()),
+        mcid=draw(st.none() | st.integers(0, 6)),
+        in_xobject=draw(st.booleans()),
     )
     result.hidden = draw(st.integers(0, 9)) == 0
     return result
@@ -111,7 +111,11 @@ def test_every_character_is_in_exactly_one_block(drawn: list[Run]) -> None:
     assert characters_in_runs(runs_of(found)) == expected
     in_text = sum((character_counts(f"{b.label or ''}{b.text}") for b in found), Counter())
     # Characters may be normalised (ligatures, superscripts), but none is invented.
-    assert not {c: n for c, n in in_text.items() if n > sum((character_counts(without_ligatures(r)) for r in drawn), Counter())[c]}
+    assert not {
+        c: n
+        for c, n in in_text.items()
+        if n > sum((character_counts(without_ligatures(r)) for r in drawn), Counter())[c]
+    }
 
 
 def without_ligatures(r: Run) -> str:
@@ -130,7 +134,7 @@ def test_columns_lose_no_line(drawn: list[Run]) -> None:
 @settings(max_examples=150)
 def test_untagged_layout_keeps_every_character(pages: list[Page]) -> None:
     expected = [characters_in_runs([r for r in p.runs if not r.hidden] or p.runs) for p in pages]
-    for page_layout, printed in zip(laid(*pages), expected, strict=True):
+    for page_layout, printed in zip(layout_pages(*pages), expected, strict=True):
         assert characters_in_page(page_layout) == printed
         assert page_layout.blank is not bool(page_layout.items)
 
@@ -140,14 +144,14 @@ def test_untagged_layout_keeps_every_character(pages: list[Page]) -> None:
 def test_tagged_layout_duplicates_no_character(pages: list[Page], tags: list[Tag]) -> None:
     """The structure tree is random, so it may refer to any content or to none."""
     printed = sum((characters_in_runs(p.runs) for p in pages), Counter())
-    found = sum((characters_in_page(page_layout) for page_layout in laid(*pages, tags=tags)), Counter())
+    found = sum((characters_in_page(page_layout) for page_layout in layout_pages(*pages, tags=tags)), Counter())
     assert not found - printed
 
 
 @given(documents())
 @settings(max_examples=50)
 def test_items_have_positions_on_their_own_page(pages: list[Page]) -> None:
-    for page_layout in laid(*pages):
+    for page_layout in layout_pages(*pages):
         for item in page_layout.items:
             assert item.where
             assert all(number == page_layout.number for number, _ in item.where)

@@ -1,4 +1,4 @@
-"""What OCR engines write: words with places, confidence, and pages of true size."""
+"""hOCR and ALTO files: words, positions, confidence and page size."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ def test_words_and_positions(text: str, kind: str, names: list[str]) -> None:
     assert "93%" in document.notes[0].message
 
 
-def test_weight_is_read() -> None:
+def test_bold_is_read() -> None:
     assert [run.style.bold for run in read(HOCR.encode()).pages[0].runs] == [False, True]
     assert [run.style.bold for run in read(ALTO.encode()).pages[0].runs] == [True, True]
 
@@ -60,9 +60,9 @@ def test_parsed_as_a_scan() -> None:
     assert [d.code for d in pack.diagnostics if d.code == "ocr-used"] == ["ocr-used"]
 
 
-def test_entities_are_not_followed() -> None:
-    evil = '<?xml version="1.0"?><!DOCTYPE a [<!ENTITY x SYSTEM "file:///etc/passwd">]>' + ALTO.split("?>", 1)[
-        1
-    ].replace("Finance", "&x;")
-    document = read(evil.encode())
-    assert not any("root" in run.text for page in document.pages for run in page.runs)
+def test_external_entities_are_not_resolved(tmp_path) -> None:
+    file = tmp_path / "entity.txt"
+    file.write_text("Included")
+    doctype = f'<!DOCTYPE a [<!ENTITY x SYSTEM "{file.as_uri()}">]>'
+    document = read(ALTO.replace("?>", f"?>{doctype}", 1).replace("Finance", "&x;").encode())
+    assert not any("Included" in run.text for page in document.pages for run in page.runs)

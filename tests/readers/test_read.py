@@ -1,4 +1,4 @@
-"""What `read` accepts, refuses and fills in."""
+"""`read`: the input it accepts and rejects, and the metadata it returns."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ import io
 import random
 import re
 import warnings
+import zlib
 from pathlib import Path
 
 import pikepdf
@@ -81,12 +82,12 @@ def test_paths_bytes_and_streams_give_the_same_result(tmp_path: Path) -> None:
     path = tmp_path / "pack ünï.pdf"
     path.write_bytes(HELLO)
     with path.open("rb") as file:
-        ways = [read(str(path)), read(path), read(file), read(HELLO), read(io.BytesIO(HELLO))]
-    assert [w.name for w in ways] == ["pack ünï.pdf"] * 3 + ["", ""]
-    for way in ways:
-        assert way.sha256 == ways[0].sha256
-        assert way.pages == ways[0].pages
-        assert way.media_type == "application/pdf"
+        documents = [read(str(path)), read(path), read(file), read(HELLO), read(io.BytesIO(HELLO))]
+    assert [w.name for w in documents] == ["pack ünï.pdf"] * 3 + ["", ""]
+    for document in documents:
+        assert document.sha256 == documents[0].sha256
+        assert document.pages == documents[0].pages
+        assert document.media_type == "application/pdf"
 
 
 def test_source_is_opened_once_and_reused() -> None:
@@ -116,7 +117,7 @@ def test_missing_file_and_folder(tmp_path: Path) -> None:
         read("a\0b.pdf")
 
 
-def test_wrong_kinds_of_source(tmp_path: Path) -> None:
+def test_invalid_sources_and_engines_raise_usage_error(tmp_path: Path) -> None:
     with pytest.raises(UsageError):
         read(42)  # type: ignore[arg-type]
     with pytest.raises(UsageError):
@@ -157,7 +158,7 @@ def test_password_not_needed(password: str | None) -> None:
     assert texts(HELLO, password=password) == [["Hello council"], ["Second page"]]
 
 
-def test_pages_wanted() -> None:
+def test_a_page_range_selects_pages() -> None:
     document = read(HELLO, pages=range(2, 99))
     assert document.page_count == 2
     assert [page.number for page in document.pages] == [2]
@@ -205,7 +206,7 @@ def test_properties_language_labels_and_outline() -> None:
     assert [(e.title, e.level, e.page) for e in document.outline] == [("Agenda", 0, 1), ("Budget - Appendix 1", 1, 2)]
 
 
-def test_outline_that_runs_in_a_circle() -> None:
+def test_a_circular_outline_is_read_once() -> None:
     out = io.BytesIO()
     with Pdf.open(io.BytesIO(HELLO)) as pdf:
         first = pdf.make_indirect(Dictionary(Title=String("A")))
@@ -216,13 +217,13 @@ def test_outline_that_runs_in_a_circle() -> None:
     assert sorted({e.title for e in read(out.getvalue()).outline}) == ["A", "B"]
 
 
-def tagged(content: bytes, alt: str, deep: int = 0) -> bytes:
-    """One page whose marked content 0 is a figure, `deep` elements down."""
+def tagged(content: bytes, alt: str, depth: int = 0) -> bytes:
+    """One page whose marked content 0 is a figure, `depth` elements down."""
     out = io.BytesIO()
     with Pdf.open(io.BytesIO(make_pdf(content))) as pdf:
         page = pdf.pages[0].obj
         node = pdf.make_indirect(Dictionary(S=Name.Figure, Alt=String(alt), Pg=page, K=0))
-        for _ in range(deep):
+        for _ in range(depth):
             node = pdf.make_indirect(Dictionary(S=Name.Sect, K=Array([node])))
         pdf.Root.StructTreeRoot = pdf.make_indirect(Dictionary(Type=Name.StructTreeRoot, K=node))
         pdf.save(out)
@@ -242,8 +243,8 @@ def test_alternative_text_of_a_drawing_makes_an_image() -> None:
     assert (found.alt, [round(v) for v in found.box]) == ("Arrow up", [100, 122, 120, 142])
 
 
-def test_deep_structure_tree_ends() -> None:
-    assert len(read(tagged(words("deep"), "x", deep=3000)).pages) == 1
+def test_a_very_deep_structure_tree_does_not_raise() -> None:
+    assert len(read(tagged(words("deep"), "x", depth=3000)).pages) == 1
 
 
 def test_forms_that_contain_themselves() -> None:
@@ -260,12 +261,10 @@ def test_forms_that_contain_themselves() -> None:
     assert page.runs[0].in_xobject
 
 
-def test_a_damaged_page_is_a_problem_of_that_page() -> None:
+def test_a_damaged_page_does_not_affect_the_others() -> None:
     data = make_pdf(words("one") * 50, words("two"), compress_streams=False)
     out = io.BytesIO()
     with Pdf.open(io.BytesIO(data)) as pdf:
-        import zlib
-
         good = zlib.compress(words("first") + words("lost") * 500)
         pdf.pages[0].Contents = Stream(pdf, good[:30] + b"\xff\xff\xff" + good[33:])
         pdf.pages[0].Contents.Filter = Name.FlateDecode
@@ -286,8 +285,6 @@ def test_a_page_object_that_is_invalid() -> None:
 
 
 def test_decompression_bomb_is_refused_quickly() -> None:
-    import zlib
-
     packer = zlib.compressobj(9)
     bomb = b"".join(packer.compress(b" " * (1 << 20)) for _ in range(400)) + packer.flush()
     out = io.BytesIO()
@@ -301,7 +298,7 @@ def test_decompression_bomb_is_refused_quickly() -> None:
     assert document.pages[1].runs[0].text == "Second page"
 
 
-def test_truncated_pack_is_read_as_far_as_it_goes() -> None:
+def test_the_remaining_pages_of_a_truncated_pack_are_read() -> None:
     data = make_pdf(*(words(f"Page {n}") for n in range(20)), linearize=True)
     document = read(data[: int(len(data) * 0.9)])
     assert document.pages
@@ -322,8 +319,8 @@ def test_truncation_anywhere_raises_only_what_is_documented(size: int) -> None:
 @given(st.lists(st.tuples(st.integers(9, len(BROKEN) - 1), st.integers(0, 255)), min_size=1, max_size=30))
 def test_changed_bytes_raise_only_what_is_documented(changes: list[tuple[int, int]]) -> None:
     data = bytearray(BROKEN)
-    for place, value in changes:
-        data[place] = value
+    for index, value in changes:
+        data[index] = value
     with contextlib.suppress(AgendaParseError):
         read(bytes(data))
 
@@ -340,9 +337,7 @@ def test_nothing_is_left_open(tmp_path: Path) -> None:
         path.unlink()
 
 
-def test_a_bomb_in_a_form_is_found_behind_fonts_without_numbers() -> None:
-    import zlib
-
+def test_decompression_bombs_are_found_in_forms_and_direct_fonts() -> None:
     packer = zlib.compressobj(9)
     bomb = b"".join(packer.compress(b" " * (1 << 20)) for _ in range(100)) + packer.flush()
     out = io.BytesIO()

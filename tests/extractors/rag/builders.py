@@ -1,8 +1,9 @@
-"""Short ways to build tables, papers and arrows for the tests of RAG tables and work plans."""
+"""Builders of tables, papers and arrows for the tests of RAG tables and work plans."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from math import cos, pi, sin
 
 from agendaparse.document import Block, Box, Cell, Item, PageLayout, Shape, Table
 from agendaparse.extractors.context import Context
@@ -16,9 +17,9 @@ COLOURS = {
     "a": 0xFFEB9C, "r": 0xFFC7CE, "teal": 0x235F6F, "purple": 0x7030A0, "lilac": 0xB1A0C7, "pink": 0xFF66CC,
     "silver": 0xDBDBDB,
 }  # fmt: skip
-"""Short names of fills; the small letters are tints."""
+"""Short names of fills; lower-case letters are tints."""
 
-Written = str | tuple[str, ...]
+CellSpec = str | tuple[str, ...]
 
 
 def paragraph(text: str, *, bold: bool = False, kind: str = "paragraph") -> Block:
@@ -34,46 +35,46 @@ def heading(text: str) -> Block:
     return paragraph(text, bold=True, kind="heading")
 
 
-def cell(row: int, column: int, written: str, *, bold: bool = False, colspan: int = 1, rowspan: int = 1) -> Cell:
-    """A cell from a short form: "text", "text|text" for paragraphs, "#G text" with a fill, "**text**" in bold.
+def cell(row: int, column: int, spec: str, *, bold: bool = False, colspan: int = 1, rowspan: int = 1) -> Cell:
+    """Build a cell from a spec: "text", "text|text" for paragraphs, "#G text" with a fill, "**text**" in bold.
 
-    "@up", "@down", "@level" draw an arrow, "@disc:R" a coloured disc; "@up:Arrow_down" has an alternative text,
-    "@picture:Green_tick" is a black picture with one.
+    "@up", "@down" and "@level" draw an arrow, and "@disc:R" a coloured disc. "@up:Arrow_down" has alternative text, and
+    "@picture:Green_tick" is a black picture with alternative text.
     """
     fill = None
     drawings: list[Shape] = []
-    if written.startswith("#"):
-        name, _, written = written[1:].partition(" ")
+    if spec.startswith("#"):
+        name, _, spec = spec[1:].partition(" ")
         fill = COLOURS[name]
-    if written.startswith("@"):
-        name, _, written = written[1:].partition(" ")
+    if spec.startswith("@"):
+        name, _, spec = spec[1:].partition(" ")
         name, _, alt = name.partition(":")
         drawings = [disc(COLOURS[alt])] if name == "disc" else [disc(0)] if name == "picture" else [arrow(name)]
         drawings[0].alt = alt.replace("_", " ") or None
     blocks = []
-    for text in filter(None, written.split("|")):
+    for text in filter(None, spec.split("|")):
         strong = text.startswith("**") and text.endswith("**")
         blocks.append(paragraph(text.strip("*") if strong else text, bold=bold or strong))
     return Cell(row, column, blocks, rowspan, colspan, fill, drawings=drawings)
 
 
-def table(*rows: Sequence[Written], page: int | None = None, header: bool = True) -> Table:
-    """A table of rows of short forms (see `cell`).
+def table(*rows: Sequence[CellSpec], page: int | None = None, header: bool = True) -> Table:
+    """Build a table from rows of cell specs (see `cell`).
 
-    A row of one text is merged across; a text "<" continues the cell at its left, "^" the one above. The first row is
-    bold on grey if `header` is true.
+    A row of one text spans the table. "<" extends the cell on its left, and "^" the cell above. The first row is bold
+    on grey if `header` is true.
     """
     width = max(len(row) for row in rows)
     cells: dict[tuple[int, int], Cell] = {}
     owner: dict[tuple[int, int], Cell] = {}
     for r, row in enumerate(rows):
         if len(row) == 1 and width > 1:
-            made = cell(r, 0, str(row[0]), bold=True, colspan=width)
-            cells[r, 0] = made
-            owner.update({(r, c): made for c in range(width)})
+            new_cell = cell(r, 0, str(row[0]), bold=True, colspan=width)
+            cells[r, 0] = new_cell
+            owner.update({(r, c): new_cell for c in range(width)})
             continue
-        for c, written in enumerate(row):
-            text = str(written)
+        for c, spec in enumerate(row):
+            text = str(spec)
             if text == "<":
                 owner[r, c] = owner[r, c - 1]
                 owner[r, c].colspan = c - owner[r, c].column + 1
@@ -81,23 +82,23 @@ def table(*rows: Sequence[Written], page: int | None = None, header: bool = True
                 owner[r, c] = owner[r - 1, c]
                 owner[r, c].rowspan = r - owner[r, c].row + 1
             else:
-                made = cell(r, c, text, bold=header and r == 0)
-                if header and r == 0 and made.fill is None:
-                    made.fill = 0xBFBFBF
-                cells[r, c] = owner[r, c] = made
-    for made in cells.values():
-        made.page = page
+                new_cell = cell(r, c, text, bold=header and r == 0)
+                if header and r == 0 and new_cell.fill is None:
+                    new_cell.fill = 0xBFBFBF
+                cells[r, c] = owner[r, c] = new_cell
+    for new_cell in cells.values():
+        new_cell.page = page
     return Table(list(cells.values()), "source", True, (page,))
 
 
 def stacked(above: Table, *below: Table) -> Table:
-    """One table of the parts of several pages, as stitching leaves them."""
+    """Join the parts of a table from several pages, as `stitch` does."""
     cells = list(above.cells)
     height = len(above.rows)
     for part in below:
-        for made in part.cells:
-            made.row += height
-            cells.append(made)
+        for new_cell in part.cells:
+            new_cell.row += height
+            cells.append(new_cell)
         height += len(part.rows)
     return Table(cells, above.method, True, tuple(p for part in (above, *below) for p in part.pages))
 
@@ -123,8 +124,6 @@ def arrow(name: str) -> Shape:
 
 def disc(fill: int) -> Shape:
     """A filled circle."""
-    from math import cos, pi, sin
-
     points = tuple((5 + 5 * cos(i * pi / 12), 5 + 5 * sin(i * pi / 12)) for i in range(24))
     return Shape("drawing", Box(0, 0, 10, 10), fill, None, points)
 

@@ -16,12 +16,12 @@ LONG: Points = ((3, 30), (3, 6), (0, 6), (5, 0), (10, 6), (7, 6), (7, 30))
 TRIANGLE: Points = ((0, 10), (5, 0), (10, 10))
 
 
-def turned(points: Points, degrees: int) -> Points:
+def rotated(points: Points, degrees: int) -> Points:
     angle = degrees * pi / 180
     return tuple((50 + x * cos(angle) - y * sin(angle), 50 + x * sin(angle) + y * cos(angle)) for x, y in points)
 
 
-def drawn(points: Points) -> Shape:
+def drawing(points: Points) -> Shape:
     box = Box(
         min(x for x, _ in points), min(y for _, y in points), max(x for x, _ in points), max(y for _, y in points)
     )
@@ -31,7 +31,7 @@ def drawn(points: Points) -> Shape:
 @pytest.mark.parametrize("points", [BLOCK, LONG, TRIANGLE], ids=["block", "long", "triangle"])
 @pytest.mark.parametrize(("degrees", "arrow"), [(0, "up"), (90, "level"), (180, "down"), (270, "level")])
 def test_arrows(points: Points, degrees: int, arrow: str) -> None:
-    assert arrow_of([drawn(turned(points, degrees))]) == arrow
+    assert arrow_of([drawing(rotated(points, degrees))]) == arrow
 
 
 @pytest.mark.parametrize(
@@ -44,12 +44,12 @@ def test_arrows(points: Points, degrees: int, arrow: str) -> None:
     ids=["disc", "square", "diamond"],
 )
 def test_no_arrow(points: Points) -> None:
-    assert arrow_of([drawn(points)]) is None
+    assert arrow_of([drawing(points)]) is None
     assert arrow_of([]) is None
 
 
 @pytest.mark.parametrize(
-    ("written", "direction", "doubts"),
+    ("spec", "direction", "expected_codes"),
     [
         ("@up", "improving", []),
         ("@up:Arrow_pointing_up", "improving", []),
@@ -61,16 +61,18 @@ def test_no_arrow(points: Points) -> None:
         ("@picture:Up_and_down_arrows", None, []),
     ],
 )
-def test_words_before_arrows_before_their_descriptions(written: str, direction: str | None, doubts: list[str]) -> None:
+def test_text_outranks_an_arrow_which_outranks_its_alternative_text(
+    spec: str, direction: str | None, expected_codes: list[str]
+) -> None:
     headers = ["Ref", "Measure", "RAG", "Direction of travel"]
-    rows = [["1", "Homes built", "#G Green", written], ["2", "Roads mended", "#R Red", "@down"]]
+    rows = [["1", "Homes built", "#G Green", spec], ["2", "Roads mended", "#R Red", "@down"]]
     (found,), ctx = read_tables(table(headers, *rows))
     assert found.rows[0].direction == direction
-    assert codes(ctx) == doubts
+    assert codes(ctx) == expected_codes
 
 
 @pytest.mark.parametrize("key", ["▲ Worsening ▼ Improving", "Key: ▲ worse than last year; ▼ better than last year"])
-def test_arrows_mean_what_the_key_of_the_document_says(key: str) -> None:
+def test_arrows_are_defined_by_the_key(key: str) -> None:
     found = read_one(
         heading("Costs"),
         table(["Measure", "RAG", "Trend"], ["Cost of a bin", "Green", "@down"], ["Cost of a bench", "Red", "@up"]),

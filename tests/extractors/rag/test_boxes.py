@@ -48,10 +48,10 @@ def test_labels_followed_by_values() -> None:
     assert (row.actual, row.target, row.previous) == ("93%", "90%", "91%")
 
 
-def test_the_colour_of_the_latest_figure_rates_a_box() -> None:
-    def indicator(name: str, latest: str, said: str) -> Table:
+def test_the_colour_of_the_latest_result_is_the_status_of_a_box() -> None:
+    def indicator(name: str, latest: str, comment: str) -> Table:
         names = ["Owner", "Target", "Q4 2029/30", "Q1 2030/31"]
-        return table([name], names, ["Head of Roads", "90%", "88%", latest], [f"Comment: {said}"], header=False)
+        return table([name], names, ["Head of Roads", "90%", "88%", latest], [f"Comment: {comment}"], header=False)
 
     tables, _ = read_tables(
         heading("Roads"),
@@ -66,13 +66,10 @@ def test_the_colour_of_the_latest_figure_rates_a_box() -> None:
     assert (row.commentary, row.lead) == ("Two lorries broke down: one is mended.", "Head of Roads")
 
 
-def test_other_small_tables_are_no_boxes() -> None:
+def test_other_small_tables_are_not_boxes() -> None:
     tables, _ = read_tables(table(["Cabinet Member", "Cllr Green"], ["Director", "Ann Roe"], header=False))
     assert tables == ()
 
 
-SIDE = ["Rent collected|Target: 98%|Actual: 98.4%|Previous: 98.1%", "Void days|Target: 21|Actual: 29|Previous: 24"]
-
-
-def test_columns_without_figures_are_no_boxes() -> None:
+def test_columns_without_values_are_not_boxes() -> None:
     assert read_tables(table(["Parks", "Roads"], ["#G GREEN", "#R RED"], header=False))[0] == ()

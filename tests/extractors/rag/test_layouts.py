@@ -63,7 +63,7 @@ def test_reference_group_and_title(lines, expected):
 
 
 # Header, row, then: status, previous status, actual, previous, target, tolerance.
-FIGURES = {
+RESULTS = {
     "latest period first": (
         "Measure ; Q2 actual ; Q2 RAG ; Q1 actual ; Q1 RAG ; Target", "Calls ; 91% ; G ; 80% ; R ; 90%",
         ("green", "red", "91%", "80%", "90%", None),
@@ -128,8 +128,8 @@ FIGURES = {
 }  # fmt: skip
 
 
-@pytest.mark.parametrize(("header", "row", "expected"), FIGURES.values(), ids=FIGURES)
-def test_status_and_figures(header, row, expected):
+@pytest.mark.parametrize(("header", "row", "expected"), RESULTS.values(), ids=RESULTS)
+def test_status_and_values(header, row, expected):
     assert fields(read_one(rows(header, row)), "status previous_status actual previous target tolerance") == [expected]
 
 
@@ -154,12 +154,12 @@ def test_history_holds_every_period():
         rows("★ ; ● ; ▲", "On target ; Near target ; Off target", header=False),
     ],
 )
-def test_symbols_mean_what_the_key_says_and_are_not_directions(key):
+def test_symbols_defined_by_the_key_are_statuses_not_directions(key):
     found = read_one(key, rows("Measure ; Status", "Calls ; ★", "Bins ; ●", "Rents ; ▲"))
     assert fields(found, "status status_source direction") == [(s, "icon", None) for s in ("green", "amber", "red")]
 
 
-def test_words_and_colours_mean_what_the_key_says():
+def test_words_and_colours_are_defined_by_the_key():
     key = rows("#A Under control ; Late, but it will recover", "#G On time ; As planned", "#B ; Complete", header=False)
     found = read_one(key, heading("Plan"), rows("Action ; Status", "Dig ; Under control", "Mow ; #B", "Sow ; On time"))
     assert [row.status for row in found.rows] == ["amber", "complete", "green"]
@@ -172,10 +172,10 @@ def test_a_key_in_prose():
 
 
 def test_a_green_arrow_is_an_improvement_whichever_way_it_points():
-    made = rows("Measure ; RAG ; Trend", "Bins missed ; R ; ↓", "Days lost ; G ; ↑", "Rent paid ; G ; ↑")
-    for cell, colour in zip([c for c in made.cells if c.column == 2 and c.row], "GRG", strict=True):
+    source = rows("Measure ; RAG ; Trend", "Bins missed ; R ; ↓", "Days lost ; G ; ↑", "Rent paid ; G ; ↑")
+    for cell, colour in zip([c for c in source.cells if c.column == 2 and c.row], "GRG", strict=True):
         cell.blocks[0].style = Style("Arial", 10.0, False, False, COLOURS[colour])
-    assert [row.direction for row in read_one(made).rows] == ["improving", "worsening", "improving"]
+    assert [row.direction for row in read_one(source).rows] == ["improving", "worsening", "improving"]
 
 
 def test_the_short_term_trend_is_the_direction():
@@ -221,11 +221,11 @@ def test_a_part_without_a_header_keeps_the_columns():
 
 
 def test_a_part_that_lost_a_column_is_aligned_by_position():
-    def placed(made, *edges):
-        for cell in made.cells:
+    def placed(source, *edges):
+        for cell in source.cells:
             cell.box = Box(edges[cell.column], 0, edges[cell.column + 1], 10)
-        made.box = Box(edges[0], 0, edges[-1], 10)
-        return made
+        source.box = Box(edges[0], 0, edges[-1], 10)
+        return source
 
     first = placed(
         rows("Ref ; Action ; Partners ; Lead ; RAG", "1 ; Dig ; Scouts ; Ann ; #G"), 0, 40, 200, 300, 400, 450

@@ -30,12 +30,12 @@ def test_community_safety_plan(shared_packs: Path) -> None:
     assert second.counts() == {"green": 43, "amber": 4, "red": 1}
     assert mismatches(first) == mismatches(second) == []
     assert codes(pack) == ["status-from-wrong-column"]
-    (doubt,) = [d for d in pack.diagnostics if d.code == "status-from-wrong-column"]
-    assert "CSAP 7.2" in doubt.message
+    (diagnostic,) = [d for d in pack.diagnostics if d.code == "status-from-wrong-column"]
+    assert "CSAP 7.2" in diagnostic.message
     assert [row.ref for row in second.rows if row.group == second.rows[0].group] == [f"CSAP 1.{i}" for i in range(1, 7)]
     assert all(row.where for row in (*first.rows, *second.rows))
     cut = next(row for row in second.rows if row.ref == "CSAP 2.9")
-    assert [place.page for place in cut.where] == [22, 23]
+    assert [location.page for location in cut.where] == [22, 23]
     (plan,) = pack.work_plans
     assert [len(entry.items) for entry in plan.entries] == [3, 6, 0, 1]
 
@@ -62,7 +62,7 @@ def test_forward_plan(shared_packs: Path) -> None:
 @pytest.mark.parametrize(
     "case", ["kent-budget-amendments-2025-02-13", "kent-finance-2024-25", "milburn-agenda-2017-03-07"]
 )
-def test_coloured_tables_that_rate_nothing(shared_packs: Path, case: str) -> None:
+def test_coloured_tables_without_statuses_are_not_rag_tables(shared_packs: Path, case: str) -> None:
     for path in (shared_packs / case).glob("*.pdf"):
         pack = agendaparse.parse(path)
         assert pack.rag_tables == ()
@@ -79,7 +79,7 @@ def test_disagreeing_totals(file: str) -> None:
 
 
 @pytest.mark.parametrize("file", ["pack.pdf", "pack-untagged.pdf"])
-def test_twenty_five_pages(file: str) -> None:
+def test_tables_that_run_over_many_pages(file: str) -> None:
     pack = fixture_pack("marshfold-plan", file)
     assert [len(table.rows) for table in pack.rag_tables] == [69, 30, 36]
     assert {"ref-repaired", "status-conflict", "status-from-wrong-column"} <= set(codes(pack))

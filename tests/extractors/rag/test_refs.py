@@ -8,16 +8,16 @@ from agendaparse.extractors.rag.refs import repair_refs
 from tests.extractors.rag.builders import codes, read_tables, table
 
 
-def mended(*printed: str, groups: str | None = None) -> list[str | None]:
+def repaired(*printed: str, groups: str | None = None) -> list[str | None]:
     return repair_refs(list(zip(printed, groups or [None] * len(printed), strict=True)))
 
 
 @pytest.mark.parametrize(
     ("printed", "groups", "refs"),
     [
-        # A stamp lies over the reference.
+        # A page stamp overlaps the reference.
         (("CS 2.1", "CS 2.2 Page 20", "Page 14 CS 2.3"), None, ["CS 2.1", "CS 2.2", "CS 2.3"]),
-        # One is lost between two sound ones.
+        # One is lost between two valid ones.
         (("CS 2.1", "CS 2.2", "", "CS 2.4"), None, ["CS 2.1", "CS 2.2", "CS 2.3", "CS 2.4"]),
         # The first of a group, its last and its last but one are damaged.
         (("CS 1.1", "CS Pa.1 Page 22", "CS 2.2", "CS 2.3"), "abbb", ["CS 1.1", "CS 2.1", "CS 2.2", "CS 2.3"]),
@@ -30,7 +30,7 @@ def mended(*printed: str, groups: str | None = None) -> list[str | None]:
     ],
 )  # fmt: skip
 def test_repaired(printed: tuple[str, ...], groups: str | None, refs: list[str]) -> None:
-    assert mended(*printed, groups=groups) == refs
+    assert repaired(*printed, groups=groups) == refs
 
 
 @pytest.mark.parametrize(
@@ -45,8 +45,8 @@ def test_repaired(printed: tuple[str, ...], groups: str | None, refs: list[str])
         (("", "", ""), None),
     ],
 )
-def test_left_alone(printed: tuple[str, ...], groups: str | None) -> None:
-    assert mended(*printed, groups=groups) == [text or None for text in printed]
+def test_unprovable_references_are_kept_as_printed(printed: tuple[str, ...], groups: str | None) -> None:
+    assert repaired(*printed, groups=groups) == [text or None for text in printed]
 
 
 def test_a_repair_is_reported() -> None:

@@ -223,7 +223,7 @@ def test_caption_inside_the_table() -> None:
     assert read_one(heading("Appendix"), captioned).title == "Keeping the Borough Clean"
 
 
-def test_totals_row_is_no_action() -> None:
+def test_a_totals_row_is_skipped() -> None:
     found = read_one(
         table(
             ["Saving", "RAG", "Comment"],
@@ -236,29 +236,31 @@ def test_totals_row_is_no_action() -> None:
 
 
 def test_period() -> None:
-    over = table(
+    with_period = table(
         ["Ref", "Action", "Status", "Quarter 2|1st July - 30th Sept 2030"],
         ["1", "Sweep", "Green", "Done in full by all the teams."],
     )
-    assert read_one(over).period == "Quarter 2, 1st July - 30th Sept 2030"
+    assert read_one(with_period).period == "Quarter 2, 1st July - 30th Sept 2030"
     plain = table(["Ref", "Action", "Status"], ["1", "Sweep", "Green"])
     assert read_one(heading("Quarter 3 2030/31 Performance"), plain).period == "Quarter 3 2030/31"
     assert read_one(heading("Performance"), plain).period is None
 
 
 def test_period_and_its_dates_on_two_lines() -> None:
-    over = table(["Ref", "Action", "Status", "Half Year 1"], ["1", "Sweep", "Green", "Done in full by all the teams."])
-    (block,) = over.cells[3].blocks
+    with_period = table(
+        ["Ref", "Action", "Status", "Half Year 1"], ["1", "Sweep", "Green", "Done in full by all the teams."]
+    )
+    (block,) = with_period.cells[3].blocks
     texts = (block.text, "1st April 2031 - 30th Sept 2031")
     block.lines = [Line(1, [Segment(text, Box(0, 12 * i, 90, 12 * i + 10), [])]) for i, text in enumerate(texts)]
     block.text = " ".join(texts)
-    assert read_one(over).period == "Half Year 1, 1st April 2031 - 30th Sept 2031"
+    assert read_one(with_period).period == "Half Year 1, 1st April 2031 - 30th Sept 2031"
 
 
 def test_heading_is_cited_with_its_table() -> None:
-    over = heading("Actions")
-    over.lines = [Line(1, [Segment("Actions", Box(72, 40, 120, 52), [])])]
-    found = read_one(over, table(["Ref", "Action", "Status"], ["1", "Sweep", "Green"]))
+    title = heading("Actions")
+    title.lines = [Line(1, [Segment("Actions", Box(72, 40, 120, 52), [])])]
+    found = read_one(title, table(["Ref", "Action", "Status"], ["1", "Sweep", "Green"]))
     assert (found.title, [where.bbox for where in found.where]) == ("Actions", [Box(72, 40, 120, 52)])
 
 
@@ -306,7 +308,7 @@ def test_repeated_names_are_groups_but_ranks_are_not() -> None:
     ]
 
 
-def test_of_several_years_the_last_is_the_result() -> None:
+def test_the_last_of_several_years_is_the_result() -> None:
     headers = [
         "PI",
         "Description",
@@ -334,29 +336,29 @@ def test_the_meeting_date_is_not_the_due_date() -> None:
 
 
 def test_a_date_or_committee_above_a_table_is_not_its_title() -> None:
-    head = [heading("Rolling Actions Log"), heading("Parks Committee"), heading("17 June 2031")]
-    head.append(heading("Position as at 10 June 2031"))
-    found = read_one(*head, table(["No", "Action", "RAG"], ["1", "Sweep", "Green"], ["2", "Dig", "Red"]))
+    headings = [heading("Rolling Actions Log"), heading("Parks Committee"), heading("17 June 2031")]
+    headings.append(heading("Position as at 10 June 2031"))
+    found = read_one(*headings, table(["No", "Action", "RAG"], ["1", "Sweep", "Green"], ["2", "Dig", "Red"]))
     assert found.title == "Rolling Actions Log"
 
 
 def test_a_footnote_does_not_split_a_table():
     above = table(["Top risks", "RAG", "Mitigation measures"], ["Prices rise", "Red", "Hold a reserve"], page=1)
     below = table(["Top risks", "RAG", "Mitigation measures"], ["Staff leave", "Amber", "Train others"], page=2)
-    read = read_one(above, paragraph("²¹ See the register of risks."), below)
-    assert [(row.title, row.commentary) for row in read.rows] == [
+    found = read_one(above, paragraph("²¹ See the register of risks."), below)
+    assert [(row.title, row.commentary) for row in found.rows] == [
         ("Prices rise", "Hold a reserve"),
         ("Staff leave", "Train others"),
     ]
 
 
-def test_a_quarter_without_its_year_is_of_the_present_one() -> None:
-    heads = ["Indicator", "2030/31 Actual", "2031/32 Target", "Q1 Target", "Q1 Actual", "Status"]
-    (row,) = read_one(table(heads, ["Fires", "412", "400", "100", "96", "Achieving"])).rows
+def test_a_quarter_without_a_year_belongs_to_the_latest_year() -> None:
+    headers = ["Indicator", "2030/31 Actual", "2031/32 Target", "Q1 Target", "Q1 Actual", "Status"]
+    (row,) = read_one(table(headers, ["Fires", "412", "400", "100", "96", "Achieving"])).rows
     assert (row.previous, row.target, row.actual, row.status) == ("412", "100", "96", "green")
 
 
-def test_of_several_months_the_last_printed_is_the_result() -> None:
+def test_the_last_of_several_months_is_the_result() -> None:
     (row,) = read_one(
         table(["KPI", "Target", "May", "June", "July", "RAG"], ["Calls", "85%", "80%", "82%", "86%", "G"])
     ).rows
@@ -364,12 +366,12 @@ def test_of_several_months_the_last_printed_is_the_result() -> None:
 
 
 def test_directions_in_words_are_not_results() -> None:
-    heads = ["Indicator", "Good performance", "Jun-30", "Jun-31", "Status", "Performance compared to last year"]
-    (row,) = read_one(table(heads, ["Tax paid", "Higher", "29.1%", "29.4%", "Green", "Better"])).rows
+    headers = ["Indicator", "Good performance", "Jun-30", "Jun-31", "Status", "Performance compared to last year"]
+    (row,) = read_one(table(headers, ["Tax paid", "Higher", "29.1%", "29.4%", "Green", "Better"])).rows
     assert (row.previous, row.actual, row.direction) == ("29.1%", "29.4%", "improving")
 
 
 def test_a_result_has_the_target_of_its_own_quarter() -> None:
-    heads = ["Indicator", "Q1 Target", "Q2 Target", "Q3 Target", "Q1 Actual", "Q2 Actual", "RAG"]
-    (row,) = read_one(table(heads, ["Fires", "10", "20", "30", "9", "21", "Red"])).rows
+    headers = ["Indicator", "Q1 Target", "Q2 Target", "Q3 Target", "Q1 Actual", "Q2 Actual", "RAG"]
+    (row,) = read_one(table(headers, ["Fires", "10", "20", "30", "9", "21", "Red"])).rows
     assert (row.target, row.actual, row.previous) == ("20", "21", "9")

@@ -7,8 +7,8 @@ import pytest
 from tests.extractors.rag.builders import codes, read_one, read_tables, table
 
 
-def rows_of(written: str) -> list[str]:
-    return ["1", "Plant ten trees", "May 2030", written, "Six trees stand in the park."]
+def row_with_status(spec: str) -> list[str]:
+    return ["1", "Plant ten trees", "May 2030", spec, "Six trees stand in the park."]
 
 
 HEADERS = ["Ref", "Action", "Due", "RAG", "Progress"]
@@ -16,7 +16,7 @@ USUAL = [["2", "Mend the gate", "June", "#R Red", "No."], ["3", "Sell the barn",
 
 
 @pytest.mark.parametrize(
-    ("written", "status", "raw", "source"),
+    ("spec", "status", "raw", "source"),
     [
         ("#G Green", "green", "Green", "text"),
         ("Amber", "amber", "Amber", "text"),
@@ -46,13 +46,13 @@ USUAL = [["2", "Mend the gate", "June", "#R Red", "No."], ["3", "Sell the barn",
         ("", None, None, None),
     ],
 )
-def test_sources(written: str, status: str | None, raw: str | None, source: str | None) -> None:
-    row = read_one(table(HEADERS, rows_of(written), *USUAL)).rows[0]
+def test_sources(spec: str, status: str | None, raw: str | None, source: str | None) -> None:
+    row = read_one(table(HEADERS, row_with_status(spec), *USUAL)).rows[0]
     assert (row.status, row.status_raw, row.status_source) == (status, raw, source)
 
 
 def test_word_and_colour_disagree() -> None:
-    tables, ctx = read_tables(table(HEADERS, rows_of("#R Green"), *USUAL))
+    tables, ctx = read_tables(table(HEADERS, row_with_status("#R Green"), *USUAL))
     assert tables[0].rows[0].status == "green"
     assert codes(ctx) == ["status-conflict"]
     assert "'Green'" in ctx.diagnostics[0].message
@@ -60,12 +60,12 @@ def test_word_and_colour_disagree() -> None:
 
 
 def test_the_colour_of_an_icon_outranks_its_alternative_text() -> None:
-    rows = read_one(table(HEADERS, rows_of("@disc:R"), *USUAL)).rows
+    rows = read_one(table(HEADERS, row_with_status("@disc:R"), *USUAL)).rows
     assert (rows[0].status, rows[0].status_source) == ("red", "icon")
 
 
 def test_icon_and_fill_disagree() -> None:
-    _, ctx = read_tables(table(HEADERS, rows_of("#A 🔴"), *USUAL))
+    _, ctx = read_tables(table(HEADERS, row_with_status("#A 🔴"), *USUAL))
     assert codes(ctx) == ["status-conflict"]
 
 
@@ -85,7 +85,7 @@ def test_status_above_other_words_in_another_column() -> None:
     assert codes(ctx) == ["status-from-wrong-column"]
 
 
-def test_words_of_progress_are_no_status() -> None:
+def test_a_progress_word_in_another_column_is_not_a_status() -> None:
     tables, ctx = read_tables(table(HEADERS, ["1", "Plant ten trees", "May", "", "Complete"], *USUAL))
     assert tables[0].rows[0].status is None
     assert codes(ctx) == []
@@ -106,13 +106,13 @@ def test_status_followed_by_words() -> None:
 
 
 def test_counts() -> None:
-    found = read_one(table(HEADERS, rows_of(""), *USUAL))
+    found = read_one(table(HEADERS, row_with_status(""), *USUAL))
     assert found.counts() == {None: 1, "red": 1, "green": 1}
 
 
 def test_symbols_that_look_like_bullets() -> None:
-    made = table([*HEADERS, "Trend"], [*rows_of("Green"), "x"], *[[*row, "x"] for row in USUAL])
-    for cell in made.cells:
+    source = table([*HEADERS, "Trend"], [*row_with_status("Green"), "x"], *[[*row, "x"] for row in USUAL])
+    for cell in source.cells:
         if cell.column == 5 and cell.row:
             cell.blocks[0].label, cell.blocks[0].text = "►", ""
-    assert [row.direction for row in read_one(made).rows] == ["stable"] * 3
+    assert [row.direction for row in read_one(source).rows] == ["stable"] * 3

@@ -7,20 +7,20 @@ from agendaparse.extractors.rag.structure import read_structure
 from tests.extractors.rag.builders import COLOURS, read_one, table
 
 
-def inked(*colours: str, header: str = "RAG") -> Table:
+def table_with_text_colours(*colours: str, header: str = "RAG") -> Table:
     rows = [[f"Bins missed in ward {i}", "40", "38"] for i, _ in enumerate(colours)]
-    made = table(["Measure", "Target", header], *rows)
-    for cell, colour in zip([c for c in made.cells if c.column == 2 and c.row], colours, strict=True):
+    source = table(["Measure", "Target", header], *rows)
+    for cell, colour in zip([c for c in source.cells if c.column == 2 and c.row], colours, strict=True):
         cell.blocks[0].style = Style("Arial", 10.0, False, False, COLOURS.get(colour, 0))
-    return made
+    return source
 
 
-def test_figures_in_green_amber_and_red_rate_their_rows():
-    rated = read_one(inked("G", "A", "R", "G"))
-    assert [row.status for row in rated.rows] == ["green", "amber", "red", "green"]
-    assert {row.status_source for row in rated.rows} == {"colour"}
+def test_green_amber_and_red_numbers_give_the_status():
+    found = read_one(table_with_text_colours("G", "A", "R", "G"))
+    assert [row.status for row in found.rows] == ["green", "amber", "red", "green"]
+    assert {row.status_source for row in found.rows} == {"colour"}
 
 
-def test_sums_in_red_are_only_negative():
-    assert read_structure(inked("R", "black", "R", "R", header="Variance")) is None
-    assert read_structure(inked("R", "R", "R", "R", header="Variance")) is None
+def test_red_amounts_alone_are_not_statuses():
+    assert read_structure(table_with_text_colours("R", "black", "R", "R", header="Variance")) is None
+    assert read_structure(table_with_text_colours("R", "R", "R", "R", header="Variance")) is None

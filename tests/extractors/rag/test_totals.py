@@ -1,10 +1,12 @@
-"""Printed totals: read, and given to the table they count."""
+"""Reading printed totals, and attaching them to the table that they count."""
 
 from __future__ import annotations
 
 import pytest
 
 from agendaparse.checks.rag import mismatches
+from agendaparse.extractors.context import Context
+from agendaparse.extractors.rag import extract_rag_tables
 from agendaparse.extractors.rag.totals import read_totals
 from tests.extractors.rag.builders import heading, paper, paragraph, read_one, read_tables, table
 
@@ -18,13 +20,13 @@ TOTALS = table(
 )
 
 
-def test_down() -> None:
+def test_totals_with_a_row_for_each_status() -> None:
     (totals,) = read_totals(TOTALS)
     assert totals.counts == {"green": 2, "amber": 0, "red": 1, "missing": 0}
     assert totals.label is None
 
 
-def test_across() -> None:
+def test_totals_with_a_column_for_each_status() -> None:
     first, second = read_totals(
         table(
             ["", "#G G", "#A A", "#R R", "@up", "@down"],
@@ -56,13 +58,13 @@ def test_no_totals(other: object) -> None:
     assert read_totals(other) == []  # type: ignore[arg-type]
 
 
-def test_under_the_same_heading() -> None:
+def test_totals_belong_to_the_table_under_the_same_heading() -> None:
     found = read_one(heading("Part A"), TOTALS, paragraph("A chart."), ROWS)
     assert found.summary == {"green": 2, "amber": 0, "red": 1, "missing": 0}
     assert mismatches(found) == []
 
 
-def test_by_label() -> None:
+def test_totals_are_matched_to_tables_by_label() -> None:
     across = table(
         ["", "Green", "Amber", "Red"], ["Housing", "2", "", "1"], ["Planning", "0", "1", "0"], ["TOTAL", "2", "1", "1"]
     )
@@ -85,9 +87,6 @@ def test_by_label() -> None:
 
 
 def test_totals_of_the_report_for_its_appendix() -> None:
-    from agendaparse.extractors.context import Context
-    from agendaparse.extractors.rag import extract_rag_tables
-
     report = paper(heading("Summary"), TOTALS, kind="report", title="Monitoring")
     appendix = paper(heading("Actions"), ROWS)
     appendix.parent = report
@@ -97,7 +96,7 @@ def test_totals_of_the_report_for_its_appendix() -> None:
     assert found.report == "Monitoring"
 
 
-def test_totals_of_something_else() -> None:
+def test_unrelated_totals_are_not_attached() -> None:
     other = table(["Complaints", "Number"], ["Red", "4"], ["Green", "7"])
     tables, _ = read_tables(heading("Complaints"), other, other, heading("Actions"), ROWS)
     assert [found.summary for found in tables] == [None]

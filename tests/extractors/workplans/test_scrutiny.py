@@ -129,7 +129,7 @@ def test_other_tables_add_no_rows(other):
 
 
 @pytest.mark.parametrize(
-    ("texts", "title", "written", "expected"),
+    ("texts", "title", "paper_date", "expected"),
     [
         (["20 May", "4 Dec", "12 May"], "Plan 2031-32", None, ["2031-05-20", "2031-12-04", "2032-05-12"]),
         (["10 April", "4 June"], "Plan 2031/32", None, ["2031-04-10", "2031-06-04"]),
@@ -150,8 +150,8 @@ def test_other_tables_add_no_rows(other):
         (["Not before 15 July"], "Plan 2031/32", None, []),
     ],
 )
-def test_years(texts, title, written, expected):
-    assert [str(date) for date in infer_dates(texts, [title], written).values()] == expected
+def test_years(texts, title, paper_date, expected):
+    assert [str(date) for date in infer_dates(texts, [title], paper_date).values()] == expected
 
 
 def test_an_inferred_year_is_reported():

@@ -88,7 +88,7 @@ def test_a_date_over_the_names_of_columns() -> None:
     assert entries(read_plan(heading("Forward Plan"), table(*rows))) == [(JUNE, ("Budget",)), (JULY, ("Risk",))]
 
 
-def test_items_of_a_meeting_each_beside_its_officer() -> None:
+def test_items_in_one_cell_are_paired_with_their_officers() -> None:
     columns = ["Meeting", "Item", "Officer"]
     rows = [["12 June 2025", "Budget|Waste", "Ann Ash|Bo Elm"], ["10 July 2025", "Parks", "Ann Ash"]]
     plan = read_plan(heading("Forward Plan"), table(columns, *rows))
@@ -96,7 +96,7 @@ def test_items_of_a_meeting_each_beside_its_officer() -> None:
     assert [entry.lead_officer for entry in plan.register] == ["Ann Ash", "Bo Elm", "Ann Ash"]
 
 
-def test_who_decides_and_when_in_one_column() -> None:
+def test_decision_taker_and_date_in_one_column() -> None:
     columns = ["Matter for decision", "Decision maker and date", "Officer to contact", "Key decision"]
     rows = [["Lorries", "Cabinet|12 June 2025", "Ann Ash", "Yes"], ["Budget", "Council|10 July 2025", "Bo Elm", "Yes"]]
     plan = read_plan(heading("Forward Plan"), table(columns, ["June 2025"], *rows))
@@ -176,11 +176,11 @@ def test_register_with_key_and_exempt_columns() -> None:
 
 
 def test_forms() -> None:
-    def form(title: str, day: str) -> Item:
+    def form(title: str, date_text: str) -> Item:
         return table(
             ["Decision title:", title],
             ["Decision maker:", "Cabinet"],
-            ["Date of decision:", day],
+            ["Date of decision:", date_text],
             ["Key decision?", "Yes"],
             ["Contact officer:", "Ann Roe"],
             header=False,
@@ -200,7 +200,7 @@ def test_in_a_report_only_under_its_heading() -> None:
     assert read_plans(heading("Work Programme"), programme, kind="minutes") == ()
 
 
-def test_tables_that_are_no_plan() -> None:
+def test_tables_that_are_not_plans() -> None:
     assert (
         read_plans(heading("Programme of meetings"), table(["Committee", "June", "July"], ["Cabinet", "12", "10"]))
         == ()
@@ -249,14 +249,14 @@ def test_words_under_dates_are_not_ticks() -> None:
     assert read_plans(heading("Work plan"), table(*MATRIX, ["Chair", "", "Minutes", ""])) == ()
 
 
-def card(title: str, *more: list[str]) -> Item:
+def card(title: str, *extra_rows: list[str]) -> Item:
     return table(
         [title],
         ["Decision maker:", "Cabinet"],
         ["Date of decision:", "12 June 2025"],
         ["Reason it is a key decision:", "Spending over £500,000"],
         ["Summary:", "To buy six lorries."],
-        *more,
+        *extra_rows,
         header=False,
     )
 
@@ -285,7 +285,7 @@ def test_cards_under_their_titles() -> None:
     assert entries(plan) == [(JUNE, ("New lorries", "Old library"))]
 
 
-def test_a_form_without_a_title_is_none() -> None:
+def test_a_form_without_a_title_is_not_an_entry() -> None:
     rows = [["Decision maker", "Cabinet"], ["Date", "12 June 2025"], ["Lead officer", "Head of Waste"]]
     assert read_plans(heading("Forward Plan"), table(*rows, header=False)) == ()
 
@@ -298,11 +298,11 @@ LINES = [
 ]
 
 
-def test_one_labelled_decision_is_no_plan() -> None:
+def test_one_labelled_decision_is_not_a_plan() -> None:
     assert read_plans(heading("Notice of Key Decisions"), heading("New lorries"), *map(paragraph, LINES)) == ()
 
 
-def test_labelled_lines_of_a_report_are_none() -> None:
+def test_labelled_lines_of_a_report_are_not_a_plan() -> None:
     items = [heading("Purpose"), *map(paragraph, LINES), heading("Reasons"), *map(paragraph, LINES)]
     assert read_plans(heading("A new depot"), *items, kind="report") == ()
 
@@ -318,7 +318,7 @@ def test_lists_of_items_beside_dates() -> None:
     assert plan.register == ()
 
 
-def test_what_is_to_be_decided_is_the_summary_beside_a_subject() -> None:
+def test_a_decision_column_beside_a_subject_column_is_the_summary() -> None:
     plan = read_plan(
         heading("Forward Plan"),
         table(
@@ -351,34 +351,34 @@ def test_a_meeting_without_items_keeps_its_date() -> None:
     assert entries(plan) == [(JUNE, ("Budget",)), (JULY, ())]
 
 
-def test_who_attends_is_no_planned_item() -> None:
+def test_a_column_of_names_is_not_a_column_of_items() -> None:
     rows = [["12 June 2025", "Dentists in town", "Ann Ash"], ["10 July 2025", "Ambulance times", "Bo Elm"]]
     plan = read_plan(heading("Work Programme"), table(*rows, header=False))
     assert entries(plan) == [(JUNE, ("Dentists in town",)), (JULY, ("Ambulance times",))]
 
 
 def test_items_under_an_unemphasised_date() -> None:
-    days = [paragraph("12 June 2025"), paragraph("• Budget"), paragraph("10 July 2025"), paragraph("• Parks")]
-    assert entries(read_plan(heading("Work Programme"), *days)) == [(JUNE, ("Budget",)), (JULY, ("Parks",))]
+    blocks = [paragraph("12 June 2025"), paragraph("• Budget"), paragraph("10 July 2025"), paragraph("• Parks")]
+    assert entries(read_plan(heading("Work Programme"), *blocks)) == [(JUNE, ("Budget",)), (JULY, ("Parks",))]
 
 
 def test_a_column_of_items_lists_them_line_by_line() -> None:
-    heads = ["Meeting date", "Agenda items", "Notes"]
-    plan = read_plan(heading("Work Programme"), table(heads, ["12 June 2025", "Budget|Parks", "Early start"]))
+    headers = ["Meeting date", "Agenda items", "Notes"]
+    plan = read_plan(heading("Work Programme"), table(headers, ["12 June 2025", "Budget|Parks", "Early start"]))
     assert entries(plan) == [(JUNE, ("Budget", "Parks"))]
 
 
 def test_decision_taker_printed_before_the_date() -> None:
-    heads = ["Decision", "Decision due", "Contact"]
+    headers = ["Decision", "Decision due", "Contact"]
     plan = read_plan(
-        heading("Schedule of Key Decisions"), table(heads, ["Buy lorries", "Cabinet 12 June 2025", "Ann Ash"])
+        heading("Schedule of Key Decisions"), table(headers, ["Buy lorries", "Cabinet 12 June 2025", "Ann Ash"])
     )
     assert [(entry.decision_taker, entry.date_raw) for entry in plan.register] == [("Cabinet", "12 June 2025")]
 
 
-def test_decisions_taken_are_no_plan() -> None:
-    heads = ["Title", "Decision maker", "Date of decision", "Key decision"]
-    register = table(heads, ["Lease of a kiosk", "Estates Surveyor", "12 June 2025", "No"])
+def test_decisions_already_taken_are_not_a_plan() -> None:
+    headers = ["Title", "Decision maker", "Date of decision", "Key decision"]
+    register = table(headers, ["Lease of a kiosk", "Estates Surveyor", "12 June 2025", "No"])
     assert read_plans(heading("Decisions to come"), register, kind="report") != ()
     assert read_plans(heading("Delegated decisions"), register, kind="report") == ()
 
@@ -401,7 +401,7 @@ def test_labelled_lines_under_their_titles() -> None:
     assert [(entry.decision_taker, entry.key_decision) for entry in plan.register] == [("Cabinet", True)] * 2
 
 
-def test_a_question_below_a_title_is_answered_with_the_summary() -> None:
+def test_the_decision_field_of_a_titled_card_is_the_summary() -> None:
     rows = [
         ["New lorries"],
         ["What is the decision?", "To buy six."],

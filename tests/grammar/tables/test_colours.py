@@ -1,4 +1,4 @@
-"""Colours of cells as people call them."""
+"""Naming the fill colours of cells."""
 
 from __future__ import annotations
 

@@ -59,7 +59,7 @@ def test_roles(header: str, role: str | None) -> None:
     assert column_role(header) == role
 
 
-def test_no_header_stands_for_two_things() -> None:
+def test_no_header_has_two_roles() -> None:
     seen: dict[str, str] = {}
     for role, headers in HEADERS.items():
         for header in headers:
@@ -81,7 +81,7 @@ def test_no_header_stands_for_two_things() -> None:
         ("Measure (monthly)", False),
     ],
 )
-def test_header_names_the_set(header: str, names: bool) -> None:
+def test_a_header_can_name_the_subject_of_the_table(header: str, names: bool) -> None:
     assert names_subject(header) is names
 
 

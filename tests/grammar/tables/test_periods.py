@@ -1,4 +1,4 @@
-"""Periods of performance reports end on a day, where their year is printed."""
+"""The last day of a reporting period, which is known only if its year is printed."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from agendaparse.grammar.tables.periods import last_day
 
 
 @pytest.mark.parametrize(
-    ("period", "day"),
+    ("period", "expected"),
     [
         ("Quarter 3, 2031/32", "2031-12-31"),
         ("Q4 (2031-32)", "2032-03-31"),
@@ -21,5 +21,5 @@ from agendaparse.grammar.tables.periods import last_day
         ("Quarter 2", "None"),
     ],
 )
-def test_last_day_of_a_period(period: str, day: str) -> None:
-    assert str(last_day(period)) == day
+def test_last_day_of_a_period(period: str, expected: str) -> None:
+    assert str(last_day(period)) == expected

@@ -62,7 +62,7 @@ def test_titles(text: str, named: bool) -> None:
 
 
 @pytest.mark.parametrize(
-    ("title", "stripped", "day"),
+    ("title", "stripped", "expected"),
     [
         ("Work Plan 2019/20 (as at 28.11.2019)", "Work Plan 2019/20", datetime.date(2019, 11, 28)),
         ("Forward Plan - as at 3 March 2025", "Forward Plan", datetime.date(2025, 3, 3)),
@@ -70,9 +70,9 @@ def test_titles(text: str, named: bool) -> None:
         ("Work Programme 2025/26", "Work Programme 2025/26", None),
     ],
 )
-def test_as_at(title: str, stripped: str, day: datetime.date | None) -> None:
+def test_as_at(title: str, stripped: str, expected: datetime.date | None) -> None:
     assert strip_as_at(title) == stripped
-    assert find_as_at(title) == day
+    assert find_as_at(title) == expected
 
 
 def test_as_at_in_a_sentence() -> None:
@@ -81,7 +81,7 @@ def test_as_at_in_a_sentence() -> None:
 
 
 @pytest.mark.parametrize(
-    ("text", "day"),
+    ("text", "expected"),
     [
         ("5 Feb 2026", datetime.date(2026, 2, 5)),
         ("Tuesday 5 February 2026, 7.00 pm", datetime.date(2026, 2, 5)),
@@ -91,8 +91,8 @@ def test_as_at_in_a_sentence() -> None:
         ("", None),
     ],
 )
-def test_single_dates(text: str, day: datetime.date | None) -> None:
-    assert single_date(text) == day
+def test_single_dates(text: str, expected: datetime.date | None) -> None:
+    assert single_date(text) == expected
 
 
 @pytest.mark.parametrize(

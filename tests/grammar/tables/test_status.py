@@ -42,7 +42,7 @@ def test_status_alone(text: str, status: str, strength: str) -> None:
 
 
 @pytest.mark.parametrize("text", ["In progress", "N/A", "Ongoing", "Planned"])
-def test_words_that_grade_nothing(text: str) -> None:
+def test_neutral_words_have_no_status(text: str) -> None:
     found = read_status(text)
     assert found is not None
     assert found.status is None
@@ -107,7 +107,7 @@ def test_status_keeps_printed_words() -> None:
         (None, "Ongoing|Partially implemented|Not due|On hold|Data only|Under way"),
     ],
 )
-def test_words_of_one_meaning(status: str | None, texts: str) -> None:
+def test_synonyms_of_each_status(status: str | None, texts: str) -> None:
     for text in texts.split("|"):
         found = read_status(text)
         assert found is not None, text
@@ -155,7 +155,7 @@ def test_arrows(text: str, font: str, arrow: str | None) -> None:
     assert read_arrow(text, font) == arrow
 
 
-def test_a_grade_outranks_words_without_one() -> None:
+def test_a_status_word_outranks_a_neutral_word() -> None:
     found = read_status("Not implemented - overdue")
     assert found is not None
     assert (found.status, found.strength) == ("red", "word")

@@ -1,4 +1,4 @@
-"""Tables in plain text: columns by their gutters, rows by their fit."""
+"""Aligned tables that are found by their header row, mostly in plain text."""
 
 from __future__ import annotations
 
@@ -9,15 +9,15 @@ from agendaparse.layout import lay_out
 from agendaparse.layout.aligned_tables.headed import find_headed_tables
 from agendaparse.layout.lines import lines_of
 from agendaparse.readers.text.reader import read_text
-from tests.layout.tables.pages import BOLD, PLAIN, Paper
+from tests.layout.tables.build import BOLD, PLAIN, Canvas
 
 
-def laid_out(text: str) -> DocumentLayout:
+def layout_of(text: str) -> DocumentLayout:
     return lay_out(read_text(text.strip("\n") + "\f"))
 
 
 def tables(text: str) -> list[Table]:
-    return [item for page in laid_out(text).pages for item in page.items if isinstance(item, Table)]
+    return [item for page in layout_of(text).pages for item in page.items if isinstance(item, Table)]
 
 
 def cells(table: Table) -> list[list[str]]:
@@ -25,10 +25,10 @@ def cells(table: Table) -> list[list[str]]:
 
 
 def blocks(text: str) -> list[str]:
-    return [item.text for page in laid_out(text).pages for item in page.items if isinstance(item, Block)]
+    return [item.text for page in layout_of(text).pages for item in page.items if isinstance(item, Block)]
 
 
-def test_cells_of_several_lines_at_the_top_of_their_row() -> None:
+def test_top_aligned_cells_of_several_lines() -> None:
     (table,) = tables("""
 Ref      Action                   By When    Lead       Status
 1.1      Mend the bridge at       June 2032  Highways   Green
@@ -45,7 +45,7 @@ Ref      Action                   By When    Lead       Status
     ]
 
 
-def test_cells_in_the_middle_of_their_rows_height() -> None:
+def test_vertically_centred_cells() -> None:
     (table,) = tables("""
                                                        RAG rating
 Library measures                                                        DoT
@@ -66,7 +66,7 @@ an author
     ]
 
 
-def test_reference_in_the_middle_and_other_cells_at_the_top() -> None:
+def test_a_centred_reference_beside_top_aligned_cells() -> None:
     (table,) = tables("""
 Ref       Action                   By When    Lead       Status
           Mend the bridge at       June       Highways   Green
@@ -81,16 +81,16 @@ AB        the highest bidder       2032
     assert [row[4] for row in cells(table)[1:]] == ["Green", "Amber"]
 
 
-def test_full_cell_leaves_one_space_to_the_next() -> None:
+def test_a_full_cell_may_be_one_space_from_the_next() -> None:
     (table,) = tables("""
 Lead Officer            Title of decision                   Meeting date    Decision taker
-Head of Transport       Denmark Street and Rosemary Lane 5 Feb 2026         Transport Board
+Head of Transport       Fairmead Street and Juniper Lane 5 Feb 2026         Transport Board
 Head of Finance         Quarterly report on the budget       5 Feb 2026     Finance Board
 Head of Housing         Rents                                19 Mar 2026    Housing Board
 Head of Planning        Local plan                           19 Mar 2026    Planning Board
 """)
     assert [row[1:3] for row in cells(table)[1:]] == [
-        ["Denmark Street and Rosemary Lane", "5 Feb 2026"],
+        ["Fairmead Street and Juniper Lane", "5 Feb 2026"],
         ["Quarterly report on the budget", "5 Feb 2026"],
         ["Rents", "19 Mar 2026"],
         ["Local plan", "19 Mar 2026"],
@@ -126,7 +126,7 @@ W2     Waste composted            55%       53.2%
     assert blocks(text) == ["Waste"]
 
 
-def test_a_table_continues_overleaf_with_different_gaps() -> None:
+def test_a_table_continues_on_the_next_page_with_different_gaps() -> None:
     first, second = tables(
         """
 Ref     Action                 By When      Lead         Status   Progress
@@ -143,7 +143,7 @@ Ref     Action                 By When      Lead         Status   Progress
     assert [row[4] for row in cells(second)][-2:] == ["Red", "Green"]
 
 
-OPEN = """
+UNFINISHED_TABLE = """
 Ref     Action                 By When      Lead         Status   Progress
 1.1     Mend the bridge        June 2032    Highways     Green    The bridge was mended
 1.2     Sell the depot on      Dec 2032     Property     Amber    Two offers were made
@@ -151,7 +151,7 @@ Ref     Action                 By When      Lead         Status   Progress
 
 
 @pytest.mark.parametrize(
-    "overleaf",
+    "next_page",
     [
         "        the ring road               and the higher one was",
         "                                    and the higher one was accepted",
@@ -159,13 +159,13 @@ Ref     Action                 By When      Lead         Status   Progress
     ],
     ids=["under-no-column", "alone-under-no-column", "across-columns"],
 )
-def test_words_overleaf_that_fit_no_column_fill_none(overleaf: str) -> None:
-    text = f"{OPEN}\f\n{overleaf}\n"
+def test_text_on_the_next_page_that_fits_no_column_stays_text(next_page: str) -> None:
+    text = f"{UNFINISHED_TABLE}\f\n{next_page}\n"
     assert len(tables(text)) == 1
-    assert " ".join(blocks(text)).split() == overleaf.split()
+    assert " ".join(blocks(text)).split() == next_page.split()
 
 
-def test_plan_under_dates() -> None:
+def test_dates_can_be_column_headers() -> None:
     (table,) = tables("""
 10 December 2019      19 March 2020            16 June 2020
 Safety plan           Grants                   Budget
@@ -181,7 +181,7 @@ Sports update
     ]
 
 
-def test_names_in_columns_are_no_table() -> None:
+def test_names_in_columns_are_not_a_table() -> None:
     text = """
 Councillor Maud Ellery (Chair)     Councillor Huw Gaskin     Councillor Joan Crewe
 Councillor Bashir Anwar            Councillor Ruth Eavis     Councillor Kit Jessop
@@ -191,7 +191,7 @@ Councillor Ivor Imber              Councillor Otto Mohr      Councillor Asif Raj
     assert len(blocks(text)) == 9
 
 
-def test_pages_beside_an_agenda_make_no_table() -> None:
+def test_an_agenda_with_page_ranges_is_not_a_table() -> None:
     text = """
                                         Pages             Contact
 1.   Minutes                            (Pages 1 - 4)
@@ -204,7 +204,7 @@ def test_pages_beside_an_agenda_make_no_table() -> None:
     assert tables(text) == []
 
 
-OVERLEAF = """
+TWO_PAGES = """
 Ref     Action                    By When     Lead        Partners      Status   Progress
 MP 1    Mend the bridge at        June 2032   Highways    The county    Green    Piling began in May and
         Weir Road                                                                will end in August.
@@ -223,7 +223,7 @@ MP 5    Paint the railings        Dec 2032    Parks       All           Green   
 
 
 def test_a_unit_above_a_repeated_header_is_not_a_row() -> None:
-    found = tables(OVERLEAF.format(tail=" " * 81 + "All figures in £m"))
+    found = tables(TWO_PAGES.format(tail=" " * 81 + "All figures in £m"))
     assert not any("£m" in cell for table in found for row in cells(table) for cell in row)
 
 
@@ -237,9 +237,9 @@ KPI {2}   Share of hedges cut              95%      96%        95%    94%    ▼
 """
 
 
-HEADING = "Ref      Action                           By When      Lead Officer     Status    Progress\n"
+HEADER = "Ref      Action                           By When      Lead Officer     Status    Progress\n"
 ROW = "1.1      Mark the machinery of the farms  June 2031    Trading          Green     37 farms are done so far.\n"
-ROWS = HEADING + ROW + ROW.replace("1.1", "1.2") + ROW.replace("1.1", "1.3")
+ROWS = HEADER + ROW + ROW.replace("1.1", "1.2") + ROW.replace("1.1", "1.3")
 
 
 def test_a_row_may_be_offset_from_its_columns() -> None:
@@ -255,7 +255,7 @@ def test_a_row_may_be_offset_from_its_columns() -> None:
     ]
 
 
-def test_label_stays_with_its_words() -> None:
+def test_a_list_label_stays_in_the_cell_of_its_text() -> None:
     (table,) = tables("""
  Question                         Answer      Explanation
  a.  Could the decision put any   No          The actions are open to all.
@@ -272,13 +272,13 @@ def test_label_stays_with_its_words() -> None:
     ]
 
 
-def drawn(rows: list[list[str]], style: Style) -> list[list[list[str]]]:
-    paper = Paper()
+def tables_in_pdf(rows: list[list[str]], style: Style) -> list[list[list[str]]]:
+    canvas = Canvas()
     for i, row in enumerate(rows):
         for x, words in zip((60, 170, 300), row, strict=False):
             if words:
-                paper.write(x, 100 + 12 * i, words, PLAIN if i else style)
-    return [cells(found.table) for found in find_headed_tables(lines_of(paper.page.runs, 1))]
+                canvas.write(x, 100 + 12 * i, words, PLAIN if i else style)
+    return [cells(found.table) for found in find_headed_tables(lines_of(canvas.page.runs, 1))]
 
 
 def test_bold_words_side_by_side_start_a_table_in_a_pdf() -> None:
@@ -289,9 +289,9 @@ def test_bold_words_side_by_side_start_a_table_in_a_pdf() -> None:
         ["", "", "the lane is narrow."],
     ]
     after = [[], ["The clerk sends the remarks to the county."]]
-    (table,) = drawn([*rows, *after], BOLD)
+    (table,) = tables_in_pdf([*rows, *after], BOLD)
     assert table == [rows[0], rows[1], ["OV/12/002", "Church Walk", "Too far from the school, and the lane is narrow."]]
-    assert drawn(rows, PLAIN) == []
+    assert tables_in_pdf(rows, PLAIN) == []
 
 
 def test_known_headers_start_a_table_that_ends_at_the_next_item() -> None:
@@ -301,7 +301,7 @@ def test_known_headers_start_a_table_that_ends_at_the_next_item() -> None:
         ["Cllr Gorst", "5", "Rows there"],
     ]
     after = [["3. Minutes"], ["The minutes were signed."]]
-    assert drawn([*rows, *after], PLAIN) == [rows]
+    assert tables_in_pdf([*rows, *after], PLAIN) == [rows]
 
 
 def test_a_second_header_line_and_a_column_of_symbols() -> None:

@@ -11,12 +11,12 @@ from agendaparse.layout import lay_out
 from agendaparse.readers import read
 
 
-def laid(text: str, form: str = "markdown") -> DocumentLayout:
+def layout_of(text: str, form: str = "markdown") -> DocumentLayout:
     return lay_out(read(text.encode(), form=form))
 
 
 def items(text: str, form: str = "markdown") -> Iterator[Item]:
-    return (item for page in laid(text, form).pages for item in page.items)
+    return (item for page in layout_of(text, form).pages for item in page.items)
 
 
 def texts(text: str, form: str = "markdown") -> list[str]:
@@ -28,7 +28,7 @@ def table(text: str) -> Table:
 
 
 def furniture(text: str) -> list[tuple[str, str]]:
-    return [(piece.kind, piece.text) for page in laid(text).pages for piece in page.furniture]
+    return [(one.kind, one.text) for page in layout_of(text).pages for one in page.furniture]
 
 
 SENTENCE = "The committee heard that the clock had stopped in February and could not be mended here."
@@ -39,7 +39,7 @@ def test_a_single_running_head_inside_a_list() -> None:
     assert furniture(text) == [("running_head", "CABINET - 22.4.32")]
 
 
-def test_lines_beside_the_stamp_of_each_page_are_heads() -> None:
+def test_lines_next_to_every_page_stamp_are_running_heads() -> None:
     text = "\n\n".join(f"{SENTENCE}\n\nPage {n}\n\nAppendix A - The Clock" for n in range(1, 5))
     assert texts(text) == [SENTENCE] * 4
 
@@ -82,7 +82,7 @@ def test_an_item_number_beside_the_committee_is_a_stamp() -> None:
         ("The clock stopped. 10 May 2032 Nobody knows why.", None),
     ],
 )
-def test_heading_lines_that_were_run_together(text: str, lines: list[str] | None) -> None:
+def test_merged_heading_lines_are_split(text: str, lines: list[str] | None) -> None:
     assert texts(text) == (lines or [text.removeprefix("## ")])
 
 
@@ -90,7 +90,7 @@ def test_a_watermark_is_not_text() -> None:
     assert furniture(f"DRAFT\n\n{SENTENCE}\n") == [("watermark", "DRAFT")]
 
 
-def test_spans_of_a_heading_of_several_levels() -> None:
+def test_spans_of_a_multi_level_header_are_restored() -> None:
     found = table(
         "| Project | Rating |  |  | Note |\n| --- | --- | --- | --- | --- |\n|  | Latest |  | Before |  |\n"
         "|  | Time | Cost | Cost |  |\n| Bridge | Red | Green | Amber | Late |\n| Road | Red | Red | Red | Done |\n"
@@ -102,7 +102,7 @@ def test_spans_of_a_heading_of_several_levels() -> None:
     ]  # fmt: skip
 
 
-def test_a_heading_over_letters_heads_the_questions_beside_them() -> None:
+def test_a_header_over_list_labels_spans_the_next_column() -> None:
     found = table("| **Question** |  | **Answer** |\n| --- | --- | --- |\n| a. | Fair? | Yes |\n| b. | Cheap? | No |\n")
     assert [(cell.text, cell.colspan) for cell in found.rows[0]] == [("Question", 2), ("Answer", 1)]
 
@@ -112,7 +112,7 @@ def test_rows_with_gaps_are_not_a_header_of_two_levels() -> None:
     assert {cell.rowspan for cell in found.cells} == {1}
 
 
-def test_the_name_of_a_group_over_the_columns_lies_across_the_table() -> None:
+def test_a_group_name_above_the_header_spans_the_table() -> None:
     found = table("| Parks |  |  |\n| --- | --- | --- |\n| Ref | Action | By |\n| P1 | Plant trees | May |\n")
     assert [(cell.text, cell.colspan) for cell in found.rows[0]] == [("Parks", 3)]
 
@@ -122,7 +122,7 @@ def test_the_name_of_a_group_over_the_columns_lies_across_the_table() -> None:
     [("Words.\n\nPage 1\n\nThis page is intentionally left blank\n\nMore words.\n\nPage 3\n", [False, True, False])],
 )
 def test_a_blank_notice_after_a_stamp_is_a_page_of_its_own(text: str, blank: list[bool]) -> None:
-    assert [page.blank for page in laid(text).pages] == blank
+    assert [page.blank for page in layout_of(text).pages] == blank
 
 
 def test_a_merged_cell_that_the_converter_repeated_is_one_cell() -> None:

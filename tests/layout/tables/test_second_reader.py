@@ -11,19 +11,19 @@ from agendaparse.document.source import Document
 from agendaparse.layout import reread
 from agendaparse.layout.tables import find_ruled_tables
 from tests.conftest import FIXTURES
-from tests.layout.tables.pages import ROWS, Paper, texts_of
+from tests.layout.tables.build import ROWS, Canvas, texts_of
 
 
-def laid(colour=None):
-    paper = Paper()
+def layout_with_table(colour=None):
+    canvas = Canvas()
     if colour is not None:
-        paper.area(300, 130, 450, 160, colour)
-    (found,) = find_ruled_tables(paper.grid().fill().page, paper.page.runs)
+        canvas.area(300, 130, 450, 160, colour)
+    (found,) = find_ruled_tables(canvas.grid().fill().page, canvas.page.runs)
     return DocumentLayout(Document("test.pdf", "0" * 64, "application/pdf"), [PageLayout(1, 595, 842, [found.table])])
 
 
-def test_the_same_words_change_nothing():
-    document = laid()
+def test_an_identical_result_changes_nothing():
+    document = layout_with_table()
     before = document.pages[0].items[0]
     reread(document, lambda tables: iter([ROWS]))
     assert document.pages[0].items[0] is before
@@ -31,7 +31,7 @@ def test_the_same_words_change_nothing():
 
 
 def test_different_cells_are_used_and_reported():
-    document = laid()
+    document = layout_with_table()
     theirs = [["Ref Measure", "Status"], ["1.1 Homes built", "Green"]]
     reread(document, lambda tables: iter([theirs]))
     assert texts_of(document.pages[0].items[0]) == theirs
@@ -41,7 +41,7 @@ def test_different_cells_are_used_and_reported():
 
 
 def test_a_table_with_fills_is_not_replaced():
-    document = laid(0x00FF00)
+    document = layout_with_table(0x00FF00)
     before = document.pages[0].items[0]
     reread(document, lambda tables: iter([[["Ref"]]]))
     assert document.pages[0].items[0] is before
@@ -51,7 +51,7 @@ def test_a_table_with_fills_is_not_replaced():
 def test_camelot_reads_the_tables_of_a_pack():
     pytest.importorskip("camelot")
     path = FIXTURES / "packs" / "brackenshire-scrutiny" / "pack.pdf"
-    usual, theirs = (agendaparse.parse(path, pages=range(9, 13), tables=by) for by in ("auto", "camelot"))
+    usual, theirs = (agendaparse.parse(path, pages=range(9, 13), tables=reader) for reader in ("auto", "camelot"))
     assert [len(table.rows) for table in theirs.rag_tables] == [len(table.rows) for table in usual.rag_tables]
     with pytest.raises(UsageError, match="no table reader"):
         agendaparse.parse(path, tables="magic")

@@ -11,35 +11,37 @@ from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.tables import find_ruled_tables, join_cut_rows, stitch
 from agendaparse.layout.tables.header_rows import count_header_rows
 from agendaparse.layout.tables.stitch import continues_paragraph
-from tests.layout.tables.pages import BOLD, ROWS, XS, Paper, texts_of
+from tests.layout.tables.build import BOLD, ROWS, XS, Canvas, texts_of
 
-HEAD = [["Ref", "Action", "Lead", "Status", "Comment"]]
+HEADER = [["Ref", "Action", "Lead", "Status", "Comment"]]
 EDGES = [50.0, 100.0, 250.0, 330.0, 400.0, 560.0]
 
 
 def part(page: int, rows, xs=XS, shade: bool = False) -> Table:
     ys = [50.0 + 40 * i for i in range(len(rows) + 1)]
-    paper = Paper(page)
+    canvas = Canvas(page)
     if shade:
-        paper.area(xs[0], ys[0], xs[-1], ys[1], 0xBFBFBF)
-    paper.grid(xs, ys).fill(rows, xs, ys)
-    (found,) = find_ruled_tables(paper.page, paper.page.runs)
+        canvas.area(xs[0], ys[0], xs[-1], ys[1], 0xBFBFBF)
+    canvas.grid(xs, ys).fill(rows, xs, ys)
+    (found,) = find_ruled_tables(canvas.page, canvas.page.runs)
     return found.table
 
 
-def line(page: int, words: str, y: float = 40, style=None, x: float = 50) -> Block:
-    paper = Paper(page)
-    paper.write(x, y, words) if style is None else paper.write(x, y, words, style)
-    return blocks_of(paper.page.runs, page)[0]
+def paragraph(page: int, words: str, y: float = 40, style=None, x: float = 50) -> Block:
+    canvas = Canvas(page)
+    canvas.write(x, y, words) if style is None else canvas.write(x, y, words, style)
+    return blocks_of(canvas.page.runs, page)[0]
 
 
 def test_joins_parts_and_drops_the_repeated_header():
-    whole = stitch(
+    stitched = stitch(
         [part(1, ROWS), part(2, [ROWS[0], ["1.3", "Bins emptied", "Amber"]]), part(3, [["1.4", "Trees", "Red"]])]
     )
-    assert [texts_of(table) for table in whole] == [[*ROWS, ["1.3", "Bins emptied", "Amber"], ["1.4", "Trees", "Red"]]]
-    assert whole[0].pages == (1, 2, 3)
-    assert [row[0].page for row in whole[0].rows] == [1, 1, 1, 2, 3]
+    assert [texts_of(table) for table in stitched] == [
+        [*ROWS, ["1.3", "Bins emptied", "Amber"], ["1.4", "Trees", "Red"]]
+    ]
+    assert stitched[0].pages == (1, 2, 3)
+    assert [row[0].page for row in stitched[0].rows] == [1, 1, 1, 2, 3]
 
 
 def test_does_not_modify_its_input():
@@ -49,41 +51,41 @@ def test_does_not_modify_its_input():
     assert second.cells[0].row == 0
 
 
-def test_other_columns_are_another_table():
+def test_different_columns_start_a_new_table():
     assert len(stitch([part(1, ROWS), part(2, ROWS[1:], [50.0, 200.0, 350.0, 450.0])])) == 2
 
 
 def test_columns_may_shift_under_the_same_header():
-    whole = stitch([part(1, ROWS), part(2, [ROWS[0], ["1.3", "Bins", "Amber"]], [50.0, 140.0, 310.0, 450.0])])
-    assert [len(table.rows) for table in whole] == [4]
+    stitched = stitch([part(1, ROWS), part(2, [ROWS[0], ["1.3", "Bins", "Amber"]], [50.0, 140.0, 310.0, 450.0])])
+    assert [len(table.rows) for table in stitched] == [4]
 
 
 def test_a_binding_gutter_may_shift_alternate_pages():
-    overleaf = part(2, [["1.3", "Bins", "Amber"]], [x + 36 for x in XS])
-    assert [len(table.rows) for table in stitch([part(1, ROWS), overleaf])] == [len(ROWS) + 1]
+    next_page = part(2, [["1.3", "Bins", "Amber"]], [x + 36 for x in XS])
+    assert [len(table.rows) for table in stitch([part(1, ROWS), next_page])] == [len(ROWS) + 1]
 
 
-def test_tables_on_one_page_are_two():
+def test_tables_on_one_page_are_not_joined():
     assert len(stitch([part(1, ROWS), part(1, [["1.3", "Bins", "Amber"]])])) == 2
 
 
 def test_text_between_two_tables_keeps_them_separate():
-    assert len(stitch([part(1, ROWS), line(2, "Part B"), part(2, ROWS)])) == 3
+    assert len(stitch([part(1, ROWS), paragraph(2, "Part B"), part(2, ROWS)])) == 3
 
 
 def test_a_repeated_caption_is_dropped():
     items = [
-        line(1, "All figures in £m"),
+        paragraph(1, "All figures in £m"),
         part(1, ROWS),
-        line(2, "All figures in £m"),
+        paragraph(2, "All figures in £m"),
         part(2, [ROWS[0], ["1.3", "Bins", "Amber"]]),
     ]
-    whole = stitch(items)
-    assert len(whole) == 2
-    assert len(whole[1].rows) == 4
+    stitched = stitch(items)
+    assert len(stitched) == 2
+    assert len(stitched[1].rows) == 4
 
 
-def test_copies_of_one_form_stay_apart():
+def test_copies_of_one_form_are_not_joined():
     form = [["Name:", "", ""], ["Directorate:", "", ""], ["Proposer:", "", ""], ["Amount:", "", ""]]
     one = [[label, "one", "x"] for label, *_ in form]
     two = [[label, "two", "y"] for label, *_ in form]
@@ -97,15 +99,15 @@ def test_a_header_with_different_merged_cells_is_still_a_repeat():
     split = [replace(c, row=c.row + (c.row > 0)) for c in merged]
     extra = replace(second.cells[2], row=1, blocks=first.cells[5].blocks)
     second = replace(second, cells=sorted([*split, extra], key=lambda c: (c.row, c.column)))
-    (whole,) = stitch([first, second])
-    assert [row[0].text for row in whole.rows] == ["", "Ref", "1", "2"]
+    (stitched,) = stitch([first, second])
+    assert [row[0].text for row in stitched.rows] == ["", "Ref", "1", "2"]
 
 
 def test_a_repeated_header_may_have_lost_its_first_line():
     first = part(1, [["Key Service", "Revenue\nBudget", "Detail"], ["Older People", "97.5", "A pressure"]])
     second = part(2, [["Key Service", "Budget", "Detail"], ["Public Health", "1.0", "None"]])
-    (whole,) = stitch([first, second])
-    assert [row[0].text for row in whole.rows] == ["Key Service", "Older People", "Public Health"]
+    (stitched,) = stitch([first, second])
+    assert [row[0].text for row in stitched.rows] == ["Key Service", "Older People", "Public Health"]
 
 
 def test_counts_header_rows():
@@ -113,75 +115,79 @@ def test_counts_header_rows():
     assert count_header_rows(part(1, ROWS)) == 0
 
 
-def rag(rows) -> Table:
+def stitched_rag_table(rows) -> Table:
     first = part(
         1,
-        [*HEAD, ["1.1", "Do this", "Police", "Green", "Done."], ["1.2", "Do that", "Council", "Green", "We began and"]],
+        [
+            *HEADER,
+            ["1.1", "Do this", "Police", "Green", "Done."],
+            ["1.2", "Do that", "Council", "Green", "We began and"],
+        ],
         EDGES,
     )
-    (whole,) = stitch([first, part(2, rows, EDGES)])
-    return whole
+    (stitched,) = stitch([first, part(2, rows, EDGES)])
+    return stitched
 
 
-def joined(rows) -> int:
-    """How many rows of `rag` are one with the row before."""
-    table = rag(rows)
+def count_joined_rows(rows) -> int:
+    """The number of rows that `join_cut_rows` joins to the row before."""
+    table = stitched_rag_table(rows)
     return len(table.rows) - len(join_cut_rows(table).rows)
 
 
 def test_joins_a_row_cut_by_a_page_break():
-    table = rag([["", "and more", "", "", "went on."], ["1.3", "Third", "All", "Red", "Late."]])
+    table = stitched_rag_table([["", "and more", "", "", "went on."], ["1.3", "Third", "All", "Red", "Late."]])
     rows = texts_of(join_cut_rows(table))
     assert rows[2] == ["1.2", "Do that and more", "Council", "Green", "We began and went on."]
     assert rows[3][0] == "1.3"
 
 
 def test_keeps_a_new_row_that_only_lacks_its_number():
-    assert joined([["", "Another measure", "Police", "Amber", "New."]]) == 0
+    assert count_joined_rows([["", "Another measure", "Police", "Amber", "New."]]) == 0
 
 
 def test_a_row_with_only_a_fill_ends_the_row_before():
-    assert joined([["", "", "", "", ""], ["1.3", "Third", "All", "Red", "Late."]]) == 1
+    assert count_joined_rows([["", "", "", "", ""], ["1.3", "Third", "All", "Red", "Late."]]) == 1
 
 
 def test_a_mostly_empty_row_is_joined_even_after_a_full_stop():
-    assert joined([["", "", "", "", "The service will start in May."]]) == 1
+    assert count_joined_rows([["", "", "", "", "The service will start in May."]]) == 1
 
 
 def test_only_the_first_row_of_a_page_can_be_cut():
-    first = part(1, [*HEAD, ["1.1", "Do this", "Police", "Green", "Done and"], ["", "more", "", "", "more"]], EDGES)
+    first = part(1, [*HEADER, ["1.1", "Do this", "Police", "Green", "Done and"], ["", "more", "", "", "more"]], EDGES)
     assert join_cut_rows(first) is first
 
 
 def test_joins_a_sentence_across_a_page_break():
     first, second = (
-        line(1, "The decisions recommended through this paper directly impact on end", 800),
-        line(2, "users."),
+        paragraph(1, "The changes to the ferry timetable will make the most difference to its", 800),
+        paragraph(2, "users."),
     )
-    (whole,) = stitch([first, second])
-    assert whole.text == "The decisions recommended through this paper directly impact on end users."
-    assert whole.pages == (1, 2)
+    (stitched,) = stitch([first, second])
+    assert stitched.text == "The changes to the ferry timetable will make the most difference to its users."
+    assert stitched.pages == (1, 2)
 
 
-def test_sentences_headings_and_items_that_end_stay_apart():
-    open_end = line(1, "An open end and", 800)
-    assert not continues_paragraph(line(1, "It ended.", 800), line(2, "Then more."))
-    assert not continues_paragraph(line(1, "It ended.", 800), line(2, "then more."))
-    assert not continues_paragraph(open_end, line(2, "(a) an item"))
-    assert not continues_paragraph(open_end, line(1, "on the same page"))
-    assert not continues_paragraph(replace(open_end, kind="heading"), line(2, "then more."))
-    assert not continues_paragraph(line(1, "Introduction", 800, BOLD), line(2, "The Council met."))
-    assert continues_paragraph(open_end, line(2, "Rother District Council"))
+def test_only_an_unfinished_paragraph_continues_on_the_next_page():
+    unfinished = paragraph(1, "An open end and", 800)
+    assert not continues_paragraph(paragraph(1, "It ended.", 800), paragraph(2, "Then more."))
+    assert not continues_paragraph(paragraph(1, "It ended.", 800), paragraph(2, "then more."))
+    assert not continues_paragraph(unfinished, paragraph(2, "(a) an item"))
+    assert not continues_paragraph(unfinished, paragraph(1, "on the same page"))
+    assert not continues_paragraph(replace(unfinished, kind="heading"), paragraph(2, "then more."))
+    assert not continues_paragraph(paragraph(1, "Introduction", 800, BOLD), paragraph(2, "The Council met."))
+    assert continues_paragraph(unfinished, paragraph(2, "Orwick District Council"))
 
 
-def test_a_form_table_without_boxes_is_never_joined_by_chance():
+def test_unruled_tagged_tables_of_text_are_not_joined():
     first = replace(part(1, ROWS), method="tagged", ruled=False)
     second = replace(part(2, [["1.3", "Bins", "Amber"]]), method="tagged", ruled=False)
     assert len(stitch([first, second])) == 2
 
 
 @pytest.mark.parametrize(("texts", "count"), [(["Parks", "1,200", "900"], 1), (["4", "Parks", "Noted"], 2)])
-def test_tagged_tables_without_rules_are_joined_only_if_they_hold_figures(texts, count):
+def test_unruled_tagged_tables_are_joined_only_if_they_hold_numbers(texts, count):
     def part(page):
         boxes = [Box(x, 50, x + 90, 70) for x in (50, 150, 250)]
         cells = [Cell(0, n, [Block(text=text * page)], page=page, box=boxes[n]) for n, text in enumerate(texts)]

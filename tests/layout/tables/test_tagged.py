@@ -7,14 +7,14 @@ from collections import defaultdict
 from agendaparse.document import Tag
 from agendaparse.extractors.printed_tables import read_printed
 from agendaparse.layout.tables import TaggedTables
-from tests.layout.tables.pages import BOLD, ROWS, XS, YS, Paper, texts_of
+from tests.layout.tables.build import BOLD, ROWS, XS, YS, Canvas, texts_of
 
 
 class Tagger:
-    """Builds a structure tree whose cells lead to marked text."""
+    """Builds a structure tree whose cells refer to marked content."""
 
-    def __init__(self, *papers: Paper) -> None:
-        self.papers = {paper.page.number: paper for paper in papers}
+    def __init__(self, *canvases: Canvas) -> None:
+        self.canvases = {canvas.page.number: canvas for canvas in canvases}
         self.next = 0
 
     def cell(self, words: str = "", x: float = 0, y: float = 0, page: int = 1, role: str = "TD", **spans: int) -> Tag:
@@ -25,7 +25,7 @@ class Tagger:
 
     def write(self, words: str, x: float, y: float, page: int = 1) -> tuple[int, int]:
         self.next += 1
-        self.papers[page].write(x, y, words, mark=self.next)
+        self.canvases[page].write(x, y, words, mcid=self.next)
         return page, self.next
 
     def table(self, rows=ROWS, xs=XS, ys=YS, page: int = 1) -> Tag:
@@ -39,16 +39,16 @@ class Tagger:
 
     def reader(self, roots=()) -> TaggedTables:
         marked = defaultdict(list)
-        for number, paper in self.papers.items():
-            for run in paper.page.runs:
+        for number, canvas in self.canvases.items():
+            for run in canvas.page.runs:
                 if run.mcid is not None:
                     marked[number, run.mcid].append(run)
-        pages = {number: paper.page for number, paper in self.papers.items()}
-        return TaggedTables(lambda page, mark: marked.get((page, mark), []), pages, roots)
+        pages = {number: canvas.page for number, canvas in self.canvases.items()}
+        return TaggedTables(lambda page, mcid: marked.get((page, mcid), []), pages, roots)
 
 
-def test_takes_cells_from_the_tree_and_boxes_from_the_lines():
-    tagger = Tagger(Paper().grid())
+def test_cells_come_from_the_tags_and_boxes_from_the_rules():
+    tagger = Tagger(Canvas().grid())
     tag = tagger.table()
     reader = tagger.reader()
     table = reader.table(tag)
@@ -60,10 +60,10 @@ def test_takes_cells_from_the_tree_and_boxes_from_the_lines():
 
 
 def test_finds_the_colour_of_an_empty_cell():
-    paper = Paper()
-    paper.area(300, 130, 450, 160, 0x00B050)
-    paper.grid()
-    tagger = Tagger(paper)
+    canvas = Canvas()
+    canvas.area(300, 130, 450, 160, 0x00B050)
+    canvas.grid()
+    tagger = Tagger(canvas)
     tag = tagger.table([["Ref", "Measure", "Status"], ["", "carried over", ""], ["1.2", "Roads", "Red"]])
     table = tagger.reader().table(tag)
     assert table.rows[1][2].fill == 0x00B050
@@ -71,16 +71,16 @@ def test_finds_the_colour_of_an_empty_cell():
 
 
 def test_an_empty_row_lies_between_its_neighbours():
-    paper = Paper()
-    paper.area(50, 130, 450, 160, 0xDDDDDD)
-    paper.grid()
-    tagger = Tagger(paper)
+    canvas = Canvas()
+    canvas.area(50, 130, 450, 160, 0xDDDDDD)
+    canvas.grid()
+    tagger = Tagger(canvas)
     tag = tagger.table([["a", "b", "c"], ["", "", ""], ["d", "e", "f"]])
     assert [cell.fill for cell in tagger.reader().table(tag).rows[1]] == [0xDDDDDD] * 3
 
 
 def test_spans_shift_later_cells():
-    tagger = Tagger(Paper())
+    tagger = Tagger(Canvas())
     tag = Tag(
         "Table",
         [
@@ -109,24 +109,24 @@ def test_spans_shift_later_cells():
     assert not table.rows[2][0].header
 
 
-def test_layout_tables_have_no_lines():
-    tagger = Tagger(Paper())
+def test_a_layout_table_is_not_ruled():
+    tagger = Tagger(Canvas())
     tag = tagger.table([["1", "Welcome"]])
     table = tagger.reader().table(tag)
     assert not table.ruled
     assert texts_of(table) == [["1", "Welcome"]]
 
 
-def test_a_box_round_a_title_block_does_not_rule_it():
-    paper = Paper()
-    paper.frame(45, 95, 455, 195)
-    tagger = Tagger(paper)
+def test_a_framed_title_block_is_not_ruled():
+    canvas = Canvas()
+    canvas.frame(45, 95, 455, 195)
+    tagger = Tagger(canvas)
     tag = tagger.table([["Meeting:", "Cabinet", ""], ["Subject:", "Resources", ""]])
     assert not tagger.reader().table(tag).ruled
 
 
 def test_one_table_over_two_pages_with_a_row_cut_by_the_page_end():
-    tagger = Tagger(Paper(1).grid(), Paper(2).grid())
+    tagger = Tagger(Canvas(1).grid(), Canvas(2).grid())
     tag = tagger.table(ROWS, page=1)
     cut = Tag(
         "TD", [Tag("P", [tagger.write("a sentence that", 155, 185, 1), tagger.write("goes on overleaf", 155, 115, 2)])]
@@ -143,11 +143,11 @@ def test_one_table_over_two_pages_with_a_row_cut_by_the_page_end():
 
 
 def test_header_rows_marked_as_artifacts_are_included_once():
-    papers = [Paper(1).grid(), Paper(2).grid()]
-    for paper in papers:
+    canvases = [Canvas(1).grid(), Canvas(2).grid()]
+    for canvas in canvases:
         for words, x in zip(ROWS[0], XS, strict=False):
-            paper.write(x + 5, 115, words, BOLD)
-    tagger = Tagger(*papers)
+            canvas.write(x + 5, 115, words, BOLD)
+    tagger = Tagger(*canvases)
     first = tagger.table(ROWS[1:], ys=YS[1:], page=1)
     later = tagger.table([["1.3", "Bins", "Amber"]], ys=YS[1:], page=2)
     first.children.extend(later.children)
@@ -155,11 +155,11 @@ def test_header_rows_marked_as_artifacts_are_included_once():
     table = reader.table(first)
     assert texts_of(table) == [*ROWS, ["1.3", "Bins", "Amber"]]
     assert all(cell.header for cell in table.rows[0])
-    assert reader.claimed == {id(run) for paper in papers for run in paper.page.runs if run.mcid is None}
+    assert reader.claimed == {id(run) for canvas in canvases for run in canvas.page.runs if run.mcid is None}
 
 
 def test_headers_tagged_on_every_page_are_included_once():
-    tagger = Tagger(Paper(1).grid(), Paper(2).grid())
+    tagger = Tagger(Canvas(1).grid(), Canvas(2).grid())
     tag = tagger.table(ROWS[:2], page=1)
     for cell, words, x in zip(tag.children[0].children, ROWS[0], XS, strict=False):
         cell.children[0].children.append(tagger.write(words, x + 5, 115, 2))
@@ -170,28 +170,28 @@ def test_headers_tagged_on_every_page_are_included_once():
 
 
 def test_text_tagged_in_the_wrong_cell_moves_to_where_it_is_printed():
-    tagger = Tagger(Paper().grid())
+    tagger = Tagger(Canvas().grid())
     tag = tagger.table(ROWS[:2])
     tag.children.append(Tag("TR", [tagger.cell(), tagger.cell(), tagger.cell("carried over", 155, 175)]))
     assert texts_of(tagger.reader().table(tag))[2] == ["", "carried over", ""]
 
 
 def test_tables_in_cells_are_read_as_the_text_of_the_cell():
-    tagger = Tagger(Paper().grid())
+    tagger = Tagger(Canvas().grid())
     tag = tagger.table()
     inner = Tag("Table", [Tag("TR", [tagger.cell("inner", 155, 148), tagger.cell("words", 200, 148)])])
     tag.children[1].children[1] = Tag("TD", [inner])
     assert tagger.reader().table(tag).rows[1][1].text == "inner words"
 
 
-def test_a_table_that_only_wraps_another_is_none():
-    tagger = Tagger(Paper().grid())
+def test_a_table_that_only_wraps_another_is_skipped():
+    tagger = Tagger(Canvas().grid())
     wrapper = Tag("Table", [Tag("TR", [Tag("TD", [tagger.table()])])])
     assert tagger.reader().table(wrapper) is None
 
 
-def test_fragments_of_a_spreadsheet_are_left_to_what_is_drawn():
-    tagger = Tagger(Paper())
+def test_single_column_fragments_of_a_spreadsheet_are_skipped():
+    tagger = Tagger(Canvas())
     xs = [60.0, 160.0, 260.0, 360.0, 460.0]
     tables = [tagger.table([["1.0"], ["2.0"], ["3.0"]], [x], [100, 114, 128]) for x in xs]
     reader = tagger.reader([Tag("Document", list(tables))])
@@ -199,7 +199,7 @@ def test_fragments_of_a_spreadsheet_are_left_to_what_is_drawn():
 
 
 def test_rows_that_omit_empty_cells_are_aligned_by_position():
-    tagger = Tagger(Paper())
+    tagger = Tagger(Canvas())
     rows = [
         [("Estimates of what is borrowed, in thousands of pounds and more", 60)],
         [("2031", 200), ("2032", 300)],
@@ -221,8 +221,8 @@ def test_rows_that_omit_empty_cells_are_aligned_by_position():
     assert printed.rows == (("Debt", "12.5", "13.0"), ("Total", "", "13.1"))
 
 
-def test_the_cell_that_marks_the_end_of_a_row_is_no_column():
-    tagger = Tagger(Paper().grid())
+def test_an_end_of_row_marker_cell_is_not_a_column():
+    tagger = Tagger(Canvas().grid())
     table = tagger.table([["", "", ""], *ROWS[1:]])
     for number, row in enumerate(table.children):
         row.children.append(tagger.cell("" if number else "overflow", XS[1] + 5, YS[0] + 15))
@@ -231,9 +231,9 @@ def test_the_cell_that_marks_the_end_of_a_row_is_no_column():
 
 def test_a_column_of_fills_without_text_is_found_in_a_padded_grid():
     xs = [50.0, 150.0, 300.0, 305.0, 445.0, 450.0]
-    paper = Paper().grid(xs)
-    paper.area(305, YS[1], 445, YS[2], 0x00B050)
-    tagger = Tagger(paper)
+    canvas = Canvas().grid(xs)
+    canvas.area(305, YS[1], 445, YS[2], 0x00B050)
+    tagger = Tagger(canvas)
     tag = tagger.table([[*row[:2], ""] for row in ROWS])
     table = tagger.reader().table(tag)
     assert [row[2].fill for row in table.rows] == [None, 0x00B050, None]

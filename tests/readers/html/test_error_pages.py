@@ -29,7 +29,7 @@ def test_a_paper_is_not_an_error_page(title: str) -> None:
     assert error_title(f"<html><head><title>{title}</title></head><h1>Agenda</h1></html>") is None
 
 
-def test_it_is_refused_whatever_it_is_called() -> None:
-    with pytest.raises(NotAPdfError, match="404 Not Found") as told:
+def test_an_error_page_raises_not_a_pdf_error() -> None:
+    with pytest.raises(NotAPdfError, match="404 Not Found") as raised:
         agendaparse.parse(b"<!DOCTYPE html><html><h1>404 Not Found</h1><p>The requested URL was not found.</p></html>")
-    assert told.value.kind is None
+    assert raised.value.kind is None

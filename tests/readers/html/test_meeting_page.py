@@ -104,7 +104,7 @@ def test_a_table_inside_an_item_is_kept(tmp_path: Path) -> None:
     assert (second.number, second.title) == ("2", "Roads")
 
 
-def test_an_older_page_is_minutes_alone(tmp_path: Path) -> None:
+def test_an_older_page_with_a_resolution_column_is_minutes(tmp_path: Path) -> None:
     pack = _page(tmp_path, OLDER)
     assert [(item.number, item.title) for item in pack.minutes[0].items] == [
         ("C 10/034", "Mayor"),
@@ -122,21 +122,21 @@ def test_a_table_with_plain_titles_is_read_as_a_table(tmp_path: Path) -> None:
 
 def test_a_log_of_decisions_is_not_minutes(tmp_path: Path) -> None:
     rows = "".join(f"<tr><td>{n}</td><td>A bench</td><td>Clerk</td><td>To be bought</td></tr>" for n in (1, 2))
-    heads = "".join(f"<th>{head}</th>" for head in ("No.", "Item", "Lead officer", "Decision"))
-    assert not _page(tmp_path, f"<table><tr>{heads}</tr>{rows}</table>", "Log of decisions, May 2010").minutes
+    headers = "".join(f"<th>{header}</th>" for header in ("No.", "Item", "Lead officer", "Decision"))
+    assert not _page(tmp_path, f"<table><tr>{headers}</tr>{rows}</table>", "Log of decisions, May 2010").minutes
 
 
-def _item(number: str, title: str, under: str = "") -> str:
-    """A row as a publishing system writes it, with the size of a file directly after its name."""
+def _item(number: str, title: str, content: str = "") -> str:
+    """An item's row as a publishing system writes it, with the file size directly after the title."""
     link = f'<a href="x.pdf">{title}<span>PDF 154 KB</span></a>'
-    return f"<tr><td><p>{number}</p></td><td><p>{link}</p>{under}</td></tr>"
+    return f"<tr><td><p>{number}</p></td><td><p>{link}</p>{content}</td></tr>"
 
 
-def test_an_agenda_alone_comes_out_without_its_files(tmp_path: Path) -> None:
-    more = "<p>To receive a report on Mill Lane.</p><p>Additional documents:</p><ul><li>Plan PDF 2 MB</li></ul>"
+def test_file_sizes_and_attachments_are_dropped_from_an_agenda(tmp_path: Path) -> None:
+    content = "<p>To receive a report on Mill Lane.</p><p>Additional documents:</p><ul><li>Plan PDF 2 MB</li></ul>"
     last = _item("3.", "Date of next meeting")
     pack = _page(
-        tmp_path, f"<h2>Agenda</h2><table>{_item('1.', 'Apologies')}{_item('2.', 'Roads', more)}{last}</table>"
+        tmp_path, f"<h2>Agenda</h2><table>{_item('1.', 'Apologies')}{_item('2.', 'Roads', content)}{last}</table>"
     )
     assert [(item.number, item.title, item.description) for item in pack.agenda] == [
         ("1", "Apologies", None),
@@ -167,7 +167,7 @@ def test_a_page_saved_as_one_file_is_read_like_the_page() -> None:
     assert found.agenda == agendaparse.parse(page).agenda
 
 
-def _minuted(tmp_path: Path, *rows: str) -> AgendaPack:
+def _minutes_page(tmp_path: Path, *rows: str) -> AgendaPack:
     return _page(tmp_path, f"<h2>Agenda and minutes</h2><table class='mgItemTable'>{''.join(rows)}</table>")
 
 
@@ -177,7 +177,7 @@ def _minutes(text: str) -> str:
 
 def test_links_in_place_of_minutes_are_not_minutes(tmp_path: Path) -> None:
     rows = (_item(f"{n}.", title, _minutes(f"View the minutes text for item {n}.")) for n, title in enumerate("AB", 1))
-    pack = _minuted(tmp_path, *rows)
+    pack = _minutes_page(tmp_path, *rows)
     assert not pack.minutes
     assert "page-text-shortened" in [diagnostic.code for diagnostic in pack.diagnostics]
 
@@ -185,7 +185,9 @@ def test_links_in_place_of_minutes_are_not_minutes(tmp_path: Path) -> None:
 def test_the_decision_completes_shortened_minutes(tmp_path: Path) -> None:
     shortened = _minutes("Members heard that the ... <a href='x'>view the full minutes text for item 2.</a>")
     decision = "<p>Decision:</p><p>RESOLVED: That the road be closed.</p>"
-    pack = _minuted(tmp_path, _item("1.", "Apologies", _minutes("None.")), _item("2.", "Roads", decision + shortened))
+    pack = _minutes_page(
+        tmp_path, _item("1.", "Apologies", _minutes("None.")), _item("2.", "Roads", decision + shortened)
+    )
     roads = pack.minutes[0].items[1]
     assert [resolution.text for resolution in roads.resolutions] == ["That the road be closed."]
     assert "view the full" not in " ".join(paragraph.text for paragraph in roads.paragraphs)
@@ -194,19 +196,23 @@ def test_the_decision_completes_shortened_minutes(tmp_path: Path) -> None:
 def test_a_decision_that_the_minutes_reword_is_one_resolution(tmp_path: Path) -> None:
     decision = "<p>Decision:</p><p>RESOLVED that the road be closed in May.</p>"
     minutes = _minutes("RESOLVED: That, in May, the road be closed.")
-    pack = _minuted(tmp_path, _item("1.", "Apologies", _minutes("None.")), _item("2.", "Roads", decision + minutes))
+    pack = _minutes_page(
+        tmp_path, _item("1.", "Apologies", _minutes("None.")), _item("2.", "Roads", decision + minutes)
+    )
     assert len(pack.minutes[0].items[1].resolutions) == 1
 
 
 def test_an_item_without_text_is_in_the_minutes(tmp_path: Path) -> None:
     noted = _minutes("The report was noted.")
-    pack = _minuted(tmp_path, _item("7.", "Apologies", noted), _item("8.", "Petitions"), _item("9.", "Roads", noted))
+    pack = _minutes_page(
+        tmp_path, _item("7.", "Apologies", noted), _item("8.", "Petitions"), _item("9.", "Roads", noted)
+    )
     assert [item.number for item in pack.minutes[0].items] == ["7", "8", "9"]
 
 
-def test_a_row_of_one_cell_heads_a_part(tmp_path: Path) -> None:
+def test_a_row_of_one_cell_is_a_group_heading(tmp_path: Path) -> None:
     part = "<tr><td colspan='2'>Part B - closed to the public</td></tr>"
-    pack = _minuted(tmp_path, _item("1.", "Apologies"), _item("2.", "Roads"), part, _item("3.", "Leases"))
+    pack = _minutes_page(tmp_path, _item("1.", "Apologies"), _item("2.", "Roads"), part, _item("3.", "Leases"))
     assert pack.agenda[-1].group == "Part B - closed to the public"
 
 
@@ -226,6 +232,6 @@ def test_the_page_of_one_item() -> None:
 @pytest.mark.parametrize("title", ["Clerk's note", "Because of a power cut the meeting started late."])
 def test_a_note_between_items_is_not_an_item(tmp_path: Path, title: str) -> None:
     noted = _minutes("The report was noted.")
-    pack = _minuted(tmp_path, _item("1.", "Apologies", noted), _item("", title), _item("2.", "Roads", noted))
+    pack = _minutes_page(tmp_path, _item("1.", "Apologies", noted), _item("", title), _item("2.", "Roads", noted))
     assert [item.number for item in pack.agenda] == [item.number for item in pack.minutes[0].items] == ["1", "2"]
     assert pack.minutes[0].items[0].paragraphs[-1].text == title

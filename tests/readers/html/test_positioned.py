@@ -6,7 +6,7 @@ import pytest
 
 from agendaparse.readers import read
 
-# Old and new `pdftohtml -c`: pixels at one and a half to the point; a class belongs to the page it stands on.
+# Old and new `pdftohtml -c`: pixels at one and a half to the point; each page defines its own classes.
 POPPLER = """<!DOCTYPE html><html><head><title>Agenda</title></head><body><a name="1"></a>
 <style type="text/css"><!-- .ft10{font-size:17px;line-height:21px;font-family:ABCDEF+Arial;color:#000000;} --></style>
 <div id="page1-div" style="position:relative;width:892px;height:1262px;">

@@ -66,7 +66,7 @@ def test_layout_tables_are_text() -> None:
     assert [b.text for b in blocks("<table><tr><td><p>One</p><p>Two</p></td></tr></table>")] == ["One", "Two"]
 
 
-def test_site_around_the_page_is_furniture() -> None:
+def test_site_navigation_is_furniture() -> None:
     page = (
         "<header>Elmbury</header><nav><a href=x>Home</a></nav><p>Words</p><footer>Cookies</footer><script>x()</script>"
     )
@@ -93,17 +93,17 @@ def test_encodings(data: bytes) -> None:
 
 
 @pytest.mark.parametrize("data", [b"<html></html>", b"<!DOCTYPE html><html><body><script>1</script></body></html>"])
-def test_nothing_to_read(data: bytes) -> None:
+def test_a_page_without_text_is_rejected(data: bytes) -> None:
     with pytest.raises(NotAPdfError):
         read(data)
 
 
-def test_deeply_nested_markup_is_survived() -> None:
+def test_deeply_nested_markup_does_not_raise() -> None:
     read_html("<div>" * 20_000 + "words")
     read_html("<table><tr><td>" * 2_000 + "words")
 
 
-def test_a_page_that_only_wraps_plain_text_is_read_as_that() -> None:
+def test_a_page_with_only_preformatted_text_is_read_as_plain_text() -> None:
     text = "Marlbeck Council\n\n1.   Car parks &amp; paths      (Pages 3 - 4)\n     To note.\n\f2.   Close\n\f"
     page = f"<!DOCTYPE html><html><head><title>Agenda</title></head><body>\n<pre>\n{text}</pre>\n</body></html>"
     found, plain = read(page.encode()), read(unescape(text).encode(), form="text")
@@ -151,7 +151,7 @@ def test_an_icon_has_its_colour_and_description() -> None:
     assert (shape.kind, shape.fill, shape.alt) == ("drawing", 0x008000, "Better")
 
 
-def test_a_list_in_heading_cells_is_a_list() -> None:
+def test_one_column_of_header_cells_is_plain_text() -> None:
     found = blocks("<table><tr><th>01 Ada Pell</th></tr><tr><th>02 Ned Vane</th></tr></table>")
     assert [(b.text, b.bold) for b in found] == [("01 Ada Pell", False), ("02 Ned Vane", False)]
 
@@ -161,7 +161,7 @@ def test_the_council_in_the_title_is_the_author() -> None:
     assert page.properties["Author"] == "Marlbeck Borough Council"
 
 
-def test_the_site_around_an_article_is_furniture_but_its_header_is_not() -> None:
+def test_an_articles_metadata_is_furniture_but_its_title_is_not() -> None:
     found = blocks(
         "<main><article><header class='entry-header'><h1>Minutes</h1><div class='entry-meta'>by clerk</div></header>"
         "<p>Words</p><div class='sharedaddy'><a href=x>Share</a></div></article></main>"
@@ -190,7 +190,7 @@ def test_meeting_page() -> None:
     ]
     assert [len(item.resolutions) for item in minutes.items] == [0, 1, 1]
     assert not any("PDF" in item.title for item in pack.agenda)
-    assert {place.page for item in pack.agenda for place in item.where} == {None}
+    assert {location.page for item in pack.agenda for location in item.where} == {None}
 
 
 @pytest.mark.parametrize(
@@ -203,7 +203,7 @@ def test_meeting_page() -> None:
         "<div class='left-sidebar'><main>{}</main></div>",
     ],
 )
-def test_a_class_that_only_sounds_like_the_site_hides_no_words(wrapped: str) -> None:
+def test_content_in_a_class_that_resembles_navigation_is_kept(wrapped: str) -> None:
     (found,) = blocks(wrapped.format("<p>The Committee met</p>"))
     assert (found.text, found.tag) == ("The Committee met", "P")
 
@@ -228,7 +228,7 @@ def test_styles_from_classes() -> None:
     [
         # A list that starts with a nested list continues the numbering.
         ("<ol start=4><li>a</ol><p>b</p><ol><ol type=a><li>c</ol><li>d</ol>", ["4.", None, "a.", "5."]),
-        # The number of a paragraph keeps only its last figure where LibreOffice writes it.
+        # The number of a paragraph loses its prefix ("3.") in LibreOffice's export.
         (
             "<meta name=generator content='LibreOffice 7'><ol start=3><li>a<ol><li>b<li>c</ol></ol>",
             ["3.", "3.1", "3.2"],
@@ -253,7 +253,7 @@ licences<o:p></o:p></b></p>
 <td style='border:solid windowtext 1.0pt'><p class=MsoNormal>&nbsp;</p></td></tr></table></div></body></html>"""
 
 
-def test_what_word_saves() -> None:
+def test_html_saved_by_word() -> None:
     heading, grid = read(WORD.replace("\n", "\r\n").encode("cp1252")).items
     assert isinstance(heading, Block)
     assert isinstance(grid, Table)
@@ -261,7 +261,7 @@ def test_what_word_saves() -> None:
     assert (grid.ruled, [(cell.text, cell.fill) for cell in grid.cells]) == (True, [("On time", 0x00B050), ("", None)])
 
 
-def test_tables_of_labels_that_touch_are_one() -> None:
+def test_adjacent_tables_of_labels_are_joined() -> None:
     rows = "<table><tr><td>Ward:</td><td>Mill</td></tr></table>"
     (found,) = read_html(f"{rows}\n{rows}").items
     assert isinstance(found, Table)

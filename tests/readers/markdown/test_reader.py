@@ -44,7 +44,7 @@ def rows(text: str, number: int = 0) -> list[list[str]]:
         ("5 &amp;amp; 6 &lt; 7", [(None, "5 & 6 < 7")]),
         ("the 1 <sup>st</sup> of July", [(None, "the 1st of July")]),
         ("**1**<sup>**st**</sup>**July**", [(None, "1st July")]),
-        ("Argyle Road  \nDespatched: 02.12.19", [(None, "Argyle Road"), (None, "Despatched: 02.12.19")]),
+        ("Quarry Road  \nDespatched: 02.12.19", [(None, "Quarry Road"), (None, "Despatched: 02.12.19")]),
         ("<https://a.example/b%20c.pdf>", [(None, "https://a.example/b%20c.pdf")]),
         ("~~old~~ new words", [(None, "new words")]),
     ],
@@ -86,11 +86,11 @@ def test_tables_drawn_with_dashes(text: str) -> None:
 
 
 @pytest.mark.parametrize("text", ["Clock\n-----\n\nIt stopped.\n", "- - -\n\nIt stopped.\n", "+ It stopped.\n"])
-def test_other_dashes_draw_no_table(text: str) -> None:
+def test_other_uses_of_dashes_are_not_tables(text: str) -> None:
     assert not any(isinstance(item, Table) for item in items_of(f"# Parks\n\n{text}"))
 
 
-BARE = """Marlbeck Town Council
+PSEUDO_MARKDOWN = """Marlbeck Town Council
 Minutes of the meeting held on 4 May 2032
 Present: Cllrs Ash (Chairman), Elm and Oak
 12 Apologies
@@ -105,15 +105,18 @@ The clock has stopped.
 
 
 def test_pseudo_markdown_is_read_as_plain_text() -> None:
-    assert texts(BARE)[:2] == [(None, "Marlbeck Town Council"), (None, "Minutes of the meeting held on 4 May 2032")]
-    assert ("13", "Clock") in texts(BARE)
-    assert not any("|" in text for _, text in texts(BARE))
+    assert texts(PSEUDO_MARKDOWN)[:2] == [
+        (None, "Marlbeck Town Council"),
+        (None, "Minutes of the meeting held on 4 May 2032"),
+    ]
+    assert ("13", "Clock") in texts(PSEUDO_MARKDOWN)
+    assert not any("|" in text for _, text in texts(PSEUDO_MARKDOWN))
 
 
 @pytest.mark.parametrize(
     "text",
     [
-        BARE.replace("Marlbeck Town", "# Marlbeck Town"),
+        PSEUDO_MARKDOWN.replace("Marlbeck Town", "# Marlbeck Town"),
         "The clock in the tower of the hall has stopped again and\nthe clerk will see to it.\n\nIt is old.\n",
     ],
 )
@@ -133,7 +136,7 @@ def test_a_long_heading_is_a_paragraph() -> None:
     assert block.kind == "paragraph"
 
 
-def test_struck_words_are_kept_apart() -> None:
+def test_struck_words_are_kept_separately() -> None:
     (block,) = items_of("Keep ~~drop this~~ that")
     assert isinstance(block, Block)
     assert (block.text, block.struck) == ("Keep that", ("drop this",))
@@ -186,7 +189,7 @@ def test_pipe_tables(text: str) -> None:
         ("| **1** | **Welcome** |\n| --- | --- |\n", False),
     ],
 )
-def test_the_first_row_of_a_pipe_table_need_not_be_its_heading(text: str, header: bool) -> None:
+def test_the_first_row_of_a_pipe_table_is_not_always_a_header(text: str, header: bool) -> None:
     (found,) = (item for item in read_markdown(text).items if isinstance(item, Table))
     assert all(cell.header is header for cell in found.rows[0])
     assert not any(cell.header for row in found.rows[1:] for cell in row)
@@ -208,8 +211,8 @@ LINES = """| **Priority** | **Done since the last**<br>**meeting** |
 
 
 def test_cells_with_breaks_at_printed_line_ends() -> None:
-    head, row = rows(LINES)
-    assert head == ["Priority", "Done since the last meeting"]
+    header_row, row = rows(LINES)
+    assert header_row == ["Priority", "Done since the last meeting"]
     assert row == [
         "Clock tower Mill Lane",
         "New hands The clerk asked for three quotes and took the lowest. Done",
@@ -220,7 +223,7 @@ def test_cells_with_breaks_at_printed_line_ends() -> None:
     ("words", "pictures", "blocks"),
     [("Marlbeck<br>Town Council<br>", ["Marlbeck Town Council"], 0), ("word<br>" * 40, [], 40)],
 )
-def test_words_read_off_a_picture(words: str, pictures: list[str], blocks: int) -> None:
+def test_short_picture_text_is_alternative_text(words: str, pictures: list[str], blocks: int) -> None:
     (page,) = pages_of(f"<!-- Start of picture text -->\n{words}<!-- End of picture text -->\n\n# Agenda\n")
     assert [image.alt for image in page.images] == pictures
     assert len(page.items) == 1 + blocks
@@ -281,7 +284,7 @@ def test_html_table_with_blank_lines() -> None:
     assert texts(text) == [(None, "After.")]
 
 
-def test_furniture_leaves_sentences_and_cells() -> None:
+def test_furniture_inside_a_sentence_is_removed() -> None:
     text = (
         "Progress was made against the agreed measures for each\n\n## Agenda Item 1\n\n### Panel - 1 October 2019\n\n"
         "priority within the plan.\n\nOther words stand here.\n\n## Agenda Item 1\n\nPanel - 1 October 2019\n\nThe end."
@@ -298,8 +301,8 @@ def test_furniture_leaves_sentences_and_cells() -> None:
 
 
 def test_stamps_in_cells_number_the_pages() -> None:
-    head = "Ref\tAction\tStatus\n"
-    one = head + "A 1\tDo this\tGreen\nA 2 Page 22\tDo that\tGreen\nA 3\tAnd this\tAmber\n"
+    header_row = "Ref\tAction\tStatus\n"
+    one = header_row + "A 1\tDo this\tGreen\nA 2 Page 22\tDo that\tGreen\nA 3\tAnd this\tAmber\n"
     two = "Page 23 A 4\tThen rest\tGreen\nA 5\tFor a while\tRed\nA 6\tAnd go on\tRed\n"
     pages = pages_of(one + "\n" + two)
     assert [page.printed_number for page in pages] == ["22", "23"]
@@ -326,7 +329,7 @@ def test_item_headings_in_sequence_are_not_stamps() -> None:
     ]
 
 
-def test_what_is_marked_as_a_page_end_is_one() -> None:
+def test_page_break_comments_separate_pages() -> None:
     document = read_markdown("One.\n\n<!-- PageBreak -->\n\nTwo.\n\n<!-- PageBreak -->\n\nThree.")
     assert (document.paged, document.page_count) == (True, 3)
     assert [item.pages for item in document.items] == [(1,), (2,), (3,)]
@@ -362,7 +365,7 @@ def test_work_grows_linearly_with_hostile_text(unit: str) -> None:
     assert calls(1200) < 6 * calls(300)
 
 
-OPEN = """Clock| Ned Vane has seen to it, as the
+BORDERLESS = """Clock| Ned Vane has seen to it, as the
 council asked.//
 ---|---//
 Roads|//
@@ -374,8 +377,8 @@ The end.
 """.replace("//", "  ")
 
 
-def test_a_table_without_bars_at_its_edges_whose_lines_are_wrapped() -> None:
-    assert rows(OPEN) == [
+def test_a_borderless_pipe_table_with_wrapped_lines() -> None:
+    assert rows(BORDERLESS) == [
         ["Clock", "Ned Vane has seen to it, as the council asked."],
         ["Roads", ""],
         ["Trees", "None Two were felled."],

@@ -32,8 +32,8 @@ def pdf_with(*annotations: Dictionary, content: bytes = WORDS, **root: object) -
         return out.getvalue()
 
 
-def annotation(kind: str, rect: tuple[int, int, int, int], **more: object) -> Dictionary:
-    return Dictionary(Type=Name.Annot, Subtype=Name(f"/{kind}"), Rect=Array(rect), **more)
+def annotation(kind: str, rect: tuple[int, int, int, int], **entries: object) -> Dictionary:
+    return Dictionary(Type=Name.Annot, Subtype=Name(f"/{kind}"), Rect=Array(rect), **entries)
 
 
 def texts(data: bytes) -> list[str]:
@@ -46,9 +46,9 @@ def test_the_value_of_a_field_is_placed_in_its_box() -> None:
 
 
 @pytest.mark.parametrize(("state", "expected"), [("Yes", "Committee: ☒"), ("Off", "Committee: ☐"), ("", "Committee:")])
-def test_a_box_is_ticked_or_not(state: str, expected: str) -> None:
-    more = {"AS": Name(f"/{state}")} if state else {"V": Name.Yes}  # a push button
-    box = annotation("Widget", (150, 698, 162, 710), FT=Name.Btn, **more)
+def test_check_boxes_are_read_as_symbols(state: str, expected: str) -> None:
+    entries = {"AS": Name(f"/{state}")} if state else {"V": Name.Yes}  # a push button
+    box = annotation("Widget", (150, 698, 162, 710), FT=Name.Btn, **entries)
     assert " ".join(texts(pdf_with(box))) == f"{expected} Item withdrawn"
 
 
@@ -76,7 +76,7 @@ def test_a_hidden_note_is_not_read(flag: int) -> None:
     assert "Hidden" not in texts(pdf_with(note))
 
 
-def test_words_struck_out_in_a_viewer_are_kept_apart() -> None:
+def test_words_struck_out_by_an_annotation_are_kept_separately() -> None:
     corners = Array([72, 611, 152, 611, 72, 597, 152, 597])
     items = lay_out(read(pdf_with(annotation("StrikeOut", (72, 597, 160, 611), QuadPoints=corners)))).pages[0].items
     assert [getattr(item, "struck", None) for item in items] == [(), ("Item withdrawn",)]
@@ -88,6 +88,6 @@ def test_a_layer_that_is_off_is_not_read(off: bool) -> None:
     assert ("A draft decision" in texts(pdf_with(content=WORDS + layer, off=off))) == (not off)
 
 
-def test_attachments_are_named() -> None:
+def test_attachments_are_reported_by_name() -> None:
     (note,) = read(pdf_with(files=True)).notes
     assert (note.code, "minutes.pdf" in note.message) == ("files-enclosed", True)

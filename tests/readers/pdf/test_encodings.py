@@ -25,7 +25,7 @@ def repaired(*texts: str, **font: object) -> list[str]:
     ("text", "expected"),
     [
         ("Childrenís Services ñ ìnotedî", "Children’s Services – “noted”"),
-        ("Siân agreed", "Siân agreed"),  # no sign of misread punctuation
+        ("Siân agreed", "Siân agreed"),  # no evidence of misread punctuation
         ("O昀케cers le昀琀 the 昀氀ood o昀昀ice", "Officers left the flood office"),
         ("昀明 最", "昀明 最"),  # Chinese
     ],

@@ -87,11 +87,11 @@ def test_marked_content_ids_in_a_form_are_not_those_of_the_page() -> None:
 
 
 @pytest.mark.parametrize(
-    ("drawn", "texts"),
+    ("operators", "texts"),
     [
         # Columns, tabs and labels: some producers move on without writing a space.
         ("[(Budget) -6000 (Actual) -9000 (Variance 2024)] TJ", ["Budget", "Actual", "Variance 2024"]),
-        ("[(\\(Pages 7 - 36\\)) -900 (Sam Tilley)] TJ", ["(Pages 7 - 36)", "Sam Tilley"]),
+        ("[(\\(Pages 7 - 36\\)) -900 (Sam Tarrow)] TJ", ["(Pages 7 - 36)", "Sam Tarrow"]),
         ("[(1. ) -2000 (Apologies)] TJ", ["1.", "Apologies"]),
         ("[(13.) -1100 (Minutes)] TJ", ["13.", "Minutes"]),
         ("[(Whole position 432.3 ) -2100 (455.6 ) -2100 (+23.3)] TJ", ["Whole position 432.3", "455.6", "+23.3"]),
@@ -103,13 +103,13 @@ def test_marked_content_ids_in_a_form_are_not_those_of_the_page() -> None:
         ("[(The) -900 (report) -900 (was) -900 (noted)] TJ", ["The report was noted"]),
     ],
 )
-def test_a_run_is_split_at_columns_and_tabs(drawn: str, texts: list[str]) -> None:
-    assert [run.text for run in page_of(f"BT /F1 10 Tf 100 700 Td {drawn} ET").runs] == texts
+def test_a_run_is_split_at_columns_and_tabs(operators: str, texts: list[str]) -> None:
+    assert [run.text for run in page_of(f"BT /F1 10 Tf 100 700 Td {operators} ET").runs] == texts
 
 
 def test_a_run_is_split_at_the_rule_between_two_cells() -> None:
-    page = page_of("0 G 143.5 690 m 143.5 720 l S BT /F1 10 Tf 100 700 Td [(Kent Pol ) -200 (Green ) -200 (Met)] TJ ET")
-    assert [run.text for run in page.runs] == ["Kent Pol", "Green Met"]
+    page = page_of("0 G 143.5 690 m 143.5 720 l S BT /F1 10 Tf 100 700 Td [(Town Pol ) -200 (Green ) -200 (Met)] TJ ET")
+    assert [run.text for run in page.runs] == ["Town Pol", "Green Met"]
 
 
 def test_split_runs_have_the_boxes_of_their_characters() -> None:
@@ -149,10 +149,10 @@ def test_a_page_of_thirty_thousand_objects_is_quick(words: bool) -> None:
     start = time.process_time()
     for first in range(0, 30_000, 1_000):
         page_of("".join(objects[first : first + 1_000]))
-    apart = time.process_time() - start
+    separately = time.process_time() - start
     page = page_of("".join(objects))
     # Compared with the same objects on thirty pages. PDFium's own function takes ten times as long on one page.
-    assert time.process_time() - start - apart < 4 * apart
+    assert time.process_time() - start - separately < 4 * separately
     assert sum(len(run.text.split()) for run in page.runs) >= 300 if words else len(page.shapes) == 30_000
 
 
@@ -181,14 +181,14 @@ def test_text_at_an_angle_is_askew(matrix: str, askew: bool) -> None:
 def test_numbered_fonts_are_named_from_their_program() -> None:
     path = FIXTURES / "packs/wickmere-parish/agenda.pdf"
     with Pdf.open(path) as pdf:
-        fonts = [held for held in pdf.objects if isinstance(held, Dictionary) and "/BaseFont" in held]
+        fonts = [entry for entry in pdf.objects if isinstance(entry, Dictionary) and "/BaseFont" in entry]
         for number, font in enumerate(fonts, 1):
             font.BaseFont = Name(f"/CIDFont+F{number}")
         out = io.BytesIO()
         pdf.save(out)
-    looks = [
+    styles = [
         [(run.text, run.style.bold, run.style.italic) for run in read(source).pages[0].runs]
         for source in (path, out.getvalue())
     ]
-    assert looks[0] == looks[1]
-    assert len({bold for _, bold, _ in looks[0]}) == 2
+    assert styles[0] == styles[1]
+    assert len({bold for _, bold, _ in styles[0]}) == 2

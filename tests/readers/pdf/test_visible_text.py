@@ -82,7 +82,7 @@ def test_a_column_one_space_from_the_next_is_split():
         ("(2^n or ~ten) Tj", "2^n or ~ten"),
     ],
 )
-def test_accents_drawn_apart(operators, expected):
+def test_separately_drawn_accents_are_combined(operators, expected):
     assert segments_of(shown(operators)) == [expected]
 
 
@@ -95,7 +95,7 @@ def test_accents_drawn_apart(operators, expected):
         (r"Cllr Pa\337erby", "Cllr Pa\ufffderby"),
     ],
 )
-def test_ligatures_without_letters(printed, expected):
+def test_unmapped_ligatures_are_restored(printed, expected):
     assert segments_of(shown(f"/U 10 Tf ({printed}) Tj")) == [expected]
 
 

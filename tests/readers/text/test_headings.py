@@ -21,7 +21,7 @@ def test_short_line_over_prose() -> None:
     ]
 
 
-def test_numbered_line_over_what_it_numbers() -> None:
+def test_numbered_line_over_its_paragraphs() -> None:
     assert headings("1.    Introduction", "", f"1.1   {PROSE}", f"      {MORE}") == ["1.    Introduction"]
     assert headings("2.0   Key issues", "", f"2.1   {PROSE}", f"      {MORE}") == ["2.0   Key issues"]
     assert headings(PROSE, MORE, "", "52    Apologies for absence", "      Cllrs Ives and Ward.", PROSE) == [
@@ -52,7 +52,7 @@ def test_usual_headings_with_empty_lines_and_a_full_stop() -> None:
     assert headings(*lines) == ["Key Implications", "Financial", "Legal Implications."]
 
 
-def test_usual_heading_over_none() -> None:
+def test_usual_heading_over_the_word_none() -> None:
     assert headings(PROSE, MORE, "", "Background papers", "None") == ["Background papers"]
     assert headings(PROSE, MORE, "", "Mrs Maud Ellery", "None") == []
 

@@ -38,28 +38,28 @@ def test_pages_by_form_feed() -> None:
     assert [[run.text for run in page.runs] for page in document.pages] == [["One"], ["Two"], ["Three"]]
 
 
-def test_one_page_closed_by_a_form_feed_is_a_page() -> None:
+def test_a_final_form_feed_marks_text_as_paged() -> None:
     assert [read_text(text).paged for text in ("One\f", "One", "One\n\f\n")] == [True, False, True]
 
 
 def test_columns_are_separated_and_sentences_joined() -> None:
-    laid = lay_out(
+    layout = lay_out(
         read_text("The council has resolved to carry on with the work on the\nold bridge.\n\nLeft      Right\f")
     )
-    assert [item.text for item in laid.pages[0].items if isinstance(item, Block)][:1] == [
+    assert [item.text for item in layout.pages[0].items if isinstance(item, Block)][:1] == [
         "The council has resolved to carry on with the work on the old bridge."
     ]
 
 
 def test_underlined_line_is_a_heading() -> None:
-    laid = lay_out(read_text("Summary\n=======\n\nWords of the summary stand here.\f"))
-    (first, second) = laid.pages[0].items
+    layout = lay_out(read_text("Summary\n=======\n\nWords of the summary stand here.\f"))
+    (first, second) = layout.pages[0].items
     assert isinstance(first, Block)
     assert isinstance(second, Block)
     assert (first.kind, first.text, second.kind) == ("heading", "Summary", "paragraph")
 
 
-def test_agenda_without_pages_cites_none() -> None:
+def test_text_without_form_feeds_cites_no_pages() -> None:
     pack = agendaparse.parse(AGENDA.encode())
     assert pack.source.media_type == "text/plain"
     assert pack.source.page_count is None
@@ -75,7 +75,7 @@ def test_pages_are_cited_if_there_are_form_feeds() -> None:
     assert {(w.page, w.bbox) for item in pack.agenda for w in item.where} == {(1, None)}
 
 
-def test_page_marks_between_lines() -> None:
+def test_page_stamps_between_lines_separate_pages() -> None:
     words = "The council met and said many things about the weather and the state of the"
     text = f"{words}\n\nPage 1\n\nroads in the parish.\n\nMore was said.\n\nPage 2\n\nAll went home.\n"
     pages = lay_out(read(text.encode())).pages
@@ -83,17 +83,17 @@ def test_page_marks_between_lines() -> None:
     assert not any("Page" in item.text for page in pages for item in page.items if not isinstance(item, Table))
 
 
-def test_pages_wanted() -> None:
+def test_a_page_range_selects_pages() -> None:
     document = read(b"One\fTwo\fThree", pages=range(2, 3))
     assert [page.number for page in document.pages] == [2]
 
 
-def test_headings_are_set_bold() -> None:
+def test_headings_are_marked_bold() -> None:
     document = read_text("Background\nThe council met and said many things about the weather and the roads.\n\f")
     assert [run.style.bold for run in document.pages[0].runs] == [True, False]
 
 
-def test_headings_one_over_another_stay_apart() -> None:
+def test_consecutive_headings_are_not_joined() -> None:
     lines = (
         "TREASURY MANAGEMENT STRATEGY",
         "Report of the Chief Finance Officer",
@@ -102,8 +102,8 @@ def test_headings_one_over_another_stay_apart() -> None:
         "1.2   The accounts of the year before last were lost in the flood, with the clerk and both of her dogs.",
         "1.3   Copies were found in the attic of the treasurer, who had kept them there for lack of other room.",
     )
-    laid = lay_out(read_text("\n".join(lines) + "\f"))
-    found = [item for item in laid.pages[0].items if isinstance(item, Block)]
+    layout = lay_out(read_text("\n".join(lines) + "\f"))
+    found = [item for item in layout.pages[0].items if isinstance(item, Block)]
     assert [item.text for item in found[:2]] == [*lines[:2]]
     assert [item.kind for item in found[:3]] == ["heading"] * 3
 
@@ -117,7 +117,7 @@ def test_a_page_range_is_separated_from_its_title() -> None:
     ]
 
 
-def test_length_of_a_line_is_that_of_its_letters() -> None:
+def test_the_width_of_a_run_depends_on_its_characters() -> None:
     narrow, wide = (
         read_text("illicit little lilt\f").pages[0].runs[0],
         read_text("MMMM WWWW MMMM WWWW\f").pages[0].runs[0],
@@ -126,7 +126,7 @@ def test_length_of_a_line_is_that_of_its_letters() -> None:
     assert narrow.box.width < wide.box.width
 
 
-def test_rows_of_labels_and_values_stay_apart() -> None:
+def test_rows_of_labels_and_values_are_not_joined() -> None:
     text = "Venue: Parlour of the Mayor\nPresent: Cllrs Ives and Ward\nApologies: Cllr Hale\n\nMore was said.\f"
     assert [item.text for item in lay_out(read_text(text)).pages[0].items if isinstance(item, Block)][:3] == [
         "Venue: Parlour of the Mayor",
@@ -141,8 +141,8 @@ def test_a_running_foot_is_found_by_its_distance_from_the_bottom() -> None:
         f"{word} was said here about the roads.\n" * count + f"\n{foot}\n"
         for word, count in (("Much", 9), ("Less", 30))
     ]
-    laid = lay_out(read_text("\f".join(pages) + "\f"))
-    assert [f.kind for page in laid.pages for f in page.furniture] == ["running_foot", "running_foot"]
+    layout = lay_out(read_text("\f".join(pages) + "\f"))
+    assert [f.kind for page in layout.pages for f in page.furniture] == ["running_foot", "running_foot"]
 
 
 def test_a_corner_label_is_not_the_meeting_date() -> None:
@@ -151,13 +151,13 @@ def test_a_corner_label_is_not_the_meeting_date() -> None:
         f"{corner}Item 153b\n{corner}28 Mar 18\n\n\nAmenities Committee\nTuesday 13th March 2018\nTown Hall\n\n"
         + 3 * AGENDA
     )
-    laid = lay_out(read_text(text + "\fMore was said.\f"))
-    assert not any("Mar 18" in item.text for item in laid.pages[0].items if isinstance(item, Block))
+    layout = lay_out(read_text(text + "\fMore was said.\f"))
+    assert not any("Mar 18" in item.text for item in layout.pages[0].items if isinstance(item, Block))
 
 
 @pytest.mark.skipif(shutil.which("pdftotext") is None, reason="pdftotext of poppler-utils is not installed")
 @pytest.mark.parametrize("name", sorted(path.stem for path in TEXTS.glob("*.txt")))
-def test_stored_texts_are_what_poppler_writes(name: str) -> None:
+def test_stored_texts_match_pdftotext(name: str) -> None:
     pack = load(name)
     file = stored(pack, next(iter(pack.files)))
     # Another release may space the text differently; the words and the pages are the same.
@@ -175,7 +175,7 @@ def test_a_form_feed_at_the_end_makes_one_page() -> None:
 
 
 TITLE = "2.      Declarations of Disclosable Pecuniary Interests or Other"
-LINED = """1.      Petition: the crossing                                       (Pages {first})
+WRAPPED_ITEMS = """1.      Petition: the crossing                                       (Pages {first})
 
 {title}
         {below}
@@ -187,7 +187,7 @@ LINED = """1.      Petition: the crossing                                       
 
 def test_titles_of_an_agenda_wrap_before_the_column_of_pages() -> None:
     below = "Significant Interests in items"
-    text = AGENDA[: AGENDA.index("1.")] + LINED.format(title=TITLE, first="1 - 8", below=below, last=16) + "\f"
+    text = AGENDA[: AGENDA.index("1.")] + WRAPPED_ITEMS.format(title=TITLE, first="1 - 8", below=below, last=16) + "\f"
     agenda = agendaparse.parse(text.encode()).agenda
     assert [item.number for item in agenda] == ["1", "2", "3"]
     assert agenda[1].title == f"{TITLE} {below}".partition(" ")[2].strip()
@@ -215,8 +215,8 @@ PROSE = "The council has resolved to carry on with the work on the old bridge un
 
 
 def paragraphs(*lines: str) -> list[str]:
-    laid = lay_out(read_text("\n".join([*[PROSE] * 6, "", *lines]) + "\f"))
-    return [item.text for item in laid.pages[0].items if isinstance(item, Block) and PROSE not in item.text]
+    layout = lay_out(read_text("\n".join([*[PROSE] * 6, "", *lines]) + "\f"))
+    return [item.text for item in layout.pages[0].items if isinstance(item, Block) and PROSE not in item.text]
 
 
 def test_short_lines_that_never_wrap_are_paragraphs() -> None:
@@ -237,25 +237,25 @@ def test_a_line_that_ends_in_a_joining_word_continues() -> None:
 def test_pages_beside_titles_are_not_stamps() -> None:
     items = [f"{number}.    A matter of some weight {' ' * 20}Page {number}" for number in (1, 2, 6)]
     agenda = ["AGENDA", "", *items, "", *[PROSE] * 12]
-    laid = lay_out(read_text("\n".join(agenda) + "\f" + PROSE + "\n\n\n\nPage 1\f"))
-    assert laid.pages[0].printed_number is None
-    assert sum(item.text.startswith("Page ") for item in laid.pages[0].items if isinstance(item, Block)) == 3
+    layout = lay_out(read_text("\n".join(agenda) + "\f" + PROSE + "\n\n\n\nPage 1\f"))
+    assert layout.pages[0].printed_number is None
+    assert sum(item.text.startswith("Page ") for item in layout.pages[0].items if isinstance(item, Block)) == 3
 
 
-def test_numbers_of_the_pack_and_of_its_papers_that_lie_over_each_other() -> None:
+def test_overlapping_page_numbers_of_pack_and_paper_are_separated() -> None:
     feet = ["1", "2", "31", " 2\n 4", "5", " 1\n 6", "71", " 2\n 8"]
     body = "\n".join(f"{word} was said here about the roads." for word in ("Much", "Little", "Enough") * 8)
-    laid = lay_out(read_text("\f".join(f"{body}\n\n\n\n{' ' * 40}{foot}" for foot in feet) + "\f"))
-    assert [page.printed_number for page in laid.pages] == ["1", "2", "3", "4", "5", "6", "7", "8"]
-    assert not any(item.text[:1].isdigit() for page in laid.pages for item in page.items if isinstance(item, Block))
+    layout = lay_out(read_text("\f".join(f"{body}\n\n\n\n{' ' * 40}{foot}" for foot in feet) + "\f"))
+    assert [page.printed_number for page in layout.pages] == ["1", "2", "3", "4", "5", "6", "7", "8"]
+    assert not any(item.text[:1].isdigit() for page in layout.pages for item in page.items if isinstance(item, Block))
 
 
 def test_words_that_two_pages_end_with_are_not_a_foot() -> None:
     ends = ("It rained.", "Mr Ash agreed.", "The chair left.", "It was AGREED", "It was AGREED", "All went.", "Signed")
     words = "The council met and said many things about the weather and the state of the road no.\n"
-    sheets = [f"{words * 12}Words of a page on {end.lower()}\n\n{end}\n" for end in ends]
-    laid = lay_out(read_text("\f".join(sheets) + "\f"))
-    assert all(f.kind != "running_foot" for page in laid.pages for f in page.furniture)
-    feet = lay_out(read_text("\f".join(f"{sheet}\n\nMill Parish Council\n" for sheet in sheets) + "\f"))
+    page_texts = [f"{words * 12}Words of a page on {end.lower()}\n\n{end}\n" for end in ends]
+    layout = lay_out(read_text("\f".join(page_texts) + "\f"))
+    assert all(f.kind != "running_foot" for page in layout.pages for f in page.furniture)
+    feet = lay_out(read_text("\f".join(f"{page_text}\n\nMill Parish Council\n" for page_text in page_texts) + "\f"))
     found = [f.text for page in feet.pages for f in page.furniture if f.kind == "running_foot"]
     assert found == ["Mill Parish Council"] * 7

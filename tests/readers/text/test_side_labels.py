@@ -60,7 +60,7 @@ def test_a_sentence_continues_over_an_empty_line() -> None:
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
-        ("To:\n\nDate:\n\nParks Committee\n\n1.\n\nClock\n", "Parks Committee"),  # whose words these are is not told
+        ("To:\n\nDate:\n\nParks Committee\n\n1.\n\nClock\n", "Parks Committee"),  # it could belong to either label
         ("4\n\nThe clock has stopped.\n\n1.\n\nLamps\n\n2.\n\nTrees\n", "The clock has stopped."),  # a page number
     ],
 )
@@ -73,7 +73,7 @@ def test_the_day_of_a_date_is_not_a_paragraph_number() -> None:
     assert "Date:    4 May 2031" in text.split("\n")
 
 
-def test_text_that_kept_its_columns_is_left_alone() -> None:
+def test_text_with_layout_is_not_rearranged() -> None:
     text = "      Agenda\n\n1.    Clock\n\n(a)\n\n      Lamps\n\n(b)\n\n      Trees\n"
     assert read_text(text).pages[0].runs[0].text == "Agenda"
     assert ("(a)", "Lamps") not in texts(text)

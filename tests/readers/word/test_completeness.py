@@ -1,4 +1,4 @@
-"""What Word prints is read, with the numbers that it prints, or a diagnostic says that it is missing."""
+"""Everything that Word prints is read, including automatic numbers, or is reported as missing."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ import pytest
 import agendaparse
 from agendaparse.readers import read
 from tests.readers.word.build import docx, level, numbered, p, row, table
-from tests.readers.word.test_word import LISTS, rows_of, texts
+from tests.readers.word.test_reader import LISTS, rows_of, texts
 
 RESOLVED = "RESOLVED that the wall be built."
 CHUNK = '<w:altChunk r:id="chunk"/>'
@@ -18,8 +18,8 @@ def field(code: str, ends: bool = True) -> str:
     return begin + '<w:r><w:fldChar w:fldCharType="end"/></w:r>' * ends
 
 
-def words(text: str, look: str = "") -> str:
-    return f'<w:r><w:rPr>{look}</w:rPr><w:t xml:space="preserve">{text}</w:t></w:r>'
+def text_run(text: str, run_properties: str = "") -> str:
+    return f'<w:r><w:rPr>{run_properties}</w:rPr><w:t xml:space="preserve">{text}</w:t></w:r>'
 
 
 def framed(content: str) -> str:
@@ -37,13 +37,13 @@ def printed(data: bytes) -> list[str]:
 @pytest.mark.parametrize(
     ("middle", "last"),
     [
-        (numbered(words("Withdrawn", "<w:strike/>")), "3. Last"),
+        (numbered(text_run("Withdrawn", "<w:strike/>")), "3. Last"),
         (numbered(""), "3. Last"),
         (numbered("").replace("</w:pPr>", "<w:rPr><w:vanish/></w:rPr></w:pPr>"), "2. Last"),
         (numbered("").replace("</w:pPr>", "<w:sectPr/></w:pPr>"), "2. Last"),
     ],
 )
-def test_which_paragraphs_take_a_number(middle, last):
+def test_only_printed_paragraphs_use_up_a_list_number(middle, last):
     assert printed(docx(numbered("First") + middle + numbered("Last"), {"numbering": LISTS}))[-1] == last
 
 
@@ -70,7 +70,7 @@ def test_a_zero_padded_format():
     ],
 )
 def test_numbering_fields(codes, labels):
-    body = "".join(p(field(code) + words(" Fees")) for code in codes)
+    body = "".join(p(field(code) + text_run(" Fees")) for code in codes)
     assert texts(docx(body)) == [f"{label} Fees" for label in labels]
 
 
@@ -122,8 +122,8 @@ def test_smartart():
 
 def test_characters_of_the_symbol_font():
     at_least = '<w:r><w:sym w:font="Symbol" w:char="F0B3"/></w:r>'
-    typed = words("\uf035\uf030 m", '<w:rFonts w:ascii="Symbol"/>')
-    assert texts(docx(p(words("Limit ") + at_least + typed + words("g")))) == ["Limit ≥50 μg"]
+    typed = text_run("\uf035\uf030 m", '<w:rFonts w:ascii="Symbol"/>')
+    assert texts(docx(p(text_run("Limit ") + at_least + typed + text_run("g")))) == ["Limit ≥50 μg"]
 
 
 def test_a_drop_cap_starts_its_word():

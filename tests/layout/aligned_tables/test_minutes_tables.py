@@ -44,15 +44,15 @@ def test_a_column_of_numbers_separates_the_rows() -> None:
     assert clock[2].blocks[0].text == "Place the order with the clockmaker: Town Clerk, 31 March 2032"
 
 
-def test_a_word_over_each_number_begins_the_row() -> None:
+def test_a_prefix_above_each_number_starts_the_row() -> None:
     rows = "\n".join(
-        f" CSAP      Work with the wardens of the north   March 203{n}     Police\n"
+        f" HARB      Work with the wardens of the north   March 203{n}     Police\n"
         f" 3.{n}       and of the market                    and later      and wardens"
         for n in range(1, 6)
     )
     text = f" Ref       Action                               When           Lead\n{rows}\n"
     (table,) = (item for item in lay_out(read_text(text + "\f")).pages[0].items if isinstance(item, Table))
-    assert [row[0].text for row in table.rows[1:]] == [f"CSAP 3.{n}" for n in range(1, 6)]
+    assert [row[0].text for row in table.rows[1:]] == [f"HARB 3.{n}" for n in range(1, 6)]
 
 
 def test_numbered_titles_in_the_columns_of_a_table_do_not_end_it() -> None:

@@ -1,4 +1,4 @@
-"""Labelling works on a copy of a block, which changes nothing of the original except its role."""
+"""Labelling works on copies of blocks. Only a copy's role is recorded on the original."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from agendaparse.document import Block, Box, Cell, Position, Role, Table
 from agendaparse.document.texts import sources_of
 
 
-def test_a_copy_begins_without_role_and_gives_its_own_to_its_sources() -> None:
+def test_a_copy_starts_without_a_role_and_records_its_role_on_its_sources() -> None:
     number, title = Block(text="4."), Block(text="Trees", bold=True, role=Role("recommendations"))
     copy = title.copy()
     assert (copy.text, copy.bold, copy.role) == ("Trees", True, None)
@@ -18,7 +18,7 @@ def test_a_copy_begins_without_role_and_gives_its_own_to_its_sources() -> None:
     assert title.text == "Trees"
 
 
-def test_blocks_that_are_alike_are_two_sources_and_one_block_is_one() -> None:
+def test_sources_are_deduplicated_by_identity() -> None:
     first, second = Block(text="Noted."), Block(text="Noted.")
     assert list(map(id, sources_of([first.copy(), second.copy(), first.copy()]))) == [id(first), id(second)]
 

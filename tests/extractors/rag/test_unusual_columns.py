@@ -28,7 +28,7 @@ STATUSES = {
         *("Lamps ; Red ; Spares ; Red", "Bins ; Amber ; Lids ; Green"),
     ],
     "a symbol before the word": ["Action ; Status", "Lamps ; 🔴 Red", "Bins ; ● On track"],
-    "a rated total": ["Service ; Budget ; RAG", "Lamps ; 90 ; Red", "Bins ; 10 ; Green", "Total ; 100 ; Amber"],
+    "a total with a status": ["Service ; Budget ; RAG", "Lamps ; 90 ; Red", "Bins ; 10 ; Green", "Total ; 100 ; Amber"],
     "lettered references": ["Action ; RAG", "1. A) Lamps ; Red", "1. B) Bins ; Green"],
     "named references": ["Action ; RAG", "Action 1: Lamps ; Red", "Action 2: Bins ; Green"],
 }
@@ -39,14 +39,14 @@ def test_titles_and_statuses(lines):
     assert fields(read_one(rows(*lines)), "title status") == [("Lamps", "red"), ("Bins", "green")]
 
 
-FIGURES = {
+RESULTS = {
     "a synonym of target": ["Measure ; Plan ; This Qtr ; RAG", "Lamps ; 95% ; 91% ; R", "Bins ; 4 ; 5 ; G"],
     "an unknown result header": ["Measure ; Target ; Figure ; RAG", "Lamps ; 95% ; 91% ; R", "Bins ; 4 ; 5 ; G"],
     "both in one cell": ["Measure ; Actual (Target) ; RAG", "Lamps ; 91% (95%) ; R", "Bins ; 5 (4) ; G"],
     "both with a slash": ["Measure ; Target / Actual ; RAG", "Lamps ; 95% / 91% ; R", "Bins ; 4 / 5 ; G"],
     "unheaded ticks": ["Measure ; Target ; Actual ; ", "Lamps ; 95% ; 91% ; ✗", "Bins ; 4 ; 5 ; ✓"],
     "a column for each measure": ["Measure ; Lamps ; Bins", "Target ; 95% ; 4", "Actual ; 91% ; 5", "RAG ; R ; G"],
-    "a row for each figure": [
+    "rows for target and result": [
         "Measure ;  ; Q1 ; Q2 ; RAG",
         *("Lamps ; Target ; 94% ; 95% ; R", "^ ; Actual ; 90% ; 91% ; ^"),
         *("Bins ; Target ; 4 ; 4 ; G", "^ ; Actual ; 3 ; 5 ; ^"),
@@ -54,19 +54,19 @@ FIGURES = {
 }
 
 
-@pytest.mark.parametrize("lines", FIGURES.values(), ids=FIGURES)
-def test_figures(lines):
+@pytest.mark.parametrize("lines", RESULTS.values(), ids=RESULTS)
+def test_results_and_targets(lines):
     expected = [("Lamps", "red", "91%", "95%"), ("Bins", "green", "5", "4")]
     assert fields(read_one(rows(*lines)), "title status actual target") == expected
 
 
 @pytest.mark.parametrize("text", ["Green (Amber)", "Green (was Amber)", "Green, previously amber", "Amber → Green"])
-def test_a_status_with_the_one_before(text):
+def test_a_cell_with_the_current_and_previous_status(text):
     found = read_one(rows("Measure ; RAG", f"Lamps ; {text}"))
     assert fields(found, "status previous_status direction") == [("green", "amber", None)]
 
 
-def test_letters_and_digits_mean_what_the_key_says():
+def test_letters_and_digits_are_defined_by_the_key():
     key = paragraph("Key: 1 = on target; 3 = off target; C = complete")
     found = read_one(key, rows("No. ; Action ; Status", "1 ; Lamps ; 3", "2 ; Bins ; 1", "3 ; Roof ; C"))
     assert fields(found, "ref status") == [("1", "red"), ("2", "green"), ("3", "complete")]
@@ -85,7 +85,7 @@ def test_a_body_row_that_reads_like_a_header_continues_the_table():
     assert fields(read_one(first, second), "title") == [("Lamps",), ("Bins",), ("Roof",)]
 
 
-def test_counts_by_status_are_not_rated_rows():
+def test_counts_by_status_are_not_a_rag_table():
     assert (
         read_tables(rows("Service ; Total ; Red ; Amber ; Green", "Homes ; 3 ;  ;  ; 3", "Parks ; 1 ; 1 ;  ; "))[0]
         == ()
@@ -100,7 +100,7 @@ def test_a_table_resumes_after_a_note():
     assert fields(found, "title") == [("Lamps",), ("Bins",), ("Roof",)]
 
 
-def test_of_repeated_columns_without_periods_the_last_result_goes_with_the_last_status():
+def test_in_repeated_columns_the_last_result_and_status_are_current():
     found = read_one(rows("Measure ; Actual ; Status ; Actual ; Target ; Status", "Lamps ; 96 ; G ; 91 ; 95 ; R"))
     assert fields(found, "status actual") == [("red", "91")]
 

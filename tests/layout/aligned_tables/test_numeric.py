@@ -1,4 +1,4 @@
-"""Aligned tables of figures, and text that only resembles them."""
+"""Aligned tables of numbers, and text that only resembles them."""
 
 from __future__ import annotations
 
@@ -7,38 +7,38 @@ import pytest
 from agendaparse.layout.aligned_tables.figures import find_figure_tables, join_typed_rows
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
-from tests.layout.tables.pages import Paper, texts_of
+from tests.layout.tables.build import Canvas, texts_of
 
 
-def found(rows, xs, step=14):
-    paper = Paper()
+def tables_in(rows, xs, step=14):
+    canvas = Canvas()
     for i, row in enumerate(rows):
         for x, words in zip(xs, row, strict=False):
             if words:
-                paper.write(x, 100 + step * i, words)
-    return [f.table for f in find_figure_tables(lines_of(paper.page.runs, 1))]
+                canvas.write(x, 100 + step * i, words)
+    return [f.table for f in find_figure_tables(lines_of(canvas.page.runs, 1))]
 
 
-def test_reads_aligned_figures():
+def test_aligned_numbers_are_a_table():
     rows = [
         ["Balance brought forward", "1,204.50", "980.00"],
         ["Receipts", "310.25", "400.10"],
         ["Payments", "-86.00", "-75.40"],
     ]
-    (table,) = found(rows, [60, 300, 400])
+    (table,) = tables_in(rows, [60, 300, 400])
     assert texts_of(table) == rows
     assert (table.method, table.ruled) == ("aligned", False)
 
 
 def test_a_heading_between_rows_stays_a_row():
     rows = [["Pay", "1.0"], ["Prices", "2.5"], ["Other income", ""], ["Fees", "3.0"], ["Grants", "4.5"]]
-    (table,) = found(rows, [60, 300])
+    (table,) = tables_in(rows, [60, 300])
     assert [row[0].text for row in table.rows] == ["Pay", "Prices", "Other income", "Fees", "Grants"]
 
 
-def test_the_number_of_a_heading_above_begins_no_table():
+def test_a_numbered_heading_above_is_not_part_of_the_table():
     rows = [["5.", "Finance"], ["", "J Orme", "£212.50"], ["", "Village Hall", "£18.00"], ["", "Greenway", "£145.00"]]
-    (table,) = found(rows, [60, 90, 300])
+    (table,) = tables_in(rows, [60, 90, 300])
     assert texts_of(table) == [row[1:] for row in rows[1:]]
 
 
@@ -62,13 +62,13 @@ def test_the_number_of_a_heading_above_begins_no_table():
         pytest.param(
             [["2693.", "Apologies"], ["2694.", "Declarations of interest"], ["2695.", "Minutes"], ["2696.", "Finance"]],
             [60, 100],
-            id="minutes that count on through the years",
+            id="four-digit minute numbers",
         ),
         pytest.param(
             [
-                ["Thursday, 30th January", "Ask for:", "Georgina Little"],
-                ["Council Chamber", "Telephone:", "03000 414043"],
-                ["County Hall", "Email:", "g@x.gov.uk"],
+                ["Thursday, 30th January", "Ask for:", "Philippa Weston"],
+                ["Council Chamber", "Telephone:", "01632 960043"],
+                ["County Hall", "Email:", "p@example.uk"],
             ],
             [60, 250, 350],
             id="contact block",
@@ -84,19 +84,19 @@ def test_the_number_of_a_heading_above_begins_no_table():
             id="leaders",
         ),
         pytest.param(
-            [["Mr A Brady", "Mr N Chard"], ["Mrs C Bell", "Mr G Cooke"], ["Mr D Beaney", "Mr T Dean"]],
+            [["Mr A Brack", "Mr N Alder"], ["Mrs C Wick", "Mr G Rowan"], ["Mr D Tarrow", "Mr T Orme"]],
             [60, 300],
             id="list of names",
         ),
     ],
 )
-def test_what_only_looks_like_a_table(rows, xs):
-    assert found(rows, xs) == []
+def test_aligned_text_that_is_not_a_table(rows, xs):
+    assert tables_in(rows, xs) == []
 
 
-def test_prose_is_no_table():
-    words = "The Council is forecasting a revenue overspend of £23.3m and savings of £80.3m this year."
-    assert found([[words]] * 6, [60]) == []
+def test_prose_is_not_a_table():
+    words = "The harbour expects to spend £14.2m on dredging and to raise another £11.6m in fees."
+    assert tables_in([[words]] * 6, [60]) == []
 
 
 def test_headers_on_several_lines_are_one_row():
@@ -107,7 +107,7 @@ def test_headers_on_several_lines_are_one_row():
         ["Roads", "(4)", "-"],
         ["Halls", "65", "1,071"],
     ]
-    (table,) = found(rows, [60, 300, 400])
+    (table,) = tables_in(rows, [60, 300, 400])
     assert texts_of(table)[0] == ["Service", "Budget £000", "Actual £000"]
     assert all(cell.header for cell in table.rows[0])
 
@@ -115,13 +115,13 @@ def test_headers_on_several_lines_are_one_row():
 def test_a_title_across_the_page_is_not_a_header():
     rows = [["Income and expenditure for the year ended 31 March, all funds of the council together"]]
     rows += [["Parks", "120", "118"], ["Roads", "4", "-"], ["Halls", "65", "1,071"]]
-    (table,) = found(rows, [60, 300, 400])
+    (table,) = tables_in(rows, [60, 300, 400])
     assert len(table.rows) == 3
 
 
-def test_a_title_above_figures_and_words_is_not_a_header():
-    paper = Paper()
-    paper.write(160, 86, "Quays to be mended from 2030/31 until 2034/35")
+def test_a_title_above_mixed_columns_is_not_a_header():
+    canvas = Canvas()
+    canvas.write(160, 86, "Quays to be mended from 2030/31 until 2034/35")
     for i, row in enumerate(
         [
             ["Quay", "Berths", "Start", "Owner"],
@@ -131,35 +131,35 @@ def test_a_title_above_figures_and_words_is_not_a_header():
         ]
     ):
         for x, words in zip([60, 180, 260, 340], row, strict=True):
-            paper.write(x, 100 + 14 * i, words)
-    (table,) = (f.table for f in find_figure_tables(lines_of(paper.page.runs, 1)))
+            canvas.write(x, 100 + 14 * i, words)
+    (table,) = (f.table for f in find_figure_tables(lines_of(canvas.page.runs, 1)))
     assert texts_of(table)[0] == ["Quay", "Berths", "Start", "Owner"]
 
 
 def test_blank_lines_and_headings_do_not_split_a_table():
-    paper = Paper()
+    canvas = Canvas()
     for y, row in [(100, ["Parks", "120"]), (114, ["Roads", "4"]), (150, ["Central costs"]), (190, ["Staff", "65"])]:
         for x, words in zip([60, 300], row, strict=False):
-            paper.write(x, y, words)
-    (table,) = (f.table for f in find_figure_tables(lines_of(paper.page.runs, 1)))
+            canvas.write(x, y, words)
+    (table,) = (f.table for f in find_figure_tables(lines_of(canvas.page.runs, 1)))
     assert texts_of(table) == [["Parks", "120"], ["Roads", "4"], ["Central costs", ""], ["Staff", "65"]]
 
 
 def test_an_amount_in_the_same_run_as_its_label_is_a_separate_cell():
     rows = [["Larchford", "1,208.09", "9.44"], ["Ash", "4.48", "8.56"], ["Total", "12.57", "18.00"]]
-    paper = Paper()
+    canvas = Canvas()
     for i, row in enumerate(rows):
         for x, words in zip([60, 120, 200], row, strict=True):
-            paper.write(x, 100 + 14 * i, words)
-    joined = paper.page.runs[0]
-    joined.text, joined.box = "Larchford 1,208.09", joined.box._replace(x1=paper.page.runs[1].box.x1)
-    del paper.page.runs[1]
-    (table,) = (f.table for f in find_figure_tables(lines_of(paper.page.runs, 1)))
+            canvas.write(x, 100 + 14 * i, words)
+    joined = canvas.page.runs[0]
+    joined.text, joined.box = "Larchford 1,208.09", joined.box._replace(x1=canvas.page.runs[1].box.x1)
+    del canvas.page.runs[1]
+    (table,) = (f.table for f in find_figure_tables(lines_of(canvas.page.runs, 1)))
     assert texts_of(table) == rows
 
 
 def test_payments_typed_with_spaces_are_read_by_their_columns():
-    paper = Paper()
+    canvas = Canvas()
     for y, row in enumerate(
         [
             [(60, "Ann Ash and Sons"), (156, "Larch"), (300, "£ 48.00")],
@@ -170,8 +170,8 @@ def test_payments_typed_with_spaces_are_read_by_their_columns():
         ]
     ):
         for x, words in row:
-            paper.write(x, 100 + 14 * y, words)
-    (table,) = find_figure_tables(lines_of(paper.page.runs, 1))
+            canvas.write(x, 100 + 14 * y, words)
+    (table,) = find_figure_tables(lines_of(canvas.page.runs, 1))
     assert texts_of(table.table) == [
         ["Ann Ash and Sons", "Larch", "£ 48.00"],
         ["Oak Council", "Costs of the election", "£ 105.00"],
@@ -181,7 +181,7 @@ def test_payments_typed_with_spaces_are_read_by_their_columns():
 
 
 def test_paragraphs_that_are_rows_of_one_table_are_joined():
-    paper = Paper()
+    canvas = Canvas()
     rows = [
         ["The council resolved to pay:"],
         ["Mill", "£ 5.88", "Sand"],
@@ -191,9 +191,9 @@ def test_paragraphs_that_are_rows_of_one_table_are_joined():
     for y, row in enumerate(rows):
         for x, words in zip([60, 115, 200], row, strict=False):
             if words:
-                paper.write(x, 100 + 14 * y, words)
-    opening, table = join_typed_rows([make_block([line]) for line in lines_of(paper.page.runs, 1)])
-    assert opening.text == "The council resolved to pay:"
+                canvas.write(x, 100 + 14 * y, words)
+    paragraph, table = join_typed_rows([make_block([line]) for line in lines_of(canvas.page.runs, 1)])
+    assert paragraph.text == "The council resolved to pay:"
     assert texts_of(table) == [
         ["Mill", "£ 5.88", "Sand"],
         ["Joe Elm", "£ 250.00", "Site"],
@@ -202,7 +202,7 @@ def test_paragraphs_that_are_rows_of_one_table_are_joined():
 
 
 def test_headers_in_one_run_are_split_at_the_headers_below():
-    paper = Paper()
+    canvas = Canvas()
     rows = [
         (100, [75], ["Forecast Forecast Q3 Forecast Outturn Current"]),
         (112, [76, 86.6, 98, 108.8, 117.5], ["£000's"] * 5),
@@ -210,9 +210,9 @@ def test_headers_in_one_run_are_split_at_the_headers_below():
     ]
     for y, starts, texts in rows:
         for start, words in zip(starts, texts, strict=True):
-            paper.write(start * 4.5, y, words)
-            run = paper.page.runs[-1]
+            canvas.write(start * 4.5, y, words)
+            run = canvas.page.runs[-1]
             run.box = run.box._replace(x1=(start + (49 if len(words) > 9 else 5.5)) * 4.5)
-    (table,) = (f.table for f in find_figure_tables(lines_of(paper.page.runs, 1)))
-    heads = ["Forecast", "Forecast", "Q3 Forecast", "Outturn", "Current"]
-    assert texts_of(table)[0] == ["", *(f"{head} £000's" for head in heads)]
+    (table,) = (f.table for f in find_figure_tables(lines_of(canvas.page.runs, 1)))
+    headers = ["Forecast", "Forecast", "Q3 Forecast", "Outturn", "Current"]
+    assert texts_of(table)[0] == ["", *(f"{header} £000's" for header in headers)]

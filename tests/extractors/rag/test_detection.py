@@ -8,7 +8,7 @@ from agendaparse.document import Table
 from agendaparse.extractors.rag.structure import read_structure
 from tests.extractors.rag.builders import heading, read_one, read_tables, table
 
-RATED = {
+RAG_TABLES = {
     "risk scores": table(
         ["Risk", "Likelihood", "Impact", "Score"],
         ["Loss of the data centre", "4", "5", "#R 20"],
@@ -22,7 +22,7 @@ RATED = {
     "fills without header": table(
         ["Action", "Due date", ""], ["Build it", "May", "#G"], ["Mend it", "June", "#R"], ["Sell it", "July", "#G"]
     ),
-    "coloured figures": table(
+    "coloured results": table(
         ["Indicator", "Target", "Q1", "Q2"],
         ["Tax collected", "95%", "#G 96%", "#G 97%"],
         ["Calls", "90%", "#R 80%", "#A 88%"],
@@ -30,8 +30,8 @@ RATED = {
     ),
     "status first": table(["RAG", "Project", "Update"], ["#G", "Town hall", "Done"], ["#A", "Baths", "Waiting"]),
     "discs": table(["Project", "Status"], ["Roof", "@disc:G"], ["Boiler", "@disc:R"]),
-    "signs": table(["Project", "Status"], ["Roof", "🟢"], ["Boiler", "🔴"]),
-    "words that grade": table(
+    "symbols": table(["Project", "Status"], ["Roof", "🟢"], ["Boiler", "🔴"]),
+    "status words": table(
         ["Recommendation", "Officer", "Due date", "Status"],
         ["Reconcile the bank", "FD", "May", "Implemented"],
         ["Review leavers", "HR", "June", "Not started"],
@@ -52,7 +52,7 @@ RATED = {
     ),
 }
 
-RATED["risks before and after controls"] = table(
+RAG_TABLES["risks before and after controls"] = table(
     ["Ref", "Risk", "Inherent risk", "<", "Controls", "Residual risk", "<"],
     ["^", "^", "L", "Score", "^", "L", "Score"],
     ["1", "The money runs out", "4", "#R 20", "Monthly reports", "3", "#A 12"],
@@ -60,7 +60,7 @@ RATED["risks before and after controls"] = table(
     ["3", "The clerk leaves", "3", "#A 12", "Handover notes", "3", "#A 12"],
 )
 
-RATED["words on colours"] = table(
+RAG_TABLES["words on colours"] = table(
     ["Objective", "Where we are"],
     ["Open the hub", "#G On track"],
     ["Hire wardens", "#A Some slippage"],
@@ -68,27 +68,27 @@ RATED["words on colours"] = table(
     ["Dig the pond", "#G On track"],
 )
 
-RATED["discs in the ink of their status"] = table(
+RAG_TABLES["discs among columns of prose"] = table(
     ["Project", "Manager", "Current RAG", "Progress this period", "Next milestones"],
     ["Market hall", "Ann", "@disc:G", "Forty traders signed.", "Open on 3 May"],
     ["Pool", "Bo", "@disc:R", "The supplier failed.", "New tender in March"],
 )
 
-RATED["words under a header that says so of figures"] = table(
+RAG_TABLES["status words under a performance header"] = table(
     ["KPI", "Year to date", "Target", "Performance"],
     ["Calls answered", "81%", "90%", "Below target"],
     ["Bins emptied", "99%", "98%", "Above target"],
     ["Rent collected", "97%", "97%", "On target"],
 )
 
-RATED["a last column without header, each colour once"] = table(
+RAG_TABLES["a last column without header, each colour once"] = table(
     ["Proposal", "Saving", "Forecast", ""],
     ["Fewer agency staff", "120", "130", "#G"],
     ["Shared legal team", "80", "40", "#R"],
     ["Parking charges", "200", "185", "#A"],
 )
 
-NOT_RATED = {
+OTHER_TABLES = {
     "key": table(
         ["#G Green", "Target met"], ["#A Amber", "Just below target"], ["#R Red", "Target missed"], header=False
     ),
@@ -101,7 +101,7 @@ NOT_RATED = {
         ["Amber", "@disc:A", "Wait"],
         ["Green", "@disc:G", "Fine"],
     ),
-    "key beside one to the arrows": table(
+    "key of statuses and arrows": table(
         ["Status", "<", "Trend", "<"],
         ["@disc:R", "Alert", "↑", "Improving"],
         ["@disc:A", "Warning", "→", "No change"],
@@ -124,7 +124,7 @@ NOT_RATED = {
     "coloured rows": table(
         ["Name", "Ward", "Telephone"], ["#G Ann Roe", "#G East", "#G 1"], ["#R Bo Lee", "#R West", "#R 2"]
     ),
-    "sites weighed": table(
+    "options appraisal": table(
         ["Objective", "Site A", "Site B", "Site C"],
         ["Fewer cars", "#G", "#R", "#A"],
         ["More homes", "#R", "#G", "#G"],
@@ -145,32 +145,32 @@ NOT_RATED = {
 }
 
 
-@pytest.mark.parametrize("rated", RATED.values(), ids=RATED)
-def test_rated(rated: Table) -> None:
-    assert read_structure(rated) is not None
-    tables, _ = read_tables(rated)
+@pytest.mark.parametrize("rag_table", RAG_TABLES.values(), ids=RAG_TABLES)
+def test_rag_tables_are_detected(rag_table: Table) -> None:
+    assert read_structure(rag_table) is not None
+    tables, _ = read_tables(rag_table)
     assert len(tables) == 1
-    graded = [row for row in tables[0].rows if row.status is not None or row.status_raw is not None]
-    assert len(graded) == len(tables[0].rows)
+    with_status = [row for row in tables[0].rows if row.status is not None or row.status_raw is not None]
+    assert len(with_status) == len(tables[0].rows)
 
 
-@pytest.mark.parametrize("other", NOT_RATED.values(), ids=NOT_RATED)
-def test_not_rated(other: Table) -> None:
+@pytest.mark.parametrize("other", OTHER_TABLES.values(), ids=OTHER_TABLES)
+def test_other_tables_are_not_rag_tables(other: Table) -> None:
     assert read_structure(other) is None
     assert read_tables(other)[0] == ()
 
 
-def test_minutes_and_front_sheets_are_left_alone() -> None:
-    rated = RATED["words"]
-    assert read_tables(rated, kind="minutes")[0] == ()
-    assert read_tables(rated, kind="front_sheet")[0] == ()
+def test_minutes_and_front_sheets_are_not_searched() -> None:
+    rag_table = RAG_TABLES["words"]
+    assert read_tables(rag_table, kind="minutes")[0] == ()
+    assert read_tables(rag_table, kind="front_sheet")[0] == ()
 
 
-def test_what_scores_mean_is_a_key() -> None:
+def test_a_table_that_defines_scores_or_icons_is_a_key() -> None:
     rows = [["15-25", "#R Red", "Act at once"], ["5-12", "#A Amber", "Watch it"], ["1-4", "#G Green", "Look yearly"]]
     assert read_structure(table(["Score", "Rating", "What is to be done"], *rows)) is None
-    signs = [["@disc:R", "Alert", "@up", "Improving"], ["@disc:A", "Warning", "@level", "No change"]]
-    assert read_structure(table(*signs, ["@disc:G", "OK", "@down", "Getting worse"], header=False)) is None
+    symbols = [["@disc:R", "Alert", "@up", "Improving"], ["@disc:A", "Warning", "@level", "No change"]]
+    assert read_structure(table(*symbols, ["@disc:G", "OK", "@down", "Getting worse"], header=False)) is None
 
 
 def test_answers_under_a_question_are_a_status() -> None:
@@ -181,19 +181,19 @@ def test_answers_under_a_question_are_a_status() -> None:
 
 
 def test_a_risk_has_its_residual_rating() -> None:
-    heads = ["Risk No.", "Risk", "Inherent score", "Controls", "Residual score", "Direction of travel"]
-    found = read_one(table(heads, ["R1", "Cyber attack", "#R 25", "Training", "#A 12", "↑"]))
+    headers = ["Risk No.", "Risk", "Inherent score", "Controls", "Residual score", "Direction of travel"]
+    found = read_one(table(headers, ["R1", "Cyber attack", "#R 25", "Training", "#A 12", "↑"]))
     (row,) = found.rows
     assert (row.ref, row.status, row.commentary, row.direction) == ("R1", "amber", "Training", None)
 
 
-def test_a_caption_above_the_header_may_head_the_first_group() -> None:
+def test_a_caption_above_the_header_can_name_the_first_group() -> None:
     rows = [["Homes"], ["Measure", "Target", "RAG"], ["Rents paid", "9", "Green"], ["Roads"], ["Bumps", "3", "Red"]]
     (found,), _ = read_tables(heading("Quarter 3"), table(*rows))
     assert (found.title, [row.group for row in found.rows]) == ("Quarter 3", ["Homes", "Roads"])
 
 
-def test_the_latest_of_several_coloured_figures_is_the_actual_one() -> None:
+def test_the_latest_of_several_coloured_results_is_the_actual() -> None:
     rows = [["Days lost", "8", "#G 7", "#G 7.9", "#R 8.8"], ["Bills paid", "95%", "#A 93%", "#G 96%", "#G 97%"]]
     found = read_one(table(["Indicator", "Target", "Apr-31", "May-31", "Jun-31"], *rows))
     assert [(row.previous, row.actual, row.status) for row in found.rows] == [

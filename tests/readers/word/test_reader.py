@@ -1,4 +1,4 @@
-"""Word files as their printed pages show them."""
+"""Word files are read as they would be printed."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ LISTS = f"""
 <w:num w:numId="3"><w:abstractNumId w:val="0"/>
 <w:lvlOverride w:ilvl="0"><w:startOverride w:val="7"/></w:lvlOverride></w:num>
 """
-LINES = (
+BORDERS = (
     "<w:tblBorders>"
     + "".join(f'<w:{side} w:val="single"/>' for side in ("top", "left", "bottom", "right", "insideH", "insideV"))
     + "</w:tblBorders>"
@@ -45,10 +45,10 @@ def rows_of(data: bytes) -> list[list[str]]:
 
 
 def furniture(document: Document) -> list[tuple[str, str]]:
-    return [(piece.kind, piece.text) for page in lay_out(document).pages for piece in page.furniture]
+    return [(one.kind, one.text) for page in lay_out(document).pages for one in page.furniture]
 
 
-def test_numbers_are_those_that_word_prints() -> None:
+def test_list_numbers_match_what_word_prints() -> None:
     body = [
         numbered("Apologies"),
         numbered("Finance"),
@@ -68,20 +68,20 @@ def test_numbers_are_those_that_word_prints() -> None:
 
 
 @pytest.mark.parametrize(
-    ("written", "label"),
+    ("number_format", "label"),
     [
         ("upperLetter", "C"), ("lowerRoman", "iii"), ("upperRoman", "III"), ("decimalZero", "03"), ("ordinal", "3rd"),
         ("cardinalText", "Three"), ("ordinalText", "Third"), ("anything", "3"),
     ],
 )  # fmt: skip
-def test_each_way_of_writing_numbers(written: str, label: str) -> None:
-    numbering = f"""<w:abstractNum w:abstractNumId="0">{level(0, written, "%1)")}</w:abstractNum>
+def test_number_formats(number_format: str, label: str) -> None:
+    numbering = f"""<w:abstractNum w:abstractNumId="0">{level(0, number_format, "%1)")}</w:abstractNum>
     <w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num>"""
     found = blocks(docx("".join(map(numbered, ("One", "Two", "Three"))), {"numbering": numbering}))
     assert (found[-1].label, found[-1].text) == (f"{label})", "Three")
 
 
-def test_a_style_brings_its_heading_and_its_number() -> None:
+def test_a_style_supplies_heading_level_and_numbering() -> None:
     numbering = f"""<w:abstractNum w:abstractNumId="0">{level(0, "decimal", "%1.", '<w:pStyle w:val="Item"/>')}
     </w:abstractNum><w:num w:numId="4"><w:abstractNumId w:val="0"/></w:num>"""
     styles = f"""{STYLES}<w:style w:type="paragraph" w:styleId="Item"><w:name w:val="Agenda item"/>
@@ -94,7 +94,7 @@ def test_a_style_brings_its_heading_and_its_number() -> None:
     ]  # fmt: skip
 
 
-def test_tracked_changes_keep_new_and_deleted_text_apart() -> None:
+def test_tracked_deletions_are_kept_as_struck_text() -> None:
     changed = (
         "<w:r><w:t xml:space='preserve'>That the grant be </w:t></w:r>"
         "<w:del w:id='1'><w:r><w:delText>£500</w:delText></w:r></w:del>"
@@ -106,8 +106,8 @@ def test_tracked_changes_keep_new_and_deleted_text_apart() -> None:
 
 
 def test_a_deleted_paragraph_has_no_number() -> None:
-    gone = numbered("<w:del><w:r><w:delText>Withdrawn</w:delText></w:r></w:del>")
-    data = docx(numbered("First") + gone + numbered("Second"), {"numbering": LISTS})
+    deleted = numbered("<w:del><w:r><w:delText>Withdrawn</w:delText></w:r></w:del>")
+    data = docx(numbered("First") + deleted + numbered("Second"), {"numbering": LISTS})
     assert [text for text in texts(data) if text] == ["1. First", "2. Second"]
 
 
@@ -175,24 +175,26 @@ def test_links_fields_and_content_controls() -> None:
     assert found[0].links == ("http://a.b/c",)
 
 
-def test_hidden_words_are_not_printed_and_capitals_are() -> None:
-    assert texts(docx(p("secret", run_properties="<w:vanish/>") + p("Agenda for all", run_properties="<w:caps/>"))) == ["AGENDA FOR ALL"]
+def test_hidden_text_is_dropped_and_the_caps_property_is_applied() -> None:
+    assert texts(docx(p("secret", run_properties="<w:vanish/>") + p("Agenda for all", run_properties="<w:caps/>"))) == [
+        "AGENDA FOR ALL"
+    ]
 
 
 def test_characters_of_symbol_fonts() -> None:
-    sign = '<w:r><w:sym w:font="Wingdings" w:char="F0FC"/></w:r>'
+    symbol = '<w:r><w:sym w:font="Wingdings" w:char="F0FC"/></w:r>'
     typed = '<w:r><w:rPr><w:rFonts w:ascii="Wingdings"/></w:rPr><w:t>ü</w:t></w:r>'
-    assert [block.label for block in blocks(docx(f"<w:p>{sign}</w:p><w:p>{typed}</w:p>"))] == ["\uf0fc", "\uf0fc"]
+    assert [block.label for block in blocks(docx(f"<w:p>{symbol}</w:p><w:p>{typed}</w:p>"))] == ["\uf0fc", "\uf0fc"]
 
 
-def test_tabs_set_columns_apart() -> None:
+def test_tabs_separate_segments() -> None:
     names = "<w:r><w:t>Ann Lee</w:t><w:tab/><w:t>Tom Frost</w:t><w:tab/><w:t>Zofia Nowak</w:t></w:r>"
     stops = '<w:tabs><w:tab w:val="left" w:pos="3000"/><w:tab w:val="left" w:pos="6000"/></w:tabs>'
     (block,) = blocks(docx(p(names, stops)))
     assert [segment.text for segment in block.lines[0].segments] == ["Ann Lee", "Tom Frost", "Zofia Nowak"]
 
 
-def test_a_word_in_several_runs_is_never_cut() -> None:
+def test_a_word_in_several_runs_is_not_split_at_a_line_end() -> None:
     split = "<w:r><w:t>Hare</w:t></w:r><w:r><w:rPr><w:b/></w:rPr><w:t>field </w:t></w:r>"
     (block,) = blocks(docx(f"<w:p>{split * 40}</w:p>"))
     assert block.text == " ".join(["Harefield"] * 40)
@@ -221,37 +223,37 @@ def test_no_page_is_cited() -> None:
     assert pack.source.page_count is None
     assert pack.source.language == "en"
     assert [(item.number, item.title) for item in pack.agenda] == [("1", "Apologies"), ("2", "Finance")]
-    assert {(place.page, place.bbox) for item in pack.agenda for place in item.where} == {(None, None)}
+    assert {(location.page, location.bbox) for item in pack.agenda for location in item.where} == {(None, None)}
     (minutes,) = agendaparse.parse(
         docx(p("Minutes of the meeting held on 3 March 2031") + p("Present: Cllr Hale"))
     ).minutes
-    assert [(place.page, place.bbox) for place in minutes.where] == [(None, None)]
+    assert [(location.page, location.bbox) for location in minutes.where] == [(None, None)]
 
 
-def test_a_file_without_words_says_so() -> None:
-    assert "no-text-layer" in {doubt.code for doubt in agendaparse.parse(docx(p())).diagnostics}
+def test_a_file_without_text_is_reported() -> None:
+    assert "no-text-layer" in {diagnostic.code for diagnostic in agendaparse.parse(docx(p())).diagnostics}
 
 
-def test_damaged_locked_and_other_files_are_named() -> None:
-    whole = docx(p("Minutes"))
+def test_damaged_encrypted_and_other_files_raise_specific_errors() -> None:
+    complete = docx(p("Minutes"))
     with pytest.raises(NotAPdfError):
-        read(whole[: len(whole) // 2])
+        read(complete[: len(complete) // 2])
     with pytest.raises(DamagedError, match="the part that holds its text"):
         read(packed({"[Content_Types].xml": "<Types/>", "word/other.xml": "<a/>"}))
     locked = b"\xd0\xcf\x11\xe0" + bytes(600) + "EncryptedPackage".encode("utf-16-le")
-    with pytest.raises(EncryptedError) as told:
+    with pytest.raises(EncryptedError) as raised:
         read(locked)
-    assert "without one" in told.value.remedy
+    assert "without one" in raised.value.remedy
     with pytest.raises(NotAPdfError, match="spreadsheet"):
         read(packed({"[Content_Types].xml": "<Types/>", "xl/workbook.xml": "<a/>"}))
 
 
-def test_entities_of_a_file_are_not_followed() -> None:
-    named = '<!DOCTYPE w [<!ENTITY a SYSTEM "file:///etc/hostname">]>' + part(
-        "document", f"<w:body>{p('A &a; B')}</w:body>"
-    )
-    named = named.replace('<?xml version="1.0"?>', "", 1)
-    assert texts(packed({"[Content_Types].xml": "<Types/>", "word/document.xml": named})) == ["A"]
+def test_external_entities_are_not_resolved(tmp_path) -> None:
+    file = tmp_path / "entity.txt"
+    file.write_text("Included")
+    xml = f'<!DOCTYPE w [<!ENTITY a SYSTEM "{file.as_uri()}">]>' + part("document", f"<w:body>{p('A &a; B')}</w:body>")
+    xml = xml.replace('<?xml version="1.0"?>', "", 1)
+    assert texts(packed({"[Content_Types].xml": "<Types/>", "word/document.xml": xml})) == ["A"]
 
 
 def test_a_table_without_cells_is_skipped() -> None:
@@ -259,12 +261,14 @@ def test_a_table_without_cells_is_skipped() -> None:
 
 
 def drawing(alt: str = "", shape: str = "", points: int = 12) -> str:
-    """A picture, or a drawn shape, between the words."""
-    place = "http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing"
+    """The XML of an inline picture or shape."""
+    namespace = "http://schemas.openxmlformats.org/drawingml/2006/wordprocessingDrawing"
     a = "http://schemas.openxmlformats.org/drawingml/2006/main"
     side = 12700 * points
-    held = f"<wp:extent cx='{side}' cy='{side}'/><wp:docPr id='1' descr='{alt}'/><a:spPr xmlns:a='{a}'>{shape}</a:spPr>"
-    return f"<w:r><w:drawing><wp:inline xmlns:wp='{place}'>{held}</wp:inline></w:drawing></w:r>"
+    content = (
+        f"<wp:extent cx='{side}' cy='{side}'/><wp:docPr id='1' descr='{alt}'/><a:spPr xmlns:a='{a}'>{shape}</a:spPr>"
+    )
+    return f"<w:r><w:drawing><wp:inline xmlns:wp='{namespace}'>{content}</wp:inline></w:drawing></w:r>"
 
 
 def test_icons_in_cells_give_a_status() -> None:
@@ -278,7 +282,7 @@ def test_icons_in_cells_give_a_status() -> None:
         ),
         row("Paint the hall", cell(drawing("", disc)), cell(drawing("Photograph of the hall", points=300))),
     ]
-    data = docx(table(*rows, properties=LINES, grid=(3000, 1500, 1500)))
+    data = docx(table(*rows, properties=BORDERS, grid=(3000, 1500, 1500)))
     (found,) = [item for item in items(data) if isinstance(item, Table)]
-    drawn = {(c.row, c.column): [(s.fill, s.alt) for s in c.drawings] for c in found.cells if c.drawings}
-    assert drawn == {(1, 1): [(None, "Green circle")], (1, 2): [(None, "up arrow")], (2, 1): [(0xFF0000, None)]}
+    icons = {(c.row, c.column): [(s.fill, s.alt) for s in c.drawings] for c in found.cells if c.drawings}
+    assert icons == {(1, 1): [(None, "Green circle")], (1, 2): [(None, "up arrow")], (2, 1): [(0xFF0000, None)]}
