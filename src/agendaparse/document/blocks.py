@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from agendaparse.grammar.numbers.labels import Label
     from agendaparse.grammar.reports.labels import LabelText
 
-_NO_LETTERS = regex.compile(r"[\W_]+")
+_NOT_ALPHANUMERIC = regex.compile(r"[\W_]+")
 
 BlockKind = Literal["heading", "paragraph", "list_item"]
 FurnitureKind = Literal[
@@ -353,8 +353,8 @@ def is_bullet(label: str) -> bool:
 
 def lines_with(lines: Sequence[Line], text: str) -> Sequence[Line]:
     """Return the fewest consecutive lines that contain `text`, or all lines if it is not found."""
-    wanted = _letters_only(text)
-    texts = [_letters_only(line.text) for line in lines]
+    wanted = _alphanumeric_only(text)
+    texts = [_alphanumeric_only(line.text) for line in lines]
     at = "".join(texts).find(wanted)
     if at < 0 or not wanted:
         return lines
@@ -367,9 +367,9 @@ def lines_with(lines: Sequence[Line], text: str) -> Sequence[Line]:
 
 
 @lru_cache(maxsize=4096)  # the same lines are searched for every name in them
-def _letters_only(text: str) -> str:
+def _alphanumeric_only(text: str) -> str:
     """Letters and digits only, so that line ends and hyphens do not matter."""
-    return _NO_LETTERS.sub("", fold(text))
+    return _NOT_ALPHANUMERIC.sub("", fold(text))
 
 
 def boxes_by_page(

@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import NamedTuple
 
+MAX_SIDE_OVERLAP_PT = 2.0  # of two boxes that count as side by side
+
 
 class Box(NamedTuple):
     """A rectangle in points from the top left of the rotated page; `x0 <= x1` and `top <= bottom`."""
@@ -54,7 +56,9 @@ class Box(NamedTuple):
 
     def is_left_of(self, other: Box) -> bool:
         """Whether another box is to the right of it, in the same row."""
-        return other.x0 >= self.x1 - 2 and self.overlap_y(other) > 0.5 * min(self.height, other.height)
+        return other.x0 >= self.x1 - MAX_SIDE_OVERLAP_PT and self.overlap_y(other) > 0.5 * min(
+            self.height, other.height
+        )
 
     @staticmethod
     def around(boxes: Iterable[Box]) -> Box:
@@ -63,12 +67,7 @@ class Box(NamedTuple):
         if not others:
             return first
         x0, top, x1, bottom = first
-        for (
-            left,
-            upper,
-            right,
-            lower,
-        ) in others:  # this runs for every line and cell: `min` and `max` take twice as long
+        for left, upper, right, lower in others:  # a hot loop: `min` and `max` take twice as long
             x0 = left if left < x0 else x0
             top = upper if upper < top else top
             x1 = right if right > x1 else x1

@@ -12,7 +12,7 @@ GridKind = Literal["labels", "contacts", "form", "text", "layout", "list"]
 
 
 class Position(NamedTuple):
-    """What a block remembers of its neighbours when tables and columns are flattened into a list of blocks.
+    """A block's position among its neighbours, kept when tables and columns are flattened into a list of blocks.
 
     Attributes:
         table: The table it came from, or None.

@@ -15,11 +15,10 @@ TextLayer = Literal["native", "ocr", "mixed", "none"]
 
 MIN_IMAGE_SHARE = 0.5  # share of a page that pictures must cover for it to be mostly images
 MIN_SCAN_SHARE = 0.7  # the same share, above which a page with typed text in its margins is a scan
-STAMP_MARGIN, STAMP_WORDS = 0.12, 30  # the share of the page at each edge that can have stamps, and their most words
-MIN_OUTLINED_GLYPHS, MAX_GLYPH_HEIGHT = (
-    60,
-    40.0,
-)  # the fewest small drawings that are outlined text, and their greatest height in points
+STAMP_MARGIN = 0.12  # share of the page, at each edge, that can have stamps
+STAMP_WORDS = 30  # the most words in the stamps of a page
+MIN_OUTLINED_GLYPHS = 60  # small drawings on a page whose text is drawn as outlines
+MAX_GLYPH_HEIGHT = 40.0  # points
 
 
 @dataclass(slots=True)
@@ -88,8 +87,8 @@ class Page:
     @property
     def has_outlined_text(self) -> bool:
         """Whether the page's letters are drawn as shapes, so that it has visible words but no text."""
-        letters = (shape for shape in self.shapes if shape.kind == "drawing" and shape.box.height <= MAX_GLYPH_HEIGHT)
-        return not self.runs and sum(1 for _ in letters) >= MIN_OUTLINED_GLYPHS
+        glyphs = (shape for shape in self.shapes if shape.kind == "drawing" and shape.box.height <= MAX_GLYPH_HEIGHT)
+        return not self.runs and sum(1 for _ in glyphs) >= MIN_OUTLINED_GLYPHS
 
 
 @dataclass(slots=True)

@@ -14,7 +14,7 @@ class Tag:
         children: Child elements and leaves in printed order; a leaf is (PDF page, marked-content id).
         rowspan, colspan: Of a table cell.
         alt: Alternative text of a figure.
-        fill: Background 0xRRGGBB of a table cell, where the source says it and it need not be seen on the page.
+        fill: Background 0xRRGGBB of a table cell, if the source states it.
     """
 
     role: str

@@ -22,10 +22,10 @@ _BREAK_IN_WORD = regex.compile(r"(?<=\p{L}{4}) (?=(?:[b-hj-z]|[bcdfghjklmnpqrstv
 MAX_HEADER_ROWS = 3
 MAX_GROUP_WORDS = 25  # of the heading of a group of rows
 MAX_HEADER_WORDS = 5  # of a header that is not one of the usual ones
-FIGURE_SHARE = 0.4  # of the cells in a table of figures
+NUMERIC_SHARE = 0.4  # of the cells in a table of numbers
 
 
-class Heading(NamedTuple):
+class TableHeader(NamedTuple):
     """The top of a table.
 
     Attributes:
@@ -49,7 +49,7 @@ class TableText(NamedTuple):
 
 
 @dataclass
-class Row:
+class BodyRow:
     """A row of a table's body.
 
     Attributes:
@@ -68,7 +68,7 @@ class Row:
         return cell.text if cell is not None else ""
 
 
-def read_header(table: Table) -> Heading:
+def read_header(table: Table) -> TableHeader:
     """The captions and column headers of a table. A column without a header has an empty string."""
     rows, width = table.rows, table.width
     count = _count_header_rows(rows)
@@ -82,7 +82,7 @@ def read_header(table: Table) -> Heading:
     for cell in (cell for row in rows[len(captions) : count] for cell in row):
         for texts in levels[cell.column : cell.column + cell.colspan]:
             texts.append(cell.text)
-    return Heading(tuple(captions), tuple(map(_column_name, levels)), count)
+    return TableHeader(tuple(captions), tuple(map(_column_name, levels)), count)
 
 
 def cells_by_column(table: Table) -> list[dict[int, Cell]]:
@@ -129,14 +129,14 @@ def _count_header_rows(rows: Sequence[Sequence[Cell]]) -> int:
     first = next((n for n, row in enumerate(rows[:MAX_HEADER_ROWS]) if sum(bool(cell.text) for cell in row) > 1), 0)
     if count <= first < len(rows) - 1 and _names_columns(rows[first]):
         count = first + 1
-    count = max(count, _count_rows_above_figures(rows))
+    count = max(count, _count_rows_above_numbers(rows))
     while count and is_heading_row(rows[count - 1]) and not (_spans_table(rows[count - 1]) and first >= count):
         count -= 1  # the heading of the first group, unless it is a caption above the column headers
     return count
 
 
 def _count_marked_rows(rows: Sequence[Sequence[Cell]]) -> int:
-    """How many rows at the top are tagged as headers, name years or units, or are emphasised and have no figures."""
+    """How many rows at the top are tagged as headers, name years or units, or are emphasised and have no numbers."""
     top = rows[: min(MAX_HEADER_ROWS, len(rows) - 1)]
     for count, row in enumerate(top):
         filled = [cell for cell in row if cell.text]
@@ -144,7 +144,7 @@ def _count_marked_rows(rows: Sequence[Sequence[Cell]]) -> int:
             return count
         if all(cell.header for cell in filled) or _names_years_or_units(filled):
             continue
-        if any(map(_is_figure, filled)) or not _stands_out(filled, rows):
+        if any(map(_is_numeric, filled)) or not _is_emphasised(filled, rows):
             return count
     return len(top)
 
@@ -170,30 +170,30 @@ def _names_years_or_units(row: Sequence[Cell]) -> bool:
     )
 
 
-def _count_rows_above_figures(rows: Sequence[Sequence[Cell]]) -> int:
-    """How many rows of words are above the first row of figures, in a table that has many figures; else 0."""
+def _count_rows_above_numbers(rows: Sequence[Sequence[Cell]]) -> int:
+    """How many rows of words are above the first row of numbers, in a table that has many numbers; else 0."""
     for count, row in enumerate(rows[: MAX_HEADER_ROWS + 2]):
         filled = [cell for cell in row if cell.text]
         dated = count > 0 and bool(row) and _DATE.fullmatch(row[0].text) is not None  # a payment without its amount
-        if dated or any(_is_figure(cell) and any(map(str.isdecimal, cell.text)) for cell in filled):
-            return count if count and _has_many_figures(rows[count:]) else 0
+        if dated or any(_is_numeric(cell) and any(map(str.isdecimal, cell.text)) for cell in filled):
+            return count if count and _has_many_numbers(rows[count:]) else 0
         if not filled or (len(filled) == 1 and filled[0].colspan == 1):
             return 0
     return 0
 
 
-def _has_many_figures(rows: Sequence[Sequence[Cell]]) -> bool:
+def _has_many_numbers(rows: Sequence[Sequence[Cell]]) -> bool:
     cells = [cell for row in rows for cell in row if cell.text]
-    needed = ceil(FIGURE_SHARE * len(cells))
-    return len(list(islice(filter(_is_figure, cells), needed))) == needed
+    needed = ceil(NUMERIC_SHARE * len(cells))
+    return len(list(islice(filter(_is_numeric, cells), needed))) == needed
 
 
-def _is_figure(cell: Cell) -> bool:
+def _is_numeric(cell: Cell) -> bool:
     text = cell.text
     return not (FIGURE.fullmatch(text) is None or _YEAR.fullmatch(text) or names_unit(text))
 
 
-def _stands_out(row: Sequence[Cell], rows: Sequence[Sequence[Cell]]) -> bool:
+def _is_emphasised(row: Sequence[Cell], rows: Sequence[Sequence[Cell]]) -> bool:
     """Whether a row's texts are bold or shaded while most rows further down are not."""
     bold = all(cell.bold for cell in row)
     if not bold and any(cell.fill is None for cell in row):

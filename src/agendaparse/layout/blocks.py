@@ -14,7 +14,7 @@ from agendaparse.layout.continuation import completes_broken_word, continued_par
 from agendaparse.layout.labels import is_label
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.margins import Margins, baseline_of, size_of
-from agendaparse.layout.paragraphs import Candidate, Paragraph
+from agendaparse.layout.paragraphs import NextSegment, OpenParagraph
 from agendaparse.layout.tabbed_prose import join_tabbed_prose
 from agendaparse.layout.tolerances import ALIGNED_PT, MAX_LABEL_GAP_PT, SAME_ROW_EM
 
@@ -34,11 +34,11 @@ def blocks_from_lines(lines: Sequence[Line], page: int, column: Sequence[Line] =
     """
     if len(lines) == 1 and len(lines[0].segments) == 1 and lines[0].segments[0].text:  # most cells of tables
         return [make_block(lines)]
-    paragraphs: list[Paragraph] = []
-    still_open: list[Paragraph] = []
+    paragraphs: list[OpenParagraph] = []
+    still_open: list[OpenParagraph] = []
     margins = Margins([*lines, *column] if column else lines)
     for line in join_tabbed_prose(lines, margins):
-        started: list[Paragraph] = []  # on this line
+        started: list[OpenParagraph] = []  # on this line
         for candidate in _candidates(line, still_open, margins):
             paragraph = None if candidate.label else continued_paragraph(candidate, still_open, started, margins)
             if paragraph is None:
@@ -51,23 +51,23 @@ def blocks_from_lines(lines: Sequence[Line], page: int, column: Sequence[Line] =
     return [_finish(paragraph, page) for paragraph in _in_reading_order(paragraphs)]
 
 
-def _lifetime(paragraph: Paragraph, margins: Margins) -> float:
+def _lifetime(paragraph: OpenParagraph, margins: Margins) -> float:
     """How far below its last line a paragraph stays open, in points: a little more than one empty line."""
     return max(2 * paragraph.size + 4, margins.max_leading * paragraph.size)
 
 
-def _candidates(line: Line, paragraphs: Sequence[Paragraph], margins: Margins) -> list[Candidate]:
+def _candidates(line: Line, paragraphs: Sequence[OpenParagraph], margins: Margins) -> list[NextSegment]:
     pairs = list(_with_labels(line.segments, paragraphs, margins))
     lefts: list[float | None] = [(label or segment).box.x0 for segment, label in pairs[1:]]
     if pairs:
         lefts.append(_offset_neighbour(pairs[-1][0], paragraphs))
     return [
-        Candidate(segment, label, next_left, baseline_of(segment), size_of(segment))
+        NextSegment(segment, label, next_left, baseline_of(segment), size_of(segment))
         for (segment, label), next_left in zip(pairs, lefts, strict=True)
     ]
 
 
-def _offset_neighbour(segment: Segment, paragraphs: Sequence[Paragraph]) -> float | None:
+def _offset_neighbour(segment: Segment, paragraphs: Sequence[OpenParagraph]) -> float | None:
     """The left edge of a value that is beside a label but half a line higher, as in a vertically centred cell."""
     if not segment.text.endswith(":"):
         return None
@@ -77,7 +77,7 @@ def _offset_neighbour(segment: Segment, paragraphs: Sequence[Paragraph]) -> floa
 
 
 def _with_labels(
-    segments: Sequence[Segment], paragraphs: Sequence[Paragraph], margins: Margins
+    segments: Sequence[Segment], paragraphs: Sequence[OpenParagraph], margins: Margins
 ) -> Iterator[tuple[Segment, Segment | None]]:
     """The segments of a line, each with the number or bullet to its left."""
     label: Segment | None = None
@@ -97,24 +97,26 @@ def _with_labels(
         yield label, None
 
 
-def _ends_broken_word(segment: Segment, paragraphs: Sequence[Paragraph], margins: Margins) -> bool:
+def _ends_broken_word(segment: Segment, paragraphs: Sequence[OpenParagraph], margins: Margins) -> bool:
     """Whether what looks like a label is the end of a range or bracket above it: "(Pages 5 - / 12)"."""
     baseline = baseline_of(segment)
     return any(is_next_line(baseline, one, margins) and completes_broken_word(segment, one) for one in paragraphs)
 
 
-def _start(line: Candidate, started: Sequence[Paragraph], above: Sequence[Paragraph]) -> Paragraph:
+def _start(line: NextSegment, started: Sequence[OpenParagraph], above: Sequence[OpenParagraph]) -> OpenParagraph:
     left = line.segment.box.x0
-    row_label: Paragraph | None
+    row_label: OpenParagraph | None
     if started:
         row_label = started[0]
     else:  # a later paragraph of a row's value shares the label of the first
         row_label = next((one.row_label for one in reversed(above) if abs(one.left - left) <= 2 * ALIGNED_PT), None)
     neighbour = started[-1] if started else None
-    return Paragraph([line.segment], line.label, left, line.baseline, line.size, line.next_left, row_label, neighbour)
+    return OpenParagraph(
+        [line.segment], line.label, left, line.baseline, line.size, line.next_left, row_label, neighbour
+    )
 
 
-def _finish(paragraph: Paragraph, page: int) -> Block:
+def _finish(paragraph: OpenParagraph, page: int) -> Block:
     lines = [Line(page, [segment]) for segment in paragraph.segments]
     if paragraph.label is None:
         return make_block(lines)
@@ -122,9 +124,9 @@ def _finish(paragraph: Paragraph, page: int) -> Block:
     return make_block(lines, label=paragraph.label.text)
 
 
-def _in_reading_order(paragraphs: Sequence[Paragraph]) -> list[Paragraph]:
+def _in_reading_order(paragraphs: Sequence[OpenParagraph]) -> list[OpenParagraph]:
     """Sort from top to bottom, and paragraphs that start in one row from left to right."""
-    rows: list[list[Paragraph]] = []
+    rows: list[list[OpenParagraph]] = []
     for paragraph in sorted(paragraphs, key=lambda one: one.top):
         if rows and paragraph.top - rows[-1][0].top <= SAME_ROW_EM * rows[-1][0].size:
             rows[-1].append(paragraph)

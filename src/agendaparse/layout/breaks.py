@@ -14,6 +14,7 @@ _OPEN_END = re.compile(
     )$""",
     re.VERBOSE,
 )
+_SPACE_CHARS = 1.5  # allowed for the space before a word, in average characters
 _OPEN_END_CHARS = 32  # the pattern is searched for in this many characters at the end of a line
 
 
@@ -26,4 +27,4 @@ def had_room(above: Line | Segment, below: Line | Segment, limit: float) -> bool
     """Whether the first word of the line below would have fitted on the line above, up to the margin `limit`."""
     text = below.text
     character_width = below.box.width / max(len(text), 1)
-    return above.box.x1 + (len(text.split(" ", 1)[0]) + 1.5) * character_width * WORD_WIDTH_SLACK < limit
+    return above.box.x1 + (len(text.split(" ", 1)[0]) + _SPACE_CHARS) * character_width * WORD_WIDTH_SLACK < limit

@@ -23,7 +23,7 @@ _WORD = regex.compile(r"\p{L}{2,}")
 
 
 @dataclass(slots=True)
-class _Row:
+class _SplitLine:
     """One line of a page, split at a gutter."""
 
     line: Line
@@ -40,25 +40,25 @@ class _Row:
 
 
 @dataclass(slots=True)
-class Columns:
+class Band:
     """A horizontal band of a page. `right` is read after `left`, and is empty if the band has one column."""
 
     left: list[Line]
     right: list[Line]
 
 
-def find_columns(lines: Sequence[Line]) -> list[Columns]:
+def find_columns(lines: Sequence[Line]) -> list[Band]:
     """Split the lines of a page, which are in order from the top down, into bands of one column and of two."""
     for edge in _edges(lines):
         for start, end, rows in _two_column_bands(lines, edge):
             before, after = lines[:start], lines[end:]
-            two = Columns([_part_of_line(row.line, row.left) for row in rows if row.left], [])
+            two = Band([_part_of_line(row.line, row.left) for row in rows if row.left], [])
             two.right = [_part_of_line(row.line, row.right) for row in rows if row.right]
             return [*(find_columns(before) if before else []), two, *(find_columns(after) if after else [])]
-    return [Columns(list(lines), [])]
+    return [Band(list(lines), [])]
 
 
-def blocks_in_columns(columns: Sequence[Columns], page: int) -> list[Block]:
+def blocks_in_columns(columns: Sequence[Band], page: int) -> list[Block]:
     """The blocks of a page's bands, in reading order."""
     blocks: list[Block] = []
     for band in columns:
@@ -81,9 +81,9 @@ def _edges(lines: Sequence[Line]) -> Iterator[float]:
             yield float(edge)
 
 
-def _two_column_bands(lines: Sequence[Line], edge: float) -> Iterator[tuple[int, int, list[_Row]]]:
+def _two_column_bands(lines: Sequence[Line], edge: float) -> Iterator[tuple[int, int, list[_SplitLine]]]:
     """The ranges of lines that leave a gutter free to the left of `edge` and have prose on both sides of it."""
-    rows: list[_Row] = []
+    rows: list[_SplitLine] = []
     start = 0
     for i, line in enumerate([*lines, None]):
         row = _split_at_gutter(line, edge) if line is not None else None
@@ -97,9 +97,9 @@ def _two_column_bands(lines: Sequence[Line], edge: float) -> Iterator[tuple[int,
         rows, start = [], i + 1
 
 
-def _split_at_gutter(line: Line, edge: float) -> _Row | None:
+def _split_at_gutter(line: Line, edge: float) -> _SplitLine | None:
     """The line split at the gutter; None if text crosses the gutter."""
-    row = _Row(line, [], [])
+    row = _SplitLine(line, [], [])
     for run in line.runs:
         if run.box.x0 >= edge - COLUMN_EDGE_PT:
             row.right.append(run)
@@ -110,7 +110,7 @@ def _split_at_gutter(line: Line, edge: float) -> _Row | None:
     return row
 
 
-def _trimmed(rows: Sequence[_Row]) -> tuple[int, int]:
+def _trimmed(rows: Sequence[_SplitLine]) -> tuple[int, int]:
     """The range of rows without detached one-sided lines at either end, such as a date or a signature."""
     low, high = 0, len(rows)
     while high - low > 1 and _is_detached(rows[low], rows[low + 1 : high]):
@@ -120,7 +120,7 @@ def _trimmed(rows: Sequence[_Row]) -> tuple[int, int]:
     return low, high
 
 
-def _is_detached(row: _Row, others: Sequence[_Row]) -> bool:
+def _is_detached(row: _SplitLine, others: Sequence[_SplitLine]) -> bool:
     if row.left and row.right:
         return False
     same = (other for other in others if (other.left if row.left else other.right))

@@ -17,7 +17,7 @@ from agendaparse.layout import tolerances as limit
 from agendaparse.layout.breaks import had_room, needs_next_word
 from agendaparse.layout.labels import is_range, is_reference_number, split_label
 from agendaparse.layout.margins import Margins, ends_with_space
-from agendaparse.layout.paragraphs import Candidate, Paragraph
+from agendaparse.layout.paragraphs import NextSegment, OpenParagraph
 from agendaparse.layout.plain_text import grid_had_room, is_on_grid
 
 MAX_ROW_LABEL_WORDS = 4
@@ -33,8 +33,8 @@ _ENDS_IN_DASH = re.compile(
 
 
 def continued_paragraph(
-    line: Candidate, paragraphs: Sequence[Paragraph], started: Sequence[Paragraph], margins: Margins
-) -> Paragraph | None:
+    line: NextSegment, paragraphs: Sequence[OpenParagraph], started: Sequence[OpenParagraph], margins: Margins
+) -> OpenParagraph | None:
     """The nearest open paragraph that a segment continues, or None.
 
     Args:
@@ -43,7 +43,7 @@ def continued_paragraph(
         started: The paragraphs that start to its left on the same line.
         margins: The measurements of the page or cell.
     """
-    best: Paragraph | None = None
+    best: OpenParagraph | None = None
     for paragraph in paragraphs:
         nearer = best is None or paragraph.baseline > best.baseline
         if nearer and is_next_line(line.baseline, paragraph, margins) and _continues(line, paragraph, started, margins):
@@ -51,7 +51,7 @@ def continued_paragraph(
     return best
 
 
-def is_next_line(baseline: float, paragraph: Paragraph, margins: Margins) -> bool:
+def is_next_line(baseline: float, paragraph: OpenParagraph, margins: Margins) -> bool:
     """Whether a baseline is one line below the end of a paragraph."""
     widest = margins.max_leading * paragraph.size
     if paragraph.leading:
@@ -59,7 +59,7 @@ def is_next_line(baseline: float, paragraph: Paragraph, margins: Margins) -> boo
     return limit.MIN_LEADING_EM * paragraph.size < baseline - paragraph.baseline <= widest
 
 
-def completes_broken_word(segment: Segment, paragraph: Paragraph) -> bool:
+def completes_broken_word(segment: Segment, paragraph: OpenParagraph) -> bool:
     """Whether a paragraph stops in the middle of a word, address, range or bracket that this segment completes."""
     last = paragraph.segments[-1]
     if not segment.text or not _same_edge(segment.box.x0, paragraph.left):
@@ -72,7 +72,7 @@ def completes_broken_word(segment: Segment, paragraph: Paragraph) -> bool:
     return bracket >= 0 and ")" not in last.text[bracket:] and ")" in segment.text
 
 
-def _continues(line: Candidate, paragraph: Paragraph, started: Sequence[Paragraph], margins: Margins) -> bool:
+def _continues(line: NextSegment, paragraph: OpenParagraph, started: Sequence[OpenParagraph], margins: Margins) -> bool:
     if completes_broken_word(line.segment, paragraph):
         return True
     return (
@@ -99,7 +99,7 @@ def _same_edge(x: float, other: float | None) -> bool:
 # Style and alignment
 
 
-def _has_same_style(line: Candidate, paragraph: Paragraph) -> bool:
+def _has_same_style(line: NextSegment, paragraph: OpenParagraph) -> bool:
     same_size = abs(line.size - paragraph.size) <= limit.SAME_SIZE_PT
     return same_size and not _emphasis_changes(paragraph.segments[-1], line.segment)
 
@@ -135,7 +135,7 @@ def _has_one_weight(segment: Segment) -> bool:
     return len({run.style.bold for run in segment.runs}) == 1
 
 
-def _is_aligned(segment: Segment, paragraph: Paragraph, margins: Margins) -> bool:
+def _is_aligned(segment: Segment, paragraph: OpenParagraph, margins: Margins) -> bool:
     """Whether a segment is under a paragraph and shares its left edge, centre or right edge, indents aside."""
     box, last = segment.box, paragraph.segments[-1].box
     if box.overlap_x(last) <= 0 and box.overlap_x(paragraph.segments[0].box) <= 0:
@@ -156,14 +156,14 @@ def _is_aligned(segment: Segment, paragraph: Paragraph, margins: Margins) -> boo
     return right_aligned and shift < limit.MAX_RAGGED_LEFT_PT and paragraph.label is None
 
 
-def _wraps_under_label(segment: Segment, paragraph: Paragraph, label: Segment, margins: Margins) -> bool:
+def _wraps_under_label(segment: Segment, paragraph: OpenParagraph, label: Segment, margins: Margins) -> bool:
     """Whether a second line that starts left of the first belongs to it: the tab after a label may pass the indent."""
     if segment.box.x0 - label.box.x0 > limit.ALIGNED_PT:
         return True
     return _same_edge(segment.box.x0, label.box.x0) and _continues_sentence(paragraph.segments[0], segment, margins)
 
 
-def _is_indent(shift: float, segment: Segment, paragraph: Paragraph, margins: Margins) -> bool:
+def _is_indent(shift: float, segment: Segment, paragraph: OpenParagraph, margins: Margins) -> bool:
     """Whether a second line that is `shift` points right of the first shows a first-line or hanging indent."""
     if shift < 0:
         return -shift <= limit.MAX_FIRST_LINE_INDENT_PT and not paragraph.is_numbered
@@ -178,7 +178,7 @@ def _is_indent(shift: float, segment: Segment, paragraph: Paragraph, margins: Ma
 # What starts a new block
 
 
-def _starts_new_block(line: Candidate, paragraph: Paragraph) -> bool:
+def _starts_new_block(line: NextSegment, paragraph: OpenParagraph) -> bool:
     """Whether a segment has a label of its own, or the paragraph above is only the label of something else."""
     segment = line.segment
     if paragraph.next_left is not None:
@@ -192,12 +192,12 @@ def _starts_new_block(line: Candidate, paragraph: Paragraph) -> bool:
     return is_on_grid(segment) and _starts_text_row(line, paragraph)
 
 
-def _is_margin_number(paragraph: Paragraph) -> bool:
+def _is_margin_number(paragraph: OpenParagraph) -> bool:
     """Whether the paragraph is only a number such as "CAB12" or "99/23"."""
     return paragraph.label is None and len(paragraph.segments) == 1 and is_reference_number(paragraph.segments[0].text)
 
 
-def _is_mid_sentence(label: str, rest: str, paragraph: Paragraph) -> bool:
+def _is_mid_sentence(label: str, rest: str, paragraph: OpenParagraph) -> bool:
     """Whether what looks like a label is part of a sentence: "in item / 19.03.5 as a member"."""
     if label in DASH_BULLETS:
         return _is_mid_sentence_dash(rest, paragraph)
@@ -205,7 +205,7 @@ def _is_mid_sentence(label: str, rest: str, paragraph: Paragraph) -> bool:
     return after_word and label[0].isdecimal() and rest[:1].islower() and not paragraph.is_numbered
 
 
-def _is_mid_sentence_dash(rest: str, paragraph: Paragraph) -> bool:
+def _is_mid_sentence_dash(rest: str, paragraph: OpenParagraph) -> bool:
     last, label = paragraph.segments[-1], paragraph.label
     if rest[:1].isdecimal():  # "aged 18 / – 25", unless the paragraph is another point of a list
         return (label or paragraph.segments[0]).text[0] not in DASH_BULLETS and is_range(last.text, rest)
@@ -216,7 +216,7 @@ def _is_mid_sentence_dash(rest: str, paragraph: Paragraph) -> bool:
     return label.text[0].isdecimal() and rest[:1].islower()  # "4. Minute of 13 March / – submitted for approval"
 
 
-def _starts_text_row(line: Candidate, paragraph: Paragraph) -> bool:
+def _starts_text_row(line: NextSegment, paragraph: OpenParagraph) -> bool:
     """Whether a line of plain text starts a new row of labels and values; there rows are as close as lines."""
     text = line.segment.text
     if not text[0].isupper():
@@ -225,7 +225,7 @@ def _starts_text_row(line: Candidate, paragraph: Paragraph) -> bool:
     return aligned or _FIELD_LABEL.match(text) is not None
 
 
-def _starts_next_row(segment: Segment, paragraph: Paragraph, started: Sequence[Paragraph]) -> bool:
+def _starts_next_row(segment: Segment, paragraph: OpenParagraph, started: Sequence[OpenParagraph]) -> bool:
     """Whether a segment is the value of a new row, because another label starts to its left."""
     label = paragraph.row_label
     if label is None or not started or paragraph.segments[-1].text.endswith(","):
@@ -243,7 +243,7 @@ def _starts_next_row(segment: Segment, paragraph: Paragraph, started: Sequence[P
     return _is_next_row_of_names(segment, paragraph, started)
 
 
-def _is_next_row_of_names(segment: Segment, paragraph: Paragraph, started: Sequence[Paragraph]) -> bool:
+def _is_next_row_of_names(segment: Segment, paragraph: OpenParagraph, started: Sequence[OpenParagraph]) -> bool:
     """Whether a segment is the next name in the second of two columns beside one label."""
     neighbour = paragraph.neighbour
     if neighbour is None or neighbour is paragraph.row_label:
@@ -254,7 +254,7 @@ def _is_next_row_of_names(segment: Segment, paragraph: Paragraph, started: Seque
 # Wrapped lines and manual breaks
 
 
-def _was_wrapped(line: Candidate, paragraph: Paragraph, margins: Margins) -> bool:
+def _was_wrapped(line: NextSegment, paragraph: OpenParagraph, margins: Margins) -> bool:
     """Whether the last line of a paragraph was broken by the software and not by its author."""
     segment, last = line.segment, paragraph.segments[-1]
     if paragraph.next_left is not None and _is_side_heading(segment, paragraph, paragraph.next_left):
@@ -274,7 +274,7 @@ def _was_wrapped(line: Candidate, paragraph: Paragraph, margins: Margins) -> boo
     return not grid_had_room(last, segment, right)
 
 
-def _was_wrapped_in_print(line: Candidate, paragraph: Paragraph, margins: Margins) -> bool:
+def _was_wrapped_in_print(line: NextSegment, paragraph: OpenParagraph, margins: Margins) -> bool:
     segment, last = line.segment, paragraph.segments[-1]
     if (line.next_left is None or paragraph.next_left is None) and _continues_sentence(last, segment, margins):
         return True
@@ -287,7 +287,7 @@ def _was_wrapped_in_print(line: Candidate, paragraph: Paragraph, margins: Margin
     return not _next_word_fits(last, segment, _right_margin(line, paragraph, margins))
 
 
-def _right_margin(line: Candidate, paragraph: Paragraph, margins: Margins) -> float:
+def _right_margin(line: NextSegment, paragraph: OpenParagraph, margins: Margins) -> float:
     """How far right the last line of a paragraph could have run."""
     segment, last = line.segment, paragraph.segments[-1]
     # A trailing space shows a line that was too long. Large type is then compared only with lines of its own size.
@@ -301,18 +301,18 @@ def _right_margin(line: Candidate, paragraph: Paragraph, margins: Margins) -> fl
     return right
 
 
-def _is_side_heading(segment: Segment, paragraph: Paragraph, text_left: float) -> bool:
+def _is_side_heading(segment: Segment, paragraph: OpenParagraph, text_left: float) -> bool:
     """Whether a segment is under a bold numbered heading, in a column to the left of the text."""
     return segment.box.x1 <= text_left and segment.runs[0].style.bold and paragraph.bold and paragraph.is_numbered
 
 
-def _is_row_label(paragraph: Paragraph) -> bool:
+def _is_row_label(paragraph: OpenParagraph) -> bool:
     """Whether the paragraph may be the label of a row: a few words without a number, with something beside them."""
     short = paragraph.segments[-1].text.count(" ") < MAX_ROW_LABEL_WORDS
     return short and paragraph.next_left is not None and paragraph.label is None
 
 
-def _is_next_label(line: Candidate, paragraph: Paragraph) -> bool:
+def _is_next_label(line: NextSegment, paragraph: OpenParagraph) -> bool:
     """Whether the paragraph is the label of a row, and the segment has a value beside it in the same column."""
     return line.next_left is not None and _same_edge(line.next_left, paragraph.next_left) and _is_row_label(paragraph)
 
@@ -323,17 +323,17 @@ def _is_wrapped_label(last: Segment, segment: Segment) -> bool:
     return words.isupper() and words.endswith(":") and words.count(" ") < MAX_ROW_LABEL_WORDS
 
 
-def _is_standalone(line: Candidate, paragraph: Paragraph) -> bool:
+def _is_standalone(line: NextSegment, paragraph: OpenParagraph) -> bool:
     """Whether nothing is beside the segment or the paragraph."""
     return paragraph.row_label is None and line.next_left is None and paragraph.next_left is None
 
 
-def _is_centred(line: Candidate, paragraph: Paragraph) -> bool:
+def _is_centred(line: NextSegment, paragraph: OpenParagraph) -> bool:
     box, last = line.segment.box, paragraph.segments[-1].box
     return _is_standalone(line, paragraph) and not _same_edge(box.x0, last.x0) and _same_edge(box.mid_x, last.mid_x)
 
 
-def _has_no_column(line: Candidate, paragraph: Paragraph, margins: Margins) -> bool:
+def _has_no_column(line: NextSegment, paragraph: OpenParagraph, margins: Margins) -> bool:
     """Whether no sentence wraps at the segment's left edge, so that its lines do not show the width of a column."""
     left = line.segment.box.x0
     flush = _same_edge(left, paragraph.segments[-1].box.x0)

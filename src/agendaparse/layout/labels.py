@@ -10,6 +10,8 @@ from agendaparse.grammar.values import parse_int
 from agendaparse.grammar.vocabulary import cached
 
 MAX_NUMBER_CHARS = 12
+MAX_LABEL_CHARS = 14
+LABEL_SEARCH_CHARS = 40  # at the start of a text: its label, and enough words to confirm it
 SHORT_TEXT_CHARS = 8  # a text this short may be only a label: "xviii."
 
 _LAST_NUMBER = re.compile(r"(?<!\d)\d{1,4}$")
@@ -31,7 +33,7 @@ def _split(text: str) -> tuple[str | None, str]:
         return example.group().strip(), text[example.end() :]
     if not text or _starts_with_ordinary_word(text):
         return None, text
-    label = parse_label(text[:40])
+    label = parse_label(text[:LABEL_SEARCH_CHARS])
     if label is None:
         return None, text
     return label.raw.strip(), text[label.end :].lstrip()
@@ -47,7 +49,7 @@ def _starts_with_ordinary_word(text: str) -> bool:
 
 def is_label(text: str) -> bool:
     """Whether the whole text is a label."""
-    if len(text) > 14:
+    if len(text) > MAX_LABEL_CHARS:
         return False
     label, rest = _split(text)
     return label is not None and not rest

@@ -9,7 +9,7 @@ from agendaparse.document import Segment
 from agendaparse.layout.labels import split_label
 
 
-class Candidate(NamedTuple):
+class NextSegment(NamedTuple):
     """A segment that either continues an open paragraph or starts a new one.
 
     Attributes:
@@ -28,7 +28,7 @@ class Candidate(NamedTuple):
 
 
 @dataclass(slots=True)
-class Paragraph:
+class OpenParagraph:
     """A paragraph under construction.
 
     Attributes:
@@ -49,8 +49,8 @@ class Paragraph:
     baseline: float
     size: float
     next_left: float | None
-    row_label: Paragraph | None
-    neighbour: Paragraph | None
+    row_label: OpenParagraph | None
+    neighbour: OpenParagraph | None
     leading: float | None = None
 
     @property
@@ -73,7 +73,7 @@ class Paragraph:
         """Whether it has a number or bullet."""
         return self.label is not None or self.has_inline_label
 
-    def add(self, line: Candidate) -> None:
+    def add(self, line: NextSegment) -> None:
         """Append a line. The second line sets the left edge, because the first may be indented or hang."""
         x0 = line.segment.box.x0
         self.leading, self.baseline = line.baseline - self.baseline, line.baseline

@@ -18,15 +18,15 @@ from agendaparse.document import (
     PageLayout,
     Run,
 )
-from agendaparse.layout.aligned_tables.figures import choose_more_complete, find_figure_tables
 from agendaparse.layout.aligned_tables.headed import find_headed_tables, find_plain_text_tables
+from agendaparse.layout.aligned_tables.numeric import choose_more_complete, find_numeric_tables
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.columns import blocks_in_columns, find_columns
 from agendaparse.layout.conversion.pages import lay_out_conversion
 from agendaparse.layout.decoration import decorate
 from agendaparse.layout.furniture import take_furniture
 from agendaparse.layout.furniture.line_numbers import remove_line_numbers
-from agendaparse.layout.furniture.strips import Evidence
+from agendaparse.layout.furniture.strips import SourceTraits
 from agendaparse.layout.headings import mark_centred, mark_headings
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.structure_tree import drop_unclaimed_ids, ids_exclude_furniture, read_structure_tree
@@ -97,8 +97,8 @@ def _lay_out_pages(document: Document) -> list[PageLayout]:
 def _furniture(document: Document, grids: GridCache) -> dict[int, list[Furniture]]:
     """The furniture of each page. A source without pages has no margins, so `lay_out_conversion` finds it there."""
     if document.paged and document.furniture is None:
-        evidence = Evidence(document.drawn, document.measured, ids_exclude_furniture(document))
-        return take_furniture(document.pages, evidence, grids)
+        traits = SourceTraits(document.drawn, document.measured, ids_exclude_furniture(document))
+        return take_furniture(document.pages, traits, grids)
     by_page: dict[int, list[Furniture]] = defaultdict(list)
     for furniture in document.furniture or ():
         by_page[furniture.page].append(furniture)
@@ -138,12 +138,12 @@ def _items_by_geometry(page: Page, runs: list[Run], tagged_tables: Sequence[Box]
     rest = without(runs, [table for table in ruled if not table.is_partly_ruled])
     lines = lines_of(rest, page.number)
     columns = find_columns(lines)
-    figures = find_figure_tables(lines) if len(columns) == 1 and not columns[0].right else []
-    if partly_ruled and figures:
+    numeric = find_numeric_tables(lines) if len(columns) == 1 and not columns[0].right else []
+    if partly_ruled and numeric:
         # Rules at the header and the totals show only part of a table that the aligned numbers show in full.
-        ruled, figures = choose_more_complete(ruled, figures)
-    if partly_ruled or figures:
-        rest = without(runs, [*ruled, *figures])
+        ruled, numeric = choose_more_complete(ruled, numeric)
+    if partly_ruled or numeric:
+        rest = without(runs, [*ruled, *numeric])
         lines = lines_of(rest, page.number)
         columns = find_columns(lines)
     headed = find_headed_tables(lines)
@@ -154,7 +154,7 @@ def _items_by_geometry(page: Page, runs: list[Run], tagged_tables: Sequence[Box]
         *blocks_in_columns(columns, page.number),
         *(make_block([line]) for line in rotated_lines(rest, page.number)),
     ]
-    for found in (*ruled, *figures, *headed):
+    for found in (*ruled, *numeric, *headed):
         _insert(items, found.table)
     return items
 

@@ -7,9 +7,9 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 
 from agendaparse.document import Block, Box, Document, Furniture, Item, Page, Run, Table
-from agendaparse.layout.aligned_tables.figures import join_typed_rows
+from agendaparse.layout.aligned_tables.numeric import join_typed_rows
 from agendaparse.layout.lines import lines_of
-from agendaparse.layout.tables import GridCache, TaggedTables, is_figure
+from agendaparse.layout.tables import GridCache, TaggedTables, is_numeric
 from agendaparse.layout.tagged import TagFlow
 
 MIN_SPREADSHEET_LINES = 4
@@ -96,7 +96,7 @@ def _is_pasted_spreadsheet(block: Block) -> bool:
     """Whether what is tagged as one paragraph is columns of numbers, which geometry reads better."""
     if len(block.lines) < MIN_SPREADSHEET_LINES:
         return False
-    numbers = [segment for line in block.lines for segment in line.segments[1:] if is_figure(segment.text)]
+    numbers = [segment for line in block.lines for segment in line.segments[1:] if is_numeric(segment.text)]
     return len(numbers) >= MIN_NUMBERS_PER_LINE * len(block.lines)
 
 

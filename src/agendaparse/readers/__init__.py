@@ -11,7 +11,7 @@ from typing import Literal
 
 from agendaparse.document import Document
 from agendaparse.errors import EncryptedError, UsageError
-from agendaparse.readers.containers import ENCRYPTED, look_inside
+from agendaparse.readers.containers import ENCRYPTED, identify_container
 from agendaparse.readers.second_tables import camelot_reader
 from agendaparse.readers.source import Source, SourceLike, identify, open_source
 from agendaparse.readers.unsupported import unsupported_error
@@ -122,6 +122,6 @@ def _media_type(source: Source, form: str | None) -> str:
         return FORMS[form]
     kind = identify(source.head)
     if kind in ("application/zip", "application/msword"):
-        return look_inside(source, kind)
+        return identify_container(source, kind)
     # The first bytes of a text may be too few to detect its format.
     return identify(source.text_content()) if kind in _TEXTS else kind

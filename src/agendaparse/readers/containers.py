@@ -27,7 +27,7 @@ _STREAMS = {
 BROKEN = (zipfile.BadZipFile, zlib.error, EOFError, OSError, NotImplementedError, RuntimeError, ValueError)
 
 
-def look_inside(source: Source, kind: str) -> str:
+def identify_container(source: Source, kind: str) -> str:
     """Return the media type of a container's content, or `kind` if it cannot be detected.
 
     Args:

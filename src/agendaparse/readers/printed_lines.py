@@ -37,14 +37,14 @@ _YEAR = regex.compile(r"(?:19|20)\d\d\b")
 _UPPER_CASE_LABEL = regex.compile(r"\p{Lu}[\p{Lu} /]{3,40}:")
 
 
-class Paragraph(NamedTuple):
+class PrintedParagraph(NamedTuple):
     """The lines of one printed paragraph, with their markup, or a page number."""
 
     lines: list[str]
     is_page_number: bool = False
 
 
-class _Line(NamedTuple):
+class _MarkdownLine(NamedTuple):
     """A line of Markdown, its text without markup, whether all of it is bold, and its printed width in characters."""
 
     source: str
@@ -71,21 +71,21 @@ def _is_mid_sentence(above: str, below: str) -> bool:
     return (starts_lower and not _SENTENCE_END.search(above)) or (ends_mid_phrase(above) and above[-1].isalpha())
 
 
-def printed_paragraphs(text: str) -> list[Paragraph]:
+def printed_paragraphs(text: str) -> list[PrintedParagraph]:
     """Group the lines of a text into paragraphs. A page number that interrupts a paragraph is put after it."""
     lines = list(_lines(text))
     usual_width = median([line.width for line in lines if _is_long_prose(line.text)] or [0.0])
-    paragraphs: list[Paragraph] = []
+    paragraphs: list[PrintedParagraph] = []
     open_lines: list[str] = []  # of the paragraph that may continue
     last = 0  # the index of its last line
     for index, line in enumerate(lines):
         if _PAGE_RULE.fullmatch(line.source):
             continue
         if _is_page_number(lines, index):
-            paragraphs.append(Paragraph([line.text], is_page_number=True))
+            paragraphs.append(PrintedParagraph([line.text], is_page_number=True))
             continue
         if not (open_lines and _continues(lines[last], line, max(_margin(lines, last), usual_width))):
-            paragraphs.append(Paragraph([line.source]))
+            paragraphs.append(PrintedParagraph([line.source]))
             open_lines = [] if _BLOCK_SYNTAX.match(line.source) else paragraphs[-1].lines
         elif len(open_lines) == 1 and _LONE_NUMBER.fullmatch(lines[last].text):
             open_lines[0] += f" {line.source}"
@@ -95,7 +95,7 @@ def printed_paragraphs(text: str) -> list[Paragraph]:
     return paragraphs
 
 
-def _lines(text: str) -> Iterator[_Line]:
+def _lines(text: str) -> Iterator[_MarkdownLine]:
     """Each line with text. The lines of a table stay together."""
     for part in text.split("\n\n"):
         sources = [line.strip() for line in part.split("\n") if line.strip()]
@@ -103,20 +103,20 @@ def _lines(text: str) -> Iterator[_Line]:
         for source in [part.strip("\n")] if is_table else sources:
             plain = " ".join(_MARKUP.sub("", source).split()) or source
             bold = "**" in source and not any(map(str.isalpha, "".join(source.split("**")[::2])))
-            yield _Line(source, plain, bold, printed_length(plain) * (BOLD_WIDTH if bold else 1))
+            yield _MarkdownLine(source, plain, bold, printed_length(plain) * (BOLD_WIDTH if bold else 1))
 
 
-def _is_page_number(lines: Sequence[_Line], index: int) -> bool:
+def _is_page_number(lines: Sequence[_MarkdownLine], index: int) -> bool:
     beside_rule = any(_PAGE_RULE.fullmatch(line.source) for line in lines[max(index - 1, 0) : index + 2])
     return beside_rule and _PAGE_NUMBER.fullmatch(lines[index].text) is not None
 
 
-def _margin(lines: Sequence[_Line], index: int) -> float:
+def _margin(lines: Sequence[_MarkdownLine], index: int) -> float:
     nearby = lines[max(index - NEARBY_LINES, 0) : index + NEARBY_LINES + 1]
     return max((line.width for line in nearby if _is_long_prose(line.text) and "http" not in line.text), default=0.0)
 
 
-def _continues(above: _Line, below: _Line, margin: float) -> bool:
+def _continues(above: _MarkdownLine, below: _MarkdownLine, margin: float) -> bool:
     """Whether a line belongs to the paragraph of the line above it."""
     if _starts_block(below) or "___" in above.text:
         return False
@@ -135,13 +135,13 @@ def _continues(above: _Line, below: _Line, margin: float) -> bool:
     return _is_mid_sentence(above.text, below.text) or (is_full and not _emphasis_changes(above, below))
 
 
-def _starts_block(line: _Line) -> bool:
+def _starts_block(line: _MarkdownLine) -> bool:
     """Whether a line is not prose, starts with the label of a field, or is a line to sign on."""
     is_field = _BOLD_LEAD.match(line.source) or _UPPER_CASE_LABEL.match(line.text)
     return bool(_BLOCK_SYNTAX.match(line.source) or is_field) or "___" in line.text
 
 
-def _is_full(above: _Line, below: _Line, margin: float) -> bool:
+def _is_full(above: _MarkdownLine, below: _MarkdownLine, margin: float) -> bool:
     """Whether the first word of a line may not have fitted on the line above."""
     needed = above.width + printed_length(" " + below.text.partition(" ")[0])
     share = FULL_LIST_SHARE if above.text.count(",") > 2 else FULL_SHARE
@@ -156,6 +156,6 @@ def _is_numbered(text: str, *, after_initial: bool) -> bool:
     return not (after_initial and label.raw[0].isupper())
 
 
-def _emphasis_changes(above: _Line, below: _Line) -> bool:
+def _emphasis_changes(above: _MarkdownLine, below: _MarkdownLine) -> bool:
     """Whether a wholly bold line meets a wholly plain one, as at the start or end of a heading."""
     return (above.bold and "**" not in below.source) or (below.bold and not above.source.endswith("**"))

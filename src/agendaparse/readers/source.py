@@ -52,6 +52,7 @@ _QUOTED = regex.compile(r"\"[^\"]*\"")
 SAMPLE = 20_000  # characters that are examined to detect CSV or code
 MIN_CODE_BRACES = 0.003  # braces per character, above which a text is code
 CODE = "text/x-code"
+MARKUP_OPENING_CHARS = 2000  # that hold the declaration and root element of HTML or XML
 MIN_CSV_LINES = 3
 _ALTO = regex.compile(r"<(?:\w+:)?alto[\s>]")
 _HOCR = regex.compile(r"class\s*=\s*[\"']ocr(?:_page|x_word|_line)\b")
@@ -138,17 +139,8 @@ codecs.register_error(_WINDOWS_FALLBACK, _as_windows)
 def identify_text(text: str) -> str:
     """Detect the format of a text: HTML, hOCR, ALTO, Markdown, plain text or an unsupported one."""
     start = text.lstrip()
-    opening = start[:2000].lower()
-    if _ALTO.search(opening):
-        return "application/alto+xml"
-    if opening.startswith(("<!doctype html", "<html")) or (opening.startswith("<?xml") and "<html" in opening):
-        return "text/vnd.hocr+html" if _HOCR.search(text) else "text/html"
-    if opening.startswith("<svg") or (opening.startswith("<?xml") and "<svg" in opening):
-        return "image/svg+xml"
-    if "<pdf2xml" in opening:
-        return "application/pdf2xml+xml"
-    if opening.startswith("<?xml"):
-        return "application/xml"
+    if markup := _identify_markup(text, start[:MARKUP_OPENING_CHARS].lower()):
+        return markup
     if is_web_archive(start):
         return "text/html"
     if _JSON.match(start):
@@ -161,6 +153,21 @@ def identify_text(text: str) -> str:
     if start.startswith("<") and _TAG.match(start) and markdown_score < 2:
         return "text/vnd.hocr+html" if _HOCR.search(text) else "text/html"
     return "text/markdown" if markdown_score >= 2 else "text/plain"
+
+
+def _identify_markup(text: str, opening: str) -> str | None:
+    """The format of a text whose lower-case `opening` declares it to be HTML or XML; None for any other."""
+    if _ALTO.search(opening):
+        return "application/alto+xml"
+    if opening.startswith(("<!doctype html", "<html")) or (opening.startswith("<?xml") and "<html" in opening):
+        return "text/vnd.hocr+html" if _HOCR.search(text) else "text/html"
+    if opening.startswith("<svg") or (opening.startswith("<?xml") and "<svg" in opening):
+        return "image/svg+xml"
+    if "<pdf2xml" in opening:
+        return "application/pdf2xml+xml"
+    if opening.startswith("<?xml"):
+        return "application/xml"
+    return None
 
 
 def _is_code(text: str) -> bool:

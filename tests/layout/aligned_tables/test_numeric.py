@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.layout.aligned_tables.figures import find_figure_tables, join_typed_rows
+from agendaparse.layout.aligned_tables.numeric import find_numeric_tables, join_typed_rows
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
 from tests.layout.tables.build import Canvas, texts_of
@@ -16,7 +16,7 @@ def tables_in(rows, xs, step=14):
         for x, words in zip(xs, row, strict=False):
             if words:
                 canvas.write(x, 100 + step * i, words)
-    return [f.table for f in find_figure_tables(lines_of(canvas.page.runs, 1))]
+    return [f.table for f in find_numeric_tables(lines_of(canvas.page.runs, 1))]
 
 
 def test_aligned_numbers_are_a_table():
@@ -132,7 +132,7 @@ def test_a_title_above_mixed_columns_is_not_a_header():
     ):
         for x, words in zip([60, 180, 260, 340], row, strict=True):
             canvas.write(x, 100 + 14 * i, words)
-    (table,) = (f.table for f in find_figure_tables(lines_of(canvas.page.runs, 1)))
+    (table,) = (f.table for f in find_numeric_tables(lines_of(canvas.page.runs, 1)))
     assert texts_of(table)[0] == ["Quay", "Berths", "Start", "Owner"]
 
 
@@ -141,7 +141,7 @@ def test_blank_lines_and_headings_do_not_split_a_table():
     for y, row in [(100, ["Parks", "120"]), (114, ["Roads", "4"]), (150, ["Central costs"]), (190, ["Staff", "65"])]:
         for x, words in zip([60, 300], row, strict=False):
             canvas.write(x, y, words)
-    (table,) = (f.table for f in find_figure_tables(lines_of(canvas.page.runs, 1)))
+    (table,) = (f.table for f in find_numeric_tables(lines_of(canvas.page.runs, 1)))
     assert texts_of(table) == [["Parks", "120"], ["Roads", "4"], ["Central costs", ""], ["Staff", "65"]]
 
 
@@ -154,7 +154,7 @@ def test_an_amount_in_the_same_run_as_its_label_is_a_separate_cell():
     joined = canvas.page.runs[0]
     joined.text, joined.box = "Larchford 1,208.09", joined.box._replace(x1=canvas.page.runs[1].box.x1)
     del canvas.page.runs[1]
-    (table,) = (f.table for f in find_figure_tables(lines_of(canvas.page.runs, 1)))
+    (table,) = (f.table for f in find_numeric_tables(lines_of(canvas.page.runs, 1)))
     assert texts_of(table) == rows
 
 
@@ -171,7 +171,7 @@ def test_payments_typed_with_spaces_are_read_by_their_columns():
     ):
         for x, words in row:
             canvas.write(x, 100 + 14 * y, words)
-    (table,) = find_figure_tables(lines_of(canvas.page.runs, 1))
+    (table,) = find_numeric_tables(lines_of(canvas.page.runs, 1))
     assert texts_of(table.table) == [
         ["Ann Ash and Sons", "Larch", "£ 48.00"],
         ["Oak Council", "Costs of the election", "£ 105.00"],
@@ -213,6 +213,6 @@ def test_headers_in_one_run_are_split_at_the_headers_below():
             canvas.write(start * 4.5, y, words)
             run = canvas.page.runs[-1]
             run.box = run.box._replace(x1=(start + (49 if len(words) > 9 else 5.5)) * 4.5)
-    (table,) = (f.table for f in find_figure_tables(lines_of(canvas.page.runs, 1)))
+    (table,) = (f.table for f in find_numeric_tables(lines_of(canvas.page.runs, 1)))
     headers = ["Forecast", "Forecast", "Q3 Forecast", "Outturn", "Current"]
     assert texts_of(table)[0] == ["", *(f"{header} £000's" for header in headers)]

@@ -12,7 +12,7 @@ from agendaparse.extractors.rag.build import build_table
 from agendaparse.extractors.rag.legend import read_key
 from agendaparse.extractors.rag.period import PeriodFinder
 from agendaparse.extractors.rag.structure import read_structure
-from agendaparse.extractors.rag.tables import FoundTable, find_tables
+from agendaparse.extractors.rag.tables import FoundRagTable, find_tables
 from agendaparse.extractors.rag.totals import Totals, read_totals
 from agendaparse.models.rag import RagTable
 from agendaparse.split.paper import Paper
@@ -24,7 +24,7 @@ NOT_READ = frozenset({"front_sheet", "minutes", "blank"})
 
 
 def holds_status(table: Table) -> bool:
-    """Whether a table rates its rows or counts such ratings, and so is not an ordinary table."""
+    """Whether a table is a RAG table or counts the statuses of one, and so is not an ordinary table."""
     return bool(read_totals(table)) or read_structure(table) is not None
 
 
@@ -38,17 +38,17 @@ def cell_roles(items: Sequence[Item]) -> dict[int, Role]:
     roles: dict[int, Role] = {}
     for structure in (found.structure for found in _found_tables(items)):
         for name, column in structure.fields.items():
-            header = structure.heading.columns[column]
+            header = structure.header.columns[column]
             reason = f"its column is headed “{header}”" if header else "the position and content of its column"
             blocks = (block for row in structure.rows if column in row.cells for block in row.cells[column].blocks)
             roles |= dict.fromkeys(map(id, blocks), Role(name.replace("_", " "), reason))
     return roles
 
 
-def _found_tables(items: Sequence[Item]) -> list[FoundTable]:
+def _found_tables(items: Sequence[Item]) -> list[FoundRagTable]:
     if not any(isinstance(item, Table) for item in items):
         return []
-    return [found for found in find_tables(items, read_key(items)) if isinstance(found, FoundTable)]
+    return [found for found in find_tables(items, read_key(items)) if isinstance(found, FoundRagTable)]
 
 
 def extract_rag_tables(papers: Sequence[Paper], ctx: Context) -> tuple[RagTable, ...]:
@@ -96,5 +96,5 @@ def _tables_of_item(papers: Sequence[Paper], ctx: Context) -> Iterator[RagTable]
 def _summary(totals: Sequence[Totals], title: str | None) -> dict[str, int] | None:
     """The totals labelled with a table's title, else the only unlabelled ones printed since the previous table."""
     unlabelled = [one for one in totals if one.label is None]
-    matching = [one for one in totals if one.count(title or "")] or (unlabelled if len(unlabelled) == 1 else [])
+    matching = [one for one in totals if one.match_title(title or "")] or (unlabelled if len(unlabelled) == 1 else [])
     return matching[0].counts if matching else None

@@ -1,6 +1,6 @@
 """Indicators, actions or risks printed one to a box. Each box is unfolded into a row of one table.
 
-A scorecard box has a title row and labelled figures. A form has a label beside each value, including its title and its
+A scorecard box has a title row and labelled numbers. A form has a label beside each value, including its title and its
 status.
 """
 
@@ -11,31 +11,31 @@ from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Cell, Table
-from agendaparse.extractors.printed_tables import Heading, Row, is_heading_row
+from agendaparse.extractors.printed_tables import BodyRow, TableHeader, is_heading_row
 from agendaparse.extractors.rag.cells import GRADES, fill_status
 from agendaparse.extractors.rag.status import directions, read_cell, read_named
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.tables.columns import Role, column_role, is_known_header
+from agendaparse.grammar.tables.columns import ColumnRole, column_role, is_known_header
 
 MAX_ROWS = 8  # of a scorecard box
 MAX_FORM_ROWS = 20  # of a form
 MAX_LABEL = 40  # characters
-UNNAMED: tuple[Role, ...] = ("title", "status", "direction")
+UNNAMED: tuple[ColumnRole, ...] = ("title", "status", "direction")
 """The roles of the first columns, which a box prints without labels. The labelled values follow."""
 
 _BOUND = regex.compile(r"(?:floor|lower|upper|minimum|tolerance|threshold|benchmark|national)\b.*", regex.IGNORECASE)
-_FIGURE = regex.compile(r"[^\p{L}]*\d.{0,40}|n/?a|tbc|-|–", regex.IGNORECASE)
+_VALUE_TEXT = regex.compile(r"[^\p{L}]*\d.{0,40}|n/?a|tbc|-|–", regex.IGNORECASE)
 _LABELLED = regex.compile(
     r"""(?: (?P<name>\p{L}[^:]{1,38}?)\s*:\s*                                   # Target: 90%
           | (?P<name>Latest|Target|Actual|Previous)\ (?=£?\d)(?!20\d\d|\d\d/)   # Target 90%, but not Target 2031/32
         )(?P<value>\S.*)""",
     regex.DOTALL | regex.VERBOSE,
 )
-_FIGURE_ROLES = ("target", "actual", "previous", "period")
+_VALUE_ROLES = ("target", "actual", "previous", "period")
 _TEXT_ROLES = ("lead", "due", "partners", "commentary")
 
-Box = Sequence[Sequence[Cell]]
-Unfolded = tuple[Heading, list[Row]]
+BoxRows = Sequence[Sequence[Cell]]
+Unfolded = tuple[TableHeader, list[BodyRow]]
 
 
 def unfold(table: Table) -> Unfolded | None:
@@ -46,21 +46,23 @@ def unfold(table: Table) -> Unfolded | None:
 def join_boxes(parts: Sequence[Unfolded]) -> Unfolded:
     """One table of several, with a column for every label that any of them has."""
     first = len(UNNAMED)
-    names = list(dict.fromkeys(name for heading, _ in parts for name in heading.columns[first:]))
-    rows: list[Row] = []
-    for heading, unfolded in parts:
-        columns = [*range(first), *(first + names.index(name) for name in heading.columns[first:])]
+    names = list(dict.fromkeys(name for header, _ in parts for name in header.columns[first:]))
+    rows: list[BodyRow] = []
+    for header, unfolded in parts:
+        columns = [*range(first), *(first + names.index(name) for name in header.columns[first:])]
         for row in unfolded:
             cells = {columns[n]: replace(cell, row=len(rows)) for n, cell in row.cells.items()}
-            rows.append(Row(cells, row.own, None))
-    return Heading((), ("",) * first + tuple(names), 0), rows
+            rows.append(BodyRow(cells, row.own, None))
+    return TableHeader((), ("",) * first + tuple(names), 0), rows
 
 
-def _as_row(box: Box, unnamed: dict[Role, Cell], labelled: dict[str, Cell]) -> Unfolded:
+def _as_row(box: BoxRows, unnamed: dict[ColumnRole, Cell], labelled: dict[str, Cell]) -> Unfolded:
     cells = {UNNAMED.index(role): cell for role, cell in unnamed.items()} | dict(
         enumerate(labelled.values(), len(UNNAMED))
     )
-    return Heading((), ("",) * len(UNNAMED) + tuple(labelled), 0), [Row(cells, [c for row in box for c in row], None)]
+    return TableHeader((), ("",) * len(UNNAMED) + tuple(labelled), 0), [
+        BodyRow(cells, [c for row in box for c in row], None)
+    ]
 
 
 def _unfold_scorecard(table: Table) -> Unfolded | None:
@@ -70,7 +72,7 @@ def _unfold_scorecard(table: Table) -> Unfolded | None:
     starts = [number for number in range(len(table.rows)) if _starts_box(table, number)]
     boxes = [table.rows[start:end] for start, end in pairwise([*starts, len(table.rows)])]
     labelled = [dict(_labelled_values(box)) for box in boxes]
-    if len(table.rows) > MAX_ROWS * len(starts) or min(sum(map(_names_figure, one)) for one in labelled) < 2:
+    if len(table.rows) > MAX_ROWS * len(starts) or min(sum(map(_is_value_label, one)) for one in labelled) < 2:
         return None
     if not any(column_role(name) in ("actual", "period") for one in labelled for name in one):
         return None
@@ -78,12 +80,12 @@ def _unfold_scorecard(table: Table) -> Unfolded | None:
 
 
 def _starts_box(table: Table, number: int) -> bool:
-    """Whether a row starts a box: a title beside its rating, or a title across the labels of figures."""
+    """Whether a row starts a box: a title beside its rating, or a title across the labels of numbers."""
     row, below = table.rows[number], table.rows[number + 1 : number + 2]
     if _rating(row) is not None:
         return True
     return is_heading_row(row) and any(
-        sum(_names_figure(cell.text) for cell in names) > 1 and not any(column_role(c.text) == "title" for c in names)
+        sum(_is_value_label(cell.text) for cell in names) > 1 and not any(column_role(c.text) == "title" for c in names)
         for names in below
     )
 
@@ -92,11 +94,13 @@ def _rating(row: Sequence[Cell]) -> Cell | None:
     """The only cell of a row that names a status, beside a title."""
     if not row or " " not in row[0].text:
         return None
-    rated = [cell for cell in row if read_named(cell, standalone=True) is not None and not _LABELLED.match(cell.text)]
-    return rated[0] if len(rated) == 1 and row[0] is not rated[0] else None
+    statuses = [
+        cell for cell in row if read_named(cell, standalone=True) is not None and not _LABELLED.match(cell.text)
+    ]
+    return statuses[0] if len(statuses) == 1 and row[0] is not statuses[0] else None
 
 
-def _unlabelled(box: Box) -> Iterator[tuple[Role, Cell]]:
+def _unlabelled(box: BoxRows) -> Iterator[tuple[ColumnRole, Cell]]:
     """The title, status and direction of a scorecard box."""
     row, *below = box
     yield "title", row[0]
@@ -107,7 +111,7 @@ def _unlabelled(box: Box) -> Iterator[tuple[Role, Cell]]:
     yield from (("direction", cell) for cell in row[1:] if directions(cell))
 
 
-def _labelled_values(box: Box) -> Iterator[tuple[str, Cell]]:
+def _labelled_values(box: BoxRows) -> Iterator[tuple[str, Cell]]:
     """The labels of a box with their values. A label is above its value, left of it, or before it in its cell."""
     cells = {(cell.row, cell.column): cell for row in box for cell in row}
     for cell in cells.values():
@@ -122,16 +126,16 @@ def _labelled_values(box: Box) -> Iterator[tuple[str, Cell]]:
 
 
 def _is_value(text: str, label: str) -> bool:
-    """Whether a text can be the value of a label: a figure, or words that are not a label themselves."""
+    """Whether a text can be the value of a label: a number, or words that are not a label themselves."""
     if _LABELLED.fullmatch(label):
         return False
-    if _names_figure(label):
-        return _FIGURE.fullmatch(text) is not None
-    return column_role(label) in _TEXT_ROLES and bool(text) and column_role(text) is None and not _names_figure(text)
+    if _is_value_label(label):
+        return _VALUE_TEXT.fullmatch(text) is not None
+    return column_role(label) in _TEXT_ROLES and bool(text) and column_role(text) is None and not _is_value_label(text)
 
 
-def _names_figure(text: str) -> bool:
-    return any(map(str.isalpha, text)) and (column_role(text) in _FIGURE_ROLES or _BOUND.fullmatch(text) is not None)
+def _is_value_label(text: str) -> bool:
+    return any(map(str.isalpha, text)) and (column_role(text) in _VALUE_ROLES or _BOUND.fullmatch(text) is not None)
 
 
 def _unfold_forms(table: Table) -> Unfolded | None:

@@ -6,15 +6,15 @@ from dataclasses import replace
 
 from agendaparse.document import Cell
 from agendaparse.extractors.context import Context
-from agendaparse.extractors.printed_tables import Row
+from agendaparse.extractors.printed_tables import BodyRow
 from agendaparse.extractors.rag.cells import GRADES, arrow_in, fill_status, icon_colour, text_colour_status
 from agendaparse.extractors.rag.fields import PeriodColumns
 from agendaparse.extractors.rag.refs import repair_refs, split_refs
-from agendaparse.extractors.rag.status import Reading, directions, read_cell
+from agendaparse.extractors.rag.status import CellStatus, directions, read_cell
 from agendaparse.extractors.rag.structure import RagStructure
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import name_colour
-from agendaparse.grammar.tables.columns import Role
+from agendaparse.grammar.tables.columns import ColumnRole
 from agendaparse.grammar.tables.indicator_values import split_status, split_tolerance
 from agendaparse.grammar.tables.status import Direction, Status, has_words, read_status
 from agendaparse.grammar.text import fold
@@ -26,7 +26,7 @@ _NAMES_TOLERANCE = regex.compile(r"floor|tolerance|threshold", regex.IGNORECASE)
 _COLOUR_DIRECTIONS: dict[str | None, Direction] = {"green": "improving", "red": "worsening"}
 MAX_STATUS_WORDS = 6  # of a printed status whose meaning is unknown
 
-Values = dict[Role, str | None]
+Values = dict[ColumnRole, str | None]
 """The text of each field of a row."""
 
 
@@ -36,7 +36,7 @@ def build_table(described: RagTable, structure: RagStructure, ctx: Context) -> R
     refs = repair_refs([(one.get("ref") or "", one["group"]) for one in values])
     builder = _RowBuilder(structure, ctx)
     rows = (builder.build(row, one, ref) for row, one, ref in zip(structure.rows, values, refs, strict=True))
-    columns = tuple(filter(None, structure.heading.columns))
+    columns = tuple(filter(None, structure.header.columns))
     return described.model_copy(update={"columns": columns, "rows": tuple(row for row in rows if row is not None)})
 
 
@@ -64,17 +64,17 @@ class _RowBuilder:
         self._ctx = ctx
         self._key = structure.columns[0].key
         self._names = _column_names(structure)
-        headers = (structure.heading.columns[self._fields[role]] for role in ("title", "status"))
+        headers = (structure.header.columns[self._fields[role]] for role in ("title", "status"))
         self._of_risk = any(regex.search(r"\b(?:risks?|residual)\b", fold(header)) for header in headers)
         self._coloured_arrows = self._arrow_colours_show_direction()
 
-    def build(self, row: Row, values: Values, ref: str | None) -> RagRow | None:
+    def build(self, row: BodyRow, values: Values, ref: str | None) -> RagRow | None:
         """The model of a row; None for a total or an empty row."""
         name = ref or (values["title"] or "a row")[:60]
         reading = self._status(row, values, name)
         raw = (reading.raw if reading else None) or _unknown_status(values["status"], self._fields)
         status = reading.status if reading else None
-        if ref is None and _is_total_or_blank(row, values["title"], rated=status is not None):
+        if ref is None and _is_total_or_blank(row, values["title"], has_status=status is not None):
             return None
         printed_ref = values.get("ref")
         if ref != (printed_ref and printed_ref.rstrip(".")):
@@ -97,20 +97,20 @@ class _RowBuilder:
             partners=values.get("partners"),
             target=target,
             tolerance=values.get("tolerance") or tolerance,
-            actual=_figure(values.get("actual")),
-            previous=_figure(values.get("previous")),
+            actual=_result_text(values.get("actual")),
+            previous=_result_text(values.get("previous")),
             history=tuple(filter(None, (self._period(row, period) for period in self._structure.periods))),
             commentary=values.get("commentary", reading.rest if reading else None) or None,
             cells={name: row.text(index) for index, name in self._names.items()},
             where=self._ctx.where(row.own),
         )
 
-    def _read(self, row: Row, column: int | None) -> Reading | None:
+    def _read(self, row: BodyRow, column: int | None) -> CellStatus | None:
         if column is None:
             return None
-        return read_cell(row.cells.get(column), self._key, header=self._structure.heading.columns[column])
+        return read_cell(row.cells.get(column), self._key, header=self._structure.header.columns[column])
 
-    def _status(self, row: Row, values: Values, name: str) -> Reading | None:
+    def _status(self, row: BodyRow, values: Values, name: str) -> CellStatus | None:
         """Read the row's status. One found in another column is removed from that column's value."""
         reading = self._read(row, self._fields["status"])
         if reading is None and values["status"] is None and (found := self._misplaced_status(row)) is not None:
@@ -128,7 +128,7 @@ class _RowBuilder:
             self._ctx.add_diagnostic("status-conflict", message, row.cells[self._fields["status"]])
         return reading
 
-    def _with_tint(self, reading: Reading, row: Row) -> Reading:
+    def _with_tint(self, reading: CellStatus, row: BodyRow) -> CellStatus:
         """Among coloured ratings, pale grey or blue on the status cell alone is a rating too: a grey "Ongoing"."""
         column = self._structure.columns[self._fields["status"]]
         fill = row.cells[column.index].fill
@@ -139,7 +139,7 @@ class _RowBuilder:
             return reading
         return replace(reading, status=self._key.colours.get(colour, colour), source="colour")
 
-    def _misplaced_status(self, row: Row) -> tuple[int, Reading] | None:
+    def _misplaced_status(self, row: BodyRow) -> tuple[int, CellStatus] | None:
         """The status that exactly one other column states, alone or on a line above its text."""
         skipped = {self._fields.get(role) for role in ("status", "previous_status", "previous", "title", "ref")}
         skipped |= {c.index for c in self._structure.columns if c.role in ("status", "target")}
@@ -154,7 +154,7 @@ class _RowBuilder:
         ]
         return found[0] if len(found) == 1 else None
 
-    def _past_status(self, row: Row, status: int | None, result: int | None) -> Status | None:
+    def _past_status(self, row: BodyRow, status: int | None, result: int | None) -> Status | None:
         """The status of another period: from its status column, else from its result ("89% (Amber)", or a fill)."""
         reading = self._read(row, status if status is not None else result)
         if reading is None or status is not None or result is None:
@@ -162,15 +162,15 @@ class _RowBuilder:
         is_rating = reading.raw is not None or self._structure.columns[result].variety > 1
         return reading.status if is_rating and reading.status in GRADES else None
 
-    def _target(self, row: Row, column: int | None) -> tuple[str | None, str | None]:
+    def _target(self, row: BodyRow, column: int | None) -> tuple[str | None, str | None]:
         if column is None or not row.text(column):
             return None, None
-        headed = _NAMES_TOLERANCE.search(self._structure.heading.columns[column]) is not None
+        headed = _NAMES_TOLERANCE.search(self._structure.header.columns[column]) is not None
         return split_tolerance(row.text(column), headed=headed)
 
-    def _period(self, row: Row, period: PeriodColumns) -> RagPeriod | None:
+    def _period(self, row: BodyRow, period: PeriodColumns) -> RagPeriod | None:
         fields = period.fields
-        actual = _figure(row.text(fields.get("actual")))
+        actual = _result_text(row.text(fields.get("actual")))
         status = self._past_status(row, fields.get("status"), fields.get("actual"))
         if actual is None and status is None:
             return None
@@ -178,7 +178,7 @@ class _RowBuilder:
         target = self._target(row, fields.get("target"))[0]
         return RagPeriod(period=period.label, actual=actual, target=target, status=status, where=where)
 
-    def _direction(self, row: Row, name: str) -> Direction | None:
+    def _direction(self, row: BodyRow, name: str) -> Direction | None:
         cell = row.cells.get(self._fields.get("direction", -1))
         if cell is None or ((word := read_status(cell.text)) is not None and word.previous):  # "Amber → Green"
             return None
@@ -206,11 +206,11 @@ class _RowBuilder:
         return len({*colours}) > 1 and colours != statuses
 
 
-def _is_total_or_blank(row: Row, title: str | None, *, rated: bool) -> bool:
-    """Whether a row is not a measure. A blank row may keep the fill of the one above, and a total may be rated."""
+def _is_total_or_blank(row: BodyRow, title: str | None, *, has_status: bool) -> bool:
+    """Whether a row is not a measure. A blank row may keep the fill of the one above, and a total may have a status."""
     if title is None:
-        return not rated or not any(cell.text or cell.drawings for cell in row.cells.values())
-    return _TOTAL.fullmatch(title) is not None or (not rated and _ENDS_IN_TOTAL.fullmatch(title) is not None)
+        return not has_status or not any(cell.text or cell.drawings for cell in row.cells.values())
+    return _TOTAL.fullmatch(title) is not None or (not has_status and _ENDS_IN_TOTAL.fullmatch(title) is not None)
 
 
 def _arrow_colour(cell: Cell) -> str | None:
@@ -224,19 +224,19 @@ def _direction_by_colour(cell: Cell) -> Direction | None:
 def _column_names(structure: RagStructure) -> dict[int, str]:
     """A unique name for each column that has a header or any text."""
     names: dict[int, str] = {}
-    for index, header in enumerate(structure.heading.columns):
+    for index, header in enumerate(structure.header.columns):
         if header or any(row.text(index) for row in structure.rows):
             name = header or f"column {index + 1}"
             names[index] = f"{name} (column {index + 1})" if name in names.values() else name
     return names
 
 
-def _figure(text: str | None) -> str | None:
+def _result_text(text: str | None) -> str | None:
     """A result without the status or arrow printed beside it."""
     return split_status(text)[0] if text else None
 
 
-def _unknown_status(text: str | None, fields: dict[Role, int]) -> str | None:
+def _unknown_status(text: str | None, fields: dict[ColumnRole, int]) -> str | None:
     """The text of a status cell whose meaning is unknown; None for a symbol, a result or commentary."""
     if not text or fields["status"] == fields.get("actual"):
         return None

@@ -10,9 +10,9 @@ from itertools import pairwise
 from agendaparse.document import Cell
 from agendaparse.extractors.rag.cells import GRADES
 from agendaparse.extractors.rag.legend import Key
-from agendaparse.extractors.rag.status import Reading, read_cell
+from agendaparse.extractors.rag.status import CellStatus, read_cell
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.tables.columns import Role
+from agendaparse.grammar.tables.columns import ColumnRole
 from agendaparse.grammar.tables.indicator_values import split_status
 from agendaparse.grammar.tables.periods import Period
 from agendaparse.grammar.tables.status import has_words
@@ -23,11 +23,11 @@ _CUMULATIVE = regex.compile(r"\b(?:ytd|year to date|cumulative|forecast|projecte
 _NUMBERED_TEXT = regex.compile(r"\(?[\d.]+(?:[.):] \p{L}|\p{Ll}? (?:[-–] )?\p{Lu}\p{Ll}+ \p{L})")  # "1.2 Let shops"
 
 PROSE_WORDS = 6  # average words in a cell of running text
-MAX_FIGURE_WORDS = 4  # "12 working days (provisional)"
+MAX_VALUE_WORDS = 4  # "12 working days (provisional)"
 
 
 @dataclass(eq=False)
-class Column:
+class RagColumn:
     """A column with its non-empty body cells.
 
     Attributes:
@@ -41,7 +41,7 @@ class Column:
 
     index: int
     header: str
-    role: Role | None
+    role: ColumnRole | None
     period: Period | None
     cells: list[Cell]
     key: Key
@@ -52,12 +52,12 @@ class Column:
         return [cell.text for cell in self.cells if cell.text]
 
     @cached_property
-    def readings(self) -> list[Reading]:
+    def readings(self) -> list[CellStatus]:
         """The status of each cell that shows one."""
         return [one for cell in self.cells if (one := read_cell(cell, self.key, header=self.header)) is not None]
 
     @cached_property
-    def grades(self) -> list[Reading]:
+    def grades(self) -> list[CellStatus]:
         """The readings that are red, amber or green."""
         return [reading for reading in self.readings if reading.status in GRADES]
 
@@ -72,19 +72,19 @@ class Column:
         return sum(len(text.split()) for text in self.texts) >= PROSE_WORDS * max(len(self.texts), 1)
 
     @cached_property
-    def figures(self) -> int:
-        """How many cells hold a figure, perhaps with a unit or a status."""
-        return sum(map(_is_figure, self.texts))
+    def number_count(self) -> int:
+        """How many cells hold a number, perhaps with a unit or a status."""
+        return sum(map(_is_value, self.texts))
 
     @property
     def is_numeric(self) -> bool:
-        """Whether most of its cells hold figures."""
-        return 2 * self.figures > len(self.cells)
+        """Whether most of its cells hold numbers."""
+        return 2 * self.number_count > len(self.cells)
 
     @cached_property
     def is_text(self) -> bool:
-        """Whether most of its cells hold words rather than figures or symbols."""
-        return 2 * sum(has_words(text) and not _is_figure(text) for text in self.texts) > len(self.texts)
+        """Whether most of its cells hold words rather than numbers or symbols."""
+        return 2 * sum(has_words(text) and not _is_value(text) for text in self.texts) > len(self.texts)
 
     @property
     def is_earlier(self) -> bool:
@@ -97,27 +97,27 @@ class Column:
         return _YEAR_AGO.search(self.header) is not None
 
 
-def _is_figure(text: str) -> bool:
+def _is_value(text: str) -> bool:
     if _NUMBERED_TEXT.match(text):
         return False
-    figure = split_status(text)[0]
-    return figure.lstrip("£$€<>≤≥±+-−(~c. ")[:1].isdecimal() and len(figure.split()) <= MAX_FIGURE_WORDS
+    value = split_status(text)[0]
+    return value.lstrip("£$€<>≤≥±+-−(~c. ")[:1].isdecimal() and len(value.split()) <= MAX_VALUE_WORDS
 
 
-def latest(columns: Sequence[Column]) -> tuple[Column, Column | None]:
+def latest(columns: Sequence[RagColumn]) -> tuple[RagColumn, RagColumn | None]:
     """Of columns that report the same thing, the current one and the one before it."""
     earlier = sorted((c for c in columns if c.is_earlier), key=lambda c: c.is_year_ago)
     current = [c for c in columns if not c.is_earlier]
     if not current:
         return earlier[0], None
-    if any(c.period for c in current):  # a year-to-date figure is not a later period
+    if any(c.period for c in current):  # a year-to-date number is not a later period
         current = [c for c in current if c.period or not _CUMULATIVE.search(c.header)]
     *before, last = _in_time_order(current)
     recent = [c for c in earlier if not c.is_year_ago]
     return last, next(iter([*recent, *reversed(before), *earlier]), None)
 
 
-def _in_time_order(columns: Sequence[Column]) -> list[Column]:
+def _in_time_order(columns: Sequence[RagColumn]) -> list[RagColumn]:
     """One column for each period, oldest first. Periods without a year are recent; no period means the present."""
     printed = _one_for_each_period(columns)
     timed = [(c.period, c) for c in printed if c.period is not None]
@@ -126,9 +126,9 @@ def _in_time_order(columns: Sequence[Column]) -> list[Column]:
     return [*dated, *undated, *(c for c in printed if c.period is None)]
 
 
-def _one_for_each_period(columns: Sequence[Column]) -> list[Column]:
+def _one_for_each_period(columns: Sequence[RagColumn]) -> list[RagColumn]:
     """The first column of each period that is not cumulative, in printed order."""
-    by_period: dict[object, Column] = {}
+    by_period: dict[object, RagColumn] = {}
     for column in sorted(columns, key=lambda c: _CUMULATIVE.search(c.header) is not None):
         first = by_period.setdefault(column.period and column.period.key, column)
         if column.period is None and column.header == first.header:  # the periods above them were lost
@@ -136,14 +136,14 @@ def _one_for_each_period(columns: Sequence[Column]) -> list[Column]:
     return sorted(by_period.values(), key=lambda c: c.index)
 
 
-def _by_date(columns: Sequence[tuple[Period, Column]]) -> list[Column]:
+def _by_date(columns: Sequence[tuple[Period, RagColumn]]) -> list[RagColumn]:
     """Sort periods that have a year. The year in progress ends after its latest quarter, but is not a later result."""
     last_part = max((period.key for period, _ in columns if not period.whole_year), default=None)
     ended = [(period, c) for period, c in columns if last_part is None or period.key <= last_part]
     return [c for _, c in sorted(ended, key=lambda pair: pair[0].key)]
 
 
-def _by_month(columns: Sequence[tuple[Period, Column]]) -> list[Column]:
+def _by_month(columns: Sequence[tuple[Period, RagColumn]]) -> list[RagColumn]:
     """Periods without a year are in printed order, unless they count down: "Q3, Q2, Q1"."""
     counts_down = all(0 < (a.month - b.month) % 12 < 6 for (a, _), (b, _) in pairwise(columns))
     return [c for _, c in (columns[::-1] if counts_down else columns)]

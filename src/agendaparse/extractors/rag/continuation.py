@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import cached_property
 
 from agendaparse.document import Block, Cell, Table
-from agendaparse.extractors.printed_tables import Heading
+from agendaparse.extractors.printed_tables import TableHeader
 from agendaparse.extractors.rag.legend import Key
 from agendaparse.extractors.rag.rows import CONTINUED, find_header, names_columns
 from agendaparse.extractors.rag.status import read_cell
@@ -20,12 +20,12 @@ MAX_WIDTH_CHANGE = 0.1  # share by which the parts of one table may differ in ov
 class TableParts:
     """The parts of one table, with the cells of each later part moved to the first part's columns."""
 
-    def __init__(self, first: Table, heading: Heading, status: int, key: Key) -> None:
+    def __init__(self, first: Table, header: TableHeader, status: int, key: Key) -> None:
         """Start with the part that has the header; `status` is the index of its status column."""
         self._status = status
         self._key = key
         self.parts = [first]
-        self._heading = heading
+        self._header = header
         self._cells = list(first.cells)
         self._height = len(first.rows)
 
@@ -42,18 +42,16 @@ class TableParts:
             table: The next table.
             group: A heading printed between the two. Only a part without a header continues after one.
         """
-        heading = find_header(table)
-        if _names(heading) and _names(heading) == _names(self._heading):
+        header = find_header(table)
+        if _names(header) and _names(header) == _names(self._header):
             if group is None:
-                titles = [
-                    text for text in heading.captions if CONTINUED.sub("", text) not in self._heading.captions[:1]
-                ]
-                self._add_part(table, self._columns_by_header(heading), titles, skipped=heading.rows)
+                titles = [text for text in header.captions if CONTINUED.sub("", text) not in self._header.captions[:1]]
+                self._add_part(table, self._columns_by_header(header), titles, skipped=header.rows)
             return group is None
-        if any(map(names_columns, table.rows[: heading.rows])):
+        if any(map(names_columns, table.rows[: header.rows])):
             return False
         columns = self._columns_by_position(table)
-        if not columns or not self._continues_rows(table, heading, columns):
+        if not columns or not self._continues_rows(table, header, columns):
             return False
         self._add_part(table, columns, [group.text] if group else [], skipped=0)
         return True
@@ -68,19 +66,19 @@ class TableParts:
         self._height += len(table.rows) - skipped
         self.parts.append(table)
 
-    def _continues_rows(self, table: Table, heading: Heading, columns: Sequence[int]) -> bool:
+    def _continues_rows(self, table: Table, header: TableHeader, columns: Sequence[int]) -> bool:
         """Whether a part has statuses in the status column from its first row on, or is only overflowing text."""
         cells = (cell for cell in table.cells if columns[cell.column] == self._status and cell.colspan == 1)
         readings = ((cell.row, reading) for cell in cells if (reading := read_cell(cell, self._key)))
         row, reading = next(((row, one) for row, one in readings if one.status != "grey" or one.raw), (0, None))
         if reading is None:
-            return not any(heading.columns) and len(table.rows) == 1 and table.pages[0] != self.parts[-1].pages[-1]
-        if not any(heading.columns):
+            return not any(header.columns) and len(table.rows) == 1 and table.pages[0] != self.parts[-1].pages[-1]
+        if not any(header.columns):
             return True
         # An emphasised first row is another table's header, unless it has a status or, in Markdown, a blank cell.
-        if table.method == "source" and not all(heading.columns):
+        if table.method == "source" and not all(header.columns):
             return True
-        return row < heading.rows and (reading.raw is not None or len({cell.fill for cell in table.rows[row]}) > 1)
+        return row < header.rows and (reading.raw is not None or len({cell.fill for cell in table.rows[row]}) > 1)
 
     def _append(self, cells: Sequence[Cell], down: int, columns: Sequence[int]) -> None:
         placed: dict[tuple[int, int], Cell] = {}
@@ -94,15 +92,15 @@ class TableParts:
             placed[moved.row, first] = moved
         self._cells += placed.values()
 
-    def _columns_by_header(self, heading: Heading) -> list[int]:
+    def _columns_by_header(self, header: TableHeader) -> list[int]:
         """The first part's column for each column of a part with the same headers, ignoring unnamed columns."""
-        headers = self._heading.columns
-        if len(headers) == len(heading.columns):
+        headers = self._header.columns
+        if len(headers) == len(header.columns):
             return list(range(len(headers)))
         named = iter(n for n, name in enumerate(headers) if name and headers[n - 1 : n] != (name,))
         columns: list[int] = []
-        for n, name in enumerate(heading.columns):
-            is_new = name and heading.columns[n - 1 : n] != (name,)
+        for n, name in enumerate(header.columns):
+            is_new = name and header.columns[n - 1 : n] != (name,)
             columns.append(next(named) if is_new else columns[-1] if columns else 0)
         return columns
 
@@ -126,7 +124,7 @@ class TableParts:
         return column_edges(self.parts[0])
 
 
-def _names(heading: Heading) -> list[str]:
+def _names(header: TableHeader) -> list[str]:
     """The headers for comparison: folded, without spaces, and once each if they span several columns."""
-    columns = heading.columns
+    columns = header.columns
     return ["".join(fold(name).split()) for n, name in enumerate(columns) if name and columns[n - 1 : n] != (name,)]

@@ -118,7 +118,7 @@ def _line_entries(text: str) -> Iterator[_Entry]:
 def _table_entries(table: Table) -> Iterator[_Entry]:
     """Entries of a key table: each sample is left of its definition, above it, or in the same cell."""
     if any(cell.text[:1].isdecimal() and not has_words(cell.text) for cell in table.cells):
-        return  # a table of figures
+        return  # a table of numbers
     pairs = [pair for row in table.rows for pair in pairwise(row)]
     if len(table.rows) <= 3 and len(table.rows[-1]) == len(table.rows[-2 % len(table.rows)]) > 2:
         pairs += zip(table.rows[-2 % len(table.rows)], table.rows[-1], strict=True)

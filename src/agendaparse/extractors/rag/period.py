@@ -7,13 +7,13 @@ from collections.abc import Sequence
 from functools import cached_property
 from itertools import islice
 
-from agendaparse.extractors.rag.tables import FoundTable
-from agendaparse.grammar.tables.columns import Role
+from agendaparse.extractors.rag.tables import FoundRagTable
+from agendaparse.grammar.tables.columns import ColumnRole
 from agendaparse.grammar.tables.periods import dated_period_in, find_period, periods_in
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.split.paper import Paper
 
-_REPORTING: tuple[Role, ...] = ("commentary", "status", "actual")
+_REPORTING: tuple[ColumnRole, ...] = ("commentary", "status", "actual")
 """Columns whose header may name the period reported on."""
 _PERIOD_WORDS = ("quarter", "qtr", "q1", "q2", "q3", "q4", "year", "month", "period", "chwarter", "h1", "h2")
 MAX_TITLE = 120  # characters
@@ -27,7 +27,7 @@ class PeriodFinder:
         """Take the report and its appendices."""
         self._papers = papers
 
-    def period(self, found: FoundTable, title: str | None, paper: Paper) -> str | None:
+    def period(self, found: FoundRagTable, title: str | None, paper: Paper) -> str | None:
         """The period named nearest to a table, in the fullest form that the report prints; None if there is none."""
         columns = [column for role in _REPORTING if (column := found.structure.column(role)) is not None]
         titles = [title, *(block.text for block in found.headings), paper.title, paper.parent and paper.parent.title]

@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Cell
-from agendaparse.extractors.printed_tables import Row
+from agendaparse.extractors.printed_tables import BodyRow
 from agendaparse.extractors.rag.cells import fill_status
-from agendaparse.extractors.rag.columns import Column
+from agendaparse.extractors.rag.columns import RagColumn
 from agendaparse.extractors.rag.status import read_cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import is_pale
@@ -45,8 +45,8 @@ HEADED = 0.4  # in another status column, or in results beside a target
 UNHEADED = 0.8  # in any other column
 
 
-def status_columns(columns: Sequence[Column], rows: Sequence[Row]) -> list[Column]:
-    """The columns that rate the rows, one for each period; empty if the table is not a RAG table."""
+def status_columns(columns: Sequence[RagColumn], rows: Sequence[BodyRow]) -> list[RagColumn]:
+    """The status columns, one for each period; empty if the table is not a RAG table."""
     headed = _preferred([c for c in columns if c.role == "status" and _is_headed_rating(c, len(rows))])
     if headed and _is_key(columns, headed[0]):
         return []
@@ -54,7 +54,7 @@ def status_columns(columns: Sequence[Column], rows: Sequence[Row]) -> list[Colum
     return [*current, *_previous_ratings(columns, len(rows))] if current else []
 
 
-def _with_coloured_results(headed: list[Column], columns: Sequence[Column], rows: int) -> list[Column]:
+def _with_coloured_results(headed: list[RagColumn], columns: Sequence[RagColumn], rows: int) -> list[RagColumn]:
     """The headed status columns, and the coloured results of any later period."""
     if not all(c.period for c in headed):
         return headed
@@ -62,13 +62,13 @@ def _with_coloured_results(headed: list[Column], columns: Sequence[Column], rows
     return [*headed, *(c for c in _coloured_results(columns, rows) if not headed or _is_after(c, periods))]
 
 
-def _previous_ratings(columns: Sequence[Column], rows: int) -> list[Column]:
+def _previous_ratings(columns: Sequence[RagColumn], rows: int) -> list[RagColumn]:
     """The columns headed "Previous RAG", or else those headed "Previous" that have only fills."""
     headed = [c for c in columns if c.role == "previous_status" and _is_headed_rating(c, rows)]
     return headed or [c for c in columns if c.role == "previous" and not c.texts and c.grades]
 
 
-def _is_headed_rating(column: Column, rows: int) -> bool:
+def _is_headed_rating(column: RagColumn, rows: int) -> bool:
     """Whether a column headed as a status grades its rows, or at least distinguishes complete ones from others."""
     share = HEADED_RAG if _RAG.search(column.header) else HEADED
     if len(column.readings) < share * rows:
@@ -76,7 +76,7 @@ def _is_headed_rating(column: Column, rows: int) -> bool:
     return bool(column.grades) or len({reading.status for reading in column.readings} - {None, "grey"}) > 1
 
 
-def _preferred(columns: list[Column]) -> list[Column]:
+def _preferred(columns: list[RagColumn]) -> list[RagColumn]:
     for pattern, keep in _PREFERENCES:
         chosen = [c for c in columns if (pattern.search(c.header) is not None) == keep]
         if chosen and keep:  # "Current RAG" does not displace the ratings of earlier periods
@@ -88,11 +88,11 @@ def _preferred(columns: list[Column]) -> list[Column]:
     return columns
 
 
-def _is_after(column: Column, periods: set[tuple[int, int, bool]]) -> bool:
+def _is_after(column: RagColumn, periods: set[tuple[int, int, bool]]) -> bool:
     return column.period is not None and column.period.key > max(periods)
 
 
-def _is_key(columns: Sequence[Column], status: Column) -> bool:
+def _is_key(columns: Sequence[RagColumn], status: RagColumn) -> bool:
     """Whether the table is the key itself: each status occurs once, before a definition and nothing else."""
     statuses = [reading.status for reading in status.readings]
     if len(statuses) < 3 or len({*statuses}) < len(statuses) or any(c.is_text for c in columns[: status.index]):
@@ -100,7 +100,7 @@ def _is_key(columns: Sequence[Column], status: Column) -> bool:
     return not any(c.role in ("lead", "due", "target", "actual") for c in columns)
 
 
-def _coloured_results(columns: Sequence[Column], rows: int) -> list[Column]:
+def _coloured_results(columns: Sequence[RagColumn], rows: int) -> list[RagColumn]:
     """Columns of results or periods whose cells also show the status."""
     results = [c for c in columns if c.role in ("actual", "period") and c.grades]
     if any(_states_ratings(c) and len(c.readings) >= HEADED * rows for c in results):
@@ -109,20 +109,20 @@ def _coloured_results(columns: Sequence[Column], rows: int) -> list[Column]:
     return _coloured_against_target(coloured, columns) or _blank_ratings(coloured, columns, rows)
 
 
-def _coloured_against_target(coloured: Sequence[Column], columns: Sequence[Column]) -> list[Column]:
-    """Coloured figures are ratings beside a target, unless the colour only makes a column stand out."""
+def _coloured_against_target(coloured: Sequence[RagColumn], columns: Sequence[RagColumn]) -> list[RagColumn]:
+    """Coloured numbers are ratings beside a target, unless the colour only makes a column stand out."""
     if any(c.role == "target" for c in columns) and any(c.variety > 1 or _is_strong_green(c) for c in coloured):
         return [c for c in coloured if c.variety > 1 or not all(map(_is_shaded, c.cells))]
     return []
 
 
-def _blank_ratings(coloured: Sequence[Column], columns: Sequence[Column], rows: int) -> list[Column]:
+def _blank_ratings(coloured: Sequence[RagColumn], columns: Sequence[RagColumn], rows: int) -> list[RagColumn]:
     """Periods whose cells have only a fill, unless they are a timetable."""
     blank = [c for c in coloured if not c.texts and len(c.grades) >= UNHEADED * rows]
     return blank if any(c.variety > 1 for c in blank) and not _is_timetable(columns, blank) else []
 
 
-def _states_ratings(column: Column) -> bool:
+def _states_ratings(column: RagColumn) -> bool:
     """Whether words, letters or icons state the ratings. An attendance list's "A" alone is not amber."""
     if any(reading.named for reading in column.grades):
         return True
@@ -133,12 +133,12 @@ def _is_shaded(cell: Cell) -> bool:
     return cell.fill is not None and is_pale(cell.fill)
 
 
-def _is_strong_green(column: Column) -> bool:
+def _is_strong_green(column: RagColumn) -> bool:
     """Whether every result is green, as opposed to a column tinted to stand out."""
     return column.grades[0].status == "green" and not any(map(_is_shaded, column.cells))
 
 
-def _is_timetable(columns: Sequence[Column], filled: Sequence[Column]) -> bool:
+def _is_timetable(columns: Sequence[RagColumn], filled: Sequence[RagColumn]) -> bool:
     """Whether filled period columns are a Gantt chart: many periods, or each row in a single colour."""
     colours: dict[int, set[int | None]] = {}
     for cell in (cell for column in filled for cell in column.cells):
@@ -147,11 +147,13 @@ def _is_timetable(columns: Sequence[Column], filled: Sequence[Column]) -> bool:
     return periods > 4 or (len(filled) > 1 and all(len(row) == 1 for row in colours.values()))
 
 
-def _unheaded_ratings(columns: Sequence[Column], rows: Sequence[Row]) -> list[Column]:
+def _unheaded_ratings(columns: Sequence[RagColumn], rows: Sequence[BodyRow]) -> list[RagColumn]:
     """The one column whose values are ratings although its header does not say so; several compare options."""
     roles = {c.role for c in columns}
     scorecard = "target" in roles and not roles.isdisjoint(("actual", "period"))
-    candidates = [c for c in columns if _shows_statuses(c, UNHEADED * len(rows)) and _may_rate(c, scorecard=scorecard)]
+    candidates = [
+        c for c in columns if _shows_statuses(c, UNHEADED * len(rows)) and _may_hold_ratings(c, scorecard=scorecard)
+    ]
     if len(candidates) != 1:
         return []
     (column,) = candidates
@@ -160,7 +162,7 @@ def _unheaded_ratings(columns: Sequence[Column], rows: Sequence[Row]) -> list[Co
     return candidates if _is_rating(column, scorecard=scorecard, is_last=column is columns[-1]) else []
 
 
-def _is_rating(column: Column, *, scorecard: bool, is_last: bool) -> bool:
+def _is_rating(column: RagColumn, *, scorecard: bool, is_last: bool) -> bool:
     """Weigh a column's values against its context. Phrases such as "On track" need less support than colours."""
     assessed = scorecard or _ASSESSMENT.search(column.header) is not None
     if not _has_rating_values(column, assessed=assessed):
@@ -173,8 +175,8 @@ def _is_rating(column: Column, *, scorecard: bool, is_last: bool) -> bool:
     return phrases or scorecard or repeats or (assessed and is_stated) or (is_last and not column.texts)
 
 
-def _may_rate(column: Column, *, scorecard: bool) -> bool:
-    """Whether a column's header leaves open that it rates. Beside targets and results, a coloured reference may."""
+def _may_hold_ratings(column: RagColumn, *, scorecard: bool) -> bool:
+    """Whether a column's header allows it to hold ratings. In a scorecard, even a coloured reference may."""
     if column.role == "title":
         return not column.is_prose and column.index > 0
     if column.role == "group":  # "Outcome": "Above target"
@@ -182,8 +184,8 @@ def _may_rate(column: Column, *, scorecard: bool) -> bool:
     return column.role in (None, "commentary") or (column.role == "ref" and scorecard and column.variety > 1)
 
 
-def _shows_statuses(column: Column, count: float) -> bool:
-    """Whether so many cells show a status by a fill, an icon or words. A bare letter or red text is too weak."""
+def _shows_statuses(column: RagColumn, count: float) -> bool:
+    """Whether so many cells show a status by a fill, an icon or words. A single letter or red text is too weak."""
     cells = column.cells
     if len(cells) < count or not any(c.fill is not None or c.drawings or not c.text[:1].isdecimal() for c in cells):
         return False
@@ -202,7 +204,7 @@ def _names_colour(text: str | None) -> bool:
     return word is not None and word.strength == "colour"
 
 
-def _has_rating_values(column: Column, *, assessed: bool) -> bool:
+def _has_rating_values(column: RagColumn, *, assessed: bool) -> bool:
     """Whether its cells are blank or hold statuses. Under "Risk" or "Progress" any short coloured text will do."""
     if assessed and column.role != "title":
         return True
@@ -212,7 +214,7 @@ def _has_rating_values(column: Column, *, assessed: bool) -> bool:
     return 2 * unexplained <= len(column.texts) or all(len(text) == 1 and not text.isalnum() for text in column.texts)
 
 
-def _follows_a_category(column: Column, columns: Sequence[Column], rows: Sequence[Row]) -> bool:
+def _follows_a_category(column: RagColumn, columns: Sequence[RagColumn], rows: Sequence[BodyRow]) -> bool:
     """Whether blank fills only repeat a grouping column or the group headings: one colour for each department."""
     if column.texts or any(cell.drawings for cell in column.cells):
         return False

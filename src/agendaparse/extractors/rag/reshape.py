@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block, Cell, Table
-from agendaparse.extractors.printed_tables import Heading, Row, visible_text
+from agendaparse.extractors.printed_tables import BodyRow, TableHeader, visible_text
 from agendaparse.extractors.rag.cells import GRADES, fill_status
 from agendaparse.extractors.rag.status import read_cell
 from agendaparse.grammar import lazy_regex as regex
@@ -24,13 +24,13 @@ _NOTHING = regex.compile(r"[-–—]?|£?0(?:\.0+)?|nil", regex.IGNORECASE)
 _STATUS_GROUP = regex.compile(
     r"(?P<status>.{3,30}?)(?: rated)? (?:indicators|measures|actions|risks|k?pis)\b.*", regex.I
 )
-_BOTH_FIGURES = regex.compile(
+_RESULT_AND_TARGET = regex.compile(
     r"(?P<first>.*\b(?:actual|result|target))\ ?(?:/|\(|v[s.]*\ )\ ?(?P<second>actual|result|target)\)?", regex.I
 )
 _VALUE = r"[^/()\d]{0,10}\d[^/()]{0,30}?"
 _TWO_VALUES = regex.compile(rf"(?P<first>{_VALUE}) ?(?:/|\(|v[s.]{{0,2}} ) ?(?P<second>{_VALUE})\)?")  # 91% (95%)
 
-Body = tuple[Heading, list[Row]]
+Body = tuple[TableHeader, list[BodyRow]]
 
 
 def transposed(table: Table) -> Table | None:
@@ -38,8 +38,8 @@ def transposed(table: Table) -> Table | None:
     if table.width < 3 or not 3 <= len(table.rows) <= MAX_TRANSPOSED_ROWS:
         return None
     labels = [row for row in table.rows[1:] if row and 0 < len(row[0].text) <= MAX_LABEL]
-    rated = next((row for row in labels if column_role(row[0].text) == "status"), None)
-    if rated is None or len(rated) < 3 or not all(read_cell(cell) for cell in rated[1:]):
+    status_row = next((row for row in labels if column_role(row[0].text) == "status"), None)
+    if status_row is None or len(status_row) < 3 or not all(read_cell(cell) for cell in status_row[1:]):
         return None
     if 2 * sum(is_known_header(row[0].text) for row in labels) <= len(labels):
         return None
@@ -52,11 +52,11 @@ def transposed(table: Table) -> Table | None:
     return replace(table, cells=cells)
 
 
-def reshaped(heading: Heading, rows: list[Row]) -> Body:
-    """The heading and rows with one column each for the status, the result and the target."""
-    body = _pivot_figure_rows(heading, rows) or (heading, rows)
-    body = _split_figure_column(*body) or body
-    if any(column_role(header) == "status" and not _graded(header) for header in heading.columns):
+def reshaped(header: TableHeader, rows: list[BodyRow]) -> Body:
+    """The header and rows with one column each for the status, the result and the target."""
+    body = _pivot_value_rows(header, rows) or (header, rows)
+    body = _split_value_column(*body) or body
+    if any(column_role(name) == "status" and not _graded(name) for name in header.columns):
         return body
     return _status_from_marks(*body) or _status_from_groups(*body) or body
 
@@ -66,29 +66,29 @@ def _graded(text: str) -> bool:
     return word is not None and word.status in GRADES
 
 
-def _with_status(heading: Heading, rows: Sequence[Row], statuses: Sequence[str]) -> Body:
+def _with_status(header: TableHeader, rows: Sequence[BodyRow], statuses: Sequence[str]) -> Body:
     """Add a status column, given the text of each of its cells."""
-    column = len(heading.columns)
+    column = len(header.columns)
     extended = [
         replace(row, cells=row.cells | {column: Cell(number, column, [Block(text=text)] if text else [])})
         for number, (row, text) in enumerate(zip(rows, statuses, strict=True))
     ]
-    return heading._replace(columns=(*heading.columns, STATUS)), extended
+    return header._replace(columns=(*header.columns, STATUS)), extended
 
 
-def _status_from_marks(heading: Heading, rows: list[Row]) -> Body | None:
+def _status_from_marks(header: TableHeader, rows: list[BodyRow]) -> Body | None:
     """Read a tick, a fill or the row's whole amount in one of the columns "Red", "Amber" and "Green"."""
-    if sum(map(_graded, heading.columns)) < 2:
+    if sum(map(_graded, header.columns)) < 2:
         return None
-    columns = [n for n, header in enumerate(heading.columns) if read_status(header, leading=False)]
-    money = any("£" in text for text in (*heading.columns, *(rows[0].text(n) for n in columns if rows)))
+    columns = [n for n, name in enumerate(header.columns) if read_status(name, leading=False)]
+    money = any("£" in text for text in (*header.columns, *(rows[0].text(n) for n in columns if rows)))
     marked = [_marked_column(row, columns, money=money) for row in rows]
     if sum(column is not None for column in marked) < MARKED_SHARE * len(rows):
         return None
-    return _with_status(heading, rows, ["" if column is None else heading.columns[column] for column in marked])
+    return _with_status(header, rows, ["" if column is None else header.columns[column] for column in marked])
 
 
-def _marked_column(row: Row, columns: Sequence[int], *, money: bool) -> int | None:
+def _marked_column(row: BodyRow, columns: Sequence[int], *, money: bool) -> int | None:
     cells = [row.cells[column] for column in columns if column in row.cells]
     used = [cell for cell in cells if not _NOTHING.fullmatch(visible_text(cell))]
     used = used or [cell for cell in cells if not cell.text and (cell.drawings or fill_status(cell) in GRADES)]
@@ -99,12 +99,12 @@ def _marked_column(row: Row, columns: Sequence[int], *, money: bool) -> int | No
     return used[0].column if not text or is_tick(text) or is_amount else None
 
 
-def _status_from_groups(heading: Heading, rows: list[Row]) -> Body | None:
+def _status_from_groups(header: TableHeader, rows: list[BodyRow]) -> Body | None:
     """Read the status from the heading row above each group."""
     statuses = {group: group_status(group or "") for group in {row.group for row in rows}}
     if not all(statuses.values()) or sum(map(_graded, {*statuses.values()})) < 2:
         return None
-    return _with_status(heading, rows, [statuses[row.group] for row in rows])
+    return _with_status(header, rows, [statuses[row.group] for row in rows])
 
 
 def group_status(text: str) -> str:
@@ -116,14 +116,14 @@ def group_status(text: str) -> str:
     return word.raw if word is not None and word.strength != "letter" else ""
 
 
-def _split_figure_column(heading: Heading, rows: list[Row]) -> Body | None:
-    """Split a column such as "Actual (Target)", whose cells hold both figures."""
-    for column, header in enumerate(heading.columns):
-        names = _BOTH_FIGURES.fullmatch(header) if "arget" in header.lower() else None
+def _split_value_column(header: TableHeader, rows: list[BodyRow]) -> Body | None:
+    """Split a column such as "Actual (Target)", whose cells hold both numbers."""
+    for column, name in enumerate(header.columns):
+        names = _RESULT_AND_TARGET.fullmatch(name) if "arget" in name.lower() else None
         values = [_TWO_VALUES.fullmatch(row.text(column)) for row in rows] if names else []
         if names is None or not any(values):
             continue
-        last = len(heading.columns)
+        last = len(header.columns)
         split = []
         for row, match in zip(rows, values, strict=True):
             halves = {}
@@ -132,35 +132,35 @@ def _split_figure_column(heading: Heading, rows: list[Row]) -> Body | None:
                 halves[column] = replace(cell, blocks=[cell.blocks[0].excerpt(match["first"])])
                 halves[last] = replace(cell, blocks=[cell.blocks[-1].excerpt(match["second"].strip())])
             split.append(replace(row, cells=row.cells | halves))
-        headers = (*heading.columns[:column], names["first"], *heading.columns[column + 1 :], names["second"])
-        return heading._replace(columns=headers), split
+        headers = (*header.columns[:column], names["first"], *header.columns[column + 1 :], names["second"])
+        return header._replace(columns=headers), split
     return None
 
 
-def _pivot_figure_rows(heading: Heading, rows: list[Row]) -> Body | None:
+def _pivot_value_rows(header: TableHeader, rows: list[BodyRow]) -> Body | None:
     """Make one row of each pair labelled "Target" and "Actual", with a new target column for each period."""
-    periods = [n for n, header in enumerate(heading.columns) if column_role(header) == "period"]
+    periods = [n for n, name in enumerate(header.columns) if column_role(name) == "period"]
     if not periods or periods[0] == 0 or not rows or len(rows) % 2:
         return None
     label = periods[0] - 1
     pairs = list(zip(rows[::2], rows[1::2], strict=True))
     if not all({_label_role(row, label) for row in pair} == {"target", "actual"} for pair in pairs):
         return None
-    width = len(heading.columns)
+    width = len(header.columns)
     joined = [_join_pair(upper, lower, label, periods, width) for upper, lower in pairs]
-    return heading._replace(columns=(*heading.columns, *(f"{heading.columns[n]} Target" for n in periods))), joined
+    return header._replace(columns=(*header.columns, *(f"{header.columns[n]} Target" for n in periods))), joined
 
 
-def _join_pair(upper: Row, lower: Row, label: int, periods: Sequence[int], width: int) -> Row:
+def _join_pair(upper: BodyRow, lower: BodyRow, label: int, periods: Sequence[int], width: int) -> BodyRow:
     """One row with the results in the period columns, and the targets in new columns from `width` on."""
     target, actual = (upper, lower) if _label_role(upper, label) == "target" else (lower, upper)
     shared = upper.cells | lower.cells | {n: cell for n, cell in upper.cells.items() if cell.text or cell.drawings}
     cells = {n: cell for n, cell in shared.items() if n != label and n not in periods}
     cells |= {n: actual.cells[n] for n in periods if n in actual.cells}
     cells |= {width + offset: target.cells[n] for offset, n in enumerate(periods) if n in target.cells}
-    return Row(cells, [*upper.own, *lower.own], upper.group)
+    return BodyRow(cells, [*upper.own, *lower.own], upper.group)
 
 
-def _label_role(row: Row, column: int) -> str | None:
+def _label_role(row: BodyRow, column: int) -> str | None:
     text = row.text(column)
     return column_role(text) if len(text) <= MAX_LABEL else None

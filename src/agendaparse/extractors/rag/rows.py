@@ -12,8 +12,8 @@ from itertools import takewhile
 
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.printed_tables import (
-    Heading,
-    Row,
+    BodyRow,
+    TableHeader,
     cells_by_column,
     has_content,
     is_heading_row,
@@ -22,7 +22,7 @@ from agendaparse.extractors.printed_tables import (
 from agendaparse.extractors.rag.cells import GRADES, fill_status
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import is_pale
-from agendaparse.grammar.tables.columns import FIGURE, Role, column_role, is_known_header
+from agendaparse.grammar.tables.columns import FIGURE, ColumnRole, column_role, is_known_header
 from agendaparse.grammar.tables.status import has_words, read_status
 from agendaparse.grammar.text import fold
 from agendaparse.layout.tables.cut_rows import join_cells
@@ -60,29 +60,29 @@ def _is_status_value(cell: Cell, row: Sequence[Cell]) -> bool:
     return not cell.bold and cell.fill is None and fold(cell.text) in ("in progress", "not started", "no update")
 
 
-def find_header(table: Table) -> Heading:
-    """The table's heading, which may start below title rows and may have a second level that is not emphasised."""
-    heading = read_header(table)
-    if not any(map(names_columns, table.rows[: heading.rows])):
+def find_header(table: Table) -> TableHeader:
+    """The table's header, which may start below title rows and may have a second level that is not emphasised."""
+    header = read_header(table)
+    if not any(map(names_columns, table.rows[: header.rows])):
         top = next(
             (n for n, row in enumerate(table.rows[:MAX_TITLE_ROWS]) if len(row) > 2 and names_columns(row)), None
         )
         if top is not None:
             titles = (cell.text for row in table.rows[:top] if is_heading_row(row) for cell in row if cell.text)
-            heading = Heading(tuple(titles), _joined_headers([()] * table.width, table.rows[top]), top + 1)
-    spanned = max((cell.row + cell.rowspan for row in table.rows[: heading.rows] for cell in row), default=0)
-    while 0 < heading.rows < len(table.rows) - 1 and _continues_header(table, heading, spanned):
-        columns = _joined_headers([(name,) for name in heading.columns], table.rows[heading.rows])
-        heading = Heading(heading.captions, columns, heading.rows + 1)
-    return heading
+            header = TableHeader(tuple(titles), _joined_headers([()] * table.width, table.rows[top]), top + 1)
+    spanned = max((cell.row + cell.rowspan for row in table.rows[: header.rows] for cell in row), default=0)
+    while 0 < header.rows < len(table.rows) - 1 and _continues_header(table, header, spanned):
+        columns = _joined_headers([(name,) for name in header.columns], table.rows[header.rows])
+        header = TableHeader(header.captions, columns, header.rows + 1)
+    return header
 
 
-def _continues_header(table: Table, heading: Heading, spanned: int) -> bool:
-    """Whether the row after the heading is its lower level: "Actual | Target | RAG" under each period."""
-    texts = [cell.text for cell in table.rows[heading.rows] if cell.text]
+def _continues_header(table: Table, header: TableHeader, spanned: int) -> bool:
+    """Whether the row after the header is its lower level: "Actual | Target | RAG" under each period."""
+    texts = [cell.text for cell in table.rows[header.rows] if cell.text]
     if len(texts) < 2 or any(FIGURE.fullmatch(text) and column_role(text) is None for text in texts):
         return False
-    return heading.rows < spanned or all(is_known_header(text) or column_role(text) == "period" for text in texts)
+    return header.rows < spanned or all(is_known_header(text) or column_role(text) == "period" for text in texts)
 
 
 def _joined_headers(above: Sequence[tuple[str, ...]], row: Sequence[Cell]) -> tuple[str, ...]:
@@ -93,12 +93,12 @@ def _joined_headers(above: Sequence[tuple[str, ...]], row: Sequence[Cell]) -> tu
     return tuple(" ".join(filter(None, texts)) for texts in levels)
 
 
-def read_body(table: Table, heading: Heading) -> tuple[Heading, list[Row]]:
-    """The rows under a heading, and the heading with a column added if commentary is printed under the rows."""
-    rows: list[Row] = []
+def read_body(table: Table, header: TableHeader) -> tuple[TableHeader, list[BodyRow]]:
+    """The rows under a header, and the header with a column added if commentary is printed under the rows."""
+    rows: list[BodyRow] = []
     group: str | None = None
-    for own, cells in zip(table.rows[heading.rows :], cells_by_column(table)[heading.rows :], strict=True):
-        if not any(map(has_content, own)) or _repeats_header(cells, heading):
+    for own, cells in zip(table.rows[header.rows :], cells_by_column(table)[header.rows :], strict=True):
+        if not any(map(has_content, own)) or _repeats_header(cells, header):
             continue
         if rows and (comment := _comment(own, table.width)) is not None:
             above = rows[-1].cells.get(table.width)
@@ -107,26 +107,26 @@ def read_body(table: Table, heading: Heading) -> tuple[Heading, list[Row]]:
         elif len(own) == len(cells) and _is_group_heading(own):
             group = CONTINUED.sub("", next(cell.text for cell in own if cell.text))
         else:
-            rows.append(Row(dict(cells), own, group))
+            rows.append(BodyRow(dict(cells), own, group))
     if any(table.width in row.cells for row in rows):
-        heading = heading._replace(columns=(*heading.columns, COMMENTARY))
+        header = header._replace(columns=(*header.columns, COMMENTARY))
     _remove_banding(rows)
-    return _take_first_group(heading, rows), rows
+    return _take_first_group(header, rows), rows
 
 
-def _take_first_group(heading: Heading, rows: Sequence[Row]) -> Heading:
+def _take_first_group(header: TableHeader, rows: Sequence[BodyRow]) -> TableHeader:
     """If only the first rows have no group, theirs is printed above the header. Return the header without it."""
-    if not heading.captions or not any(row.group for row in rows) or rows[0].group is not None:
-        return heading
+    if not header.captions or not any(row.group for row in rows) or rows[0].group is not None:
+        return header
     for row in takewhile(lambda row: row.group is None, rows):
-        row.group = heading.captions[-1]
-    return heading._replace(captions=heading.captions[:-1])
+        row.group = header.captions[-1]
+    return header._replace(captions=header.captions[:-1])
 
 
-def _repeats_header(cells: dict[int, Cell], heading: Heading) -> bool:
+def _repeats_header(cells: dict[int, Cell], header: TableHeader) -> bool:
     """Whether a row is the header, or one level of it, printed again."""
     texts = {column: cell.text for column, cell in cells.items() if cell.text}
-    repeated = sum(f" {text} " in f" {heading.columns[column]} " for column, text in texts.items())
+    repeated = sum(f" {text} " in f" {header.columns[column]} " for column, text in texts.items())
     return 2 * repeated > max(2, len(texts))
 
 
@@ -151,14 +151,14 @@ def _is_group_heading(row: Sequence[Cell]) -> bool:
         return False
     others = [cell for cell in row if cell is not filled[0]]
     if any(cell.drawings or (fill_status(cell) and cell.fill != filled[0].fill) for cell in others):
-        return False  # a bold title beside a blank coloured cell is a rated row
+        return False  # a bold title beside a blank coloured cell is a row with a status
     banded = len(row) > 2 and filled[0].fill is not None and all(cell.fill == filled[0].fill for cell in row)
     return is_heading_row(row) or banded
 
 
-def _remove_banding(rows: Sequence[Row]) -> None:
+def _remove_banding(rows: Sequence[BodyRow]) -> None:
     """Clear a tint that shades whole rows, so that it is not read as a status."""
-    banded: dict[int, list[Row]] = {}
+    banded: dict[int, list[BodyRow]] = {}
     for row in rows:
         fills = [cell.fill for cell in row.cells.values()]
         first = fills[0] if len(fills) > 2 else None
@@ -170,9 +170,9 @@ def _remove_banding(rows: Sequence[Row]) -> None:
             row.cells = {n: replace(cell, fill=None) if cell.fill == tint else cell for n, cell in row.cells.items()}
 
 
-def merge_spanned_rows(rows: Sequence[Row], title: int, status: int) -> list[Row]:
+def merge_spanned_rows(rows: Sequence[BodyRow], title: int, status: int) -> list[BodyRow]:
     """Join consecutive grid rows that share their title cell, unless each has a status of its own."""
-    merged: list[Row] = []
+    merged: list[BodyRow] = []
     for row in rows:
         above = merged[-1] if merged else None
         cell = row.cells.get(title)
@@ -180,7 +180,7 @@ def merge_spanned_rows(rows: Sequence[Row], title: int, status: int) -> list[Row
             above is None
             or cell is None
             or not _same_cell(cell, above.cells.get(title))
-            or _both_rated(above, row, status)
+            or _both_have_status(above, row, status)
         ):
             merged.append(row)
         else:
@@ -188,13 +188,13 @@ def merge_spanned_rows(rows: Sequence[Row], title: int, status: int) -> list[Row
     return merged
 
 
-def resolve_partial_rows(rows: Sequence[Row], title: int, fields: Mapping[Role, int]) -> list[Row]:
-    """Interpret the unrated rows of a converted table, which has no rules or fills to explain them.
+def resolve_partial_rows(rows: Sequence[BodyRow], title: int, fields: Mapping[ColumnRole, int]) -> list[BodyRow]:
+    """Interpret rows without a status in a converted table, which has no rules or fills to explain them.
 
     One that starts in lower case or has no title is the rest of the row above. One with only a name heads a group.
     """
     values = [fields[role] for role in ("status", "actual", "target") if role in fields]
-    resolved: list[Row] = []
+    resolved: list[BodyRow] = []
     group: str | None = None
     for row in rows:
         filled = {column: cell for column, cell in row.cells.items() if has_content(cell)}
@@ -218,7 +218,7 @@ def _is_name(filled: Mapping[int, Cell], title: int) -> bool:
     return has_words(words) and len(words.split()) < MIN_COMMENT_WORDS and not words[-1].isdecimal()
 
 
-def _extend(above: Row, row: Row) -> None:
+def _extend(above: BodyRow, row: BodyRow) -> None:
     for column, lower in row.cells.items():
         upper = above.cells.get(column)
         if not _same_cell(lower, upper):
@@ -230,8 +230,8 @@ def _same_cell(one: Cell, other: Cell | None) -> bool:
     return other is not None and (one.row, one.column) == (other.row, other.column)
 
 
-def _both_rated(above: Row, row: Row, status: int) -> bool:
-    """Whether two rows each have their own status cell. A figure above a colour's name is one status."""
+def _both_have_status(above: BodyRow, row: BodyRow, status: int) -> bool:
+    """Whether two rows each have their own status cell. A number above a colour's name is one status."""
     upper, lower = above.cells.get(status), row.cells.get(status)
     if upper is None or lower is None or _same_cell(lower, upper) or not (has_content(upper) and has_content(lower)):
         return False

@@ -40,14 +40,14 @@ from agendaparse.models.rag import StatusSource
 
 _RUN_ON = regex.compile(r"(?:red|amber|green)(?= (?:The|An?|This|These|It|We|All|No|In|On|At|As|To)\b)", regex.I)
 ADJACENT_GRADES = ({"red", "amber"}, {"amber", "green"})
-MAX_SYMBOL_TEXT = 12  # characters of a cell that holds a symbol and perhaps a figure
+MAX_SYMBOL_TEXT = 12  # characters of a cell that holds a symbol and perhaps a number
 WINGDINGS_OFFSET = 0xF000  # from a letter typed in a symbol font to its private-use code point
 RISK_ARROWS: dict[Arrow | None, Direction] = {"level": "stable"}
 """Without a key, an up arrow may mean more risk or better control, so only a level one is read."""
 
 
 @dataclass(frozen=True, slots=True)
-class Reading:
+class CellStatus:
     """A status read from a cell.
 
     Attributes:
@@ -69,7 +69,7 @@ class Reading:
     previous: Status | None = None
 
 
-def read_cell(cell: Cell | None, key: Key = NO_KEY, *, standalone: bool = False, header: str = "") -> Reading | None:
+def read_cell(cell: Cell | None, key: Key = NO_KEY, *, standalone: bool = False, header: str = "") -> CellStatus | None:
     """Read the status of a cell; None if it shows none.
 
     Words take precedence over symbols, symbols over the fill, and the fill over the text colour. The exception is a
@@ -93,10 +93,10 @@ def read_cell(cell: Cell | None, key: Key = NO_KEY, *, standalone: bool = False,
     if word or icon or colour:
         return _combine(word, icon, colour)
     answer = read_answer(cell.text, header)
-    return Reading(answer.status, answer.raw, "text", named=True) if answer is not None else None
+    return CellStatus(answer.status, answer.raw, "text", named=True) if answer is not None else None
 
 
-def _combine(word: StatusText | None, icon: Status | None, colour: Status | None) -> Reading:
+def _combine(word: StatusText | None, icon: Status | None, colour: Status | None) -> CellStatus:
     """Choose among what a cell's words, icon and colour show, and list those that disagree."""
     stated = word.status if word else None
     if word and word.strength == "word" and {stated, icon, colour} - {None} in ADJACENT_GRADES:
@@ -110,10 +110,10 @@ def _combine(word: StatusText | None, icon: Status | None, colour: Status | None
         if {status, other} <= GRADES and status != other  # a completed action may be green
     )
     raw, rest, named = (word.raw, word.rest, word.strength != "letter") if word else (None, "", False)
-    return Reading(status, raw, source, conflicts, rest, named, word.previous if word else None)
+    return CellStatus(status, raw, source, conflicts, rest, named, word.previous if word else None)
 
 
-def read_named(cell: Cell, *, standalone: bool = False) -> Reading | None:
+def read_named(cell: Cell, *, standalone: bool = False) -> CellStatus | None:
     """Read a cell's status only if whole words state it."""
     word = _status_words(cell, standalone=standalone)
     return read_cell(cell, standalone=standalone) if word is not None and word.strength != "letter" else None

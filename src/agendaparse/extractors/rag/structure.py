@@ -7,30 +7,30 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from agendaparse.document import Cell, Table
-from agendaparse.extractors.printed_tables import Heading, Row, has_content
+from agendaparse.extractors.printed_tables import BodyRow, TableHeader, has_content
 from agendaparse.extractors.rag.boxes import UNNAMED, unfold
-from agendaparse.extractors.rag.columns import Column
+from agendaparse.extractors.rag.columns import RagColumn
 from agendaparse.extractors.rag.fields import Fields, PeriodColumns, assign_fields, period_columns
 from agendaparse.extractors.rag.legend import NO_KEY, Key
 from agendaparse.extractors.rag.ratings import status_columns
 from agendaparse.extractors.rag.reshape import group_status, reshaped, transposed
 from agendaparse.extractors.rag.rows import find_header, merge_spanned_rows, read_body, resolve_partial_rows
 from agendaparse.extractors.rag.status import read_cell
-from agendaparse.grammar.tables.columns import Role, column_role
+from agendaparse.grammar.tables.columns import ColumnRole, column_role
 from agendaparse.grammar.tables.periods import Period, find_period
 from agendaparse.layout.tables import join_cut_rows
 
 _ANY_STATUS_HEADER = "On target?"  # under this header, "Yes" and "No" are statuses too
-_PER_PERIOD: tuple[Role | None, ...] = ("status", "target", "actual", "direction", None)
+_PER_PERIOD: tuple[ColumnRole | None, ...] = ("status", "target", "actual", "direction", None)
 """Roles of the columns that are repeated for each period."""
 
 
 @dataclass
 class RagStructure:
-    """A table that rates its rows.
+    """The structure of a RAG table.
 
     Attributes:
-        heading: Its title rows and column headers.
+        header: Its title rows and column headers.
         rows: One for each measure, action or risk.
         columns: Its columns, with their roles and periods.
         fields: The column that supplies each field.
@@ -38,27 +38,27 @@ class RagStructure:
         boxed: Whether each row is printed as a box of its own.
     """
 
-    heading: Heading
-    rows: list[Row]
-    columns: list[Column]
+    header: TableHeader
+    rows: list[BodyRow]
+    columns: list[RagColumn]
     fields: Fields
     periods: list[PeriodColumns]
     boxed: bool = False
 
-    def column(self, role: Role) -> Column | None:
+    def column(self, role: ColumnRole) -> RagColumn | None:
         """The column that supplies a field, or None."""
         return self.columns[self.fields[role]] if role in self.fields else None
 
 
 def read_structure(table: Table, key: Key = NO_KEY) -> RagStructure | None:
-    """The structure of a table that rates its rows; None for any other table, such as a key or a table of totals."""
+    """The structure of a RAG table; None for any other table, such as a key or a table of totals."""
     if table.width < 2 or len(table.rows) < 2 or not _could_have_statuses(table, key):
         return None
     if (boxes := unfold(table)) is not None:
         return box_structure(*boxes, key)
     table = transposed(table) or join_cut_rows(table)
-    heading, rows = reshaped(*read_body(table, find_header(table)))
-    return _structure(heading, rows, [column_role(header) for header in heading.columns], key)
+    header, rows = reshaped(*read_body(table, find_header(table)))
+    return _structure(header, rows, [column_role(name) for name in header.columns], key)
 
 
 def _could_have_statuses(table: Table, key: Key) -> bool:
@@ -74,18 +74,20 @@ def _could_have_statuses(table: Table, key: Key) -> bool:
     return False
 
 
-def box_structure(heading: Heading, rows: list[Row], key: Key) -> RagStructure | None:
+def box_structure(header: TableHeader, rows: list[BodyRow], key: Key) -> RagStructure | None:
     """The structure of boxes that have been unfolded into rows."""
-    roles = [*UNNAMED, *map(column_role, heading.columns[len(UNNAMED) :])]
-    structure = _structure(heading, rows, roles, key)
+    roles = [*UNNAMED, *map(column_role, header.columns[len(UNNAMED) :])]
+    structure = _structure(header, rows, roles, key)
     if structure is not None:
         structure.boxed = True
     return structure
 
 
-def _structure(heading: Heading, rows: list[Row], roles: Sequence[Role | None], key: Key) -> RagStructure | None:
-    periods = _column_periods(heading.columns, roles)
-    columns = [Column(n, name, roles[n], periods[n], _cells(rows, n), key) for n, name in enumerate(heading.columns)]
+def _structure(
+    header: TableHeader, rows: list[BodyRow], roles: Sequence[ColumnRole | None], key: Key
+) -> RagStructure | None:
+    periods = _column_periods(header.columns, roles)
+    columns = [RagColumn(n, name, roles[n], periods[n], _cells(rows, n), key) for n, name in enumerate(header.columns)]
     ratings = status_columns(columns, rows) if rows else []
     if not ratings:
         return None
@@ -95,16 +97,16 @@ def _structure(heading: Heading, rows: list[Row], roles: Sequence[Role | None], 
         return None
     rows = merge_spanned_rows(rows, fields["title"], fields["status"])
     rows = resolve_partial_rows(rows, fields["title"], fields)
-    return RagStructure(heading, rows, columns, fields, period_columns(columns, ratings))
+    return RagStructure(header, rows, columns, fields, period_columns(columns, ratings))
 
 
-def _cells(rows: Sequence[Row], column: int) -> list[Cell]:
+def _cells(rows: Sequence[BodyRow], column: int) -> list[Cell]:
     return [row.cells[column] for row in rows if column in row.cells and has_content(row.cells[column])]
 
 
-def _column_periods(headers: Sequence[str], roles: Sequence[Role | None]) -> list[Period | None]:
+def _column_periods(headers: Sequence[str], roles: Sequence[ColumnRole | None]) -> list[Period | None]:
     """The period of each column. A repeated header without one ("Q1, RAG, Q2, RAG") takes its left neighbour's."""
-    periods = [None if roles[n] in ("title", "ref") else find_period(header) for n, header in enumerate(headers)]
+    periods = [None if roles[n] in ("title", "ref") else find_period(name) for n, name in enumerate(headers)]
     counts = Counter(headers)
     for n in range(1, len(headers)):
         if periods[n] is None and counts[headers[n]] > 1 and roles[n] in _PER_PERIOD:

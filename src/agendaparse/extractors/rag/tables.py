@@ -33,7 +33,7 @@ NEAREST_HEADINGS = 30  # headings above a table that are searched for its title 
 
 
 @dataclass
-class FoundTable:
+class FoundRagTable:
     """A RAG table in its paper.
 
     Attributes:
@@ -51,19 +51,19 @@ class FoundTable:
 
         A caption across the columns comes first, then a first header that names the set, then the nearest heading.
         """
-        heading = self.structure.heading
-        if heading.captions:
-            return CONTINUED.sub("", heading.captions[-1]), None
+        header = self.structure.header
+        if header.captions:
+            return CONTINUED.sub("", header.captions[-1]), None
         nearest = next((block for block in self.headings if block.label or not _is_front_matter(block.text)), None)
-        first = next(filter(None, heading.columns), "")
-        heads_titles = first == heading.columns[self.structure.fields["title"]]
+        first = next(filter(None, header.columns), "")
+        heads_titles = first == header.columns[self.structure.fields["title"]]
         if heads_titles and names_subject(first) and (" " in first or nearest is None):
             return first, None
         return (CONTINUED.sub("", nearest.text), nearest) if nearest is not None else (paper.title, None)
 
 
 @dataclass
-class _Candidate:
+class _TableGroup:
     """A table with the later parts that continue it, before it is known to be a RAG table."""
 
     table: Table
@@ -73,32 +73,32 @@ class _Candidate:
     boxes: list[tuple[Table, RagStructure]] = field(default_factory=list)
 
 
-def find_tables(items: Sequence[Item], key: Key) -> list[FoundTable | Totals]:
+def find_tables(items: Sequence[Item], key: Key) -> list[FoundRagTable | Totals]:
     """The RAG tables and the printed totals among a paper's blocks and tables, in order."""
-    found: list[FoundTable | Totals] = []
+    found: list[FoundRagTable | Totals] = []
     for candidate in _candidates(items, key):
         structure, parts = candidate.structure, [candidate.table]
         if len(candidate.boxes) > 1:
             parts = [table for table, _ in candidate.boxes]
-            structure = box_structure(*join_boxes([(one.heading, one.rows) for _, one in candidate.boxes]), key)
+            structure = box_structure(*join_boxes([(one.header, one.rows) for _, one in candidate.boxes]), key)
         elif candidate.parts is not None and len(candidate.parts.parts) > 1:
             parts = candidate.parts.parts
             structure = read_structure(candidate.parts.joined(), key)
         if structure is None and candidate.structure is not None:  # the later parts were another table after all
             structure, parts = candidate.structure, [candidate.table]
         if structure is not None:
-            found.append(FoundTable(structure, candidate.headings, parts))
+            found.append(FoundRagTable(structure, candidate.headings, parts))
         else:
             found.extend(totals for part in parts for totals in read_totals(part))
     return found
 
 
-def _candidates(items: Sequence[Item], key: Key) -> list[_Candidate]:
+def _candidates(items: Sequence[Item], key: Key) -> list[_TableGroup]:
     """Group the tables of a paper: consecutive boxes under one heading, and the parts of a continued table."""
-    candidates: list[_Candidate] = []
+    candidates: list[_TableGroup] = []
     headings: list[Block] = []  # nearest first
     between: list[Block] = []  # the text since the last table
-    last_boxes: _Candidate | None = None
+    last_boxes: _TableGroup | None = None
     for item in items:
         if isinstance(item, Block):
             if not _is_stray(item, headings):
@@ -108,18 +108,18 @@ def _candidates(items: Sequence[Item], key: Key) -> list[_Candidate]:
         structure = read_structure(item, key)
         if structure is not None and structure.boxed:
             if last_boxes is None or last_boxes.headings is not headings:
-                candidates.append(last_boxes := _Candidate(item, structure, headings))
+                candidates.append(last_boxes := _TableGroup(item, structure, headings))
             last_boxes.boxes.append((item, structure))
         else:
             continued = bool(candidates) and _continue(candidates[-1], item, between, key)
             if not continued and (structure is not None or not _resume(candidates, item, headings, key)):
-                candidates.append(_Candidate(item, structure, headings))
+                candidates.append(_TableGroup(item, structure, headings))
         between = []
     return candidates
 
 
 def _start_parts(table: Table, structure: RagStructure | None, key: Key) -> TableParts | None:
-    """Collect later parts for a RAG table, and for a header with a status column whose rated rows may all follow."""
+    """Collect later parts for a RAG table, and for a header with a status column whose rows may all follow."""
     if structure is not None:
         return TableParts(table, find_header(table), structure.fields["status"], key)
     headers = (cell for row in table.rows[:3] if len(row) > 1 and names_columns(row) for cell in row)
@@ -127,7 +127,7 @@ def _start_parts(table: Table, structure: RagStructure | None, key: Key) -> Tabl
     return TableParts(table, find_header(table), status, key) if status is not None else None
 
 
-def _continue(candidate: _Candidate, table: Table, between: Sequence[Block], key: Key) -> bool:
+def _continue(candidate: _TableGroup, table: Table, between: Sequence[Block], key: Key) -> bool:
     """Append a table to the one before it if at most a group heading separates them and their columns agree."""
     if table.method == "source" and len(between) <= MAX_FURNITURE_BLOCKS:
         between = [block for block in between if not _could_be_furniture(block)]
@@ -139,7 +139,7 @@ def _continue(candidate: _Candidate, table: Table, between: Sequence[Block], key
     return candidate.parts.add(table, between[0] if between else None)
 
 
-def _resume(candidates: Sequence[_Candidate], table: Table, headings: list[Block], key: Key) -> bool:
+def _resume(candidates: Sequence[_TableGroup], table: Table, headings: list[Block], key: Key) -> bool:
     """Append a headerless table to a RAG table shortly before it, across a note, a chart or a page that was misread."""
     last = next((one for one in reversed(candidates[-MAX_INTERRUPTIONS:]) if one.structure is not None), None)
     if last is None or last.headings is not headings or len(table.rows) < 2 or table.box is None:

@@ -24,9 +24,9 @@ class Totals(NamedTuple):
     label: str | None
     counts: dict[str, int]
 
-    def count(self, title: str) -> bool:
+    def match_title(self, title: str) -> bool:
         """Whether they count the table with this title: the label or the title has all the words of the other."""
-        in_label, in_title = _words(self.label or ""), _words(title)
+        in_label, in_title = _significant_words(self.label or ""), _significant_words(title)
         return bool(in_label and in_title) and (in_label <= in_title or in_title <= in_label)
 
 
@@ -83,5 +83,5 @@ def _count(cell: Cell | None) -> int | None:
     return parse_int(match[1]) if match else None
 
 
-def _words(text: str) -> set[str]:
+def _significant_words(text: str) -> set[str]:
     return {*regex.findall(r"[\p{L}\p{N}]+", fold(text))} - _STOP_WORDS

@@ -9,7 +9,7 @@ from itertools import islice
 
 from agendaparse.extractors.context import Context
 from agendaparse.extractors.workplans.entries import entries_by_date, register_entry
-from agendaparse.extractors.workplans.find import Plan, find_plans, tidy_title
+from agendaparse.extractors.workplans.find import FoundPlan, find_plans, tidy_title
 from agendaparse.extractors.workplans.rows import PlanRow
 from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.tables.plan_columns import find_as_at
@@ -36,14 +36,14 @@ def extract_work_plans(papers: Sequence[Paper], ctx: Context) -> tuple[WorkPlan,
     return tuple(plan for plan in built if plan is not None)
 
 
-def build_plan(plan: Plan, paper: Paper, front_sheet: Paper | None, ctx: Context) -> WorkPlan:
+def build_plan(plan: FoundPlan, paper: Paper, front_sheet: Paper | None, ctx: Context) -> WorkPlan:
     """Build the model of one plan."""
     title = plan.heading.text if plan.heading else paper.title
     as_at = next(filter(None, map(find_as_at, (title or "", *_opening(paper)))), None)
     register = [register_entry(row, ctx) for row in plan.rows]
     if any(entry.date is None and entry.date_raw for entry in register):
-        written = as_at or _date_of(front_sheet) or _date_of(paper if paper.kind == "report" else paper.parent)
-        register = _with_years(register, _titles(title, paper), written, plan, ctx)
+        plan_date = as_at or _date_of(front_sheet) or _date_of(paper if paper.kind == "report" else paper.parent)
+        register = _with_years(register, _titles(title, paper), plan_date, plan, ctx)
     is_register = any(map(_is_register_row, plan.rows))
     entries = entries_by_date(plan.rows, register, ctx)
     return WorkPlan(
@@ -66,10 +66,10 @@ def _scheduled(entries: list[WorkPlanEntry]) -> list[WorkPlanEntry]:
 
 
 def _with_years(
-    register: list[RegisterEntry], titles: Sequence[str], written: datetime.date | None, plan: Plan, ctx: Context
+    register: list[RegisterEntry], titles: Sequence[str], plan_date: datetime.date | None, plan: FoundPlan, ctx: Context
 ) -> list[RegisterEntry]:
     """The entries with a date for those printed without a year, and a diagnostic if there are any."""
-    dates = infer_dates(list(dict.fromkeys(entry.date_raw for entry in register if entry.date_raw)), titles, written)
+    dates = infer_dates(list(dict.fromkeys(entry.date_raw for entry in register if entry.date_raw)), titles, plan_date)
     if dates:
         raw, date = next(iter(dates.items()))
         message = f"The work programme prints dates without a year; {raw!r} was read as {date.isoformat()}."

@@ -1,7 +1,7 @@
 """Find the work programmes and forward plans in a paper.
 
-A paper that is a plan is read whole. In any other paper a table is a plan under a heading that says so, if it has dated
-items in a report about the work programme, or if its columns are those of a register of decisions.
+In a paper that is a plan, every table may be part of it. In any other paper a table is a plan if its heading names one,
+if it has dated items in a report about the work programme, or if its columns are those of a register of decisions.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ from itertools import islice
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.extractors.workplans.header import Header, find_header, names_decision_taker
+from agendaparse.extractors.workplans.header import PlanHeader, find_header, names_decision_taker
 from agendaparse.extractors.workplans.layouts import (
     dated_lines,
     form_rows,
@@ -45,7 +45,7 @@ _COUNCILLOR = regex.compile(rf"{CLLR}\b\.?\s*(?P<name>.+)", regex.IGNORECASE)
 
 
 @dataclass
-class Plan:
+class FoundPlan:
     """A plan's heading, its rows, and the tables or blocks that they come from."""
 
     heading: Block | None
@@ -53,9 +53,9 @@ class Plan:
     sources: list[Item] = field(default_factory=list)
 
 
-def find_plans(paper: Paper) -> list[Plan]:
+def find_plans(paper: Paper) -> list[FoundPlan]:
     """The plans in a paper, in order."""
-    finder = _Finder(paper)
+    finder = _PlanFinder(paper)
     for item in paper.items:
         if isinstance(item, Block):
             finder.read_block(item)
@@ -64,11 +64,11 @@ def find_plans(paper: Paper) -> list[Plan]:
     return finder.plans or finder.plan_without_tables()
 
 
-class _Finder:
+class _PlanFinder:
     """Reads a paper in order, keeping track of the headings above each table."""
 
     def __init__(self, paper: Paper) -> None:
-        self.plans: list[Plan] = []
+        self.plans: list[FoundPlan] = []
         self._paper = paper
         titled = bool(paper.title and is_plan_title(paper.title))
         self._is_plan = paper.kind == "work_plan" or (titled and paper.kind != "report")
@@ -78,7 +78,7 @@ class _Finder:
         self._title: Block | None = None  # the last heading that names a plan
         self._heading: Block | None = None  # the nearest heading
         self._heading_of_last_table: Block | None = None
-        self._header: Header | None = None  # of the last register, for a continuation without one
+        self._header: PlanHeader | None = None  # of the last register, for a continuation without one
 
     def read_block(self, block: Block) -> None:
         """Note a heading."""
@@ -101,7 +101,7 @@ class _Finder:
         if not rows:
             return
         if not self.plans or (self._title is not None and self.plans[-1].heading is not self._title):
-            self.plans.append(Plan(self._title or self._year_heading))
+            self.plans.append(FoundPlan(self._title or self._year_heading))
         self.plans[-1].rows.extend(rows)
         self.plans[-1].sources.append(table)
         self._heading_of_last_table = self._heading
@@ -145,7 +145,7 @@ class _Finder:
             return False
         return not _TAKEN.search(" ".join([self._paper.title or "", heading, *(cell.text for cell in table.rows[0])]))
 
-    def plan_without_tables(self) -> list[Plan]:
+    def plan_without_tables(self) -> list[FoundPlan]:
         """A plan printed as lists under the dates of meetings, or as labelled lines under each title."""
         items = self._paper.items
         if self._is_plan:
@@ -155,7 +155,7 @@ class _Finder:
         else:
             return []
         blocks: list[Item] = [block for row in rows for cell in row.cells.values() for block in cell.blocks]
-        return [Plan(self._title, rows, blocks)] if rows else []
+        return [FoundPlan(self._title, rows, blocks)] if rows else []
 
 
 def _are_planned_items(rows: Sequence[PlanRow], *, expected: bool, is_form: bool) -> bool:

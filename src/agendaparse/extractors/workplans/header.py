@@ -30,7 +30,7 @@ _KIND_OF_BUSINESS = regex.compile(
 )
 
 
-class Header(NamedTuple):
+class PlanHeader(NamedTuple):
     """The header of a plan.
 
     Attributes:
@@ -68,7 +68,7 @@ class Header(NamedTuple):
         return table.width == self.width > 2 and not emphasised
 
 
-def find_header(table: Table) -> Header | None:
+def find_header(table: Table) -> PlanHeader | None:
     """The header of a register, which names a title column and at least one other; None if there is none."""
     for number, row in enumerate(table.rows[:HEADER_ROWS]):
         cells = [cell for cell in row if cell.text]
@@ -79,7 +79,7 @@ def find_header(table: Table) -> Header | None:
         roles = _roles(cells, table.rows[number + 1 :])
         if len(roles) < KNOWN_HEADERS * len(cells) or "title" not in roles.values() or len({*roles.values()}) < 2:
             return None
-        return _with_extra_columns(Header(number, table.width, roles, {cell.column: cell.text for cell in cells}))
+        return _with_extra_columns(PlanHeader(number, table.width, roles, {cell.column: cell.text for cell in cells}))
     return None
 
 
@@ -148,7 +148,7 @@ def _texts(rows: Sequence[Sequence[Cell]], column: int) -> list[str]:
     return [cell.text for cell in cells if cell.column == column and cell.text]
 
 
-def _with_extra_columns(header: Header) -> Header:
+def _with_extra_columns(header: PlanHeader) -> PlanHeader:
     """Add the columns for further kinds of business, and that for a revised date."""
     dates = [column for column, name in header.names.items() if plan_role(name) == "date" and _REVISED.search(name)]
     business = [
@@ -162,7 +162,7 @@ def _with_extra_columns(header: Header) -> Header:
     return header._replace(revised_date=dates[-1] if dates else None)
 
 
-def header_by_content(table: Table) -> Header | None:
+def header_by_content(table: Table) -> PlanHeader | None:
     """The columns of a table whose header is missing, partly blank or unknown.
 
     The first column with words must be mostly dates, and the wordiest column after it holds the titles.
@@ -181,7 +181,7 @@ def header_by_content(table: Table) -> Header | None:
     title = _title_column({column: texts for column, texts in columns.items() if column > date})
     if title is None:
         return None
-    return _with_extra_columns(Header(top, table.width, {date: "date", title: "title"}, names))
+    return _with_extra_columns(PlanHeader(top, table.width, {date: "date", title: "title"}, names))
 
 
 def _row_above_first_date(table: Table) -> int | None:

@@ -8,7 +8,7 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.printed_tables import cells_by_column, is_heading_row
-from agendaparse.extractors.workplans.header import MEETING_NUMBER, Header, header_by_content, is_dated_header
+from agendaparse.extractors.workplans.header import MEETING_NUMBER, PlanHeader, header_by_content, is_dated_header
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.tables.plan_columns import PlanRole
@@ -58,7 +58,7 @@ class PlanRow:
         return self.text("date") or self.group or ""
 
 
-def register_rows(table: Table, header: Header | None, group: str | None = None) -> list[PlanRow]:
+def register_rows(table: Table, header: PlanHeader | None, group: str | None = None) -> list[PlanRow]:
     """The rows of a register, or of a list of dates with their items; empty if the table is neither.
 
     Args:
@@ -81,7 +81,7 @@ def register_rows(table: Table, header: Header | None, group: str | None = None)
 class _RegisterReader:
     """Reads the body of a table row by row, keeping track of the date that the rows are listed under."""
 
-    header: Header
+    header: PlanHeader
     group: str | None
     rows: list[PlanRow] = field(default_factory=list)
 
@@ -135,7 +135,7 @@ def _is_remainder(row: PlanRow, above: PlanRow) -> bool:
     return all(above.text(role) for role in row.cells if row.text(role))
 
 
-def _row(cells: dict[int, Cell], header: Header, group: str | None) -> PlanRow:
+def _row(cells: dict[int, Cell], header: PlanHeader, group: str | None) -> PlanRow:
     row = PlanRow(
         cells={role: cells[column] for column, role in header.roles.items() if column in cells and role != "other"},
         named={header.names.get(column) or f"column {column + 1}": cells[column].text for column in sorted(cells)},
@@ -244,5 +244,5 @@ def cell_parts(cell: Cell, lines: int = 0) -> list[Cell]:
     return [replace(cell, blocks=[part]) for part in parts]
 
 
-def _repeats_header(cells: Sequence[Cell], header: Header) -> bool:
+def _repeats_header(cells: Sequence[Cell], header: PlanHeader) -> bool:
     return len(cells) > 1 and all(fold(cell.text) == fold(header.names.get(cell.column, "")) for cell in cells)

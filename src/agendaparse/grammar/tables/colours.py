@@ -24,6 +24,12 @@ PALE = 0.32
 """Saturation below which a colour is a tint, which may be only the shading of a header or band."""
 GREY = 0.07
 """Saturation below which a colour is grey."""
+GREY_VALUES = (0.35, 0.97)
+"""The values between which an unsaturated colour is grey, as opposed to black or white."""
+DULL_SATURATION, DULL_VALUE = 0.12, 0.6
+"""A colour below both is a dark grey with a slight cast, and has no name."""
+PALE_VALUE = 0.75
+"""Value above which a colour of low saturation is a tint."""
 DARK = 0.30
 """Value below which a colour is too dark to classify."""
 
@@ -58,8 +64,8 @@ def name_colour(rgb: int | None) -> Colour | None:
         return None
     hue, saturation, value = hsv(rgb)
     if saturation < GREY:
-        return "grey" if 0.35 < value < 0.97 else None
-    if value < DARK or (saturation < 0.12 and value < 0.6):
+        return "grey" if GREY_VALUES[0] < value < GREY_VALUES[1] else None
+    if value < DARK or (saturation < DULL_SATURATION and value < DULL_VALUE):
         return None
     return next((colour for low, high, colour in HUES if low <= hue < high), None)
 
@@ -68,4 +74,4 @@ def name_colour(rgb: int | None) -> Colour | None:
 def is_pale(rgb: int) -> bool:
     """Whether it is a tint: near enough to white that it may be mere shading."""
     _, saturation, value = hsv(rgb)
-    return saturation < PALE and value > 0.75
+    return saturation < PALE and value > PALE_VALUE

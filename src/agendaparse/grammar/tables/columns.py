@@ -9,7 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.periods import is_only_period, is_period
 from agendaparse.grammar.text import fold
 
-Role = Literal[
+ColumnRole = Literal[
     "ref", "group", "title", "status", "previous_status", "direction", "due", "lead", "partners", "target", "actual",
     "tolerance", "previous", "commentary", "period", "other",
 ]  # fmt: skip
@@ -20,7 +20,7 @@ FIGURE = regex.compile(
     r"[-+–−(£$€<>~]*\s*£?\s*\d[\d,.\s]*(?:%|[kmb]n?|p|pp|FTE)?\)?\*?|[-–—]|n/?a|nil|tbc", regex.IGNORECASE
 )
 
-HEADERS: dict[Role, tuple[str, ...]] = {
+HEADERS: dict[ColumnRole, tuple[str, ...]] = {
     "ref": (
         "item", "#", "pi", "rhif", "cyf", "cyfeirnod", "sn", "nr", "ni", "row", "kpi #",
     ),
@@ -94,7 +94,7 @@ HEADERS: dict[Role, tuple[str, ...]] = {
 """Exact headers in lower case, by role; those that `_PATTERNS` match are left out."""
 
 # If no header matches exactly, the first role that has a matching pattern decides.
-_PATTERNS: tuple[tuple[Role, tuple[str, ...]], ...] = (
+_PATTERNS: tuple[tuple[ColumnRole, tuple[str, ...]], ...] = (
     ("previous_status", (
         r"\b(?:previous|prior|last|past)\b.*\b(?:b?rag|status|rating)\b",  # Last quarter RAG
         r"\b(?:b?rag|status|rating)\b.*\b(?:previous|prior|last (?:quarter|period|month|year|report|q))\b",  # RAG prior
@@ -194,7 +194,7 @@ _UNIT = regex.compile(
 _TICK = regex.compile(r"[✓✔√☑✗✘☒●•⬤■◼▪◆★*]+|[xXyY]|yes|ü|\uf0fc|\uf0b7|\uf06c", regex.IGNORECASE)
 _BRACKETS = regex.compile(r"\([^()]*\)")
 _RAG_ASIDE = regex.compile(r"\(\s*(?:b?rag|r/a/g|red\W+amber\W+green)(?: status| rating| rated)?\s*\)")
-_SYNONYMS: dict[str, Role] = {fold(word): role for role, words in HEADERS.items() for word in words}
+_SYNONYMS: dict[str, ColumnRole] = {fold(word): role for role, words in HEADERS.items() for word in words}
 _COMMON = frozenset(word for header in _SYNONYMS for word in regex.findall(r"[\p{L}\p{N}]+", header)) | frozenset(
     """a accountable action agency agreed aim ambr an and annual arrow arrows body brag business change coch code
     comment commentary comments contextual core corporate council deadline deliver deliverable deliverables delivery
@@ -212,7 +212,7 @@ _SPACES = regex.compile(r"[\s.:*?]+")
 
 
 @lru_cache(maxsize=2048)
-def column_role(header: str) -> Role | None:
+def column_role(header: str) -> ColumnRole | None:
     """The role of a column according to its header, or None.
 
     Args:
@@ -225,13 +225,13 @@ def column_role(header: str) -> Role | None:
         return _SYNONYMS[words]
     if _RAG_ASIDE.search(words):
         return "status"
-    bare = _SPACES.sub(" ", _BRACKETS.sub(" ", words)).strip(" -–/|")
-    if bare in _SYNONYMS:
-        return _SYNONYMS[bare]
-    if is_only_period(bare or words):
+    unbracketed = _SPACES.sub(" ", _BRACKETS.sub(" ", words)).strip(" -–/|")
+    if unbracketed in _SYNONYMS:
+        return _SYNONYMS[unbracketed]
+    if is_only_period(unbracketed or words):
         return "period"
     for role, pattern in _KEYWORDS if any(map(str.isalpha, words)) else ():
-        if pattern.search(bare or words):
+        if pattern.search(unbracketed or words):
             return role
     if is_period(words) and len(words.split()) <= 12:
         return "period"
@@ -249,7 +249,7 @@ def is_tick(text: str) -> bool:
 
 
 def names_unit(text: str) -> bool:
-    """Whether a line beside a table gives the unit of its figures: "All figures in £m"."""
+    """Whether a line beside a table gives the unit of its numbers: "All figures in £m"."""
     return _UNIT.fullmatch(text) is not None
 
 

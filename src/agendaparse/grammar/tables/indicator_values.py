@@ -1,4 +1,4 @@
-"""The figures in a scorecard cell, separated from a status, an arrow or a tolerance printed with them."""
+"""The numbers in a scorecard cell, separated from a status, an arrow or a tolerance printed with them."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from agendaparse.grammar.tables.status import ARROWS, STATUS_SYMBOLS, StatusText
 _FLAGS = regex.IGNORECASE | regex.VERBOSE
 _NUMBER = r"[-+−<>≤≥]?\s?£?\d(?:[\d,.:]{0,16}\d)?(?:\s?%|[kmb]n?\b)?"
 _UNIT = r"(?:\ (?:working\ )?(?:days?|weeks?|hours?|min(?:ute)?s?|sec(?:ond)?s?|kg|tonnes))?"
-_FIGURE_THEN_STATUS = regex.compile(
-    rf"(?P<figure>{_NUMBER}{_UNIT})[\s,(–-]{{0,4}}(?P<status>\p{{L}}[^\d]{{0,40}}?)\)?", _FLAGS
+_VALUE_THEN_STATUS = regex.compile(
+    rf"(?P<value>{_NUMBER}{_UNIT})[\s,(–-]{{0,4}}(?P<status>\p{{L}}[^\d]{{0,40}}?)\)?", _FLAGS
 )
-_STATUS_THEN_FIGURE = regex.compile(
-    rf"(?P<status>\p{{L}}[^\d]{{0,40}}?)[\s,:(]{{1,4}}(?P<figure>{_NUMBER}{_UNIT})\)?", _FLAGS
+_STATUS_THEN_VALUE = regex.compile(
+    rf"(?P<status>\p{{L}}[^\d]{{0,40}}?)[\s,:(]{{1,4}}(?P<value>{_NUMBER}{_UNIT})\)?", _FLAGS
 )
 _TOLERANCE = regex.compile(
     r"""(?P<target>\D{0,20}\d.{0,30}?)[\s,;/(]{0,4}
@@ -24,25 +24,25 @@ _TOLERANCE = regex.compile(
     )\)?""",
     _FLAGS,
 )
-_TWO_FIGURES = regex.compile(rf"(?P<target>{_NUMBER})\ ?[(/\ ]\ ?(?P<tolerance>{_NUMBER})\)?", _FLAGS)
+_TWO_NUMBERS = regex.compile(rf"(?P<target>{_NUMBER})\ ?[(/\ ]\ ?(?P<tolerance>{_NUMBER})\)?", _FLAGS)
 _SYMBOLS = "".join({*ARROWS, *STATUS_SYMBOLS, *"●⬤■★◆"} - {"="})
-MAX_LENGTH = 60  # characters of a cell that holds a figure and its status
+MAX_LENGTH = 60  # characters of a cell that holds a number and its status
 
 
 def split_status(text: str) -> tuple[str, StatusText | None]:
-    """Separate a figure from the status or symbol beside it: "96.1% GREEN", "89% (Amber)", "Red 12", "71% ▼"."""
+    """Separate a number from the status or symbol beside it: "96.1% GREEN", "89% (Amber)", "Red 12", "71% ▼"."""
     if len(text) > MAX_LENGTH or not any(map(str.isdecimal, text)):
         return text, None
     text = text.strip(f" {_SYMBOLS}")
     if not any(map(str.isalpha, text)):
         return text, None
-    match = _FIGURE_THEN_STATUS.fullmatch(text) or _STATUS_THEN_FIGURE.fullmatch(text)
+    match = _VALUE_THEN_STATUS.fullmatch(text) or _STATUS_THEN_VALUE.fullmatch(text)
     status = read_status(match["status"], leading=False) if match else None
     if match is None or status is None or status.status is None:
         return text, None
     if status.strength == "letter" and not (match["status"].isupper() and " " in text.replace("(", " ")):
         return text, None  # "250g", "3A"
-    return match["figure"], status
+    return match["value"], status
 
 
 def split_tolerance(target: str, *, headed: bool = False) -> tuple[str, str | None]:
@@ -50,9 +50,9 @@ def split_tolerance(target: str, *, headed: bool = False) -> tuple[str, str | No
 
     Args:
         target: The text of the target's cell.
-        headed: Whether the header names both ("Target (Floor)"), so that a second figure needs no label.
+        headed: Whether the header names both ("Target (Floor)"), so that a second number needs no label.
     """
     if len(target) > MAX_LENGTH:
         return target, None
-    match = _TOLERANCE.fullmatch(target) or (_TWO_FIGURES.fullmatch(target) if headed else None)
+    match = _TOLERANCE.fullmatch(target) or (_TWO_NUMBERS.fullmatch(target) if headed else None)
     return (match["target"], match["tolerance"].strip()) if match else (target, None)

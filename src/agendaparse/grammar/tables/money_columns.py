@@ -79,14 +79,14 @@ class MoneyCell(NamedTuple):
 def column_units(
     headers: Sequence[str], rows: Sequence[Sequence[str]], captions: Sequence[str | None] = ()
 ) -> list[Unit | None]:
-    """Return the unit of the bare numbers in each column.
+    """Return the unit of the plain numbers in each column.
 
     Args:
         headers: The header of each column; empty if the table has none.
         rows: The cells.
         captions: The table's title and notes.
     """
-    return _Grid(headers, rows, captions).units
+    return _MoneyColumns(headers, rows, captions).units
 
 
 def read_money(
@@ -103,7 +103,7 @@ def read_money(
         captions: The table's title and notes.
         context: Other text that may call it a list of payments, nearest first: the line above it, its item's title.
     """
-    grid = _Grid(headers, rows, captions, context)
+    grid = _MoneyColumns(headers, rows, captions, context)
     paid_column = grid.paid_column()
     summed_column = paid_column if paid_column is not None else grid.last_money_column()
     outgoing = True
@@ -141,7 +141,7 @@ def _lists_payments(texts: Sequence[str | None], *, unknown: bool) -> bool:
     return unknown
 
 
-class _Grid:
+class _MoneyColumns:
     """The columns of a table, and the unit of each."""
 
     def __init__(

@@ -131,7 +131,7 @@ _SEASON = regex.compile(
     rf"(?:\s*(?:/|-|–|to|or|and)\s*{_MONTH})?\s+(?:20)\d\d(?:\s*[/–-]\s*(?:20)?\d\d)?(?:\s*\(.{{2,40}}\))?",
     regex.IGNORECASE,
 )
-_MONTH_ALONE = regex.compile(rf"{_MONTH}(?:\s+'?(?:20)?\d\d)?", regex.IGNORECASE)
+_ONLY_MONTH = regex.compile(rf"{_MONTH}(?:\s+'?(?:20)?\d\d)?", regex.IGNORECASE)
 _KEY_FLAG = regex.compile(r"(?P<no>non[ -]?key|not (?:a )?key)(?: decision)?|key(?: decision)?", regex.IGNORECASE)
 _ANSWER = regex.compile(r"(?P<yes>yes|y$|key|ydy|✓|✔|\d$|para)|non|not|no\b|n$|n/a", regex.IGNORECASE)
 _ACCESS_FLAG = regex.compile(
@@ -151,9 +151,13 @@ def plan_role(header: str) -> PlanRole | None:
     words = _SPACES.sub(" ", fold(header)).strip(" -–/|")
     if words.count(" / ") == 1:  # "Eitem / Item"
         return next(filter(None, map(plan_role, words.split(" / "))), None)
-    bare = _SPACES.sub(" ", _BRACKETS.sub(" ", words)).strip(" -–/|") or words
-    found = next((role for role, one in _KEYWORDS if one.search(bare)), None) if len(bare.split()) <= 12 else None
-    return found or ("other" if column_role(bare) in ("ref", "group", "status") else None)
+    unbracketed = _SPACES.sub(" ", _BRACKETS.sub(" ", words)).strip(" -–/|") or words
+    found = (
+        next((role for role, one in _KEYWORDS if one.search(unbracketed)), None)
+        if len(unbracketed.split()) <= 12
+        else None
+    )
+    return found or ("other" if column_role(unbracketed) in ("ref", "group", "status") else None)
 
 
 def is_decision_taker_header(header: str) -> bool:
@@ -220,7 +224,7 @@ def is_meeting_date(text: str) -> bool:
 
 def is_month(text: str) -> bool:
     """Whether a text is the name of a month or quarter ("Sept", "June 31", "Q1"), as over columns of a programme."""
-    return _MONTH_ALONE.fullmatch(text.strip()) is not None or quarter_of(text) is not None
+    return _ONLY_MONTH.fullmatch(text.strip()) is not None or quarter_of(text) is not None
 
 
 def read_key_decision(text: str, *, flag: bool = False) -> bool | None:

@@ -77,7 +77,9 @@ def printed_date(text: str) -> datetime.date | None:
     return single_date(_ASIDE.sub("", text)) if len(text) <= MAX_LENGTH else None
 
 
-def infer_dates(texts: Sequence[str], titles: Sequence[str], written: datetime.date | None) -> dict[str, datetime.date]:
+def infer_dates(
+    texts: Sequence[str], titles: Sequence[str], plan_date: datetime.date | None
+) -> dict[str, datetime.date]:
     """Give a year to the dates printed without one.
 
     The year comes from the first of these that gives one: the municipal or calendar year in a title, the nearest date
@@ -87,7 +89,7 @@ def infer_dates(texts: Sequence[str], titles: Sequence[str], written: datetime.d
     Args:
         texts: The dates of a plan as printed, in order.
         titles: The plan's title and other headings that may name its year, nearest first.
-        written: The date of the plan or of the meeting that receives it.
+        plan_date: The date of the plan or of the meeting that receives it.
 
     Returns:
         The date of each text that lacked a year and could be given one.
@@ -96,7 +98,7 @@ def infer_dates(texts: Sequence[str], titles: Sequence[str], written: datetime.d
     dates = _month_days(texts, full)
     inferred: dict[str, datetime.date] = {}
     mistyped: list[str] = []
-    for text, candidates in _candidate_dates(texts, dates, full, titles, written):
+    for text, candidates in _candidate_dates(texts, dates, full, titles, plan_date):
         agreeing = [date for date in candidates if dates[text].weekday in (None, date.weekday())]
         inferred[text] = (agreeing or candidates)[0]
         if not agreeing:
@@ -116,7 +118,7 @@ def _candidate_dates(
     dates: Mapping[str, _MonthDay],
     full: Mapping[str, datetime.date],
     titles: Sequence[str],
-    written: datetime.date | None,
+    plan_date: datetime.date | None,
 ) -> Iterator[tuple[str, list[datetime.date]]]:
     """Each text that lacks a year with its possible dates, from the most reliable source to the least."""
     if len(dates) == len(full):
@@ -129,7 +131,7 @@ def _candidate_dates(
         years = [
             _year_in_period(one, offsets[text], period, in_order) if period else None,
             full[neighbour].year + offsets[text] - offsets[neighbour] if neighbour else None,
-            _first_year(in_order, max(offsets.values()), written) + offsets[text] if written else None,
+            _first_year(in_order, max(offsets.values()), plan_date) + offsets[text] if plan_date else None,
         ]
         candidates = [date for year in years if year and (date := make_date(year, one.month, one.day))]
         if candidates and text not in full:
@@ -171,13 +173,13 @@ def _year_in_period(date: _MonthDay, offset: int, period: Period, dates: Sequenc
     return period.year - (date.month > MAY)
 
 
-def _first_year(dates: Sequence[_MonthDay], new_years: int, written: datetime.date) -> int:
+def _first_year(dates: Sequence[_MonthDay], new_years: int, plan_date: datetime.date) -> int:
     """The year of the first date that puts the plan nearest to when it was written, preferring the future."""
 
     def distance(year: int) -> int:
         """In months; a plan that has already ended counts three times as far."""
-        now = 12 * written.year + written.month
+        now = 12 * plan_date.year + plan_date.month
         start, end = 12 * year + dates[0].month, 12 * (year + new_years) + dates[-1].month
         return max(start - now, 3 * (now - end), 0)
 
-    return min((written.year - 1, written.year, written.year + 1), key=distance)
+    return min((plan_date.year - 1, plan_date.year, plan_date.year + 1), key=distance)

@@ -12,7 +12,7 @@ from agendaparse.grammar.vocabulary import WordList, cached
 Status = Literal["red", "amber", "green", "blue", "grey", "complete", "not_started", "missing"]
 Direction = Literal["improving", "stable", "worsening"]
 Arrow = Literal["up", "down", "level"]
-"""Where an arrow points; sideways arrows, both-ways arrows and equals arrows are level."""
+"""Where an arrow points; sideways arrows, two-headed arrows and equals signs are level."""
 ARROW_DIRECTIONS: dict[Arrow | None, Direction] = {"up": "improving", "down": "worsening", "level": "stable"}
 Strength = Literal["colour", "letter", "word"]
 
@@ -299,8 +299,8 @@ def _leading(text: str) -> StatusText | None:
 def read_answer(text: str, question: str) -> StatusText | None:
     """The status that yes or no gives under a header that names one: "Target met?"."""
     answer = _ANSWER.fullmatch(text) if question else None
-    asked = _full_match(_BRACKETS.sub("", question)) if answer is not None else None
-    if answer is None or asked is None or asked.status != "green":
+    header_status = _full_match(_BRACKETS.sub("", question)) if answer is not None else None
+    if answer is None or header_status is None or header_status.status != "green":
         return None
     return StatusText("green" if answer["yes"] else "amber" if answer["partly"] else "red", text, "word")
 
@@ -321,7 +321,7 @@ def read_direction(text: str, *, of_risk: bool = False) -> Direction | None:
 
 
 def read_arrow(text: str, font: str = "") -> Arrow | None:
-    """Read an arrow in a cell that holds nothing else but perhaps a figure; None without one.
+    """Read an arrow in a cell that holds nothing else but perhaps a number; None without one.
 
     Args:
         text: The cell's text.

@@ -6,15 +6,15 @@ from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Block, Box, Cell, Line, Table
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.layout.aligned_tables.chunks import Chunk, Row
-from agendaparse.layout.aligned_tables.columns import Columns, spanned_headers
+from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow
+from agendaparse.layout.aligned_tables.columns import TableColumns, spanned_headers
 from agendaparse.layout.aligned_tables.header_lines import is_date
 from agendaparse.layout.aligned_tables.rows import LineRange, TextLine, breaks_off, group_into_rows
 from agendaparse.layout.aligned_tables.tolerances import LINE_HEIGHT_POINTS, NARROW_COLUMN_CHARS
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.blocks import blocks_from_lines
-from agendaparse.layout.tables.cells import FoundTable, figure_block
-from agendaparse.layout.tables.columns import is_figure
+from agendaparse.layout.tables.cells import FoundTable, numeric_block
+from agendaparse.layout.tables.columns import is_numeric
 
 MAX_GROUP_WORDS = 14  # of a heading across the table
 MAX_CODE = 3  # characters of a reference without a digit
@@ -23,7 +23,7 @@ _SENTENCE_START = regex.compile(r"(?:To|The|This|These|A|An|For|In|It|As|At|With
 
 
 def build_table(
-    header: Sequence[Row], body: Sequence[Row], columns: Columns, rows: Sequence[LineRange] = ()
+    header: Sequence[ChunkRow], body: Sequence[ChunkRow], columns: TableColumns, rows: Sequence[LineRange] = ()
 ) -> FoundTable:
     """The table that some lines make.
 
@@ -52,7 +52,7 @@ def build_table(
     return FoundTable(table, [run for line in lines for run in line.runs])
 
 
-def could_head_group(row: Row, below: Sequence[Row]) -> bool:
+def could_head_group(row: ChunkRow, below: Sequence[ChunkRow]) -> bool:
     """Whether a line is one chunk that is not a sentence, above a line with several."""
     text = row.line.text
     if len(row.chunks) > 1 or not below or len(below[0].chunks) == 1 or text.endswith((".", ",", ";", ":")):
@@ -60,7 +60,7 @@ def could_head_group(row: Row, below: Sequence[Row]) -> bool:
     return len(text.split()) <= MAX_GROUP_WORDS
 
 
-def is_group_heading(row: Row, columns: Columns, below: Sequence[Row]) -> bool:
+def is_group_heading(row: ChunkRow, columns: TableColumns, below: Sequence[ChunkRow]) -> bool:
     """Whether a line heads a group of rows: it crosses the columns, or is a word in a column of references."""
     text = row.line.text
     if not could_head_group(row, below) or columns.at(row.start) > 0 or not text[0].isupper():
@@ -73,7 +73,7 @@ def is_group_heading(row: Row, columns: Columns, below: Sequence[Row]) -> bool:
 class _CellBuilder:
     """Collects the cells of one table, row by row."""
 
-    def __init__(self, body: Sequence[Row], columns: Columns, groups: Sequence[int]) -> None:
+    def __init__(self, body: Sequence[ChunkRow], columns: TableColumns, groups: Sequence[int]) -> None:
         self.cells: list[Cell] = []
         self._row = 0
         self._body = body
@@ -97,7 +97,7 @@ class _CellBuilder:
             for row, line in zip(self._body[start:end], self._assigned[start:end], strict=True)
         ]
 
-    def add_header(self, header: Sequence[Row]) -> None:
+    def add_header(self, header: Sequence[ChunkRow]) -> None:
         """Add one row for all lines of the header."""
         lines: list[list[Line]] = [[] for _ in range(self._columns.count)]
         for column, chunk in _assign_headers(header, self._columns):
@@ -108,18 +108,18 @@ class _CellBuilder:
         """Add one row for some lines of the body."""
         lines = list(zip(self._body[start:end], self._assigned[start:end], strict=True))
         blocks = [
-            _cell_blocks([(row.y, line[column]) for row, line in lines if column in line], whole_column, self._page)
-            for column, whole_column in enumerate(self._column_lines)
+            _cell_blocks([(row.y, line[column]) for row, line in lines if column in line], all_lines, self._page)
+            for column, all_lines in enumerate(self._column_lines)
         ]
         self._add(blocks, self._body[start:end])
 
-    def add_group_heading(self, row: Row) -> None:
+    def add_group_heading(self, row: ChunkRow) -> None:
         """Add a row with one cell across the table."""
         block = make_block([Line(self._page, [row.chunks[0].segment])])
         self.cells.append(Cell(self._row, 0, [block], colspan=self._columns.count, page=self._page))
         self._row += 1
 
-    def _add(self, cells: Sequence[list[Block]], rows: Sequence[Row], *, is_header: bool = False) -> None:
+    def _add(self, cells: Sequence[list[Block]], rows: Sequence[ChunkRow], *, is_header: bool = False) -> None:
         height = Box.around(row.line.box for row in rows)
         for column, (blocks, width) in enumerate(zip(cells, self._column_boxes, strict=True)):
             box = width and width._replace(top=height.top, bottom=height.bottom)
@@ -127,7 +127,7 @@ class _CellBuilder:
         self._row += 1
 
 
-def _assign_headers(header: Sequence[Row], columns: Columns) -> Iterator[tuple[int, Chunk]]:
+def _assign_headers(header: Sequence[ChunkRow], columns: TableColumns) -> Iterator[tuple[int, Chunk]]:
     """Each chunk of the header with a column that it names. A chunk that spans several is given for each."""
     narrowed = columns.narrowed_by(header)
     for row in header:
@@ -158,8 +158,8 @@ def _cell_blocks(texts: Sequence[tuple[float, Sequence[Chunk]]], column: Sequenc
             segments = [chunk.segment_at(top) for chunk in chunks]
         lines.append(Line(page, segments))
         previous_y = y
-    if len(lines) == 1 and is_figure(lines[0].text):  # so that a dash is not read as a bullet
-        return [figure_block(lines[0])]
+    if len(lines) == 1 and is_numeric(lines[0].text):  # so that a dash is not read as a bullet
+        return [numeric_block(lines[0])]
     return blocks_from_lines(lines, page, column) if lines else []
 
 

@@ -21,7 +21,7 @@ from agendaparse.layout.aligned_tables.tolerances import (
 )
 from agendaparse.layout.lines import text_of
 from agendaparse.layout.plain_text import is_on_grid
-from agendaparse.layout.tables.columns import Interval, is_figure
+from agendaparse.layout.tables.columns import Interval, is_numeric
 
 _CURRENCY = frozenset("£$€")
 _SINGLE_SPACED = regex.compile(r"\S+(?: \S+)*")
@@ -61,9 +61,9 @@ class Chunk:
         return (self.start + self.end) / 2
 
     @property
-    def is_figure(self) -> bool:
+    def is_numeric(self) -> bool:
         """Whether it is a number or an amount."""
-        return is_figure(self.text)
+        return is_numeric(self.text)
 
     @property
     def is_plain_text(self) -> bool:
@@ -107,7 +107,7 @@ def _segment(run: Run, text: str, box: Box) -> Segment:
 
 
 @dataclass(frozen=True)
-class Row:
+class ChunkRow:
     """One printed line as chunks. `y` counts lines from the top of the page."""
 
     y: float
@@ -130,52 +130,52 @@ class Row:
         return self.chunks[0].is_plain_text
 
     @cached_property
-    def figures(self) -> list[Chunk]:
-        """The chunks that may be a table's figures: not an item's number, nor a header of years and units."""
+    def numbers(self) -> list[Chunk]:
+        """The chunks that may be a table's numbers: not an item's number, nor a header of years and units."""
         chunks = self.chunks[1:] if _ITEM_NUMBER.fullmatch(self.chunks[0].text) else self.chunks
-        figures = [chunk for chunk in chunks if chunk.is_figure]
-        return [] if all(_YEAR_OR_UNIT.fullmatch(chunk.text) for chunk in figures) else figures
+        numbers = [chunk for chunk in chunks if chunk.is_numeric]
+        return [] if all(_YEAR_OR_UNIT.fullmatch(chunk.text) for chunk in numbers) else numbers
 
-    def is_level_with(self, below: Row) -> bool:
+    def is_level_with(self, below: ChunkRow) -> bool:
         """Whether a slightly lower line is beside this one."""
         if below.y - self.y >= SAME_ROW_LINES:
             return False
         return all(one.end < other.start or other.end < one.start for one in self.chunks for other in below.chunks)
 
-    def merged(self, other: Row) -> Row:
+    def merged(self, other: ChunkRow) -> ChunkRow:
         """Both lines as one row."""
         chunks = sorted((*self.chunks, *other.chunks), key=lambda chunk: chunk.start)
-        return Row(self.y, chunks, Line(self.line.page, [chunk.segment for chunk in chunks]))
+        return ChunkRow(self.y, chunks, Line(self.line.page, [chunk.segment for chunk in chunks]))
 
 
-def could_have_figure(line: Line) -> bool:
-    """Whether a line may have a figure as a chunk, not counting a paragraph's number. This is quicker than chunking."""
+def could_have_number(line: Line) -> bool:
+    """Whether a line may have a number as a chunk, not counting a paragraph's number. This is quicker than chunking."""
     if is_on_grid(line.segments[0]):
         return True
     texts = [run.text for segment in line.segments for run in segment.runs]
     if len(line.segments) > 1 and _ITEM_NUMBER.fullmatch(line.segments[0].text):
         texts = texts[len(line.segments[0].runs) :]
-    return any(is_figure(text) for text in texts if not text.lstrip()[:1].isalpha() and any(map(str.isdecimal, text)))
+    return any(is_numeric(text) for text in texts if not text.lstrip()[:1].isalpha() and any(map(str.isdecimal, text)))
 
 
-def chunk_lines(lines: Sequence[Line]) -> list[Row]:
+def chunk_lines(lines: Sequence[Line]) -> list[ChunkRow]:
     """The lines of a page as rows of chunks, from top to bottom."""
     if not lines:
         return []
     if is_on_grid(lines[0].segments[0]):
         chunked = ((line, list(_plain_text_chunks(line))) for line in lines)
-        return [Row(round(line.box.top / LINE_HEIGHT_POINTS), chunks, line) for line, chunks in chunked if chunks]
+        return [ChunkRow(round(line.box.top / LINE_HEIGHT_POINTS), chunks, line) for line, chunks in chunked if chunks]
     size = fmean([run.style.size for line in lines for segment in line.segments for run in segment.runs])
-    rows: list[Row] = []
+    rows: list[ChunkRow] = []
     for line in lines:
         if chunks := _attach_currency_signs(_pdf_chunks(line, CHAR_WIDTH_EMS * size)):
-            row = Row(line.segments[0].runs[0].baseline / (LINE_HEIGHT_EMS * size), chunks, line)
+            row = ChunkRow(line.segments[0].runs[0].baseline / (LINE_HEIGHT_EMS * size), chunks, line)
             rows.append(rows.pop().merged(row) if rows and rows[-1].is_level_with(row) else row)
     return rows
 
 
 def _pdf_chunks(line: Line, char_width: float) -> Iterator[Chunk]:
-    """The segments of a line, split further beside figures, whose columns can be very close together."""
+    """The segments of a line, split further beside numbers, whose columns can be very close together."""
     for segment in line.segments:
         runs = segment.runs
         cuts = [n for n, (left, right) in enumerate(pairwise(runs), 1) if _are_two_cells(left, right)]
@@ -186,15 +186,15 @@ def _pdf_chunks(line: Line, char_width: float) -> Iterator[Chunk]:
 
 
 def _are_two_cells(left: Run, right: Run) -> bool:
-    apart = right.box.x0 - left.box.x1 > WORD_SPACE_EMS * right.style.size or right.text.strip() in _CURRENCY
-    return apart and (is_figure(left.text) or is_figure(right.text))
+    has_gap = right.box.x0 - left.box.x1 > WORD_SPACE_EMS * right.style.size or right.text.strip() in _CURRENCY
+    return has_gap and (is_numeric(left.text) or is_numeric(right.text))
 
 
 def _attach_currency_signs(chunks: Iterable[Chunk]) -> list[Chunk]:
     """Join each amount with its sign, which accounting formats print at the left edge of the column."""
     joined: list[Chunk] = []
     for chunk in chunks:
-        if joined and joined[-1].text[-1] in _CURRENCY and chunk.is_figure:
+        if joined and joined[-1].text[-1] in _CURRENCY and chunk.is_numeric:
             sign = joined.pop()
             if len(sign.text) > 1:
                 words, sign = sign.split_at_index(len(sign.text) - 1)

@@ -9,7 +9,7 @@ from itertools import accumulate, pairwise
 from math import ceil, floor
 
 from agendaparse.grammar.numbers.labels import parse_label
-from agendaparse.layout.aligned_tables.chunks import Chunk, Row
+from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow
 from agendaparse.layout.aligned_tables.tolerances import ALIGNED_CHARS, PUSHED_CHARS
 from agendaparse.layout.tables.columns import Interval
 
@@ -23,7 +23,7 @@ Weighted = tuple[Chunk, int]
 
 
 @dataclass(frozen=True, slots=True)
-class Columns:
+class TableColumns:
     """The columns of a table.
 
     Attributes:
@@ -47,7 +47,7 @@ class Columns:
         """The column under the middle of a header, which may be wider than the column's text."""
         return sum(start + end <= header.start + header.end for start, end in self.gaps)
 
-    def narrowed_by(self, header: Sequence[Row]) -> Columns:
+    def narrowed_by(self, header: Sequence[ChunkRow]) -> TableColumns:
         """These columns with the gaps that their headers leave."""
         chunks = [chunk for row in header for chunk in row.chunks]
         gaps: list[Interval] = []
@@ -61,7 +61,7 @@ class Columns:
         """Whether a chunk extends from one column well into the next."""
         return any(chunk.start < end - 1 and chunk.end > end + 1 for _, end in self.gaps)
 
-    def assign(self, row: Row) -> dict[int, list[Chunk]]:
+    def assign(self, row: ChunkRow) -> dict[int, list[Chunk]]:
         """The chunks of a row by column. Plain text that runs into the next column is split at a word."""
         if row.is_plain_text and len(row.chunks) == self.count and not is_list_marker(row.chunks[0].text):
             return {column: [chunk] for column, chunk in enumerate(row.chunks)}
@@ -96,7 +96,7 @@ class Columns:
 
     def split_header(self, chunk: Chunk) -> list[Chunk]:
         """The headers of several columns that only single spaces separate."""
-        column = sum(start <= chunk.start + 1 for start, _ in self.gaps)  # a header of figures starts in the gap
+        column = sum(start <= chunk.start + 1 for start, _ in self.gaps)  # a header of numbers starts in the gap
         parts = self.split(chunk, column, PUSHED_CHARS)
         return [parts[0], *self.split_header(parts[1])] if parts is not None else [chunk]
 
@@ -107,13 +107,15 @@ class Columns:
         return len(inner) > 1 and all(any(abs(one.middle - x) <= ALIGNED_CHARS for x in centres) for one in inner)
 
 
-def find_columns(rows: Sequence[Row], header: Sequence[Row] = (), known: Sequence[Interval] = ()) -> Columns:
+def find_columns(
+    rows: Sequence[ChunkRow], header: Sequence[ChunkRow] = (), known: Sequence[Interval] = ()
+) -> TableColumns:
     """The columns of some rows. A gap is empty in nearly all of them.
 
     Args:
         rows: The lines of the body.
         header: The lines of the header. A header makes a column even if nothing is below it.
-        known: Columns of figures that were found already and must not be split.
+        known: Columns of numbers that were found already and must not be split.
     """
     chunks: list[Weighted] = []
     if header:
@@ -124,7 +126,7 @@ def find_columns(rows: Sequence[Row], header: Sequence[Row] = (), known: Sequenc
     for row in rows:
         chunks.append((row.chunks[0], 1))
         for left, chunk in pairwise(row.chunks):
-            if _is_marker_of(left, chunk, among_figures=bool(known)) and not _has_own_header(left, chunk, header):
+            if _is_marker_of(left, chunk, among_numbers=bool(known)) and not _has_own_header(left, chunk, header):
                 _add(profile, range(ceil(left.end), floor(chunk.start)), 1)  # the space after a bullet is no gap
             else:
                 chunks.append((chunk, 1))
@@ -134,7 +136,7 @@ def find_columns(rows: Sequence[Row], header: Sequence[Row] = (), known: Sequenc
     for column in known:
         _add(profile, _positions(column), 2 * len(rows))
     gaps = tuple(_valleys(profile, 0, len(profile)))
-    return Columns(gaps, _usual_starts(Columns(gaps, ()), chunks))
+    return TableColumns(gaps, _usual_starts(TableColumns(gaps, ()), chunks))
 
 
 def _add(profile: list[int], positions: Sequence[int], weight: int) -> None:
@@ -142,14 +144,14 @@ def _add(profile: list[int], positions: Sequence[int], weight: int) -> None:
         profile[position] += weight
 
 
-def _is_marker_of(left: Chunk, chunk: Chunk, *, among_figures: bool) -> bool:
-    """Whether a chunk is a list item with its marker on its left. Among figures, a dash means nil."""
-    if chunk.start - left.end > PUSHED_CHARS or (among_figures and left.is_figure):
+def _is_marker_of(left: Chunk, chunk: Chunk, *, among_numbers: bool) -> bool:
+    """Whether a chunk is a list item with its marker on its left. Among numbers, a dash means nil."""
+    if chunk.start - left.end > PUSHED_CHARS or (among_numbers and left.is_numeric):
         return False
     return is_list_marker(left.text)
 
 
-def _has_own_header(symbol: Chunk, text: Chunk, header: Sequence[Row]) -> bool:
+def _has_own_header(symbol: Chunk, text: Chunk, header: Sequence[ChunkRow]) -> bool:
     """Whether a symbol is under a header that does not reach the text beside it, as "●" under "Status" is."""
     return any(one.overlaps(symbol) and one.end < text.start for row in header for one in row.chunks)
 
@@ -170,7 +172,7 @@ def _positions(extent: Interval) -> range:
     return range(min(ceil(start), middle), max(floor(end), middle + 1))
 
 
-def _usual_starts(columns: Columns, chunks: Sequence[Weighted]) -> tuple[float, ...]:
+def _usual_starts(columns: TableColumns, chunks: Sequence[Weighted]) -> tuple[float, ...]:
     """The commonest start of the chunks in each column. Here the body counts for more than the header."""
     starts: list[Counter[float]] = [Counter() for _ in range(len(columns.gaps) + 1)]
     for chunk, weight in chunks:
@@ -206,7 +208,7 @@ def _deepest(profile: Sequence[int], low: int, high: int) -> int | None:
     return min(candidates)[2] if candidates else None
 
 
-def spanned_headers(chunk: Chunk, header: Sequence[Row]) -> list[Chunk]:
+def spanned_headers(chunk: Chunk, header: Sequence[ChunkRow]) -> list[Chunk]:
     """The two or more chunks on another header line that a chunk spans; empty if there are fewer."""
     for row in header:
         spanned = [other for other in row.chunks if other.overlaps(chunk)]

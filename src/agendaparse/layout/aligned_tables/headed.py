@@ -7,8 +7,8 @@ from itertools import pairwise
 
 from agendaparse.document import Line
 from agendaparse.layout.aligned_tables.build import build_table, could_head_group, is_group_heading
-from agendaparse.layout.aligned_tables.chunks import Row, chunk_lines
-from agendaparse.layout.aligned_tables.columns import Columns, find_columns
+from agendaparse.layout.aligned_tables.chunks import ChunkRow, chunk_lines
+from agendaparse.layout.aligned_tables.columns import TableColumns, find_columns
 from agendaparse.layout.aligned_tables.header_lines import (
     MIN_COLUMNS,
     count_pdf_header_lines,
@@ -31,7 +31,7 @@ TOP_LINES = 3  # of a page, among which a continued table starts
 LOOK_AHEAD = 6  # lines below a line that show how wide the table is
 PROSE_WIDTH = 0.6  # share of the table's width; a longer single chunk is running text or a group heading
 
-HeaderCounter = Callable[[Sequence[Row], int], int]
+HeaderCounter = Callable[[Sequence[ChunkRow], int], int]
 """Counts the header lines that start at an index."""
 
 
@@ -56,7 +56,7 @@ def find_plain_text_tables(lines: Sequence[Line], continued_width: int = 0) -> t
 
 
 def _find_tables(
-    rows: Sequence[Row], continued_width: int, count_header: HeaderCounter
+    rows: Sequence[ChunkRow], continued_width: int, count_header: HeaderCounter
 ) -> tuple[list[FoundTable], int]:
     found: list[FoundTable] = []
     width_at_foot = index = 0
@@ -75,8 +75,8 @@ def _find_tables(
 
 
 def _body_and_columns(
-    below: Sequence[Row], header: Sequence[Row], count_header: HeaderCounter
-) -> tuple[list[Row], Columns] | None:
+    below: Sequence[ChunkRow], header: Sequence[ChunkRow], count_header: HeaderCounter
+) -> tuple[list[ChunkRow], TableColumns] | None:
     """The body and columns of a table, given all lines below its header; None if they make no table."""
     body = _candidate_body(below, header, count_header)
     full = [row for row in body if len(row.chunks) > 1]
@@ -87,7 +87,9 @@ def _body_and_columns(
     return (body, columns) if body and columns.count >= MIN_COLUMNS else None
 
 
-def _candidate_body(rows: Sequence[Row], header: Sequence[Row], count_header: HeaderCounter) -> list[Row]:
+def _candidate_body(
+    rows: Sequence[ChunkRow], header: Sequence[ChunkRow], count_header: HeaderCounter
+) -> list[ChunkRow]:
     """The lines up to a large gap, another header, a label with its value, a new section or running text."""
     table = list(header)
     for index, row in enumerate(rows):
@@ -103,7 +105,7 @@ def _candidate_body(rows: Sequence[Row], header: Sequence[Row], count_header: He
     return table[len(header) :]
 
 
-def _starts_section(row: Row, first: Row) -> bool:
+def _starts_section(row: ChunkRow, first: ChunkRow) -> bool:
     """Whether a PDF line follows a table: a numbered item, a centred heading, or a label with its value."""
     if row.is_plain_text or len(row.chunks) >= MIN_COLUMNS:
         return False
@@ -113,7 +115,7 @@ def _starts_section(row: Row, first: Row) -> bool:
     return is_indented_heading or (len(row.chunks) == 1 and ": " in row.line.text)
 
 
-def _is_prose(row: Row, table: Sequence[Row], below: Sequence[Row], header: Sequence[Row]) -> bool:
+def _is_prose(row: ChunkRow, table: Sequence[ChunkRow], below: Sequence[ChunkRow], header: Sequence[ChunkRow]) -> bool:
     """Whether a single chunk extends beyond the table, or runs across it without heading a group of rows."""
     if header and _fits_an_inner_column(row, header[-1]):
         return False
@@ -124,11 +126,11 @@ def _is_prose(row: Row, table: Sequence[Row], below: Sequence[Row], header: Sequ
     return row.end - row.start > PROSE_WIDTH * (right - left) and not could_head_group(row, below)
 
 
-def _fits_an_inner_column(row: Row, header: Row) -> bool:
+def _fits_an_inner_column(row: ChunkRow, header: ChunkRow) -> bool:
     return any(abs(row.start - one.start) <= 1 and row.end < after.start for one, after in pairwise(header.chunks[1:]))
 
 
-def _trimmed_body(body: list[Row], columns: Columns) -> list[Row]:
+def _trimmed_body(body: list[ChunkRow], columns: TableColumns) -> list[ChunkRow]:
     """The lines before the first that crosses the columns, without the heading of whatever follows the table."""
     end = next((n for n, row in enumerate(body) if _interrupts(row, columns, body[n + 1 :])), len(body))
     last_full = max((n for n, row in enumerate(body[:end]) if columns.at(row.chunks[-1].start + 1) > 0), default=0)
@@ -136,6 +138,6 @@ def _trimmed_body(body: list[Row], columns: Columns) -> list[Row]:
     return body[: next(after_blank, end)]
 
 
-def _interrupts(row: Row, columns: Columns, below: Sequence[Row]) -> bool:
+def _interrupts(row: ChunkRow, columns: TableColumns, below: Sequence[ChunkRow]) -> bool:
     crosses = len(row.chunks) == 1 and columns.are_crossed_by(row.chunks[0]) and len(columns.assign(row)) == 1
     return crosses and not is_group_heading(row, columns, below)

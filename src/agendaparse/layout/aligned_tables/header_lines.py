@@ -10,7 +10,7 @@ from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.periods import is_period, year_of
 from agendaparse.grammar.tables.plan_columns import plan_role
-from agendaparse.layout.aligned_tables.chunks import Chunk, Row
+from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow
 from agendaparse.layout.aligned_tables.columns import spanned_headers
 from agendaparse.layout.aligned_tables.rows import is_status
 from agendaparse.layout.aligned_tables.tolerances import BLANK_LINE_LINES
@@ -51,7 +51,7 @@ _NOT_A_HEADER = regex.compile(
 _AGENDA_HEADER = regex.compile(r"pages?(?:\s+no\.?)?|contacts?(?:\s+officers?)?", regex.IGNORECASE)
 
 
-def count_pdf_header_lines(rows: Sequence[Row], index: int) -> int:
+def count_pdf_header_lines(rows: Sequence[ChunkRow], index: int) -> int:
     """1 if a line of a PDF is a table's header: bold chunks above plain ones, or known headers. Otherwise 0."""
     row = rows[index]
     if len(row.chunks) < MIN_COLUMNS or is_label(row.chunks[0].text):  # an agenda item with its title and pages
@@ -62,12 +62,12 @@ def count_pdf_header_lines(rows: Sequence[Row], index: int) -> int:
     return known >= max(MIN_COLUMNS, KNOWN_SHARE * len(row.chunks)) and all(map(_could_be_header, row.chunks))
 
 
-def count_text_header_lines(rows: Sequence[Row], index: int) -> int:
+def count_text_header_lines(rows: Sequence[ChunkRow], index: int) -> int:
     """How many lines of unstyled text, from this one on, are a table's header; 0 if none is."""
     texts = [chunk.text for chunk in rows[index].chunks]
     if any(map(is_date_or_label, texts)):
         return len(texts) >= MIN_COLUMNS and (all(map(is_date, texts)) or None not in map(label_field, texts))
-    header: list[Row] = []
+    header: list[ChunkRow] = []
     for row in rows[index : index + MAX_HEADER_LINES]:
         if not _extends_header(row, header):
             break
@@ -81,11 +81,11 @@ def count_text_header_lines(rows: Sequence[Row], index: int) -> int:
     return 0 if starts_with_title else len(header)
 
 
-def _widest(header: Sequence[Row]) -> Row:
+def _widest(header: Sequence[ChunkRow]) -> ChunkRow:
     return max(header, key=lambda row: len(row.chunks))
 
 
-def _extends_header(row: Row, header: Sequence[Row]) -> bool:
+def _extends_header(row: ChunkRow, header: Sequence[ChunkRow]) -> bool:
     """Whether a line starts or continues a header: most of it is known headers, or a header above spans all of it."""
     if not all(map(_could_be_header, row.chunks)):
         return False
@@ -99,7 +99,7 @@ def _extends_header(row: Row, header: Sequence[Row]) -> bool:
     return row.y - above.y <= BLANK_LINE_LINES and not _is_body_line(row, _widest(header))
 
 
-def _is_body_line(row: Row, header: Row) -> bool:
+def _is_body_line(row: ChunkRow, header: ChunkRow) -> bool:
     """Whether a line below a complete header line is in the body, as opposed to wrapped headers."""
     if len(header.chunks) < MIN_COLUMNS or not any(one.overlaps(top) for one in row.chunks for top in header.chunks):
         return False
@@ -124,7 +124,7 @@ def _is_recognised(text: str) -> bool:
     return _COMMON_HEADER.fullmatch(text) is not None or label_field(text) not in (None, "other")
 
 
-def is_bold(row: Row) -> bool:
+def is_bold(row: ChunkRow) -> bool:
     """Whether a whole line is bold."""
     return all(run.style.bold for run in row.line.runs)
 

@@ -1,6 +1,6 @@
 """Group the lines of an aligned table into rows, by dynamic programming.
 
-A good row fills its columns, has its cells all at its top or all centred, has one status, figure or reference, and does
+A good row fills its columns, has its cells all at its top or all centred, has one status, number or reference, and does
 not start or end in the middle of a sentence.
 """
 
@@ -17,12 +17,12 @@ from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.sentences import ends_mid_phrase
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.layout.aligned_tables.tolerances import BLANK_LINE_LINES
-from agendaparse.layout.tables.columns import is_figure
+from agendaparse.layout.tables.columns import is_numeric
 
 MAX_ROW_LINES = 70
 MIN_REFERENCES = 4  # in the first column of a table in which every row should have one
 ONE_LINE_SHARE = 0.8  # of the lines fill the first column and another, in a table with a row for each line
-COLUMN_SHARE = 0.6  # of the lines in a column of statuses, dates or figures
+COLUMN_SHARE = 0.6  # of the lines in a column of statuses, dates or numbers
 LOOK_BACK = 3  # lines searched for the text that a cell may continue
 
 # The score of a row
@@ -32,7 +32,7 @@ ONE_LINE_GAIN = 0.6  # if it starts with a full line, in a table with a row for 
 ROW_COST = 1.3
 MISALIGNED_COST, MAX_MISALIGNED_COST = 0.35, 1.2  # for each line by which a cell is out of place, and for one cell
 CUT_COST = 1.4  # if it starts or ends within a sentence, or lacks its reference
-REPEAT_COST = 2.0  # for each further status, figure or reference
+REPEAT_COST = 2.0  # for each further status, number or reference
 MISSING_COST = 0.5  # for each missing status or date
 MIN_COLUMN_WEIGHT = 0.15  # of a column that is nearly always empty
 MIN_IMPROVEMENT = 0.01  # by which centred cells must score better than cells at the top
@@ -61,7 +61,7 @@ class TextLine:
 
 
 @dataclass(slots=True)
-class _Candidate:
+class _RowCandidate:
     """A possible row, built up line by line.
 
     Attributes:
@@ -104,7 +104,7 @@ class _RowScorer:
         row_start = [0] * (count + 1)
         for start in range(count):
             before = best[start] + _boundary_score(lines, start) + self._one_line_gain * self._full[start]
-            row = _Candidate()
+            row = _RowCandidate()
             for end in range(start + 1, min(start + MAX_ROW_LINES, count) + 1):
                 row.add(lines[end - 1], self._single_valued)
                 score = before + self._shape_score(row, lines[start].y, lines[end - 1].y, centred)
@@ -115,7 +115,7 @@ class _RowScorer:
                     best[end], row_start[end] = score, start
         return best[count], _trace_back(row_start)
 
-    def _shape_score(self, row: _Candidate, top: float, bottom: float, centred: tuple[bool, bool]) -> float:
+    def _shape_score(self, row: _RowCandidate, top: float, bottom: float, centred: tuple[bool, bool]) -> float:
         filled = misaligned = 0.0
         for column, (first, last) in row.spans.items():
             filled += self._weights[column]
@@ -191,8 +191,8 @@ def breaks_off(text: str) -> bool:
 
 
 def _is_single_value(text: str) -> bool:
-    """Whether a text is a symbol, a figure or a status, of which a cell has only one."""
-    return len(text) == 1 or is_figure(text) or is_status(text)
+    """Whether a text is a symbol, a number or a status, of which a cell has only one."""
+    return len(text) == 1 or is_numeric(text) or is_status(text)
 
 
 def _is_status_or_date(text: str) -> bool:

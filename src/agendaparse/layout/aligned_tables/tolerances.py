@@ -9,7 +9,7 @@ CHAR_WIDTH_POINTS, LINE_HEIGHT_POINTS = 6.0, 12.0  # in plain text, as its reade
 CHAR_WIDTH_EMS, LINE_HEIGHT_EMS = 0.45, 1.2  # on a PDF page
 
 # Chunks and rows
-WORD_SPACE_EMS = 0.35  # a wider gap beside a figure separates two cells
+WORD_SPACE_EMS = 0.35  # a wider gap beside a number separates two cells
 SAME_ROW_LINES = 0.58  # by which text may be lower than the rest of its row
 WRAPPED_LINES = 1.25  # to the next line of the same cell
 BLANK_LINE_LINES = 1.5  # a larger step has a blank line in it
@@ -21,9 +21,9 @@ MIN_OVERLAP_CHARS = 0.1  # of text with a column that it is above or below
 NARROW_COLUMN_CHARS = 12  # width of a column of references
 RAGGED_CHARS = 2  # by which columns of words that were typed with spaces may overlap
 HEADER_ALIGNED_CHARS = 1.5  # between a header and its column, at either edge or in the middle
-RUN_IN_CHARS = 4  # text that starts further left of a column of figures and runs into it is not a cell
+RUN_IN_CHARS = 4  # text that starts further left of a column of numbers and runs into it is not a cell
 
 # The extent of a table
 MAX_HOLE_LINES = 9  # left empty by a tall cell, or by a rotated stamp beside the table
-MAX_FIGURE_STEP_LINES = 6.5  # between two rows of figures
-MAX_HEADER_STEP_LINES = 4.0  # between two lines of the header of a table of figures
+MAX_NUMERIC_ROW_STEP_LINES = 6.5  # between two rows of numbers
+MAX_HEADER_STEP_LINES = 4.0  # between two lines of the header of a table of numbers

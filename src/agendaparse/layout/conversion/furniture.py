@@ -47,7 +47,7 @@ def find_furniture(items: Sequence[Item]) -> FoundFurniture:
 def _take_standalone(found: FoundFurniture) -> None:
     """Take the stamps, page numbers and notices that are blocks of their own."""
     item_stamps: list[tuple[int, Remnant]] = []
-    bare_numbers: list[tuple[int, int]] = []
+    plain_numbers: list[tuple[int, int]] = []
     has_page_stamps = False
     for index, block in found.blocks():
         remnant = _classify(block)
@@ -56,7 +56,7 @@ def _take_standalone(found: FoundFurniture) -> None:
         if remnant.kind == "item_stamp":
             item_stamps.append((index, remnant))
         elif remnant.kind == "page_number" and remnant.text.strip(" -–—").isdecimal():
-            bare_numbers.append((index, parse_int(remnant.value) or 0))
+            plain_numbers.append((index, parse_int(remnant.value) or 0))
         else:
             has_page_stamps = has_page_stamps or remnant.kind == "page_stamp"
             found.take(index, remnant)
@@ -64,7 +64,7 @@ def _take_standalone(found: FoundFurniture) -> None:
         for index, remnant in item_stamps:
             found.take(index, remnant)
     consecutive = {
-        one for first, second in pairwise(bare_numbers) if second[1] == first[1] + 1 for one in (first, second)
+        one for first, second in pairwise(plain_numbers) if second[1] == first[1] + 1 for one in (first, second)
     }
     for index, number in sorted(consecutive):
         found.take(index, Remnant("page_number", str(number), str(number)))

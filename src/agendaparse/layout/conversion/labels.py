@@ -11,12 +11,12 @@ from agendaparse.grammar.numbers.labels import DASH_BULLETS
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.labels import is_label, split_label
 
-_BARE_NUMBER = regex.compile(r"\d{1,3}")
+_PLAIN_NUMBER = regex.compile(r"\d{1,3}")
 
 
 def with_labels(items: Iterable[Item]) -> Iterator[Item]:
     """The items, with the label of each block taken from the start of its text."""
-    last = 0  # the last bare number
+    last = 0  # the last plain number
     for item in items:
         if isinstance(item, Table):
             for cell in item.cells:
@@ -24,7 +24,7 @@ def with_labels(items: Iterable[Item]) -> Iterator[Item]:
             yield item
             continue
         block = _with_label(item, last)
-        if block.label is not None and _BARE_NUMBER.fullmatch(block.label):
+        if block.label is not None and _PLAIN_NUMBER.fullmatch(block.label):
             last = parse_int(block.label) or last
         yield block
 
@@ -39,7 +39,7 @@ def _label_in_cell(block: Block) -> Block:
 def _with_label(block: Block, last: int | None) -> Block:
     """A block with the label that its text starts with, in place of any bullet that the converter put before it.
 
-    A bare number after a bullet ("- 3 A presentation ...") is a label only if it is 1 or follows `last`.
+    A plain number after a bullet ("- 3 A presentation ...") is a label only if it is 1 or follows `last`.
     """
     label, text = split_label(block.text)
     if label is None and last and block.kind == "heading" and block.text.startswith(f"{last + 1} "):
@@ -50,7 +50,7 @@ def _with_label(block: Block, last: int | None) -> Block:
         if _is_bullet(label):  # two bullets, one of them printed
             return replace(block, text=text)
         in_series = last is not None and parse_int(label) in (1, last + 1)
-        if not _is_bullet(block.label) or (_BARE_NUMBER.fullmatch(label) and not in_series):
+        if not _is_bullet(block.label) or (_PLAIN_NUMBER.fullmatch(label) and not in_series):
             return block
     kind: BlockKind = "list_item" if block.kind == "paragraph" else block.kind
     return replace(block, label=label, text=text, lead=block.lead.removeprefix(label).lstrip(), kind=kind)

@@ -16,7 +16,7 @@ MAX_LEVELS = 3
 MAX_WORDS = 24  # in a header cell
 MAX_LEVEL_WORDS = 6  # the same, in a header of several levels
 
-Row = Mapping[int, Cell]
+CellsByColumn = Mapping[int, Cell]
 """The cells of a row by column."""
 
 
@@ -28,7 +28,7 @@ def with_header_spans(cells: list[Cell], width: int) -> list[Cell]:
     return _span_label_column([*header, *(cell for cell in cells if cell.row >= depth)])
 
 
-def _nested_header(rows: Sequence[Row], width: int) -> list[Cell]:
+def _nested_header(rows: Sequence[CellsByColumn], width: int) -> list[Cell]:
     """A header in which some cells are divided into columns below and others are not; else empty."""
     for depth in range(MAX_LEVELS, 1, -1):
         if width < 3 or any(len(row) != width for row in rows[:depth]):
@@ -39,7 +39,7 @@ def _nested_header(rows: Sequence[Row], width: int) -> list[Cell]:
     return []
 
 
-def _levels(rows: Sequence[Row], first: int, end: int) -> list[Cell]:
+def _levels(rows: Sequence[CellsByColumn], first: int, end: int) -> list[Cell]:
     """The header cells over a range of columns, with their spans; empty if the rows do not form a header."""
     starts = [column for column in range(first, end) if rows[0][column].text]
     if not starts or starts[0] != first:
@@ -55,7 +55,7 @@ def _levels(rows: Sequence[Row], first: int, end: int) -> list[Cell]:
     return header
 
 
-def _interleaved_header(first: Row, second: Row, width: int) -> list[Cell]:
+def _interleaved_header(first: CellsByColumn, second: CellsByColumn, width: int) -> list[Cell]:
     """One header from two rows that fill each other's gaps; else empty."""
     above, below = ({column for column, cell in row.items() if cell.text} for row in (first, second))
     complete = width > 2 and len(below) > len(above) > 0 and not above & below and len(above | below) == width
@@ -69,10 +69,17 @@ def _span_label_column(cells: list[Cell]) -> list[Cell]:
     """Extend a header over a column of labels ("a.", "b.") to the next column, if that has no header of its own."""
     at = {(cell.row, cell.column): cell for cell in cells}
     for row in (0, 1):
-        head, empty = at.get((row, 0)), at.get((row, 1))
-        if head is None or empty is None or not head.text or empty.text or is_label(head.text) or head.colspan > 1:
+        header_cell, empty = at.get((row, 0)), at.get((row, 1))
+        if (
+            header_cell is None
+            or empty is None
+            or not header_cell.text
+            or empty.text
+            or is_label(header_cell.text)
+            or header_cell.colspan > 1
+        ):
             continue
         below = [(at.get((other, 0)), at.get((other, 1))) for other in range(row + 1, cells[-1].row + 1)]
         if len(below) > 1 and all(label and text and is_label(label.text) and text.text for label, text in below):
-            return [replace(cell, colspan=2) if cell is head else cell for cell in cells if cell is not empty]
+            return [replace(cell, colspan=2) if cell is header_cell else cell for cell in cells if cell is not empty]
     return cells

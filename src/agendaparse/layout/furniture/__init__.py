@@ -10,25 +10,25 @@ from agendaparse.grammar.numbers.pages import is_blank_notice
 from agendaparse.layout.furniture.running_heads import running_heads, without_text_tables
 from agendaparse.layout.furniture.single_heads import single_heads
 from agendaparse.layout.furniture.stamps import corner_labels, item_stamps, page_numbers
-from agendaparse.layout.furniture.strips import Evidence, Strip, strips_of
+from agendaparse.layout.furniture.strips import MarginStrip, SourceTraits, strips_of
 from agendaparse.layout.furniture.watermarks import take_watermarks
 from agendaparse.layout.tables import GridCache
 
 MAX_BLANK_NOTICE_RUNS = 12
 
 
-def take_furniture(pages: Sequence[Page], evidence: Evidence, grids: GridCache) -> dict[int, list[Furniture]]:
+def take_furniture(pages: Sequence[Page], traits: SourceTraits, grids: GridCache) -> dict[int, list[Furniture]]:
     """Remove the furniture from the runs of each page, and return it by PDF page.
 
     Args:
         pages: All pages of the document.
-        evidence: What the source shows about its pages.
+        traits: What the source shows about its pages.
         grids: The cache of each page's ruled grids, shared with later steps.
     """
     found = _Collected()
     for page in pages:
         found.by_page[page.number].extend(take_watermarks(page))
-    strips = [strip for page in pages for strip in strips_of(page, evidence)]
+    strips = [strip for page in pages for strip in strips_of(page, traits)]
     for strip, value in item_stamps(strips):
         found.add(strip, "item_stamp", value)
     for strip, kind, value in page_numbers(strips):
@@ -36,7 +36,7 @@ def take_furniture(pages: Sequence[Page], evidence: Evidence, grids: GridCache) 
     for strip in corner_labels(strips):
         found.add(strip, "item_stamp")
     rest = [strip for strip in strips if not found.has(strip)]
-    if not evidence.drawn:
+    if not traits.drawn:
         rest = without_text_tables(rest, pages, [strip for strip in strips if found.has(strip)])
     for strip in running_heads(rest, pages, found.by_page, grids):
         found.add(strip, "running_head" if strip.at_top else "running_foot")
@@ -55,10 +55,10 @@ class _Collected:
         self.by_page: dict[int, list[Furniture]] = defaultdict(list)
         self._runs: set[int] = set()
 
-    def has(self, strip: Strip) -> bool:
+    def has(self, strip: MarginStrip) -> bool:
         return not self._runs.isdisjoint(map(id, strip.runs))
 
-    def add(self, strip: Strip, kind: FurnitureKind, value: str | None = None) -> None:
+    def add(self, strip: MarginStrip, kind: FurnitureKind, value: str | None = None) -> None:
         if not self.has(strip):
             self._runs.update(map(id, strip.runs))
             self.by_page[strip.page].append(Furniture(kind, strip.text, strip.page, strip.box, strip.rotation, value))

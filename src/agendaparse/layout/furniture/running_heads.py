@@ -14,7 +14,7 @@ from agendaparse.document import Furniture, Page
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.furniture.stamps import DIGITS
-from agendaparse.layout.furniture.strips import Strip
+from agendaparse.layout.furniture.strips import MarginStrip
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.tables import GridCache
 from agendaparse.layout.tolerances import MAX_FIELD_GAP_EM, SAME_HEIGHT_PT
@@ -38,8 +38,8 @@ _PART_OF_TEXT = regex.compile(
 
 
 def running_heads(
-    strips: Sequence[Strip], pages: Sequence[Page], found: Mapping[int, Sequence[Furniture]], grids: GridCache
-) -> Iterator[Strip]:
+    strips: Sequence[MarginStrip], pages: Sequence[Page], found: Mapping[int, Sequence[Furniture]], grids: GridCache
+) -> Iterator[MarginStrip]:
     """Yield the strips that are running heads or feet.
 
     Args:
@@ -75,7 +75,7 @@ def running_heads(
         yield from (strip for row in rows[:count] for strip in row)
 
 
-def _title_rows(strips: Sequence[Strip]) -> set[int]:
+def _title_rows(strips: Sequence[MarginStrip]) -> set[int]:
     """The ids of a title block's rows: two or more labelled lines at the top of a page but not of its neighbours."""
     fields: dict[int, set[str]] = defaultdict(set)
     for strip in strips:
@@ -85,13 +85,13 @@ def _title_rows(strips: Sequence[Strip]) -> set[int]:
     return {id(strip) for strip in strips if len(texts := own.get(strip.page, ())) > 1 and strip.text in texts}
 
 
-def _are_fields(above: Strip, below: Strip) -> bool:
+def _are_fields(above: MarginStrip, below: MarginStrip) -> bool:
     """Whether two lines are rows of one title block, whose first rows are the same in every report to a meeting."""
     is_near = above.at_top and below.box.top - above.box.bottom < MAX_FIELD_GAP_EM * above.run.style.size
     return is_near and _FIELD.match(above.text) is not None and _FIELD.match(below.text) is not None
 
 
-def _is_part_of_text(strip: Strip, page: Page, grids: GridCache) -> bool:
+def _is_part_of_text(strip: MarginStrip, page: Page, grids: GridCache) -> bool:
     return _PART_OF_TEXT.search(strip.text) is not None or grids.encloses(page, strip.box)
 
 
@@ -110,15 +110,15 @@ def _paper_of_page(pages: Sequence[Page], found: Mapping[int, Sequence[Furniture
     return papers
 
 
-def _grouped(strips: Sequence[Strip]) -> list[list[Strip]]:
+def _grouped(strips: Sequence[MarginStrip]) -> list[list[MarginStrip]]:
     """Group the strips that have the same text, numbers aside, at the same height."""
-    groups: dict[tuple[str, int, bool], list[Strip]] = defaultdict(list)
+    groups: dict[tuple[str, int, bool], list[MarginStrip]] = defaultdict(list)
     for strip in strips:
         groups[DIGITS.sub("#", strip.text), round(strip.edge_distance / SAME_HEIGHT_PT), strip.at_top].append(strip)
     return list(groups.values())
 
 
-def _pages_with_repeats(copies: Sequence[Strip], papers: Mapping[int, int], sizes: Mapping[int, int]) -> set[int]:
+def _pages_with_repeats(copies: Sequence[MarginStrip], papers: Mapping[int, int], sizes: Mapping[int, int]) -> set[int]:
     """The pages on which a line repeats that of a nearby page.
 
     Two papers may share a foot but not a head: there the lines are title blocks that look alike.
@@ -133,28 +133,28 @@ def _pages_with_repeats(copies: Sequence[Strip], papers: Mapping[int, int], size
         if _is_repeat(texts[first], texts[second], second - first)
         for page in (first, second)
     }
-    if is_foot and not shared and not copies[0].evidence.measured:  # the last lines of plain text are all at one height
+    if is_foot and not shared and not copies[0].traits.measured:  # the last lines of plain text are all at one height
         return {page for page in pages if 2 * len(texts) >= sizes[papers[page]]}
     return pages
 
 
-def _prose_by_page(strips: Sequence[Strip]) -> dict[int, list[Strip]]:
+def _prose_by_page(strips: Sequence[MarginStrip]) -> dict[int, list[MarginStrip]]:
     """The long lines that occur only once, which show how far the text of a page extends."""
     counts = Counter(DIGITS.sub("#", strip.text) for strip in strips)
-    prose: dict[int, list[Strip]] = defaultdict(list)
+    prose: dict[int, list[MarginStrip]] = defaultdict(list)
     for strip in strips:
         if strip.text.count(" ") >= MIN_PROSE_SPACES and counts[DIGITS.sub("#", strip.text)] == 1:
             prose[strip.page].append(strip)
     return prose
 
 
-def _is_coincidence(copies: Sequence[Strip], prose: Mapping[int, Sequence[Strip]]) -> bool:
+def _is_coincidence(copies: Sequence[MarginStrip], prose: Mapping[int, Sequence[MarginStrip]]) -> bool:
     """Whether a few pages only happen to start or end in the same words, such as "RESOLVED" or "Noted".
 
     They do if the text of a neighbouring page is at the same height, so that the words are not in the margin.
     """
     first = copies[0]
-    if len(copies) > MAX_COINCIDENCES or not first.evidence.measured or DIGITS.search(first.text):
+    if len(copies) > MAX_COINCIDENCES or not first.traits.measured or DIGITS.search(first.text):
         return False
     return any(
         other.at_top == first.at_top
@@ -174,16 +174,18 @@ def _is_repeat(text: str, later: str, page_step: int) -> bool:
     return len(steps) == 1 and 0 < steps[0] <= page_step
 
 
-def _rows_from_edge(strips: Sequence[Strip]) -> Iterator[list[list[Strip]]]:
+def _rows_from_edge(strips: Sequence[MarginStrip]) -> Iterator[list[list[MarginStrip]]]:
     """The lines at each edge of each page, from the outermost inwards."""
-    edges: dict[tuple[int, bool], dict[int, list[Strip]]] = defaultdict(lambda: defaultdict(list))
+    edges: dict[tuple[int, bool], dict[int, list[MarginStrip]]] = defaultdict(lambda: defaultdict(list))
     for strip in strips:
         edges[strip.page, strip.at_top][strip.row].append(strip)
     for rows in edges.values():
         yield [rows[row] for row in sorted(rows)]
 
 
-def without_text_tables(strips: Sequence[Strip], pages: Sequence[Page], numbers: Sequence[Strip]) -> list[Strip]:
+def without_text_tables(
+    strips: Sequence[MarginStrip], pages: Sequence[Page], numbers: Sequence[MarginStrip]
+) -> list[MarginStrip]:
     """Drop the strips of plain text that belong to a table, which has no rules there to show it.
 
     A line of more than two segments is part of a table. So are short lines that touch one, such as the first words of
@@ -211,7 +213,7 @@ def without_text_tables(strips: Sequence[Strip], pages: Sequence[Page], numbers:
     return [strip for strip in strips if strip.row < table_starts.get((strip.page, strip.at_top), strip.row + 1)]
 
 
-def _touches_table(strip: Strip, segment_counts: Mapping[float, int]) -> bool:
+def _touches_table(strip: MarginStrip, segment_counts: Mapping[float, int]) -> bool:
     """Whether a line of more than two segments follows within a few lines, with no empty line between."""
     leading = strip.box.height + 2  # as the reader of plain text sets its lines
     last = strip.run.baseline

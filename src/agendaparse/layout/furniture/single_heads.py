@@ -12,7 +12,7 @@ from itertools import groupby
 from agendaparse.document import Furniture, Page
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
-from agendaparse.layout.furniture.strips import Strip
+from agendaparse.layout.furniture.strips import MarginStrip
 from agendaparse.layout.tolerances import MIN_HEAD_GAP_EM, SAME_SIZE_PT, TOP_MARGIN_SHARE
 
 MAX_LINES = 3
@@ -29,8 +29,8 @@ _NOT_A_HEAD = regex.compile(
 
 
 def single_heads(
-    strips: Sequence[Strip], pages: Sequence[Page], found: Mapping[int, Sequence[Furniture]]
-) -> Iterator[Strip]:
+    strips: Sequence[MarginStrip], pages: Sequence[Page], found: Mapping[int, Sequence[Furniture]]
+) -> Iterator[MarginStrip]:
     """Yield the strips of running heads on pages that have none yet.
 
     Args:
@@ -51,9 +51,9 @@ def single_heads(
             yield from head
 
 
-def _top_lines(strips: Sequence[Strip]) -> Sequence[Strip]:
+def _top_lines(strips: Sequence[MarginStrip]) -> Sequence[MarginStrip]:
     """The strips above the first gap, if they start in the top margin and are few."""
-    if strips[0].box.top > TOP_MARGIN_SHARE * strips[0].page_height or not strips[0].evidence.measured:
+    if strips[0].box.top > TOP_MARGIN_SHARE * strips[0].page_height or not strips[0].traits.measured:
         return ()
     head = [strips[0]]
     for strip in strips[1:]:
@@ -64,7 +64,7 @@ def _top_lines(strips: Sequence[Strip]) -> Sequence[Strip]:
     return head if is_short and not any(strip.marked or _NOT_A_HEAD.search(strip.text) for strip in head) else ()
 
 
-def _is_head(head: Sequence[Strip], page_number: Furniture | None, previous: Page) -> bool:
+def _is_head(head: Sequence[MarginStrip], page_number: Furniture | None, previous: Page) -> bool:
     if page_number is not None and any(strip.box.overlap_y(page_number.box) > 0 for strip in head):
         return True
     dates = {date.date for strip in head for date in find_dates(strip.text)}
@@ -74,7 +74,7 @@ def _is_head(head: Sequence[Strip], page_number: Furniture | None, previous: Pag
     return dates <= {date.date for date in find_dates(" ".join(r.text for r in previous.runs))}
 
 
-def _is_small(head: Sequence[Strip], page: Page) -> bool:
+def _is_small(head: Sequence[MarginStrip], page: Page) -> bool:
     """Whether the lines are no larger than the longest run of the page, which is its body text."""
     body = max(page.runs, key=lambda run: len(run.text)).style.size
     return all(strip.run.style.size <= body + SAME_SIZE_PT for strip in head)

@@ -15,10 +15,10 @@ from agendaparse.document import FurnitureKind
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.pages import bare_page_number, counted_page, item_page_stamp, item_stamp, page_stamp
 from agendaparse.grammar.values import parse_int
-from agendaparse.layout.furniture.strips import Strip
+from agendaparse.layout.furniture.strips import MarginStrip
 from agendaparse.layout.tolerances import CORNER_LABEL_SPREAD_PT, MAX_TITLE_GAP_PT, MIN_CORNER_LEFT_PT
 
-MIN_BARE_STAMPS = 3  # numbers without "Page" that must agree to count as stamps
+MIN_PLAIN_STAMPS = 3  # numbers without "Page" that must agree to count as stamps
 MIN_AGREEING_SHARE = 0.6  # of the stamps must have the same offset
 
 DIGITS = regex.compile(r"\d+")
@@ -28,7 +28,7 @@ _CORNER_ITEM = regex.compile(r"Item\s+(?:No\.?\s*)?\d+\w{0,2}", regex.IGNORECASE
 class _Number(NamedTuple):
     """A strip that may be a page number."""
 
-    strip: Strip
+    strip: MarginStrip
     value: str
 
     @property
@@ -37,10 +37,10 @@ class _Number(NamedTuple):
         return self.strip.page - (parse_int(self.value) or 0)
 
 
-def item_stamps(strips: Sequence[Strip]) -> Iterator[tuple[Strip, str | None]]:
+def item_stamps(strips: Sequence[MarginStrip]) -> Iterator[tuple[MarginStrip, str | None]]:
     """Stamps such as "Agenda Item 7", with the item's number. They are never marked content.
 
-    A bare "Item 7" that no form XObject draws is a heading that happens to be at the top of its page.
+    A plain "Item 7" that no form XObject draws is a heading that happens to be at the top of its page.
     """
     for strip in strips:
         if strip.marked or (strip.text.casefold().startswith("item") and not strip.run.in_xobject):
@@ -51,9 +51,9 @@ def item_stamps(strips: Sequence[Strip]) -> Iterator[tuple[Strip, str | None]]:
             yield strip, value or None
 
 
-def corner_labels(strips: Sequence[Strip]) -> Iterator[Strip]:
+def corner_labels(strips: Sequence[MarginStrip]) -> Iterator[MarginStrip]:
     """The lines of a label in the top right corner of a page: "Item 153b", and the date under it."""
-    last: Strip | None = None
+    last: MarginStrip | None = None
     for strip in strips:
         belongs = _starts_corner_label(strip) or (last is not None and _is_next_line(strip, last))
         last = strip if belongs and not strip.marked else None
@@ -61,23 +61,23 @@ def corner_labels(strips: Sequence[Strip]) -> Iterator[Strip]:
             yield last
 
 
-def _starts_corner_label(strip: Strip) -> bool:
+def _starts_corner_label(strip: MarginStrip) -> bool:
     in_corner = strip.at_top and strip.row == 0 and strip.box.x0 > MIN_CORNER_LEFT_PT
     return in_corner and _CORNER_ITEM.fullmatch(strip.text) is not None
 
 
-def _is_next_line(strip: Strip, above: Strip) -> bool:
+def _is_next_line(strip: MarginStrip, above: MarginStrip) -> bool:
     under = strip.page == above.page and abs(strip.box.x0 - above.box.x0) <= CORNER_LABEL_SPREAD_PT
     return under and strip.box.top - above.box.bottom <= strip.box.height / 2
 
 
-def page_numbers(strips: Sequence[Strip]) -> Iterator[tuple[Strip, FurnitureKind, str | None]]:
+def page_numbers(strips: Sequence[MarginStrip]) -> Iterator[tuple[MarginStrip, FurnitureKind, str | None]]:
     """The page stamps of the pack, then the papers' own page numbers, each with its kind and number."""
     free = [strip for strip in strips if not strip.is_tagged_content]
     worded = [_Number(strip, value) for strip in free if (value := page_stamp(strip.text)) is not None]
-    bare = [_Number(strip, value) for strip in free if (value := bare_page_number(strip.text)) is not None]
-    upright = [number for number in bare if number.strip.rotation == 0]
-    stamps = _page_stamps(worded, bare) or _continuous_numbers(upright, len({strip.page for strip in strips}))
+    plain = [_Number(strip, value) for strip in free if (value := bare_page_number(strip.text)) is not None]
+    upright = [number for number in plain if number.strip.rotation == 0]
+    stamps = _page_stamps(worded, plain) or _continuous_numbers(upright, len({strip.page for strip in strips}))
     yield from ((strip, "page_stamp", value) for strip, value in stamps)
     yield from ((strip, "page_number", value) for strip, value in worded)  # the caller skips those that are stamps
     last_page = max((strip.page for strip in strips), default=0)
@@ -86,12 +86,12 @@ def page_numbers(strips: Sequence[Strip]) -> Iterator[tuple[Strip, FurnitureKind
         yield strip, "page_number", None if number is None else str(number)
 
 
-def _page_stamps(worded: Sequence[_Number], bare: Sequence[_Number]) -> list[_Number]:
-    """The series that agrees best: of "Page 12", or of bare numbers that a form XObject lays over the page."""
+def _page_stamps(worded: Sequence[_Number], plain: Sequence[_Number]) -> list[_Number]:
+    """The series that agrees best: of "Page 12", or of plain numbers that a form XObject lays over the page."""
     with_word = {id(number.strip) for number in worded}
-    overlaid = [number for number in bare if number.strip.run.in_xobject and id(number.strip) not in with_word]
+    overlaid = [number for number in plain if number.strip.run.in_xobject and id(number.strip) not in with_word]
     best = max((*_by_style(worded), *_by_style(overlaid)), key=_rank, default=[])
-    needed = MIN_BARE_STAMPS if best and id(best[0].strip) not in with_word else 0
+    needed = MIN_PLAIN_STAMPS if best and id(best[0].strip) not in with_word else 0
     return best if _agreement(best) >= max(needed, MIN_AGREEING_SHARE * len(best)) else []
 
 
@@ -114,47 +114,43 @@ def _agreement(series: Sequence[_Number]) -> int:
     return max(offsets.values(), default=0)
 
 
-def _continuous_numbers(bare: Sequence[_Number], page_count: int) -> list[_Number]:
-    """Bare numbers that run through the whole pack at one edge, on pages that also have their papers' own numbers."""
-    if not bare:
+def _continuous_numbers(plain: Sequence[_Number], page_count: int) -> list[_Number]:
+    """Plain numbers that run through the whole pack at one edge, on pages that also have their papers' own numbers."""
+    if not plain:
         return []
-    (offset, at_top), count = Counter((number.offset, number.strip.at_top) for number in bare).most_common(1)[0]
-    series = [number for number in bare if (number.offset, number.strip.at_top) == (offset, at_top)]
-    with_own_number = {number.strip.page for number in bare if number.offset != offset}
+    (offset, at_top), count = Counter((number.offset, number.strip.at_top) for number in plain).most_common(1)[0]
+    series = [number for number in plain if (number.offset, number.strip.at_top) == (offset, at_top)]
+    with_own_number = {number.strip.page for number in plain if number.offset != offset}
     numbered_twice = sum(number.strip.page in with_own_number for number in series)
-    if count < max(MIN_BARE_STAMPS, MIN_AGREEING_SHARE * page_count) or numbered_twice < 2:
+    if count < max(MIN_PLAIN_STAMPS, MIN_AGREEING_SHARE * page_count) or numbered_twice < 2:
         return []
     stamped = {number.strip.page for number in series}
-    return (
-        series
-        + [  # in plain text two numbers that overlap become one: "3" and "1" are "31"
-            _Number(strip, str(strip.page - offset))
-            for strip, value in bare
-            if not strip.evidence.measured
-            and strip.page not in stamped
-            and value[1:]
-            and value.startswith(str(strip.page - offset))
-        ]
-    )
+    merged = [  # in plain text two numbers that overlap become one: "3" and "1" are "31"
+        _Number(strip, str(strip.page - offset))
+        for strip, value in plain
+        if not strip.traits.measured and strip.page not in stamped
+        if value[1:] and value.startswith(str(strip.page - offset))
+    ]
+    return series + merged
 
 
-def _without_item_numbers(bare: Sequence[_Number], strips: Sequence[Strip]) -> list[_Number]:
+def _without_item_numbers(plain: Sequence[_Number], strips: Sequence[MarginStrip]) -> list[_Number]:
     """Drop the numbers that have a title directly to their right. What is beside a page number repeats."""
-    texts = Counter(DIGITS.sub("#", strip.text) for strip in strips) if bare else Counter()
+    texts = Counter(DIGITS.sub("#", strip.text) for strip in strips) if plain else Counter()
     titled = {
         id(number)
-        for number, title in pairwise(strips if bare else ())
+        for number, title in pairwise(strips if plain else ())
         if (number.page, number.at_top, number.row) == (title.page, title.at_top, title.row)
         if 0 < title.box.x0 - number.box.x1 <= MAX_TITLE_GAP_PT and title.text[:1].isalpha()
         if number.text.isdecimal() and not number.on_tagged_page and texts[DIGITS.sub("#", title.text)] == 1
     }
-    return [number for number in bare if id(number.strip) not in titled]
+    return [number for number in plain if id(number.strip) not in titled]
 
 
-def _own_numbers(bare: Sequence[_Number], last_page: int) -> Iterator[_Number]:
+def _own_numbers(plain: Sequence[_Number], last_page: int) -> Iterator[_Number]:
     """The papers' own page numbers ("3", "- 3 -", "3 of 12"). A number without words must count up with the pages."""
     by_offset: dict[tuple[bool, int], list[_Number]] = defaultdict(list)
-    for number in bare:
+    for number in plain:
         by_offset[number.strip.at_top, number.offset].append(number)
     for series in by_offset.values():
         counts_up = len({number.strip.page for number in series}) > 1  # two equal numbers in one row do not

@@ -16,7 +16,7 @@ MAX_STAMP_CHARS = 30
 MIN_TAGGED_SHARE = 0.6  # of a page's characters are marked content, if the page is tagged
 
 
-class Evidence(NamedTuple):
+class SourceTraits(NamedTuple):
     """What a source shows about its pages.
 
     Attributes:
@@ -31,7 +31,7 @@ class Evidence(NamedTuple):
 
 
 @dataclass(slots=True)
-class Strip:
+class MarginStrip:
     """A line, or a segment of one, near the edge of a page.
 
     Attributes:
@@ -43,7 +43,7 @@ class Strip:
         at_top: Whether it is in the upper half of the page or, if it is rotated, in the left half.
         row: Its line, counted from the edge.
         page_height: The height of the page.
-        evidence: What the source shows about its pages.
+        traits: What the source shows about its pages.
         on_tagged_page: Whether most of the page's text is marked content.
     """
 
@@ -55,7 +55,7 @@ class Strip:
     at_top: bool
     row: int
     page_height: float
-    evidence: Evidence
+    traits: SourceTraits
     on_tagged_page: bool
 
     @property
@@ -71,7 +71,7 @@ class Strip:
     @property
     def marked(self) -> bool:
         """Whether any of it is marked content."""
-        return self.evidence.marked and any(run.mcid is not None for run in self.runs)
+        return self.traits.marked and any(run.mcid is not None for run in self.runs)
 
     @property
     def is_tagged_content(self) -> bool:
@@ -79,10 +79,10 @@ class Strip:
         return self.on_tagged_page and self.marked
 
 
-def strips_of(page: Page, evidence: Evidence) -> Iterator[Strip]:
+def strips_of(page: Page, traits: SourceTraits) -> Iterator[MarginStrip]:
     """Yield the strips of a page: the upright ones, those drawn by form XObjects, then the rotated ones."""
-    context = page.height, evidence, evidence.marked and _is_tagged(page)
-    upright = _upright_runs(page, evidence)
+    context = page.height, traits, traits.marked and _is_tagged(page)
+    upright = _upright_runs(page, traits)
     for stamped in (False, True):  # a stamp may lie on a footnote, and is no part of its line
         runs = [run for run in upright if run.in_xobject is stamped]
         lines = lines_of(runs, page.number) if runs else []
@@ -90,11 +90,11 @@ def strips_of(page: Page, evidence: Evidence) -> Iterator[Strip]:
             for segment in line.segments:
                 at_top = segment.box.mid_y < page.height / 2
                 row = index if at_top else len(lines) - index
-                yield Strip(page.number, segment.text, segment.box, 0, segment.runs, at_top, row, *context)
+                yield MarginStrip(page.number, segment.text, segment.box, 0, segment.runs, at_top, row, *context)
     for runs in _rotated_lines(page):
         box = Box.around(run.box for run in runs)
         text = " ".join(part for run in runs if (part := text_of([run])))
-        yield Strip(page.number, text, box, runs[0].rotation, runs, box.mid_x < page.width / 2, 0, *context)
+        yield MarginStrip(page.number, text, box, runs[0].rotation, runs, box.mid_x < page.width / 2, 0, *context)
 
 
 def _is_tagged(page: Page) -> bool:
@@ -102,11 +102,11 @@ def _is_tagged(page: Page) -> bool:
     return marked > 0 and marked > MIN_TAGGED_SHARE * sum([len(run.text) for run in page.runs])
 
 
-def _upright_runs(page: Page, evidence: Evidence) -> list[Run]:
+def _upright_runs(page: Page, traits: SourceTraits) -> list[Run]:
     header, footer = HEADER_SHARE * page.height, FOOTER_SHARE * page.height
-    if not evidence.measured and page.height > 3 * TEXT_MARGIN_PT:  # a page of plain text may be short
+    if not traits.measured and page.height > 3 * TEXT_MARGIN_PT:  # a page of plain text may be short
         header, footer = max(header, TEXT_MARGIN_PT), min(footer, page.height - TEXT_MARGIN_PT)
-    stamps = set() if evidence.drawn else _stamps_between_lines(page.runs)
+    stamps = set() if traits.drawn else _stamps_between_lines(page.runs)
     return [
         run
         for run in page.runs

@@ -1,7 +1,7 @@
 """Tables that are tagged or drawn: their cells on each page, and their parts joined across pages."""
 
 from agendaparse.layout.tables.cells import FoundTable, without
-from agendaparse.layout.tables.columns import is_figure
+from agendaparse.layout.tables.columns import is_numeric
 from agendaparse.layout.tables.cut_rows import join_cut_rows
 from agendaparse.layout.tables.grid import GridCache
 from agendaparse.layout.tables.ruled import find_ruled_tables
@@ -13,7 +13,7 @@ __all__ = [
     "GridCache",
     "TaggedTables",
     "find_ruled_tables",
-    "is_figure",
+    "is_numeric",
     "join_cut_rows",
     "stitch",
     "without",

@@ -10,13 +10,13 @@ from agendaparse.document import Block, Box, Cell, Line, Run, Segment, Table
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.lines import text_of
-from agendaparse.layout.tables.columns import is_figure
-from agendaparse.layout.tables.grid import Grid
+from agendaparse.layout.tables.columns import is_numeric
+from agendaparse.layout.tables.grid import RuledGrid
 from agendaparse.layout.tables.tolerances import CELL_OVERHANG, ROTATED_LINE_EMS
 
 SIDEWAYS = (90, 270)  # rotations in degrees
 MIN_BROKEN_WORD = 4  # characters before the break, in a word that is wider than its cell
-_FIGURE_ENDINGS = frozenset("0123456789)%")
+_NUMBER_ENDINGS = frozenset("0123456789)%")
 
 
 @dataclass(slots=True)
@@ -35,10 +35,10 @@ class FoundTable:
 
     @property
     def has_undrawn_columns(self) -> bool:
-        """Whether its cells hold several figures side by side."""
+        """Whether its cells hold several numbers side by side."""
         texts = [cell.text for cell in self.table.cells if cell.blocks]
-        endings = (text.split()[-2:] for text in texts if " " in text and text[-1] in _FIGURE_ENDINGS)
-        crowded = sum(all(map(is_figure, words)) for words in endings)
+        endings = (text.split()[-2:] for text in texts if " " in text and text[-1] in _NUMBER_ENDINGS)
+        crowded = sum(all(map(is_numeric, words)) for words in endings)
         return crowded > 2 and 2 * crowded > len(self.table.rows)
 
 
@@ -48,7 +48,7 @@ def without(runs: list[Run], tables: Sequence[FoundTable]) -> list[Run]:
     return [run for run in runs if id(run) not in inside] if inside else runs
 
 
-def fill_grid(grid: Grid, runs: Iterable[Run], page: int) -> FoundTable:
+def fill_grid(grid: RuledGrid, runs: Iterable[Run], page: int) -> FoundTable:
     """Make a table of a grid and the runs that lie in it."""
     by_cell: list[list[Run]] = [[] for _ in grid.regions]
     used: list[Run] = []
@@ -73,7 +73,7 @@ def fill_grid(grid: Grid, runs: Iterable[Run], page: int) -> FoundTable:
     return FoundTable(Table(cells, "ruled", True, (page,), grid.box), used)
 
 
-def runs_in_cells(grid: Grid, runs: Iterable[Run]) -> Iterator[tuple[Run, int]]:
+def runs_in_cells(grid: RuledGrid, runs: Iterable[Run]) -> Iterator[tuple[Run, int]]:
     """Each run whose centre is in a cell of the grid, with the index of that cell."""
     left, top, right, bottom = grid.box
     for run in runs:
@@ -102,13 +102,13 @@ def cell_blocks(runs: list[Run], page: int, tag: str | None = None) -> list[Bloc
         return [_rotated_block(rotated, page), *(blocks_of(upright, page) if upright else [])]
     if len(runs) == 1 and (text := text_of(runs)):
         line = Line(page, [Segment(text, runs[0].box, runs)])
-        return [figure_block(line, tag) if is_figure(text) else make_block([line], tag=tag)]
+        return [numeric_block(line, tag) if is_numeric(text) else make_block([line], tag=tag)]
     blocks = blocks_of(runs, page)
     join_broken_words(blocks)
     return blocks
 
 
-def figure_block(line: Line, tag: str | None = None) -> Block:
+def numeric_block(line: Line, tag: str | None = None) -> Block:
     """The block of a cell that holds one number. It skips the search for a list label, as budgets have thousands."""
     run = line.segments[0].runs[0]
     style = run.style

@@ -10,22 +10,22 @@ from itertools import pairwise
 from agendaparse.document import Box, Run, Shape
 from agendaparse.layout.lines import rows_of
 from agendaparse.layout.tables.edges import Edge
-from agendaparse.layout.tables.grid import Grid
+from agendaparse.layout.tables.grid import RuledGrid
 from agendaparse.layout.tables.tolerances import MIN_CROSSING, MIN_GAP, MIN_GAP_BY_LINES
 
 Interval = tuple[float, float]
 """A horizontal extent, from left to right."""
 
-_FIGURE = re.compile(
+_NUMERIC = re.compile(
     r"""  [-+–−(]? \s* [£$€]? \s* \d[\d,.]* \s* [%mk)]*     # (£1,200)  4.5%  12m
         | [-–—] | n/?a | nil                                # in place of a number""",
     re.IGNORECASE | re.VERBOSE,
 )
 
 
-def is_figure(text: str) -> bool:
+def is_numeric(text: str) -> bool:
     """Whether a text is a number, an amount of money, a percentage, or a placeholder for one."""
-    return _FIGURE.fullmatch(text.strip()) is not None
+    return _NUMERIC.fullmatch(text.strip()) is not None
 
 
 def runs_by_line(runs: Iterable[Run]) -> list[list[Run]]:
@@ -61,10 +61,10 @@ def overlapping(intervals: Iterable[Interval], low: float, high: float) -> Itera
     return ((start, end) for start, end in intervals if end > low and start < high)
 
 
-def undrawn_grid(shapes: Sequence[Shape], xs: list[float], ys: list[float], runs: Sequence[Run]) -> Grid:
+def undrawn_grid(shapes: Sequence[Shape], xs: list[float], ys: list[float], runs: Sequence[Run]) -> RuledGrid:
     """A grid at the given positions. Text that crosses a column edge merges the cells on both sides."""
     horizontal = [Edge(y, xs[0], xs[-1], True) for y in ys]
-    return Grid(shapes, xs, ys, horizontal, vertical_edges(runs, xs, ys), True, True, False)
+    return RuledGrid(shapes, xs, ys, horizontal, vertical_edges(runs, xs, ys), True, True, False)
 
 
 def vertical_edges(runs: Sequence[Run], xs: Sequence[float], ys: Sequence[float]) -> list[Edge]:

@@ -18,7 +18,7 @@ MAX_ROW_HEIGHT = 60.0  # from text to the line above or below its row
 
 
 @dataclass
-class Grid:
+class RuledGrid:
     """Lines that cross or meet, and the cells between them.
 
     Attributes:
@@ -110,7 +110,7 @@ class Grid:
 
 def grids_of(
     shapes: Sequence[Shape], width: float, height: float, runs: Iterable[Run] = ()
-) -> tuple[list[Grid], list[Edge]]:
+) -> tuple[list[RuledGrid], list[Edge]]:
     """Return the grids of a page from top to bottom, and the horizontal edges that are in none.
 
     Lines that underline or strike through `runs` are ignored. The caller decides whether a grid is a table.
@@ -120,7 +120,7 @@ def grids_of(
     horizontal, vertical = edges_of(shapes, width, height, runs)
     if len(horizontal) > MAX_EDGES or len(vertical) > MAX_EDGES:
         return [], []
-    grids: list[Grid] = []
+    grids: list[RuledGrid] = []
     loose: list[Edge] = []
     for rows, columns in _connected_components(horizontal, vertical):
         grid = _make_grid(shapes, rows, columns) if rows and columns else None
@@ -155,7 +155,7 @@ def _connected_components(horizontal: list[Edge], vertical: list[Edge]) -> list[
     return list(groups.values())
 
 
-def _make_grid(shapes: Sequence[Shape], horizontal: list[Edge], vertical: list[Edge]) -> Grid | None:
+def _make_grid(shapes: Sequence[Shape], horizontal: list[Edge], vertical: list[Edge]) -> RuledGrid | None:
     """Make a grid of connected edges and add its missing outer borders; None if they enclose nothing."""
     drawn_xs, drawn_ys = _positions(vertical), _positions(horizontal)
     left, right = _extent(horizontal, drawn_xs)
@@ -170,7 +170,7 @@ def _make_grid(shapes: Sequence[Shape], horizontal: list[Edge], vertical: list[E
         return x not in drawn_xs or 2 * drawn < bottom - top
 
     ruled = any(edge.ruled and drawn_xs[0] < edge.at < drawn_xs[-1] for edge in vertical)
-    return Grid(shapes, xs, ys, horizontal, vertical, is_open(xs[0]), is_open(xs[-1]), ruled)
+    return RuledGrid(shapes, xs, ys, horizontal, vertical, is_open(xs[0]), is_open(xs[-1]), ruled)
 
 
 def _positions(edges: list[Edge]) -> list[float]:
@@ -199,7 +199,7 @@ def _with_borders(positions: list[float], low: float, high: float) -> list[float
     return [low] * (low < positions[0] - SNAP) + positions + [high] * (high > positions[-1] + SNAP)
 
 
-def could_be_table(grid: Grid) -> bool:
+def could_be_table(grid: RuledGrid) -> bool:
     """Whether a grid has cells side by side, unlike a box around a paragraph or a stack of boxes."""
     if grid.columns < 2 or len(grid.regions) < 2:
         return False
@@ -213,9 +213,9 @@ class GridCache:
 
     def __init__(self) -> None:
         """Start empty."""
-        self._by_page: dict[int, tuple[list[Grid], list[Edge]]] = {}
+        self._by_page: dict[int, tuple[list[RuledGrid], list[Edge]]] = {}
 
-    def on(self, page: Page) -> tuple[list[Grid], list[Edge]]:
+    def on(self, page: Page) -> tuple[list[RuledGrid], list[Edge]]:
         """The result of `grids_of` for a page."""
         if page.number not in self._by_page:
             self._by_page[page.number] = grids_of(page.shapes, page.width, page.height, page.runs)

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
 
-from agendaparse.layout.tables.grid import Grid
+from agendaparse.layout.tables.grid import RuledGrid
 from agendaparse.layout.tables.tagged_cells import TaggedCell, by_row, empty_cells
 from agendaparse.layout.tables.tolerances import MAX_PADDING
 
@@ -27,7 +27,7 @@ class PageMatch:
         columns: The drawn column of each tagged column.
     """
 
-    grid: Grid
+    grid: RuledGrid
     regions: dict[tuple[int, int], int] = field(default_factory=dict)
     rows: dict[int, int] = field(default_factory=dict)
     columns: dict[int, int] = field(default_factory=dict)
@@ -79,7 +79,7 @@ class GridMatch:
         pages: The match on each PDF page that has one.
     """
 
-    def __init__(self, cells: Sequence[TaggedCell], grids: Mapping[int, Sequence[Grid]]) -> None:
+    def __init__(self, cells: Sequence[TaggedCell], grids: Mapping[int, Sequence[RuledGrid]]) -> None:
         """Match the cells of one table, given the grids on each page where it has text."""
         self._page_of_row = _pages_of_rows(cells)
         self.pages: dict[int, PageMatch] = {}
@@ -118,7 +118,7 @@ class GridMatch:
                 empty[cell.row, other.column] = other
 
 
-def _match_page(cells: Sequence[TaggedCell], page: int, grids: Sequence[Grid]) -> PageMatch | None:
+def _match_page(cells: Sequence[TaggedCell], page: int, grids: Sequence[RuledGrid]) -> PageMatch | None:
     """Choose the grid that holds most of the cells' text. Each row and column goes where most of its cells are."""
     boxes = [cell.runs[page][0].box for cell in cells]
     centres = [((x0 + x1) / 2, (top + bottom) / 2) for x0, top, x1, bottom in boxes]

@@ -10,7 +10,7 @@ from agendaparse.document import Page, Run, Shape
 from agendaparse.layout.tables.cells import FoundTable, fill_grid
 from agendaparse.layout.tables.columns import Interval, extent, find_gaps, overlapping, runs_by_line, undrawn_grid
 from agendaparse.layout.tables.edges import SNAP, Edge
-from agendaparse.layout.tables.grid import Grid
+from agendaparse.layout.tables.grid import RuledGrid
 from agendaparse.layout.tables.subdivide import subdivided
 from agendaparse.layout.tables.tolerances import (
     GAP_OVERLAP,
@@ -33,7 +33,7 @@ Content = Literal["blank", "row", "text"]
 
 
 def find_horizontally_ruled_tables(
-    page: Page, runs: Sequence[Run], rules: Sequence[Edge], strips: Sequence[Grid]
+    page: Page, runs: Sequence[Run], rules: Sequence[Edge], strips: Sequence[RuledGrid]
 ) -> list[FoundTable]:
     """The tables drawn with horizontal rules, and perhaps fills between them.
 
@@ -162,7 +162,7 @@ def _outer_row(lines: Lines, rule: float, gaps: Sequence[Interval], direction: i
 
 def _grid(
     shapes: Sequence[Shape], bands: Sequence[Band], runs: Sequence[Run], width: Interval, fill_edges: Sequence[Edge]
-) -> Grid | None:
+) -> RuledGrid | None:
     """The grid of some rows, with columns at the gaps and at the edges of fills; None if it is too small a table."""
     (left, right), top, bottom = width, bands[0][0], bands[-1][1]
     inside = [run for run in runs if top <= run.box.mid_y <= bottom]

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from agendaparse.document import Box, Page, Run
 from agendaparse.layout.tables.cells import SIDEWAYS, FoundTable, fill_grid, without
-from agendaparse.layout.tables.grid import Grid, GridCache, could_be_table
+from agendaparse.layout.tables.grid import GridCache, RuledGrid, could_be_table
 from agendaparse.layout.tables.horizontal_rules import find_horizontally_ruled_tables
 from agendaparse.layout.tables.subdivide import subdivided
 from agendaparse.layout.tables.tolerances import CELL_OVERHANG, MIN_SINGLE_CELL_EMS
@@ -48,7 +48,7 @@ def _is_inside(x: float, y: float, boxes: Sequence[Box]) -> bool:
     return any(box.contains(x, y, CELL_OVERHANG) for box in boxes)
 
 
-def _is_strip(grid: Grid) -> bool:
+def _is_strip(grid: RuledGrid) -> bool:
     """Whether a grid is only fills between horizontal rules, with no vertical rule."""
     return grid.open_left and grid.open_right and not grid.ruled
 

@@ -25,7 +25,7 @@ def reread(layout: DocumentLayout, reader: TableReader) -> None:
     ]
     for (page, table), rows in zip(tables, reader(tables), strict=True):
         original = _texts(table)
-        if not rows or _words(rows) == _words(original):
+        if not rows or _comparable_rows(rows) == _comparable_rows(original):
             continue
         width = max(map(len, rows))
         sizes = f"{len(rows)} rows and {width} columns where agendaparse has {len(original)} and {table.width}"
@@ -43,7 +43,7 @@ def _texts(table: Table) -> Rows:
     return [row for row in rows if any(row)]
 
 
-def _words(rows: Rows) -> list[list[str]]:
+def _comparable_rows(rows: Rows) -> list[list[str]]:
     """The rows without spaces and empty cells, which each library reports differently."""
     return [["".join(text.split()) for text in row if text] for row in rows]
 

@@ -9,7 +9,7 @@ from dataclasses import replace
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.grammar.sentences import ENDING_CHARS, ends_mid_phrase
 from agendaparse.layout.block_builder import make_block
-from agendaparse.layout.tables.columns import is_figure
+from agendaparse.layout.tables.columns import is_numeric
 from agendaparse.layout.tables.header_rows import count_header_rows, count_repeated_rows
 from agendaparse.layout.tables.padding import without_padding_columns
 from agendaparse.layout.tables.tolerances import EDGE_TOLERANCE, MAX_GUTTER, MAX_PADDING, SIZE_TOLERANCE
@@ -62,16 +62,16 @@ def _continued_columns(above: Table, below: Table) -> Sequence[int] | None:
     """The column of `below` that continues each column of `above`; None if they are different tables."""
     if not _on_later_page(above.pages, below.pages):
         return None
-    if above.method == "tagged" and not above.ruled and not below.ruled and not _holds_figures(below):
+    if above.method == "tagged" and not above.ruled and not below.ruled and not _holds_numbers(below):
         return None  # tables used for page layout
     columns = _match_columns(above, below)
     return None if columns is None or _are_copies_of_a_form(above, below) else columns
 
 
-def _holds_figures(table: Table) -> bool:
-    """Whether a table has several columns, and figures in most of its cells after the first column."""
+def _holds_numbers(table: Table) -> bool:
+    """Whether a table has several columns, and numbers in most of its cells after the first column."""
     texts = [cell.text for cell in table.cells if cell.column and cell.text]
-    return table.width > 2 and 2 * sum(map(is_figure, texts)) > len(texts)
+    return table.width > 2 and 2 * sum(map(is_numeric, texts)) > len(texts)
 
 
 def _match_columns(above: Table, below: Table) -> Sequence[int] | None:
@@ -90,7 +90,7 @@ def _match_columns(above: Table, below: Table) -> Sequence[int] | None:
     if len(upper) > 2 and _edges_agree(upper, lower, MAX_PADDING):
         return range(above.width)
     if above.width == below.width and count_repeated_rows(above, below):
-        return range(above.width)  # edges found in the gaps between figures vary with the figures
+        return range(above.width)  # edges found in the gaps between numbers vary with the numbers
     return _match_lone_header(above, lower, below.width)
 
 

@@ -7,17 +7,17 @@ from itertools import pairwise
 
 from agendaparse.document import Box, Run
 from agendaparse.layout.tables.cells import runs_in_cells
-from agendaparse.layout.tables.columns import extent, find_gaps, is_figure, overlapping, runs_by_line, vertical_edges
+from agendaparse.layout.tables.columns import extent, find_gaps, is_numeric, overlapping, runs_by_line, vertical_edges
 from agendaparse.layout.tables.edges import Edge
-from agendaparse.layout.tables.grid import Grid
+from agendaparse.layout.tables.grid import RuledGrid
 from agendaparse.layout.tables.tolerances import BASELINE_STEP, GAP_OVERLAP
 
 MIN_STACKED_LINES = 3  # in a cell whose lines may be rows
-SHARED_BASELINES = 0.6  # share of a cell's figures that are level with those of the fullest cell
-FIGURE_SHARE = 0.5  # of the runs in a drawn column that may hide several columns of figures
+SHARED_BASELINES = 0.6  # share of a cell's numbers that are level with those of the fullest cell
+NUMERIC_SHARE = 0.5  # of the runs in a drawn column that may hide several columns of numbers
 
 
-def subdivided(grid: Grid, runs: Sequence[Run]) -> Grid:
+def subdivided(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
     """The grid with a row for each line of text, from the first drawn row that holds several rows."""
     rows: dict[int, dict[int, list[Run]]] = {}
     for run, index in runs_in_cells(grid, runs):
@@ -35,7 +35,7 @@ def subdivided(grid: Grid, runs: Sequence[Run]) -> Grid:
     horizontal = [edge for edge in grid.horizontal if edge.at <= top + GAP_OVERLAP]
     horizontal += [Edge(y, grid.xs[0], grid.xs[-1], False) for y in new_ys]
     vertical = sorted([*grid.vertical, *vertical_edges(inside, new_xs, ys)])
-    return Grid(grid.shapes, xs, ys, horizontal, vertical, grid.open_left, grid.open_right, grid.ruled)
+    return RuledGrid(grid.shapes, xs, ys, horizontal, vertical, grid.open_left, grid.open_right, grid.ruled)
 
 
 def _between_lines(lines: Sequence[Sequence[Run]]) -> list[float]:
@@ -47,7 +47,7 @@ def _between_lines(lines: Sequence[Sequence[Run]]) -> list[float]:
 def _holds_several_rows(cells: Sequence[Sequence[Run]]) -> bool:
     """Whether the cells of a drawn row have lines at the same heights.
 
-    One cell with a stack of figures may be a list, so two are needed. Words must be on exactly the same baselines in
+    One cell with a stack of numbers may be a list, so two are needed. Words must be on exactly the same baselines in
     at least three cells, because wrapped texts would differ in their number of lines.
     """
     tall = [cell for cell in cells if len(cell) >= MIN_STACKED_LINES]
@@ -56,8 +56,8 @@ def _holds_several_rows(cells: Sequence[Sequence[Run]]) -> bool:
     first = _baselines(cells[0])
     if len(cells) > 2 and len(first) >= MIN_STACKED_LINES and all(_baselines(cell) == first for cell in cells[1:]):
         return True
-    figures = (_baselines(run for run in cell if is_figure(run.text)) for cell in tall)
-    stacks = [baselines for baselines in figures if len(baselines) >= MIN_STACKED_LINES]
+    numbers = (_baselines(run for run in cell if is_numeric(run.text)) for cell in tall)
+    stacks = [baselines for baselines in numbers if len(baselines) >= MIN_STACKED_LINES]
     fullest = max(stacks, key=len, default=set())
     return len(stacks) > 1 and all(len(stack & fullest) >= SHARED_BASELINES * len(stack) for stack in stacks)
 
@@ -66,12 +66,14 @@ def _baselines(runs: Iterable[Run]) -> set[int]:
     return {round(run.baseline / BASELINE_STEP) for run in runs}
 
 
-def _undrawn_columns(grid: Grid, runs: Sequence[Run]) -> Iterator[float]:
-    """The edges between columns of figures that share one drawn column."""
+def _undrawn_columns(grid: RuledGrid, runs: Sequence[Run]) -> Iterator[float]:
+    """The edges between columns of numbers that share one drawn column."""
     for left, right in pairwise(grid.xs):
         inside = [run for run in runs if left <= run.box.mid_x < right]
-        if sum(is_figure(run.text) for run in inside) < max(FIGURE_SHARE * len(inside), 1):
+        if sum(is_numeric(run.text) for run in inside) < max(NUMERIC_SHARE * len(inside), 1):
             continue
         # A header alone on its line may span several columns; several on a line name one each.
-        extents = [extent(run) for line in runs_by_line(inside) for run in line if len(line) > 1 or is_figure(run.text)]
+        extents = [
+            extent(run) for line in runs_by_line(inside) for run in line if len(line) > 1 or is_numeric(run.text)
+        ]
         yield from ((start + end) / 2 for start, end in find_gaps(overlapping(extents, left, right), len(inside)))

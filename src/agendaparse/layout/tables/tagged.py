@@ -9,7 +9,7 @@ from agendaparse.document import Block, Box, Cell, Page, Run, Table, Tag
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.tables.cells import cell_blocks, fill_grid, join_broken_words
-from agendaparse.layout.tables.grid import Grid, GridCache, could_be_table
+from agendaparse.layout.tables.grid import GridCache, RuledGrid, could_be_table
 from agendaparse.layout.tables.grid_match import GridMatch
 from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS
 from agendaparse.layout.tables.tagged_cells import (
@@ -79,7 +79,7 @@ class TaggedTables:
         boxes = [cell.box for cell in cells if cell.box is not None and cell.page == pages[0]]
         return Table(cells, "tagged", ruled, tuple(pages), Box.around(boxes) if boxes else None)
 
-    def _grids(self, number: int) -> list[Grid]:
+    def _grids(self, number: int) -> list[RuledGrid]:
         page = self._pages.get(number)
         return list(filter(could_be_table, self._drawn.on(page)[0])) if page else []
 

@@ -29,14 +29,14 @@ _STATUSES = {
 _PRINTED_ORDER = ("Present", "Also present", "In attendance", "Apologies", "Absent")
 
 
-class Attendee(NamedTuple):
+class ListedAttendee(NamedTuple):
     """The label that minutes would list a person under, and the person's name with any role in brackets."""
 
     status: str
     name: str
 
 
-def read_attendance(table: HtmlElement, heading: str) -> list[Attendee]:
+def read_attendance(table: HtmlElement, heading: str) -> list[ListedAttendee]:
     """The people in a table of names; empty for any other table.
 
     Args:
@@ -48,13 +48,13 @@ def read_attendance(table: HtmlElement, heading: str) -> list[Attendee]:
         return []
     header = list(map(cell_text, rows[0]))
     status_column, role_column = _column(header, _STATUS_HEADER), _column(header, _ROLE_HEADER)
-    attendees: list[Attendee] = []
+    attendees: list[ListedAttendee] = []
     for row in rows[1:]:
         texts: dict[int | None, str] = dict(enumerate(map(cell_text, row)))
         name, role, status = texts[0], texts.get(role_column), attendance_kind(texts.get(status_column, heading))
         if name and status is not None:
             has_role = role and _ORDINARY_MEMBER.fullmatch(role) is None
-            attendees.append(Attendee(status, f"{name} ({role})" if has_role else name))
+            attendees.append(ListedAttendee(status, f"{name} ({role})" if has_role else name))
     return attendees
 
 
@@ -67,7 +67,7 @@ def attendance_kind(text: str) -> str | None:
     return next((status for status, wording in _STATUSES.items() if wording.search(text)), None)
 
 
-def attendance_blocks(attendees: Sequence[Attendee]) -> Iterator[Block]:
+def attendance_blocks(attendees: Sequence[ListedAttendee]) -> Iterator[Block]:
     """The lists of attendees as minutes print them: "Present: A, B"."""
     for status in _PRINTED_ORDER:
         if names := [attendee.name for attendee in attendees if attendee.status == status]:

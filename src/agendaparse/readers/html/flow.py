@@ -16,7 +16,7 @@ from agendaparse.readers.html.inline import LineBreak, TextSpan, cleaned, make_b
 from agendaparse.readers.html.item_table import read_item_table
 from agendaparse.readers.html.lists import Lists, printed_label
 from agendaparse.readers.html.meeting_page import MeetingPage
-from agendaparse.readers.html.styles import TextStyle, style_within
+from agendaparse.readers.html.styles import HtmlStyle, style_within
 from agendaparse.readers.html.tables import cells_in_order, continues_table, is_layout, make_table
 from agendaparse.readers.numerals import BULLET
 
@@ -54,9 +54,9 @@ class HtmlFlow:
         self._label: str | None = None  # of the next block
         self._in_furniture = False
         if is_cell:
-            self._children(root, style_within(root, TextStyle(bold=root.tag == "th")))
+            self._children(root, style_within(root, HtmlStyle(bold=root.tag == "th")))
         else:
-            self._walk(root, TextStyle())
+            self._walk(root, HtmlStyle())
         self._end_paragraph()
         self.items.extend(self.meeting.minutes(self.items))
 
@@ -65,7 +65,7 @@ class HtmlFlow:
         """The number of pages that the source marks; 0 if it marks none."""
         return self.page or 0
 
-    def _walk(self, element: HtmlElement, style: TextStyle) -> None:
+    def _walk(self, element: HtmlElement, style: HtmlStyle) -> None:
         if not isinstance(element.tag, str):
             self._comment(element)
         elif not elements.is_skipped(element):
@@ -76,7 +76,7 @@ class HtmlFlow:
             if not breaks_before and elements.has_page_break(element):
                 self._next_page()
 
-    def _element(self, element: HtmlElement, style: TextStyle) -> None:
+    def _element(self, element: HtmlElement, style: HtmlStyle) -> None:
         read_block = self._BLOCK_READERS.get(element.tag)
         if read_block is not None:
             self._end_paragraph()
@@ -92,7 +92,7 @@ class HtmlFlow:
         else:
             self._children(element, style_within(element, style))
 
-    def _children(self, element: HtmlElement, style: TextStyle) -> None:
+    def _children(self, element: HtmlElement, style: HtmlStyle) -> None:
         add = self._preformatted if element.tag == "pre" else self._text
         if element.text:
             add(element.text, style)
@@ -101,10 +101,10 @@ class HtmlFlow:
             if child.tail:
                 add(child.tail, style)
 
-    def _preformatted(self, text: str, style: TextStyle) -> None:
+    def _preformatted(self, text: str, style: HtmlStyle) -> None:
         self._spans.extend(TextSpan(line, style, WRAPPED) for line in text.splitlines())
 
-    def _text(self, text: str, style: TextStyle) -> None:
+    def _text(self, text: str, style: HtmlStyle) -> None:
         for index, part in enumerate(text.split("\f")):
             if index:
                 self._next_page()
@@ -117,20 +117,20 @@ class HtmlFlow:
             self._next_page()
         elif isinstance(element.text, str) and (furniture := _FURNITURE_COMMENT.match(element.text)):
             self._end_paragraph()
-            self._add_text(furniture[1], TextStyle(), "Artifact")
+            self._add_text(furniture[1], HtmlStyle(), "Artifact")
 
     def _next_page(self) -> None:
         self._end_paragraph()
         self.page = (self.page or 1) + 1
 
-    def _container(self, element: HtmlElement, style: TextStyle) -> None:
+    def _container(self, element: HtmlElement, style: HtmlStyle) -> None:
         outer = self._in_furniture
         self._in_furniture = outer or elements.is_site_furniture(element)
         self._children(element, style_within(element, style))
         self._end_paragraph()
         self._in_furniture = outer
 
-    def _heading(self, element: HtmlElement, style: TextStyle) -> None:
+    def _heading(self, element: HtmlElement, style: HtmlStyle) -> None:
         self._children(element, style_within(element, style))
         lines = [line for lines, _ in _paragraphs(cleaned(self._spans)) for line in lines if line]
         self._spans = []
@@ -143,13 +143,13 @@ class HtmlFlow:
         for part in parts:
             self._add_block(part, elements.HEADING_LEVELS[element.tag] if is_heading else 0)
 
-    def _list(self, element: HtmlElement, style: TextStyle) -> None:
+    def _list(self, element: HtmlElement, style: HtmlStyle) -> None:
         self._lists.enter(element)
         self._children(element, style)
         self._end_paragraph()
         self._lists.leave()
 
-    def _list_item(self, element: HtmlElement, style: TextStyle) -> None:
+    def _list_item(self, element: HtmlElement, style: HtmlStyle) -> None:
         self._label = element.get("data-label") or self._lists.next_label(element)
         self._children(element, style_within(element, style))
         self._end_paragraph()
@@ -157,7 +157,7 @@ class HtmlFlow:
             self._append(make_block([], label=self._label, tag="LI", page=self.page))
         self._label = None
 
-    def _table(self, element: HtmlElement, style: TextStyle) -> None:
+    def _table(self, element: HtmlElement, style: HtmlStyle) -> None:
         if not self._is_cell and (self._item_table(element) or self._attendance_table(element)):
             return
         if is_layout(element):
@@ -214,7 +214,7 @@ class HtmlFlow:
             )
         )
 
-    def _add_text(self, text: str, style: TextStyle, tag: str) -> None:
+    def _add_text(self, text: str, style: HtmlStyle, tag: str) -> None:
         self._append(make_block([[TextSpan(text, style)]], tag=tag, page=self.page))
 
     def _append(self, item: Item | None) -> None:

@@ -11,7 +11,7 @@ from typing import Literal
 from agendaparse.document import Block, BlockKind, Style
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import in_capitals, join_lines, normalise
-from agendaparse.readers.html.styles import TextStyle
+from agendaparse.readers.html.styles import HtmlStyle
 
 POINTS_PER_PIXEL = 2 / 3
 
@@ -35,7 +35,7 @@ class TextSpan:
     """Text in one style, and the line break that follows it, if any."""
 
     text: str
-    style: TextStyle
+    style: HtmlStyle
     line_break: LineBreak | None = None
 
     @property
@@ -121,7 +121,7 @@ def make_block(
 def _set_style(block: Block, spans: Sequence[TextSpan]) -> None:
     """Give a block the style that all its words have; numbers and punctuation count only if there are no words."""
     words = [span for span in spans if any(map(str.isalpha, span.text))] or [s for s in spans if s.text.strip()]
-    styles = [span.style for span in words] or [TextStyle()]
+    styles = [span.style for span in words] or [HtmlStyle()]
     block.lead = _lead(spans)
     block.bold = all(style.bold for style in styles) and not block.lead
     block.italic = all(style.italic for style in styles)

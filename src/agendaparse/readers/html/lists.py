@@ -25,7 +25,7 @@ _TYPE_FORMATS = {"a": "lowerLetter", "A": "upperLetter", "i": "lowerRoman", "I":
 
 
 @dataclass(slots=True)
-class _List:
+class _OpenList:
     """An open list: its `type` ("1", "a", "I"; empty for bullets) and its next number."""
 
     kind: str
@@ -37,7 +37,7 @@ class Lists:
 
     def __init__(self, generator: str = "") -> None:
         """Start outside all lists. If the `generator` is LibreOffice, the markup has only the last part of "2.1"."""
-        self._open: list[_List] = []
+        self._open: list[_OpenList] = []
         self._next_numbers: dict[int, int] = {}  # by depth, for the lists that have ended
         self._drops_parents = _LIBREOFFICE.match(generator) is not None
 
@@ -52,7 +52,7 @@ class Lists:
         first = 1 if start is None else start
         if "start" not in element.attrib and len(element) and element[0].tag in ("ol", "ul"):
             first = self._next_numbers.get(self.depth, first)
-        self._open.append(_List(_list_type(element), first))
+        self._open.append(_OpenList(_list_type(element), first))
 
     def leave(self) -> None:
         """Close the innermost list."""

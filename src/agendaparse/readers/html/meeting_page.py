@@ -13,7 +13,7 @@ from agendaparse.document import Block, Item, Notice, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.text import fold
-from agendaparse.readers.html.attendance import Attendee, attendance_blocks
+from agendaparse.readers.html.attendance import ListedAttendee, attendance_blocks
 from agendaparse.readers.html.item_table import ItemRow
 
 ITEM_LEVEL = 3  # the heading level of items
@@ -45,7 +45,7 @@ class MeetingPage:
     """
 
     rows: list[ItemRow] = field(default_factory=list)
-    attendees: list[Attendee] = field(default_factory=list)
+    attendees: list[ListedAttendee] = field(default_factory=list)
     header_length: int | None = None
 
     def add_items(self, rows: Sequence[ItemRow], position: int) -> list[Item]:

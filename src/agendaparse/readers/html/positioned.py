@@ -16,7 +16,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.text_widths import length_of
 from agendaparse.grammar.values import parse_float
-from agendaparse.readers.html.styles import Declarations, StyleSheet, TextStyle, css_length, style_within
+from agendaparse.readers.html.styles import Declarations, HtmlStyle, StyleSheet, css_length, style_within
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
@@ -36,7 +36,7 @@ _SPACE = regex.compile(r"[ \t\r\n]+")
 
 
 @dataclass(slots=True)
-class _Line:
+class _PositionedLine:
     """The start of a line, the width of its text so far, and its runs. Lengths are in points."""
 
     left: float
@@ -46,7 +46,7 @@ class _Line:
 
 
 @dataclass(frozen=True, slots=True)
-class _Frame:
+class _Container:
     """The origin and height of the element that positions are relative to, in pixels."""
 
     left: float
@@ -97,10 +97,10 @@ class _PageBuilder:
         self.positioned = self.unpositioned = 0
         self._styles = StyleSheet()
         self._pixel = SCALES[0]  # in points
-        self._visit(root, TextStyle(), None, None, 0)
+        self._visit(root, HtmlStyle(), None, None, 0)
 
     def _visit(
-        self, element: HtmlElement, style: TextStyle, frame: _Frame | None, line: _Line | None, depth: int
+        self, element: HtmlElement, style: HtmlStyle, frame: _Container | None, line: _PositionedLine | None, depth: int
     ) -> None:
         if self._read_special(element, frame):
             return
@@ -112,8 +112,8 @@ class _PageBuilder:
         if frame is None:
             frame = self._start_page(declarations)
         elif (position := _position(declarations, frame, style)) is not None:
-            line = _Line(position[0] * self._pixel, position[1] * self._pixel)
-            frame = _Frame(*position, css_length(declarations, "height") or frame.height)
+            line = _PositionedLine(position[0] * self._pixel, position[1] * self._pixel)
+            frame = _Container(*position, css_length(declarations, "height") or frame.height)
         elif line is not None:
             self._move(line, element, declarations, style)
         self._add_text(element.text, style, line)
@@ -123,7 +123,7 @@ class _PageBuilder:
         if element.tag == "text" and line is not None:
             _fit(line, (css_length(declarations, "width") or 0.0) * self._pixel)
 
-    def _read_special(self, element: HtmlElement, frame: _Frame | None) -> bool:
+    def _read_special(self, element: HtmlElement, frame: _Container | None) -> bool:
         """Read an element whose children need no visit, and return whether it was one."""
         if element.tag == "style":
             self._styles.read(element.text or "")
@@ -135,16 +135,16 @@ class _PageBuilder:
             return not isinstance(element.tag, str) or element.tag in ("script", "title", "svg")
         return True
 
-    def _start_page(self, declarations: Declarations) -> _Frame | None:
+    def _start_page(self, declarations: Declarations) -> _Container | None:
         """Start a page if an element is large enough to be one."""
         width, height = css_length(declarations, "width"), css_length(declarations, "height")
         if width is None or height is None or min(width, height) < MIN_PAGE_PX:
             return None
         self._pixel = _points_per_pixel(width, height) or self._pixel
         self.pages.append(Page(len(self.pages) + 1, width * self._pixel, height * self._pixel))
-        return _Frame(0.0, 0.0, height)
+        return _Container(0.0, 0.0, height)
 
-    def _move(self, line: _Line, element: HtmlElement, declarations: Declarations, style: TextStyle) -> None:
+    def _move(self, line: _PositionedLine, element: HtmlElement, declarations: Declarations, style: HtmlStyle) -> None:
         """Move down for a line break, or along the line for a spacer."""
         if element.tag == "br":  # converters round the leading down to whole pixels
             line.top += (LEADING * style.size if style.leading is None else style.leading + 0.5) * self._pixel
@@ -169,7 +169,7 @@ class _PageBuilder:
         self.outline.append((OutlineEntry(title, depth - 1, None), target.rpartition("#")[2]))
         return True
 
-    def _add_text(self, text: str | None, style: TextStyle, line: _Line | None) -> None:
+    def _add_text(self, text: str | None, style: HtmlStyle, line: _PositionedLine | None) -> None:
         """Add text to a line, or count it as unpositioned if there is no line."""
         words = _SPACE.sub(" ", text or "").replace("\xa0", " ")
         count = len(words.split())
@@ -217,7 +217,7 @@ def _box_of(element: HtmlElement) -> Box | None:
     return Box(min(x0, x1), min(top, bottom), max(x0, x1), max(top, bottom))
 
 
-def _position(declarations: Declarations, frame: _Frame, style: TextStyle) -> tuple[float, float] | None:
+def _position(declarations: Declarations, frame: _Container, style: HtmlStyle) -> tuple[float, float] | None:
     """The left and top of an element on its page; None if it is not positioned."""
     left, top, bottom = (
         css_length(declarations, "left"),
@@ -231,7 +231,7 @@ def _position(declarations: Declarations, frame: _Frame, style: TextStyle) -> tu
     return frame.left + left, frame.top + top
 
 
-def _run(words: str, style: TextStyle, line: _Line, pixel: float) -> Run:
+def _run(words: str, style: HtmlStyle, line: _PositionedLine, pixel: float) -> Run:
     """Make a run at the end of a line, and advance the line by its width."""
     size = style.size * pixel
     if style.size.is_integer():
@@ -249,7 +249,7 @@ def _run(words: str, style: TextStyle, line: _Line, pixel: float) -> Run:
     return Run(words, box, baseline, font, style.rotation, superscript=style.raised, link=style.link)
 
 
-def _fit(line: _Line, width: float) -> None:
+def _fit(line: _PositionedLine, width: float) -> None:
     """Scale the runs of a line to the width that the source gives. A width of zero means that the text is rotated."""
     if not line.advance:
         return

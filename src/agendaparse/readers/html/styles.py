@@ -52,7 +52,7 @@ _NAMED_COLOURS = {
 
 
 @dataclass(frozen=True, slots=True)
-class TextStyle:
+class HtmlStyle:
     """The style of text, as the elements around it set it. Lengths are in pixels."""
 
     bold: bool = False
@@ -69,7 +69,7 @@ class TextStyle:
     colour: int = 0
 
 
-def style_within(element: HtmlElement, style: TextStyle, declarations: Declarations | None = None) -> TextStyle:
+def style_within(element: HtmlElement, style: HtmlStyle, declarations: Declarations | None = None) -> HtmlStyle:
     """The style of the text inside an element.
 
     Args:
@@ -88,7 +88,7 @@ def style_within(element: HtmlElement, style: TextStyle, declarations: Declarati
     return replace(style, **changes) if changes else style
 
 
-def _style_changes(declarations: Declarations, style: TextStyle) -> dict[str, Any]:
+def _style_changes(declarations: Declarations, style: HtmlStyle) -> dict[str, Any]:
     """The attributes of a style that CSS declarations change."""
     scale, rotation = parse_transform(declarations)
     size, leading = css_length(declarations, "font-size"), css_length(declarations, "line-height")

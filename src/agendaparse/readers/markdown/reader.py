@@ -37,7 +37,7 @@ from agendaparse.readers.markdown.tables import (
 )
 from agendaparse.readers.markdown.tex import without_tex
 from agendaparse.readers.numerals import BULLET
-from agendaparse.readers.printed_lines import Paragraph, has_printed_lines, printed_paragraphs
+from agendaparse.readers.printed_lines import PrintedParagraph, has_printed_lines, printed_paragraphs
 from agendaparse.readers.text.pseudo_markdown import is_pseudo_markdown
 from agendaparse.readers.text.reader import read_text
 
@@ -104,7 +104,7 @@ def to_html(text: str) -> str:
     return head + "".join(_rendered(kind, chunk, by_line) for kind, chunk in _chunks(text.split("\n")))
 
 
-def _rejoined(paragraph: Paragraph) -> str:
+def _rejoined(paragraph: PrintedParagraph) -> str:
     """A printed paragraph on one line, with its line ends marked; a page number as the comment that marks furniture."""
     if paragraph.is_page_number:
         return f'<!-- PageNumber="{paragraph.lines[0]}" -->'

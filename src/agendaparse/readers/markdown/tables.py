@@ -53,7 +53,7 @@ def tabs_end(lines: Sequence[str], at: int) -> int:
     width = max(map(len, rows), default=0)
     first_cells = [row[0].strip() for row in rows]
     tabbed = width > 2 or (
-        width == 2 and len(rows) > 1 and any(head and _LABEL_CELL.fullmatch(head) is None for head in first_cells)
+        width == 2 and len(rows) > 1 and any(header and _LABEL_CELL.fullmatch(header) is None for header in first_cells)
     )
     return end if tabbed else at
 

@@ -26,11 +26,11 @@ MAX_PAGE_SEARCHES = 20  # accents on a page whose letter is looked for among all
 
 def join_accents(characters: TextPage, to_page: Matrix) -> None:
     """Replace each letter under a separate accent by the accented letter, in `characters.letters`."""
-    text = characters.letters
+    text = characters.chars
     accents = [match.start() for match in _ACCENT.finditer(text)]
     if not accents:
         return
-    letters = list(text)
+    chars = list(text)
     searches = 0  # PDFium may list an accent far from its letter; "^" and "~" far from one are symbols
     for accent in accents:
         nearby = range(max(accent - NEARBY, 0), min(accent + NEARBY + 1, len(text)))
@@ -40,10 +40,10 @@ def join_accents(characters: TextPage, to_page: Matrix) -> None:
         if base is None:
             continue
         mark = _COMBINING.get(text[accent], text[accent])
-        composed = unicodedata.normalize("NFC", _DOTLESS.get(letters[base], letters[base]) + mark)
+        composed = unicodedata.normalize("NFC", _DOTLESS.get(chars[base], chars[base]) + mark)
         if len(composed) == 1:
-            letters[base], letters[accent] = composed, REMOVED
-    characters.letters = "".join(letters)
+            chars[base], chars[accent] = composed, REMOVED
+    characters.chars = "".join(chars)
 
 
 def _letter_under(accent: int, candidates: Iterable[int], characters: TextPage, to_page: Matrix) -> int | None:
@@ -53,7 +53,7 @@ def _letter_under(accent: int, candidates: Iterable[int], characters: TextPage, 
         return None
     mark = box_of(to_page, *ink)
     for index in candidates:
-        letter = characters.letters[index]
+        letter = characters.chars[index]
         if letter.isalpha() and letter not in _COMBINING and (found := characters.box(index)):
             box = box_of(to_page, *found)
             centred = abs(box.mid_x - mark.mid_x) < max(box.width, mark.width) / 2

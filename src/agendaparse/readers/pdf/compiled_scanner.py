@@ -46,12 +46,12 @@ _CORNER = struct.Struct("2d")
 _make_box = partial(tuple.__new__, Box)  # half the time of the constructor
 
 
-class _List(ctypes.Structure):
+class _Array(ctypes.Structure):
     _fields_ = (("data", ctypes.c_void_p), ("count", ctypes.c_size_t))
 
 
 class _Result(ctypes.Structure):
-    _fields_ = (("records", _List), ("containers", _List), ("corners", _List), ("object_count", ctypes.c_int))
+    _fields_ = (("records", _Array), ("containers", _Array), ("corners", _Array), ("object_count", ctypes.c_int))
 
 
 def scanner_for(document: PdfDocument, hidden_layers: frozenset[str]) -> PageScanner:
@@ -60,7 +60,7 @@ def scanner_for(document: PdfDocument, hidden_layers: frozenset[str]) -> PageSca
     return CompiledScanner(document, compiled) if compiled else PageScanner(document, hidden_layers)
 
 
-def _unpack(layout: struct.Struct, items: _List) -> Iterator[tuple[Any, ...]]:
+def _unpack(layout: struct.Struct, items: _Array) -> Iterator[tuple[Any, ...]]:
     return layout.iter_unpack(ctypes.string_at(items.data, items.count * layout.size) if items.count else b"")
 
 
@@ -78,7 +78,7 @@ class CompiledScanner(PageScanner):
         result = self._call_library(page)
         containers = [(numbers[:6], numbers[6] or None) for numbers in _unpack(_CONTAINER, result.containers)]
         corners = tuple(_unpack(_CORNER, result.corners))
-        letters, shapes = page.characters.letters, page.result.shapes
+        chars, shapes = page.characters.chars, page.result.shapes
         texts: list[DrawnText] = []
         evenly_spaced: list[int] = []  # indices in `texts`
         styles: dict[tuple[int, float, int, int], Style] = {}
@@ -98,7 +98,7 @@ class CompiledScanner(PageScanner):
             else:
                 key = font, size, fill, flags & BOLD
                 style = styles.get(key) or styles.setdefault(key, self._style_of(page, *key))
-                raw = letters[start:end]
+                raw = chars[start:end]
                 run = Run(raw if raw.isprintable() else clean(raw), box, baseline, style, 0, mcid, container > 0)
                 run.hidden = flags & HIDDEN > 0
                 if flags & EVEN_GAPS:
@@ -115,12 +115,12 @@ class CompiledScanner(PageScanner):
 
         C never calls back into Python: ctypes would swallow a `KeyboardInterrupt` raised in the callback.
         """
-        letters, result = page.characters.letters, _Result()
+        chars, result = page.characters.chars, _Result()
         if not self._read_page(
             page.handle,
             ctypes.c_void_p(page.characters.address),
-            letters.encode("utf-32-le", "surrogatepass"),
-            len(letters),
+            chars.encode("utf-32-le", "surrogatepass"),
+            len(chars),
             (ctypes.c_double * 8)(*page.to_page, page.result.width, page.result.height),
             limits.MAX_PAGE_OBJECTS,
             ctypes.byref(result),
@@ -134,7 +134,7 @@ class CompiledScanner(PageScanner):
         self, page: OpenPage, handle: int, start: int, end: int, flags: int, container: Matrix, form: int | None
     ) -> list[DrawnText]:
         """Read a text object that C only listed. `end` is negative if its characters are not consecutive."""
-        raw, start = (page.characters.letters[start:end], start) if end >= 0 else page.characters.text_of(handle)
+        raw, start = (page.characters.chars[start:end], start) if end >= 0 else page.characters.text_of(handle)
         texts = self._read_text(page, handle, raw, start, container, form)
         if flags & BOLD:
             self._make_bold(texts)

@@ -53,8 +53,8 @@ def mark_unknown_glyphs(characters: TextPage) -> None:
             return UNKNOWN
         return chr(_FIRST_PLACEHOLDER + min(round(_WIDTH_STEPS * (right - left) / (top - bottom)), 0xFF))
 
-    if UNKNOWN in characters.letters:
-        characters.letters = _BESIDE_A_LETTER.sub(placeholder, characters.letters)
+    if UNKNOWN in characters.chars:
+        characters.chars = _BESIDE_A_LETTER.sub(placeholder, characters.chars)
 
 
 def restore_ligatures(runs: Sequence[Run]) -> None:

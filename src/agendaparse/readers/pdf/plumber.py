@@ -81,7 +81,7 @@ class PlumberReader:
         runs: list[Run] = []
         problem: str | None = None
         try:
-            frame = _Frame(plumber_page.page_obj)
+            frame = _PageTransform(plumber_page.page_obj)
             for count, (letter, form) in enumerate(_characters(plumber_page.layout, 0)):
                 if count >= MAX_CHARACTERS:
                     problem = f"The page has more than {MAX_CHARACTERS} characters; the rest was not read."
@@ -96,7 +96,7 @@ class PlumberReader:
         page.runs, page.problem = [run for run in runs if run.text.strip()], problem
         page.width, page.height = frame.width, frame.height
 
-    def _run(self, letter: LTChar, frame: _Frame, form: bool) -> Run | None:
+    def _run(self, letter: LTChar, frame: _PageTransform, form: bool) -> Run | None:
         text = _UNMAPPED.sub("", letter.get_text()).replace("\x00", "").replace("\xa0", " ")
         if not text:
             return None
@@ -126,7 +126,7 @@ class PlumberReader:
         )
 
 
-class _Frame:
+class _PageTransform:
     """Converts pdfminer's coordinates (rotated with the page, y upwards) to those of the page as displayed.
 
     pdfplumber's own boxes are wrong on pages that are both rotated and cropped.

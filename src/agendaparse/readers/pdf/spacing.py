@@ -72,13 +72,13 @@ def without_false_spaces(run: Run, raw: str, start: int, characters: TextPage, u
         usual = median_low(map(gap, pairs))
         tracking = usual if 0 < usual < MAX_TRACKING else 0.0
     substituted = _has_narrow_capitals([raw[left] for left, _ in generated], characters)
-    letters = list(raw)
+    chars = list(raw)
     for left, right in generated:
         in_word = tracking >= MIN_TRACKING or _may_be_one_word(raw[left], raw[right])
         widest = max(tracking + MIN_SPACE, _gap_after_capital(raw, left, right) if substituted else 0.0)
         if in_word and -MIN_SPACE < gap((left, right)) < widest:
-            letters[left + 1 : right] = REMOVED * (right - left - 1)
-    return "".join(letters)
+            chars[left + 1 : right] = REMOVED * (right - left - 1)
+    return "".join(chars)
 
 
 def resolve_gaps(parts: Sequence[Part], characters: TextPage, upright: Matrix) -> None:
@@ -146,15 +146,15 @@ def _insert_narrow_spaces(part: Part, characters: TextPage, upright: Matrix) -> 
     shown = raw.replace(REMOVED, "")
     if run.rotation or run.style.size <= 0 or run.text.rstrip() != shown.rstrip():
         return
-    letters = list(run.text)
+    chars = list(run.text)
     for offset, ((left, right), pair) in enumerate(zip(pairwise(shown), pairwise(indices), strict=True)):
         if left.islower() and right.isalnum() and _is_narrow_space(run, *pair, characters, upright):
-            letters[offset] += " "
-    run.text = "".join(letters)
+            chars[offset] += " "
+    run.text = "".join(chars)
 
 
 def _is_narrow_space(run: Run, left: int, right: int, characters: TextPage, upright: Matrix) -> bool:
-    allowed = OVERHANG / 2 if run.style.italic or characters.letters[left] == "f" else 0.0  # it may not overhang
+    allowed = OVERHANG / 2 if run.style.italic or characters.chars[left] == "f" else 0.0  # it may not overhang
     return MIN_DRAWN_SPACE + allowed < _advance_gap(run, left, right, characters, upright) < MAX_CAPITAL_GAP
 
 
@@ -165,7 +165,7 @@ def _advance_gap(run: Run, left: int, right: int, characters: TextPage, upright:
         return MAX_TRACKING
     gap = (apply(upright, *origin)[0] - box_of(upright, *extent).x1) / run.style.size
     # PDFium widens the advance box to include the ink.
-    return gap + OVERHANG if run.style.italic or characters.letters[left] == "f" else gap
+    return gap + OVERHANG if run.style.italic or characters.chars[left] == "f" else gap
 
 
 def _has_narrow_capitals(before_gaps: Sequence[str], characters: TextPage) -> bool:
@@ -196,8 +196,8 @@ def _may_be_one_word(before: str, after: str) -> bool:
 
 def _is_wording(text: str) -> bool:
     """Whether text is mostly letters; evenly spaced digits and ticks are cells of a table."""
-    letters = sum(map(str.isalpha, text))
-    return letters >= MIN_TRACKED_LETTERS and 2 * letters > len(text) - text.count(" ")
+    chars = sum(map(str.isalpha, text))
+    return chars >= MIN_TRACKED_LETTERS and 2 * chars > len(text) - text.count(" ")
 
 
 def _letter_spaced(joints: Sequence[_Joint], parts: Sequence[Part]) -> Iterator[_Joint]:

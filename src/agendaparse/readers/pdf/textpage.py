@@ -49,7 +49,7 @@ class TextPage:
         self._texts: dict[int, tuple[str, int]] | None = None
         self.after_space: set[int] = set()
         count = c.FPDFText_CountChars(self._handle) if self.address else 0
-        self.letters = self._characters(count) if count > 0 else ""
+        self.chars = self._characters(count) if count > 0 else ""
 
     def __enter__(self) -> Self:
         """Return the text page."""
@@ -92,28 +92,28 @@ class TextPage:
     @cached_property
     def spaces_are_written(self) -> bool:
         """Whether the producer wrote most of the page's spaces as characters, as word processors do."""
-        spaces = [index for index, letter in enumerate(self.letters[:_SAMPLE]) if letter == " "]
+        spaces = [index for index, letter in enumerate(self.chars[:_SAMPLE]) if letter == " "]
         return 2 * sum(map(self.is_generated, spaces)) < len(spaces)
 
     def has_written_space(self, start: int, end: int) -> bool:
         """Whether the producer wrote a space at these indices, which lie between two characters of a line."""
         if not 0 <= end - start <= _MAX_SPACES or end in self.after_space:
             return True
-        return not all(self.letters[index] == REMOVED or self.is_generated(index) for index in range(start, end))
+        return not all(self.chars[index] == REMOVED or self.is_generated(index) for index in range(start, end))
 
     def _collect(self) -> dict[int, tuple[str, int]]:
         texts: dict[int, tuple[str, int]] = {}
         last = 0
-        owners = map(partial(bindings.character_owner, self.address), range(len(self.letters)))
-        for owner, places in groupby(enumerate(owners), key=itemgetter(1)):
-            start, *rest = (place for place, _ in places)
-            piece = self.letters[start : start + 1 + len(rest)]
-            if last and piece[0] == " ":  # a space also ends the object before it, whichever object owns it
+        owners = map(partial(bindings.character_owner, self.address), range(len(self.chars)))
+        for owner, offsets in groupby(enumerate(owners), key=itemgetter(1)):
+            start, *rest = (offset for offset, _ in offsets)
+            part_text = self.chars[start : start + 1 + len(rest)]
+            if last and part_text[0] == " ":  # a space also ends the object before it, whichever object owns it
                 text, begins = texts[last]
                 texts[last] = text + " ", begins
             if owner:  # generated characters between objects have none
                 text, begins = texts.get(owner, ("", start))
-                texts[owner] = text + piece, begins
+                texts[owner] = text + part_text, begins
             last = owner or 0
         return texts
 

@@ -17,13 +17,13 @@ from agendaparse.errors import DamagedError, TooLargeError
 from agendaparse.grammar.text import normalise
 from agendaparse.readers.source import HEAD_SIZE, Source, decode, decode_page, identify
 from agendaparse.readers.word.embedded import from_items, paragraph
-from agendaparse.readers.word.lines import Strip
+from agendaparse.readers.word.lines import PageStrip
 from agendaparse.readers.word.markup import R, W, attribute_of, children_of
 from agendaparse.readers.word.numbering import Numbering
-from agendaparse.readers.word.package import Budget, Package
+from agendaparse.readers.word.package import Package, ResourceBudget
 from agendaparse.readers.word.pages import PageBuilder
 from agendaparse.readers.word.runs import RunReader
-from agendaparse.readers.word.sections import Section, sections_of
+from agendaparse.readers.word.sections import PageSection, sections_of
 from agendaparse.readers.word.story import Story
 from agendaparse.readers.word.styles import Styles
 
@@ -52,14 +52,14 @@ def read_word(source: Source) -> Document:
         TooLargeError: It exceeds one of the limits.
     """
     document = Document(source.name, source.sha256, MEDIA_TYPE, cited=False)
-    budget = Budget(source.called)
+    budget = ResourceBudget(source.called)
     with source.stream() as stream:
-        _Reader(Package(stream, budget)).read(document)
+        _WordReader(Package(stream, budget)).read(document)
     document.notes += [Notice("content-not-read", problem) for problem in islice(budget.problems, MAX_PROBLEMS)]
     return document
 
 
-class _Reader:
+class _WordReader:
     """Reads one open file, which is embedded in `depth` others."""
 
     def __init__(self, package: Package, depth: int = 0) -> None:
@@ -74,7 +74,7 @@ class _Reader:
         body = self._package.body().find(f"{W}body")
         elements = list(children_of(body)) if body is not None else []
         relations = self._package.relations(self._package.main)
-        sections = sections_of(body, relations) if body is not None else [Section()]
+        sections = sections_of(body, relations) if body is not None else [PageSection()]
         story = self._story(self._package.main)
         root_tag, builder = Tag("Document"), self._pages
         first_pages: list[int] = []
@@ -110,7 +110,7 @@ class _Reader:
     def _story(self, part: str) -> Story:
         return Story(RunReader(self._styles, self._numbering, self._package, part), self._chunk)
 
-    def _chunk(self, story: Story, chunk: Element, left: float, right: float, tag: Tag) -> Iterator[Strip]:
+    def _chunk(self, story: Story, chunk: Element, left: float, right: float, tag: Tag) -> Iterator[PageStrip]:
         """Lay out an embedded file (`w:altChunk`), which Word merges into the text when it opens the document."""
         budget = self._package.budget
         _, name = self._package.relations(story.runs.part).get(chunk.get(R + "id") or "", ("", ""))
@@ -120,7 +120,7 @@ class _Reader:
         if kind == "application/zip" and self._depth >= limits.MAX_EMBEDDING_DEPTH:
             budget.report(f"Word files are embedded more than {limits.MAX_EMBEDDING_DEPTH} deep; those were not read.")
         elif kind == "application/zip":
-            yield from self._embedded_document(data, name, Section(left=left, right=right), tag)
+            yield from self._embedded_document(data, name, PageSection(left=left, right=right), tag)
         elif kind == "text/html":
             from agendaparse.readers.html.reader import read_html  # slow to load and seldom needed
 
@@ -133,7 +133,7 @@ class _Reader:
         else:
             budget.report(f"The embedded file {name} ({kind}) was not read.")
 
-    def _embedded_document(self, data: bytes, name: str, section: Section, tag: Tag) -> Iterator[Strip]:
+    def _embedded_document(self, data: bytes, name: str, section: PageSection, tag: Tag) -> Iterator[PageStrip]:
         """Lay out the body and the notes of an embedded Word file, which has its own styles and lists."""
         try:
             package = Package(BytesIO(data), self._package.budget)
@@ -143,12 +143,12 @@ class _Reader:
         except DamagedError:
             self._package.budget.report(f"The embedded file {name} is damaged and was not read.")
             return
-        reader = _Reader(package, self._depth + 1)
+        reader = _WordReader(package, self._depth + 1)
         story = reader._story(package.main)
         yield from story.strips(chain.from_iterable(map(children_of, body)), section.left, section.right, tag)
         yield from reader._notes(story.runs, section, tag)
 
-    def _notes(self, runs: RunReader, section: Section, root_tag: Tag) -> Iterator[Strip]:
+    def _notes(self, runs: RunReader, section: PageSection, root_tag: Tag) -> Iterator[PageStrip]:
         """Lay out footnotes and endnotes, in the order of their references."""
         found: dict[str, tuple[dict[str, Element], Story]] = {}
         for number, (kind, name) in enumerate(runs.notes, 1):
@@ -164,7 +164,7 @@ class _Reader:
                 story.runs.note = number
                 yield from story.strips(children_of(notes.pop(name)), section.left, section.right, root_tag)
 
-    def _headers_and_footers(self, section: Section, pages: range) -> Iterator[Furniture]:
+    def _headers_and_footers(self, section: PageSection, pages: range) -> Iterator[Furniture]:
         """The headers and footers of the pages of a section."""
         kinds: tuple[tuple[FurnitureKind, dict[str, str]], ...] = (
             ("running_head", section.headers),
@@ -176,7 +176,7 @@ class _Reader:
             self._package.budget.spend(len(lines) * len(pages), limits.MAX_PARAGRAPHS, "lines of headers and footers")
             yield from (Furniture(kind, text, page, box) for text in lines for page in pages)
 
-    def _header_lines(self, part: str | None, section: Section) -> list[str]:
+    def _header_lines(self, part: str | None, section: PageSection) -> list[str]:
         """The text of a header or footer, laid out once however many sections share it."""
         if part not in self._header_cache:
             strips = self._header_strips(part, section, Tag("Document"))
@@ -186,12 +186,12 @@ class _Reader:
             self._header_cache[part] = lines[: limits.MAX_HEADER_LINES]
         return self._header_cache[part]
 
-    def _header_strips(self, part: str | None, section: Section, tag: Tag) -> Iterator[Strip]:
+    def _header_strips(self, part: str | None, section: PageSection, tag: Tag) -> Iterator[PageStrip]:
         root = self._package.part(part) if part else None
         if part and root is not None:
             yield from self._story(part).strips(children_of(root), section.left, section.right, tag)
 
-    def _add_letterhead(self, section: Section, root_tag: Tag) -> bool:
+    def _add_letterhead(self, section: PageSection, root_tag: Tag) -> bool:
         """Add a header that only the first page has to its text. Return whether the file has only that page."""
         single_page = self._pages.fits_one_page
         part = section.headers.get("first") or (section.headers.get("default") if single_page else None)
@@ -215,7 +215,7 @@ class _Reader:
         return found
 
 
-def _by_section(elements: list[Element], sections: list[Section]) -> Iterator[tuple[Section, list[Element]]]:
+def _by_section(elements: list[Element], sections: list[PageSection]) -> Iterator[tuple[PageSection, list[Element]]]:
     """Group elements by section. A paragraph with section properties is the last of its section."""
     index, part = 0, []
     for element in elements:

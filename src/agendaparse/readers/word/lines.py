@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 
 from agendaparse.document import Box, Run, Shape, Tag
 from agendaparse.grammar.text_widths import length_of
-from agendaparse.readers.word.runs import LINE, PAGE, TAB, Span
+from agendaparse.readers.word.runs import LINE, PAGE, TAB, FormattedText
 from agendaparse.readers.word.styles import Formatting, RunFormat
 
 ASCENT, DESCENT = 0.76, 0.22  # in font sizes, as in runs read from PDFs
@@ -25,7 +25,7 @@ _WORD = re.compile(r"\s+|[^\s]+")
 
 
 @dataclass(slots=True)
-class Strip:
+class PageStrip:
     """A horizontal band of the page: a line of text, or a table row with all its cells.
 
     Coordinates are relative to its top edge. `tags` has the structure element of each run.
@@ -42,7 +42,7 @@ class Strip:
     space: float = 0.0
     ends_page: bool = False
 
-    def add(self, other: Strip, y: float) -> None:
+    def add(self, other: PageStrip, y: float) -> None:
         """Add the content of another strip, moved down by an offset."""
         other.move_down(y)
         self.runs += other.runs
@@ -63,7 +63,7 @@ def _moved_down(box: Box, offset: float) -> Box:
 
 
 @dataclass(slots=True)
-class _Line(Strip):
+class _OpenLine(PageStrip):
     """A line that is being filled. `x` is where the next word starts."""
 
     x: float = 0.0
@@ -76,8 +76,8 @@ class _Line(Strip):
 
 
 def set_paragraph(
-    spans: Iterable[tuple[Tag, Span]], formatting: Formatting, left: float, right: float
-) -> Iterator[Strip]:
+    spans: Iterable[tuple[Tag, FormattedText]], formatting: Formatting, left: float, right: float
+) -> Iterator[PageStrip]:
     """Typeset a paragraph.
 
     Args:
@@ -91,7 +91,7 @@ def set_paragraph(
     """
     indent = left + formatting.get("left", 0.0)
     edge = max(right - formatting.get("right", 0.0), indent + 20)
-    line = _Line(x=max(indent + formatting.get("first", 0.0), 0.0))
+    line = _OpenLine(x=max(indent + formatting.get("first", 0.0), 0.0))
     stops = _stops(formatting, left, indent)
     spacing = min(max(formatting.get("line", 1.0), 0.7), 3.0)
     for word in _words(spans):
@@ -100,7 +100,7 @@ def set_paragraph(
         line.size = max(line.size, first.run_format.style.size)
         if text in (LINE, PAGE):
             yield _finish_line(line, formatting, indent, edge, spacing, ends_page=text == PAGE)
-            line = _Line(x=indent)
+            line = _OpenLine(x=indent)
         elif text == TAB:
             _resolve_tab(line)
             _tab(line, stops, left, edge)
@@ -110,15 +110,15 @@ def set_paragraph(
             length = sum(_length(span) for _, span in word)
             if line.x + length > edge + 0.5 and not line.blank and line.pending_tab is None:
                 yield _finish_line(line, formatting, indent, edge, spacing)
-                line = _Line(x=indent)
+                line = _OpenLine(x=indent)
             for tag, span in word:
                 _append(line, tag, span, edge)
     yield _finish_line(line, formatting, indent, edge, spacing)
 
 
-def _words(spans: Iterable[tuple[Tag, Span]]) -> Iterator[Sequence[tuple[Tag, Span]]]:
+def _words(spans: Iterable[tuple[Tag, FormattedText]]) -> Iterator[Sequence[tuple[Tag, FormattedText]]]:
     """Split spans into unbreakable units: the spans of one word, or whitespace (including tabs and breaks)."""
-    word: list[tuple[Tag, Span]] = []
+    word: list[tuple[Tag, FormattedText]] = []
     for tag, span in spans:
         for match in _WORD.finditer(span.text):
             part = tag, span._replace(text=match.group())
@@ -133,13 +133,13 @@ def _words(spans: Iterable[tuple[Tag, Span]]) -> Iterator[Sequence[tuple[Tag, Sp
         yield word
 
 
-def _length(span: Span) -> float:
+def _length(span: FormattedText) -> float:
     if span.icon is not None:
         return span.icon.width
     return length_of(span.text, span.run_format.style.font, span.run_format.style.bold) * span.run_format.style.size
 
 
-def _space(line: _Line, tag: Tag, span: Span) -> None:
+def _space(line: _OpenLine, tag: Tag, span: FormattedText) -> None:
     """Add a space. The last run continues across it unless it is as wide as a column gap."""
     width = _length(span)
     line.x += width
@@ -149,7 +149,7 @@ def _space(line: _Line, tag: Tag, span: Span) -> None:
         line.extends_run = False
 
 
-def _append(line: _Line, tag: Tag, span: Span, edge: float) -> None:
+def _append(line: _OpenLine, tag: Tag, span: FormattedText, edge: float) -> None:
     """Append a word, part of a word or an icon to the line."""
     if span.icon is not None:
         width, height, colour, alt = span.icon
@@ -193,7 +193,7 @@ def _stops(formatting: Formatting, left: float, indent: float) -> list[tuple[flo
     return sorted(stops.items())
 
 
-def _tab(line: _Line, stops: Sequence[tuple[float, str]], left: float, edge: float) -> None:
+def _tab(line: _OpenLine, stops: Sequence[tuple[float, str]], left: float, edge: float) -> None:
     """Advance to the next tab stop."""
     line.extends_run = False
     index = bisect_right(stops, line.x + 0.5, key=lambda stop: stop[0])
@@ -207,7 +207,7 @@ def _tab(line: _Line, stops: Sequence[tuple[float, str]], left: float, edge: flo
         line.x = stop
 
 
-def _resolve_tab(line: _Line) -> None:
+def _resolve_tab(line: _OpenLine) -> None:
     """Align the runs after a right or centre tab with its stop."""
     if line.pending_tab is None:
         return
@@ -229,8 +229,8 @@ def _move(runs: Iterable[Run], offset: float) -> None:
 
 
 def _finish_line(
-    line: _Line, formatting: Formatting, indent: float, edge: float, spacing: float, *, ends_page: bool = False
-) -> Strip:
+    line: _OpenLine, formatting: Formatting, indent: float, edge: float, spacing: float, *, ends_page: bool = False
+) -> PageStrip:
     """Apply the paragraph's alignment and line spacing to a line."""
     _resolve_tab(line)
     if line.runs:

@@ -56,7 +56,7 @@ class Level:
 
 
 @dataclass(frozen=True, slots=True)
-class ListLabel:
+class ParagraphLabel:
     """The label of a paragraph, with its depth (from 0) and level."""
 
     text: str
@@ -65,7 +65,7 @@ class ListLabel:
 
 
 @dataclass(slots=True)
-class _List:
+class _ListInstance:
     """A `w:num`. Lists with the same definition share their counters; `restarts` are each applied once."""
 
     definition: str
@@ -86,7 +86,7 @@ class Numbering:
         self._styles = styles
         self._counters: dict[str, dict[int, int]] = {}
         self._field_counters: dict[str, list[int]] = {}
-        self._lists: dict[str, _List] = {}
+        self._lists: dict[str, _ListInstance] = {}
         if root is None:
             return
         definitions = {attribute_of(one, "abstractNumId") or "": one for one in root.findall(f"{W}abstractNum")}
@@ -99,7 +99,7 @@ class Numbering:
             if link := child_value(definitions.get(definition), "numStyleLink"):
                 linked = instances.get(self._list_of_style(link)[0] or "")
                 definition = by_style.get(link) or child_value(linked, "abstractNumId") or definition
-            self._lists[name] = _overridden(_List(definition, dict(levels.get(definition, {}))), instance)
+            self._lists[name] = _overridden(_ListInstance(definition, dict(levels.get(definition, {}))), instance)
 
     def list_level(self, properties: Element | None, style: str | None) -> tuple[str, int] | None:
         """The list and depth of a paragraph, from its properties or its style; None if it is not numbered."""
@@ -129,7 +129,7 @@ class Numbering:
         """The definition of a level of a list."""
         return self._lists[list_level[0]].levels.get(list_level[1])
 
-    def next(self, list_level: tuple[str, int]) -> ListLabel | None:
+    def next(self, list_level: tuple[str, int]) -> ParagraphLabel | None:
         """Count a paragraph and return its label; None if its level prints none."""
         numbering, depth = self._lists[list_level[0]], list_level[1]
         level = numbering.levels.get(depth)
@@ -137,7 +137,7 @@ class Numbering:
             return None
         counters = self._count(numbering, depth)
         if level.format == "bullet":
-            return ListLabel(_bullet(level.template), depth, level)
+            return ParagraphLabel(_bullet(level.template), depth, level)
 
         def formatted(match: re.Match[str]) -> str:
             index = int(match.group(1)) - 1
@@ -150,9 +150,9 @@ class Numbering:
             )
 
         text = _PLACEHOLDER.sub(formatted, level.template)
-        return ListLabel(text, depth, level) if text.strip() else None
+        return ParagraphLabel(text, depth, level) if text.strip() else None
 
-    def _count(self, numbering: _List, depth: int) -> dict[int, int]:
+    def _count(self, numbering: _ListInstance, depth: int) -> dict[int, int]:
         """Advance the counter of a level and restart those below it."""
         levels = numbering.levels
         counters = self._counters.setdefault(numbering.definition, {})
@@ -195,7 +195,7 @@ class Numbering:
         return "" if "\\h" in switches else text + {"SEQ": "", "LISTNUM": ")"}.get(kind, ".")
 
 
-def _overridden(numbering: _List, instance: Element) -> _List:
+def _overridden(numbering: _ListInstance, instance: Element) -> _ListInstance:
     """Apply the overrides of a `w:num` to the levels of its definition."""
     for override in instance.findall(f"{W}lvlOverride"):
         depth = parse_number(attribute_of(override, "ilvl")) or 0

@@ -31,7 +31,7 @@ _STRICT = (
 
 
 @dataclass
-class Budget:
+class ResourceBudget:
     """What a Word file and the files embedded in it have used of the limits, and what could not be read.
 
     Attributes:
@@ -61,7 +61,7 @@ class Budget:
 class Package:
     """An open Word file. Parts are unpacked on demand, and pictures never are."""
 
-    def __init__(self, stream: BinaryIO, budget: Budget) -> None:
+    def __init__(self, stream: BinaryIO, budget: ResourceBudget) -> None:
         """Open the file in a stream, which the caller closes.
 
         Raises:

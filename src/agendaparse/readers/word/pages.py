@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from agendaparse.document import Page, Tag
-from agendaparse.readers.word.lines import Strip
-from agendaparse.readers.word.sections import Section
+from agendaparse.readers.word.lines import PageStrip
+from agendaparse.readers.word.sections import PageSection
 
 
 class PageBuilder:
@@ -18,7 +18,7 @@ class PageBuilder:
     def __init__(self) -> None:
         """Start without pages."""
         self.pages: list[Page] = []
-        self._section = Section()
+        self._section = PageSection()
         self._y = 0.0
         self._last_mcid = 0
 
@@ -27,13 +27,13 @@ class PageBuilder:
         """Whether everything would fit on one printed page."""
         return len(self.pages) == 1 and self._y <= self._section.bottom
 
-    def begin(self, section: Section) -> None:
+    def begin(self, section: PageSection) -> None:
         """Start a section, on a new page unless it is continuous."""
         self._section = section
         if section.new_page or not self.pages:
             self._new_page()
 
-    def append(self, strips: Iterable[Strip]) -> None:
+    def append(self, strips: Iterable[PageStrip]) -> None:
         """Append strips below the existing content."""
         for strip in strips:
             page = self.pages[-1]
@@ -44,7 +44,7 @@ class PageBuilder:
             if strip.ends_page:
                 self._new_page()
 
-    def prepend(self, strips: Sequence[Strip]) -> None:
+    def prepend(self, strips: Sequence[PageStrip]) -> None:
         """Insert strips above the text of the first page."""
         first = self.pages[0]
         top = min((run.box.top for run in first.runs), default=self._section.top)
@@ -61,7 +61,7 @@ class PageBuilder:
         self.pages.append(Page(len(self.pages) + 1, self._section.width, self._section.height))
         self._y = self._section.top
 
-    def _put(self, strip: Strip, page: Page, y: float) -> None:
+    def _put(self, strip: PageStrip, page: Page, y: float) -> None:
         strip.move_down(y)
         for run, tag in zip(strip.runs, strip.tags, strict=True):
             run.mcid = self._mcid(tag, page.number)

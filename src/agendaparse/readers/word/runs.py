@@ -24,13 +24,15 @@ ICON = "\ufffc"  # the placeholder for a drawing
 MAX_FIELD_DEPTH = 40
 
 _BOX = f"{W}txbxContent"
+_NOTE_REFERENCES = {f"{W}footnoteReference": "footnote", f"{W}endnoteReference": "endnote"}
+_NOTE_NUMBERS = (f"{W}footnoteRef", f"{W}endnoteRef")  # at the start of the note itself
 _MATHS = "{http://schemas.openxmlformats.org/officeDocument/2006/math}"
 _ADDRESS = re.compile(r'HYPERLINK\s+(?:\\\w\s+)*"([^"]+)"')
 _OLE_OBJECT = "{urn:schemas-microsoft-com:office:office}OLEObject"
 _DOCUMENT_PROGRAMS = ("Excel.Sheet", "Word.Document", "Acro", "PowerPoint", "Package")
 
 
-class Span(NamedTuple):
+class FormattedText(NamedTuple):
     """Text in one format. A tab, line break or page break is a span of its own."""
 
     text: str
@@ -79,7 +81,7 @@ class RunReader:
     invisible: int = 0
     _fields: list[_Field] = field(default_factory=list)
 
-    def spans(self, paragraph: Element, style: str | None, bold: bool = False) -> list[Span]:
+    def spans(self, paragraph: Element, style: str | None, bold: bool = False) -> list[FormattedText]:
         """Return the spans of a paragraph, without hidden text."""
         return [
             span
@@ -89,7 +91,7 @@ class RunReader:
 
     def _read_children(
         self, element: Element, style: str | None, bold: bool, struck: bool, link: str | None
-    ) -> Iterator[Span]:
+    ) -> Iterator[FormattedText]:
         for child in children_of(element):
             tag = child.tag
             if tag == f"{W}r":
@@ -102,15 +104,17 @@ class RunReader:
             elif tag == f"{W}fldSimple":
                 result = list(self._read_children(child, style, bold, struck, link))
                 number = self.numbering.count_field(attribute_of(child, "instr") or "", self.heading)
-                yield from result or [Span(number, self.styles.run_format(None, style, bold), struck, link)]
+                yield from result or [FormattedText(number, self.styles.run_format(None, style, bold), struck, link)]
             elif tag in (f"{W}ins", f"{W}moveTo", f"{W}dir", f"{W}bdo"):
                 yield from self._read_children(child, style, bold, struck, link)
             elif tag.startswith(_MATHS):
                 text = "".join(child.itertext(f"{_MATHS}t"))
                 if text:
-                    yield Span(text, self.styles.run_format(None, style, bold), struck, link)
+                    yield FormattedText(text, self.styles.run_format(None, style, bold), struck, link)
 
-    def _run(self, run: Element, style: str | None, bold: bool, struck: bool, link: str | None) -> Iterator[Span]:
+    def _run(
+        self, run: Element, style: str | None, bold: bool, struck: bool, link: str | None
+    ) -> Iterator[FormattedText]:
         run_format = self.styles.run_format(run.find(f"{W}rPr"), style, bold)
         struck = struck or run_format.struck
         for child in children_of(run):
@@ -118,7 +122,7 @@ class RunReader:
             if tag == f"{W}fldChar":
                 text = self._track_field(child)
                 if text:
-                    yield Span(text, run_format, struck, link)
+                    yield FormattedText(text, run_format, struck, link)
             elif tag == f"{W}instrText":
                 if self._fields:
                     self._fields[-1].instruction += child.text or ""
@@ -130,34 +134,34 @@ class RunReader:
 
     def _read_content(
         self, child: Element, tag: str, run_format: RunFormat, struck: bool, link: str | None
-    ) -> Iterator[Span]:
-        text = None
-        if tag in (f"{W}t", f"{W}delText"):
-            text = _printed_text(child.text or "", run_format)
-        elif tag in (f"{W}tab", f"{W}ptab"):
-            text = TAB
-        elif tag in (f"{W}br", f"{W}cr"):
-            text = PAGE if attribute_of(child, "type") == "page" else LINE
-        elif tag == f"{W}noBreakHyphen":
-            text = "\u2011"
-        elif tag == f"{W}ruby":
-            text = "".join(base for part in child.iter(f"{W}rubyBase") for base in part.itertext(f"{W}t"))
-        elif tag == f"{W}sym":
+    ) -> Iterator[FormattedText]:
+        if tag in (f"{W}drawing", f"{W}pict", f"{W}object"):
+            yield from self._read_drawing(child, run_format, struck)
+            return
+        if tag == f"{W}sym":
             text, run_format = _symbol(child, run_format)
-        elif tag in (f"{W}footnoteReference", f"{W}endnoteReference"):
-            self.notes.append((tag.removeprefix(W).removesuffix("Reference"), attribute_of(child, "id") or ""))
-            if attribute_of(child, "customMarkFollows") in (None, "0", "false", "off"):
-                text, run_format = str(len(self.notes)), run_format._replace(superscript=True)
-        elif tag in (f"{W}footnoteRef", f"{W}endnoteRef") and self.note:
-            text, run_format = str(self.note), run_format._replace(superscript=True)
-        elif tag in (f"{W}drawing", f"{W}pict", f"{W}object"):
-            boxes = [] if struck or run_format.hidden else [*_text_boxes(child), *self._diagrams(child)]
-            self._report_objects(child)
-            self.boxes += boxes
-            if not boxes and not struck and (icon := icon_of(child)) is not None:
-                yield Span(ICON, run_format, icon=icon)
+        elif tag in _NOTE_REFERENCES or tag in _NOTE_NUMBERS:
+            text, run_format = self._note_number(child, tag), run_format._replace(superscript=True)
+        else:
+            text = _text_of(child, tag, run_format)
         if text:
-            yield Span(text, run_format, struck, link)
+            yield FormattedText(text, run_format, struck, link)
+
+    def _note_number(self, element: Element, tag: str) -> str:
+        """The number that starts a note or refers to one; empty if a custom symbol follows. A reference is recorded."""
+        if tag in _NOTE_NUMBERS:
+            return str(self.note) if self.note else ""
+        self.notes.append((_NOTE_REFERENCES[tag], attribute_of(element, "id") or ""))
+        is_numbered = attribute_of(element, "customMarkFollows") in (None, "0", "false", "off")
+        return str(len(self.notes)) if is_numbered else ""
+
+    def _read_drawing(self, drawing: Element, run_format: RunFormat, struck: bool) -> Iterator[FormattedText]:
+        """Record the text boxes of a drawing, or yield it as an icon if it has none."""
+        boxes = [] if struck or run_format.hidden else [*_text_boxes(drawing), *self._diagrams(drawing)]
+        self._report_objects(drawing)
+        self.boxes += boxes
+        if not boxes and not struck and (icon := icon_of(drawing)) is not None:
+            yield FormattedText(ICON, run_format, icon=icon)
 
     def _target(self, relation: str | None) -> str:
         return self.package.relations(self.part).get(relation or "", ("", ""))[1]
@@ -208,6 +212,19 @@ class RunReader:
     def _address(self) -> str | None:
         found = (_ADDRESS.search(one.instruction) for one in reversed(self._fields))
         return next((match.group(1) for match in found if match), None)
+
+
+def _text_of(element: Element, tag: str, run_format: RunFormat) -> str:
+    """The text, tab or break that a child of a run prints; empty if it prints nothing."""
+    if tag in (f"{W}t", f"{W}delText"):
+        return _printed_text(element.text or "", run_format)
+    if tag in (f"{W}tab", f"{W}ptab"):
+        return TAB
+    if tag in (f"{W}br", f"{W}cr"):
+        return PAGE if attribute_of(element, "type") == "page" else LINE
+    if tag == f"{W}ruby":
+        return "".join(base for part in element.iter(f"{W}rubyBase") for base in part.itertext(f"{W}t"))
+    return "\u2011" if tag == f"{W}noBreakHyphen" else ""
 
 
 def _printed_text(text: str, run_format: RunFormat) -> str:

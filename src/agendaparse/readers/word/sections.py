@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(slots=True)
-class Section:
+class PageSection:
     """One section. Lengths are in points.
 
     `headers` and `footers` map the pages they apply to ("default", "first" or "even") to the name of their part.
@@ -30,16 +30,16 @@ class Section:
     footers: dict[str, str] = field(default_factory=dict)
 
 
-def sections_of(body: Element, relations: Mapping[str, tuple[str, str]]) -> list[Section]:
+def sections_of(body: Element, relations: Mapping[str, tuple[str, str]]) -> list[PageSection]:
     """Return the sections of a body in order; at least one."""
-    sections: list[Section] = []
+    sections: list[PageSection] = []
     for element in body.iter(f"{W}sectPr"):
         if element.getparent() is body or element.getparent().tag == f"{W}pPr":
-            sections.append(_section(element, relations, sections[-1] if sections else Section()))
-    return sections or [Section()]
+            sections.append(_section(element, relations, sections[-1] if sections else PageSection()))
+    return sections or [PageSection()]
 
 
-def _section(element: Element, relations: Mapping[str, tuple[str, str]], previous: Section) -> Section:
+def _section(element: Element, relations: Mapping[str, tuple[str, str]], previous: PageSection) -> PageSection:
     size, margins = element.find(f"{W}pgSz"), element.find(f"{W}pgMar")
     width = _clamp(parse_twips(attribute_of(size, "w")), 100, 3000, previous.width)
     height = _clamp(parse_twips(attribute_of(size, "h")), 100, 3000, previous.height)
@@ -47,7 +47,7 @@ def _section(element: Element, relations: Mapping[str, tuple[str, str]], previou
     right = _clamp(parse_twips(attribute_of(margins, "right")), 0, 0.45 * width, 72.0)
     top = _clamp(parse_twips(attribute_of(margins, "top")), 0, 0.45 * height, 72.0)
     bottom = _clamp(parse_twips(attribute_of(margins, "bottom")), 0, 0.45 * height, 72.0)
-    section = Section(width, height, left, width - right, top, height - bottom)
+    section = PageSection(width, height, left, width - right, top, height - bottom)
     section.new_page = child_value(element, "type") not in ("continuous", "nextColumn")
     has_title_page = is_on(element.find(f"{W}titlePg"))
     for name, parts, inherited in (

@@ -8,17 +8,17 @@ from typing import TYPE_CHECKING
 from agendaparse import limits
 from agendaparse.document import Tag
 from agendaparse.errors import TooLargeError
-from agendaparse.readers.word.lines import Strip, set_paragraph
+from agendaparse.readers.word.lines import PageStrip, set_paragraph
 from agendaparse.readers.word.markup import W, child_value, children_of, is_on, parse_number
-from agendaparse.readers.word.numbering import ListLabel
-from agendaparse.readers.word.runs import LINE, RunReader, Span
+from agendaparse.readers.word.numbering import ParagraphLabel
+from agendaparse.readers.word.runs import LINE, FormattedText, RunReader
 from agendaparse.readers.word.styles import Formatting, RunFormat, merge_formatting, paragraph_formatting
 from agendaparse.readers.word.tables import WHITE, TableSetter, only_cell
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
-ReadChunk = Callable[["Story", "Element", float, float, Tag], Iterable[Strip]]
+ReadChunk = Callable[["Story", "Element", float, float, Tag], Iterable[PageStrip]]
 """Lays out the file that a `w:altChunk` embeds, between two margins and under a tag."""
 
 MIN_FRAMED_PARAGRAPHS = 6  # a table of one cell with fewer is a banner or a box, not a border around the paper
@@ -46,7 +46,7 @@ class Story:
 
     def strips(
         self, elements: Iterable[Element], left: float, right: float, tag: Tag, bold: bool = False
-    ) -> Iterator[Strip]:
+    ) -> Iterator[PageStrip]:
         """Lay out some elements, line by line and row by row.
 
         Args:
@@ -94,13 +94,15 @@ class Story:
         is_frame = _has(cell, f"{W}tbl") or (count >= MIN_FRAMED_PARAGRAPHS and 2 * count > self._paragraphs)
         return children_of(cell) if is_frame else None
 
-    def _cell(self, cell: Element, left: float, right: float, tag: Tag, bold: bool, deleted: bool) -> Iterator[Strip]:
+    def _cell(
+        self, cell: Element, left: float, right: float, tag: Tag, bold: bool, deleted: bool
+    ) -> Iterator[PageStrip]:
         before, self.runs.deleted = self.runs.deleted, self.runs.deleted or deleted
         self._previous_spacing = 0.0, None
         yield from self.strips(children_of(cell), left, right, tag, bold)
         self.runs.deleted = before
 
-    def _paragraph(self, element: Element, left: float, right: float, tag: Tag, bold: bool) -> Iterator[Strip]:
+    def _paragraph(self, element: Element, left: float, right: float, tag: Tag, bold: bool) -> Iterator[PageStrip]:
         properties = element.find(f"{W}pPr")
         style = child_value(properties, "pStyle") or self._styles.default
         list_level = self._numbering.list_level(properties, style)
@@ -118,7 +120,7 @@ class Story:
             self._drop_cap += "".join(span.text for span in spans)
             return
         if self._drop_cap:
-            first, *others = spans or [Span("", mark_format)]
+            first, *others = spans or [FormattedText("", mark_format)]
             spans, self._drop_cap = [first._replace(text=self._drop_cap + first.text), *others], ""
         list_label = (
             self._numbering.next(list_level)
@@ -126,7 +128,7 @@ class Story:
             else None
         )
         if formatting.get("page_break"):
-            yield Strip(ends_page=True)
+            yield PageStrip(ends_page=True)
         tagged = self._tagged(spans, list_label, heading, tag, mark_format)
         space = self._space(formatting, style)
         for strip in set_paragraph(tagged, formatting, left, right):
@@ -134,7 +136,7 @@ class Story:
             yield strip
         self._previous_spacing = formatting.get("after", 0.0), style if formatting.get("contextual_spacing") else None
 
-    def _visible_spans(self, paragraph: Element, style: str | None, bold: bool) -> list[Span]:
+    def _visible_spans(self, paragraph: Element, style: str | None, bold: bool) -> list[FormattedText]:
         """The spans of a paragraph, counted against the limits, without white text on white paper."""
         spans = self.runs.spans(paragraph, style, bold)
         length = sum(len(span.text) for span in spans)
@@ -154,7 +156,7 @@ class Story:
                 return [span for span in spans if span.run_format.style.colour != WHITE or span.text.isspace()]
         return spans
 
-    def _takes_a_number(self, paragraph: Element, spans: Sequence[Span], mark_format: RunFormat) -> bool:
+    def _takes_a_number(self, paragraph: Element, spans: Sequence[FormattedText], mark_format: RunFormat) -> bool:
         """Whether Word counts a paragraph of a list. It counts one that is struck through, but not a deleted one."""
         if not spans:
             return not (mark_format.hidden or self.runs.deleted or _has(paragraph, f"{W}sectPr", *_DELETED))
@@ -175,8 +177,13 @@ class Story:
         return self._styles.level(style)
 
     def _tagged(
-        self, spans: list[Span], list_label: ListLabel | None, heading: int | None, parent: Tag, mark_format: RunFormat
-    ) -> Iterator[tuple[Tag, Span]]:
+        self,
+        spans: list[FormattedText],
+        list_label: ParagraphLabel | None,
+        heading: int | None,
+        parent: Tag,
+        mark_format: RunFormat,
+    ) -> Iterator[tuple[Tag, FormattedText]]:
         """Pair each span with its structure element. A list number is a label; a heading's number is text."""
         text = body = label = Tag("P" if heading is None else f"H{heading}")
         if list_label is not None and heading is None:
@@ -190,9 +197,9 @@ class Story:
             bold = None if list_label.level.run_format is None else list_label.level.run_format.find(f"{W}b")
             if bold is not None:
                 run_format = run_format._replace(style=run_format.style._replace(bold=is_on(bold)))
-            yield label, Span(list_label.text, run_format, _is_struck(spans))
+            yield label, FormattedText(list_label.text, run_format, _is_struck(spans))
             if list_label.level.suffix:
-                yield text, Span(list_label.level.suffix, run_format)
+                yield text, FormattedText(list_label.level.suffix, run_format)
         for index, span in enumerate(spans):
             yield text, span
             if span.text == LINE and heading is None and _starts_paragraph(spans[index + 1 : index + 1 + _LOOKAHEAD]):
@@ -204,7 +211,7 @@ def _has(element: Element, *tags: str) -> bool:
     return next(element.iterdescendants(*tags), None) is not None
 
 
-def _is_struck(spans: Sequence[Span]) -> bool:
+def _is_struck(spans: Sequence[FormattedText]) -> bool:
     return any(span.struck for span in spans) and all(span.struck or span.text.isspace() for span in spans)
 
 
@@ -219,7 +226,7 @@ def _outermost_paragraphs(element: Element) -> Iterator[Element]:
             pending += list(children_of(child))[::-1]
 
 
-def _starts_paragraph(spans: Iterable[Span]) -> bool:
+def _starts_paragraph(spans: Iterable[FormattedText]) -> bool:
     """Whether the text after a line break starts a new paragraph, rather than continuing a sentence."""
     text = next((text for span in spans if (text := span.text.strip())), "")
     return bool(text) and not text[0].islower()

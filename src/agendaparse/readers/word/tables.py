@@ -6,14 +6,14 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
 from agendaparse.document import Box, Shape, Tag
-from agendaparse.readers.word.lines import Strip
+from agendaparse.readers.word.lines import PageStrip
 from agendaparse.readers.word.markup import W, attribute_of, child_value, children_of, is_on, parse_number, parse_twips
 from agendaparse.readers.word.styles import Styles, colour
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
-SetCell = Callable[["Element", float, float, Tag, bool, bool], Iterable[Strip]]
+SetCell = Callable[["Element", float, float, Tag, bool, bool], Iterable[PageStrip]]
 
 MAX_SPAN = 200
 PADDING = 5.4  # points between the side of a cell and its text
@@ -50,27 +50,27 @@ class TableSetter:
         self._edges = _edges(element, self._rows, left, right, parse_twips(child_value(direct, "tblInd", "w")) or 0.0)
         self._merged: dict[int, tuple[Tag, int | None]] = {}
 
-    def strips(self) -> Iterator[Strip]:
+    def strips(self) -> Iterator[PageStrip]:
         """The rows, from the top down."""
-        head: Tag | None = None
+        header: Tag | None = None
         for index, row in enumerate(self._rows):
             properties = row.find(f"{W}trPr")
             tag = Tag("TR")
             if properties is not None and is_on(properties.find(f"{W}tblHeader")) and index == len(self._tag.children):
-                head = head or Tag("THead")
-                if head not in self._tag.children[:1]:
-                    self._tag.children.append(head)
-                head.children.append(tag)
+                header = header or Tag("THead")
+                if header not in self._tag.children[:1]:
+                    self._tag.children.append(header)
+                header.children.append(tag)
             else:
                 self._tag.children.append(tag)
             yield self._row(row, properties, tag, index)
 
-    def _row(self, row: Element, properties: Element | None, tag: Tag, index: int) -> Strip:
+    def _row(self, row: Element, properties: Element | None, tag: Tag, index: int) -> PageStrip:
         column = min(parse_number(child_value(properties, "gridBefore")) or 0, MAX_SPAN)
         if column:
             tag.children.append(Tag("TD", colspan=column))
         deleted = properties is not None and properties.find(f"{W}del") is not None
-        strip = Strip()
+        strip = PageStrip()
         cells: list[tuple[int, int, bool, int | None]] = []
         for cell in children_of(row):
             if cell.tag != f"{W}tc":
@@ -138,7 +138,7 @@ def _cell_shapes(box: Box, ruled: bool, fill: int | None) -> Iterator[Shape]:
         yield Shape("rule", Box(x0, y, x1, y + BORDER_WIDTH), 0)
 
 
-def _stack(content: Iterable[Strip], row: Strip) -> float:
+def _stack(content: Iterable[PageStrip], row: PageStrip) -> float:
     """Add the strips of a cell to its row, and return the cell's height."""
     y = VERTICAL_PADDING
     for strip in content:
