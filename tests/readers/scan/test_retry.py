@@ -25,7 +25,9 @@ class FakeEngine:
         return [[word(self.text, p.shape[1] - 60, confidence=self.confidence, line=i)] for i, p in enumerate(pictures)]
 
 
-def page_ending_with(last_word: str, *, confidence: float = 95, x_height: bool = False) -> tuple[list[Word], Pixels, Components]:
+def page_ending_with(
+    last_word: str, *, confidence: float = 95, x_height: bool = False
+) -> tuple[list[Word], Pixels, Components]:
     """A page with three confidently recognised lines, and `last_word` on a line of its own."""
     pixels = blank()
     words: list[Word] = []

@@ -15,7 +15,9 @@ PRIVATE_USE = "".join(chr(0xE000 + i % 90) for i in range(400))
 
 def page(text: str = "", *, picture: bool = True, hidden: bool = False, in_xobject: bool = False) -> Page:
     box = Box(0, 0, 595, 842)
-    runs = [Run(text, Box(50, 50, 500, 62), 60, Style("Arial", 11, False, False, 0), hidden=hidden, in_xobject=in_xobject)]
+    runs = [
+        Run(text, Box(50, 50, 500, 62), 60, Style("Arial", 11, False, False, 0), hidden=hidden, in_xobject=in_xobject)
+    ]
     return Page(1, 595, 842, runs if text else [], images=[Image(box)] if picture else [])
 
 

@@ -37,7 +37,9 @@ def test_words_have_position_baseline_and_confidence(engine: Tesseract) -> None:
 
 
 @pytest.mark.parametrize(("shape", "mode"), [("page", "--psm 3"), ("block", "--psm 6"), ("line", "--psm 7")])
-def test_the_command_line_has_the_segmentation_mode_languages_and_dpi(engine: Tesseract, tmp_path: Path, shape: tesseract.Shape, mode: str) -> None:
+def test_the_command_line_has_the_segmentation_mode_languages_and_dpi(
+    engine: Tesseract, tmp_path: Path, shape: tesseract.Shape, mode: str
+) -> None:
     engine.read([PICTURE], shape, 240)
     arguments = (tmp_path / "arguments").read_text()
     assert mode in arguments

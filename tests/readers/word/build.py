@@ -80,7 +80,11 @@ def packed(parts: dict[str, str] | dict[str, bytes]) -> bytes:
 
 def p(text: str = "", properties: str = "", run_properties: str = "") -> str:
     """A paragraph of one run. `text` may also be the XML of runs."""
-    run = text if text.startswith("<w:") else f'<w:r><w:rPr>{run_properties}</w:rPr><w:t xml:space="preserve">{text}</w:t></w:r>'
+    run = (
+        text
+        if text.startswith("<w:")
+        else f'<w:r><w:rPr>{run_properties}</w:rPr><w:t xml:space="preserve">{text}</w:t></w:r>'
+    )
     return f"<w:p><w:pPr>{properties}</w:pPr>{run if text else ''}</w:p>"
 
 
@@ -89,10 +93,10 @@ def numbered(text: str, name: int = 1, depth: int = 0) -> str:
     return p(text, f'<w:numPr><w:ilvl w:val="{depth}"/><w:numId w:val="{name}"/></w:numPr>')
 
 
-def level(depth: int, number_format: str, text: str, more: str = "") -> str:
+def level(depth: int, style: str, text: str, more: str = "") -> str:
     """One level of a list."""
     return (
-        f'<w:lvl w:ilvl="{depth}"><w:start w:val="1"/><w:numFmt w:val="{number_format}"/>{more}<w:lvlText w:val="{text}"/>'
+        f'<w:lvl w:ilvl="{depth}"><w:start w:val="1"/><w:numFmt w:val="{style}"/>{more}<w:lvlText w:val="{text}"/>'
         f'<w:pPr><w:ind w:left="{720 * (depth + 1)}" w:hanging="360"/></w:pPr></w:lvl>'
     )
 
