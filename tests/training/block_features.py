@@ -18,7 +18,7 @@ from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.grammar.reports.headings import heading_kind, split_number
-from agendaparse.roles.minutes.titles import SENTENCE_WORD
+from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
 from agendaparse.roles.series import INDENT_TOLERANCE, Numbered, find_series, pattern_and_count
 
 Features = dict[str, float]

@@ -6,8 +6,8 @@ import pytest
 
 from agendaparse.document import Block, Box, Cell, Table
 from agendaparse.layout.blocks import blocks_of
-from agendaparse.roles.minutes.grids import Grid, visual_rows
-from agendaparse.roles.minutes.reading import blocks_of_table
+from agendaparse.roles.minutes.flatten.layout_tables import Grid, visual_rows
+from agendaparse.roles.minutes.flatten.paper import blocks_of_table
 from tests.extractors.minutes.build import minutes_of, table
 from tests.layout.build import run
 

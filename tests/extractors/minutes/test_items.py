@@ -9,7 +9,7 @@ from agendaparse.document import Block, Box, Line, Segment
 from agendaparse.extractors.context import Context
 from agendaparse.layout.block_builder import make_block
 from agendaparse.roles.minutes.blocks import working_copy
-from agendaparse.roles.minutes.titles import title_end
+from agendaparse.roles.minutes.headings.titles import title_end
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table
 from tests.layout.build import run
 

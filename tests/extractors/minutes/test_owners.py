@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from agendaparse.document import Block
 from agendaparse.roles.minutes.block_roles import assign_roles
-from agendaparse.roles.minutes.owners import take_owners
+from agendaparse.roles.minutes.body.action_owners import take_owners
 
 
 def test_names_at_the_right_margin_belong_to_the_paragraph_beside_them() -> None:

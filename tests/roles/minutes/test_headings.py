@@ -6,7 +6,7 @@ import pytest
 
 from agendaparse.document import Block
 from agendaparse.extractors.context import Context
-from agendaparse.roles.minutes.titles import title_end
+from agendaparse.roles.minutes.headings.titles import title_end
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table
 
 HEAD = "Minutes of the meeting of Alder Parish Council held on 5 March 2018\nPRESENT: Councillors Ash, Beech and Elm\n"

@@ -11,7 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.capitals import name_case
 from agendaparse.grammar.debates.decision_kinds import DecisionKind, decision_kind, recommended_to
 from agendaparse.models import Resolution, ResolutionClause
-from agendaparse.roles.minutes.decisions import Decision
+from agendaparse.roles.minutes.body.decisions import Decision
 
 _TRAILING_LABEL = regex.compile(r"(?<!\S)[(\[]?[\p{L}\d]{1,4}(?:\.\d{1,3})*[.)\]]?\s*$")
 

@@ -30,8 +30,8 @@ from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.reports.nil_values import names_nobody
 from agendaparse.grammar.text import contains_any
 from agendaparse.roles.minutes.blocks import ACTION, LABEL, NAMES, VALUE, cues_in, is_bare_cue
-from agendaparse.roles.minutes.headings import mark_headings
-from agendaparse.roles.minutes.titles import SENTENCE_WORD
+from agendaparse.roles.minutes.headings.rules import mark_headings
+from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
 
 ITEM_HEADING = "item heading"
 SUBJECT = Role(ITEM_HEADING, "the subject of a form")

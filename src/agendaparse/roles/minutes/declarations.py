@@ -19,7 +19,7 @@ from agendaparse.grammar.attendance.declarations import (
 from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE, DECLARATIONS_TITLE
 from agendaparse.grammar.names.parse import PersonText, is_person_name, parse_people, same_person
 from agendaparse.grammar.names.titles import ANY_CLLR
-from agendaparse.roles.minutes.reading import blocks_of_table
+from agendaparse.roles.minutes.flatten.paper import blocks_of_table
 
 _MEMBER_HEADER = regex.compile(
     rf"""(?ix) (?: name | (?:name\s+of\s+)? (?:the\s+)? (?:members?|{ANY_CLLR}) | y\s+cynghorydd | aelod )

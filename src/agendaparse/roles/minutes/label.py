@@ -10,12 +10,12 @@ from agendaparse.grammar.meetings.minutes_words import EXCLUSION, EXEMPT, READMI
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.roles.applications import Body, annexed_schedules, body_of, label_applications, refers_to_annex
 from agendaparse.roles.minutes.attendance import label_attendance
+from agendaparse.roles.minutes.body.decisions import find_decisions
+from agendaparse.roles.minutes.body.paragraphs import group_paragraphs
 from agendaparse.roles.minutes.debate import label_debate
-from agendaparse.roles.minutes.decisions import find_decisions
 from agendaparse.roles.minutes.declarations import label_declarations
-from agendaparse.roles.minutes.meeting import find_minutes_heading
 from agendaparse.roles.minutes.outline import Heading, Outline, find_outline
-from agendaparse.roles.minutes.paragraphs import group_paragraphs
+from agendaparse.roles.minutes.title_block import find_minutes_heading
 
 
 def label_minutes(

@@ -15,17 +15,17 @@ from agendaparse.roles.minutes.attendance import Roster
 from agendaparse.roles.minutes.attendance.extent import attendance_list_indexes
 from agendaparse.roles.minutes.block_roles import assign_roles, business_role
 from agendaparse.roles.minutes.blocks import ACTION, CAPTION
-from agendaparse.roles.minutes.broken_lines import margins_of, note_rows, split_lines
-from agendaparse.roles.minutes.choice import choose_reading
+from agendaparse.roles.minutes.body.action_owners import take_owners
+from agendaparse.roles.minutes.body.decisions import Decision
+from agendaparse.roles.minutes.body.paragraphs import Paragraph
 from agendaparse.roles.minutes.debate import Question
-from agendaparse.roles.minutes.decisions import Decision
 from agendaparse.roles.minutes.declarations import DeclaredInterest
-from agendaparse.roles.minutes.meeting import MinutesHeading
-from agendaparse.roles.minutes.numbers import number_items_from_text
-from agendaparse.roles.minutes.owners import take_owners
-from agendaparse.roles.minutes.paragraphs import Paragraph
-from agendaparse.roles.minutes.reading import flatten_minutes
-from agendaparse.roles.minutes.titles import title_end
+from agendaparse.roles.minutes.flatten.paper import flatten_minutes
+from agendaparse.roles.minutes.headings.minute_numbers import number_items_from_text
+from agendaparse.roles.minutes.headings.readings import choose_reading
+from agendaparse.roles.minutes.headings.titles import title_end
+from agendaparse.roles.minutes.line_breaks import margins_of, note_rows, split_lines
+from agendaparse.roles.minutes.title_block import MinutesHeading
 from agendaparse.roles.outlines import Choice
 
 MAX_PREAMBLE_BLOCKS = 100  # the attendance lists are among this many blocks at the start

@@ -6,7 +6,7 @@ import pytest
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
 from agendaparse.roles.minutes.blocks import working_copy
-from agendaparse.roles.minutes.broken_lines import margins_of, split_lines
+from agendaparse.roles.minutes.line_breaks import margins_of, split_lines
 from tests.extractors.minutes.build import minutes_of, table
 from tests.layout.build import lines
 

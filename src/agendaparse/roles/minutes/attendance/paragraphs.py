@@ -8,8 +8,8 @@ from dataclasses import replace
 from agendaparse.document import Block
 from agendaparse.grammar.names.parse import names_somebody, starts_with_person
 from agendaparse.roles.minutes.attendance.list_lines import ListLine
-from agendaparse.roles.minutes.broken_lines import margins_of, split_lines
-from agendaparse.roles.minutes.reading import blocks_of_table
+from agendaparse.roles.minutes.flatten.paper import blocks_of_table
+from agendaparse.roles.minutes.line_breaks import margins_of, split_lines
 
 
 def paragraph_lines(blocks: Iterable[Block]) -> list[ListLine]:

@@ -12,13 +12,13 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.grammar.names.parse import PersonText
+from agendaparse.roles.minutes.body.decisions import Decision
+from agendaparse.roles.minutes.body.paragraphs import Paragraph
 from agendaparse.roles.minutes.debate.ballots import join_ballots
 from agendaparse.roles.minutes.debate.events import Question
 from agendaparse.roles.minutes.debate.machine import Debate
 from agendaparse.roles.minutes.debate.reader import EventReader
 from agendaparse.roles.minutes.debate.tally import Tally, TallySide
-from agendaparse.roles.minutes.decisions import Decision
-from agendaparse.roles.minutes.paragraphs import Paragraph
 
 __all__ = ["Question", "Tally", "TallySide", "label_debate"]
 

@@ -18,6 +18,9 @@ from agendaparse.grammar.debates.votes import Outcome, outcome_of, parse_vote
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.sentences import sentences
 from agendaparse.roles.minutes.blocks import text_of_blocks
+from agendaparse.roles.minutes.body.decisions import Decision
+from agendaparse.roles.minutes.body.paragraphs import Paragraph, paragraph_starts
+from agendaparse.roles.minutes.body.quotations import opens_quotation, quotation_end
 from agendaparse.roles.minutes.debate.events import (
     Accepted,
     Ballot,
@@ -32,9 +35,6 @@ from agendaparse.roles.minutes.debate.roll_calls import read_roll_call
 from agendaparse.roles.minutes.debate.tally import Tally, TallySide
 from agendaparse.roles.minutes.debate.vote_tables import read_vote_table
 from agendaparse.roles.minutes.debate.wording import caption_above, wording_below
-from agendaparse.roles.minutes.decisions import Decision
-from agendaparse.roles.minutes.paragraphs import Paragraph, paragraph_starts
-from agendaparse.roles.minutes.quotations import opens_quotation, quotation_end
 
 MAX_BLOCKS_BEFORE_QUOTATION = 8  # under a heading that names the movers
 

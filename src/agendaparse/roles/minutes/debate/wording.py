@@ -12,8 +12,8 @@ from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.sentences import is_finished
 from agendaparse.roles.minutes.blocks import opening_cue_of
-from agendaparse.roles.minutes.continuation import Continuation, starts_list
-from agendaparse.roles.minutes.quotations import is_quotation, opens_quotation, quotation_end
+from agendaparse.roles.minutes.body.continuation import Continuation, starts_list
+from agendaparse.roles.minutes.body.quotations import is_quotation, opens_quotation, quotation_end
 
 MAX_BLOCKS_ABOVE = 40  # between a "Motion" or "Amendment" caption and the movers below its wording
 

@@ -12,8 +12,8 @@ from agendaparse.grammar.numbers.minute_numbers import cell_number, is_minute_nu
 from agendaparse.layout.tolerances import HEADING_SIZE_RATIO
 from agendaparse.roles.body_emphasis import clear_body_emphasis
 from agendaparse.roles.minutes.blocks import ACTION, pair, table_block, unlabel_title, working_copy
-from agendaparse.roles.minutes.forms import NoticeColumns, has_forms, read_form
-from agendaparse.roles.minutes.grids import (
+from agendaparse.roles.minutes.flatten.decision_notices import NoticeColumns, has_forms, read_form
+from agendaparse.roles.minutes.flatten.layout_tables import (
     MAX_NUMBER_CHARS,
     ROW_TOLERANCE,
     Grid,
@@ -28,11 +28,11 @@ from agendaparse.roles.minutes.grids import (
     tables_in_sequence,
     visual_rows,
 )
-from agendaparse.roles.minutes.joins import join_split_blocks, without_running_heads
-from agendaparse.roles.minutes.numbers import number_by_series, number_titles
-from agendaparse.roles.minutes.subheadings import is_label_within_item
-from agendaparse.roles.minutes.titles import ignore_reference_style
-from agendaparse.roles.minutes.web_items import mark_listed_items
+from agendaparse.roles.minutes.flatten.split_blocks import join_split_blocks, without_running_heads
+from agendaparse.roles.minutes.headings.meeting_pages import mark_listed_items
+from agendaparse.roles.minutes.headings.minute_numbers import number_by_series, number_titles
+from agendaparse.roles.minutes.headings.subheadings import is_label_within_item
+from agendaparse.roles.minutes.headings.titles import ignore_reference_style
 from agendaparse.roles.outlines import TextStyle, attach_numbers, body_style, join_wrapped_numbers, join_wrapped_titles
 
 NOTICE_SHARE = 0.6  # of a paper's characters that the table of a decision notice holds, at least

@@ -19,10 +19,10 @@ from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.sentences import is_finished, is_unfinished
 from agendaparse.roles.minutes.block_roles import DECIDED
 from agendaparse.roles.minutes.blocks import cues_in, opening_cue_of, text_of_blocks
-from agendaparse.roles.minutes.clauses import DecisionClause, find_clauses
-from agendaparse.roles.minutes.continuation import Continuation, starts_list
-from agendaparse.roles.minutes.paragraphs import Paragraph, paragraph_starts
-from agendaparse.roles.minutes.quotations import inside_quotations
+from agendaparse.roles.minutes.body.clauses import DecisionClause, find_clauses
+from agendaparse.roles.minutes.body.continuation import Continuation, starts_list
+from agendaparse.roles.minutes.body.paragraphs import Paragraph, paragraph_starts
+from agendaparse.roles.minutes.body.quotations import inside_quotations
 
 _LEAD_IN_ALONE = regex.compile(
     rf"(?:(?i:that|to|as\s+follows|the\s+following)\W*)*(?:(?:[Tt]he\s+)?{BODY}\s*[:;–—-]+)?\W*"

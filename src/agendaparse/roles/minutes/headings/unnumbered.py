@@ -11,7 +11,7 @@ from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.narrative import is_afterword, is_narrative
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
 from agendaparse.grammar.names.parse import starts_with_person
-from agendaparse.roles.minutes.titles import SENTENCE_WORD
+from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD
 from agendaparse.roles.outlines import Candidate, Proposal, describe_heading, style_of
 from agendaparse.roles.outlines.proposals import EDGE_TOLERANCE
 

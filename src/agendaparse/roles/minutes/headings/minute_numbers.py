@@ -15,7 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.minute_numbers import MINUTE_NUMBER
 from agendaparse.roles.minutes.blocks import unlabel_title
-from agendaparse.roles.minutes.subheadings import states_decision
+from agendaparse.roles.minutes.headings.subheadings import states_decision
 from agendaparse.roles.outlines import (
     Candidate,
     HeadingNumber,

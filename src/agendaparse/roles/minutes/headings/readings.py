@@ -14,10 +14,10 @@ from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.roles.minutes.block_roles import ACTION_LINE, ITEM_HEADING, is_closing
 from agendaparse.roles.minutes.blocks import LABEL, is_bare_cue
-from agendaparse.roles.minutes.subheadings import blocks_within_items, labels_decision, states_decision
-from agendaparse.roles.minutes.titles import SENTENCE_WORD, title_end
-from agendaparse.roles.minutes.unnumbered import find_unnumbered_items
-from agendaparse.roles.minutes.web_items import LISTED_ITEM
+from agendaparse.roles.minutes.headings.meeting_pages import LISTED_ITEM
+from agendaparse.roles.minutes.headings.subheadings import blocks_within_items, labels_decision, states_decision
+from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, title_end
+from agendaparse.roles.minutes.headings.unnumbered import find_unnumbered_items
 from agendaparse.roles.outlines import (
     Candidate,
     Choice,

@@ -20,8 +20,8 @@ from agendaparse.grammar.meetings.minutes_words import NEXT_MEETING, STANDING_IT
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.roles.minutes.blocks import LABEL
-from agendaparse.roles.minutes.subheadings import blocks_within_items, labels_decision, states_decision
-from agendaparse.roles.minutes.titles import SENTENCE_WORD, SHORT_TITLE_CHARS, emphasis_of, title_end
+from agendaparse.roles.minutes.headings.subheadings import blocks_within_items, labels_decision, states_decision
+from agendaparse.roles.minutes.headings.titles import SENTENCE_WORD, SHORT_TITLE_CHARS, emphasis_of, title_end
 from agendaparse.roles.series import (
     INDENT_TOLERANCE,
     MIN_CERTAIN_LENGTH,

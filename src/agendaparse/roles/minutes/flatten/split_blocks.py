@@ -15,7 +15,7 @@ from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
 from agendaparse.grammar.names.titles import ANY_CLLR, SHORT_TITLE
 from agendaparse.grammar.sentences import continues_sentence
 from agendaparse.roles.minutes.blocks import is_bare_cue, unlabel_title
-from agendaparse.roles.minutes.subheadings import is_label_within_item
+from agendaparse.roles.minutes.headings.subheadings import is_label_within_item
 
 MAX_HEAD_BLOCKS = 5  # blocks at the top of a page that may be its running head
 TITLE_BLOCKS = 8  # at the start of minutes, which give the date of the meeting

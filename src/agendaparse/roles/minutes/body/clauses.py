@@ -9,7 +9,7 @@ from agendaparse.document import Block
 from agendaparse.grammar.debates.clauses import split_clauses
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.roles.minutes.blocks import text_of_blocks
-from agendaparse.roles.minutes.continuation import starts_list
+from agendaparse.roles.minutes.body.continuation import starts_list
 
 
 @dataclass(frozen=True, slots=True)
